@@ -7,6 +7,7 @@ import type { BlobReconcilerOptions } from './blob-replication/blob-reconciler.j
 import { ChunkFetcher } from './blob-replication/chunk-fetcher.js';
 import type { WithheldRows } from './blocking/block-store.js';
 import type { CoreChat } from './chat.js';
+import type { AccountFileHook } from './context/account-file-hook.js';
 import type { ChatContext } from './context/chat-context.js';
 import { Hooks } from './context/hooks.js';
 import { createCore } from './create-core.js';
@@ -40,6 +41,7 @@ export type FeatureHooks = Pick<AuthHooks, 'onNewDevice' | 'onBotRequest'> &
     readonly loginRule: Required<AuthHooks['loginRule']>;
     readonly directoryLogin: ReturnType<AuthHooks['directoryLogin']>;
     readonly taskRunner: TaskRunner;
+    readonly accountFile: AccountFileHook;
     /**
      * Removes what a feature has about an account that is being deleted. Must be idempotent. Rows in the user's
      * partition need no hook: they are deleted afterwards.

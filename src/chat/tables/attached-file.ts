@@ -42,6 +42,11 @@ export function toFile([id, name, type, size, width, height, preview, kind]: Att
   return withKind({ id, name, type, size, width, height, hasPreview: preview === 1, ...whole }, kind);
 }
 
+/** A file as an account file shows it. */
+export function accountFileFields({ id, name, type, size, kind }: FileInfo): object {
+  return { id, name, type, size, kind };
+}
+
 /** The rows by which the files of a conversation are found. */
 export function fileWrites(id: string, seq: number, fileIds: readonly string[]): readonly Put[] {
   const list = fileTables.filesOfMessage.encode({ fileIds });

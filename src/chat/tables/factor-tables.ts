@@ -1,3 +1,4 @@
+import { isoTime } from '../context/iso-time.js';
 import type { Time } from '../context/types.js';
 import { keyIn } from './partitions.js';
 import { defineRecord, kinds } from './record.js';
@@ -173,6 +174,7 @@ export const factorTables = {
       },
     },
     changeEvent: 'security',
+    accountExport: { position: 70, lines: ({ record }) => factorLines(record) },
   }),
 };
 
@@ -184,4 +186,16 @@ export function hasFactor({ secret, passkeys }: FactorsRecord): boolean {
 /** Whether the account has an authenticator app that was not reset. */
 export function hasApp({ secret, secretTime }: FactorsRecord): boolean {
   return secret.length > 0 && secretTime > 0;
+}
+
+/** What the person has set up for logging in, without what proves anything. */
+function factorLines(record: FactorsRecord): readonly object[] {
+  const { secretTime, passkeys, recoveryCodes } = record;
+  return [
+    ...(hasApp(record) ? [{ type: 'authenticator_app', create_time: isoTime(secretTime) }] : []),
+    ...passkeys.map(({ name, domain, createTime, useTime }) => {
+      return { type: 'passkey', name, domain, create_time: isoTime(createTime), use_time: isoTime(useTime) };
+    }),
+    ...(recoveryCodes.length > 0 ? [{ type: 'recovery_codes', left: recoveryCodes.length }] : []),
+  ];
 }

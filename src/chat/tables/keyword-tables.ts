@@ -10,5 +10,9 @@ export const keywordTables = {
     key: keyIn.user('kw'),
     record: defineRecord<KeywordsRecord>('list of keywords', 1, { words: kinds.listOf(kinds.text) }),
     changeEvent: 'keywords',
+    accountExport: {
+      position: 40,
+      lines: ({ record: { words } }) => (words.length > 0 ? [{ type: 'keywords', words }] : []),
+    },
   }),
 };

@@ -17,6 +17,10 @@ export const preferenceTables = {
       layout: kinds.oneOf('', 'bubbles', 'team'),
     }),
     changeEvent: 'preferences',
+    accountExport: {
+      position: 160,
+      lines: ({ record: { layout } }) => (layout === '' ? [] : [{ type: 'preferences', layout }]),
+    },
   }),
 };
 

@@ -22,6 +22,8 @@ export type TableOptions<K extends KeyPart[], T> = {
    * code exports the rows. 'derived': an import computes them, or needs none. false: they are left out on purpose.
    */
   readonly export?: 'custom' | 'derived' | false;
+  /** What a person's account file says about each row. The keys must begin with the account's id. Default: nothing. */
+  readonly accountExport?: AccountExport<K, T>;
   /** What clients are told when a row is written: the name of a list, or the details. Default: nothing. */
   readonly changeEvent?: string | ChangeEvent<K, T>;
 };
@@ -43,6 +45,20 @@ export type ChangeEvent<K extends KeyPart[], T> = {
   /** false: a resuming stream does not read this table, because another one has the same list. */
   readonly catchUp?: false;
 };
+
+/** Adds to the file of docs/api/account-file.md. `ownOnly`: not to the file that an administrator makes of a person. */
+export type AccountExport<K extends KeyPart[], T> = { readonly ownOnly?: true } & (
+  | {
+      /** Orders the lines of all tables and of the hook `accountFile`. They come before the conversations. */
+      readonly position: number;
+      lines(row: Row<K, T>): readonly object[];
+    }
+  | {
+      /** The keys continue with the conversation's id, and for a message with its number. */
+      readonly addsTo: 'conversation' | 'message';
+      fields(row: Row<K, T>): object;
+    }
+);
 
 /** The leading parts of a key, without the last. */
 type Prefix<K extends KeyPart[]> = K extends [...infer Head extends KeyPart[], KeyPart]

@@ -2,6 +2,7 @@ import { urgentTables } from './urgent-tables.js';
 import type { Rewind } from '../../model/rewind.js';
 import { botReaches, botScopes } from '../../model/bots.js';
 import type { BotReach, BotScope } from '../../model/bots.js';
+import { isoTime } from '../context/iso-time.js';
 import type {
   ClientKind,
   GroupEvent,
@@ -409,6 +410,15 @@ export const tables = {
     backup: 'last',
     // Only the tokens of bots.
     export: 'custom',
+    accountExport: {
+      position: 10,
+      lines: ({ record: { deviceName, client, browser, system, address, createTime, expireTime } }) => [
+        {
+          ...{ type: 'session', device_name: deviceName, client, browser, system, address },
+          ...{ create_time: isoTime(createTime), expire_time: isoTime(expireTime) },
+        },
+      ],
+    },
   }),
   devices: defineTable({
     key: keyIn.user('sd'),

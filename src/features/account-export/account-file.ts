@@ -1,20 +1,18 @@
-import type { EphemeralReply } from '../../model/content/interactions.js';
-import { decodeKey, keyAfter } from '../../storage/kv/key-codec.js';
+import type { Core } from '../../chat/chat-host.js';
 import { yieldToEventLoop } from '../../chat/concurrency/yield-to-event-loop.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
 import { isGroupId } from '../../chat/context/ids.js';
 import type { Caller } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { Accesses } from '../../chat/membership/access.js';
 import { Paging } from '../../chat/paging/paging.js';
 import { callerProfile } from '../../chat/people/account-lookup.js';
 import { foldUsername, validateUsername } from '../../chat/people/username.js';
 import { tables } from '../../chat/tables/tables.js';
-import type { ServiceStore } from '../../chat/service/service-store.js';
 import type { Actor } from '../../chat/service/staff.js';
-import { readRow } from '../../chat/store-access/read-rows.js';
-import { FileLines } from './account-file-lines.js';
-import type { FileSubject } from './account-file-lines.js';
+import { read, readRow } from '../../chat/store-access/read-rows.js';
+import { conversationLines } from './conversation-lines.js';
+import type { FileSubject } from './file-subject.js';
+import { messageLines } from './message-lines.js';
+import { profileLines } from './profile-lines.js';
 
 /** Characters after which a part ends. It can exceed this by one message with all its earlier texts. */
 const enough = 256_000;
@@ -49,22 +47,14 @@ export interface AccountFiles {
  * part. The server keeps no state between two parts, so another node can produce the next one.
  */
 export class AccountFileStore implements AccountFiles {
-  private readonly lines: FileLines;
-
   constructor(
-    private readonly context: Pick<ChatContext, 'store' | 'now'>,
-    private readonly service: ServiceStore,
-    accesses: Accesses,
-    private readonly ephemeral: { list(caller: Caller): Promise<readonly EphemeralReply[]> },
-  ) {
-    this.lines = new FileLines(context, accesses);
-  }
+    private readonly core: Pick<Core, 'context' | 'service' | 'accesses' | 'allTables' | 'hooks'>,
+  ) {}
 
   async own(caller: Caller, pageToken: string): Promise<FilePart> {
     const { accountId } = caller;
-    const { username } = (await callerProfile(this.context.store, accountId)).record;
-    const replies = pageToken === '' ? await this.ephemeral.list(caller) : [];
-    return this.part({ accountId, username, isOwn: true, replies }, pageToken, 0);
+    const { username } = (await callerProfile(this.core.context.store, accountId)).record;
+    return this.part({ accountId, username, caller }, pageToken, 0);
   }
 
   async ofOther(
@@ -72,7 +62,7 @@ export class AccountFileStore implements AccountFiles {
     { username, pageToken }: Parameters<AccountFiles['ofOther']>[1],
   ): Promise<FilePart> {
     validateUsername(username);
-    const { subject, entry } = await this.service.change({
+    const { subject, entry } = await this.core.service.change({
       reads: [tables.account.at(foldUsername(username))],
       apply: (tx, [row]) => {
         tx.staff.requireAdministrator(actor);
@@ -82,7 +72,7 @@ export class AccountFileStore implements AccountFiles {
         const { id, username: name } = account;
         tx.staff.requirePower(actor, id);
         return {
-          subject: { accountId: id, username: name, isOwn: false },
+          subject: { accountId: id, username: name, caller: undefined },
           // Log each export once. The page token of the next part carries the number of this log entry.
           entry:
             pageToken === '' ? tx.log(actor, { action: 'account.export', subjectId: id, subject: name }) : 0,
@@ -98,22 +88,22 @@ export class AccountFileStore implements AccountFiles {
     logged: number,
     actor?: Actor,
   ): Promise<FilePart> {
-    const { accountId, isOwn } = subject;
-    const query = ['account file', accountId, isOwn ? 1 : 0];
+    const { accountId, caller } = subject;
+    const query = ['account file', accountId, caller ? 1 : 0];
     const paging = new Paging(query, { pageSize: 0, pageToken }, shape);
     const [id, from, before, entry] = paging.position ?? ['', 0, 0, logged];
     if (actor && paging.position) await this.requireLogged(actor, accountId, entry);
-    const lines: string[] = paging.position ? [] : await this.lines.about(subject);
+    const lines = paging.position ? [] : toJson(await profileLines(this.core, subject));
     let size = lines.reduce((sum, line) => sum + line.length, 0);
     let position: { readonly id: string; readonly from: number } | undefined = { id, from };
     for (let looks = 0; position && looks < most && size < enough; looks += 1) {
       let found: readonly string[];
       if (position.from === 0) {
         const next = await this.conversationAfter(accountId, position.id);
-        found = next === undefined ? [] : await this.lines.conversation(subject, next);
+        found = next === undefined ? [] : toJson(await conversationLines(this.core, subject, next));
         position = next === undefined ? undefined : { id: next, from: 1 };
       } else {
-        const stretch = await this.lines.messages(subject, position.id, position.from, enough - size);
+        const stretch = await messageLines(this.core, subject, position, enough - size);
         found = stretch.lines;
         position = { id: position.id, from: stretch.next };
       }
@@ -132,25 +122,27 @@ export class AccountFileStore implements AccountFiles {
 
   /** Direct conversations come first, then groups, both ordered by id. */
   private async conversationAfter(accountId: string, id: string): Promise<string | undefined> {
-    const [direct, groups] = [tables.entry.range(accountId), tables.groupEntry.range(accountId)];
-    const isGroup = isGroupId(id);
-    const ranges = [
-      ...(isGroup
-        ? []
-        : [id === '' ? direct : { ...direct, start: keyAfter(tables.entry.key(accountId, id)) }]),
-      isGroup ? { ...groups, start: keyAfter(tables.groupEntry.key(accountId, id)) } : groups,
+    const [direct, groups] = [
+      tables.entry.range(accountId).first(1),
+      tables.groupEntry.range(accountId).first(1),
     ];
-    const { results } = await this.context.store.read(ranges.map((range) => ({ ...range, limit: 1 })));
-    const [next] = results.flat();
-    return next && String(decodeKey(next.key)[3]);
+    const ranges = isGroupId(id)
+      ? [groups.after(tables.groupEntry.at(accountId, id))]
+      : [direct.after(tables.entry.at(accountId, id)), groups];
+    const [next] = (await read(this.core.context.store, ranges)).flat();
+    return next?.parts[1];
   }
 
   /** Page tokens can be forged, so the token must refer to a log entry about this export by this actor. */
   private async requireLogged(actor: Actor, accountId: string, entry: number): Promise<void> {
-    const found = await readRow(this.context.store, tables.log.at(entry));
+    const found = await readRow(this.core.context.store, tables.log.at(entry));
     const { action, subjectId, actorId, by } = found?.record ?? {};
     const isActor = actor.kind === 'operator' ? by === 'operator' : actorId === actor.accountId;
     if (action !== 'account.export' || subjectId !== accountId || !isActor)
       throw new ChatError('PAGE_TOKEN_INVALID');
   }
+}
+
+function toJson(lines: readonly object[]): string[] {
+  return lines.map((line) => JSON.stringify(line));
 }

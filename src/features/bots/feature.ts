@@ -3,6 +3,7 @@ import { defineFeature } from '../define-feature.js';
 import { filesFeature } from '../files/feature.js';
 import { noticesFeature } from '../notices/feature.js';
 import { notificationsFeature } from '../notifications/feature.js';
+import { repliesInAccountFile } from './account-file.js';
 import { BotAuditLog } from './accounts/bot-audit-log.js';
 import { BotGuard } from './accounts/bot-guard.js';
 import { BotMembers } from './accounts/bot-members.js';
@@ -81,6 +82,7 @@ export const botsFeature = defineFeature({
       },
       jobs: [hookJob, stormJob],
       hooks: {
+        accountFile: repliesInAccountFile(ephemeral),
         onBotRequest: (botId) => botUse.note(botId),
         onConversation: () => botReads.refresh(),
         withheldRows: async (...block) => ephemeral.writtenSince(...block),

@@ -25,6 +25,11 @@ export const draftTables = {
       live: ({ parts: [, conversationId], record }) => draftEvent({ conversationId, ...record }),
       catchUp: false,
     },
+    accountExport: {
+      addsTo: 'conversation',
+      ownOnly: true,
+      fields: ({ record }) => ({ draft: record.text }),
+    },
   }),
   /** Written with every change to a draft. It stays when there are no drafts. */
   head: defineTable({

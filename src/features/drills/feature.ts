@@ -1,5 +1,6 @@
 import { defineFeature } from '../define-feature.js';
 import { notificationsFeature } from '../notifications/feature.js';
+import { drillsInAccountFile } from './account-file.js';
 import { createDrills } from './create-drills.js';
 import { forgetDrills } from './drill-rows.js';
 import { drillLines } from './export-lines.js';
@@ -16,7 +17,10 @@ export const drillsFeature = defineFeature({
     return {
       services: { drills },
       jobs: [...drills.jobs, drills.sender],
-      hooks: { forgetAccount: async (accountId) => forgetDrills(parts.context.store, accountId) },
+      hooks: {
+        accountFile: drillsInAccountFile(parts.context),
+        forgetAccount: async (accountId) => forgetDrills(parts.context.store, accountId),
+      },
     };
   },
 });

@@ -1,5 +1,6 @@
 import { defineFeature } from '../define-feature.js';
 import { filesFeature } from '../files/feature.js';
+import { emojiInAccountFile } from './account-file.js';
 import { EmojiStore } from './emoji-store.js';
 import { emojiLines } from './export-lines.js';
 import { emojiRoutes } from './routes.js';
@@ -12,7 +13,11 @@ export const emojiFeature = defineFeature({
   exportLines: [emojiLines],
   create(parts) {
     const emoji = new EmojiStore(parts);
-    const hooks = { keepsFile: emoji.keepsFile.bind(emoji), isShortcode: emoji.has.bind(emoji) };
+    const hooks = {
+      accountFile: emojiInAccountFile(parts.context),
+      keepsFile: emoji.keepsFile.bind(emoji),
+      isShortcode: emoji.has.bind(emoji),
+    };
     return { services: { emoji }, hooks };
   },
 });

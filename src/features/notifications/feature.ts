@@ -1,5 +1,6 @@
 import { clearRange } from '../../chat/store-access/clear-range.js';
 import { defineFeature } from '../define-feature.js';
+import { quietHoursInAccountFile } from './account-file.js';
 import { createNotifications } from './create-notifications.js';
 import type { MailOptions } from './email/mail-service.js';
 import { mailTables } from './email/mail-tables.js';
@@ -36,6 +37,7 @@ export const notificationsFeature = defineFeature({
       services: { ...services, pager, isPagingTurn, pushServices: options.push, mailOptions: options.mail },
       jobs: [pushJob, mailJob, notices],
       hooks: {
+        accountFile: quietHoursInAccountFile(context),
         async forgetAccount(accountId) {
           await endSubscriptions(context.store, accountId);
           await clearRange(context.store, mailTables.box.startingWith(accountId));

@@ -1,3 +1,4 @@
+import { isoTime } from '../../chat/context/iso-time.js';
 import { keyIn } from '../../chat/tables/partitions.js';
 import { defineRecord, kinds } from '../../chat/tables/record.js';
 import { defineTable } from '../../chat/tables/table.js';
@@ -18,6 +19,13 @@ export const reminderTables = {
       due: flag,
     }),
     sinceSchema: 6,
+    accountExport: {
+      position: 110,
+      ownOnly: true,
+      lines: ({ record: { conversationId, seq, remindTime } }) => [
+        { type: 'reminder', conversation_id: conversationId, seq, remind_time: isoTime(remindTime) },
+      ],
+    },
   }),
   /** Written with every change of the list. */
   head: defineTable({

@@ -18,6 +18,7 @@ export const savedTables = {
     key: keyIn.user<[conversationId: string, seq: number]>('k'),
     record: defineRecord<SavedRecord>('saved message', 1, { order: number, saveTime: number }),
     sinceSchema: 3,
+    accountExport: { addsTo: 'message', ownOnly: true, fields: () => ({ saved: true }) },
   }),
   /** Written with every change of the list. It stays when the list is empty. */
   head: defineTable({

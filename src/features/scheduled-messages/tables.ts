@@ -1,3 +1,4 @@
+import { isoTime } from '../../chat/context/iso-time.js';
 import type { Time } from '../../chat/context/types.js';
 import { keyIn } from '../../chat/tables/partitions.js';
 import { defineRecord, kinds } from '../../chat/tables/record.js';
@@ -37,6 +38,13 @@ export const scheduledTables = {
       ...{ refusal: text, knownSeq: maybe(number), ticket: text },
     }),
     sinceSchema: 5,
+    accountExport: {
+      position: 90,
+      ownOnly: true,
+      lines: ({ record: { conversationId, text, sendTime } }) => [
+        { type: 'scheduled', conversation_id: conversationId, text, send_time: isoTime(sendTime) },
+      ],
+    },
   }),
   /** Written with every change to the scheduled messages. It stays when there are none. */
   head: defineTable({

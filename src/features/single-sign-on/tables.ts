@@ -1,3 +1,4 @@
+import { isoTime } from '../../chat/context/iso-time.js';
 import type { ServiceRole, Time } from '../../chat/context/types.js';
 import { keyIn } from '../../chat/tables/partitions.js';
 import { defineRecord, kinds } from '../../chat/tables/record.js';
@@ -106,6 +107,12 @@ export const signInTables = {
       admitted: flag,
     }),
     sinceSchema: 3,
+    accountExport: {
+      position: 80,
+      lines: ({ record: { provider, issuer, label, createTime } }) => [
+        { type: 'sign_in', provider, issuer, label, create_time: isoTime(createTime) },
+      ],
+    },
   }),
   flow: defineTable({
     key: keyIn.signIn<[id: string]>('f'),

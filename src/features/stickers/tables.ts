@@ -1,4 +1,4 @@
-import { isAttachedFile } from '../../chat/tables/attached-file.js';
+import { accountFileFields, isAttachedFile, toFile } from '../../chat/tables/attached-file.js';
 import type { AttachedFile } from '../../chat/tables/attached-file.js';
 import { keyIn } from '../../chat/tables/partitions.js';
 import { defineRecord, kinds } from '../../chat/tables/record.js';
@@ -21,6 +21,10 @@ export const stickerTables = {
     key: keyIn.user<[fileId: string]>('j'),
     record: defineRecord<StickerRecord>('sticker', 1, { file: isAttachedFile, order: kinds.number }),
     sinceSchema: 6,
+    accountExport: {
+      position: 100,
+      lines: ({ record }) => [{ type: 'sticker', files: [accountFileFields(toFile(record.file))] }],
+    },
   }),
   /** Written with every change to the stickers. It stays when there are none. */
   head: defineTable({

@@ -1,5 +1,6 @@
 import { adminFeature } from '../admin/feature.js';
 import { defineFeature } from '../define-feature.js';
+import { teamsInAccountFile } from './account-file.js';
 import { teamField } from './export-lines.js';
 import { teamRoutes } from './routes.js';
 import { leaveTeams } from './team-members.js';
@@ -11,6 +12,9 @@ export const teamsFeature = defineFeature({
   exportLines: [teamField],
   create: (parts) => ({
     services: { teams: new TeamStore(parts) },
-    hooks: { forgetAccount: async (accountId) => leaveTeams(parts.context.store, accountId) },
+    hooks: {
+      accountFile: teamsInAccountFile(parts.context),
+      forgetAccount: async (accountId) => leaveTeams(parts.context.store, accountId),
+    },
   }),
 });

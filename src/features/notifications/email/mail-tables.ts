@@ -58,6 +58,10 @@ export const mailTables = {
       retryTime: number,
     }),
     sinceSchema: 3,
+    accountExport: {
+      position: 20,
+      lines: ({ record: { address } }) => (address === '' ? [] : [{ type: 'mail', address }]),
+    },
   }),
   code: defineTable({
     key: keyIn.push<[accountId: string]>('c'),

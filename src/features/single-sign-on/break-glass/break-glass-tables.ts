@@ -27,6 +27,10 @@ export const breakGlassTables = {
       sessionIds: listOf(text),
     }),
     sinceSchema: 6,
+    accountExport: {
+      position: 60,
+      lines: ({ record }) => (record.withdrawn ? [] : [{ type: 'break_glass' }]),
+    },
   }),
   refusal: defineTable({
     key: keyIn.service<[accountId: string, source: string]>('bgr'),

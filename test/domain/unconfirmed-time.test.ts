@@ -1,5 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { expect, it } from 'vitest';
+import { interactionTimers } from '../../src/features/bots/interactions/expiring-rows.js';
+import { interactionTables } from '../../src/features/bots/interactions/interaction-tables.js';
 import { FileCollector } from '../../src/features/files/file-collector.js';
 import { FileQuota } from '../../src/features/files/file-quota.js';
 import { operator } from '../testkit/domain/admin.js';
@@ -26,7 +28,16 @@ async function start() {
     await act();
     Object.assign(clock, { now: clock.now - year, confirmed: true });
   };
-  return { ...started, clock, files, confirmedNow, whileAhead, ann: await started.join('ann') };
+  const context = {
+    store: started.store,
+    now: () => clock.now,
+    elapsed: () => clock.elapsed,
+    confirmedNow,
+    logger: silentLogger,
+    hasher: plainHasher,
+    random: (count: number) => randomBytes(count),
+  };
+  return { ...started, context, clock, files, whileAhead, ann: await started.join('ann') };
 }
 
 it('refuses a session that seems expired, but keeps it', async () => {
@@ -76,16 +87,8 @@ it('gives up no scheduled message, and sends those that are due', async () => {
 });
 
 it('keeps a file that waits for its message', async () => {
-  const { chat, store, clock, ann, files, confirmedNow, whileAhead } = await start();
+  const { chat, store, context, clock, ann, files, whileAhead } = await start();
   await uploadTo(chat, ann);
-  const time = { now: () => clock.now, elapsed: () => clock.elapsed, confirmedNow };
-  const context = {
-    ...time,
-    store,
-    logger: silentLogger,
-    hasher: plainHasher,
-    random: (count: number) => randomBytes(count),
-  };
   const collector = new FileCollector(
     context,
     files.contents,
@@ -100,4 +103,15 @@ it('keeps a file that waits for its message', async () => {
   await whileAhead(async () => expect(await collect()).toBe(0));
   clock.now += year;
   expect(await collect()).toBe(1);
+});
+
+it('keeps the timer that deletes presses and ephemeral replies', async () => {
+  const { store, context, clock, ann, whileAhead } = await start();
+  const timers = interactionTimers({ context, isMyTurn: () => true });
+  await timers.setIfAbsent(clock.now + hour, ann.accountId);
+  await whileAhead(async () => timers.round());
+  expect(await store.count(interactionTables.timer.range())).toBe(1);
+  clock.now += hour;
+  await timers.round();
+  expect(await store.count(interactionTables.timer.range())).toBe(0);
 });

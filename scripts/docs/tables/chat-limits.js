@@ -80,6 +80,8 @@ const limits = {
   'src/server/slack/arguments.ts': [["JSON values in a request to Slack's API", 'maxJsonValues']],
   'src/features/bots/event-queue/event-queue.ts': [
     ['Unconfirmed events of a token in Socket Mode', 'maxUnconfirmed'],
+  ],
+  'src/features/bots/event-queue/read-event.ts': [
     ['Minutes that a command waits for Socket Mode', 'commandLifetime', 60_000],
   ],
   'src/features/bots/event-queue/held-events.ts': [

@@ -1,5 +1,4 @@
 import { newSessionToken } from '../../chat/auth/sessions/session-token.js';
-import { requireDeviceName } from '../../chat/auth/sessions/sessions.js';
 import type { Core } from '../../chat/chat-host.js';
 import type { Caller, Conversation } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
@@ -14,16 +13,7 @@ import { firstSchemaWith, requireSchema } from '../../chat/store-access/schema.j
 import { deleteRows, transact, tryTransact } from '../../chat/store-access/transaction.js';
 import type { RefOf } from '../../chat/tables/table.js';
 import { tables } from '../../chat/tables/tables.js';
-import { commandPattern, hookEvents } from '../../model/bots.js';
-import type {
-  Bot,
-  BotChange,
-  BotReach,
-  BotScope,
-  Hook,
-  HookSettings,
-  NewBotToken,
-} from '../../model/bots.js';
+import type { Bot, BotChange, Hook, HookSettings, NewBotToken } from '../../model/bots.js';
 import { botUsername, provideBot } from './accounts/bot-accounts.js';
 import { hookName, tokenName } from './accounts/bot-audit-log.js';
 import type { BotAuditLog, BotOwner } from './accounts/bot-audit-log.js';
@@ -31,10 +21,11 @@ import { noteMaker } from './accounts/bot-makers.js';
 import type { BotMembers } from './accounts/bot-members.js';
 import type { BotProfiles } from './accounts/bot-profile.js';
 import type { BotSharing } from './accounts/bot-sharing.js';
-import { tokenSession, urgentTokenSchema } from './accounts/bot-tokens.js';
+import { checkedToken, tokenSession } from './accounts/bot-tokens.js';
+import type { TokenRequest } from './accounts/bot-tokens.js';
 import { groupBots, hookView } from './accounts/group-bots.js';
-import { interactionTables } from './interactions/interaction-tables.js';
 import type { HookClient } from './outgoing-hooks/hook-client.js';
+import { checkedHook, freshHook } from './outgoing-hooks/new-hook.js';
 import { botReasons } from './reasons.js';
 import { botTables } from './tables.js';
 import type { HookRecord } from './tables.js';
@@ -42,23 +33,9 @@ import type { HookRecord } from './tables.js';
 export const maxTokens = 10;
 export const maxHooks = 50;
 
-/** A hook that has sent nothing yet, and has no trouble. */
-const freshHook = {
-  ...{ lastNumber: 0, queue: [], failTime: 0, retryTime: 0, problem: '', stopped: false },
-  ...{ botRun: 0, botTime: 0 },
-} as const;
-
 /** `name`: with or without the mark. */
 type BotRequest = { readonly conversationId: string; readonly name: string };
 type HookRequest = { readonly conversationId: string; readonly hookId: string };
-type TokenRequest = BotRequest & {
-  readonly scope: BotScope | undefined;
-  readonly reach?: BotReach | undefined;
-  readonly label: string;
-  readonly urgentAlerts?: boolean;
-  readonly urgent?: boolean;
-};
-
 type BotsDependencies = Pick<Core, 'context' | 'accesses' | 'sessions'> & {
   readonly hookClient: HookClient;
   readonly log: BotAuditLog;
@@ -164,35 +141,14 @@ export class Bots {
     await this.parts.botMembers.remove(caller, request.conversationId, bot);
   }
 
-  async createToken(caller: BotOwner, request: TokenRequest): Promise<NewBotToken> {
+  async createToken(caller: BotOwner, request: BotRequest & TokenRequest): Promise<NewBotToken> {
     assertNotSilenced(caller);
     const { store, now, random } = this.parts.context;
-    const { scope, label } = request;
     const { bot } = await this.own(caller, request);
-    if (scope === undefined) throw new ChatError(botReasons.BOT_SCOPE_MISSING);
-    // It could add and invite people, which a guest can't.
-    if (scope === 'manage') requireMember(caller);
-    requireDeviceName(label);
-    const urgent = request.urgent === true && scope !== 'read';
-    if (urgent) await requireSchema(store, urgentTokenSchema);
-    const urgentAlerts = urgent || (request.urgentAlerts === true && scope !== 'read');
-    if (urgentAlerts) await requireSchema(store, tables.escalation.sinceSchema);
-    const reachesAll = request.reach === 'all' && scope !== 'post';
-    if (reachesAll) {
-      requireMember(caller);
-      await requireSchema(store, firstSchemaWith.sharedBots);
-    }
+    const settings = await checkedToken(store, caller, request);
     if (bot.tokens.length >= maxTokens) throw new ChatError(botReasons.BOT_TOKENS_TOO_MANY);
     const { token, sessionId: id } = newSessionToken(bot.accountId, random);
-    const shown = {
-      id,
-      scope,
-      ...(reachesAll && { reach: 'all' as const }),
-      label,
-      createTime: now(),
-      ...(urgentAlerts && { urgentAlerts }),
-      ...(urgent && { urgent }),
-    };
+    const shown = { id, ...settings, createTime: now() };
     await Promise.all([
       this.parts.log.write(caller, 'token', request.conversationId, bot, tokenName(shown)),
       noteMaker(store, bot.accountId, { id, createTime: shown.createTime, makerId: caller.accountId }),
@@ -224,9 +180,7 @@ export class Bots {
     const { store, now, random } = this.parts.context;
     const { conversationId: groupId } = request;
     const { bot, access } = await this.own(caller, request);
-    const wish = this.checked(request);
-    if (wish.events.includes('buttons')) await requireSchema(store, interactionTables.press.sinceSchema);
-    if (wish.events.includes('escalations')) await requireSchema(store, tables.escalation.sinceSchema);
+    const wish = await checkedHook(store, this.parts.hookClient, request);
     const rows = await readRows(store, botTables.hook.range(groupId));
     if (rows.length >= maxHooks) throw new ChatError(botReasons.HOOKS_TOO_MANY);
     // A command is the id of its hook, so the check of the commit keeps it unique.
@@ -275,16 +229,6 @@ export class Bots {
         await this.parts.log.write(caller, action, conversationId, bot, hookName(hook));
     }
     return botTables.hook.at(conversationId, hookId);
-  }
-
-  private checked({ url, withBots, ...wish }: HookSettings): HookSettings {
-    const command = wish.command.replace(/^\//, '');
-    const events = hookEvents.filter((one) => wish.events.includes(one));
-    if ((wish.command === '') === (events.length === 0)) throw new ChatError(botReasons.HOOK_EVENTS_INVALID);
-    if (wish.command !== '' && !commandPattern.test(command))
-      throw new ChatError(botReasons.HOOK_COMMAND_INVALID);
-    if (!this.parts.hookClient.accepts(url)) throw new ChatError(botReasons.HOOK_URL_INVALID);
-    return { url, events, command, withBots: withBots && command === '' };
   }
 
   /** Ends the hooks and tokens of a bot. */

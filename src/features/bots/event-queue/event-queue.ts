@@ -1,6 +1,6 @@
 import type { Core } from '../../../chat/chat-host.js';
 import { reaches } from '../../../chat/context/reach.js';
-import type { Caller, Conversation, EventBody, Message } from '../../../chat/context/types.js';
+import type { Caller, EventBody } from '../../../chat/context/types.js';
 import { readEntryPages } from '../../../chat/membership/conversation-entries.js';
 import { callerProfile } from '../../../chat/people/account-lookup.js';
 import { optimistically } from '../../../chat/store-access/optimistic.js';
@@ -11,12 +11,13 @@ import type { RowOf } from '../../../chat/tables/table.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { ButtonPress } from '../../../model/content/interactions.js';
 import { ifMember } from '../accounts/if-member.js';
-import type { ButtonPresses } from '../interactions/button-presses.js';
 import { botEventTables } from './bot-event-tables.js';
 import type { BotEventRecord, EventCursorRecord, QueuedEventRecord } from './bot-event-tables.js';
 import { EventFinder, sinceOf } from './event-finder.js';
 import type { FinderDependencies } from './event-finder.js';
 import { HeldEvents } from './held-events.js';
+import { readEvent } from './read-event.js';
+import type { BotEvent, ReadEventDependencies } from './read-event.js';
 
 /** With this many unconfirmed events of a token, no more are queued. */
 export const maxUnconfirmed = 200;
@@ -25,19 +26,8 @@ const cursorsPerCommit = 200;
 /** Milliseconds after which any connection can take an unconfirmed event, unless its connection renews the lease. */
 const leaseTime = 5_000;
 const renewalAge = 1_000;
-/** Milliseconds after which nobody wants a command to be carried out any more. */
-export const commandLifetime = 600_000;
 
-export type QueueDependencies = FinderDependencies &
-  Pick<Core, 'accesses' | 'conversations'> & { readonly presses: ButtonPresses };
-
-/** `root`: of the thread. Only the press on an ephemeral reply has no `message`. */
-export type BotEvent = QueuedEventRecord & {
-  readonly conversation: Conversation;
-  readonly message: Message | undefined;
-  readonly root: Message | undefined;
-  readonly press: ButtonPress | undefined;
-};
+export type QueueDependencies = FinderDependencies & ReadEventDependencies & Pick<Core, 'accesses'>;
 
 type EventRow = RowOf<typeof botEventTables.event>;
 
@@ -151,28 +141,7 @@ export class EventQueue {
 
   /** What the bot may see of an event now. Undefined: nothing, or it was taken back. */
   async read(event: QueuedEventRecord): Promise<BotEvent | undefined> {
-    const { context, changes, conversations, presses } = this.parts;
-    const { conversationId, type } = event;
-    const get = async (seq = 0): Promise<Message | undefined> =>
-      seq === 0 ? undefined : (await ifMember(changes.get(this.bot, { conversationId, seqs: [seq] })))?.[0];
-    const conversation = await ifMember(conversations.get(this.bot, { conversationId }));
-    if (!conversation) return undefined;
-    const message = await get(event.seq);
-    if (type === 'press') {
-      const press = (await presses.list(this.bot)).find(({ id }) => id === event.id);
-      return press && { ...event, conversation, press, message, root: await get(press.threadSeq) };
-    }
-    if (!message || (message.deleted && type !== 'deleted')) return undefined;
-    const isVoid =
-      type === 'command' && (message.editTime !== undefined || context.now() - event.time > commandLifetime);
-    return {
-      ...event,
-      conversation,
-      type: isVoid ? 'message' : type,
-      message,
-      root: await get(message.threadSeq),
-      press: undefined,
-    };
+    return readEvent(this.parts, this.bot, event);
   }
 
   async confirm(events: readonly BotEventRecord[]): Promise<void> {

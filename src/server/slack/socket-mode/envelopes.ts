@@ -1,4 +1,4 @@
-import type { BotEvent } from '../../../features/bots/event-queue/event-queue.js';
+import type { BotEvent } from '../../../features/bots/event-queue/read-event.js';
 import type { Caller, Conversation, Message } from '../../../chat/context/types.js';
 import { commandIn } from '../../../features/bots/interactions/slash-commands.js';
 import type { Chat } from '../../../features/create-chat.js';

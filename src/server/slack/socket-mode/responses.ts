@@ -1,4 +1,4 @@
-import type { BotEvent } from '../../../features/bots/event-queue/event-queue.js';
+import type { BotEvent } from '../../../features/bots/event-queue/read-event.js';
 import { replyId } from '../../../features/bots/interactions/ephemeral-replies.js';
 import type { Caller } from '../../../chat/context/types.js';
 import { isRefusal } from '../../../chat/errors/chat-error.js';

@@ -22,7 +22,7 @@ export const urgentMutants: readonly Mutant[] = [
     does: 'does not load the open escalations when it becomes the leader',
     breaks: ['G14'],
     faults: ['crash', 'handover'],
-    edits: [{ file: 'features/escalation/escalations.js', find: 'rows.flat()', replace: '[]' }],
+    edits: [{ file: 'features/escalation/escalations.js', find: '.flat()', replace: '.slice(0, 0)' }],
   },
   {
     name: 'attempt-without-id',

@@ -39,7 +39,7 @@ export const layers = {
     ['event-queue'],
     ['outgoing-hooks'],
     ['bot-administration.ts', 'bots.ts'],
-    ['admin-routes.ts', 'bot-routes.ts', 'export-lines.ts', 'interaction-routes.ts'],
+    ['account-file.ts', 'admin-routes.ts', 'bot-routes.ts', 'export-lines.ts', 'interaction-routes.ts'],
     ['feature.ts'],
   ],
   'src/chat/commits': [['messages'], ['direct', 'threads'], ['groups']],

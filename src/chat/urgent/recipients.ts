@@ -53,7 +53,7 @@ export async function membersNumbered(
     store,
     numbers.map((number) => tables.person.at(groupId, number)),
   );
-  const people = rows.flatMap((row) => row?.record.username || []);
+  const people = rows.flatMap((row) => (row ? row.record.username || [] : []));
   const wanted = new Set(numbers);
   return (await membersNamed(store, groupId, people)).filter(({ number }) => wanted.has(number));
 }

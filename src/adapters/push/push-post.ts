@@ -3,8 +3,11 @@ import { Agent as HttpAgent, request as httpRequest } from 'node:http';
 import type { IncomingMessage } from 'node:http';
 import { Agent as HttpsAgent, request as httpsRequest } from 'node:https';
 import { encrypt } from 'http_ece';
-import type { PushKeyPair, PushMessage } from '../../features/notifications/push/push-service.js';
-import type { PushSubscription } from '../../features/notifications/push/push.js';
+import type {
+  PushKeyPair,
+  PushMessage,
+  PushSubscription,
+} from '../../features/notifications/push/push-service.js';
 import { AddressRules } from '../outbound-http/address-rules.js';
 import { ForbiddenAddress, allowedLookup } from '../outbound-http/allowed-lookup.js';
 import { retryAfter } from '../outbound-http/retry-after.js';

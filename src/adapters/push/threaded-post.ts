@@ -1,6 +1,9 @@
 import { Worker } from 'node:worker_threads';
-import type { PushKeyPair, PushMessage } from '../../features/notifications/push/push-service.js';
-import type { PushSubscription } from '../../features/notifications/push/push.js';
+import type {
+  PushKeyPair,
+  PushMessage,
+  PushSubscription,
+} from '../../features/notifications/push/push-service.js';
 import { packagePath } from '../../platform/package-path.js';
 import type { PostOptions, PushResponse, PushPoster } from './push-post.js';
 

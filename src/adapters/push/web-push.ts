@@ -4,8 +4,8 @@ import type {
   PushMessage,
   PushOutcome,
   PushServices,
+  PushSubscription,
 } from '../../features/notifications/push/push-service.js';
-import type { PushSubscription } from '../../features/notifications/push/push.js';
 import { AddressRules } from '../outbound-http/address-rules.js';
 import { isPublicContact } from './contact.js';
 import type { PushPoster } from './push-post.js';

@@ -5,7 +5,6 @@ import { exchangeReasons } from './exchange-reasons.js';
 import { fileReasons } from './file-reasons.js';
 import { groupReasons } from './group-reasons.js';
 import { interactionReasons } from './interaction-reasons.js';
-import { mailReasons } from './mail-reasons.js';
 import { profileReasons } from './profile-reasons.js';
 import { scheduledReasons } from './scheduled-reasons.js';
 import { secondFactorReasons } from './second-factor-reasons.js';
@@ -208,7 +207,6 @@ export const reasons = {
   ...changeReasons,
   ...fileReasons,
   ...serviceReasons,
-  ...mailReasons,
   ...signInReasons,
   ...secondFactorReasons,
   ...botReasons,

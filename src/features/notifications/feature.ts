@@ -1,17 +1,24 @@
 import { clearRange } from '../../chat/store-access/clear-range.js';
 import { defineFeature } from '../define-feature.js';
 import { quietHoursInAccountFile } from './account-file.js';
-import { createNotifications } from './create-notifications.js';
+import { DigestMaker } from './email/digest-maker.js';
+import { MailJob } from './email/mail-job.js';
 import type { MailOptions } from './email/mail-service.js';
+import { MailStore } from './email/mail-store.js';
 import { mailTables } from './email/mail-tables.js';
 import { mailField, quietField } from './export-lines.js';
 import { mailRoutes } from './mail-routes.js';
+import { NewDeviceNotices } from './new-device-notices.js';
 import { Pager } from './pager.js';
 import { pushRoutes } from './push-routes.js';
+import { AlertMaker } from './push/alert-maker.js';
+import { DevicePush } from './push/device-push.js';
+import { PushJob } from './push/push-job.js';
 import type { PushServices } from './push/push-service.js';
-import { endSubscriptions } from './push/push-store.js';
+import { PushStore, endSubscriptions } from './push/push-store.js';
 import { pushTables } from './push/push-tables.js';
 import { quietHoursRoutes } from './quiet-hours-routes.js';
+import { QuietStore } from './quiet-hours/quiet-store.js';
 import { quietTables } from './quiet-hours/quiet-tables.js';
 
 type NotificationsFeatureOptions = {
@@ -28,14 +35,30 @@ export const notificationsFeature = defineFeature({
   routes: [...mailRoutes, ...pushRoutes, ...quietHoursRoutes],
   exportLines: [mailField, quietField],
   create(parts, options: NotificationsFeatureOptions) {
-    const { notices, pushJob, mailJob, ...services } = createNotifications(parts, options.push, options.mail);
-    const { context, live, isMyTurn } = parts;
-    const pager = new Pager({ context, live, devicePush: services.devicePush, mail: options.mail });
-    /** Whether this node pages people: as the leader's node, or in its place. */
-    const isPagingTurn = (): boolean => isMyTurn() || options.standsIn?.() === true;
+    const { context, isMyTurn } = parts;
+    const { push: pushServices, mail: mailOptions } = options;
+    const push = new PushStore(context, pushServices);
+    const devicePush = new DevicePush(context, push, pushServices);
+    const newDevices = new NewDeviceNotices(context, devicePush, mailOptions);
+    const isInUse = (accountId: string): boolean => parts.live.isInUse(accountId);
     return {
-      services: { ...services, pager, isPagingTurn, pushServices: options.push, mailOptions: options.mail },
-      jobs: [pushJob, mailJob, notices],
+      services: {
+        push,
+        devicePush,
+        mail: new MailStore(context, mailOptions?.service),
+        quiet: new QuietStore(context),
+        pager: new Pager({ ...parts, devicePush, pushServices, mailOptions }),
+        /** Whether this node pages people: as the leader's node, or in its place. */
+        isPagingTurn: (): boolean => isMyTurn() || options.standsIn?.() === true,
+        pushServices,
+        mailOptions,
+      },
+      jobs: [
+        pushServices && new PushJob({ ...parts, push, pushServices, alerts: new AlertMaker(parts) }),
+        mailOptions &&
+          new MailJob({ ...mailOptions, context, isMyTurn, isInUse, digests: new DigestMaker(parts) }),
+        newDevices,
+      ],
       hooks: {
         accountFile: quietHoursInAccountFile(context),
         async forgetAccount(accountId) {
@@ -43,7 +66,7 @@ export const notificationsFeature = defineFeature({
           await clearRange(context.store, mailTables.box.startingWith(accountId));
           await clearRange(context.store, mailTables.code.startingWith(accountId));
         },
-        onNewDevice: (opened) => notices.tell(opened),
+        onNewDevice: (opened) => newDevices.tell(opened),
       },
     };
   },

@@ -1,12 +1,11 @@
 import { AdminService } from '../../api/holdfast/v1/admin_pb.js';
 import { MailLanguage, MailService } from '../../api/holdfast/v1/mail_pb.js';
 import { admin, session } from '../../server/auth/policies.js';
-import { encodeMail } from '../../server/codec/encode-mail.js';
 import { unary } from '../../server/rpc/route.js';
 import type { Routes } from '../../server/rpc/route.js';
-import type { Mail } from './email/mail.js';
+import type { MailState, MailStore } from './email/mail-store.js';
 
-export const mailRoutes: Routes<{ readonly mail: Mail }> = [
+export const mailRoutes: Routes<{ readonly mail: MailStore }> = [
   unary(AdminService.method.sendTestMail, 'long', admin, async (call, { address }, actor) => {
     // Refuses everybody but administrators.
     await call.chat.settings.get(actor);
@@ -40,3 +39,7 @@ export const mailRoutes: Routes<{ readonly mail: Mail }> = [
     return {};
   }),
 ];
+
+function encodeMail({ available, address, withText, unconfirmed, refused }: MailState) {
+  return { available, address, withText, unconfirmedAddress: unconfirmed, refused };
+}

@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { PushPayload } from '../../model/push-payload.js';
 import type { NewDevice } from '../../chat/auth/sessions/session-opening.js';
 import type { ChatContext } from '../../chat/context/chat-context.js';
+import { readRow } from '../../chat/store-access/read-rows.js';
 import { tables } from '../../chat/tables/tables.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
-import { mailTables } from './email/mail-tables.js';
+import type { PushPayload } from '../../model/push-payload.js';
 import { newDeviceEmail } from './email/email-templates.js';
-import type { MailService } from './email/mail-service.js';
+import type { MailOptions } from './email/mail-service.js';
+import { readMailBox } from './email/mail-store.js';
 import type { DevicePush } from './push/device-push.js';
 
 /** Milliseconds before each further attempt to tell somebody. */
@@ -16,12 +16,6 @@ const lifetime = 7 * 24 * 3_600;
 /** Notices that wait at the same time. Beyond, only open clients are told. */
 const mostWaiting = 1_000;
 
-export type NewDeviceNoticesDependencies = {
-  readonly context: ChatContext;
-  readonly push: DevicePush;
-  readonly mail: { readonly service: MailService; readonly pages: () => readonly string[] } | undefined;
-};
-
 /**
  * Tells an account's owner by push and by mail that somebody has logged in on a new device. Open clients learn of it from
  * the event stream, and later ones from their list of sessions. So a notice is only kept in memory, and lost with its node.
@@ -30,7 +24,11 @@ export class NewDeviceNotices {
   private readonly stopping = new AbortController();
   private readonly running = new Set<Promise<void>>();
 
-  constructor(private readonly parts: NewDeviceNoticesDependencies) {}
+  constructor(
+    private readonly context: ChatContext,
+    private readonly devicePush: DevicePush,
+    private readonly mailOptions: MailOptions | undefined,
+  ) {}
 
   /** Returns at once. */
   tell(opened: NewDevice): void {
@@ -38,7 +36,7 @@ export class NewDeviceNotices {
     for (const work of [this.push(opened), this.mail(opened)]) {
       const done = work.catch((error: unknown) => {
         if (!this.stopping.signal.aborted)
-          this.parts.context.logger.warn({ err: error }, 'an account was not told of a new device');
+          this.context.logger.warn({ err: error }, 'an account was not told of a new device');
       });
       this.running.add(done);
       void done.then(() => this.running.delete(done));
@@ -52,9 +50,9 @@ export class NewDeviceNotices {
   }
 
   private async push({ accountId, sessionId }: NewDevice): Promise<void> {
-    const { push } = this.parts;
+    const { devicePush } = this;
     await Promise.all(
-      (await push.devices(accountId)).map(async (to) =>
+      (await devicePush.devices(accountId)).map(async (to) =>
         this.repeat(async () => {
           const session = await this.read(accountId, sessionId);
           if (!session?.isNew) return true;
@@ -64,18 +62,18 @@ export class NewDeviceNotices {
             seq: createTime,
             device: { name: deviceName, address },
           };
-          return typeof (await push.send(to, payload, { urgent: true, lifetime })) === 'string';
+          return typeof (await devicePush.send(to, payload, { urgent: true, lifetime })) === 'string';
         }),
       ),
     );
   }
 
   private async mail({ accountId, username, sessionId }: NewDevice): Promise<void> {
-    const { mail, context } = this.parts;
+    const mail = this.mailOptions;
     if (!mail) return;
     await this.repeat(async () => {
-      const box = (await readRecord(context.store, mailTables.box.key(accountId), mailTables.box))?.record;
-      const session = box && box.address !== '' ? await this.read(accountId, sessionId) : undefined;
+      const box = await readMailBox(this.context.store, accountId);
+      const session = box && (await this.read(accountId, sessionId));
       if (!box || !session?.isNew) return true;
       const { result } = await mail.service.send(
         newDeviceEmail({ username, ...session }, { ...box, id: sessionId.slice(0, 32) }, mail.pages()),
@@ -95,7 +93,6 @@ export class NewDeviceNotices {
 
   /** Undefined if the session has ended meanwhile. */
   private async read(accountId: string, sessionId: string) {
-    const key = tables.session.key(accountId, sessionId);
-    return (await readRecord(this.parts.context.store, key, tables.session))?.record;
+    return (await readRow(this.context.store, tables.session.at(accountId, sessionId)))?.record;
   }
 }

@@ -1,15 +1,15 @@
 import { createHash } from 'node:crypto';
+import type { Core } from '../../chat/chat-host.js';
+import { lruCache } from '../../chat/concurrency/lru-cache.js';
+import { Semaphore } from '../../chat/concurrency/semaphore.js';
 import type { DeliveryMethod, DeliveryResult } from '../../model/content/urgent-timeline.js';
 import type { PushPayload } from '../../model/push-payload.js';
 import { withReadBarrier } from '../../storage/kv/read-barrier.js';
-import { lruCache } from '../../chat/concurrency/lru-cache.js';
-import { Semaphore } from '../../chat/concurrency/semaphore.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
-import type { PresenceTracker } from '../../chat/presence/presence-tracker.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
-import { mailTables } from './email/mail-tables.js';
-import type { Email, MailService } from './email/mail-service.js';
+import type { Email, MailOptions } from './email/mail-service.js';
+import { readMailBox } from './email/mail-store.js';
+import type { MailBoxRecord } from './email/mail-tables.js';
 import type { DevicePush, PushDevice } from './push/device-push.js';
+import type { PushServices } from './push/push-service.js';
 
 /** Requests of one round to one service at a time, so that a large round queues no other behind it. */
 const maxPushes = 64;
@@ -18,7 +18,6 @@ const maxEmails = 3;
 /** Milliseconds before each retry of a method. After the last retry, the method is given up. */
 export const retryDelays: readonly number[] = [1_000, 2_000, 4_000, 8_000, 15_000, 30_000, 60_000, 120_000];
 
-export type MailBox = ReturnType<typeof mailTables.box.decode>;
 export type PageResult = {
   readonly accountId: string;
   readonly method: DeliveryMethod;
@@ -51,14 +50,13 @@ export type PushContent = {
 /** Called when it is the person's turn. Undefined: the email is no longer needed. */
 export type EmailContent = (
   accountId: string,
-  to: MailBox & { readonly id: string },
+  to: MailBoxRecord & { readonly id: string },
 ) => Promise<Email | undefined>;
 
-type Dependencies = {
-  readonly context: ChatContext;
-  readonly live: Pick<PresenceTracker, 'connected'>;
+type Dependencies = Pick<Core, 'context' | 'live'> & {
   readonly devicePush: DevicePush;
-  readonly mail: { readonly service: MailService } | undefined;
+  readonly pushServices: PushServices | undefined;
+  readonly mailOptions: MailOptions | undefined;
 };
 
 /** Pages people by one method at a time. Methods return false if something needs a retry, and throw only if the store fails. */
@@ -126,25 +124,43 @@ export class Pager {
     );
   }
 
+  /**
+   * Takes a notification off these people's devices, except browsers that punish a push which shows nothing. `id`: the same
+   * for each retry.
+   */
+  async silence(
+    id: string,
+    accountIds: readonly string[],
+    payload: PushPayload,
+    lifetime: number,
+  ): Promise<boolean> {
+    return this.push(
+      { id, accountIds, mayRing: () => Promise.resolve(true), onResult: () => undefined },
+      {
+        lifetime,
+        payload: () => Promise.resolve(payload),
+        only: ({ endpoint }) => this.parts.pushServices?.mayWithdraw(endpoint) === true,
+      },
+    );
+  }
+
   async email(round: PageRound, content: EmailContent, signal: AbortSignal): Promise<boolean> {
-    const { context, mail } = this.parts;
+    const { context, mailOptions } = this.parts;
     const slots = new Semaphore(maxEmails);
     const resultOf = async (accountId: string): Promise<DeliveryResult | undefined> => {
-      if (!mail) return 'noMailServer';
+      if (!mailOptions) return 'noMailServer';
       if (!(await round.mayRing(accountId))) return 'quietHours';
-      const readBox = async (): Promise<MailBox | undefined> =>
-        (await readRecord(context.store, mailTables.box.key(accountId), mailTables.box))?.record;
-      if (!(await readBox())?.address) return 'noAddress';
+      if (!(await readMailBox(context.store, accountId))) return 'noAddress';
       if (round.muted?.has(accountId)) return 'accepted';
       const name = `${round.id} ${accountId}`;
       const send = async (): Promise<DeliveryResult | undefined> => {
         // An email can queue for minutes.
-        const box = await readBox();
-        if (!box?.address) return 'noAddress';
+        const box = await readMailBox(context.store, accountId);
+        if (!box) return 'noAddress';
         const id = createHash('sha256').update(name).digest('hex').slice(0, 32);
         const email = await content(accountId, { ...box, id });
         if (!email) return undefined;
-        const { result } = await mail.service.send(email);
+        const { result } = await mailOptions.service.send(email);
         return result === 'accepted' || result === 'refused' ? result : 'failed';
       };
       return this.once(name, async () =>

@@ -2,13 +2,13 @@ import { PushService } from '../../api/holdfast/v1/push_pb.js';
 import { session } from '../../server/auth/policies.js';
 import { unary } from '../../server/rpc/route.js';
 import type { Routes } from '../../server/rpc/route.js';
-import type { Push } from './push/push.js';
+import type { PushStore } from './push/push-store.js';
 
 const { method } = PushService;
 
 const none = new Uint8Array();
 
-export const pushRoutes: Routes<{ readonly push: Push }> = [
+export const pushRoutes: Routes<{ readonly push: PushStore }> = [
   unary(method.getPush, 'read', { ...session, breakGlass: true }, async (call, _, caller) => {
     const { publicKey, subscription } = await call.chat.push.state(caller);
     if (!subscription) return { publicKey: copyOf(publicKey) };

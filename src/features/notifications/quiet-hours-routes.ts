@@ -1,15 +1,16 @@
-import { timestampMs } from '@bufbuild/protobuf/wkt';
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import { timestampFromMs, timestampMs } from '@bufbuild/protobuf/wkt';
 import { QuietService } from '../../api/holdfast/v1/quiet_pb.js';
-import type { QuietWeek } from '../../api/holdfast/v1/quiet_pb.js';
+import type { QuietHoursSchema, QuietWeek } from '../../api/holdfast/v1/quiet_pb.js';
+import type { QuietHours, QuietPeriod, WeeklyHours } from '../../model/quiet-hours.js';
 import { session } from '../../server/auth/policies.js';
-import { encodeQuietHours } from '../../server/codec/encode-quiet.js';
 import { unary } from '../../server/rpc/route.js';
 import type { Routes } from '../../server/rpc/route.js';
-import type { Quiet } from './quiet-hours/quiet.js';
+import type { QuietStore } from './quiet-hours/quiet-store.js';
 
 const { method } = QuietService;
 
-export const quietHoursRoutes: Routes<{ readonly quiet: Quiet }> = [
+export const quietHoursRoutes: Routes<{ readonly quiet: QuietStore }> = [
   unary(method.getQuietHours, 'read', { ...session, breakGlass: true }, async (call, _, caller) => {
     return { quietHours: encodeQuietHours(await call.chat.quiet.get(caller)) };
   }),
@@ -37,4 +38,28 @@ export const quietHoursRoutes: Routes<{ readonly quiet: Quiet }> = [
 
 function hoursOf({ hours }: QuietWeek) {
   return hours.map(({ days, startMinute: start, endMinute: end }) => ({ days, start, end }));
+}
+
+function encodeQuietHours(quiet: QuietHours): MessageInitShape<typeof QuietHoursSchema> {
+  const { timeZone, hours, until, periods, people, words, mentions, conversations } = quiet;
+  return {
+    ...{ timeZone, week: weekOf(hours), periods: periods.map(periodOf) },
+    ...(until !== undefined && { quietUntil: timestampFromMs(until) }),
+    ...{ people: people.map((person) => ({ ...person })), words: [...words], mentions },
+    ...(quiet.urgent !== undefined && { urgent: quiet.urgent }),
+    conversations: conversations.map((one) => {
+      const { conversationId } = one;
+      return { conversationId, week: weekOf(one.hours), periods: one.periods.map(periodOf) };
+    }),
+  };
+}
+
+function weekOf(hours: readonly WeeklyHours[]) {
+  return {
+    hours: hours.map(({ days, start, end }) => ({ days: [...days], startMinute: start, endMinute: end })),
+  };
+}
+
+function periodOf({ start, end }: QuietPeriod) {
+  return { start: timestampFromMs(start), end: timestampFromMs(end) };
 }

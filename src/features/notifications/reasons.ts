@@ -22,6 +22,10 @@ export const notificationReasons = defineReasons({
     'INVALID_ARGUMENT',
     'This code is wrong or no longer valid: enter the last one that you were sent, or ask for another one.',
   ],
+  MAIL_CODES_TOO_MANY: [
+    'RESOURCE_EXHAUSTED',
+    'Too many codes were sent: use the last one, or try again tomorrow.',
+  ],
   PUSH_OFF: [
     'FAILED_PRECONDITION',
     'This server sends no notifications to devices: ask its administrator to turn them on.',

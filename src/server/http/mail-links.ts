@@ -5,7 +5,7 @@ import { serverMessages } from '../../model/i18n/server-messages.js';
 import type { ServerContext } from '../rpc/request-context.js';
 import { sendPlainPage } from './plain-page.js';
 
-/** Followed by a language and what `Mail.stop` takes. */
+/** Followed by a language and what `MailStore.stop` takes. */
 export const mailPath = '/mail/';
 
 /**

@@ -1,5 +1,5 @@
-import { countedUnread, notificationLevel } from '../../../model/notification-level.js';
 import type { Conversation, NotificationLevel, Time } from '../../../chat/context/types.js';
+import { countedUnread, notificationLevel } from '../../../model/notification-level.js';
 
 /** A message as the rules of notifications see it, for one member. */
 export type Heard = {

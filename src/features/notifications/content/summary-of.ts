@@ -1,8 +1,8 @@
-import { replacesText } from '../../../model/content/fallback.js';
+import type { Message } from '../../../chat/context/types.js';
 import type { ContentSummary } from '../../../model/content/content-summary.js';
+import { replacesText } from '../../../model/content/fallback.js';
 import { soleKind } from '../../../model/content/sole-kind.js';
 import { isTakenFrom } from '../../../model/threads.js';
-import type { Message } from '../../../chat/context/types.js';
 import { withTitle } from './with-title.js';
 
 /** Undefined for an ordinary message, and for a file with a title. `wordsOf`: shortens a text, without its markup. */

@@ -1,30 +1,23 @@
+import { decodeBlocked } from '../../../chat/blocking/ignored-senders.js';
+import type { Core } from '../../../chat/chat-host.js';
+import type { Conversation, Message, Time } from '../../../chat/context/types.js';
+import { conversationPages } from '../../../chat/conversations/conversation-pages.js';
+import { isRefusal } from '../../../chat/errors/chat-error.js';
+import type { KeywordMatcher } from '../../../chat/keywords/keyword-matcher.js';
+import { decodeKeywords } from '../../../chat/keywords/keyword-store.js';
+import { mentionsMember } from '../../../chat/message-log/mention-rows.js';
+import { read } from '../../../chat/store-access/read-rows.js';
+import { tables } from '../../../chat/tables/tables.js';
 import { firstWords } from '../../../model/markup/plain-text.js';
 import { notificationLevel } from '../../../model/notification-level.js';
 import { quietEnd } from '../../../model/quiet-end.js';
 import { quietEffect } from '../../../model/quiet-hours.js';
-import { decodeKey } from '../../../storage/kv/key-codec.js';
-import { decodeBlocked } from '../../../chat/blocking/ignored-senders.js';
-import type { ChatContext } from '../../../chat/context/chat-context.js';
-import type { Conversation, Message, Time } from '../../../chat/context/types.js';
-import type { ConversationStore } from '../../../chat/conversations/conversation-store.js';
-import { isRefusal } from '../../../chat/errors/chat-error.js';
-import type { KeywordMatcher } from '../../../chat/keywords/keyword-matcher.js';
-import { decodeKeywords } from '../../../chat/keywords/keyword-store.js';
-import type { Accesses } from '../../../chat/membership/access.js';
-import { mentionsMember } from '../../../chat/message-log/mention-rows.js';
-import type { MessageViews } from '../../../chat/message-views/message-views.js';
-import type { ProfileStore } from '../../../chat/people/profile-store.js';
-import { neverQuiet, quietTables } from '../quiet-hours/quiet-tables.js';
-import { storedRecord } from '../../../chat/store-access/optimistic.js';
-import { mentionRange } from '../../../chat/tables/key-ranges.js';
-import type { Threads } from '../../../chat/threads/threads.js';
-import { conversationPages } from '../../../chat/conversations/conversation-pages.js';
-import { tables } from '../../../chat/tables/tables.js';
 import { countedWithThreads, shouldNotify } from '../content/reply-alerts.js';
 import { senderName } from '../content/sender-name.js';
 import { summaryOf } from '../content/summary-of.js';
 import { withTitle } from '../content/with-title.js';
 import { quietRules } from '../quiet-hours/quiet-periods.js';
+import { neverQuiet, quietTables } from '../quiet-hours/quiet-tables.js';
 import type { Unread } from './email-templates.js';
 
 /** Number of conversations that a letter names. */
@@ -51,12 +44,10 @@ const nothing: DigestContent = { listed: [], others: 0 };
  */
 export class DigestMaker {
   constructor(
-    private readonly context: Pick<ChatContext, 'store' | 'now'>,
-    private readonly accesses: Pick<Accesses, 'requests' | 'decode'>,
-    private readonly conversations: Pick<ConversationStore, 'list'>,
-    private readonly views: Pick<MessageViews, 'read'>,
-    private readonly profiles: Pick<ProfileStore, 'get'>,
-    private readonly threads: Pick<Threads, 'get'>,
+    private readonly core: Pick<
+      Core,
+      'context' | 'accesses' | 'conversations' | 'views' | 'profiles' | 'threads'
+    >,
   ) {}
 
   /**
@@ -64,7 +55,7 @@ export class DigestMaker {
    * the letter follows when they are over.
    */
   async since(accountId: string, away: Time, withText: boolean): Promise<DigestContent> {
-    const { now } = this.context;
+    const { now } = this.core.context;
     const { blocked, keywords, rules, username } = await this.wishesOf(accountId);
     const mayCome = rules.mentions || [rules.people, rules.words, rules.conversations].some(isFilled);
     if (quietEnd(rules, now()) !== undefined && !mayCome) return nothing;
@@ -74,7 +65,7 @@ export class DigestMaker {
     const listed: Unread[] = [];
     let others = 0;
     let isDue = false;
-    for await (const page of conversationPages(this.conversations, { accountId, sessionId: '' })) {
+    for await (const page of conversationPages(this.core.conversations, { accountId, sessionId: '' })) {
       for (const conversation of page) {
         // An edit can add a mention, and does not move its conversation up the list.
         const isOld = (conversation.lastMessage?.createTime ?? Infinity) <= away;
@@ -95,20 +86,18 @@ export class DigestMaker {
 
   /** Whom the person blocks, the keywords, and the quiet hours now. */
   private async wishesOf(accountId: string) {
-    const { store, now } = this.context;
-    const own = [
-      { key: quietTables.quiet.key(accountId) },
-      { key: tables.profile.key(accountId) },
-      { key: tables.keywords.key(accountId) },
-    ];
-    const [blocks, quiet, profile, keywords] = (await store.read([tables.block.range(accountId), ...own]))
-      .results;
-    const record = storedRecord(quiet?.[0], quietTables.quiet)?.record ?? neverQuiet;
+    const { store, now } = this.core.context;
+    const [blocks, quiet, profile, keywords] = await read(store, [
+      tables.block.range(accountId),
+      quietTables.quiet.at(accountId),
+      tables.profile.at(accountId),
+      tables.keywords.at(accountId),
+    ]);
     return {
       blocked: decodeBlocked(blocks),
-      keywords: decodeKeywords(keywords?.[0]),
-      rules: quietRules(record, now(), now()),
-      username: storedRecord(profile?.[0], tables.profile)?.record.username ?? '',
+      keywords: decodeKeywords(keywords),
+      rules: quietRules(quiet?.record ?? neverQuiet, now(), now()),
+      username: profile?.record.username ?? '',
     };
   }
 
@@ -123,7 +112,7 @@ export class DigestMaker {
     { blocked, keywords, isLoud }: Filters,
   ): Promise<{ readonly last: Message; readonly isLoud: boolean } | undefined> {
     const { id, readSeq } = conversation;
-    const level = notificationLevel(conversation, this.context.now());
+    const level = notificationLevel(conversation, this.core.context.now());
     let last: Message | undefined;
     for await (const messages of this.changed(accountId, conversation, away)) {
       const threads = await this.threadsOf(accountId, id, messages);
@@ -149,12 +138,12 @@ export class DigestMaker {
   private async *changed(accountId: string, conversation: Conversation, away: Time) {
     const { id, headSeq, readSeq, group } = conversation;
     const news = group?.threadCounts?.news;
-    const read = async (seqs: readonly number[]) => (await this.views.read(accountId, id, seqs)) ?? [];
+    const view = async (seqs: readonly number[]) => (await this.core.views.read(accountId, id, seqs)) ?? [];
     const first = Math.max(news?.threadCount ? 0 : readSeq, headSeq - mostRead);
     let to = headSeq;
     while (to > first) {
       const seqs = Array.from({ length: Math.min(together, to - first) }, (_, i) => to - i);
-      const messages = await read(seqs);
+      const messages = await view(seqs);
       const old = messages.find(({ createTime }) => createTime <= away);
       to = old?.seq ?? to - seqs.length;
       yield messages.filter(({ seq }) => seq > to);
@@ -163,7 +152,7 @@ export class DigestMaker {
     if (!hasMentions(conversation)) return;
     const called = await this.mentionsIn(accountId, id, (news?.mentionCount ? 0 : readSeq) + 1, to + 1);
     for (let at = 0; at < called.length; at += together) {
-      const messages = await read(called.slice(at, at + together));
+      const messages = await view(called.slice(at, at + together));
       yield messages.filter(({ createTime, editTime = createTime }) => editTime > away);
     }
   }
@@ -171,25 +160,22 @@ export class DigestMaker {
   /** Numbers of the last messages with from <= seq < to that mention the person or everybody, the newest first. */
   private async mentionsIn(accountId: string, id: string, from: number, to: number): Promise<number[]> {
     if (from >= to) return [];
-    const { store } = this.context;
-    const about = await store.read(await this.accesses.requests(accountId, id));
-    const access = this.accesses.decode(accountId, id, about.results);
+    const { access } = await this.core.accesses.find(accountId, id);
     if (!access) return [];
-    const { results } = await store.read(
-      [access.self, 0].map((one) => ({ ...mentionRange(id, one, from, to), limit: mostRead, reverse: true })),
+    const ranges = [access.self, 0].map((one) =>
+      tables.mention.between([id, one, from], [id, one, to]).last(mostRead),
     );
-    const own = results
-      .flat()
-      .filter(({ value }) => mentionsMember(tables.mention.decode(value), access.self));
-    const seqs = new Set(own.map(({ key }) => decodeKey(key)[4] as number));
+    const rows = (await read(this.core.context.store, ranges)).flat();
+    const own = rows.filter(({ record }) => mentionsMember(record, access.self));
+    const seqs = new Set(own.map(({ parts: [, , seq] }) => seq));
     return [...seqs].sort((a, b) => b - a);
   }
 
   /** The threads in which these messages are answers, by their roots. */
   private async threadsOf(accountId: string, conversationId: string, messages: readonly Message[]) {
     const seqs = messages.flatMap(({ threadSeq }) => threadSeq ?? []);
-    const read = async () => this.threads.get({ accountId, sessionId: '' }, { conversationId, seqs });
-    const found = seqs.length === 0 ? [] : await read().catch(unlessLeft);
+    const get = async () => this.core.threads.get({ accountId, sessionId: '' }, { conversationId, seqs });
+    const found = seqs.length === 0 ? [] : await get().catch(unlessLeft);
     return new Map(found.map((thread) => [thread.seq, thread]));
   }
 
@@ -199,7 +185,7 @@ export class DigestMaker {
     message: Message,
     withText: boolean,
   ): Promise<Unread> {
-    const sender = await senderName(this.profiles, message);
+    const sender = await senderName(this.core.profiles, message);
     const text = withTitle(
       message.title,
       message.withoutText ? '' : firstWords(message.text, longest),

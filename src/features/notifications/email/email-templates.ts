@@ -1,10 +1,13 @@
+import type { Time } from '../../../chat/context/types.js';
 import { summaryText } from '../../../model/content/content-summary.js';
 import type { ContentSummary } from '../../../model/content/content-summary.js';
 import { serverMessages } from '../../../model/i18n/server-messages.js';
-import type { Time } from '../../../chat/context/types.js';
-import type { MailLanguage } from './mail-tables.js';
 import { oneLine } from '../content/one-line.js';
 import type { Email } from './mail-service.js';
+import type { MailLanguage } from './mail-tables.js';
+
+/** `id`: as in `Email`. */
+type Recipient = { readonly address: string; readonly id: string; readonly language: MailLanguage };
 
 /** A conversation with unread messages that arrived while the person was away. */
 export type Unread = {
@@ -48,7 +51,7 @@ export function newDeviceEmail(
     readonly address: string;
     readonly createTime: Time;
   },
-  to: { readonly address: string; readonly id: string; readonly language: MailLanguage },
+  to: Recipient,
   pages: readonly string[],
 ): Email {
   const { t } = serverMessages[to.language];
@@ -68,7 +71,7 @@ export function newDeviceEmail(
 
 export function expiryEmail(
   login: { readonly username: string; readonly deviceName: string; readonly expireTime: Time },
-  to: { readonly address: string; readonly id: string; readonly language: MailLanguage },
+  to: Recipient,
   pages: readonly string[],
 ): Email {
   const { t } = serverMessages[to.language];
@@ -89,7 +92,7 @@ export function urgentEmail(
     readonly text: string | undefined;
     readonly link: string;
   },
-  to: { readonly address: string; readonly id: string; readonly language: MailLanguage },
+  to: Recipient,
   acknowledgeLinks: readonly string[],
 ): Email {
   const { t } = serverMessages[to.language];
@@ -105,10 +108,7 @@ export function urgentEmail(
   return { to: to.address, id: to.id, subject, text: paragraphs.filter(Boolean).join('\n\n') };
 }
 
-export function drillEmail(
-  to: { readonly address: string; readonly id: string; readonly language: MailLanguage },
-  acknowledgeLinks: readonly string[],
-): Email {
+export function drillEmail(to: Recipient, acknowledgeLinks: readonly string[]): Email {
   const { t } = serverMessages[to.language];
   const text = [t('drill.request'), ...acknowledgeLinks].join('\n');
   return { to: to.address, id: to.id, subject: t('drill.subject'), text };
@@ -122,7 +122,7 @@ export function testEmail(to: string): Email {
 /** `pages`: URLs of the page on several servers, the best first; none: unknown. `stopLink`: '': unknown. */
 export function digestEmail(
   { username, listed, others }: Digest,
-  to: { readonly address: string; readonly id: string; readonly language: MailLanguage },
+  to: Recipient,
   { pages, stopLink }: { readonly pages: readonly string[]; readonly stopLink: string },
 ): Email {
   const { t } = serverMessages[to.language];

@@ -1,26 +1,24 @@
 import { createHmac } from 'node:crypto';
-import { Job } from '../../../platform/jobs/job.js';
-import type { JobResult } from '../../../platform/jobs/job.js';
-import { backOffDelay } from '../../../platform/retry/back-off.js';
-import { decodeKey } from '../../../storage/kv/key-codec.js';
-import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
-import { StoreError } from '../../../storage/kv/store-error.js';
-import type { Entry } from '../../../storage/kv/store.js';
-import type { ChatContext } from '../../../chat/context/chat-context.js';
+import type { Core } from '../../../chat/chat-host.js';
 import type { Time } from '../../../chat/context/types.js';
 import { inUseFor } from '../../../chat/presence/presence-tracker.js';
-import type { MailBoxRecord } from './mail-tables.js';
-import { tables } from '../../../chat/tables/tables.js';
 import { isSuspended } from '../../../chat/service/suspension.js';
 import { importUnfinished } from '../../../chat/store-access/import-state.js';
-import { applied, readRecord } from '../../../chat/store-access/optimistic.js';
-import { readPages } from '../../../chat/store-access/read-pages.js';
+import { readRow, readRowPages } from '../../../chat/store-access/read-rows.js';
 import { readRewind } from '../../../chat/store-access/rewind.js';
 import { hasSchema } from '../../../chat/store-access/schema.js';
-import { mailTables } from './mail-tables.js';
+import { tryTransact } from '../../../chat/store-access/transaction.js';
+import type { RowOf } from '../../../chat/tables/table.js';
+import { tables } from '../../../chat/tables/tables.js';
+import { SingletonJob } from '../../../chat/tasks/singleton-job.js';
+import { backOffDelay } from '../../../platform/retry/back-off.js';
+import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
+import { StoreError } from '../../../storage/kv/store-error.js';
 import type { DigestMaker } from './digest-maker.js';
 import { digestEmail } from './email-templates.js';
-import type { MailResult, MailService } from './mail-service.js';
+import type { MailOptions, MailResult } from './mail-service.js';
+import { mailTables } from './mail-tables.js';
+import type { MailBoxRecord } from './mail-tables.js';
 
 const minute = 60_000;
 /** Milliseconds between two looks for new messages of somebody who is away. */
@@ -36,23 +34,14 @@ const together = 200;
 const atOnce = 2;
 const defaultPerRound = 25;
 
-export type MailJobDependencies = {
-  readonly context: ChatContext;
-  readonly service: MailService;
-  readonly digests: Pick<DigestMaker, 'since'>;
-  /** Whether it is this node's turn. Two nodes can think so for a moment. */
-  readonly isMyTurn: () => boolean;
-  /** Whether somebody is using a client. */
-  readonly isInUse: (accountId: string) => boolean;
-  /** URLs of the page on several servers, the best first; none: unknown. */
-  readonly pages: () => readonly string[];
-  /** Milliseconds after which somebody who does not use a client counts as away. */
-  readonly patience: number;
-  /** Milliseconds between two rounds. Default: a minute. */
-  readonly interval?: number | undefined;
-};
+export type MailJobDependencies = Pick<Core, 'context' | 'isMyTurn'> &
+  MailOptions & {
+    readonly digests: Pick<DigestMaker, 'since'>;
+    /** Whether somebody is using a client. */
+    readonly isInUse: (accountId: string) => boolean;
+  };
 
-type Box = { readonly accountId: string; readonly record: MailBoxRecord; readonly revision: number };
+type Box = RowOf<typeof mailTables.box>;
 
 /**
  * Sends people who are away one letter about what they have missed, on one node of the cluster at a time. When the mail
@@ -66,15 +55,16 @@ export class MailJob {
   /** Number of rounds in a row in which the mail server took no letters, and until when it is left alone. */
   private server = { failures: 0, until: 0 };
   private thisRound = { attempts: 0, hasFailed: false };
-  private readonly job: Job;
+  private readonly job: SingletonJob;
 
   constructor(private readonly parts: MailJobDependencies) {
-    this.job = new Job({
+    this.job = new SingletonJob(parts, {
       name: 'mail_digests',
-      observer: parts.context.jobObserver,
       firstDelay: 0,
       interval: parts.interval ?? minute,
-      run: async () => this.run(),
+      run: async () =>
+        (await hasSchema(parts.context.store, mailTables.box.sinceSchema)) ? this.round() : 'skipped',
+      onSkip: () => this.looked.clear(),
       onError: (err) => parts.context.logger.warn({ err }, 'nobody can be sent mail for the moment'),
     });
   }
@@ -90,44 +80,34 @@ export class MailJob {
     await closing;
   }
 
-  private async run(): Promise<JobResult> {
-    const { context, isMyTurn } = this.parts;
-    if (isMyTurn() && (await hasSchema(context.store, 3))) return this.round();
-    this.looked.clear();
-    return 'skipped';
-  }
-
   /** Looks at everybody with an address. */
   async round(): Promise<void> {
-    const { context, isMyTurn } = this.parts;
+    const { store } = this.parts.context;
     this.thisRound = { attempts: 0, hasFailed: false };
-    for await (const { entries } of readPages(context.store, mailTables.box.range(), together)) {
-      if (await importUnfinished(context.store)) return;
-      for (let at = 0; at < entries.length; at += atOnce) {
-        if (this.job.closed || !isMyTurn()) return;
-        await Promise.all(entries.slice(at, at + atOnce).map(async (entry) => this.tryToLook(entry)));
+    for await (const boxes of readRowPages(store, mailTables.box.range(), together)) {
+      if (await importUnfinished(store)) return;
+      for (let at = 0; at < boxes.length; at += atOnce) {
+        if (!this.job.mayContinue) return;
+        await Promise.all(boxes.slice(at, at + atOnce).map(async (box) => this.tryToLook(box)));
       }
     }
   }
 
   /** An error with one person concerns nobody else, unless the store does not answer. */
-  private async tryToLook(entry: Entry): Promise<void> {
+  private async tryToLook(box: Box): Promise<void> {
     try {
-      await this.look(entry);
-    } catch (error) {
-      if (error instanceof StoreError && error.retryable) throw error;
-      const accountId = String(decodeKey(entry.key)[3]);
-      this.parts.context.logger.warn(
-        { err: error, accountId },
-        'somebody cannot be sent mail for the moment',
-      );
+      await this.look(box);
+    } catch (err) {
+      if (err instanceof StoreError && err.retryable) throw err;
+      const [accountId] = box.parts;
+      this.parts.context.logger.warn({ err, accountId }, 'somebody cannot be sent mail for the moment');
     }
   }
 
-  private async look({ key, value, revision }: Entry): Promise<void> {
+  private async look(box: Box): Promise<void> {
     const { context, isInUse, patience, interval = minute } = this.parts;
-    const [accountId, record] = [String(decodeKey(key)[3]), mailTables.box.decode(value)];
-    const box = { accountId, record, revision };
+    const [accountId] = box.parts;
+    const { record } = box;
     const { awayTime, toldTime, retryTime } = record;
     if (record.address === '') return;
     const isThere = isInUse(accountId);
@@ -150,9 +130,9 @@ export class MailJob {
 
   private async tell(box: Box): Promise<void> {
     const { context, digests, service } = this.parts;
-    const { accountId, record } = box;
-    const { address, language, secret, withText } = record;
-    const profile = await readRecord(context.store, tables.profile.key(accountId), tables.profile);
+    const [accountId] = box.parts;
+    const { address, language, secret, withText } = box.record;
+    const profile = await readRow(context.store, tables.profile.at(accountId));
     if (profile?.record.state !== 'active') {
       // A disabled account may come back.
       if (profile?.record.state !== 'disabled') await this.remove(box);
@@ -160,7 +140,7 @@ export class MailJob {
     }
     // A suspended person may have left the organisation, or may only need a reason to sign in again.
     const showsText = withText && !(await isSuspended(context.store, accountId));
-    const since = await this.startOfDigest(record);
+    const since = await this.startOfDigest(box.record);
     const content = await withReadBarrier(() => digests.since(accountId, since, showsText));
     if (content.listed.length === 0) return;
     if (this.isRoundSpent) {
@@ -189,7 +169,7 @@ export class MailJob {
     const { result, answer } = await service.send(letter, async () => {
       // If the outcome is unknown, it counts.
       note.begun = true;
-      note.lost = (await this.put(box, { toldTime: told, failures: 0, retryTime: 0 })) === undefined;
+      note.lost = !(await this.put(box, { toldTime: told, failures: 0, retryTime: 0 }));
       if (note.lost) throw new Error('something has changed meanwhile');
     });
     if (!this.job.closed) this.noteServer(result === 'down', answer);
@@ -214,9 +194,10 @@ export class MailJob {
   }
 
   /** The letter was not taken. */
-  private async takeBack({ accountId, record: before }: Box, told: Time, result: MailResult): Promise<void> {
-    const { store, now } = this.parts.context;
-    this.looked.delete(accountId);
+  private async takeBack(box: Box, told: Time, result: MailResult): Promise<void> {
+    const { store, now, logger } = this.parts.context;
+    const before = box.record;
+    this.looked.delete(box.parts[0]);
     const failures = before.failures + 1;
     // A busy server says nothing about this email, unless it happens again.
     const pause = result === 'down' && failures === 1 ? 0 : backOffDelay(before.failures, retryPauses);
@@ -227,17 +208,14 @@ export class MailJob {
         : { failures, retryTime: now() + pause, toldTime };
     for (;;) {
       try {
-        const stored = await readRecord(store, mailTables.box.key(accountId), mailTables.box);
+        const stored = await readRow(store, box);
         const known = stored && [told, toldTime].includes(stored.record.toldTime);
         // The person has changed the address, or another node has sent the letter.
         if (!known || stored.record.secret !== before.secret) return;
-        if (await this.put({ accountId, ...stored }, change)) return;
+        if (await this.put(stored, change)) return;
       } catch (error) {
         if (this.job.closed) {
-          this.parts.context.logger.warn(
-            { err: error },
-            'an email was not sent, and the server stops before it can retry',
-          );
+          logger.warn({ err: error }, 'an email was not sent, and the server stops before it can retry');
           throw error;
         }
         await this.job.sleep(storePause);
@@ -259,32 +237,24 @@ export class MailJob {
     logger.warn({ answer, pause }, 'the mail server takes no letters');
   }
 
-  /** Returns undefined if somebody else has changed the record. */
-  private async put({ accountId, record, revision }: Box, change: Partial<MailBoxRecord>) {
-    const key = mailTables.box.key(accountId);
-    const changed = { ...record, ...change };
-    const value = mailTables.box.encode(changed);
-    const result = await this.parts.context.store.commit({
-      reserve: true,
-      checks: [{ key, revision }],
-      writes: [{ type: 'put', key, value, ...(change.address === '' && { erase: true }) }],
+  /** Returns false if somebody else has changed the record. */
+  private async put(box: Box, change: Partial<MailBoxRecord>): Promise<boolean> {
+    const { ok } = await tryTransact(this.parts.context.store, (tx) => {
+      tx.check(box, box);
+      tx.put(box, { ...box.record, ...change }, { erase: change.address === '' });
+      tx.useReserve();
     });
-    return result.ok ? { accountId, record: changed, revision: result.revision } : undefined;
+    return ok;
   }
 
   /** The account was deleted while its person set the address. */
-  private async remove({ accountId, revision }: Box): Promise<void> {
-    const key = mailTables.box.key(accountId);
-    applied(
-      await this.parts.context.store.commit({
-        reserve: true,
-        checks: [{ key, revision }],
-        writes: [
-          { type: 'delete', key },
-          { type: 'delete', key: mailTables.code.key(accountId) },
-        ],
-      }),
-    );
+  private async remove(box: Box): Promise<void> {
+    await tryTransact(this.parts.context.store, (tx) => {
+      tx.check(box, box);
+      tx.delete(box);
+      tx.delete(mailTables.code.at(...box.parts));
+      tx.useReserve();
+    });
   }
 
   private get isRoundSpent(): boolean {

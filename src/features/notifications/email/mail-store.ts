@@ -2,15 +2,16 @@ import type { ChatContext } from '../../../chat/context/chat-context.js';
 import type { Caller } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { callerProfile } from '../../../chat/people/account-lookup.js';
-import type { MailCodeRecord } from './mail-tables.js';
-import { applied, optimistically, readRecord, storedRecord } from '../../../chat/store-access/optimistic.js';
+import { read, readRow } from '../../../chat/store-access/read-rows.js';
 import { requireSchema } from '../../../chat/store-access/schema.js';
+import { transact } from '../../../chat/store-access/transaction.js';
+import type { Store } from '../../../storage/kv/store.js';
 import { notificationReasons } from '../reasons.js';
-import { mailTables } from './mail-tables.js';
 import { codeEmail, testEmail } from './email-templates.js';
 import { mailAddress } from './mail-address.js';
 import type { MailService } from './mail-service.js';
-import type { Mail, MailState, MailSettingsUpdate } from './mail.js';
+import { mailTables } from './mail-tables.js';
+import type { MailBoxRecord, MailCodeRecord, MailLanguage } from './mail-tables.js';
 
 /** Milliseconds for which a code can be entered. */
 const codeTime = 3_600_000;
@@ -20,8 +21,39 @@ const mostTries = 5;
 const mostCodes = 5;
 const day = 86_400_000;
 
+/** What a person wants to be sent. */
+export type MailSettingsUpdate = {
+  readonly address: string;
+  /** Letters contain the beginnings of messages. */
+  readonly withText: boolean;
+  readonly language: MailLanguage;
+};
+
+export type MailState = {
+  /** Whether the server sends mail. */
+  readonly available: boolean;
+  /** The confirmed address; '': none. */
+  readonly address: string;
+  readonly withText: boolean;
+  /** An address to which a code was sent that has not been entered yet; '': none. */
+  readonly unconfirmed: string;
+  /** The last address was forgotten, because its mail server refused it for good. */
+  readonly refused: boolean;
+};
+
+/** Undefined unless the person has a confirmed address. */
+export async function readMailBox(store: Store, accountId: string): Promise<MailBoxRecord | undefined> {
+  const box = (await readRow(store, mailTables.box.at(accountId)))?.record;
+  return box?.address ? box : undefined;
+}
+
+/** A value for `secret` of a `MailBoxRecord`. */
+export function newMailSecret(random: ChatContext['random']): string {
+  return Buffer.from(random(16)).toString('base64url');
+}
+
 /** Stores where people get mail about unread messages. An address is used once its owner has entered a code. */
-export class MailStore implements Mail {
+export class MailStore {
   constructor(
     private readonly context: ChatContext,
     /** Undefined: no mail is sent. */
@@ -29,11 +61,10 @@ export class MailStore implements Mail {
   ) {}
 
   async state({ accountId }: Caller): Promise<MailState> {
-    const { service } = this;
-    const { box, code } = await this.read(accountId);
+    const [box, code] = await read(this.context.store, placesOf(accountId));
     const isOpen = code !== undefined && this.isValid(code.record);
     return {
-      available: service !== undefined,
+      available: this.service !== undefined,
       address: box?.record.address ?? '',
       withText: box?.record.withText ?? false,
       unconfirmed: isOpen ? code.record.address : '',
@@ -41,34 +72,34 @@ export class MailStore implements Mail {
     };
   }
 
+  /**
+   * Sends a code to a new address. Throws MAIL_OFF, MAIL_ADDRESS_INVALID, MAIL_ADDRESS_REFUSED, MAIL_CODES_TOO_MANY,
+   * MAIL_NOT_SENT or UPGRADE_UNFINISHED.
+   */
   async set(caller: Caller, { address: typed, withText, language }: MailSettingsUpdate): Promise<MailState> {
     const service = this.requireService();
-    const address = mailAddress(typed);
-    if (address === undefined) throw new ChatError(notificationReasons.MAIL_ADDRESS_INVALID);
+    const address = requireAddress(typed);
     const { store, now, random } = this.context;
-    await requireSchema(store, 3);
+    await requireSchema(store, mailTables.box.sinceSchema);
     const { accountId } = caller;
     const { username } = (await callerProfile(store, accountId)).record;
-    const code = await optimistically(async () => {
-      const { box, code: last } = await this.read(accountId);
+    const code = await transact(store, async (tx) => {
+      const [box, last] = await tx.read(placesOf(accountId));
       if (box?.record.address === address) {
-        const value = mailTables.box.encode({ ...box.record, withText, language });
-        const key = mailTables.box.key(accountId);
-        const checks = [{ key, revision: box.revision }];
-        const result = await store.commit({ checks, writes: [{ type: 'put', key, value }] });
-        return applied(result) && '';
+        tx.put(box, { ...box.record, withText, language });
+        return undefined;
       }
       const isSameDay = last !== undefined && last.record.countTime > now() - day;
       const count = isSameDay ? last.record.count : 0;
-      if (count >= mostCodes) throw new ChatError('MAIL_CODES_TOO_MANY');
+      if (count >= mostCodes) throw new ChatError(notificationReasons.MAIL_CODES_TOO_MANY);
       const made = String(Buffer.from(random(6)).readUIntBE(0, 6) % 1_000_000).padStart(6, '0');
-      const record: MailCodeRecord = {
+      tx.put(mailTables.code.at(accountId), {
         ...{ address, withText, language, code: made, createTime: now(), tries: 0 },
         ...{ count: count + 1, countTime: isSameDay ? last.record.countTime : now() },
-      };
-      return (await this.putCode(accountId, record, last?.revision)) && made;
+      });
+      return made;
     });
-    if (code !== '') {
+    if (code !== undefined) {
       const { result } = await service.send(codeEmail(address, username, code, language));
       if (result !== 'accepted') {
         await this.forgetCode(accountId, code);
@@ -80,57 +111,45 @@ export class MailStore implements Mail {
     return this.state(caller);
   }
 
+  /** Uses the address from now on. Throws MAIL_CODE_WRONG. */
   async confirm(caller: Caller, typed: string): Promise<MailState> {
     const { store, now, random } = this.context;
     const { accountId } = caller;
-    const isRight = await optimistically(async () => {
-      const { box, code } = await this.read(accountId);
-      if (!code || !this.isValid(code.record)) return { right: false };
-      const { record, revision } = code;
+    const isRight = await transact(store, async (tx) => {
+      const [box, code] = await tx.read(placesOf(accountId));
+      if (!code || !this.isValid(code.record)) return false;
+      const { record } = code;
       if (record.code !== typed.replace(/\D/g, '')) {
-        const tried = { ...record, tries: record.tries + 1 };
-        return (await this.putCode(accountId, tried, revision)) && { right: false };
+        tx.put(code, { ...record, tries: record.tries + 1 });
+        return false;
       }
       const { address, withText, language } = record;
-      const [key, codeKey] = [mailTables.box.key(accountId), mailTables.code.key(accountId)];
-      const value = mailTables.box.encode({
-        ...{ address, withText, language, secret: Buffer.from(random(16)).toString('base64url') },
+      const confirmed = {
+        ...{ address, withText, language, secret: newMailSecret(random) },
         ...{ isThere: true, awayTime: now(), toldTime: box?.record.toldTime ?? 0, failures: 0, retryTime: 0 },
-      });
-      const result = await store.commit({
-        checks: [
-          { key, revision: box?.revision ?? null },
-          { key: codeKey, revision },
-        ],
-        writes: [
-          { type: 'put', key, value, erase: true },
-          {
-            type: 'put',
-            key: codeKey,
-            value: mailTables.code.encode({ ...record, address: '', code: '' }),
-          },
-        ],
-      });
-      return applied(result) && { right: true };
+      };
+      tx.put(mailTables.box.at(accountId), confirmed, { erase: true });
+      tx.put(code, { ...record, address: '', code: '' });
+      return true;
     });
-    if (!isRight.right) throw new ChatError(notificationReasons.MAIL_CODE_WRONG);
+    if (!isRight) throw new ChatError(notificationReasons.MAIL_CODE_WRONG);
     return this.state(caller);
   }
 
+  /** Idempotent. */
   async remove({ accountId }: Pick<Caller, 'accountId'>): Promise<void> {
     await this.removeIf(accountId, () => true);
   }
 
+  /** For the link in letters, without a login. Returns false if the link is no longer valid. */
   async stop(link: string): Promise<boolean> {
     const [, accountId = '', secret = ''] = /^([\w-]{22})\.([\w-]{22})$/.exec(link) ?? [];
     return accountId !== '' && this.removeIf(accountId, (box) => box.secret === secret);
   }
 
-  async test(typed: string) {
-    const service = this.requireService();
-    const address = mailAddress(typed);
-    if (address === undefined) throw new ChatError(notificationReasons.MAIL_ADDRESS_INVALID);
-    const { result, answer } = await service.send(testEmail(address));
+  /** Sends a letter for a test. Returns what the mail server has answered. Throws MAIL_OFF or MAIL_ADDRESS_INVALID. */
+  async test(typed: string): Promise<{ readonly sent: boolean; readonly answer: string }> {
+    const { result, answer } = await this.requireService().send(testEmail(requireAddress(typed)));
     return { sent: result === 'accepted', answer };
   }
 
@@ -139,48 +158,35 @@ export class MailStore implements Mail {
     return this.service;
   }
 
-  private async read(accountId: string) {
-    const requests = [{ key: mailTables.box.key(accountId) }, { key: mailTables.code.key(accountId) }];
-    const { results } = await this.context.store.read(requests);
-    return {
-      box: storedRecord(results[0]?.[0], mailTables.box),
-      code: storedRecord(results[1]?.[0], mailTables.code),
-    };
-  }
-
   private isValid({ code, createTime, tries }: MailCodeRecord): boolean {
     return code !== '' && tries < mostTries && createTime > this.context.now() - codeTime;
   }
 
-  private async putCode(accountId: string, record: MailCodeRecord, revision: number | undefined) {
-    const key = mailTables.code.key(accountId);
-    const value = mailTables.code.encode(record);
-    const checks = [{ key, revision: revision ?? null }];
-    return applied(await this.context.store.commit({ checks, writes: [{ type: 'put', key, value }] }));
-  }
-
   /** The number of codes is kept. */
   private async forgetCode(accountId: string, code: string): Promise<void> {
-    await optimistically(async () => {
-      const stored = await readRecord(this.context.store, mailTables.code.key(accountId), mailTables.code);
-      if (stored?.record.code !== code) return true;
-      return this.putCode(accountId, { ...stored.record, address: '', code: '' }, stored.revision);
+    await transact(this.context.store, async (tx) => {
+      const row = await tx.readRow(mailTables.code.at(accountId));
+      if (row?.record.code === code) tx.put(row, { ...row.record, address: '', code: '' });
     });
   }
 
-  private async removeIf(
-    accountId: string,
-    isMeant: (box: { readonly secret: string }) => boolean,
-  ): Promise<boolean> {
-    const { store } = this.context;
-    const key = mailTables.box.key(accountId);
-    const removed = await optimistically(async () => {
-      const stored = await readRecord(store, key, mailTables.box);
-      if (!stored || !isMeant(stored.record)) return { removed: false };
-      const checks = [{ key, revision: stored.revision }];
-      const result = await store.commit({ reserve: true, checks, writes: [{ type: 'delete', key }] });
-      return applied(result) && { removed: true };
+  private async removeIf(accountId: string, isMeant: (box: MailBoxRecord) => boolean): Promise<boolean> {
+    return transact(this.context.store, async (tx) => {
+      const box = await tx.readRow(mailTables.box.at(accountId));
+      if (!box || !isMeant(box.record)) return false;
+      tx.delete(box);
+      tx.useReserve();
+      return true;
     });
-    return removed.removed;
   }
+}
+
+function placesOf(accountId: string) {
+  return [mailTables.box.at(accountId), mailTables.code.at(accountId)] as const;
+}
+
+function requireAddress(typed: string): string {
+  const address = mailAddress(typed);
+  if (address === undefined) throw new ChatError(notificationReasons.MAIL_ADDRESS_INVALID);
+  return address;
 }

@@ -1,37 +1,31 @@
+import { decodeBlocked } from '../../../chat/blocking/ignored-senders.js';
+import type { Core } from '../../../chat/chat-host.js';
+import { lruCache } from '../../../chat/concurrency/lru-cache.js';
+import { isGroupId } from '../../../chat/context/ids.js';
+import type { Message } from '../../../chat/context/types.js';
+import { conversationPages } from '../../../chat/conversations/conversation-pages.js';
+import { decodeKeywords } from '../../../chat/keywords/keyword-store.js';
+import type { Access } from '../../../chat/membership/access.js';
+import { notificationsOf } from '../../../chat/membership/conversation-entries.js';
+import { toMessage } from '../../../chat/message-log/to-message.js';
+import { read, readRow } from '../../../chat/store-access/read-rows.js';
+import { readIn } from '../../../chat/tables/group-tables.js';
+import { isReadable } from '../../../chat/tables/readable-ranges.js';
+import { tables } from '../../../chat/tables/tables.js';
+import type { OwnThread } from '../../../chat/threads/thread-reader.js';
 import { isHandledCall } from '../../../model/content/ringing.js';
 import { notificationLevel } from '../../../model/notification-level.js';
 import type { PushPayload } from '../../../model/push-payload.js';
 import { quietEffect } from '../../../model/quiet-hours.js';
-import type { Entry, ReadRequest } from '../../../storage/kv/store.js';
-import { decodeBlocked } from '../../../chat/blocking/ignored-senders.js';
-import { lruCache } from '../../../chat/concurrency/lru-cache.js';
-import type { ChatContext } from '../../../chat/context/chat-context.js';
-import { isGroupId } from '../../../chat/context/ids.js';
-import type { Message } from '../../../chat/context/types.js';
-import type { ConversationStore } from '../../../chat/conversations/conversation-store.js';
-import { decodeKeywords } from '../../../chat/keywords/keyword-store.js';
-import type { Access, Accesses } from '../../../chat/membership/access.js';
-import { notificationsOf } from '../../../chat/membership/conversation-entries.js';
-import { toMessage } from '../../../chat/message-log/to-message.js';
-import type { ProfileStore } from '../../../chat/people/profile-store.js';
-import { readIn } from '../../../chat/tables/group-tables.js';
-import type { AlertRecord, PushSubscriptionRecord } from './push-tables.js';
-import { neverQuiet, quietTables } from '../quiet-hours/quiet-tables.js';
-import { isReadable } from '../../../chat/tables/readable-ranges.js';
-import type { MessageRecord } from '../../../chat/tables/tables.js';
-import { storedRecord } from '../../../chat/store-access/optimistic.js';
-import type { OwnThread } from '../../../chat/threads/thread-reader.js';
-import type { ThreadReaders } from '../../../chat/threads/thread-readers.js';
-import { conversationPages } from '../../../chat/conversations/conversation-pages.js';
-import { pushTables } from './push-tables.js';
-import { tables } from '../../../chat/tables/tables.js';
 import { countedWithThreads, shouldNotify } from '../content/reply-alerts.js';
 import { senderName } from '../content/sender-name.js';
 import { quietRules } from '../quiet-hours/quiet-periods.js';
+import { neverQuiet, quietTables } from '../quiet-hours/quiet-tables.js';
 import type { News } from './push-audience.js';
 import { pushContent } from './push-content.js';
 import { adds, mentionedBy } from './push-events.js';
-import type { Device } from './push-events.js';
+import { pushTables } from './push-tables.js';
+import type { AlertRecord, Device, PushSubscriptionRecord } from './push-tables.js';
 
 /** Number of messages before a deleted one among which the device's next notification is looked for. */
 const before = 20;
@@ -49,6 +43,7 @@ export type Alert = {
   readonly handled?: readonly number[];
 };
 
+type Snapshot = NonNullable<Awaited<ReturnType<AlertMaker['read']>>>;
 type Name = { readonly text: string; readonly until: number };
 
 /**
@@ -60,17 +55,16 @@ export class AlertMaker {
   private readonly names = lruCache<string, Name>(10_000);
 
   constructor(
-    private readonly context: ChatContext,
-    private readonly accesses: Accesses,
-    private readonly conversations: Pick<ConversationStore, 'list'>,
-    private readonly profiles: Pick<ProfileStore, 'get'>,
-    private readonly threads: Pick<ThreadReaders, 'of'>,
+    private readonly core: Pick<
+      Core,
+      'context' | 'accesses' | 'conversations' | 'profiles' | 'threadReaders'
+    >,
   ) {}
 
   /** What the device shows now; undefined: nothing. */
   async shown({ accountId, sessionId }: Device, conversationId: string): Promise<AlertRecord | undefined> {
-    const key = pushTables.alert.key(accountId, sessionId, conversationId);
-    return storedRecord((await this.context.store.read([{ key }])).results[0]?.[0], pushTables.alert)?.record;
+    const place = pushTables.alert.at(accountId, sessionId, conversationId);
+    return (await readRow(this.core.context.store, place))?.record;
   }
 
   /**
@@ -108,79 +102,76 @@ export class AlertMaker {
   /** Number of unread messages in all conversations, as the title of the page shows it. */
   async unread(device: Device): Promise<number> {
     let unread = 0;
-    for await (const page of conversationPages(this.conversations, device))
-      for (const one of page) unread += countedWithThreads(one, this.context.now());
+    for await (const page of conversationPages(this.core.conversations, device))
+      for (const one of page) unread += countedWithThreads(one, this.core.context.now());
     return unread;
   }
 
   /** All that decides what the device should show, from one snapshot. */
   private async read({ accountId, sessionId }: Device, id: string, seqs: readonly number[]) {
     const isGroup = isGroupId(id);
-    const requests: ReadRequest[] = [
-      { key: tables.session.key(accountId, sessionId) },
-      { key: pushTables.subscription.key(accountId, sessionId) },
-      { key: pushTables.alert.key(accountId, sessionId, id) },
-      tables.block.range(accountId),
-      { key: isGroup ? tables.groupEntry.key(accountId, id) : tables.entry.key(accountId, id) },
-      { key: tables.group.key(id) },
-      { key: quietTables.quiet.key(accountId) },
-      ...(await this.accesses.requests(accountId, id)),
-      ...seqs.flatMap((seq) => [
-        { key: tables.message.key(id, seq) },
-        { key: tables.hidden.key(accountId, id, seq) },
-      ]),
-      { key: tables.keywords.key(accountId) },
-      { key: tables.rewind.key() },
-    ];
-    const { results } = await this.context.store.read(requests);
-    const session = storedRecord(results[0]?.[0], tables.session);
-    const subscription = storedRecord(results[1]?.[0], pushTables.subscription);
-    if (!session || !subscription || session.record.expireTime <= this.context.now()) return undefined;
+    const { access, rows } = await this.core.accesses.find(accountId, id, [
+      [tables.session.at(accountId, sessionId), pushTables.subscription.at(accountId, sessionId)],
+      pushTables.alert.at(accountId, sessionId, id),
+      [tables.block.range(accountId), quietTables.quiet.at(accountId), tables.keywords.at(accountId)],
+      isGroup ? undefined : tables.entry.at(accountId, id),
+      isGroup ? tables.groupEntry.at(accountId, id) : undefined,
+      tables.group.at(id),
+      tables.rewind.at(),
+      seqs.map((seq) => [tables.message.at(id, seq), tables.hidden.at(accountId, id, seq)] as const),
+    ]);
+    const [
+      [session, subscription],
+      shown,
+      [blocks, quiet, keywords],
+      entry,
+      groupEntry,
+      group,
+      rewind,
+      messages,
+    ] = rows;
+    if (!session || !subscription || session.record.expireTime <= this.core.context.now()) return undefined;
     return {
       subscription: subscription.record,
-      keywords: decodeKeywords(isGroup ? results.at(-2)?.[0] : undefined),
-      rewind: storedRecord(results.at(-1)?.[0], tables.rewind)?.record,
-      shown: storedRecord(results[2]?.[0], pushTables.alert)?.record,
-      blocked: decodeBlocked(results[3]),
-      entry: results[4]?.[0],
-      title: storedRecord(results[5]?.[0], tables.group)?.record.title ?? '',
-      quiet: storedRecord(results[6]?.[0], quietTables.quiet)?.record ?? neverQuiet,
-      access: this.accesses.decode(accountId, id, results.slice(7, 9)),
-      messages: seqs.flatMap((seq, i) => {
-        const [message, hidden] = [results[9 + 2 * i]?.[0], results[10 + 2 * i]?.[0]];
-        return message && !hidden ? [{ seq, record: tables.message.decode(message.value) }] : [];
-      }),
+      keywords: decodeKeywords(isGroup ? keywords : undefined),
+      rewind: rewind?.record,
+      shown: shown?.record,
+      blocked: decodeBlocked(blocks),
+      entry,
+      groupEntry,
+      title: group?.record.title ?? '',
+      quiet: quiet?.record ?? neverQuiet,
+      access,
+      messages: messages.flatMap(([message, hidden]) =>
+        message && !hidden ? [{ seq: message.parts[1], record: message.record }] : [],
+      ),
     };
   }
 
-  private async choose(
-    { accountId }: Device,
-    id: string,
-    found: NonNullable<Awaited<ReturnType<AlertMaker['read']>>>,
-  ): Promise<Alert> {
-    const { subscription, shown, access, blocked, entry, title, quiet } = found;
+  private async choose({ accountId }: Device, id: string, found: Snapshot): Promise<Alert> {
+    const { subscription, shown, access, blocked, title, quiet } = found;
     const nothing = { subscription, shown, message: undefined, payload: { id, seq: 0 } };
-    if (!access || !entry) return nothing;
-    const { level, readSeq } = this.settings(access, entry);
-    const threads = await this.threadsOf(access, entry, found.messages);
+    const settings = this.settings(found);
+    if (!access || !settings) return nothing;
+    const threads = await this.threadsOf(found);
     const heard = found.messages.filter(({ seq, record }) => {
       const called = access.kind === 'group' ? mentionedBy(record) : [];
       const isCalled = called.includes(0) || called.includes(access.self);
       const place = { thread: threads.get(record.thread), alsoToGroup: record.alsoToGroup };
       const hasKeyword = found.keywords.find(record) !== undefined;
-      const isHeard = shouldNotify({ seq, isCalled, hasKeyword, ...place }, { level, readSeq });
+      const isHeard = shouldNotify({ seq, isCalled, hasKeyword, ...place }, settings);
       const isSaid =
         record.event === ''
           ? isHeard
-          : adds(record) && record.subjects.includes(access.self) && seq > readSeq;
+          : adds(record) && record.subjects.includes(access.self) && seq > settings.readSeq;
       const isOthers = record.text !== null && record.sender !== access.self;
       return isSaid && isOthers && isReadable(access.readable, seq);
     });
-    const people = await this.accesses.membersIn(
+    const people = await this.core.accesses.membersIn(
       access,
       heard.map(({ record }) => record),
     );
-    const now = this.context.now();
+    const now = this.core.context.now();
     const username =
       access.kind === 'group' ? access.member.username : (access.info.memberNames[access.self] ?? '');
     // Quiet hours take away nothing that is shown already.
@@ -215,46 +206,39 @@ export class AlertMaker {
 
   /** The recipients of an urgent message get its own notification instead. */
   private async isAddressed({ conversationId, seq }: Message, { self }: Access): Promise<boolean> {
-    const [rows = []] = (await this.context.store.read([tables.urgentRecipients.range(conversationId, seq)]))
-      .results;
-    return rows.some(({ value }) => tables.urgentRecipients.decode(value).numbers.includes(self));
+    const [rows] = await read(this.core.context.store, [tables.urgentRecipients.range(conversationId, seq)]);
+    return rows.some(({ record }) => record.numbers.includes(self));
   }
 
-  /** The threads in which these messages are answers, by their roots. */
-  private async threadsOf(
-    access: Access,
-    entry: Entry,
-    messages: readonly { readonly record: MessageRecord }[],
-  ) {
+  /** The threads in which the messages are answers, by their roots. */
+  private async threadsOf({ access, groupEntry, messages }: Snapshot) {
     const roots = [...new Set(messages.map(({ record }) => record.thread))].filter((root) => root > 0);
-    if (access.kind !== 'group' || roots.length === 0) return new Map<number, OwnThread>();
-    const own = {
-      id: access.id,
-      access,
-      entry: tables.groupEntry.decode(entry.value),
-      revision: entry.revision,
-    };
-    const found = await this.threads.of(own, new Set()).read(roots);
+    if (access?.kind !== 'group' || !groupEntry || roots.length === 0) return new Map<number, OwnThread>();
+    const own = { id: access.id, access, entry: groupEntry.record, revision: groupEntry.revision };
+    const found = await this.core.threadReaders.of(own, new Set()).read(roots);
     return new Map(found.map((thread) => [thread.root, thread]));
   }
 
-  private settings(access: Access, { value }: Entry) {
-    const now = this.context.now();
-    if (access.kind === 'direct') {
-      const entry = tables.entry.decode(value);
-      return { readSeq: entry.readSeq, level: notificationLevel(notificationsOf(entry, now), now) };
-    }
-    const entry = tables.groupEntry.decode(value);
+  /** Undefined if the conversation is not in the person's list. */
+  private settings({ access, entry, groupEntry }: Snapshot) {
+    const now = this.core.context.now();
+    if (entry)
+      return {
+        readSeq: entry.record.readSeq,
+        level: notificationLevel(notificationsOf(entry.record, now), now),
+      };
+    if (access?.kind !== 'group' || !groupEntry) return undefined;
+    const { record } = groupEntry;
     const { memberCount } = access.head;
-    const level = notificationLevel({ group: { memberCount }, ...notificationsOf(entry, now) }, now);
-    return { readSeq: readIn(entry, access.member), level };
+    const level = notificationLevel({ group: { memberCount }, ...notificationsOf(record, now) }, now);
+    return { readSeq: readIn(record, access.member), level };
   }
 
   private async nameOf(message: Message): Promise<string> {
-    const now = this.context.elapsed();
+    const now = this.core.context.elapsed();
     const known = this.names.get(message.senderId);
     if (known && known.until > now) return known.text;
-    const text = await senderName(this.profiles, message);
+    const text = await senderName(this.core.profiles, message);
     this.names.set(message.senderId, { text, until: now + nameTime });
     return text;
   }

@@ -1,19 +1,16 @@
-import type { PushPayload } from '../../../model/push-payload.js';
-import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
-import type { Caller } from '../../../chat/context/types.js';
-import type { PushSubscriptionRecord } from './push-tables.js';
+import { readRow, readRows } from '../../../chat/store-access/read-rows.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { readRecord } from '../../../chat/store-access/optimistic.js';
-import { readRange } from '../../../chat/store-access/read-all.js';
-import { pushTables } from './push-tables.js';
+import type { PushPayload } from '../../../model/push-payload.js';
 import { encodePayload } from './encode-payload.js';
 import type { PushMessage, PushOutcome, PushServices } from './push-service.js';
 import type { PushStore } from './push-store.js';
+import { pushTables } from './push-tables.js';
+import type { Device, PushSubscriptionRecord } from './push-tables.js';
 
 const maxDevices = 10;
 
-export type PushDevice = PushSubscriptionRecord & Pick<Caller, 'accountId' | 'sessionId'>;
+export type PushDevice = PushSubscriptionRecord & Device;
 
 /** Pushes straight to a person's devices, for callers that retry by themselves. */
 export class DevicePush {
@@ -28,11 +25,10 @@ export class DevicePush {
     if (!this.services) return [];
     const { store, now } = this.context;
     const devices: PushDevice[] = [];
-    for (const { key, value } of await readRange(store, pushTables.subscription.range(accountId))) {
-      const sessionId = String(decodeKey(key).at(-1));
-      const session = await readRecord(store, tables.session.key(accountId, sessionId), tables.session);
-      if (session && session.record.expireTime > now())
-        devices.push({ ...pushTables.subscription.decode(value), accountId, sessionId });
+    for (const row of await readRows(store, pushTables.subscription.range(accountId))) {
+      const [, sessionId] = row.parts;
+      const session = await readRow(store, tables.session.at(accountId, sessionId));
+      if (session && session.record.expireTime > now()) devices.push({ ...row.record, accountId, sessionId });
     }
     return devices.sort((a, b) => b.createTime - a.createTime).slice(0, maxDevices);
   }

@@ -1,6 +1,3 @@
-import { notificationLevel } from '../../../model/notification-level.js';
-import { decodeKey } from '../../../storage/kv/key-codec.js';
-import type { ReadRequest, Store } from '../../../storage/kv/store.js';
 import { LoadingCache } from '../../../chat/concurrency/loading-cache.js';
 import { lruCache } from '../../../chat/concurrency/lru-cache.js';
 import { isGroupId } from '../../../chat/context/ids.js';
@@ -9,12 +6,14 @@ import { decodeKeywords } from '../../../chat/keywords/keyword-store.js';
 import { notificationsOf } from '../../../chat/membership/conversation-entries.js';
 import { memberPages } from '../../../chat/membership/member-pages.js';
 import { readFollowers } from '../../../chat/message-log/reply-rows.js';
+import { read, readRow } from '../../../chat/store-access/read-rows.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { readRecord } from '../../../chat/store-access/optimistic.js';
-import { readAll } from '../../../chat/store-access/read-all.js';
-import { pushTables } from './push-tables.js';
+import { notificationLevel } from '../../../model/notification-level.js';
+import type { Store } from '../../../storage/kv/store.js';
 import { shouldNotify } from '../content/reply-alerts.js';
-import type { MentionTargets, Device } from './push-events.js';
+import type { MentionTargets } from './push-events.js';
+import { pushTables } from './push-tables.js';
+import type { Device } from './push-tables.js';
 
 /** A person with devices, and the number by which messages of the conversation refer to it. */
 export type Listener = { readonly accountId: string; readonly number: number };
@@ -43,11 +42,9 @@ export class PushAudience {
   private readonly members = lruCache<string, readonly string[]>(10_000);
   private readonly listeners = lruCache<string, readonly Listener[]>(most);
   private readonly keywords = new LoadingCache<KeywordMatcher>(50_000, async (ids) => {
-    const rows = await readAll(
-      this.store,
-      ids.map((id) => ({ key: tables.keywords.key(id) })),
-    );
-    return new Map(ids.map((id, i) => [id, decodeKeywords(rows[i]?.[0])]));
+    const places = ids.map((id) => tables.keywords.at(id));
+    const rows = await read(this.store, places);
+    return new Map(ids.map((id, i) => [id, decodeKeywords(rows[i])]));
   });
   /** Increases when remembered listeners may have changed, so that an earlier read is not remembered. */
   private changes = 0;
@@ -154,13 +151,9 @@ export class PushAudience {
   ): Promise<readonly Device[]> {
     const devices = (await this.in(conversationId)).flatMap(({ accountId }) => this.of(accountId));
     const told = devices.map(isBeingTold);
-    const rows = await readAll(
-      this.store,
-      devices.map(({ accountId, sessionId }) => ({
-        key: pushTables.alert.key(accountId, sessionId, conversationId),
-      })),
-    );
-    return devices.filter((_, i) => told[i] === true || rows[i]?.[0] !== undefined);
+    const places = devices.map((one) => pushTables.alert.at(one.accountId, one.sessionId, conversationId));
+    const rows = await read(this.store, places);
+    return devices.filter((_, i) => told[i] === true || rows[i] !== undefined);
   }
 
   /** The conversations of which the devices of a person show something. `telling`: the store does not have these yet. */
@@ -171,9 +164,9 @@ export class PushAudience {
     const devices = this.of(accountId);
     const told = devices.map(telling);
     const ranges = devices.map(({ sessionId }) => pushTables.alert.range(accountId, sessionId));
-    const rows = await readAll(this.store, ranges);
+    const rows = await read(this.store, ranges);
     return devices.flatMap((device, i) => {
-      const stored = (rows[i] ?? []).map(({ key }) => String(decodeKey(key)[5]));
+      const stored = (rows[i] ?? []).map(({ parts: [, , conversationId] }) => conversationId);
       const ids = new Set([...stored, ...(told[i] ?? [])]);
       return [...ids].map((conversationId) => ({ device, conversationId }));
     });
@@ -187,8 +180,7 @@ export class PushAudience {
 
   private async inDirect(id: string): Promise<readonly Listener[]> {
     const known = this.members.get(id);
-    const members =
-      known ?? (await readRecord(this.store, tables.info.key(id), tables.info))?.record.memberIds;
+    const members = known ?? (await readRow(this.store, tables.info.at(id)))?.record.memberIds;
     if (!members) return [];
     // They never change.
     if (!known) this.members.set(id, members);
@@ -213,14 +205,12 @@ export class PushAudience {
 
   /** Their notification levels. A setting that changes at this moment may be missed, but is looked at again later. */
   private async levels(groupId: string, listeners: readonly Listener[]) {
-    const requests = listeners.map(({ accountId }): ReadRequest => ({
-      key: tables.groupEntry.key(accountId, groupId),
-    }));
-    const head = await readRecord(this.store, tables.groupHead.key(groupId), tables.groupHead);
-    const entries = await readAll(this.store, requests);
+    const places = listeners.map(({ accountId }) => tables.groupEntry.at(accountId, groupId));
+    const head = await readRow(this.store, tables.groupHead.at(groupId));
+    const entries = await read(this.store, places);
     const memberCount = head?.record.memberCount ?? 0;
-    return entries.map(([entry]) => {
-      const notifications = entry && notificationsOf(tables.groupEntry.decode(entry.value), this.now());
+    return entries.map((entry) => {
+      const notifications = entry && notificationsOf(entry.record, this.now());
       return notificationLevel({ group: { memberCount }, ...notifications }, this.now());
     });
   }

@@ -1,13 +1,11 @@
-import { decodeKey } from '../../../storage/kv/key-codec.js';
-import type { Change, ChangeBatch } from '../../../storage/kv/store.js';
 import { isGroupId } from '../../../chat/context/ids.js';
 import { newlyMentioned } from '../../../chat/message-log/mention-rows.js';
 import { isImported } from '../../../chat/tables/imported-id.js';
-import type { MessageRecord } from '../../../chat/tables/tables.js';
 import { tables } from '../../../chat/tables/tables.js';
-
-/** A session's browser or app that receives notifications. */
-export type Device = { readonly accountId: string; readonly sessionId: string };
+import type { MessageRecord } from '../../../chat/tables/tables.js';
+import type { Change, ChangeBatch } from '../../../storage/kv/store.js';
+import { pushTables } from './push-tables.js';
+import type { Device } from './push-tables.js';
 
 /** Numbers of the group's members whom a message mentions or answers; 0: everybody. */
 export type MentionTargets = readonly number[];
@@ -61,13 +59,10 @@ export type PushEvent =
   | { readonly type: 'subscribed'; readonly device: Device }
   | { readonly type: 'unsubscribed'; readonly device: Device };
 
-/** The second byte of a key is the first letter of its partition: 'c', 'u' or 'w'. */
-const partitions = { conversations: 0x63, people: 0x75, devices: 0x77 };
-
 /** Finds these events in a commit. `onlyDevices`: only subscriptions, which takes no time for other commits. */
 export function pushEvents({ changes }: ChangeBatch, onlyDevices = false): readonly PushEvent[] {
   const found = changes.flatMap((change) =>
-    onlyDevices && change.key[1] !== partitions.devices ? [] : (eventOf(change) ?? []),
+    onlyDevices && !pushTables.subscription.has(change.key) ? [] : (eventOf(change) ?? []),
   );
   // The mentions of a new message are in the message.
   const sent = new Set(found.flatMap((one) => (one.type === 'message' ? [nameOf(one)] : [])));
@@ -79,55 +74,50 @@ function nameOf({ conversationId, seq }: { readonly conversationId: string; read
 }
 
 function eventOf(change: Change): PushEvent | undefined {
-  if (!Object.values(partitions).some((letter) => letter === change.key[1])) return undefined;
-  const [partition, id, kind, one, two] = decodeKey(change.key);
-  if (partition === 'w')
-    return kind === 's' ? subscriptionEvent(change, String(one), String(two)) : undefined;
-  if (partition === 'u') return personalEvent(change, String(id), kind, String(one));
-  return conversationEvent(change, String(id), kind, one, two);
-}
-
-function subscriptionEvent({ type }: Change, accountId: string, sessionId: string): PushEvent {
+  const { type, key } = change;
+  if (!pushTables.subscription.has(key)) return conversationEvent(change) ?? personalEvent(change);
+  const [accountId, sessionId] = pushTables.subscription.partsOf(key);
   return { type: type === 'put' ? 'subscribed' : 'unsubscribed', device: { accountId, sessionId } };
 }
 
-function personalEvent(
-  { type }: Change,
-  accountId: string,
-  kind: unknown,
-  id: string,
-): PushEvent | undefined {
-  if (kind === 's') {
-    return type === 'put' ? undefined : { type: 'sessionEnded', device: { accountId, sessionId: id } };
+function personalEvent({ type, key }: Change): PushEvent | undefined {
+  if (type === 'delete' && tables.session.has(key)) {
+    const [accountId, sessionId] = tables.session.partsOf(key);
+    return { type: 'sessionEnded', device: { accountId, sessionId } };
   }
-  if (kind === 'b') return { type: 'blocks', accountId };
-  if (kind === 'kw') return { type: 'keywords', accountId };
-  return kind === 'c' || kind === 'g' ? { type: 'entry', conversationId: id, accountId } : undefined;
+  if (tables.block.has(key)) return { type: 'blocks', accountId: tables.block.partsOf(key)[0] };
+  if (tables.keywords.has(key)) return { type: 'keywords', accountId: tables.keywords.partsOf(key)[0] };
+  const entries = [tables.entry, tables.groupEntry].find((table) => table.has(key));
+  if (!entries) return undefined;
+  const [accountId, conversationId] = entries.partsOf(key);
+  return { type: 'entry', conversationId, accountId };
 }
 
-function conversationEvent(
-  change: Change,
-  conversationId: string,
-  kind: unknown,
-  one: unknown,
-  two: unknown,
-): PushEvent | undefined {
+function conversationEvent(change: Change): PushEvent | undefined {
+  const { key } = change;
   // Somebody has left a thread.
-  if (change.type === 'delete') return kind === 'tf' ? { type: 'changed', conversationId } : undefined;
-  if (kind === 'x')
-    return {
-      type: 'mention',
-      conversationId,
-      numbers: newlyMentioned(Number(one), change.value),
-      seq: Number(two),
-    };
-  if (kind === 'p') {
-    const { accountId } = tables.member.decode(change.value);
-    return { type: 'member', conversationId, accountId };
+  if (change.type === 'delete')
+    return tables.follow.has(key)
+      ? { type: 'changed', conversationId: tables.follow.partsOf(key)[0] }
+      : undefined;
+  if (tables.message.has(key))
+    return messageEvent(...tables.message.partsOf(key), tables.message.decode(change.value));
+  if (tables.mention.has(key)) {
+    const [conversationId, number, seq] = tables.mention.partsOf(key);
+    return { type: 'mention', conversationId, numbers: newlyMentioned(number, change.value), seq };
   }
-  if (kind !== 'm') return undefined;
-  const message = tables.message.decode(change.value);
-  const { text, appended, event, sender, subjects, thread, alsoToGroup } = message;
+  if (!tables.member.has(key)) return undefined;
+  const [conversationId] = tables.member.partsOf(key);
+  return { type: 'member', conversationId, accountId: tables.member.decode(change.value).accountId };
+}
+
+/** For a message that was stored. */
+export function messageEvent(
+  conversationId: string,
+  seq: number,
+  message: MessageRecord,
+): PushEvent | undefined {
+  const { text, appended, event, sender, subjects, thread, alsoToGroup, title } = message;
   // Only edits and deletions store when a message was appended.
   if (text === null || appended !== null) return { type: 'changed', conversationId };
   if (isImported(message)) return undefined;
@@ -137,13 +127,13 @@ function conversationEvent(
   return {
     type: 'message',
     conversationId,
-    seq: Number(one),
+    seq,
     sender,
     called,
     isAddition,
     thread,
     alsoToGroup,
     text,
-    title: message.title,
+    title,
   };
 }

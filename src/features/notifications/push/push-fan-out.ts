@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { withLocalReads } from '../../../storage/kv/read-barrier.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
+import { withLocalReads } from '../../../storage/kv/read-barrier.js';
 import type { NewMessage, PushAudience } from './push-audience.js';
 import type { PushEvent } from './push-events.js';
-import type { PushSender } from './push-sender.js';
+import type { PushQueue } from './push-queue.js';
 
 /** Milliseconds between attempts while the store does not answer. */
 const retryPause = 500;
@@ -33,7 +33,7 @@ export class PushFanOut {
   constructor(
     private readonly context: Pick<ChatContext, 'elapsed' | 'logger'>,
     private readonly audience: PushAudience,
-    private readonly sender: Pick<PushSender, 'tell' | 'isTelling' | 'telling'>,
+    private readonly queue: PushQueue,
   ) {}
 
   /** The first revision that is not finished yet. */
@@ -122,16 +122,16 @@ export class PushFanOut {
   }
 
   private async spread(id: string, changed: Changed): Promise<void> {
-    const { audience, sender } = this;
+    const { audience, queue } = this;
     const { revision, messages, mentions, isAltered, isPerson } = changed;
     if (isPerson) {
-      for (const { device, conversationId } of await audience.shownTo(id, (one) => sender.telling(one)))
-        sender.tell(device, conversationId, revision);
+      for (const { device, conversationId } of await audience.shownTo(id, (one) => queue.telling(one)))
+        queue.tell(device, conversationId, revision);
       return;
     }
     if (messages.length > 0) {
       for (const [accountId, news] of await audience.interested(id, messages)) {
-        for (const device of audience.of(accountId)) sender.tell(device, id, revision, news);
+        for (const device of audience.of(accountId)) queue.tell(device, id, revision, news);
       }
     }
     for (const { seq, numbers } of mentions) {
@@ -140,11 +140,11 @@ export class PushFanOut {
       const called = await audience.interested(id, [{ seq, sender: -1, text: '', called: numbers }]);
       for (const [accountId, news] of called) {
         if (news.get(seq) !== true) continue;
-        for (const device of audience.of(accountId)) sender.tell(device, id, revision, news);
+        for (const device of audience.of(accountId)) queue.tell(device, id, revision, news);
       }
     }
     if (!isAltered) return;
-    const showing = await audience.showing(id, (device) => sender.isTelling(device, id));
-    for (const device of showing) sender.tell(device, id, revision);
+    const showing = await audience.showing(id, (device) => queue.isTelling(device, id));
+    for (const device of showing) queue.tell(device, id, revision);
   }
 }

@@ -1,23 +1,22 @@
 import { randomUUID } from 'node:crypto';
+import type { Core } from '../../../chat/chat-host.js';
+import { importUnfinished } from '../../../chat/store-access/import-state.js';
+import { readRow, readRowPages } from '../../../chat/store-access/read-rows.js';
+import { hasSchema } from '../../../chat/store-access/schema.js';
 import { Job } from '../../../platform/jobs/job.js';
 import type { JobResult } from '../../../platform/jobs/job.js';
-import { decodeKey } from '../../../storage/kv/key-codec.js';
 import { StoreError } from '../../../storage/kv/store-error.js';
-import type { ChangeBatch, KeyRange, Write } from '../../../storage/kv/store.js';
-import type { ChatContext } from '../../../chat/context/chat-context.js';
-import { importUnfinished } from '../../../chat/store-access/import-state.js';
-import { readRecord } from '../../../chat/store-access/optimistic.js';
-import { readPages } from '../../../chat/store-access/read-pages.js';
-import { hasSchema } from '../../../chat/store-access/schema.js';
-import { pushTables } from './push-tables.js';
+import type { ChangeBatch } from '../../../storage/kv/store.js';
 import { missedMessages } from './missed-messages.js';
 import { PushAudience } from './push-audience.js';
 import { pushEvents } from './push-events.js';
-import type { Device, PushEvent } from './push-events.js';
+import type { PushEvent } from './push-events.js';
 import { PushFanOut } from './push-fan-out.js';
 import { PushJournal } from './push-journal.js';
 import { PushSender } from './push-sender.js';
 import type { PushSenderDependencies } from './push-sender.js';
+import { pushTables } from './push-tables.js';
+import type { Device } from './push-tables.js';
 
 /** Milliseconds between checks whose turn it is. */
 const interval = 500;
@@ -29,13 +28,6 @@ const farewell = 1_000;
 const noteInterval = 30_000;
 /** Number of devices that are read at a time. */
 const together = 500;
-
-export type PushJobDependencies = {
-  readonly context: ChatContext;
-  /** Whether it is this node's turn. Two nodes can think so for a moment. */
-  readonly isMyTurn: () => boolean;
-  readonly onGone: PushSenderDependencies['onGone'];
-} & Omit<PushSenderDependencies, 'write' | 'context'>;
 
 /** A device that shows something of a conversation. */
 type Showing = { readonly device: Device; readonly conversationId: string };
@@ -63,7 +55,7 @@ export class PushJob {
   private noted = 0;
   private closing: Promise<void> | undefined;
 
-  constructor(private readonly parts: PushJobDependencies) {
+  constructor(private readonly parts: Pick<Core, 'isMyTurn'> & PushSenderDependencies) {
     const { context } = parts;
     this.job = new Job({
       name: 'push_notifications',
@@ -75,9 +67,8 @@ export class PushJob {
     });
     this.audience = new PushAudience(context.store, context.now);
     this.journal = new PushJournal(context, this.node, () => this.position, this.job.signal);
-    const write = async (writes: readonly Write[]) => this.journal.write(writes);
-    this.sender = new PushSender({ ...parts, write });
-    this.spreader = new PushFanOut(context, this.audience, this.sender);
+    this.sender = new PushSender(parts, this.journal);
+    this.spreader = new PushFanOut(context, this.audience, this.sender.queue);
   }
 
   start(): void {
@@ -99,17 +90,20 @@ export class PushJob {
 
   private async stop(): Promise<void> {
     // A silent push service must not delay the end.
-    const end = setTimeout(() => this.parts.services.close(), farewell);
+    const end = setTimeout(() => this.parts.pushServices.close(), farewell);
     await this.job.close();
     if (this.isFollowing) await this.handOver().catch(() => undefined);
     clearTimeout(end);
-    this.parts.services.close();
+    this.parts.pushServices.close();
   }
 
   /** Takes the work over or hands it over. In between, the feed drives it. */
   private async run(): Promise<JobResult> {
     const { context, isMyTurn } = this.parts;
-    if (!this.isFollowing && !(isMyTurn() && (await hasSchema(context.store, 3).catch(() => false))))
+    if (
+      !this.isFollowing &&
+      !(isMyTurn() && (await hasSchema(context.store, pushTables.position.sinceSchema).catch(() => false)))
+    )
       return 'skipped';
     // Sessions are restored last, and a device without its session would lose its subscription.
     if (!this.isFollowing && (await importUnfinished(context.store))) return 'skipped';
@@ -117,7 +111,7 @@ export class PushJob {
     try {
       if (this.isFollowing) await this.notePosition();
       else {
-        this.sender.start();
+        this.sender.queue.start();
         await this.takeOver();
         this.noted = performance.now();
       }
@@ -132,7 +126,7 @@ export class PushJob {
     this.noted = performance.now();
     // Nothing is written while nobody else writes.
     const { revision } = await this.parts.context.store.read([]);
-    if (revision > this.journal.revision) await this.journal.write([]);
+    if (revision > this.journal.revision) await this.journal.write();
   }
 
   private async takeOver(): Promise<void> {
@@ -148,7 +142,7 @@ export class PushJob {
     this.repeating = before?.record.revision ?? this.seen;
     const revision = await this.journal.take(this.repeating);
     for (const { device, conversationId, seq } of waiting)
-      this.sender.tell(device, conversationId, revision, new Map([[seq, true]]));
+      this.sender.queue.tell(device, conversationId, revision, new Map([[seq, true]]));
     // If nothing has happened for long, the history begins after the position, but not after the commit that stored it.
     const isWhole =
       !before ||
@@ -158,10 +152,10 @@ export class PushJob {
       logger.info({}, 'the history since devices were last notified is gone: looking at what is unread');
       // A node that has ended its work has also taken away what was read elsewhere.
       const left = before.record.node === '' ? [] : shown;
-      for (const { device, conversationId } of left) this.sender.tell(device, conversationId, revision);
-      for await (const batch of missedMessages(store, this.audience.people, this.repeating)) {
+      for (const { device, conversationId } of left) this.sender.queue.tell(device, conversationId, revision);
+      for await (const missed of missedMessages(store, this.audience.people, this.repeating)) {
         if (this.job.closed) return;
-        this.look(batch);
+        this.followAll(missed.events, missed.revision);
       }
     }
     this.repeating = Infinity;
@@ -185,7 +179,7 @@ export class PushJob {
   private async lastPosition() {
     const { store, alone = false } = this.parts.context;
     for (let waited = 0; ; waited += interval) {
-      const stored = await readRecord(store, pushTables.position.key(), pushTables.position);
+      const stored = await readRow(store, pushTables.position.at());
       if (!stored || alone || stored.record.node === '' || waited >= handover) return stored;
       await this.job.sleep(interval);
     }
@@ -193,44 +187,49 @@ export class PushJob {
 
   /** Finds all devices, what they show, and what was left to tell them. */
   private async load() {
-    for await (const { key } of this.entries(pushTables.subscription.range())) {
-      const [accountId, sessionId] = decodeKey(key).slice(3).map(String);
-      this.audience.add({ accountId: accountId ?? '', sessionId: sessionId ?? '' });
-    }
+    const { store } = this.parts.context;
+    for await (const page of readRowPages(store, pushTables.subscription.range(), together))
+      for (const [accountId, sessionId] of page.map(({ parts }) => parts))
+        this.audience.add({ accountId, sessionId });
     const waiting: (Showing & { readonly seq: number })[] = [];
     const shown: Showing[] = [];
-    for await (const { key, value } of this.entries(pushTables.alert.range())) {
-      const [accountId = '', sessionId = '', conversationId = ''] = decodeKey(key).slice(3).map(String);
-      const { seq, waiting: left } = pushTables.alert.decode(value);
-      const one = { device: { accountId, sessionId }, conversationId };
-      if (left > 0) waiting.push({ ...one, seq: left });
-      if (seq > 0) shown.push(one);
-    }
+    for await (const page of readRowPages(store, pushTables.alert.range(), together))
+      for (const { parts, record } of page) {
+        const [accountId, sessionId, conversationId] = parts;
+        const one = { device: { accountId, sessionId }, conversationId };
+        if (record.waiting > 0) waiting.push({ ...one, seq: record.waiting });
+        if (record.seq > 0) shown.push(one);
+      }
     return { waiting, shown };
-  }
-
-  private async *entries(range: KeyRange) {
-    for await (const { entries } of readPages(this.parts.context.store, range, together)) yield* entries;
   }
 
   private async handOver(): Promise<void> {
     this.isFollowing = false;
     const { position } = this;
     await this.spreader.stop();
-    await this.sender.stop();
+    await this.sender.queue.stop();
     this.audience.clear();
     await this.journal.leave(position);
   }
 
   /** Everything up to this revision is done. */
   private get position(): number {
-    return Math.min(this.seen, this.repeating, this.spreader.unfinished - 1, this.sender.unfinished - 1);
+    return Math.min(
+      this.seen,
+      this.repeating,
+      this.spreader.unfinished - 1,
+      this.sender.queue.unfinished - 1,
+    );
   }
 
   private look(batch: ChangeBatch): void {
     // Without devices, only a first one matters.
-    for (const event of pushEvents(batch, this.audience.isEmpty)) this.follow(event, batch.revision);
-    this.seen = Math.max(this.seen, batch.revision);
+    this.followAll(pushEvents(batch, this.audience.isEmpty), batch.revision);
+  }
+
+  private followAll(events: readonly PushEvent[], revision: number): void {
+    for (const event of events) this.follow(event, revision);
+    this.seen = Math.max(this.seen, revision);
   }
 
   private follow(event: PushEvent, revision: number): void {
@@ -238,14 +237,14 @@ export class PushJob {
     switch (event.type) {
       case 'subscribed':
         // From the first device on, the next node has to know where to continue.
-        if (audience.isEmpty) this.journal.write([]).catch(() => undefined);
+        if (audience.isEmpty) this.journal.write().catch(() => undefined);
         audience.add(event.device);
         return;
       case 'unsubscribed':
         audience.remove(event.device);
         return;
       case 'sessionEnded':
-        if (audience.has(event.device)) this.parts.onGone(event.device);
+        if (audience.has(event.device)) this.sender.unsubscribe(event.device);
         return;
       case 'keywords':
         audience.forgetKeywords(event.accountId);
@@ -257,7 +256,7 @@ export class PushJob {
       case 'entry':
         if (event.type === 'member') audience.forget(event.conversationId);
         for (const device of audience.of(event.accountId))
-          sender.tell(device, event.conversationId, revision);
+          sender.queue.tell(device, event.conversationId, revision);
         return;
       default:
         if (!audience.isEmpty) this.spreader.note(event, revision);

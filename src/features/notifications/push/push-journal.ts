@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Write } from '../../../storage/kv/store.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
-import { readRecord } from '../../../chat/store-access/optimistic.js';
+import { readRow } from '../../../chat/store-access/read-rows.js';
+import { tryTransact } from '../../../chat/store-access/transaction.js';
+import type { Transaction } from '../../../chat/store-access/transaction.js';
 import { pushTables } from './push-tables.js';
 
 /** Number of writes per commit. */
@@ -13,8 +14,11 @@ const farewell = 1_000;
 /** Milliseconds between attempts while the store does not answer. */
 const retryPause = 300;
 
+/** Adds one write to a commit that it shares with others. It must be safe to repeat. */
+export type JournalWrite = (tx: Transaction) => void;
+
 type Waiting = {
-  readonly writes: readonly Write[];
+  readonly write: JournalWrite | undefined;
   readonly resolve: () => void;
   readonly reject: (error: Error) => void;
 };
@@ -53,10 +57,10 @@ export class PushJournal {
     return revision;
   }
 
-  /** Resolves once the writes are stored. Rejects if another node has taken over. */
-  async write(writes: readonly Write[]): Promise<void> {
+  /** Resolves once the position and the write, if any, are stored. Rejects if another node has taken over. */
+  async write(write?: JournalWrite): Promise<void> {
     return new Promise((resolve, reject) => {
-      this.waiting.push({ writes, resolve, reject });
+      this.waiting.push({ write, resolve, reject });
       this.proceed();
     });
   }
@@ -81,7 +85,7 @@ export class PushJournal {
       await sleep(gathering, undefined, { signal: this.signal }).catch(() => undefined);
       const part = this.waiting.splice(0, together);
       try {
-        await this.store(part.flatMap(({ writes }) => writes));
+        await this.store(part.flatMap(({ write }) => write ?? []));
         for (const { resolve } of part) resolve();
       } catch (error) {
         for (const { reject } of part) reject(error as Error);
@@ -90,12 +94,12 @@ export class PushJournal {
   }
 
   /** All writes can be repeated, so an unknown outcome does no harm. */
-  private async store(writes: readonly Write[]): Promise<void> {
+  private async store(writes: readonly JournalWrite[]): Promise<void> {
     for (;;) {
       if (this.isLost) throw new Error('another node notifies devices');
       try {
         if ((await this.commit(writes, this.position(), this.node)) !== undefined) return;
-        const stored = await readRecord(this.context.store, pushTables.position.key(), pushTables.position);
+        const stored = await readRow(this.context.store, pushTables.position.at());
         const isOthers = this.isOwn && stored?.record.node !== this.node;
         if (isOthers) this.isLost = true;
         else this.revision = stored?.revision ?? 0;
@@ -108,19 +112,19 @@ export class PushJournal {
 
   /** Returns the revision of the commit; undefined if another one has stored its position since. */
   private async commit(
-    writes: readonly Write[],
+    writes: readonly JournalWrite[],
     position: number,
     node: string,
     signal?: AbortSignal,
   ): Promise<number | undefined> {
-    const key = pushTables.position.key();
-    const value = pushTables.position.encode({ revision: position, node });
-    const commit = {
-      reserve: true,
-      checks: [{ key, revision: this.revision === 0 ? null : this.revision }],
-      writes: [...writes, { type: 'put' as const, key, value }],
+    const place = pushTables.position.at();
+    const work = (tx: Transaction): void => {
+      tx.check(place, this.revision === 0 ? undefined : { revision: this.revision });
+      for (const write of writes) write(tx);
+      tx.put(place, { revision: position, node });
+      tx.useReserve();
     };
-    const result = await this.context.store.commit(commit, signal ? { signal } : {});
+    const result = await tryTransact(this.context.store, work, signal ? { signal } : {});
     if (!result.ok) return undefined;
     this.revision = result.revision;
     this.isOwn = true;

@@ -1,4 +1,14 @@
-import type { PushSubscription } from './push.js';
+/** Where a browser or an app receives notifications (RFC 8030, RFC 8291). */
+export type PushSubscription = {
+  /** URL of its push service. */
+  readonly endpoint: string;
+  /** `p256dh`: a public key of 65 bytes. */
+  readonly key: Uint8Array;
+  /** `auth`: 16 bytes. */
+  readonly secret: Uint8Array;
+  /** Notifications contain the texts of messages. They are encrypted for the device in any case. */
+  readonly withText: boolean;
+};
 
 /** A message to a device, which its push service keeps until the device can be reached. */
 export type PushMessage = {
@@ -14,7 +24,12 @@ export type PushMessage = {
   readonly lifetime: number;
 };
 
-export type PushKeyPair = { readonly publicKey: Uint8Array; readonly privateKey: Uint8Array };
+/** The keys with which the nodes identify themselves to push services (RFC 8292). Browsers subscribe to them. */
+export type PushKeyPair = {
+  /** An uncompressed point of the curve P-256: 65 bytes. */
+  readonly publicKey: Uint8Array;
+  readonly privateKey: Uint8Array;
+};
 
 /**
  * 'gone': the device takes no more messages. 'refused': the service will not take this message. 'tooLarge': a shorter one

@@ -2,30 +2,14 @@ import type { Time } from '../../../chat/context/types.js';
 import { keyIn } from '../../../chat/tables/partitions.js';
 import { defineRecord, kinds } from '../../../chat/tables/record.js';
 import { defineTable } from '../../../chat/tables/table.js';
+import type { PushKeyPair, PushSubscription } from './push-service.js';
 
 const { text, number, bytes, flag } = kinds;
 
-/** The keys with which the nodes identify themselves to push services (RFC 8292). Browsers subscribe to them. */
-export type PushKeysRecord = {
-  /** An uncompressed point of the curve P-256: 65 bytes. */
-  readonly publicKey: Uint8Array;
-  readonly privateKey: Uint8Array;
-};
+export type PushSubscriptionRecord = PushSubscription & { readonly createTime: Time };
 
-/** Where a session's browser receives notifications. The key has the account and the session. */
-export type PushSubscriptionRecord = {
-  /** URL of the push service for this browser. */
-  readonly endpoint: string;
-  /** The browser's public key, in the form of `PushKeysRecord.publicKey`. */
-  readonly key: Uint8Array;
-  readonly secret: Uint8Array;
-  /** Notifications contain the texts of messages. */
-  readonly withText: boolean;
-  readonly createTime: Time;
-};
-
-/** The session that uses an endpoint. The key has the hash of the endpoint. */
-export type PushEndpointRecord = { readonly accountId: string; readonly sessionId: string };
+/** A session's browser or app that receives notifications. */
+export type Device = { readonly accountId: string; readonly sessionId: string };
 
 /** What a device shows of a conversation. */
 export type AlertRecord = {
@@ -47,7 +31,7 @@ export type PushPositionRecord = {
 export const pushTables = {
   keys: defineTable({
     key: keyIn.push('k'),
-    record: defineRecord<PushKeysRecord>('key pair for push services', 1, {
+    record: defineRecord<PushKeyPair>('key pair for push services', 1, {
       publicKey: bytes,
       privateKey: bytes,
     }),
@@ -64,10 +48,10 @@ export const pushTables = {
     }),
     sinceSchema: 3,
   }),
-  /** `hash`: of the endpoint. */
+  /** The session that uses an endpoint. `hash`: of the endpoint. */
   endpoint: defineTable({
     key: keyIn.push<[hash: string]>('e'),
-    record: defineRecord<PushEndpointRecord>('push endpoint', 1, { accountId: text, sessionId: text }),
+    record: defineRecord<Device>('push endpoint', 1, { accountId: text, sessionId: text }),
     sinceSchema: 3,
   }),
   alert: defineTable({

@@ -1,6 +1,6 @@
-import { ringingEnd, ringingTime } from '../../../model/content/ringing.js';
 import { isGroupId } from '../../../chat/context/ids.js';
 import type { Message, Time } from '../../../chat/context/types.js';
+import { ringingEnd, ringingTime } from '../../../model/content/ringing.js';
 
 /** Milliseconds that a caller has to record the outcome after the ringing. */
 const grace = 10_000;

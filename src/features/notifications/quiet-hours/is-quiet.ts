@@ -1,5 +1,5 @@
 import type { ChatContext } from '../../../chat/context/chat-context.js';
-import { readRecord } from '../../../chat/store-access/optimistic.js';
+import { readRow } from '../../../chat/store-access/read-rows.js';
 import { quietEnd } from '../../../model/quiet-end.js';
 import { quietRules } from './quiet-periods.js';
 import { quietTables } from './quiet-tables.js';
@@ -13,7 +13,7 @@ export async function isQuiet(
   accountId: string,
   { isUrgent, conversationId = '' }: { readonly isUrgent: boolean; readonly conversationId?: string },
 ): Promise<boolean> {
-  const quiet = (await readRecord(context.store, quietTables.quiet.key(accountId), quietTables.quiet))?.record;
+  const quiet = (await readRow(context.store, quietTables.quiet.at(accountId)))?.record;
   if (!quiet || (isUrgent && quiet.urgent === true)) return false;
   const now = context.now();
   return quietEnd(quietRules(quiet, now, now, conversationId), now, conversationId) !== undefined;

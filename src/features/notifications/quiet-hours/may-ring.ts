@@ -1,11 +1,11 @@
-import { quietEffect } from '../../../model/quiet-hours.js';
-import { isQuiet } from './is-quiet.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import type { Message } from '../../../chat/context/types.js';
+import { readRow } from '../../../chat/store-access/read-rows.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { readRecord } from '../../../chat/store-access/optimistic.js';
-import { quietTables } from './quiet-tables.js';
+import { quietEffect } from '../../../model/quiet-hours.js';
+import { isQuiet } from './is-quiet.js';
 import { quietRules } from './quiet-periods.js';
+import { quietTables } from './quiet-tables.js';
 
 /**
  * Whether an urgent message may ring now. Unlike other messages, it rings once the quiet hours are over. A drill has no
@@ -18,11 +18,10 @@ export async function mayRing(
 ): Promise<boolean> {
   if (!message) return !(await isQuiet(context, accountId, { isUrgent: true }));
   const { store } = context;
-  const quiet = (await readRecord(store, quietTables.quiet.key(accountId), quietTables.quiet))?.record;
+  const quiet = (await readRow(store, quietTables.quiet.at(accountId)))?.record;
   if (!quiet || quiet.urgent === true) return true;
   const now = context.now();
   const rules = quietRules(quiet, now, now, message.conversationId);
-  const username =
-    (await readRecord(store, tables.profile.key(accountId), tables.profile))?.record.username ?? '';
+  const username = (await readRow(store, tables.profile.at(accountId)))?.record.username ?? '';
   return quietEffect(rules, { ...message, editTime: now }, { username, now }) !== 'silent';
 }

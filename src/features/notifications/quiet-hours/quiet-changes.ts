@@ -1,3 +1,6 @@
+import { checkConversationId } from '../../../chat/context/ids.js';
+import type { Time } from '../../../chat/context/types.js';
+import { ChatError } from '../../../chat/errors/chat-error.js';
 import {
   maxQuietDuration,
   maxHeardWord,
@@ -9,14 +12,33 @@ import {
 import { quietEnd } from '../../../model/quiet-end.js';
 import type { WeeklyHours } from '../../../model/quiet-hours.js';
 import { foldWords } from '../../../model/whole-words.js';
-import { checkConversationId } from '../../../chat/context/ids.js';
-import type { Time } from '../../../chat/context/types.js';
-import { ChatError } from '../../../chat/errors/chat-error.js';
 import { notificationReasons } from '../reasons.js';
-import type { HoursRecord, QuietRecord } from './quiet-tables.js';
 import { isTimeZone } from './local-time.js';
 import { quietRules } from './quiet-periods.js';
-import type { QuietChange } from './quiet.js';
+import type { HoursRecord, QuietRecord } from './quiet-tables.js';
+
+/** What somebody changes. What is missing stays as it is. */
+export type QuietChange = {
+  /** IANA name. */
+  readonly timeZone?: string | undefined;
+  readonly hours?: readonly WeeklyHours[] | undefined;
+  /** Asks for quiet from now on. */
+  readonly until?: Time | undefined;
+  /** Ends the quiet hours that have begun. */
+  readonly end?: boolean | undefined;
+  /** Usernames. */
+  readonly addPeople?: readonly string[] | undefined;
+  readonly removePeople?: readonly string[] | undefined;
+  readonly addWords?: readonly string[] | undefined;
+  readonly removeWords?: readonly string[] | undefined;
+  readonly mentions?: boolean | undefined;
+  /** Urgent messages come through. */
+  readonly urgent?: boolean | undefined;
+  /** `hours` undefined: the person's own hours apply again. */
+  readonly conversations?:
+    | readonly { readonly conversationId: string; readonly hours: readonly WeeklyHours[] | undefined }[]
+    | undefined;
+};
 
 /** People by account id instead of their names. */
 export type ResolvedChange = Omit<QuietChange, 'addPeople' | 'removePeople'> & {
@@ -24,7 +46,7 @@ export type ResolvedChange = Omit<QuietChange, 'addPeople' | 'removePeople'> & {
   readonly removed: readonly string[];
 };
 
-/** The quiet hours after a change. Throws the errors of quiet-reasons.ts. */
+/** The quiet hours after a change. Throws the TIME_ZONE and QUIET errors of `notificationReasons`. */
 export function changedQuiet(before: QuietRecord, change: ResolvedChange, now: Time): QuietRecord {
   const { timeZone = '', hours, mentions, added, removed, addWords = [], removeWords = [] } = change;
   if (timeZone !== '' && !isTimeZone(timeZone)) throw new ChatError(notificationReasons.TIME_ZONE_UNKNOWN);

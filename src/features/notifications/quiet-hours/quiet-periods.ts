@@ -1,7 +1,7 @@
-import type { QuietPeriod, QuietRules } from '../../../model/quiet-hours.js';
 import type { Time } from '../../../chat/context/types.js';
-import type { HoursRecord, QuietRecord } from './quiet-tables.js';
+import type { QuietPeriod, QuietRules } from '../../../model/quiet-hours.js';
 import { LocalTime, day } from './local-time.js';
+import type { HoursRecord, QuietRecord } from './quiet-tables.js';
 
 /** Finds when somebody has quiet hours. */
 export class QuietPeriods {

@@ -1,53 +1,55 @@
-import type { QuietHours } from '../../../model/quiet-hours.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import type { Caller } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
-import { callerProfile, profileCheck } from '../../../chat/people/account-lookup.js';
+import { callerProfile, transactAs } from '../../../chat/people/account-lookup.js';
 import { foldUsername, validateAnyName } from '../../../chat/people/username.js';
+import { read, readRow } from '../../../chat/store-access/read-rows.js';
+import { requireSchema } from '../../../chat/store-access/schema.js';
+import { tables } from '../../../chat/tables/tables.js';
+import type { QuietHours } from '../../../model/quiet-hours.js';
+import { changedQuiet, decodeHours } from './quiet-changes.js';
+import type { QuietChange } from './quiet-changes.js';
+import { QuietPeriods } from './quiet-periods.js';
 import { neverQuiet, quietTables } from './quiet-tables.js';
 import type { QuietRecord } from './quiet-tables.js';
-import { tables } from '../../../chat/tables/tables.js';
-import { applied, optimistically, readRecord } from '../../../chat/store-access/optimistic.js';
-import { readAll } from '../../../chat/store-access/read-all.js';
-import { firstSchemaWith, requireSchema } from '../../../chat/store-access/schema.js';
-import { changedQuiet, decodeHours } from './quiet-changes.js';
-import { QuietPeriods } from './quiet-periods.js';
-import type { Quiet, QuietChange } from './quiet.js';
 
 /** Milliseconds before and after now for which clients are told when it is quiet. */
 const week = 7 * 86_400_000;
 
-/** Stores people's quiet hours: one record for each, which notifications and mail read together with the messages. */
-export class QuietStore implements Quiet {
+/** The first schema that knows `urgent` in the record. */
+const urgentSchema = 6;
+
+/**
+ * Stores people's quiet hours: one record for each, which notifications and mail read together with the messages. Whether a
+ * message is silent is decided by `quietEffect` in src/model/quiet-hours.ts.
+ */
+export class QuietStore {
   constructor(private readonly context: Pick<ChatContext, 'store' | 'now'>) {}
 
   async get({ accountId }: Caller): Promise<QuietHours> {
     const { store } = this.context;
     await callerProfile(store, accountId);
-    const stored = await readRecord(store, quietTables.quiet.key(accountId), quietTables.quiet);
+    const stored = await readRow(store, quietTables.quiet.at(accountId));
     return this.view(stored?.record ?? neverQuiet);
   }
 
+  /** Throws UPGRADE_UNFINISHED, ACCOUNT_NOT_FOUND, an error about a username or a conversation id, or one of `changedQuiet`. */
   async update({ accountId }: Caller, change: QuietChange): Promise<QuietHours> {
     const { store, now } = this.context;
     const { addPeople = [], removePeople = [], ...rest } = change;
-    await requireSchema(store, change.urgent === true ? firstSchemaWith.urgent : 3);
+    await requireSchema(store, change.urgent === true ? urgentSchema : quietTables.quiet.sinceSchema);
     const [added, removed] = [await this.idsOf(addPeople), await this.idsOf(removePeople)];
     const missing = added.findIndex((id) => id === undefined);
     if (missing >= 0) throw new ChatError('ACCOUNT_NOT_FOUND', { about: addPeople[missing] ?? '' });
     const resolved = { ...rest, added: added.flatMap(known), removed: removed.flatMap(known) };
-    const key = quietTables.quiet.key(accountId);
-    const after = await optimistically(async () => {
-      const profile = await callerProfile(store, accountId);
-      const stored = await readRecord(store, key, quietTables.quiet);
-      const before = stored?.record ?? neverQuiet;
+    const place = quietTables.quiet.at(accountId);
+    const after = await transactAs(store, accountId, async (tx) => {
+      const before = (await tx.readRow(place))?.record ?? neverQuiet;
       // Deleted accounts must not use up the places.
       const people = added.length === 0 ? before.people : (await namesOf(store, before.people)).map(idOf);
       const record = changedQuiet({ ...before, people }, resolved, now());
-      const checks = [profileCheck(accountId, profile), { key, revision: stored?.revision ?? null }];
-      const value = quietTables.quiet.encode(record);
-      const result = await store.commit({ checks, writes: [{ type: 'put', key, value, erase: true }] });
-      return applied(result) && record;
+      tx.put(place, record, { erase: true });
+      return record;
     });
     return this.view(after);
   }
@@ -55,10 +57,9 @@ export class QuietStore implements Quiet {
   /** Account ids; undefined for names that nobody has. */
   private async idsOf(usernames: readonly string[]): Promise<readonly (string | undefined)[]> {
     for (const username of usernames) validateAnyName(username, usernames.length > 1);
-    const requests = usernames.map((name) => ({ key: tables.account.key(foldUsername(name)) }));
-    const accounts = await readAll(this.context.store, requests);
-    return accounts.map(([entry]) => {
-      const account = entry && tables.account.decode(entry.value);
+    const places = usernames.map((name) => tables.account.at(foldUsername(name)));
+    return (await read(this.context.store, places)).map((row) => {
+      const account = row?.record;
       return account && account.state !== 'deleting' && account.state !== 'reserved' ? account.id : undefined;
     });
   }
@@ -82,14 +83,11 @@ export class QuietStore implements Quiet {
 
 /** Sorted by username, without people whose accounts were deleted. */
 export async function namesOf(store: ChatContext['store'], accountIds: readonly string[]) {
-  const profiles = await readAll(
-    store,
-    accountIds.map((id) => ({ key: tables.profile.key(id) })),
-  );
+  const places = accountIds.map((id) => tables.profile.at(id));
+  const profiles = await read(store, places);
   return accountIds
     .flatMap((accountId, i) => {
-      const entry = profiles[i]?.[0];
-      const profile = entry && tables.profile.decode(entry.value);
+      const profile = profiles[i]?.record;
       return profile && profile.state !== 'deleting' ? [{ accountId, username: profile.username }] : [];
     })
     .sort((a, b) => (foldUsername(a.username) < foldUsername(b.username) ? -1 : 1));

@@ -18,8 +18,6 @@ export const firstSchemaWith = {
   threads: 4,
   packs: 4,
   sections: 5,
-  drills: 6,
-  drillDeliveries: 7,
   preferences: 6,
   content: 6,
   forwarding: 6,

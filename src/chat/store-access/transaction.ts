@@ -4,6 +4,7 @@ import type {
   Check,
   Commit,
   CommitResult,
+  Entry,
   Key,
   KeyRange,
   RequestOptions,
@@ -113,6 +114,19 @@ export async function tryTransact(
   const tx = new Transaction(store);
   await work(tx);
   return tx.commit(options);
+}
+
+/** Returns false if the row has changed since it was read. It works in a full store. */
+export async function deleteIfUnchanged(
+  store: Store,
+  row: Pick<Entry, 'key' | 'revision'>,
+): Promise<boolean> {
+  const { ok } = await tryTransact(store, (tx) => {
+    tx.check(row, row);
+    tx.delete(row);
+    tx.useReserve();
+  });
+  return ok;
 }
 
 /** Deletes rows of one partition without checks, in as many commits as it takes. It works in a full store. */

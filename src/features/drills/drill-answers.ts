@@ -1,21 +1,19 @@
+import { SignedTokens } from '../../chat/auth/secrets/signed-tokens.js';
+import { lifetime } from '../../chat/auth/sessions/session-renewal.js';
+import type { ChatContext } from '../../chat/context/chat-context.js';
+import { ChatError } from '../../chat/errors/chat-error.js';
+import { callerProfile } from '../../chat/people/account-lookup.js';
+import { isSuspended } from '../../chat/service/suspension.js';
+import { transact } from '../../chat/store-access/transaction.js';
+import { tables } from '../../chat/tables/tables.js';
 import { drillLimits } from '../../model/drill.js';
 import type { PendingDrill } from '../../model/drill.js';
 import type { Time } from '../../model/types.js';
-import { SignedTokens } from '../../chat/auth/secrets/signed-tokens.js';
-import { encodeSession, lifetime } from '../../chat/auth/sessions/session-renewal.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
-import type { Caller } from '../../chat/context/types.js';
-import { ChatError } from '../../chat/errors/chat-error.js';
+import type { Device } from '../notifications/push/push-tables.js';
 import { mayRing } from '../notifications/quiet-hours/may-ring.js';
-import { callerProfile } from '../../chat/people/account-lookup.js';
-import { tables } from '../../chat/tables/tables.js';
-import { isSuspended } from '../../chat/service/suspension.js';
-import { applied, optimistically, readRecord } from '../../chat/store-access/optimistic.js';
-import { drillTables } from './tables.js';
 import { drillsOf, updateRow } from './drill-rows.js';
 import { drillReasons } from './reasons.js';
-
-type Device = Pick<Caller, 'accountId' | 'sessionId'>;
+import { drillTables } from './tables.js';
 
 const purpose = 'device check';
 
@@ -45,11 +43,8 @@ export class DrillAnswers {
     if (device.sessionId !== '') await this.renew(device);
     const open = await this.openDrills(device.accountId);
     for (const { drill } of open)
-      await updateRow(
-        store,
-        drillTables.result.key(drill.id, device.accountId),
-        drillTables.result,
-        ({ answerTime }) => (answerTime === null ? { answerTime: now() } : undefined),
+      await updateRow(store, drillTables.result.at(drill.id, device.accountId), ({ answerTime }) =>
+        answerTime === null ? { answerTime: now() } : undefined,
       );
     return open.length > 0;
   }
@@ -90,22 +85,15 @@ export class DrillAnswers {
   /** Moves only the idle expiry. A provider's limit is kept apart from it, and still ends the session. */
   private async renew({ accountId, sessionId }: Device): Promise<void> {
     const { store, now } = this.context;
-    const key = tables.session.key(accountId, sessionId);
-    await optimistically(async () => {
-      const session = await readRecord(store, key, tables.session);
+    await transact(store, async (tx) => {
+      const session = await tx.readRow(tables.session.at(accountId, sessionId));
       if (!session) throw new ChatError('SESSION_ENDED');
-      const { record, revision } = session;
+      const { record } = session;
       if (now() >= record.expireTime) throw new ChatError('SESSION_EXPIRED');
       const expireTime = now() + lifetime;
-      if (record.breakGlass || expireTime - record.expireTime < minRenewal) return true;
-      const value = encodeSession({ ...record, expireTime });
-      return applied(
-        await store.commit({
-          reserve: true,
-          checks: [{ key, revision }],
-          writes: [{ type: 'put', key, value }],
-        }),
-      );
+      if (record.breakGlass || expireTime - record.expireTime < minRenewal) return;
+      tx.put(session, { ...record, expireTime });
+      tx.useReserve();
     });
   }
 }

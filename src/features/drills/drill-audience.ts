@@ -1,26 +1,25 @@
-import { isBot } from '../../model/bots.js';
-import { drillLimits } from '../../model/drill.js';
-import type { Store } from '../../storage/kv/store.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { findAccount, findProfile } from '../../chat/people/account-lookup.js';
 import { readTeams } from '../../chat/people/team-lookup.js';
 import { foldUsername } from '../../chat/people/username.js';
-import type { DrillAudience, DrillRecord } from './tables.js';
-import type { AccountRecord } from '../../chat/tables/tables.js';
+import { read, readRowPages } from '../../chat/store-access/read-rows.js';
+import { requireSchema } from '../../chat/store-access/schema.js';
+import { transact } from '../../chat/store-access/transaction.js';
 import { tables } from '../../chat/tables/tables.js';
-import { applied, optimistically } from '../../chat/store-access/optimistic.js';
-import { readPages } from '../../chat/store-access/read-pages.js';
-import { firstSchemaWith, requireSchema } from '../../chat/store-access/schema.js';
-import { drillTables } from './tables.js';
-import { accountRange } from '../../chat/tables/key-ranges.js';
+import type { AccountRecord } from '../../chat/tables/tables.js';
+import { isBot } from '../../model/bots.js';
+import { drillLimits } from '../../model/drill.js';
+import type { Store } from '../../storage/kv/store.js';
 import { updateRow } from './drill-rows.js';
 import { drillReasons } from './reasons.js';
+import { drillTables } from './tables.js';
+import type { DrillAudience, DrillRecord } from './tables.js';
 
 /** The people with active accounts, a page at a time. */
 export async function* activePeople(store: Store): AsyncGenerator<readonly AccountRecord[]> {
-  for await (const { entries } of readPages(store, accountRange('', undefined), 200))
-    yield entries
-      .map(({ value }) => tables.account.decode(value))
+  for await (const page of readRowPages(store, tables.account.range(), 200))
+    yield page
+      .map(({ record }) => record)
       .filter(({ state, username }) => state === 'active' && !isBot(username));
 }
 
@@ -30,7 +29,7 @@ export async function resolveAudience(
   to: readonly string[],
   email: boolean,
 ): Promise<DrillAudience> {
-  if (email) await requireSchema(store, firstSchemaWith.drillDeliveries);
+  if (email) await requireSchema(store, drillTables.delivery.sinceSchema);
   if (to.length > drillLimits.names || to.some((name) => name.length > 64))
     throw new ChatError(drillReasons.DRILL_INVALID);
   const names = [...new Set(to.map((name) => foldUsername(name.replace(/^@/, ''))))];
@@ -63,27 +62,19 @@ export async function listAudience(store: Store, drill: DrillRecord): Promise<vo
   const teams = await readTeams(store, drill.teams);
   const named = new Set([...drill.accountIds, ...teams.flatMap(({ members }) => members.map(([id]) => id))]);
   for await (const people of activePeople(store)) {
-    const rows = people
-      .filter(({ id }) => drill.everybody || named.has(id))
-      .map(({ id, username }) => ({
-        type: 'put' as const,
-        key: drillTables.result.key(drill.id, id),
-        value: drillTables.result.encode({
-          accountId: id,
-          username,
-          reach: 'pending',
-          answerTime: null,
-        }),
-      }));
-    if (rows.length === 0) continue;
-    await optimistically(async () => {
-      const { results } = await store.read(rows.map(({ key }) => ({ key })));
-      const writes = rows.filter((_, i) => !results[i]?.[0]);
-      const checks = writes.map(({ key }) => ({ key, revision: null }));
-      return writes.length === 0 || applied(await store.commit({ checks, writes }));
+    const addressed = people.filter(({ id }) => drill.everybody || named.has(id));
+    await transact(store, async (tx) => {
+      // Existing rows change with each answer, so only the missing ones are checked.
+      const places = addressed.map(({ id }) => drillTables.result.at(drill.id, id));
+      const rows = await read(store, places);
+      for (const { id, username } of addressed.filter((_, i) => !rows[i])) {
+        const place = drillTables.result.at(drill.id, id);
+        tx.check(place, undefined);
+        tx.put(place, { accountId: id, username, reach: 'pending', answerTime: null });
+      }
     });
   }
-  await updateRow(store, drillTables.drill.key(drill.id), drillTables.drill, ({ state }) =>
+  await updateRow(store, drillTables.drill.at(drill.id), ({ state }) =>
     state === 'listing' ? { state: 'sending' as const, accountIds: [] } : undefined,
   );
 }

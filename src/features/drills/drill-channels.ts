@@ -1,20 +1,19 @@
+import type { Core } from '../../chat/chat-host.js';
+import { Semaphore } from '../../chat/concurrency/semaphore.js';
+import { isSuspended } from '../../chat/service/suspension.js';
+import { hasSchema } from '../../chat/store-access/schema.js';
+import { DeliveryLog } from '../../chat/urgent/delivery-log.js';
 import type { DeliveryResult } from '../../model/content/urgent-timeline.js';
 import { drillLimits } from '../../model/drill.js';
 import type { Drill, DrillReach } from '../../model/drill.js';
 import { acknowledgePath, drillTag } from '../../model/push-payload.js';
-import { Semaphore } from '../../chat/concurrency/semaphore.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
 import { drillEmail } from '../notifications/email/email-templates.js';
-import type { PageResult, PageRound, Pager } from '../notifications/pager.js';
-import type { PushServices } from '../notifications/push/push-service.js';
-import { mayRing } from '../notifications/quiet-hours/may-ring.js';
-import { isSuspended } from '../../chat/service/suspension.js';
-import { firstSchemaWith, hasSchema } from '../../chat/store-access/schema.js';
-import { drillTables } from './tables.js';
-import { DeliveryLog } from '../../chat/urgent/delivery-log.js';
 import type { MailOptions } from '../notifications/email/mail-service.js';
+import type { PageResult, PageRound, Pager } from '../notifications/pager.js';
+import { mayRing } from '../notifications/quiet-hours/may-ring.js';
 import type { DrillAnswers } from './drill-answers.js';
 import { updateRow } from './drill-rows.js';
+import { drillTables } from './tables.js';
 
 /** People whose results are stored at a time. */
 const maxWrites = 16;
@@ -42,12 +41,10 @@ export type DrillAttempt = {
   readonly isLast: boolean;
 };
 
-type Dependencies = {
-  readonly context: ChatContext;
+type Dependencies = Pick<Core, 'context'> & {
   readonly pager: Pager;
   readonly answers: DrillAnswers;
-  readonly services: PushServices | undefined;
-  readonly mail: MailOptions | undefined;
+  readonly mailOptions: MailOptions | undefined;
 };
 
 /** Hands drills to the pager of urgent messages, and records its results. */
@@ -99,19 +96,11 @@ export class DrillChannels {
   /** Takes the notification off the devices of people who have answered. False if it needs a retry. */
   async silence(drill: Drill, accountIds: readonly string[]): Promise<boolean> {
     const payload = { id: drillTag(drill), seq: 0, check: { kind: 'drill', token: '' } } as const;
-    const { pager, services } = this.parts;
-    return pager.push(
-      {
-        id: `end of ${payload.id}`,
-        accountIds,
-        mayRing: async () => Promise.resolve(true),
-        onResult: () => undefined,
-      },
-      {
-        lifetime: drillLimits.answerPeriod / 1_000,
-        payload: async () => Promise.resolve(payload),
-        only: ({ endpoint }) => services?.mayWithdraw(endpoint) === true,
-      },
+    return this.parts.pager.silence(
+      `end of ${payload.id}`,
+      accountIds,
+      payload,
+      drillLimits.answerPeriod / 1_000,
     );
   }
 
@@ -131,7 +120,7 @@ export class DrillChannels {
   }
 
   private async email({ createTime }: Drill, round: PageRound, signal: AbortSignal): Promise<boolean> {
-    const { pager, answers, mail } = this.parts;
+    const { pager, answers, mailOptions } = this.parts;
     return pager.email(
       round,
       async (accountId, to) => {
@@ -140,7 +129,7 @@ export class DrillChannels {
           createTime + drillLimits.answerPeriod,
         );
         const path = `${acknowledgePath}${token}?language=${to.language}`;
-        return drillEmail(to, mail?.pages().map((page) => new URL(path, page).href) ?? []);
+        return drillEmail(to, mailOptions?.pages().map((page) => new URL(path, page).href) ?? []);
       },
       signal,
     );
@@ -150,20 +139,16 @@ export class DrillChannels {
     const { store, now } = this.parts.context;
     const { accountId, method } = one;
     const result = isLast && one.result === 'failed' ? 'givenUp' : one.result;
-    const guard = drillTables.result.key(drill.id, accountId);
+    const table = drillTables.delivery;
+    const guard = drillTables.result.at(drill.id, accountId);
     const label = { attempt: number, stage: number === 1 ? 'send' : 'repeat', step: 0 } as const;
-    if (await hasSchema(store, firstSchemaWith.drillDeliveries))
-      await this.log.add<[string, string]>(
-        {
-          table: drillTables.delivery,
-          prefix: [drill.id, accountId],
-          guard: drillTables.result.at(drill.id, accountId),
-        },
-        [{ ...label, time: now(), recipient: accountId, method, result }],
-      );
+    if (await hasSchema(store, table.sinceSchema))
+      await this.log.add<[string, string]>({ table, prefix: [drill.id, accountId], guard }, [
+        { ...label, time: now(), recipient: accountId, method, result },
+      ]);
     const reach = method === 'push' ? reaches[result] : undefined;
     if (reach)
-      await updateRow(store, guard, drillTables.result, (row) => {
+      await updateRow(store, guard, (row) => {
         // A subscription that is gone has been removed by the next attempt.
         const stays = row.reach === 'pushed' || (row.reach === 'refused' && reach === 'noDevice');
         return stays || row.reach === reach ? undefined : { reach };

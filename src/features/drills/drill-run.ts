@@ -1,13 +1,13 @@
+import type { ChatContext } from '../../chat/context/chat-context.js';
+import { findProfile } from '../../chat/people/account-lookup.js';
+import { readRowPages } from '../../chat/store-access/read-rows.js';
 import { defaultPolicy } from '../../model/content/urgent.js';
 import { drillLimits } from '../../model/drill.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
 import { retryDelays } from '../notifications/pager.js';
-import { findProfile } from '../../chat/people/account-lookup.js';
-import type { DrillRecord, DrillResultRecord } from './tables.js';
-import { readPages } from '../../chat/store-access/read-pages.js';
-import { drillTables } from './tables.js';
 import type { DrillChannel, DrillChannels } from './drill-channels.js';
 import { forgetResult, readDeliveries } from './drill-rows.js';
+import { drillTables } from './tables.js';
+import type { DrillRecord, DrillResultRecord } from './tables.js';
 
 const repeatInterval = defaultPolicy.repeatSeconds * 1_000;
 const lastAttempt = Math.ceil(drillLimits.ringPeriod / repeatInterval);
@@ -125,11 +125,8 @@ export class DrillRun {
   }
 
   private async *rows(): AsyncGenerator<readonly DrillResultRecord[]> {
-    for await (const { entries } of readPages(
-      this.context.store,
-      drillTables.result.range(this.drill.id),
-      pageSize,
-    ))
-      yield entries.map(({ value }) => drillTables.result.decode(value));
+    const range = drillTables.result.range(this.drill.id);
+    for await (const page of readRowPages(this.context.store, range, pageSize))
+      yield page.map(({ record }) => record);
   }
 }

@@ -1,15 +1,16 @@
-import { drillLimits } from '../../model/drill.js';
 import type { ChatContext } from '../../chat/context/chat-context.js';
 import { confirmedTime } from '../../chat/context/confirmed-time.js';
-import type { DrillRecord } from './tables.js';
 import { clearRange } from '../../chat/store-access/clear-range.js';
 import { importUnfinished } from '../../chat/store-access/import-state.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
-import { drillTables } from './tables.js';
+import { readRow } from '../../chat/store-access/read-rows.js';
+import { deleteRows, tryTransact } from '../../chat/store-access/transaction.js';
+import { drillLimits } from '../../model/drill.js';
 import { listAudience } from './drill-audience.js';
 import type { DrillChannels } from './drill-channels.js';
 import { readDrills, updateRow } from './drill-rows.js';
 import { DrillRun } from './drill-run.js';
+import { drillTables } from './tables.js';
+import type { DrillRecord } from './tables.js';
 
 const day = 24 * 3_600_000;
 
@@ -43,11 +44,7 @@ export class DrillSender {
     for (const { id } of drills.slice(drillLimits.kept)) {
       await clearRange(store, drillTables.result.range(id), () => undefined);
       await clearRange(store, drillTables.delivery.range(id), () => undefined);
-      await store.commit({
-        reserve: true,
-        checks: [],
-        writes: [{ type: 'delete', key: drillTables.drill.key(id) }],
-      });
+      await deleteRows(store, [drillTables.drill.at(id)]);
     }
   }
 
@@ -64,8 +61,7 @@ export class DrillSender {
   /** One commit starts the drill and moves the schedule past all missed times. */
   private async startScheduled(): Promise<void> {
     const { store } = this.context;
-    const key = drillTables.schedule.key();
-    const stored = await readRecord(store, key, drillTables.schedule);
+    const stored = await readRow(store, drillTables.schedule.at());
     const now = Math.floor(confirmedTime(this.context));
     if (!stored || now < stored.record.nextTime || (await importUnfinished(store))) return;
     const { nextTime, intervalDays, ...audience } = stored.record;
@@ -73,19 +69,11 @@ export class DrillSender {
     // Rounding keeps the next drill at least half an interval from a late one.
     const following = nextTime + (Math.round((now - nextTime) / interval) + 1) * interval;
     const id = `scheduled-${nextTime}`;
-    const value = drillTables.drill.encode({ ...audience, id, createTime: now, state: 'listing' });
-    await store.commit({
-      checks: [{ key, revision: stored.revision }],
-      writes: [
-        { type: 'put', key: drillTables.drill.key(id), value },
-        interval === 0
-          ? { type: 'delete', key }
-          : {
-              type: 'put',
-              key,
-              value: drillTables.schedule.encode({ ...stored.record, nextTime: following }),
-            },
-      ],
+    await tryTransact(store, (tx) => {
+      tx.check(stored, stored);
+      tx.put(drillTables.drill.at(id), { ...audience, id, createTime: now, state: 'listing' });
+      if (interval === 0) tx.delete(stored);
+      else tx.put(stored, { ...stored.record, nextTime: following });
     });
   }
 
@@ -110,8 +98,6 @@ export class DrillSender {
       await run.silenceAnswered();
       if (!run.isOver) return;
     }
-    await updateRow(store, drillTables.drill.key(drill.id), drillTables.drill, () => ({
-      state: 'sent' as const,
-    }));
+    await updateRow(store, drillTables.drill.at(drill.id), () => ({ state: 'sent' as const }));
   }
 }

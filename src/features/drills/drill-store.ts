@@ -1,19 +1,18 @@
-import { drillLimits } from '../../model/drill.js';
-import type { DrillList, DrillResult, DrillSchedule } from '../../model/drill.js';
-import { keyAfter } from '../../storage/kv/key-codec.js';
 import type { ChatContext } from '../../chat/context/chat-context.js';
 import { isId } from '../../chat/context/ids.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { DrillRecord } from './tables.js';
 import { adminReader } from '../../chat/service/admin-reader.js';
 import type { ServiceStore } from '../../chat/service/service-store.js';
 import type { Actor } from '../../chat/service/staff.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
-import { firstSchemaWith, requireSchema } from '../../chat/store-access/schema.js';
-import { drillTables } from './tables.js';
+import { read, readRow } from '../../chat/store-access/read-rows.js';
+import { requireSchema } from '../../chat/store-access/schema.js';
+import { drillLimits } from '../../model/drill.js';
+import type { DrillList, DrillResult, DrillSchedule } from '../../model/drill.js';
 import { audienceNames, listAudience, resolveAudience } from './drill-audience.js';
 import { readDeliveries, readDrills } from './drill-rows.js';
 import { drillReasons } from './reasons.js';
+import { drillTables } from './tables.js';
+import type { DrillRecord } from './tables.js';
 
 const idPattern = /^[\w-]{1,64}$/;
 const pageSize = 1_000;
@@ -69,7 +68,7 @@ export class DrillStore {
     const { store } = this.context;
     await this.admit(actor);
     const drills = (await readDrills(store)).slice(0, drillLimits.kept);
-    const stored = (await readRecord(store, drillTables.schedule.key(), drillTables.schedule))?.record;
+    const stored = (await readRow(store, drillTables.schedule.at()))?.record;
     const to = stored && (await audienceNames(store, stored));
     return {
       drills,
@@ -90,13 +89,12 @@ export class DrillStore {
   ): Promise<{ readonly results: readonly DrillResult[]; readonly nextPageToken: string }> {
     const { store } = this.context;
     await this.admit(actor);
-    if (!idPattern.test(id) || !(await readRecord(store, drillTables.drill.key(id), drillTables.drill)))
+    if (!idPattern.test(id) || !(await readRow(store, drillTables.drill.at(id))))
       throw new ChatError(drillReasons.DRILL_NOT_FOUND);
     if (pageToken !== '' && !isId(pageToken)) throw new ChatError('PAGE_TOKEN_INVALID');
-    const range = drillTables.result.range(id);
-    const start = pageToken === '' ? range.start : keyAfter(drillTables.result.key(id, pageToken));
-    const [entries = []] = (await store.read([{ ...range, start, limit: pageSize }])).results;
-    const results = entries.map(({ value }) => drillTables.result.decode(value));
+    const last = pageToken === '' ? undefined : drillTables.result.at(id, pageToken);
+    const [rows] = await read(store, [drillTables.result.range(id).after(last).first(pageSize)]);
+    const results = rows.map(({ record }) => record);
     const deliveries = await readDeliveries(store, id, results);
     return {
       results: results.map((one) => ({ ...one, deliveries: deliveries.get(one.accountId) ?? [] })),
@@ -117,6 +115,6 @@ export class DrillStore {
 
   private async admit(actor: Actor): Promise<void> {
     await adminReader(this.context.store, actor).read([]);
-    await requireSchema(this.context.store, firstSchemaWith.drills);
+    await requireSchema(this.context.store, drillTables.drill.sinceSchema);
   }
 }

@@ -1,8 +1,13 @@
+import { SingletonJob } from '../../chat/tasks/singleton-job.js';
 import { defineFeature } from '../define-feature.js';
 import { notificationsFeature } from '../notifications/feature.js';
 import { drillsInAccountFile } from './account-file.js';
-import { createDrills } from './create-drills.js';
+import { DrillAnswers } from './drill-answers.js';
+import { DrillChannels } from './drill-channels.js';
 import { forgetDrills } from './drill-rows.js';
+import { DrillSender } from './drill-sender.js';
+import { DrillStore } from './drill-store.js';
+import { ExpiryWarnings } from './expiry-warnings.js';
 import { drillLines } from './export-lines.js';
 import { drillRoutes } from './routes.js';
 import { drillTables } from './tables.js';
@@ -13,13 +18,26 @@ export const drillsFeature = defineFeature({
   routes: drillRoutes,
   exportLines: [drillLines],
   create(parts) {
-    const drills = createDrills({ ...parts, services: parts.pushServices, mail: parts.mailOptions });
+    const { context } = parts;
+    const answers = new DrillAnswers(context);
+    const sender = new DrillSender(context, new DrillChannels({ ...parts, answers }));
+    const warnings = new ExpiryWarnings({ ...parts, answers });
+    const drillJob: SingletonJob = new SingletonJob(parts, {
+      name: 'drills',
+      interval: () => Math.min(5_000, sender.retryDelay),
+      run: async () => sender.round(() => drillJob.mayContinue),
+    });
+    const warningJob: SingletonJob = new SingletonJob(parts, {
+      name: 'expiry_warnings',
+      interval: 3_600_000,
+      run: async () => warnings.round(() => warningJob.mayContinue),
+    });
     return {
-      services: { drills },
-      jobs: [...drills.jobs, drills.sender],
+      services: { drills: { admin: new DrillStore(context, parts.service), answers, sender, warnings } },
+      jobs: [drillJob, warningJob, sender],
       hooks: {
-        accountFile: drillsInAccountFile(parts.context),
-        forgetAccount: async (accountId) => forgetDrills(parts.context.store, accountId),
+        accountFile: drillsInAccountFile(context),
+        forgetAccount: async (accountId) => forgetDrills(context.store, accountId),
       },
     };
   },

@@ -1,12 +1,17 @@
 import { timestampFromMs, timestampMs } from '@bufbuild/protobuf/wkt';
 import { DrillReach, DrillService } from '../../api/holdfast/v1/drill_pb.js';
-import { methodNames, resultNames } from '../../wire/urgent-timeline.js';
 import { admin, session, sessionUnless } from '../../server/auth/policies.js';
 import { unary } from '../../server/rpc/route.js';
 import type { Routes } from '../../server/rpc/route.js';
-import type { Drills } from './create-drills.js';
+import { methodNames, resultNames } from '../../wire/urgent-timeline.js';
+import type { DrillAnswers } from './drill-answers.js';
+import type { DrillStore } from './drill-store.js';
+
+type Drills = { readonly admin: DrillStore; readonly answers: DrillAnswers };
 
 const { method } = DrillService;
+
+const ordinaryAdmin = { ...admin, priority: 'ordinary' } as const;
 
 const reaches = {
   pending: DrillReach.UNSPECIFIED,
@@ -18,28 +23,18 @@ const reaches = {
 };
 
 export const drillRoutes: Routes<{ readonly drills: Drills }> = [
-  unary(
-    method.startDrill,
-    'change',
-    { ...admin, priority: 'ordinary' },
-    async (call, { id, to, email }, actor) => {
-      await call.chat.drills.admin.start(actor, id, to, email);
-      return {};
-    },
-  ),
+  unary(method.startDrill, 'change', ordinaryAdmin, async (call, { id, to, email }, actor) => {
+    await call.chat.drills.admin.start(actor, id, to, email);
+    return {};
+  }),
 
-  unary(
-    method.setDrillSchedule,
-    'change',
-    { ...admin, priority: 'ordinary' },
-    async (call, { schedule }, actor) => {
-      const nextTime = schedule?.nextTime ? timestampMs(schedule.nextTime) : 0;
-      await call.chat.drills.admin.setSchedule(actor, schedule && { ...schedule, nextTime });
-      return {};
-    },
-  ),
+  unary(method.setDrillSchedule, 'change', ordinaryAdmin, async (call, { schedule }, actor) => {
+    const nextTime = schedule?.nextTime ? timestampMs(schedule.nextTime) : 0;
+    await call.chat.drills.admin.setSchedule(actor, schedule && { ...schedule, nextTime });
+    return {};
+  }),
 
-  unary(method.listDrills, 'read', { ...admin, priority: 'ordinary' }, async (call, _, actor) => {
+  unary(method.listDrills, 'read', ordinaryAdmin, async (call, _, actor) => {
     const { drills, schedule } = await call.chat.drills.admin.list(actor);
     return {
       drills: drills.map(({ id, createTime }) => ({ id, createTime: timestampFromMs(createTime) })),
@@ -54,25 +49,20 @@ export const drillRoutes: Routes<{ readonly drills: Drills }> = [
     };
   }),
 
-  unary(
-    method.listDrillResults,
-    'read',
-    { ...admin, priority: 'ordinary' },
-    async (call, { id, pageToken }, actor) => {
-      const page = await call.chat.drills.admin.results(actor, id, pageToken);
-      const results = page.results.map(({ username, reach, answerTime, deliveries }) => ({
-        username,
-        reach: reaches[reach],
-        deliveries: deliveries.map((one) => ({
-          method: methodNames.valueOf(one.method),
-          result: resultNames.valueOf(one.result),
-          count: one.count,
-        })),
-        ...(answerTime !== null && { answerTime: timestampFromMs(answerTime) }),
-      }));
-      return { results, nextPageToken: page.nextPageToken };
-    },
-  ),
+  unary(method.listDrillResults, 'read', ordinaryAdmin, async (call, { id, pageToken }, actor) => {
+    const page = await call.chat.drills.admin.results(actor, id, pageToken);
+    const results = page.results.map(({ username, reach, answerTime, deliveries }) => ({
+      username,
+      reach: reaches[reach],
+      deliveries: deliveries.map((one) => ({
+        method: methodNames.valueOf(one.method),
+        result: resultNames.valueOf(one.result),
+        count: one.count,
+      })),
+      ...(answerTime !== null && { answerTime: timestampFromMs(answerTime) }),
+    }));
+    return { results, nextPageToken: page.nextPageToken };
+  }),
 
   unary(method.getPendingDrill, 'read', { ...session, breakGlass: true }, async (call, _, caller) => {
     const drill = await call.chat.drills.answers.pending(caller);

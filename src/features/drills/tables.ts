@@ -1,11 +1,11 @@
-import { drillReaches } from '../../model/drill.js';
-import type { Drill, DrillResult, DrillSchedule } from '../../model/drill.js';
-import type { Time } from '../../model/types.js';
 import { keyIn } from '../../chat/tables/partitions.js';
 import { defineRecord, kinds } from '../../chat/tables/record.js';
 import { defineTable } from '../../chat/tables/table.js';
 import { timelineEntry } from '../../chat/tables/timeline-records.js';
 import type { TimelinePosition } from '../../chat/tables/timeline-records.js';
+import { drillReaches } from '../../model/drill.js';
+import type { Drill, DrillResult, DrillSchedule } from '../../model/drill.js';
+import type { Time } from '../../model/types.js';
 
 const { text, number, flag, listOf, maybe, oneOf } = kinds;
 

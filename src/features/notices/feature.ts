@@ -9,7 +9,7 @@ export const noticesFeature = defineFeature({
   tables: noticeTables,
   routes: noticeRoutes,
   create(parts) {
-    const notices = new Notices({ ...parts, mail: parts.mailOptions, isMyTurn: parts.isPagingTurn });
+    const notices = new Notices(parts);
     return { services: { notices }, jobs: [notices.job] };
   },
 });

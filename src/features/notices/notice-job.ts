@@ -1,18 +1,19 @@
-import { Job } from '../../platform/jobs/job.js';
-import type { JobResult } from '../../platform/jobs/job.js';
-import { backOffDelay } from '../../platform/retry/back-off.js';
-import { decodeKey, isWithin } from '../../storage/kv/key-codec.js';
-import type { ChangeBatch, Entry } from '../../storage/kv/store.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
-import type { NoticeRecord } from './tables.js';
+import type { Core } from '../../chat/chat-host.js';
+import type { Time } from '../../chat/context/types.js';
 import { importUnfinished } from '../../chat/store-access/import-state.js';
-import { readRange } from '../../chat/store-access/read-all.js';
-import { noticeTables } from './tables.js';
+import { readRows } from '../../chat/store-access/read-rows.js';
+import { deleteIfUnchanged } from '../../chat/store-access/transaction.js';
+import type { RowOf } from '../../chat/tables/table.js';
+import { SingletonJob } from '../../chat/tasks/singleton-job.js';
+import { backOffDelay } from '../../platform/retry/back-off.js';
+import type { ChangeBatch } from '../../storage/kv/store.js';
 import { mergePeriod } from './notice-outcomes.js';
 import type { NoticeOutcomes, UnreachedKinds } from './notice-outcomes.js';
 import { subjectOf } from './notice-rows.js';
 import type { NoticeRows } from './notice-rows.js';
-import type { NoticeMethod, NoticeSender, SameKind } from './notice-sender.js';
+import type { NoticeSender, SameKind } from './notice-sender.js';
+import { noticeTables } from './tables.js';
+import type { NoticeMethod, NoticeRecord } from './tables.js';
 
 /** Milliseconds. */
 const interval = 5_000;
@@ -22,17 +23,13 @@ const maxRetries = { unreached: 360, reached: 3 };
 /** Milliseconds between two notifications of one kind to one person, whatever their subjects. */
 const minGap = 10_000;
 
-const pointers = noticeTables.pointer.range();
-
 /** `time`: of the monotonic clock. `partly`: the notices that some devices have already. */
 type Retry = { readonly failures: number; readonly time: number; readonly partly: SameKind | undefined };
 
-type NoticeJobDependencies = {
-  readonly context: ChatContext;
+type NoticeJobDependencies = Pick<Core, 'context' | 'isMyTurn'> & {
   readonly rows: NoticeRows;
   readonly sender: NoticeSender;
   readonly outcomes: NoticeOutcomes;
-  readonly isMyTurn: () => boolean;
 };
 
 export function isUnsent(row: NoticeRecord, method: NoticeMethod): boolean {
@@ -46,20 +43,24 @@ export function isUnsent(row: NoticeRecord, method: NoticeMethod): boolean {
 export class NoticeJob {
   /** Empty unless this node leads. */
   unreached: UnreachedKinds = new Set();
-  private readonly job: Job;
+  private readonly job: SingletonJob;
   private readonly tasks = new Map<string, Promise<void>>();
   /** By person, method and kind. */
   private readonly retries = new Map<string, Retry>();
 
   constructor(private readonly dependencies: NoticeJobDependencies) {
-    this.job = new Job({
+    this.job = new SingletonJob(dependencies, {
       name: 'notices',
-      observer: dependencies.context.jobObserver,
       interval,
       cooldown: 200,
-      run: async () => this.run(),
-      // The job's metrics count failures, and the next run tries again.
-      onError: () => undefined,
+      run: async () => {
+        await this.startTasks();
+        this.unreached = await dependencies.outcomes.survey();
+      },
+      onSkip: () => {
+        this.unreached = new Set();
+        this.retries.clear();
+      },
     });
   }
 
@@ -69,7 +70,7 @@ export class NoticeJob {
 
   /** Undefined: the feed has missed changes. */
   take(batch: ChangeBatch | undefined): void {
-    if (!batch || batch.changes.some(({ type, key }) => type === 'put' && isWithin(key, pointers)))
+    if (!batch || batch.changes.some(({ type, key }) => type === 'put' && noticeTables.pointer.has(key)))
       this.job.wake();
   }
 
@@ -86,45 +87,31 @@ export class NoticeJob {
     this.unreached = await this.dependencies.outcomes.survey();
   }
 
-  private async run(): Promise<JobResult> {
-    if (!this.dependencies.isMyTurn()) {
-      this.unreached = new Set();
-      this.retries.clear();
-      return 'skipped';
-    }
-    await this.startTasks();
-    this.unreached = await this.dependencies.outcomes.survey();
-    return undefined;
-  }
-
   private async startTasks(): Promise<void> {
     const { store, logger } = this.dependencies.context;
-    const all = await readRange(store, pointers);
+    const all = await readRows(store, noticeTables.pointer.range());
     // Sessions are restored last, so an earlier attempt would find no device.
     if (all.length === 0 || (await importUnfinished(store))) return;
     for (const pointer of all) {
-      const [accountId = '', method] = decodeKey(pointer.key).slice(-2).map(String);
-      const name = `${accountId} ${method}`;
+      const name = pointer.parts.join(' ');
       if (this.tasks.has(name) || this.job.closed) continue;
-      const task = this.deliver(accountId, method === 'push' ? 'push' : 'email', pointer)
+      const task = this.deliver(pointer)
         .catch((err: unknown) => logger.warn({ err }, 'a notice has to be tried again'))
         .finally(() => this.tasks.delete(name));
       this.tasks.set(name, task);
     }
   }
 
-  private async deliver(accountId: string, method: NoticeMethod, { key, revision }: Entry): Promise<void> {
+  private async deliver(pointer: RowOf<typeof noticeTables.pointer>): Promise<void> {
     const { context, rows } = this.dependencies;
+    const [accountId, method] = pointer.parts;
     const all = await rows.of(accountId);
     let isDone = true;
     for (const kind of new Set(all.map((row) => row.kind))) {
       const ofKind = all.filter((row) => row.kind === kind);
       if (!(await this.deliverKind(accountId, method, ofKind))) isDone = false;
     }
-    if (!isDone) return;
-    const writes = [{ type: 'delete' as const, key }];
-    const { ok } = await context.store.commit({ reserve: true, checks: [{ key, revision }], writes });
-    if (!ok) this.job.wake();
+    if (isDone && !(await deleteIfUnchanged(context.store, pointer))) this.job.wake();
   }
 
   /** False if a notice still has to be sent. */

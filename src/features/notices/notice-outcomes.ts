@@ -1,10 +1,10 @@
 import type { ChatContext } from '../../chat/context/chat-context.js';
-import type { NoticeOutcomeRecord } from './tables.js';
-import { applied, optimistically, readRecord } from '../../chat/store-access/optimistic.js';
-import { readRange } from '../../chat/store-access/read-all.js';
-import { noticeTables } from './tables.js';
+import { readRows } from '../../chat/store-access/read-rows.js';
+import { deleteIfUnchanged, deleteRows, transact } from '../../chat/store-access/transaction.js';
 import { isUrgentKind, subjectOf } from './notice-rows.js';
 import type { NoticeSubject } from './notice-rows.js';
+import { noticeTables } from './tables.js';
+import type { NoticeOutcomeRecord, NoticeRecord } from './tables.js';
 
 /** Milliseconds for which one notification covers the further events of its subject. */
 export const mergePeriod = 300_000;
@@ -24,48 +24,41 @@ export class NoticeOutcomes {
   async begin(about: NoticeSubject, canNotify: boolean): Promise<void> {
     const { store, now, logger } = this.context;
     const { kind, conversationId } = about;
-    const key = noticeTables.outcome.key(subjectOf(about));
-    await optimistically(async () => {
-      const stored = await readRecord(store, key, noticeTables.outcome);
-      if (stored && this.ageOf(stored.record) < mergePeriod) return true;
+    const place = noticeTables.outcome.at(subjectOf(about));
+    const hasBegun = await transact(store, async (tx) => {
+      const stored = await tx.readRow(place);
+      if (stored && this.ageOf(stored.record) < mergePeriod) return false;
       const state = canNotify && (stored?.record.state ?? 'reached') === 'reached' ? 'sending' : 'unreached';
-      const value = noticeTables.outcome.encode({ kind, state, time: now() });
-      const checks = [{ key, revision: stored?.revision ?? null }];
-      const result = await store.commit({ reserve: true, checks, writes: [{ type: 'put', key, value }] });
-      if (result.ok && !canNotify) logger.warn({ kind, conversationId }, 'a notice has nobody to notify');
-      return applied(result);
+      tx.put(place, { kind, state, time: now() });
+      tx.useReserve();
+      return true;
     });
+    if (hasBegun && !canNotify) logger.warn({ kind, conversationId }, 'a notice has nobody to notify');
   }
 
   /** A push or an email was accepted, or somebody has dismissed the notice. */
-  async reach(rows: readonly Parameters<typeof subjectOf>[0][]): Promise<void> {
+  async reach(rows: readonly NoticeRecord[]): Promise<void> {
     const { store, now } = this.context;
-    const writes = rows
-      .filter(({ kind }) => isUrgentKind(kind))
-      .map((row) => ({
-        type: 'put' as const,
-        key: noticeTables.outcome.key(subjectOf(row)),
-        value: noticeTables.outcome.encode({ kind: row.kind, state: 'reached', time: now() }),
-      }));
-    if (writes.length > 0) await store.commit({ reserve: true, checks: [], writes });
+    await transact(store, (tx) => {
+      for (const row of rows.filter(({ kind }) => isUrgentKind(kind)))
+        tx.put(noticeTables.outcome.at(subjectOf(row)), { kind: row.kind, state: 'reached', time: now() });
+      tx.useReserve();
+    });
   }
 
   async forget(about: NoticeSubject): Promise<void> {
-    const key = noticeTables.outcome.key(subjectOf(about));
-    await this.context.store.commit({ reserve: true, checks: [], writes: [{ type: 'delete', key }] });
+    await deleteRows(this.context.store, [noticeTables.outcome.at(subjectOf(about))]);
   }
 
   /** Also deletes old rows. */
   async survey(): Promise<UnreachedKinds> {
     const { store } = this.context;
     const kinds = new Set<string>();
-    for (const { key, value, revision } of await readRange(store, noticeTables.outcome.range())) {
-      const row = noticeTables.outcome.decode(value);
-      const age = this.ageOf(row);
-      if (age >= (row.state === 'reached' ? mergePeriod : reportPeriod))
-        await store.commit({ reserve: true, checks: [{ key, revision }], writes: [{ type: 'delete', key }] });
-      else if (row.state === 'unreached' || (row.state === 'sending' && age >= sendTimeout))
-        kinds.add(row.kind);
+    for (const row of await readRows(store, noticeTables.outcome.range())) {
+      const { kind, state } = row.record;
+      const age = this.ageOf(row.record);
+      if (age >= (state === 'reached' ? mergePeriod : reportPeriod)) await deleteIfUnchanged(store, row);
+      else if (state === 'unreached' || (state === 'sending' && age >= sendTimeout)) kinds.add(kind);
     }
     return kinds;
   }

@@ -1,17 +1,15 @@
 import { createHash } from 'node:crypto';
-import { isNoticeKind, maxNotices, noticeKinds } from '../../model/notice.js';
-import type { NoticeKind } from '../../model/notice.js';
-import { outsideRequest } from '../../storage/kv/read-barrier.js';
-import type { Write } from '../../storage/kv/store.js';
 import type { ChatContext } from '../../chat/context/chat-context.js';
 import type { Time } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import { activeProfile } from '../../chat/people/account-lookup.js';
-import type { NoticeRecord } from './tables.js';
+import { readRows } from '../../chat/store-access/read-rows.js';
+import { transact } from '../../chat/store-access/transaction.js';
 import { tables } from '../../chat/tables/tables.js';
-import { applied, optimistically } from '../../chat/store-access/optimistic.js';
-import { readRange } from '../../chat/store-access/read-all.js';
+import { isNoticeKind, maxNotices, noticeKinds } from '../../model/notice.js';
+import type { NoticeKind } from '../../model/notice.js';
+import { outsideRequest } from '../../storage/kv/read-barrier.js';
 import { noticeTables } from './tables.js';
+import type { NoticeRecord } from './tables.js';
 
 export type NoticeSubject = {
   readonly kind: NoticeKind;
@@ -70,8 +68,8 @@ export class NoticeRows {
 
   /** The most important first, dismissed ones last. */
   async of(accountId: string): Promise<readonly NoticeRecord[]> {
-    const entries = await readRange(this.context.store, noticeTables.notice.range(accountId));
-    return entries.map(({ value }) => noticeTables.notice.decode(value)).sort(byImportance);
+    const rows = await readRows(this.context.store, noticeTables.notice.range(accountId));
+    return rows.map(({ record }) => record).sort(byImportance);
   }
 
   /**
@@ -92,14 +90,14 @@ export class NoticeRows {
     accountId: string,
     change: (rows: Rows) => void,
   ): Promise<ReadonlyMap<string, NoticeRecord>> {
-    return optimistically(async () => this.commit(accountId, [change], true));
+    return this.write(accountId, [change], true);
   }
 
   private begin(accountId: string): Batch {
     const changes: Batch['changes'] = [];
     const done = (this.last.get(accountId) ?? Promise.resolve()).then(async () => {
       this.open.delete(accountId);
-      return optimistically(async () => this.commit(accountId, changes));
+      return this.write(accountId, changes);
     });
     const end: Promise<unknown> = done
       .catch(() => undefined)
@@ -109,40 +107,32 @@ export class NoticeRows {
     return { changes, done };
   }
 
-  private async commit(
-    accountId: string,
-    changes: Batch['changes'],
-    isCaller = false,
-  ): Promise<Rows | undefined> {
-    const { store } = this.context;
-    const [profileKey, headKey] = [tables.profile.key(accountId), noticeTables.head.key(accountId)];
-    const { results } = await store.read([
-      { key: profileKey },
-      { key: headKey },
-      noticeTables.notice.range(accountId),
-    ]);
-    const [[profile] = [], [head] = [], entries = []] = results;
-    if (!profile || !activeProfile(profile)) {
-      if (isCaller) throw new ChatError('SESSION_ENDED');
-      return new Map();
-    }
-    const stored = entries.map(({ value }) => noticeTables.notice.decode(value));
-    const before: Rows = new Map(stored.map((row) => [subjectOf(row), row]));
-    const changed = new Map(before);
-    for (const change of changes) change(changed);
-    const after = new Map([...changed].sort(([, a], [, b]) => byImportance(a, b)).slice(0, maxNotices));
-    const writes = [...changed.keys()].flatMap((subject): Write[] => {
-      const [key, row] = [noticeTables.notice.key(accountId, subject), after.get(subject)];
-      if (row === before.get(subject)) return [];
-      return [row ? { type: 'put', key, value: noticeTables.notice.encode(row) } : { type: 'delete', key }];
+  private async write(accountId: string, changes: Batch['changes'], isCaller = false): Promise<Rows> {
+    const { notice, head } = noticeTables;
+    return transact(this.context.store, async (tx): Promise<Rows> => {
+      const [profile, stored] = await tx.read([
+        tables.profile.at(accountId),
+        notice.range(accountId),
+        head.at(accountId),
+      ]);
+      if (profile?.record.state !== 'active') {
+        if (isCaller) throw new ChatError('SESSION_ENDED');
+        return new Map();
+      }
+      const before: Rows = new Map(stored.map(({ record }) => [subjectOf(record), record]));
+      const all = new Map(before);
+      for (const change of changes) change(all);
+      const after = new Map([...all].sort(([, a], [, b]) => byImportance(a, b)).slice(0, maxNotices));
+      const changed = [...all.keys()].filter((subject) => after.get(subject) !== before.get(subject));
+      for (const subject of changed) {
+        const record = after.get(subject);
+        if (record) tx.put(notice.at(accountId, subject), record);
+        else tx.delete(notice.at(accountId, subject));
+      }
+      if (changed.length > 0) tx.put(head.at(accountId), {});
+      tx.useReserve();
+      return after;
     });
-    if (writes.length === 0) return after;
-    writes.push({ type: 'put', key: headKey, value: noticeTables.head.encode({}) });
-    const checks = [
-      { key: profileKey, revision: profile.revision },
-      { key: headKey, revision: head?.revision ?? null },
-    ];
-    return applied(await store.commit({ reserve: true, checks, writes })) && after;
   }
 }
 

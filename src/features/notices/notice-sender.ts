@@ -1,26 +1,22 @@
 import { createHash } from 'node:crypto';
+import type { Core } from '../../chat/chat-host.js';
+import { lruCache } from '../../chat/concurrency/lru-cache.js';
+import { isSuspended } from '../../chat/service/suspension.js';
 import { serverMessages } from '../../model/i18n/server-messages.js';
 import type { Notice } from '../../model/notice.js';
 import { permalink } from '../../model/permalink.js';
 import type { PushPayload } from '../../model/push-payload.js';
-import { lruCache } from '../../chat/concurrency/lru-cache.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
 import { oneLine } from '../notifications/content/one-line.js';
+import type { MailOptions } from '../notifications/email/mail-service.js';
+import { readMailBox } from '../notifications/email/mail-store.js';
+import type { MailBoxRecord } from '../notifications/email/mail-tables.js';
 import type { DevicePush } from '../notifications/push/device-push.js';
 import { pushContent } from '../notifications/push/push-content.js';
 import { isQuiet } from '../notifications/quiet-hours/is-quiet.js';
-import type { MailBoxRecord } from '../notifications/email/mail-tables.js';
-import type { NoticeRecord } from './tables.js';
-import { isSuspended } from '../../chat/service/suspension.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
-import type { MailOptions } from '../notifications/email/mail-service.js';
-import { mailTables } from '../notifications/email/mail-tables.js';
 import { isUrgentKind } from './notice-rows.js';
 import { summaryOf } from './notice-views.js';
 import type { NoticeViews } from './notice-views.js';
-
-export const noticeMethods = ['push', 'email'] as const;
-export type NoticeMethod = (typeof noticeMethods)[number];
+import type { NoticeMethod, NoticeRecord } from './tables.js';
 
 /** `isReached`: a service has accepted it. `isDone`: nothing is left to try again. */
 export type SendResult = { readonly isReached: boolean; readonly isDone: boolean };
@@ -40,10 +36,9 @@ type Digest = {
 const lifetime = 86_400;
 const maxListed = 5;
 
-export type NoticeSenderDependencies = {
-  readonly context: ChatContext;
+export type NoticeSenderDependencies = Pick<Core, 'context'> & {
   readonly devicePush: DevicePush;
-  readonly mail: MailOptions | undefined;
+  readonly mailOptions: MailOptions | undefined;
 };
 
 /** Sends one push or email about several notices. */
@@ -102,7 +97,7 @@ export class NoticeSender {
   }
 
   private async email(accountId: string, { id, first, listed, count }: Digest): Promise<SendResult> {
-    const { mail } = this.dependencies;
+    const mail = this.dependencies.mailOptions;
     const box = await this.boxOf(accountId);
     if (!mail || !box) return { isReached: false, isDone: true };
     const { t } = serverMessages[box.language];
@@ -129,10 +124,8 @@ export class NoticeSender {
   }
 
   private async boxOf(accountId: string): Promise<MailBoxRecord | undefined> {
-    const { context, mail } = this.dependencies;
-    const box =
-      mail && (await readRecord(context.store, mailTables.box.key(accountId), mailTables.box))?.record;
-    return box?.address ? box : undefined;
+    const { context, mailOptions } = this.dependencies;
+    return mailOptions && readMailBox(context.store, accountId);
   }
 }
 

@@ -1,20 +1,13 @@
+import type { Core } from '../../chat/chat-host.js';
+import { Staff } from '../../chat/service/staff.js';
+import { read } from '../../chat/store-access/read-rows.js';
+import { tables } from '../../chat/tables/tables.js';
 import { serverMessages } from '../../model/i18n/server-messages.js';
 import type { ServerLanguage } from '../../model/i18n/server-messages.js';
 import { isNoticeKind } from '../../model/notice.js';
 import type { Notice } from '../../model/notice.js';
-import type { BlockCache } from '../../chat/blocking/block-cache.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
-import type { MessageViews } from '../../chat/message-views/message-views.js';
-import type { NoticeRecord } from './tables.js';
-import { tables } from '../../chat/tables/tables.js';
-import { Staff } from '../../chat/service/staff.js';
 import { isUrgentKind, subjectOf } from './notice-rows.js';
-
-export type NoticeViewsDependencies = {
-  readonly context: ChatContext;
-  readonly views: MessageViews;
-  readonly blockCache: BlockCache;
-};
+import type { NoticeRecord } from './tables.js';
 
 export function summaryOf(kind: string, count: number, language: ServerLanguage = 'en'): string {
   const { t } = serverMessages[language];
@@ -23,19 +16,15 @@ export function summaryOf(kind: string, count: number, language: ServerLanguage 
 
 /** Adds to a stored notice what its person may see now (G11). */
 export class NoticeViews {
-  constructor(private readonly dependencies: NoticeViewsDependencies) {}
+  constructor(private readonly core: Pick<Core, 'context' | 'views' | 'blockCache'>) {}
 
   async show(accountId: string, row: NoticeRecord): Promise<Notice> {
-    const { context, views, blockCache } = this.dependencies;
+    const { context, views, blockCache } = this.core;
     const { kind, conversationId, step, seq, time, total } = row;
     const messages = await views.read(accountId, conversationId, seq > 0 ? [seq] : []);
     const blocked = await blockCache.by(accountId);
     const message = messages?.find(({ deleted, senderId }) => !deleted && !blocked.has(senderId));
-    const { results } = await context.store.read([
-      { key: tables.group.key(conversationId) },
-      { key: tables.staff.key() },
-    ]);
-    const [[group] = [], [staff] = []] = results;
+    const [group, staff] = await read(context.store, [tables.group.at(conversationId), tables.staff.at()]);
     // Admins can list all channels. A former member must not learn a later name.
     const knowsTitle = messages !== undefined || Staff.from(staff).roleOf(accountId) !== undefined;
     const count = total - row.dismissed;
@@ -43,7 +32,7 @@ export class NoticeViews {
       id: `${subjectOf(row)}-${total}`,
       ...{ kind, summary: summaryOf(kind, count), urgent: isUrgentKind(kind), count, time, conversationId },
       isMember: messages !== undefined,
-      ...(group && knowsTitle && { title: tables.group.decode(group.value).title }),
+      ...(group && knowsTitle && { title: group.record.title }),
       ...(step > 0 && { step }),
       ...(message && { message }),
     };

@@ -1,28 +1,29 @@
-import type { Notice } from '../../model/notice.js';
+import type { Core } from '../../chat/chat-host.js';
 import { lruCache } from '../../chat/concurrency/lru-cache.js';
 import type { ChatContext } from '../../chat/context/chat-context.js';
 import type { Caller } from '../../chat/context/types.js';
 import { afterCommit } from '../../chat/errors/after-commit.js';
 import { callerProfile } from '../../chat/people/account-lookup.js';
-import { tables } from '../../chat/tables/tables.js';
 import { Staff } from '../../chat/service/staff.js';
 import { readSuspensions } from '../../chat/service/suspension.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
-import { firstSchemaWith, hasSchema } from '../../chat/store-access/schema.js';
-import { noticeTables } from './tables.js';
+import { readRow } from '../../chat/store-access/read-rows.js';
+import { hasSchema } from '../../chat/store-access/schema.js';
+import { transact } from '../../chat/store-access/transaction.js';
+import { tables } from '../../chat/tables/tables.js';
 import { activePeople, membersNumbered } from '../../chat/urgent/recipients.js';
+import type { Notice } from '../../model/notice.js';
 import { NoticeJob, isUnsent } from './notice-job.js';
 import { NoticeOutcomes, mergePeriod, reportPeriod } from './notice-outcomes.js';
 import type { UnreachedKinds } from './notice-outcomes.js';
 import { NoticeRows, isShown, isUrgentKind, subjectOf, withEvent } from './notice-rows.js';
 import type { NoticeEvent, NoticeSubject } from './notice-rows.js';
-import { NoticeSender, noticeMethods } from './notice-sender.js';
+import { NoticeSender } from './notice-sender.js';
 import type { NoticeSenderDependencies } from './notice-sender.js';
 import { NoticeViews } from './notice-views.js';
-import type { NoticeViewsDependencies } from './notice-views.js';
+import { noticeMethods, noticeTables } from './tables.js';
 
-type NoticesDependencies = NoticeViewsDependencies &
-  NoticeSenderDependencies & { readonly isMyTurn: () => boolean };
+type NoticesDependencies = Pick<Core, 'views' | 'blockCache'> &
+  NoticeSenderDependencies & { readonly isPagingTurn: () => boolean };
 
 /** Tells people of problems that they are responsible for: by push, by email, and in their clients until they dismiss it. */
 export class Notices {
@@ -39,14 +40,14 @@ export class Notices {
   };
 
   constructor(dependencies: NoticesDependencies) {
-    const { context, isMyTurn } = dependencies;
+    const { context, isPagingTurn } = dependencies;
     this.context = context;
     this.rows = new NoticeRows(context);
     this.views = new NoticeViews(dependencies);
     this.sender = new NoticeSender(dependencies, this.views);
     this.outcomes = new NoticeOutcomes(context);
     const { rows, sender, outcomes } = this;
-    this.job = new NoticeJob({ context, rows, sender, outcomes, isMyTurn });
+    this.job = new NoticeJob({ context, rows, sender, outcomes, isMyTurn: isPagingTurn });
   }
 
   /** For the health conditions. */
@@ -63,7 +64,8 @@ export class Notices {
    */
   async tell(accountIds: readonly string[], event: NoticeEvent): Promise<boolean> {
     const { store, now } = this.context;
-    if (!(await hasSchema(store, firstSchemaWith.notices))) return this.tellUnstored(accountIds, event);
+    if (!(await hasSchema(store, noticeTables.notice.sinceSchema)))
+      return this.tellUnstored(accountIds, event);
     const subject = subjectOf(event);
     const people = await Promise.all(
       [...new Set(accountIds)].map(async (id) => {
@@ -80,16 +82,13 @@ export class Notices {
     const unsent = told.filter(({ methods }) => methods.length > 0);
     if (!event.isPersonal && (told.length === 0 || (unsent.length > 0 && isUrgentKind(event.kind))))
       await this.outcomes.begin(event, canNotify);
-    const value = noticeTables.pointer.encode({});
     await Promise.all(
-      unsent.map(async ({ id, methods }) => {
-        const writes = methods.map((one) => ({
-          type: 'put' as const,
-          key: noticeTables.pointer.key(id, one),
-          value,
-        }));
-        await store.commit({ reserve: true, checks: [], writes });
-      }),
+      unsent.map(async ({ id, methods }) =>
+        transact(store, (tx) => {
+          for (const method of methods) tx.put(noticeTables.pointer.at(id, method), {});
+          tx.useReserve();
+        }),
+      ),
     );
     return canNotify;
   }
@@ -108,14 +107,14 @@ export class Notices {
   /** Account ids of a channel's owners who can sign in. Empty for a direct conversation. */
   async channelOwners(conversationId: string): Promise<readonly string[]> {
     const { store } = this.context;
-    const group = await readRecord(store, tables.group.key(conversationId), tables.group);
+    const group = await readRow(store, tables.group.at(conversationId));
     return this.notSuspended(await membersNumbered(store, conversationId, group?.record.owners ?? []));
   }
 
   /** Account ids of the workspace's owners who can sign in. */
   async workspaceOwners(): Promise<readonly string[]> {
     const { store } = this.context;
-    const staff = Staff.from((await store.read([{ key: tables.staff.key() }])).results[0]?.[0]);
+    const staff = Staff.from(await readRow(store, tables.staff.at()));
     const owners = staff.activeOwners.map((accountId) => ({ accountId, username: staff.nameOf(accountId) }));
     return this.notSuspended(await activePeople(store, owners));
   }

@@ -5,6 +5,9 @@ import { defineTable } from '../../chat/tables/table.js';
 
 const { text, number, flag, listOf, oneOf } = kinds;
 
+export const noticeMethods = ['push', 'email'] as const;
+export type NoticeMethod = (typeof noticeMethods)[number];
+
 /** The events of one subject. It has no name of a channel and nothing of a message's content. */
 export type NoticeRecord = {
   readonly kind: string;
@@ -62,7 +65,7 @@ export const noticeTables = {
   }),
   /** The person may have notices to be sent by the method in the key. */
   pointer: defineTable({
-    key: keyIn.service<[accountId: string, method: string]>('nt'),
+    key: keyIn.service<[accountId: string, method: NoticeMethod]>('nt'),
     record: defineRecord<object>('pointer to notices', 1, {}),
     sinceSchema: 7,
   }),

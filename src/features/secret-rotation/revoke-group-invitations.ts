@@ -1,10 +1,10 @@
-import { decodeKey } from '../../storage/kv/key-codec.js';
 import { works } from '../../chat/commits/groups/invitation-use.js';
 import type { ChatContext } from '../../chat/context/chat-context.js';
 import { isGroupId } from '../../chat/context/ids.js';
-import { tables } from '../../chat/tables/tables.js';
 import { conversationIds } from '../../chat/store-access/conversation-ids.js';
+import { read } from '../../chat/store-access/read-rows.js';
 import { groupRange } from '../../chat/tables/key-ranges.js';
+import { tables } from '../../chat/tables/tables.js';
 import { changeGroup } from '../../chat/writer/change-group.js';
 import type { ConversationWriters } from '../../chat/writer/conversation-writers.js';
 
@@ -18,7 +18,7 @@ export async function revokeGroupInvitations(
   for await (const groupId of conversationIds(store, groupRange())) {
     signal?.throwIfAborted();
     if (!isGroupId(groupId)) continue;
-    const [rows = []] = (await store.read([tables.invitation.range(groupId)])).results;
+    const [rows] = await read(store, [tables.invitation.range(groupId)]);
     if (rows.length === 0) continue;
     let exists = false;
     count += await changeGroup(writers.group(groupId), {
@@ -31,12 +31,12 @@ export async function revokeGroupInvitations(
       },
       apply: (draft) => {
         if (!exists) return 0;
-        for (const { key } of rows) {
+        for (const { key, parts } of rows) {
           draft.deleteRow(key);
-          draft.invitations.set(String(decodeKey(key)[3]), undefined);
+          draft.invitations.set(parts[1], undefined);
         }
         draft.changeHead({});
-        return rows.filter(({ value }) => works(tables.invitation.decode(value), now())).length;
+        return rows.filter(({ record }) => works(record, now())).length;
       },
     });
   }

@@ -1,10 +1,9 @@
-import { change } from '../../chat/auth/second-factor/second-step.js';
 import { secretBytes } from '../../chat/auth/second-factor/totp.js';
 import type { ChatContext } from '../../chat/context/chat-context.js';
+import { transact } from '../../chat/store-access/transaction.js';
 import { noFactors } from '../../chat/tables/factor-tables.js';
 import type { FactorsRecord } from '../../chat/tables/factor-tables.js';
 import { tables } from '../../chat/tables/tables.js';
-import { applied, optimistically, readRecord } from '../../chat/store-access/optimistic.js';
 
 type Context = Pick<ChatContext, 'store' | 'now' | 'random'>;
 
@@ -17,15 +16,16 @@ export async function rotateFactors(
   accountId: string,
   resetApp: boolean,
 ): Promise<FactorsRecord> {
-  const { store } = context;
-  return optimistically(async () => {
-    const stored = await readRecord(store, tables.factors.key(accountId), tables.factors);
-    if (!stored) return noFactors;
-    const { record, revision } = stored;
+  return transact(context.store, async (tx) => {
+    const row = await tx.readRow(tables.factors.at(accountId));
+    if (!row) return noFactors;
+    const { record } = row;
     const endsApp = resetApp && record.secret.length > 0;
     if (!endsApp && record.deviceKey.length === 0) return record;
     const next = { ...(endsApp ? withoutApp(context, record) : record), deviceKey: noFactors.deviceKey };
-    return applied(await store.commit({ reserve: true, ...change(accountId, revision, next) })) && record;
+    tx.put(row, next, { erase: true });
+    tx.useReserve();
+    return record;
   });
 }
 

@@ -1,6 +1,7 @@
 import type { ChatContext } from '../../chat/context/chat-context.js';
-import { applied, optimistically } from '../../chat/store-access/optimistic.js';
-import { readPages } from '../../chat/store-access/read-pages.js';
+import { readRowPages } from '../../chat/store-access/read-rows.js';
+import { transact } from '../../chat/store-access/transaction.js';
+import { newMailSecret } from '../notifications/email/mail-store.js';
 import { mailTables } from '../notifications/email/mail-tables.js';
 
 const pageSize = 100;
@@ -11,24 +12,13 @@ export async function rotateMailSecrets(
   signal: AbortSignal | undefined,
 ): Promise<number> {
   let count = 0;
-  for await (const { entries } of readPages(store, mailTables.box.range(), pageSize)) {
+  for await (const page of readRowPages(store, mailTables.box.range(), pageSize)) {
     signal?.throwIfAborted();
-    count += await optimistically(async () => {
-      const { results } = await store.read(entries.map(({ key }) => ({ key })));
-      const boxes = results
-        .flat()
-        .map((entry) => ({ ...entry, record: mailTables.box.decode(entry.value) }))
-        .filter(({ record }) => record.secret !== '');
-      if (boxes.length === 0) return 0;
-      const result = await store.commit({
-        reserve: true,
-        checks: boxes.map(({ key, revision }) => ({ key, revision })),
-        writes: boxes.map(({ key, record }) => {
-          const secret = Buffer.from(random(16)).toString('base64url');
-          return { type: 'put', key, value: mailTables.box.encode({ ...record, secret }), erase: true };
-        }),
-      });
-      return applied(result) && boxes.length;
+    count += await transact(store, async (tx) => {
+      const boxes = (await tx.read(page)).flatMap((box) => (box?.record.secret ? box : []));
+      for (const box of boxes) tx.put(box, { ...box.record, secret: newMailSecret(random) }, { erase: true });
+      tx.useReserve();
+      return boxes.length;
     });
   }
   return count;

@@ -1,14 +1,14 @@
 import { SecretService } from '../../api/holdfast/internal/v1/secret_pb.js';
 import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import { named } from './secret-items.js';
-import type { RemainingId, RotationReport, SecretItem } from './secret-items.js';
-import type { RotationChoices, SecretRotation } from './secret-rotation.js';
 import { operatorOnly } from '../../server/auth/policies.js';
 import type { RequestContext } from '../../server/rpc/request-context.js';
 import { unary } from '../../server/rpc/route.js';
 import type { Routes } from '../../server/rpc/route.js';
 import { secretRotationReasons } from './reasons.js';
+import { named } from './secret-items.js';
+import type { RemainingId, RotationReport, SecretItem } from './secret-items.js';
+import type { RotationChoices, SecretRotation } from './secret-rotation.js';
 
 type Services = { readonly secretRotation: SecretRotation };
 

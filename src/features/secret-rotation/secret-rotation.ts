@@ -1,18 +1,16 @@
 // Replaces the secrets in the store after a copy of it was stolen. Every step is a small commit that can be repeated, so an
 // interrupted rotation is simply run again. Whatever could open a session is replaced before the sessions end.
-import { isBot } from '../../model/bots.js';
-import { decodeKey } from '../../storage/kv/key-codec.js';
-import type { Entry, Key, KeyRange } from '../../storage/kv/store.js';
-import type { SessionStore } from '../../chat/auth/sessions/session-store.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
-import type { PushStore } from '../notifications/push/push-store.js';
+import type { Core } from '../../chat/chat-host.js';
+import { readRow, readRowPages } from '../../chat/store-access/read-rows.js';
+import { deleteRows } from '../../chat/store-access/transaction.js';
 import { hasApp } from '../../chat/tables/factor-tables.js';
+import type { Row, RowRange, RowRef } from '../../chat/tables/table.js';
 import { tables } from '../../chat/tables/tables.js';
-import type { ServiceStore } from '../../chat/service/service-store.js';
-import { readPages } from '../../chat/store-access/read-pages.js';
-import { pushTables } from '../notifications/push/push-tables.js';
-import type { ConversationWriters } from '../../chat/writer/conversation-writers.js';
+import { isBot } from '../../model/bots.js';
+import type { KeyPart } from '../../storage/kv/key-codec.js';
 import { botTables } from '../bots/tables.js';
+import type { PushStore } from '../notifications/push/push-store.js';
+import { pushTables } from '../notifications/push/push-tables.js';
 import { signInTables } from '../single-sign-on/tables.js';
 import { revokeGroupInvitations } from './revoke-group-invitations.js';
 import { rotateFactors } from './rotate-factors.js';
@@ -31,25 +29,19 @@ export type RotationOptions = RotationChoices & {
   readonly signal?: AbortSignal | undefined;
 };
 
-type SecretRotationDependencies = {
-  readonly context: ChatContext;
-  readonly service: ServiceStore;
-  readonly sessions: Pick<SessionStore, 'endAll'>;
-  readonly push: Pick<PushStore, 'unsubscribe'>;
-  readonly writers: Pick<ConversationWriters, 'group'>;
-};
+type Dependencies = Pick<Core, 'context' | 'service' | 'sessions' | 'writers'> & { readonly push: PushStore };
 
 export class SecretRotation {
-  constructor(private readonly dependencies: SecretRotationDependencies) {}
+  constructor(private readonly dependencies: Dependencies) {}
 
   /** Call this before anything is replaced. Throws IMPORT_UNFINISHED. */
   async writeAuditLog(operator: string, { endSessions, resetTwoFactor }: RotationChoices): Promise<void> {
     const actor = { kind: 'operator', name: operator } as const;
     await this.dependencies.service.change({
-      apply: (draft) => {
-        draft.log(actor, { action: 'secrets.rotate' });
-        if (resetTwoFactor) draft.log(actor, { action: 'secrets.reset-two-factor' });
-        if (endSessions) draft.log(actor, { action: 'secrets.end-sessions' });
+      apply: (tx) => {
+        tx.log(actor, { action: 'secrets.rotate' });
+        if (resetTwoFactor) tx.log(actor, { action: 'secrets.reset-two-factor' });
+        if (endSessions) tx.log(actor, { action: 'secrets.end-sessions' });
       },
     });
   }
@@ -60,16 +52,16 @@ export class SecretRotation {
     const { store } = context;
     const { endSessions, resetTwoFactor, hasOlderNodes = false, signal } = options;
     signal?.throwIfAborted();
-    await this.remove(tables.linkSecret.key());
+    await this.remove(tables.linkSecret.at());
     const replaced: SecretItem<ReplacedId>[] = [{ id: 'link_secret' }];
-    if (await this.remove(tables.backupSecret.key())) replaced.push({ id: 'backup_secret' });
+    if (await this.remove(tables.backupSecret.at())) replaced.push({ id: 'backup_secret' });
     const addresses = await rotateMailSecrets(context, signal);
     // Subscriptions and refresh tokens are useless without their keys, so these go only together with the sessions.
     const replacesKeys = endSessions && !hasOlderNodes;
     const devices = replacesKeys ? 0 : await store.count(pushTables.subscription.range());
     if (replacesKeys) {
       if (await this.removePushKey(signal)) replaced.push({ id: 'push_key' });
-      if (await this.remove(signInTables.sealSecret.key())) replaced.push({ id: 'refresh_token_key' });
+      if (await this.remove(signInTables.sealSecret.at())) replaced.push({ id: 'refresh_token_key' });
     }
     const found = await this.rotateAccounts(options);
     // Last, so that no session that has ended can have made another one.
@@ -99,20 +91,19 @@ export class SecretRotation {
   }
 
   /** Deletes a secret that is created again when it is next needed. Returns whether it existed. */
-  private async remove(key: Key): Promise<boolean> {
+  private async remove<T>(place: RowRef<[], T>): Promise<boolean> {
     const { store } = this.dependencies.context;
-    const { results } = await store.read([{ key }]);
-    await store.commit({ reserve: true, checks: [], writes: [{ type: 'delete', key }] });
-    return results.flat().length > 0;
+    const row = await readRow(store, place);
+    await deleteRows(store, [place]);
+    return row !== undefined;
   }
 
   /** The subscriptions go first: after an interruption, nobody must count as reachable on a device that refuses the key. */
   private async removePushKey(signal: AbortSignal | undefined): Promise<boolean> {
-    await this.forEach(pushTables.subscription.range(), signal, async ({ key }) => {
-      const [accountId = '', sessionId = ''] = decodeKey(key).slice(-2).map(String);
+    await this.forEach(pushTables.subscription.range(), signal, async ({ parts: [accountId, sessionId] }) => {
       await this.dependencies.push.unsubscribe({ accountId, sessionId });
     });
-    return this.remove(pushTables.keys.key());
+    return this.remove(pushTables.keys.at());
   }
 
   private async rotateAccounts({ endSessions, resetTwoFactor, signal }: RotationOptions) {
@@ -125,8 +116,8 @@ export class SecretRotation {
       botTokens: 0,
       onlyApp: [] as string[],
     };
-    await this.forEach(tables.account.range(), signal, async ({ value }) => {
-      const { id, username, passwordHash, state } = tables.account.decode(value);
+    await this.forEach(tables.account.range(), signal, async ({ record }) => {
+      const { id, username, passwordHash, state } = record;
       if (state === 'reserved' || state === 'deleting') return;
       const factors = await rotateFactors(context, id, resetTwoFactor);
       const { secret, deviceKey, passkeys, recoveryCodes } = factors;
@@ -146,14 +137,14 @@ export class SecretRotation {
     return found;
   }
 
-  private async forEach(
-    range: KeyRange,
+  private async forEach<K extends KeyPart[], T>(
+    range: RowRange<K, T>,
     signal: AbortSignal | undefined,
-    change: (entry: Entry) => Promise<void>,
+    change: (row: Row<K, T>) => Promise<void>,
   ): Promise<void> {
-    for await (const { entries } of readPages(this.dependencies.context.store, range, concurrency)) {
+    for await (const page of readRowPages(this.dependencies.context.store, range, concurrency)) {
       signal?.throwIfAborted();
-      await Promise.all(entries.map(change));
+      await Promise.all(page.map(change));
     }
   }
 }

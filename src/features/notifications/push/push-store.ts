@@ -62,6 +62,7 @@ export class PushStore {
     if (!services.accepts(endpoint)) throw new ChatError(notificationReasons.PUSH_ENDPOINT_INVALID);
     if (!services.isValid(subscription)) throw new ChatError(notificationReasons.PUSH_KEYS_INVALID);
     const { store, now } = this.context;
+    await requireSchema(store, pushTables.subscription.sinceSchema);
     const { accountId, sessionId } = caller;
     const own = pushTables.subscription.at(accountId, sessionId);
     await transact(store, async (tx) => {

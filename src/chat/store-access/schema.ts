@@ -33,7 +33,6 @@ export const firstSchemaWith = {
   unreadFrom: 6,
   scheduledBackups: 6,
   storedTickets: 7,
-  notices: 7,
   signingKeys: 7,
   processTokens: 7,
 } as const;

@@ -1,5 +1,3 @@
-import { Job } from '../../platform/jobs/job.js';
-import type { JobResult } from '../../platform/jobs/job.js';
 import type { KeyPart } from '../../storage/kv/key-codec.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { ChatContext } from '../context/chat-context.js';
@@ -7,9 +5,10 @@ import { confirmedTime } from '../context/confirmed-time.js';
 import type { Time } from '../context/types.js';
 import { importUnfinished } from '../store-access/import-state.js';
 import { readRow, readRowPages } from '../store-access/read-rows.js';
-import { deleteRows, transact, tryTransact } from '../store-access/transaction.js';
+import { deleteIfUnchanged, deleteRows, transact } from '../store-access/transaction.js';
 import type { Row, Table } from '../tables/table.js';
 import type { Background } from './background.js';
+import { SingletonJob } from './singleton-job.js';
 
 /** Milliseconds between two looks for new timers. */
 const interval = 5_000;
@@ -46,23 +45,20 @@ export type DurableTimersOptions<K extends TimerKey> = {
  * first. A round deletes the timers that have fired.
  */
 export class DurableTimers<K extends TimerKey> implements Background {
-  private readonly job: Job;
+  private readonly job: SingletonJob;
   private next: Time = Infinity;
 
   constructor(private readonly options: DurableTimersOptions<K>) {
-    const { context, name, isMyTurn } = options;
-    this.job = new Job({
+    const { context, name } = options;
+    this.job = new SingletonJob(options, {
       name,
-      observer: context.jobObserver,
       interval: () => Math.max(1, Math.min(interval, this.next - context.now())),
-      run: async (): Promise<JobResult> => {
+      run: async () => {
         this.next = Infinity;
-        if (!isMyTurn()) return 'skipped';
         const next = await this.round();
         if (options.inOrder) this.next = next;
       },
-      // While the store does not answer, the requests of clients report it.
-      onError: () => undefined,
+      onSkip: () => (this.next = Infinity),
     });
   }
 
@@ -128,12 +124,8 @@ export class DurableTimers<K extends TimerKey> implements Background {
       const outcome = await fire(...timer.parts);
       if (outcome === 'later') return;
       if (outcome === 'missing' && confirmedTime(context) < timer.parts[0] + missingTimeout) return;
-      await tryTransact(context.store, (tx) => {
-        // If the timer was set again meanwhile, its subject may exist now.
-        tx.check(timer, timer);
-        tx.delete(timer);
-        tx.useReserve();
-      });
+      // If the timer was set again meanwhile, its subject may exist now.
+      await deleteIfUnchanged(context.store, timer);
     } catch (error) {
       if (error instanceof StoreError && error.retryable) throw error;
       // A problem with one timer must not hold up the others.

@@ -42,8 +42,8 @@ export class DrillSender {
     if (open.length > 0 && (await importUnfinished(store))) return;
     for (const drill of open) await this.send(drill, isWanted);
     for (const { id } of drills.slice(drillLimits.kept)) {
-      await clearRange(store, drillTables.result.range(id), () => undefined);
-      await clearRange(store, drillTables.delivery.range(id), () => undefined);
+      await clearRange(store, drillTables.result.range(id));
+      await clearRange(store, drillTables.delivery.range(id));
       await deleteRows(store, [drillTables.drill.at(id)]);
     }
   }

@@ -14,7 +14,6 @@ import { urgentEmail } from '../notifications/email/email-templates.js';
 import type { MailOptions } from '../notifications/email/mail-service.js';
 import type { EmailContent, PageRound, Pager } from '../notifications/pager.js';
 import { pushContent } from '../notifications/push/push-content.js';
-import type { PushServices } from '../notifications/push/push-service.js';
 import { mayRing } from '../notifications/quiet-hours/may-ring.js';
 import type { AcknowledgeTokens } from './acknowledge-tokens.js';
 import type { Report } from './attempt-results.js';
@@ -43,7 +42,6 @@ type UrgentChannelsDependencies = Pick<Core, 'context' | 'profiles'> & {
   readonly escalations: Escalations;
   readonly escalationHooks: EscalationHooks;
   readonly acknowledgeTokens: AcknowledgeTokens;
-  readonly pushServices: PushServices | undefined;
   readonly pages: (() => readonly string[]) | undefined;
   readonly mailOptions: MailOptions | undefined;
 };
@@ -79,19 +77,11 @@ export class UrgentChannels {
     });
   }
 
-  /** Leaves out browsers that punish a push which shows nothing. `id`: the same for each retry. */
+  /** `id`: the same for each retry. */
   async silence(id: string, target: UrgentTarget, accountIds: readonly string[]): Promise<boolean> {
-    const { pager, pushServices } = this.parts;
     const urgent = { conversationId: target.conversationId, seq: target.seq, token: '' };
     const payload = { ...(await this.subjectOf(target)), seq: 0, urgent };
-    return pager.push(
-      { id, accountIds, mayRing: () => Promise.resolve(true), onResult: () => undefined },
-      {
-        lifetime,
-        payload: () => Promise.resolve(payload),
-        only: ({ endpoint }) => pushServices?.mayWithdraw(endpoint) === true,
-      },
-    );
+    return this.parts.pager.silence(id, accountIds, payload, lifetime);
   }
 
   async hook({ attempt, audience, signal, report }: Try): Promise<boolean> {

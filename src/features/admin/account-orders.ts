@@ -5,7 +5,7 @@ import { hasFactor, noFactors } from '../../chat/tables/factor-tables.js';
 import type { AccountRecord } from '../../chat/tables/tables.js';
 import { tables } from '../../chat/tables/tables.js';
 import { readRow } from '../../chat/store-access/read-rows.js';
-import { deleteRows, transact, tryTransact } from '../../chat/store-access/transaction.js';
+import { deleteIfUnchanged, deleteRows, transact } from '../../chat/store-access/transaction.js';
 import type { RowOf } from '../../chat/tables/table.js';
 import { WorkReconciler } from '../../chat/tasks/work-reconciler.js';
 import { insertAccount } from './insert-account.js';
@@ -96,11 +96,7 @@ export class AccountOrders {
   }
 
   private async remove(order: Order): Promise<void> {
-    await tryTransact(this.parts.context.store, (tx) => {
-      tx.check(order, order);
-      tx.delete(order);
-      tx.useReserve();
-    });
+    await deleteIfUnchanged(this.parts.context.store, order);
   }
 
   /**

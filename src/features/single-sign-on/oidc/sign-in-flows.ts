@@ -90,7 +90,7 @@ export class SignInFlows {
   async step(flow: Flow, change: Partial<FlowRecord>): Promise<Flow> {
     const record = { ...flow.record, ...change };
     const version = await tokenVersion(this.context.store, record);
-    const revision = await this.commit(flow, (tx) =>
+    const revision = await this.write(flow, (tx) =>
       tx.put(signInTables.flow.at(flow.id), record, { version }),
     );
     return { ...flow, record, revision };
@@ -98,7 +98,7 @@ export class SignInFlows {
 
   /** Ends the sign-in, for whoever is first. Throws SIGN_IN_ENDED for others. */
   async end(flow: Flow): Promise<void> {
-    await this.commit(flow, (tx) => {
+    await this.write(flow, (tx) => {
       for (const row of flowRows(flow.id, flow.record)) tx.delete(row);
     });
   }
@@ -125,10 +125,10 @@ export class SignInFlows {
   }
 
   /** Throws SIGN_IN_ENDED if the sign-in has changed since it was read. */
-  private async commit(flow: Flow, write: (tx: Transaction) => void): Promise<Revision> {
+  private async write(flow: Flow, work: (tx: Transaction) => void): Promise<Revision> {
     const result = await tryTransact(this.context.store, (tx) => {
       tx.check(signInTables.flow.at(flow.id), flow);
-      write(tx);
+      work(tx);
       tx.useReserve();
     });
     if (!result.ok) throw new ChatError(signOnReasons.SIGN_IN_ENDED);

@@ -44,6 +44,14 @@ export const layers = {
   ],
   'src/chat/commits': [['messages'], ['direct', 'threads'], ['groups']],
   'src/features/notifications': [['content', 'quiet-hours'], ['email', 'push'], ['.']],
-  'src/features/single-sign-on': [['identities'], ['break-glass', 'ldap', 'oidc'], ['.']],
+  'src/features/single-sign-on': [
+    ['reasons.ts', 'tables.ts'],
+    ['identities'],
+    ['break-glass'],
+    ['ldap', 'oidc'],
+    ['sign-in-requests.ts'],
+    ['break-glass-routes.ts', 'export-lines.ts', 'sign-in-routes.ts'],
+    ['feature.ts'],
+  ],
   'src/chat/writer': [['forwarding'], ['.']],
 };

@@ -23,7 +23,7 @@ import { importedSince, requireWhole, unfinished } from '../../chat/store-access
 import type { Stored } from '../../chat/store-access/optimistic.js';
 import { read } from '../../chat/store-access/read-rows.js';
 import type { Transaction } from '../../chat/store-access/transaction.js';
-import { deleteRows, tryTransact } from '../../chat/store-access/transaction.js';
+import { deleteIfUnchanged, deleteRows, tryTransact } from '../../chat/store-access/transaction.js';
 import { accountRange } from '../../chat/tables/key-ranges.js';
 import type { AccountRecord } from '../../chat/tables/tables.js';
 import type { Administration } from '../admin/administration.js';
@@ -93,11 +93,7 @@ export class Accounts {
       // then checks for the marker. So at least one of them notices the other, without a commit across both
       // partitions.
       if (!(await importedSince(store, imported))) return account;
-      await tryTransact(store, (tx) => {
-        tx.check(place, created);
-        tx.delete(place);
-        tx.useReserve();
-      });
+      await deleteIfUnchanged(store, { key: place.key, revision: created.revision });
       await removeProfile();
     } catch (cause) {
       // The account may still exist.

@@ -3,7 +3,7 @@ import type { Core } from '../../chat/chat-host.js';
 import type { TaskRecord } from '../../chat/tables/tables.js';
 import { tables } from '../../chat/tables/tables.js';
 import type { Stored } from '../../chat/store-access/optimistic.js';
-import { tryTransact } from '../../chat/store-access/transaction.js';
+import { deleteIfUnchanged } from '../../chat/store-access/transaction.js';
 import type { TaskRunner } from '../../chat/tasks/unfinished-tasks.js';
 import { AccountDeletion } from './account-deletion.js';
 
@@ -40,10 +40,7 @@ export class TaskSteps implements TaskRunner {
     if (task.record.kind === 'delete') await this.deletion.run(accountId, task.record);
     else if (task.record.kind === 'deleteGroup') await this.parts.groupDeletion.run(accountId, task.record);
     else await this.ending.run(accountId, task.record);
-    await tryTransact(this.parts.context.store, (tx) => {
-      tx.check(tables.task.at(accountId), task);
-      tx.delete(tables.task.at(accountId));
-      tx.useReserve();
-    });
+    const { key } = tables.task.at(accountId);
+    await deleteIfUnchanged(this.parts.context.store, { key, revision: task.revision });
   }
 }

@@ -90,13 +90,9 @@ export class AccountOrders {
       this.reconciler.resumeSoon(folded);
       return true;
     }
-    if (done) await this.remove(order);
+    if (done) await deleteIfUnchanged(this.parts.context.store, order);
     else await this.takeBack(order);
     return done;
-  }
-
-  private async remove(order: Order): Promise<void> {
-    await deleteIfUnchanged(this.parts.context.store, order);
   }
 
   /**

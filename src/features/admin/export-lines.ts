@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { cleanLabel } from '../../chat/people/profile-text.js';
-import { read, readRow } from '../../chat/store-access/read-rows.js';
+import { readRow } from '../../chat/store-access/read-rows.js';
 import { serviceField } from '../../data/export/format/export-part.js';
 import { groupId, id } from '../../data/export/format/line-fields.js';
 import { maxSelectedGroups, maxServiceName } from '../../model/limits.js';

@@ -1,6 +1,5 @@
 import type { PackFiles } from '../../chat/packs/pack-files.js';
 import { PackedReader } from '../../chat/packs/packed-reader.js';
-import { read } from '../../chat/store-access/read-rows.js';
 import type { Row, RowRange } from '../../chat/tables/table.js';
 import { isWithin, keyAfter } from '../../storage/kv/key-codec.js';
 import type { KeyPart } from '../../storage/kv/key-codec.js';

@@ -1,7 +1,6 @@
 // The parts of an export that are declared instead of being built into its reader and writer. A feature lists its parts
 // under `exportLines`. Their reads, their order, their validation and the version in the header follow from that.
 import type { z } from 'zod';
-import { read } from '../../../chat/store-access/read-rows.js';
 import type { AnyTable } from '../../../chat/tables/table.js';
 import type { AccountRecord } from '../../../chat/tables/tables.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';

@@ -1,6 +1,5 @@
 // The common case of a part: one line for each row of a table, in the order of the keys.
 import type { z } from 'zod';
-import { read } from '../../../chat/store-access/read-rows.js';
 import type { Row, Table } from '../../../chat/tables/table.js';
 import { compareKeys } from '../../../storage/kv/key-codec.js';
 import type { KeyPart } from '../../../storage/kv/key-codec.js';

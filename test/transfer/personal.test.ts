@@ -92,3 +92,14 @@ it('keywords move with their people', async () => {
   const { chat: moved } = await startChat({ store: empty });
   expect(await moved.keywords.list(await login(moved, 'ann'))).toEqual(keywords);
 });
+
+it('a list is complete even if it is longer than the part that is read for all accounts at once', async () => {
+  const { chat, store, join } = await startChat();
+  const [ann] = [await join('ann'), await join('ben')];
+  for (let i = 0; i < 11; i += 1) {
+    const { conversationId, seq } = await say(chat, ann, 'ben', `number ${i}`);
+    await chat.saved.save(ann, { conversationId, seq, remove: false });
+  }
+  const lines = bodyOf(await exportText(store)).map((line) => JSON.parse(line) as Line);
+  expect(lines.find(({ type }) => type === 'personal')?.saved).toHaveLength(11);
+});

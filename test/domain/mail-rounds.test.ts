@@ -1,5 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { SmtpMail } from '../../src/adapters/smtp/smtp-mail.js';
+import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { MailJob } from '../../src/features/notifications/email/mail-job.js';
 import type { MailJobDependencies } from '../../src/features/notifications/email/mail-job.js';
 import type { MailService } from '../../src/features/notifications/email/mail-service.js';
@@ -14,6 +15,7 @@ import { MemoryStore } from '../testkit/store/memory-store.js';
 async function start(count: number) {
   const server = await MailServer.start();
   const store = new MemoryStore();
+  await raiseSchema(store);
   for (let i = 0; i < count; i += 1) {
     const profile = tables.profile.encode({ username: `p${i}`, createTime: 1, state: 'active' });
     const box = mailTables.box.encode({

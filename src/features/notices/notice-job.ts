@@ -1,5 +1,4 @@
 import type { Core } from '../../chat/chat-host.js';
-import type { Time } from '../../chat/context/types.js';
 import { importUnfinished } from '../../chat/store-access/import-state.js';
 import { readRows } from '../../chat/store-access/read-rows.js';
 import { deleteIfUnchanged } from '../../chat/store-access/transaction.js';

@@ -3,7 +3,7 @@ import { keyIn } from '../../chat/tables/partitions.js';
 import { defineRecord, kinds } from '../../chat/tables/record.js';
 import { defineTable } from '../../chat/tables/table.js';
 
-const { text, number, flag, listOf, oneOf } = kinds;
+const { text, number, listOf, oneOf } = kinds;
 
 export const noticeMethods = ['push', 'email'] as const;
 export type NoticeMethod = (typeof noticeMethods)[number];

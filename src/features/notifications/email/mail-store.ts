@@ -6,12 +6,12 @@ import { read, readRow } from '../../../chat/store-access/read-rows.js';
 import { requireSchema } from '../../../chat/store-access/schema.js';
 import { transact } from '../../../chat/store-access/transaction.js';
 import type { Store } from '../../../storage/kv/store.js';
-import { notificationReasons } from '../reasons.js';
 import { codeEmail, testEmail } from './email-templates.js';
 import { mailAddress } from './mail-address.js';
 import type { MailService } from './mail-service.js';
 import { mailTables } from './mail-tables.js';
 import type { MailBoxRecord, MailCodeRecord, MailLanguage } from './mail-tables.js';
+import { mailReasons } from './reasons.js';
 
 /** Milliseconds for which a code can be entered. */
 const codeTime = 3_600_000;
@@ -91,7 +91,7 @@ export class MailStore {
       }
       const isSameDay = last !== undefined && last.record.countTime > now() - day;
       const count = isSameDay ? last.record.count : 0;
-      if (count >= mostCodes) throw new ChatError(notificationReasons.MAIL_CODES_TOO_MANY);
+      if (count >= mostCodes) throw new ChatError(mailReasons.MAIL_CODES_TOO_MANY);
       const made = String(Buffer.from(random(6)).readUIntBE(0, 6) % 1_000_000).padStart(6, '0');
       tx.put(mailTables.code.at(accountId), {
         ...{ address, withText, language, code: made, createTime: now(), tries: 0 },
@@ -104,7 +104,7 @@ export class MailStore {
       if (result !== 'accepted') {
         await this.forgetCode(accountId, code);
         throw new ChatError(
-          result === 'refused' ? notificationReasons.MAIL_ADDRESS_REFUSED : notificationReasons.MAIL_NOT_SENT,
+          result === 'refused' ? mailReasons.MAIL_ADDRESS_REFUSED : mailReasons.MAIL_NOT_SENT,
         );
       }
     }
@@ -132,7 +132,7 @@ export class MailStore {
       tx.put(code, { ...record, address: '', code: '' });
       return true;
     });
-    if (!isRight) throw new ChatError(notificationReasons.MAIL_CODE_WRONG);
+    if (!isRight) throw new ChatError(mailReasons.MAIL_CODE_WRONG);
     return this.state(caller);
   }
 
@@ -154,7 +154,7 @@ export class MailStore {
   }
 
   private requireService(): MailService {
-    if (!this.service) throw new ChatError(notificationReasons.MAIL_OFF);
+    if (!this.service) throw new ChatError(mailReasons.MAIL_OFF);
     return this.service;
   }
 
@@ -187,6 +187,6 @@ function placesOf(accountId: string) {
 
 function requireAddress(typed: string): string {
   const address = mailAddress(typed);
-  if (address === undefined) throw new ChatError(notificationReasons.MAIL_ADDRESS_INVALID);
+  if (address === undefined) throw new ChatError(mailReasons.MAIL_ADDRESS_INVALID);
   return address;
 }

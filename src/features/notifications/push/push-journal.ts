@@ -52,7 +52,7 @@ export class PushJournal {
 
   /** Takes over at once, from this position on. Returns the revision of the commit. */
   async take(position: number): Promise<number> {
-    const revision = await this.commit([], position, this.node);
+    const revision = await this.save([], position, this.node);
     if (revision === undefined) throw new Error('another node notifies devices');
     return revision;
   }
@@ -75,7 +75,7 @@ export class PushJournal {
   /** Stores the position, and whether this node goes on. */
   async leave(position: number): Promise<void> {
     await this.working;
-    if (this.isOwn && !this.isLost) await this.commit([], position, '', AbortSignal.timeout(farewell));
+    if (this.isOwn && !this.isLost) await this.save([], position, '', AbortSignal.timeout(farewell));
     this.isOwn = false;
   }
 
@@ -98,7 +98,7 @@ export class PushJournal {
     for (;;) {
       if (this.isLost) throw new Error('another node notifies devices');
       try {
-        if ((await this.commit(writes, this.position(), this.node)) !== undefined) return;
+        if ((await this.save(writes, this.position(), this.node)) !== undefined) return;
         const stored = await readRow(this.context.store, pushTables.position.at());
         const isOthers = this.isOwn && stored?.record.node !== this.node;
         if (isOthers) this.isLost = true;
@@ -111,7 +111,7 @@ export class PushJournal {
   }
 
   /** Returns the revision of the commit; undefined if another one has stored its position since. */
-  private async commit(
+  private async save(
     writes: readonly JournalWrite[],
     position: number,
     node: string,

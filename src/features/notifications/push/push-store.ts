@@ -6,10 +6,10 @@ import { read, readRow } from '../../../chat/store-access/read-rows.js';
 import { requireSchema } from '../../../chat/store-access/schema.js';
 import { transact } from '../../../chat/store-access/transaction.js';
 import type { Store } from '../../../storage/kv/store.js';
-import { notificationReasons } from '../reasons.js';
 import type { PushKeyPair, PushServices, PushSubscription } from './push-service.js';
 import { pushTables } from './push-tables.js';
 import type { Device } from './push-tables.js';
+import { pushReasons } from './reasons.js';
 
 export type PushState = {
   /** With which browsers subscribe. Undefined if the server sends no notifications to devices. */
@@ -42,7 +42,7 @@ export class PushStore {
    */
   async keys(): Promise<PushKeyPair> {
     const { services } = this;
-    if (!services) throw new ChatError(notificationReasons.PUSH_OFF);
+    if (!services) throw new ChatError(pushReasons.PUSH_OFF);
     const { store } = this.context;
     await requireSchema(store, pushTables.keys.sinceSchema);
     return transact(store, async (tx) => {
@@ -57,10 +57,10 @@ export class PushStore {
   /** Throws PUSH_OFF, PUSH_ENDPOINT_INVALID, PUSH_KEYS_INVALID or UPGRADE_UNFINISHED. */
   async subscribe(caller: Caller, subscription: PushSubscription): Promise<void> {
     const { services } = this;
-    if (!services) throw new ChatError(notificationReasons.PUSH_OFF);
+    if (!services) throw new ChatError(pushReasons.PUSH_OFF);
     const { endpoint, key, secret, withText } = subscription;
-    if (!services.accepts(endpoint)) throw new ChatError(notificationReasons.PUSH_ENDPOINT_INVALID);
-    if (!services.isValid(subscription)) throw new ChatError(notificationReasons.PUSH_KEYS_INVALID);
+    if (!services.accepts(endpoint)) throw new ChatError(pushReasons.PUSH_ENDPOINT_INVALID);
+    if (!services.isValid(subscription)) throw new ChatError(pushReasons.PUSH_KEYS_INVALID);
     const { store, now } = this.context;
     await requireSchema(store, pushTables.subscription.sinceSchema);
     const { accountId, sessionId } = caller;

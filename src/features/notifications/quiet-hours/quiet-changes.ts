@@ -12,10 +12,10 @@ import {
 import { quietEnd } from '../../../model/quiet-end.js';
 import type { WeeklyHours } from '../../../model/quiet-hours.js';
 import { foldWords } from '../../../model/whole-words.js';
-import { notificationReasons } from '../reasons.js';
 import { isTimeZone } from './local-time.js';
 import { quietRules } from './quiet-periods.js';
 import type { HoursRecord, QuietRecord } from './quiet-tables.js';
+import { quietReasons } from './reasons.js';
 
 /** What somebody changes. What is missing stays as it is. */
 export type QuietChange = {
@@ -46,13 +46,13 @@ export type ResolvedChange = Omit<QuietChange, 'addPeople' | 'removePeople'> & {
   readonly removed: readonly string[];
 };
 
-/** The quiet hours after a change. Throws the TIME_ZONE and QUIET errors of `notificationReasons`. */
+/** The quiet hours after a change. Throws the errors of `quietReasons`. */
 export function changedQuiet(before: QuietRecord, change: ResolvedChange, now: Time): QuietRecord {
   const { timeZone = '', hours, mentions, added, removed, addWords = [], removeWords = [] } = change;
-  if (timeZone !== '' && !isTimeZone(timeZone)) throw new ChatError(notificationReasons.TIME_ZONE_UNKNOWN);
+  if (timeZone !== '' && !isTimeZone(timeZone)) throw new ChatError(quietReasons.TIME_ZONE_UNKNOWN);
   const people = [...new Set([...before.people.filter((id) => !removed.includes(id)), ...added])];
   if (people.length > Math.max(maxHeardPeople, before.people.length))
-    throw new ChatError(notificationReasons.QUIET_PEOPLE_TOO_MANY);
+    throw new ChatError(quietReasons.QUIET_PEOPLE_TOO_MANY);
   const gone = new Set(removeWords.map(foldWords));
   const words = new Map(
     [...before.words.filter((word) => !gone.has(foldWords(word))), ...addWords.map(cleanWord)].map((word) => [
@@ -61,7 +61,7 @@ export function changedQuiet(before: QuietRecord, change: ResolvedChange, now: T
     ]),
   );
   if (words.size > Math.max(maxHeardWords, before.words.length))
-    throw new ChatError(notificationReasons.QUIET_WORDS_TOO_MANY);
+    throw new ChatError(quietReasons.QUIET_WORDS_TOO_MANY);
   const after = {
     ...before,
     ...(timeZone !== '' && { timeZone }),
@@ -71,7 +71,7 @@ export function changedQuiet(before: QuietRecord, change: ResolvedChange, now: T
     ...conversationsAfter(before, change.conversations ?? []),
   };
   const hasHours = [after.hours, ...after.conversationHours].some((all) => all.length > 0);
-  if (hasHours && after.timeZone === '') throw new ChatError(notificationReasons.TIME_ZONE_MISSING);
+  if (hasHours && after.timeZone === '') throw new ChatError(quietReasons.TIME_ZONE_MISSING);
   const ended = change.end ? endedNow(after, now) : after;
   return change.until === undefined ? ended : askedNow(ended, change.until, now);
 }
@@ -87,7 +87,7 @@ function conversationsAfter(
     else all.delete(conversationId);
   }
   if (all.size > Math.max(maxOwnHours, conversationIds.length))
-    throw new ChatError(notificationReasons.QUIET_CONVERSATIONS_TOO_MANY);
+    throw new ChatError(quietReasons.QUIET_CONVERSATIONS_TOO_MANY);
   return { conversationIds: [...all.keys()], conversationHours: [...all.values()] };
 }
 
@@ -102,8 +102,7 @@ function endedNow(record: QuietRecord, now: Time): QuietRecord {
 }
 
 function askedNow(record: QuietRecord, until: Time, now: Time): QuietRecord {
-  if (until <= now || until > now + maxQuietDuration)
-    throw new ChatError(notificationReasons.QUIET_TIME_INVALID);
+  if (until <= now || until > now + maxQuietDuration) throw new ChatError(quietReasons.QUIET_TIME_INVALID);
   const { askedFrom, askedUntil, endedUntil } = record;
   return {
     ...record,
@@ -115,16 +114,16 @@ function askedNow(record: QuietRecord, until: Time, now: Time): QuietRecord {
 function cleanWord(typed: string): string {
   const word = typed.replace(/\p{Zs}+/gu, ' ').trim();
   const isValid = Array.from(word).length <= maxHeardWord && word.isWellFormed() && !/\p{Cc}/u.test(word);
-  if (!isValid || foldWords(word) === '') throw new ChatError(notificationReasons.QUIET_WORD_INVALID);
+  if (!isValid || foldWords(word) === '') throw new ChatError(quietReasons.QUIET_WORD_INVALID);
   return word;
 }
 
 function encodeHours(hours: readonly WeeklyHours[]): HoursRecord {
-  if (hours.length > maxQuietTimes) throw new ChatError(notificationReasons.QUIET_HOURS_TOO_MANY);
+  if (hours.length > maxQuietTimes) throw new ChatError(quietReasons.QUIET_HOURS_TOO_MANY);
   return hours.map(({ days, start, end }) => {
     const areDays = days.length > 0 && days.every((day) => Number.isInteger(day) && day >= 1 && day <= 7);
     const areTimes = [start, end].every((one) => Number.isInteger(one) && one >= 0 && one < 1_440);
-    if (!areDays || !areTimes) throw new ChatError(notificationReasons.QUIET_HOURS_INVALID);
+    if (!areDays || !areTimes) throw new ChatError(quietReasons.QUIET_HOURS_INVALID);
     return [days.reduce((bits, day) => bits | (1 << (day - 1)), 0), start, end];
   });
 }

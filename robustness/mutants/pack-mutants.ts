@@ -35,7 +35,7 @@ export const packMutants: readonly Mutant[] = [
         find: 'this.repair(chunk).catch(',
         replace: "if (!chunk.name.includes('-pack')) this.repair(chunk).catch(",
       },
-      { file: 'features/create-chat.js', find: 'chunkFetcher.take(batch);', replace: '' },
+      { file: 'chat/chat-host.js', find: 'chunkFetcher,', replace: '{ close: () => chunkFetcher.close() },' },
     ],
   },
   {

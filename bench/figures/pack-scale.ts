@@ -15,8 +15,8 @@ import { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
 import { readPacks } from '../../src/chat/packs/conversation-packs.js';
 import { numberOf } from '../../src/chat/packs/pack-keys.js';
 import { chunksOf, packTables } from '../../src/chat/packs/pack-tables.js';
+import { readRow } from '../../src/chat/store-access/read-rows.js';
 import { tables } from '../../src/chat/tables/tables.js';
-import { readRecord } from '../../src/chat/store-access/optimistic.js';
 import type { Put } from '../../src/storage/kv/store.js';
 import type { Figure } from '../figure.js';
 import { Row } from '../report/row.js';
@@ -149,8 +149,7 @@ async function repeat({ nodes }: MeasuredCluster, history: OldHistory, from: str
     rows.push({ type: 'put', key: tables.message.key(id, numberOf(key)), value });
   if (head) rows.push({ type: 'put', key: tables.head.key(id), value: head.value });
   // Messages name their senders by their position among the members.
-  const memberIds = async (of: string) =>
-    (await readRecord(store, tables.info.key(of), tables.info))?.record.memberIds;
+  const memberIds = async (of: string) => (await readRow(store, tables.info.at(of)))?.record.memberIds;
   const { accountId } = history.ann.caller;
   const isAlike = (await memberIds(id))?.indexOf(accountId) === (await memberIds(from))?.indexOf(accountId);
   await store.commit({ checks: [], writes: [{ type: 'delete', key: tables.message.key(id, 1) }] });

@@ -4,13 +4,13 @@ import type { Caller } from '../../src/chat/context/types.js';
 import { encodeHead } from '../../src/chat/membership/direct-heads.js';
 import { plainMessage, putMessage } from '../../src/chat/message-log/message-log.js';
 import { blockOf, noSenders, senderBlock, withSender } from '../../src/chat/tables/sender-blocks.js';
-import { readRecord } from '../../src/chat/store-access/optimistic.js';
 import { systemRandom } from '../../src/client/async/random.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import type { Put, Store } from '../../src/storage/kv/store.js';
 import { Client, credentials } from '@grpc/grpc-js';
 import type { Metadata } from '@grpc/grpc-js';
 import { packTables } from '../../src/chat/packs/pack-tables.js';
+import { readRow } from '../../src/chat/store-access/read-rows.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { EtcdStore } from '../../src/storage/etcd/etcd-store.js';
 import { EtcdMembers } from '../floors/etcd-members.js';
@@ -96,9 +96,8 @@ export class OldHistory {
     const isGroup = isGroupId(id);
     const own = isGroup
       ? 1
-      : ((await readRecord(store, tables.info.key(id), tables.info))?.record.memberIds.indexOf(
-          this.ann.caller.accountId,
-        ) ?? 0);
+      : ((await readRow(store, tables.info.at(id)))?.record.memberIds.indexOf(this.ann.caller.accountId) ??
+        0);
     const counts = [0, 0];
     let createTime = Date.now() - (isOld ? 365 * day : 0);
     let [senders, rows] = [noSenders, [] as Put[]];

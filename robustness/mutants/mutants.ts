@@ -1,3 +1,4 @@
+import { tables } from '../../src/chat/tables/tables.js';
 import type { FaultKind } from '../faults/fault.js';
 import { adminMutants } from './admin-mutants.js';
 import { changeMutants } from './change-mutants.js';
@@ -243,8 +244,8 @@ export const mutants: readonly Mutant[] = [
     edits: [
       {
         file: 'chat/auth/sessions/session-store.js',
-        find: "writes: [{ type: 'delete', key }] })",
-        replace: "writes: [{ type: 'delete', key: Buffer.concat([key, Buffer.of(0)]) }] })",
+        find: '[tables.session.at(accountId, sessionId)]',
+        replace: "[tables.session.at(accountId, sessionId + '-')]",
       },
     ],
   },

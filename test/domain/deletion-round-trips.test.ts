@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { tables } from '../../src/chat/tables/tables.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { reactedRange } from '../../src/chat/tables/key-ranges.js';
 import { say, startChat } from '../testkit/domain/test-chat.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 import { storeOver } from '../testkit/store/store-over.js';
@@ -31,7 +30,7 @@ it('deletes a hundred messages with their reactions in a few round trips, also w
   }
   const reactions = [
     ...seqs.map((seq) => tables.reaction.range(conversationId, seq)),
-    reactedRange(conversationId, ben.accountId, 1, 101),
+    tables.reacted.between([conversationId, ben.accountId, 1], [conversationId, ben.accountId, 101]),
   ];
   expect((await stored.read(reactions)).results.flat()).toHaveLength(222);
 

@@ -3,6 +3,7 @@ import { eventually } from '../../harness/deadline.js';
 import { encodeAccount } from '../../src/chat/people/account-lookup.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { readRecord } from '../../src/chat/store-access/optimistic.js';
+import { readRow } from '../../src/chat/store-access/read-rows.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { joinAs, operator, startService } from '../testkit/domain/admin.js';
 import { groupOf, membersOf, write } from '../testkit/domain/group-requests.js';
@@ -73,7 +74,6 @@ it('gives groups another owner once, whose only one was disabled before that was
   const retention = { first: 1, interval: 5 };
   await startChat({ store, retention });
   await eventually('ben owns the group', async () => (await membersOf(chat, ben, id)).includes('ben owner'));
-  const isDone = async () =>
-    (await readRecord(store, tables.ownersProvided.key(), tables.ownersProvided)) !== undefined;
+  const isDone = async () => (await readRow(store, tables.ownersProvided.at())) !== undefined;
   await eventually('it is noted as done', isDone);
 });

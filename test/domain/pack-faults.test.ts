@@ -8,7 +8,6 @@ import { Packer } from '../../src/chat/packs/packer.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { messageRange } from '../../src/chat/tables/key-ranges.js';
 import { pushTables } from '../../src/features/notifications/push/push-tables.js';
 import { BlobError } from '../../src/storage/blobs/blob-store.js';
 import { keyAfter } from '../../src/storage/kv/key-codec.js';
@@ -247,14 +246,14 @@ it('answers every form of request as the store did', async () => {
   const { start: first, end } = tables.message.range(id);
   const requests: ReadRequest[] = [0, 1, 255, 256, 257, 2_040, 2_048, 2_049, 2_140, 2_146].flatMap((seq) => [
     { key: tables.message.key(id, seq) },
-    messageRange(id, seq, seq + 20),
-    messageRange(id, seq, seq),
+    tables.message.between([id, seq], [id, seq + 20]),
+    tables.message.between([id, seq], [id, seq]),
     { start: keyAfter(tables.message.key(id, seq)), end, limit: 3 },
     { start: first, end: tables.message.key(id, seq), limit: 300 },
     { start: tables.senders.key(id, seq >> 5), end: tables.senders.key(id, 99) },
   ]);
   // More than fit into one read with the rows of their packs.
-  while (requests.length < 512) requests.push(messageRange(id, 2_047, 2_050));
+  while (requests.length < 512) requests.push(tables.message.between([id, 2_047], [id, 2_050]));
   const answer = async () => {
     const { results } = await new PackedReader(store, new PackFiles(contents)).read(requests);
     return results.map((rows) =>

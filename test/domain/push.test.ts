@@ -3,8 +3,8 @@ import { eventually } from '../../harness/deadline.js';
 import { PushPost } from '../../src/adapters/push/push-post.js';
 import { WebPush } from '../../src/adapters/push/web-push.js';
 import type { Caller } from '../../src/chat/context/types.js';
+import { readRow } from '../../src/chat/store-access/read-rows.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
-import { readRecord } from '../../src/chat/store-access/optimistic.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import type { Chat } from '../../src/features/create-chat.js';
 import { pushTables } from '../../src/features/notifications/push/push-tables.js';
@@ -338,7 +338,7 @@ it('a server that has lost its history when it started tells what nobody was tol
   await post('first');
   await told(phone, 1);
   leads = false;
-  const position = async () => readRecord(store, pushTables.position.key(), pushTables.position);
+  const position = async () => readRow(store, pushTables.position.at());
   await eventually('the node has handed over', async () => (await position())?.record.node === '');
   await post('second');
   await post('third');

@@ -5,7 +5,6 @@ import { changesSince, logWrites, readLog } from '../../src/chat/message-log/cha
 import { tables } from '../../src/chat/tables/tables.js';
 import { positionMerges } from '../../src/chat/row-merging/position-merges.js';
 import { readRecord } from '../../src/chat/store-access/optimistic.js';
-import { threadKeys } from '../../src/chat/tables/thread-keys.js';
 import { rangeOf } from '../../src/storage/kv/key-codec.js';
 import { bodyOf, exportText } from '../testkit/data/transfer.js';
 import { MemoryContents, newGroup, packing, sendMany } from '../testkit/domain/packs.js';
@@ -51,9 +50,10 @@ it('merges positions once all nodes can read them, and changes nothing that peop
   const { accountId } = ben.caller;
   const rows = async () =>
     Promise.all(
-      [threadKeys.positions(accountId, id), tables.mergedPositions.range(accountId, id)].map((range) =>
-        store.count(range),
-      ),
+      [
+        tables.position.between([accountId, id, 0], [accountId, id, Number.MAX_SAFE_INTEGER]),
+        tables.mergedPositions.range(accountId, id),
+      ].map((range) => store.count(range)),
     );
   await chat.rowMerger.round();
   expect(await rows()).toEqual([22, 0]);

@@ -2,10 +2,10 @@ import { expect, it } from 'vitest';
 import type { SecondStepNeeded, SecondStepResponse } from '../../src/chat/auth/second-factor/second-step.js';
 import { SharedSecret } from '../../src/chat/auth/secrets/shared-secret.js';
 import type { Caller } from '../../src/chat/context/types.js';
+import { readRow } from '../../src/chat/store-access/read-rows.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import type { RotationReport } from '../../src/features/secret-rotation/secret-items.js';
 import { TokenCipher } from '../../src/features/single-sign-on/oidc/token-cipher.js';
-import { readRecord } from '../../src/chat/store-access/optimistic.js';
 import { mailTables } from '../../src/features/notifications/email/mail-tables.js';
 import { provideBackupSecret, readFingerprinter } from '../../src/data/repository/backup-secret.js';
 import { BarrierStore, withReadBarrier } from '../../src/storage/kv/read-barrier.js';
@@ -68,7 +68,7 @@ it('by default, ends what a thief could use, keeps all that pages people, and na
   const cy = await joinWithApp(world, 'cyrus');
   const { remembered: device } = await cy.signIn({ code: cy.code(), remember: true });
   const stopLink = async () =>
-    `${ann.accountId}.${(await readRecord(store, mailTables.box.key(ann.accountId), mailTables.box))?.record.secret}`;
+    `${ann.accountId}.${(await readRow(store, mailTables.box.at(ann.accountId)))?.record.secret}`;
   const fingerprint = async () => {
     await provideBackupSecret(store);
     return (await readFingerprinter(store, []))('test', new Uint8Array());

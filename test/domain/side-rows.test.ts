@@ -12,9 +12,7 @@ import { partitions } from '../../src/chat/tables/partitions.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { readRange } from '../../src/chat/store-access/read-all.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { annotationRange } from '../../src/chat/tables/key-ranges.js';
 import { pushTables } from '../../src/features/notifications/push/push-tables.js';
-import { threadKeys } from '../../src/chat/tables/thread-keys.js';
 import { decodeKey } from '../../src/storage/kv/key-codec.js';
 import type { Key, ReadRequest, Store, Write } from '../../src/storage/kv/store.js';
 import { fitsInCommit } from '../../src/storage/kv/validate.js';
@@ -165,7 +163,7 @@ it('takes one request for recent rows, and deletes them without a tombstone', as
   );
   await visit(4);
   const [own, reads, commits] = [node(), vi.spyOn(store, 'read'), vi.spyOn(store, 'commit')];
-  expect(await partsIn(own, annotationRange(id, 5, 9), 3)).toEqual([5]);
+  expect(await partsIn(own, tables.annotation.between([id, 5], [id, 9]), 3)).toEqual([5]);
   await writeAll(own, [
     remove(tables.annotation.key(id, 5)),
     { type: 'deleteRange', ...tables.version.range(id, 5) },
@@ -225,7 +223,7 @@ it('pages and counts a long thread across thousands of tombstones', async () => 
     times(8_000, (seq) => put(reply(seq))),
   );
   await visit();
-  const [own, all] = [node(), threadKeys.answers(id, 1, 0, 9_000)];
+  const [own, all] = [node(), tables.answer.between([id, 1, 0], [id, 1, 9_000])];
   expect(await own.count(all)).toBe(8_000);
   await writeAll(
     own,
@@ -278,7 +276,7 @@ it('puts blocks into the file that the index has no room for', async () => {
     times(packSize, (root) => put(tables.thread.key(id, root), randomBytes(32))),
   );
   const values = async () =>
-    (await readRange(node(), threadKeys.threads(id, 0, 9_000))).map(({ value }) => value.join());
+    (await readRange(node(), tables.thread.between([id, 0], [id, 9_000]))).map(({ value }) => value.join());
   const before = await values();
   await visit();
   expect([await values(), await sideRowsInStore(store)]).toEqual([before, 0]);

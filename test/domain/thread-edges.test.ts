@@ -1,7 +1,7 @@
 // Where threads meet blocks, edits, removals, long absences and Holdfast's export.
 import { expect, it } from 'vitest';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { threadKeys } from '../../src/chat/tables/thread-keys.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { claim, folderOf, move, said, seenBy, slackTeam } from '../testkit/data/imports.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
@@ -75,7 +75,14 @@ it('deleting a group also deletes the read positions of those who have left it',
   await ben.read(root, (await ann.answer(root, 'the left one')).seq);
   await chat.groups.leave(ben.caller, id);
   await chat.groups.delete(ann.caller, id);
-  expect(await store.count(threadKeys.positions(ben.caller.accountId, id))).toBe(0);
+  expect(
+    await store.count(
+      tables.position.between(
+        [ben.caller.accountId, id, 0],
+        [ben.caller.accountId, id, Number.MAX_SAFE_INTEGER],
+      ),
+    ),
+  ).toBe(0);
 });
 
 it('counting the mentions in a long unread thread does not read all its answers', async () => {

@@ -4,7 +4,6 @@ import type { ChatOptions } from '../../src/features/create-chat.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { threadKeys } from '../../src/chat/tables/thread-keys.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { reasonOf } from '../testkit/domain/admin.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
@@ -208,12 +207,19 @@ it('deleting an account or the group leaves nothing of its threads', async () =>
   const { seq } = await ben.answer(root, 'the left one');
   await ann.read(root, seq);
   await chat.accounts.delete(ben.caller, { password });
-  expect([await inner.count(threadKeys.follows(id, 2)), (await ann.thread(root))?.lastSenders]).toEqual([
-    0,
-    [],
-  ]);
+  expect([
+    await inner.count(tables.follow.between([id, 2, 0], [id, 2, Number.MAX_SAFE_INTEGER])),
+    (await ann.thread(root))?.lastSenders,
+  ]).toEqual([0, []]);
   await chat.groups.delete(ann.caller, id);
-  expect(await inner.count(threadKeys.positions(ann.caller.accountId, id))).toBe(0);
+  expect(
+    await inner.count(
+      tables.position.between(
+        [ann.caller.accountId, id, 0],
+        [ann.caller.accountId, id, Number.MAX_SAFE_INTEGER],
+      ),
+    ),
+  ).toBe(0);
   expect(await inner.count(partitions.conversation.of(id))).toBe(1);
 });
 

@@ -13,8 +13,8 @@ import { SharedSecret } from '../../src/chat/auth/secrets/shared-secret.js';
 import type { ChatContext } from '../../src/chat/context/chat-context.js';
 import { FileLinks } from '../../src/features/files/file-links.js';
 import { tables } from '../../src/chat/tables/tables.js';
-import { readRecord } from '../../src/chat/store-access/optimistic.js';
 import { readRange } from '../../src/chat/store-access/read-all.js';
+import { readRow } from '../../src/chat/store-access/read-rows.js';
 import { newestSchema } from '../../src/chat/store-access/schema.js';
 import { put } from '../../src/cluster/etcd-client/txn-operations.js';
 import { etcdFolder } from '../../src/cluster/etcd-supervisor/member-flags.js';
@@ -119,7 +119,7 @@ async function forge(rows: readonly Entry[], schema: number, workspace: Workspac
     new SharedSecret(context),
   );
   const person = async (folded: string) => {
-    const account = (await readRecord(store, tables.account.key(folded), tables.account))?.record;
+    const account = (await readRow(store, tables.account.at(folded)))?.record;
     assert(account);
     return {
       ...(await callerOf(account.id)),
@@ -127,7 +127,7 @@ async function forge(rows: readonly Entry[], schema: number, workspace: Workspac
     };
   };
   const [ann, ben, bot] = [await person('ann'), await person('ben'), await callerOf(botId)];
-  const factors = await readRecord(store, tables.factors.key(ann.accountId), tables.factors);
+  const factors = await readRow(store, tables.factors.at(ann.accountId));
   const { message } = await chat.urgent.get(ben, { conversationId, seq: seq + 1 });
   const links = new FileLinks(context);
   const tokens = {

@@ -7,7 +7,7 @@ import { TokenCipher } from '../../src/features/single-sign-on/oidc/token-cipher
 import { exportStore } from '../../src/data/export/write/export-store.js';
 import { writeExport } from '../../src/data/export/write/write-export.js';
 import { signInTables } from '../../src/features/single-sign-on/tables.js';
-import { acmeKeys } from '../../src/server/acme/acme-records.js';
+import { acmeTables } from '../../src/server/acme/acme-tables.js';
 import { carryOver } from '../../src/server/recovery/carry-over.js';
 import { takeInventory } from '../../src/server/recovery/inventory.js';
 import { lostText, replaceLostPacks } from '../../src/server/recovery/lost-packs.js';
@@ -86,7 +86,11 @@ it("a recovery keeps public certificates and providers' tokens, but no secret of
     old.commit({ checks: [], writes: [{ type: 'put', key, value }] });
   const get = async (key: Key) => (await store.read([{ key }])).results[0]?.[0]?.value ?? new Uint8Array();
   const cipherOf = (of: Store) => new TokenCipher({ store: of, random: randomBytes });
-  const secrets = [acmeKeys.certificate('chat.example'), acmeKeys.account('ca'), tables.linkSecret.key()];
+  const secrets = [
+    acmeTables.certificate.key('chat.example'),
+    acmeTables.account.key('ca'),
+    tables.linkSecret.key(),
+  ];
   for (const key of secrets) await put(key, Buffer.from('old'));
   const key = signInTables.session.key('a'.repeat(22), 's');
   const session = { provider: 'work', issuer: 'i', subject: 'ann', sid: '', refreshExpireTime: 0 };

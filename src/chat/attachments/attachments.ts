@@ -5,11 +5,11 @@ import type { Uploader } from '../context/reach.js';
 import { isId } from '../context/ids.js';
 import type { FileInfo } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
+import { transact } from '../store-access/transaction.js';
 import { toAttached } from '../tables/attached-file.js';
 import type { AttachedFile } from '../tables/attached-file.js';
 import type { FileRecord } from '../tables/file-tables.js';
 import { tables } from '../tables/tables.js';
-import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
 
 /** Stands for a person's picture and other own files where a file is said to be used. */
 export function ownPicture(accountId: string): string {
@@ -83,28 +83,15 @@ export class Attachments {
   ): Promise<AttachedFile> {
     const { store, now } = this.context;
     if (!isId(id)) throw new ChatError('FILE_NOT_FOUND');
-    return optimistically(async () => {
-      const file = await readRecord(store, tables.file.key(id), tables.file);
+    return transact(store, async (tx) => {
+      const file = await tx.readRow(tables.file.at(id));
       if (!file || !(await mayUse(file.record))) throw new ChatError('FILE_NOT_FOUND');
       if (file.record.state !== 'complete') throw new ChatError('FILE_INCOMPLETE');
       const time = now();
-      const result = await store.commit({
-        checks: [{ key: tables.file.key(id), revision: file.revision }],
-        writes: [
-          // Shows the collector that the file is in use, even before the message is written.
-          {
-            type: 'put',
-            key: tables.file.key(id),
-            value: tables.file.encode({ ...file.record, useTime: Math.max(time, file.record.useTime) }),
-          },
-          {
-            type: 'put',
-            key: tables.fileUse.key(id, conversationId),
-            value: tables.fileUse.encode({ time }),
-          },
-        ],
-      });
-      return applied(result) && toAttached(id, file.record);
+      // Shows the collector that the file is in use, even before the message is written.
+      tx.put(file, { ...file.record, useTime: Math.max(time, file.record.useTime) });
+      tx.put(tables.fileUse.at(id, conversationId), { time });
+      return toAttached(id, file.record);
     });
   }
 }

@@ -7,7 +7,7 @@ import { readAllPacks } from '../packs/conversation-packs.js';
 import { packFileOf } from '../packs/pack-tables.js';
 import { tables } from '../tables/tables.js';
 import { importUnfinished } from '../store-access/import-state.js';
-import { readAll } from '../store-access/read-all.js';
+import { read } from '../store-access/read-rows.js';
 import { BlobScrubber } from './blob-scrubber.js';
 import type { BlobScrubberOptions } from './blob-scrubber.js';
 import { storedChunks } from './stored-chunks.js';
@@ -125,7 +125,7 @@ export class BlobReconciler {
    */
   private async awaitsData(): Promise<boolean> {
     const { store } = this.context;
-    const [accounts = []] = (await store.read([{ ...tables.account.range(), limit: 1 }])).results;
+    const [accounts] = await read(store, [tables.account.range().first(1)]);
     return accounts.length === 0 || importUnfinished(store);
   }
 
@@ -146,11 +146,11 @@ export class BlobReconciler {
     };
     const look = async () => {
       const files = [...new Set(found.map(({ name }) => chunkName.exec(name)?.[1] ?? ''))];
-      const rows = await readAll(
+      const rows = await read(
         this.context.store,
         files.map((id) => tables.piece.range(id)),
       );
-      const known = new Set(rows.flat().map(({ value }) => tables.piece.decode(value).name));
+      const known = new Set(rows.flat().map(({ record }) => record.name));
       const unknown = found.flatMap(({ name }) => (known.has(name) ? [] : [name]));
       ofPacks.push(...unknown.filter((name) => packFileOf(name) !== undefined));
       await remove(unknown.filter((name) => packFileOf(name) === undefined));

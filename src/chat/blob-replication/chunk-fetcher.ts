@@ -1,9 +1,7 @@
 import { Job } from '../../platform/jobs/job.js';
 import type { JobObserver } from '../../platform/jobs/job.js';
 import type { BlobStore, Chunk } from '../../storage/blobs/blob-store.js';
-import { decodeKey } from '../../storage/kv/key-codec.js';
-import type { ChangeBatch, Key } from '../../storage/kv/store.js';
-import { isPackKey } from '../packs/pack-keys.js';
+import type { ChangeBatch } from '../../storage/kv/store.js';
 import { chunksOf, packTables } from '../packs/pack-tables.js';
 import { tables } from '../tables/tables.js';
 
@@ -42,8 +40,8 @@ export class ChunkFetcher {
   take(batch: ChangeBatch | undefined): void {
     if (!batch) this.onMissing();
     for (const change of batch?.changes ?? []) {
-      const isPack = isPackKey(change.key);
-      if (!isPack && !isPieceKey(change.key)) continue;
+      const isPack = packTables.pack.has(change.key);
+      if (!isPack && !tables.piece.has(change.key)) continue;
       const name = Buffer.from(change.key).toString('latin1');
       if (change.type !== 'put') this.waiting.delete(name);
       else if (isPack) this.waiting.set(name, () => chunksOf(packTables.pack.decode(change.value)));
@@ -84,9 +82,4 @@ export class ChunkFetcher {
   private async copy(decode: () => readonly Chunk[]): Promise<void> {
     for (const chunk of decode()) if (!(await this.contents.has(chunk))) await this.contents.repair(chunk);
   }
-}
-
-/** Every change of the store passes here, so only keys of the partition 'f' are decoded. */
-function isPieceKey(key: Key): boolean {
-  return key[1] === 0x66 && key[2] === 0x00 && decodeKey(key)[2] === 'p';
 }

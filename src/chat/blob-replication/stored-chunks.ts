@@ -1,6 +1,6 @@
 import { chunkName } from '../../storage/blobs/blob-store.js';
 import type { Chunk } from '../../storage/blobs/blob-store.js';
-import { decodeKey, keyAfter } from '../../storage/kv/key-codec.js';
+import { keyAfter } from '../../storage/kv/key-codec.js';
 import type { Store } from '../../storage/kv/store.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import { packFileOf } from '../packs/pack-tables.js';
@@ -22,7 +22,7 @@ export async function* storedChunks(
   const { end } = partitions.file.all();
   for (let { start } = fileId === undefined ? partitions.file.all() : tables.piece.range(fileId); ;) {
     const [rows = []] = (await store.read([{ start, end }])).results;
-    for (const { key, value } of rows) if (decodeKey(key)[2] === 'p') yield tables.piece.decode(value);
+    for (const { key, value } of rows) if (tables.piece.has(key)) yield tables.piece.decode(value);
     const last = rows.at(-1);
     if (!last) return;
     start = keyAfter(last.key);

@@ -1,7 +1,7 @@
 import type { Store } from '../../storage/kv/store.js';
 import { LoadingCache } from '../concurrency/loading-cache.js';
+import { read } from '../store-access/read-rows.js';
 import { tables } from '../tables/tables.js';
-import { readAll } from '../store-access/read-all.js';
 import { readBlocked } from './ignored-senders.js';
 import type { Blocked } from './ignored-senders.js';
 
@@ -43,13 +43,13 @@ export class BlockCache {
 
   private async read(ids: readonly string[]): Promise<ReadonlyMap<string, Blocked>> {
     // Most people have never blocked anybody, and have no such record.
-    const counts = await readAll(
+    const counts = await read(
       this.store,
-      ids.map((id) => ({ key: tables.blocking.key(id) })),
+      ids.map((id) => tables.blocking.at(id)),
     );
     const found = new Map<string, Blocked>();
     for (const [i, id] of ids.entries())
-      found.set(id, counts[i]?.[0] ? await readBlocked(this.store, id) : nobody);
+      found.set(id, counts[i] ? await readBlocked(this.store, id) : nobody);
     return found;
   }
 }

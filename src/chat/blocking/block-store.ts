@@ -1,5 +1,4 @@
-import { decodeKey } from '../../storage/kv/key-codec.js';
-import type { Entry, Key, Revision, Write } from '../../storage/kv/store.js';
+import type { Key, Revision } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { directConversationId } from '../context/ids.js';
 import type { BlockedPerson, Caller, Page, PageRequest } from '../context/types.js';
@@ -8,13 +7,13 @@ import { ChatError } from '../errors/chat-error.js';
 import type { DirectConversations } from '../membership/direct-conversations.js';
 import { namePosition } from '../paging/name-scan.js';
 import { Paging } from '../paging/paging.js';
-import { callerProfile, profileCheck } from '../people/account-lookup.js';
+import { callerProfile, transactAs } from '../people/account-lookup.js';
 import { isTeamReservation } from '../people/team-reservation.js';
 import { foldUsername, validateAnyName } from '../people/username.js';
+import { read, readRow } from '../store-access/read-rows.js';
 import { tables } from '../tables/tables.js';
-import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
-import { readAll } from '../store-access/read-all.js';
 import { requireSchema } from '../store-access/schema.js';
+import type { RowOf } from '../tables/table.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import type { Blocks } from './blocks.js';
 
@@ -61,13 +60,13 @@ export class BlockStore implements Blocks {
     const { accountId } = caller;
     const paging = new Paging(['blocked', accountId], request, namePosition);
     await callerProfile(store, accountId);
-    const [entries = []] = (await store.read([tables.block.range(accountId)])).results;
-    const profiles = await readAll(
+    const [blocks] = await read(store, [tables.block.range(accountId)]);
+    const profiles = await read(
       store,
-      entries.map(({ key }) => ({ key: tables.profile.key(idIn(key)) })),
+      blocks.map(({ parts: [, blockedId] }) => tables.profile.at(blockedId)),
     );
-    const people = entries
-      .flatMap((entry, i) => blockedPerson(entry, profiles[i]?.[0]) ?? [])
+    const people = blocks
+      .flatMap((block, i) => blockedPerson(block, profiles[i]) ?? [])
       .map((person) => ({ person, folded: foldUsername(person.username) }))
       .sort((a, b) => (a.folded < b.folded ? -1 : 1));
     const after = paging.position?.[0] ?? '';
@@ -87,10 +86,10 @@ export class BlockStore implements Blocks {
    */
   private async find(caller: Caller, username: string): Promise<string> {
     const { store } = this.context;
-    await requireSchema(store, 3);
+    await requireSchema(store, tables.block.sinceSchema);
     validateAnyName(username);
     await callerProfile(store, caller.accountId);
-    const account = await readRecord(store, tables.account.key(foldUsername(username)), tables.account);
+    const account = await readRow(store, tables.account.at(foldUsername(username)));
     // Disabled accounts can be blocked too.
     if (!account || account.record.state === 'deleting' || isTeamReservation(account.record))
       throw new ChatError('ACCOUNT_NOT_FOUND');
@@ -99,26 +98,15 @@ export class BlockStore implements Blocks {
   }
 
   private async requireRoom({ accountId }: Caller, blockedId: string): Promise<void> {
-    const { results } = await this.context.store.read([
-      { key: tables.block.key(accountId, blockedId) },
-      { key: tables.blocking.key(accountId) },
-    ]);
-    const blocking = results[1]?.[0];
-    // Write this record before the first block: exports use it to tell whether a user may have blocks.
-    if (!blocking) await this.begin(accountId);
-    const count = blocking ? tables.blocking.decode(blocking.value).count : 0;
-    if (!results[0]?.[0] && count >= mostBlocked) throw new ChatError('BLOCKS_TOO_MANY');
-  }
-
-  private async begin(accountId: string): Promise<void> {
     const { store } = this.context;
-    const key = tables.blocking.key(accountId);
-    await optimistically(async () => {
-      const profile = await callerProfile(store, accountId);
-      if (await readRecord(store, key, tables.blocking)) return true;
-      const checks = [profileCheck(accountId, profile), { key, revision: null }];
-      const value = tables.blocking.encode({ count: 0 });
-      return applied(await store.commit({ reserve: true, checks, writes: [{ type: 'put', key, value }] }));
+    const head = tables.blocking.at(accountId);
+    const [block, blocking] = await read(store, [tables.block.at(accountId, blockedId), head]);
+    if (!block && (blocking?.record.count ?? 0) >= mostBlocked) throw new ChatError('BLOCKS_TOO_MANY');
+    if (blocking) return;
+    // Write this record before the first block: exports use it to tell whether a user may have blocks.
+    await transactAs(store, accountId, async (tx) => {
+      if (!(await tx.readRow(head))) tx.put(head, { count: 0 });
+      tx.useReserve();
     });
   }
 
@@ -139,38 +127,29 @@ export class BlockStore implements Blocks {
 
   private async note({ accountId }: Caller, blockedId: string, blocks: boolean): Promise<void> {
     const { store, now } = this.context;
-    const [key, countKey] = [tables.block.key(accountId, blockedId), tables.blocking.key(accountId)];
-    await optimistically(async () => {
-      const profile = await callerProfile(store, accountId);
-      const { results } = await store.read([{ key }, { key: countKey }]);
-      const [known, counted] = [results[0]?.[0], results[1]?.[0]];
-      if ((known !== undefined) === blocks) return true;
-      const before = counted ? tables.blocking.decode(counted.value).count : 0;
-      const count = tables.blocking.encode({ count: before + (blocks ? 1 : -1) });
-      const row = tables.block.encode({ createTime: now() });
-      const withheld = known ? await this.withheldRows(accountId, blockedId, known.revision) : [];
-      const result = await store.commit({
-        reserve: true,
-        checks: [profileCheck(accountId, profile), { key: countKey, revision: counted?.revision ?? null }],
-        writes: [
-          blocks ? { type: 'put', key, value: row } : { type: 'delete', key },
-          { type: 'put', key: countKey, value: count },
-          ...withheld.map((one): Write => ({ type: 'delete', key: one.key })),
-        ],
-      });
-      return applied(result);
+    const [place, head] = [tables.block.at(accountId, blockedId), tables.blocking.at(accountId)];
+    await transactAs(store, accountId, async (tx) => {
+      const [known, blocking] = await tx.read([place, head]);
+      if ((known !== undefined) === blocks) return;
+      if (blocks) tx.put(place, { createTime: now() });
+      else tx.delete(place);
+      tx.put(head, { count: (blocking?.record.count ?? 0) + (blocks ? 1 : -1) });
+      if (known)
+        for (const row of await this.withheldRows(accountId, blockedId, known.revision)) tx.delete(row);
+      tx.useReserve();
     });
   }
 }
 
-function idIn(key: Entry['key']): string {
-  return String(decodeKey(key)[3]);
-}
-
 /** Undefined if the blocked account was deleted: that ends the block. */
-export function blockedPerson({ key, value }: Entry, profile: Entry | undefined): BlockedPerson | undefined {
-  const record = profile && tables.profile.decode(profile.value);
-  if (!record || record.state === 'deleting') return undefined;
-  const { createTime } = tables.block.decode(value);
-  return { accountId: idIn(key), username: record.username, createTime };
+export function blockedPerson(
+  block: RowOf<typeof tables.block>,
+  profile: RowOf<typeof tables.profile> | undefined,
+): BlockedPerson | undefined {
+  if (!profile || profile.record.state === 'deleting') return undefined;
+  return {
+    accountId: block.parts[1],
+    username: profile.record.username,
+    createTime: block.record.createTime,
+  };
 }

@@ -1,10 +1,9 @@
-import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Store } from '../../storage/kv/store.js';
 import { isGroupId } from '../context/ids.js';
 import type { EventBody, Message } from '../context/types.js';
 import { keyOfEmoji, optionIdsOf, talliesOf, withReactions } from '../message-log/votes.js';
-import { readRange } from '../store-access/read-all.js';
-import { reactedRange } from '../tables/key-ranges.js';
+import { readRows } from '../store-access/read-rows.js';
+import { tables } from '../tables/tables.js';
 import type { BlockCache } from './block-cache.js';
 
 type Counted = { readonly emoji: string; readonly count: number };
@@ -66,9 +65,10 @@ export class IgnoredReactions {
     if (seqs.length === 0 || !isGroupId(id)) return counts;
     const [from, to] = [Math.min(...seqs), Math.max(...seqs) + 1];
     for (const blocked of await this.blocks.by(accountId)) {
-      for (const { key } of await readRange(this.store, reactedRange(id, blocked, from, to))) {
-        const [, , , , seq, emoji] = decodeKey(key);
-        const name = `${String(seq)} ${String(emoji)}`;
+      const range = tables.reacted.between([id, blocked, from], [id, blocked, to]);
+      for (const { parts } of await readRows(this.store, range)) {
+        const [, , seq, emoji] = parts;
+        const name = `${seq} ${emoji}`;
         counts.set(name, (counts.get(name) ?? 0) + 1);
       }
     }

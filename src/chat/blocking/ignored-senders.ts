@@ -1,18 +1,20 @@
-import { decodeKey } from '../../storage/kv/key-codec.js';
-import type { Entry, Store } from '../../storage/kv/store.js';
+import type { Store } from '../../storage/kv/store.js';
 import type { GroupPeople } from '../membership/group-people.js';
+import { read } from '../store-access/read-rows.js';
+import type { RowOf } from '../tables/table.js';
 import { tables } from '../tables/tables.js';
 
 /** Ids of the accounts that a user blocks. */
 export type Blocked = ReadonlySet<string>;
 
-/** `entries`: from the range `tables.block.range`, which fits into one read. */
-export function decodeBlocked(entries: readonly Entry[] | undefined): Blocked {
-  return new Set((entries ?? []).map(({ key }) => String(decodeKey(key)[3])));
+/** `rows`: all of an account's blocks. They fit into one read. */
+export function decodeBlocked(rows: readonly RowOf<typeof tables.block>[]): Blocked {
+  return new Set(rows.map(({ parts: [, blockedId] }) => blockedId));
 }
 
 export async function readBlocked(store: Pick<Store, 'read'>, accountId: string): Promise<Blocked> {
-  return decodeBlocked((await store.read([tables.block.range(accountId)])).results[0]);
+  const [rows] = await read(store, [tables.block.range(accountId)]);
+  return decodeBlocked(rows);
 }
 
 /** Tells which members of a group the reader blocks. Their messages don't count as unread. */

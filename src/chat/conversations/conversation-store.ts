@@ -11,7 +11,7 @@ import type {
 } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
 import type { Accesses } from '../membership/access.js';
-import { encodeEntry, encodeGroupEntry } from '../membership/conversation-entries.js';
+import { entryAt } from '../membership/conversation-entries.js';
 import type { DirectConversations } from '../membership/direct-conversations.js';
 import { readableBy } from '../membership/direct-heads.js';
 import { readDirectOf } from '../membership/direct-records.js';
@@ -21,13 +21,14 @@ import type { Sectioned } from '../membership/sections.js';
 import { countedAfter, endedMark, markPoint, unreadFromAfter } from '../membership/unread-marks.js';
 import type { MarkedFrom } from '../membership/unread-marks.js';
 import { Paging } from '../paging/paging.js';
-import { callerProfile, profileCheck } from '../people/account-lookup.js';
+import { callerProfile, transactAs } from '../people/account-lookup.js';
+import { readRow } from '../store-access/read-rows.js';
 import { readIn } from '../tables/group-tables.js';
 import { isReadable, readableUpTo } from '../tables/readable-ranges.js';
 import type { EntryRecord } from '../tables/tables.js';
 import { tables } from '../tables/tables.js';
-import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
 import { firstSchemaWith, requireGroups, requireSchema } from '../store-access/schema.js';
+import { transact } from '../store-access/transaction.js';
 import type { ThreadReaders } from '../threads/thread-readers.js';
 import { readNews } from '../threads/thread-scans.js';
 import { cursorAt } from '../unread/direct-cursor.js';
@@ -105,15 +106,14 @@ export class ConversationStore implements Conversations {
     const { accountId } = caller;
     const { store } = this.context;
     if (isGroupId(id)) {
-      const { results } = await store.read(await this.accesses.requests(accountId, id));
-      const access = this.accesses.decode(accountId, id, results);
-      const entry = await readRecord(store, tables.groupEntry.key(accountId, id), tables.groupEntry);
+      const { access } = await this.accesses.find(accountId, id);
+      const entry = await readRow(store, tables.groupEntry.at(accountId, id));
       if (access?.kind !== 'group' || !entry) return undefined;
       const own = { id, access, entry: entry.record, revision: entry.revision };
       return (await this.groups.show(accountId, [own]))[0];
     }
     const state = await readDirectOf(store, id, accountId);
-    const entry = await readRecord(store, tables.entry.key(accountId, id), tables.entry);
+    const entry = await readRow(store, tables.entry.at(accountId, id));
     if (!state || !entry) return undefined;
     const own = ownDirect(accountId, { id, state, entry: entry.record, revision: entry.revision });
     return own && (await this.direct.show(accountId, [own]))[0];
@@ -189,17 +189,11 @@ export class ConversationStore implements Conversations {
     id: string,
     fieldsOf: (before: MarkedFrom & Sectioned) => EntryFields | Promise<EntryFields>,
   ): Promise<void> {
-    const { store } = this.context;
-    await optimistically(async () => {
-      const profile = await callerProfile(store, accountId);
-      const key = isGroupId(id) ? tables.groupEntry.key(accountId, id) : tables.entry.key(accountId, id);
-      const entry = (await store.read([{ key }])).results[0]?.[0];
+    await transactAs(this.context.store, accountId, async (tx) => {
+      const entry = await tx.readRow(entryAt(accountId, id));
       if (!entry) throw new ChatError('CONVERSATION_NOT_FOUND');
-      const before = isGroupId(id) ? tables.groupEntry.decode(entry.value) : tables.entry.decode(entry.value);
-      const changed = { ...before, ...(await fieldsOf(before)) };
-      const value = 'joined' in changed ? encodeGroupEntry(changed) : encodeEntry(changed);
-      const checks = [profileCheck(accountId, profile), { key, revision: entry.revision }];
-      return applied(await store.commit({ reserve: true, checks, writes: [{ type: 'put', key, value }] }));
+      tx.put(entry, { ...entry.record, ...(await fieldsOf(entry.record)) });
+      tx.useReserve();
     });
   }
 
@@ -225,11 +219,10 @@ export class ConversationStore implements Conversations {
   ): Promise<number> {
     const { store } = this.context;
     const { accountId } = caller;
-    return optimistically(async () => {
-      const key = tables.groupEntry.key(accountId, id);
+    return transact(store, async (tx) => {
       const access = await this.accesses.require(caller, id);
-      const profile = await callerProfile(store, accountId);
-      const entry = await readRecord(store, key, tables.groupEntry);
+      tx.check(tables.profile.at(accountId), await callerProfile(store, accountId));
+      const entry = await tx.readRow(tables.groupEntry.at(accountId, id));
       if (!entry) throw new ChatError('CONVERSATION_NOT_FOUND');
       if (seq > access.head.seq) throw new ChatError('MESSAGE_NOT_FOUND');
       const readSeq = access.kind === 'group' ? readIn(entry.record, access.member) : entry.record.readSeq;
@@ -250,10 +243,9 @@ export class ConversationStore implements Conversations {
       };
       const own = threaded && { id, access: threaded, entry: moved, revision: entry.revision };
       const found = own && (await readNews(this.threads.of(own, new Set())));
-      const value = encodeGroupEntry({ ...moved, ...found?.check });
-      const checks = [profileCheck(accountId, profile), { key, revision: entry.revision }];
-      const result = await store.commit({ reserve: true, checks, writes: [{ type: 'put', key, value }] });
-      return applied(result) && reached;
+      tx.put(entry, { ...moved, ...found?.check });
+      tx.useReserve();
+      return reached;
     });
   }
 
@@ -262,11 +254,9 @@ export class ConversationStore implements Conversations {
     { conversationId, seq, markVersion }: Parameters<Conversations['markRead']>[1],
   ): Promise<number> {
     const { store } = this.context;
-    return optimistically(async () => {
-      const profile = await callerProfile(store, accountId);
+    return transactAs(store, accountId, async (tx) => {
       const state = await readDirectOf(store, conversationId, accountId);
-      const key = tables.entry.key(accountId, conversationId);
-      const entry = await readRecord(store, key, tables.entry);
+      const entry = await tx.readRow(tables.entry.at(accountId, conversationId));
       if (!state || !entry) throw new ChatError('CONVERSATION_NOT_FOUND');
       const head = state.head.record;
       if (seq > readableUpTo(readableBy(head, accountId), head.seq)) throw new ChatError('MESSAGE_NOT_FOUND');
@@ -277,10 +267,9 @@ export class ConversationStore implements Conversations {
       const own = { id: conversationId, state, entry: before };
       const moved = seq > before.readSeq && (await cursorAt(store, accountId, own, seq));
       if (moved === undefined) throw new ChatError('MESSAGE_NOT_FOUND');
-      const value = encodeEntry({ ...before, ...endedMark(before), ...moved, unreadFrom });
-      const checks = [profileCheck(accountId, profile), { key, revision: entry.revision }];
-      const result = await store.commit({ reserve: true, checks, writes: [{ type: 'put', key, value }] });
-      return applied(result) && Math.max(seq, before.readSeq);
+      tx.put(entry, { ...before, ...endedMark(before), ...moved, unreadFrom });
+      tx.useReserve();
+      return Math.max(seq, before.readSeq);
     });
   }
 }

@@ -12,6 +12,7 @@ import { directMembers } from '../message-log/member-lookup.js';
 import { readMessages } from '../message-log/message-log.js';
 import type { StoredMessage } from '../message-log/message-log.js';
 import { toMessage } from '../message-log/to-message.js';
+import { read } from '../store-access/read-rows.js';
 import { tables } from '../tables/tables.js';
 import type { DirectUnreadCounts } from '../unread/direct-unread-counts.js';
 
@@ -26,20 +27,19 @@ export class DirectViews {
   async unopened(accountId: string, id: string, peerId: string): Promise<Conversation> {
     const { store, now } = this.context;
     const memberIds = idsOfMembers(accountId, peerId);
-    const { results } = await store.read([
-      { key: tables.head.key(id) },
-      { key: tables.entry.key(accountId, id) },
-      ...memberIds.map((member) => ({ key: tables.profile.key(member) })),
+    const [head, entry, profiles] = await read(store, [
+      tables.head.at(id),
+      tables.entry.at(accountId, id),
+      memberIds.map((member) => tables.profile.at(member)),
     ]);
-    const [[head] = [], [entry] = [], ...profiles] = results;
-    const names = profiles.map(([one]) => (one ? tables.profile.decode(one.value).username : ''));
+    const names = profiles.map((profile) => profile?.record.username ?? '');
     const info = { memberIds, memberNames: names, memberDeleted: names.map((name) => name === '') };
-    const record = head ? tables.head.decode(head.value) : emptyHead(memberIds.length);
+    const record = head?.record ?? emptyHead(memberIds.length);
     const state = { info: { record: info, revision: 0 }, head: { record, revision: 0 } };
     return toConversation(id, state, accountId, {
       ...{ headSeq: 0, readSeq: 0, unreadCount: 0, lastMessage: undefined },
       ...(isBlocking(readableBy(record, accountId)) && { blocked: true }),
-      ...(entry && notificationsOf(tables.entry.decode(entry.value), now())),
+      ...(entry && notificationsOf(entry.record, now())),
     });
   }
 
@@ -73,8 +73,8 @@ export class DirectViews {
     page: readonly OwnDirect[],
   ): Promise<readonly (readonly StoredMessage[])[]> {
     const stretches = page.map(({ id, last }) => ({ id, from: last }));
-    const hidden = stretches.map(({ id, from }) => ({ key: tables.hidden.key(accountId, id, from) }));
+    const hidden = stretches.map(({ id, from }) => tables.hidden.at(accountId, id, from));
     const { messages, beside } = await readMessages(this.context.store, stretches, hidden);
-    return messages.map((found, i) => (beside[i]?.[0] ? [] : found));
+    return messages.map((found, i) => (beside[i] ? [] : found));
   }
 }

@@ -1,14 +1,15 @@
 import { maxNameLength, namePattern } from '../../model/limits.js';
 import type { Store } from '../../storage/kv/store.js';
 import { emptyGroupHead } from '../commits/groups/group-commit-builder.js';
-import { encodeGroupHead, readGroup } from '../commits/groups/group-state.js';
+import { readGroup } from '../commits/groups/group-state.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { Caller } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
 import { mayBrowse } from '../people/restrictions.js';
+import { readRow } from '../store-access/read-rows.js';
+import { transact, tryTransact } from '../store-access/transaction.js';
 import type { GroupRecord } from '../tables/group-tables.js';
 import { tables } from '../tables/tables.js';
-import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
 
 /**
  * Milliseconds after which the reservation of a handle for a group that does not exist yet can be taken over.
@@ -31,7 +32,7 @@ export class GroupHandles {
   async require(handle: string): Promise<string> {
     validateHandle(handle);
     const folded = handle.toLowerCase();
-    const found = await readRecord(this.context.store, tables.handle.key(folded), tables.handle);
+    const found = await readRow(this.context.store, tables.handle.at(folded));
     const group = found && (await this.summary(found.record.groupId));
     if (!found || !hasHandle(group, folded)) throw new ChatError('GROUP_NOT_FOUND');
     return found.record.groupId;
@@ -51,9 +52,8 @@ export class GroupHandles {
   async reserve(handle: string, groupId: string): Promise<void> {
     const { store, now } = this.context;
     const folded = handle.toLowerCase();
-    const key = tables.handle.key(folded);
-    await optimistically(async () => {
-      const found = await readRecord(store, key, tables.handle);
+    await transact(store, async (tx) => {
+      const found = await tx.readRow(tables.handle.at(folded));
       if (found && found.record.groupId !== groupId) {
         const { groupId: other, time } = found.record;
         const fresh = Math.abs(now() - time) < patience;
@@ -64,9 +64,7 @@ export class GroupHandles {
         )
           throw new ChatError('HANDLE_TAKEN');
       }
-      const value = tables.handle.encode({ groupId, time: now() });
-      const checks = [{ key, revision: found?.revision ?? null }];
-      return applied(await store.commit({ checks, writes: [{ type: 'put', key, value }] }));
+      tx.put(tables.handle.at(folded), { groupId, time: now() });
     });
   }
 
@@ -75,11 +73,12 @@ export class GroupHandles {
     if (handle === '') return;
     const { store } = this.context;
     const folded = handle.toLowerCase();
-    const key = tables.handle.key(folded);
-    const found = await readRecord(store, key, tables.handle);
-    if (found?.record.groupId !== groupId || hasHandle(await disturb(store, groupId), folded)) return;
-    const checks = [{ key, revision: found.revision }];
-    await store.commit({ reserve: true, checks, writes: [{ type: 'delete', key }] });
+    await tryTransact(store, async (tx) => {
+      const found = await tx.readRow(tables.handle.at(folded));
+      if (found?.record.groupId !== groupId || hasHandle(await disturb(store, groupId), folded)) return;
+      tx.delete(found);
+      tx.useReserve();
+    });
   }
 }
 
@@ -98,17 +97,11 @@ export function validateHandle(handle: string): void {
  * group. Returns the settings of the group after that.
  */
 async function disturb(store: Store, groupId: string): Promise<GroupRecord | undefined> {
-  const { group } = await optimistically(async () => {
-    const key = tables.groupHead.key(groupId);
-    const { results } = await store.read([{ key }, { key: tables.group.key(groupId) }]);
-    const [stored, found] = [results[0]?.[0], results[1]?.[0]];
-    const head = stored ? tables.groupHead.decode(stored.value) : { ...emptyGroupHead, closed: true };
-    const value = encodeGroupHead({ ...head, changes: head.changes + 1 });
-    const checks = [{ key, revision: stored?.revision ?? null }];
-    const result = await store.commit({ reserve: true, checks, writes: [{ type: 'put', key, value }] });
-    return result.ok
-      ? { group: found && !head.closed ? tables.group.decode(found.value) : undefined }
-      : undefined;
+  return transact(store, async (tx) => {
+    const [stored, group] = await tx.read([tables.groupHead.at(groupId), tables.group.at(groupId)]);
+    const head = stored?.record ?? { ...emptyGroupHead, closed: true };
+    tx.put(tables.groupHead.at(groupId), { ...head, changes: head.changes + 1 });
+    tx.useReserve();
+    return head.closed ? undefined : group?.record;
   });
-  return group;
 }

@@ -20,7 +20,6 @@ import { readIn } from '../tables/group-tables.js';
 import type { GroupRecord } from '../tables/group-tables.js';
 import { isReadable } from '../tables/readable-ranges.js';
 import { tables } from '../tables/tables.js';
-import { readAll } from '../store-access/read-all.js';
 import { forGroups } from '../threads/thread-readers.js';
 import type { ThreadReaders } from '../threads/thread-readers.js';
 import { readNews } from '../threads/thread-scans.js';
@@ -61,24 +60,23 @@ export class GroupViews {
     const changed = page.filter(({ id, access }) => this.settings.get(id)?.changes !== access.head.changes);
     const { messages, beside } = await readMessages(this.context.store, last, [
       tables.block.range(accountId),
-      ...changed.map(({ id }) => ({ key: tables.group.key(id) })),
-      ...hidden.map(({ id, access }) => ({ key: tables.hidden.key(accountId, id, access.head.seq) })),
+      changed.map(({ id }) => tables.group.at(id)),
+      hidden.map(({ id, access }) => tables.hidden.at(accountId, id, access.head.seq)),
     ]);
-    const [blocks, ...rest] = beside;
-    const read = new Map<OwnGroup, GroupRecord | undefined>();
+    const [blocks, settings, marks] = beside;
+    const fresh = new Map<OwnGroup, GroupRecord | undefined>();
     /** Groups that changed after the membership was read. The user may have been removed since. */
     const doubtful = page.filter(({ access }, i) => (messages[i]?.[0]?.revision ?? 0) > access.headRevision);
     changed.forEach((own, i) => {
-      const entry = rest[i]?.[0];
-      const record = entry && tables.group.decode(entry.value);
-      read.set(own, record);
+      const row = settings[i];
+      fresh.set(own, row?.record);
       const { head, headRevision } = own.access;
-      if (record && entry.revision <= headRevision)
-        this.settings.set(own.id, { changes: head.changes, record });
+      if (row && row.revision <= headRevision)
+        this.settings.set(own.id, { changes: head.changes, record: row.record });
       else doubtful.push(own);
     });
     const removed = await this.removed(doubtful);
-    const marked = new Set(hidden.filter((_, i) => rest[changed.length + i]?.[0]));
+    const marked = new Set(hidden.filter((_, i) => marks[i]));
     const blocked = decodeBlocked(blocks);
     const exact = await eachUnlessUnreadable(page, async (some) => this.unread(accountId, some, blocked));
     const counts = await Promise.all(
@@ -88,7 +86,7 @@ export class GroupViews {
     const shown = page.flatMap((own, i) => {
       const count = counts[i];
       if (!count || removed.has(own) || (own.access.head.threadTurn > 0 && !count.threads)) return [];
-      const group = read.has(own) ? read.get(own) : this.settings.get(own.id)?.record;
+      const group = fresh.has(own) ? fresh.get(own) : this.settings.get(own.id)?.record;
       const message = marked.has(own) ? undefined : messages[i]?.[0];
       // The group was deleted in the meantime.
       return group ? [{ own, group, message, count: { ...count, reports: reports.get(own.id) } }] : [];
@@ -157,16 +155,13 @@ export class GroupViews {
 
   /** Those of these groups that the user is no longer in, or has left and joined again. */
   private async removed(doubtful: readonly OwnGroup[]): Promise<ReadonlySet<OwnGroup>> {
-    if (doubtful.length === 0) return new Set();
-    const { results } = await this.context.store.read(
-      doubtful.map(({ id, access }) => ({
-        key: tables.member.key(id, foldUsername(access.member.username)),
-      })),
+    const rows = await read(
+      this.context.store,
+      doubtful.map(({ id, access }) => tables.member.at(id, foldUsername(access.member.username))),
     );
     return new Set(
       doubtful.filter(({ access }, i) => {
-        const entry = results[i]?.[0];
-        const member = entry && tables.member.decode(entry.value);
+        const member = rows[i]?.record;
         // A different turn means that the user left and joined again. The message in between may not be for
         // the user.
         return member?.state !== 'in' || member.turn !== access.member.turn;
@@ -233,15 +228,13 @@ async function readReportCounts(
   groups: readonly OwnGroup[],
 ): Promise<ReadonlyMap<string, number>> {
   const reported = groups.filter(({ access }) => access.head.reports > 0 && access.member.role !== 'member');
-  if (reported.length === 0) return new Map();
-  const rows = await readAll(
+  const rows = await read(
     store,
-    reported.map(({ id }) => ({ key: tables.reported.key(id) })),
+    reported.map(({ id }) => tables.reported.at(id)),
   );
   return new Map(
     reported.map(({ id, access }, i) => {
-      const entry = rows[i]?.[0];
-      const seqs = entry ? tables.reported.decode(entry.value).seqs : [];
+      const seqs = rows[i]?.record.seqs ?? [];
       return [id, seqs.filter((seq) => isReadable(access.member.readable, seq)).length];
     }),
   );

@@ -1,16 +1,19 @@
 import { limits } from '../../storage/kv/limits.js';
-import type { Entry, Key, ReadRequest, Revision, Store } from '../../storage/kv/store.js';
+import type { Revision, Store } from '../../storage/kv/store.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import { isGroupId } from '../context/ids.js';
 import type { Kinds, Time } from '../context/types.js';
 import { decodeGroupAccess } from '../membership/access.js';
-import type { Accesses } from '../membership/access.js';
-import { readEntryPages } from '../membership/conversation-entries.js';
-import { decodeDirect } from '../membership/direct-records.js';
+import type { AccessQueries, Accesses } from '../membership/access.js';
+import { entryAt, readEntryPages } from '../membership/conversation-entries.js';
+import type { EntryRow } from '../membership/conversation-entries.js';
 import { lastTimes, ownDirect } from '../membership/own-directs.js';
 import type { OwnDirect } from '../membership/own-directs.js';
 import type { OwnGroup } from '../membership/own-groups.js';
 import type { Sectioned } from '../membership/sections.js';
+import { read } from '../store-access/read-rows.js';
+import type { Results } from '../store-access/read-rows.js';
+import type { RowRange } from '../tables/table.js';
 import { tables } from '../tables/tables.js';
 
 export type OwnConversation = OwnDirect | OwnGroup;
@@ -39,7 +42,7 @@ export class ListReader {
   readonly loaded = new Map<string, OwnConversation | undefined>();
   /** False if a conversation was put last because its time is in an unreadable pack. */
   isExact = true;
-  private readonly entries = new Map<string, Entry>();
+  private readonly entries = new Map<string, EntryRow>();
 
   constructor(
     private readonly store: Store,
@@ -52,12 +55,13 @@ export class ListReader {
     const { accountId, kinds } = this.query;
     let revision = Infinity;
     const scanKind = async (kind: Kinds[number]): Promise<void> => {
-      const range = kind === 'group' ? tables.groupEntry.range(accountId) : tables.entry.range(accountId);
+      const range: RowRange<[string, string], EntryRow['record']> = (
+        kind === 'group' ? tables.groupEntry : tables.entry
+      ).range(accountId);
       for await (const page of readEntryPages(this.store, range)) {
         revision = Math.min(revision, page.revision);
         page.entries.forEach((entry, i) => {
-          if (kind === 'direct' || tables.groupEntry.decode(entry.value).joined)
-            this.entries.set(page.ids[i] ?? '', entry);
+          if (!('joined' in entry.record) || entry.record.joined) this.entries.set(page.ids[i] ?? '', entry);
         });
       }
     };
@@ -70,22 +74,17 @@ export class ListReader {
     const ranks: Rank[] = [];
     const blocked: string[] = [];
     for await (const part of inParts(ids, limits.readRequests)) {
-      const { results } = await this.store.read(
-        part.map((id) => ({ key: isGroupId(id) ? tables.groupHead.key(id) : tables.head.key(id) })),
+      const heads = await read(
+        this.store,
+        part.map((id) => (isGroupId(id) ? tables.groupHead.at(id) : tables.head.at(id))),
       );
       part.forEach((id, i) => {
-        const [head, entry] = [results[i]?.[0], this.entries.get(id)];
+        const [head, entry] = [heads[i]?.record, this.entries.get(id)?.record];
         if (!head || !entry) ranks.push(unlistedRank(id));
-        else if (isGroupId(id)) {
-          const { lastTime } = tables.groupHead.decode(head.value);
-          ranks.push(this.rank(id, tables.groupEntry.decode(entry.value), lastTime));
-        } else {
-          const { seq, lastTime, blockers } = tables.head.decode(head.value);
-          // A block can hide the last message, and with it the head's time.
-          if (blockers.length > 0) blocked.push(id);
-          else if (seq === 0) ranks.push(unlistedRank(id));
-          else ranks.push(this.rank(id, tables.entry.decode(entry.value), lastTime));
-        }
+        // A block can hide the last message, and with it the head's time.
+        else if ('blockers' in head && head.blockers.length > 0) blocked.push(id);
+        else if (!isGroupId(id) && head.seq === 0) ranks.push(unlistedRank(id));
+        else ranks.push(this.rank(id, entry, head.lastTime));
       });
     }
     return ranks.concat(await this.load(blocked));
@@ -111,33 +110,28 @@ export class ListReader {
 
   private async read(ids: readonly string[]): Promise<(OwnConversation | undefined)[]> {
     const { accountId } = this.query;
-    const entryKey = (id: string): Key =>
-      (isGroupId(id) ? tables.groupEntry : tables.entry).key(accountId, id);
     const unscanned = ids.filter((id) => !this.entries.has(id));
-    const requests: ReadRequest[] = [];
-    for (const id of ids) requests.push(...(await this.accesses.requests(accountId, id)));
-    const { results } = await this.store.read([
-      ...requests,
-      ...unscanned.map((id) => ({ key: entryKey(id) })),
+    const queries: AccessQueries[] = [];
+    for (const id of ids) queries.push(await this.accesses.queries(accountId, id));
+    const [abouts, entries] = await read(this.store, [
+      queries,
+      unscanned.map((id) => entryAt(accountId, id)),
     ]);
-    unscanned.forEach((id, i) => {
-      const entry = results[requests.length + i]?.[0];
-      if (entry) this.entries.set(id, entry);
-    });
-    return ids.map((id, i) => this.decode(id, results[2 * i]?.[0], results[2 * i + 1]?.[0]));
+    for (const entry of entries) if (entry) this.entries.set(entry.parts[1], entry);
+    return abouts.map((about, i) => this.toOwn(ids[i] ?? '', about));
   }
 
-  private decode(id: string, about: Entry | undefined, head: Entry | undefined): OwnConversation | undefined {
+  private toOwn(
+    id: string,
+    [info, head, member, groupHead]: Results<AccessQueries>,
+  ): OwnConversation | undefined {
     const { accountId } = this.query;
     const stored = this.entries.get(id);
     if (!stored || (this.query.onlyGroup ?? id) !== id) return undefined;
-    const { value, revision } = stored;
-    if (!isGroupId(id)) {
-      const state = decodeDirect(about, head);
-      return state && ownDirect(accountId, { id, state, entry: tables.entry.decode(value), revision });
-    }
-    const entry = tables.groupEntry.decode(value);
-    const access = entry.joined ? decodeGroupAccess(accountId, id, about, head) : undefined;
+    const { record: entry, revision } = stored;
+    if (!('joined' in entry))
+      return info && head && ownDirect(accountId, { id, state: { info, head }, entry, revision });
+    const access = entry.joined ? decodeGroupAccess(accountId, id, member, groupHead) : undefined;
     return access && { id, access, entry, revision };
   }
 

@@ -1,5 +1,6 @@
-import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { ChangeBatch, Key, Revision } from '../../storage/kv/store.js';
+import { partitions } from '../tables/partitions.js';
+import { tables } from '../tables/tables.js';
 
 /** Number of changed conversations and entries after which a new segment begins, and the one before last is dropped. */
 const defaultSegmentSize = 25_000;
@@ -8,11 +9,6 @@ const defaultSegmentSize = 25_000;
  * supervisor's keys.
  */
 const feedTimeout = 20;
-
-/** A key begins with 02, the letter of its partition, 00, 02, the id, 00. */
-const conversationPartition = 0x63;
-const userPartition = 0x75;
-const idOffset = 4;
 
 /** The revision of the last change, by conversation id. */
 type Revisions = Map<string, Revision>;
@@ -35,16 +31,16 @@ class Segment {
   }
 
   add(key: Key, revision: Revision): void {
-    if (key[1] === conversationPartition) {
-      const bytes = Buffer.isBuffer(key) ? key : Buffer.from(key);
-      this.conversations.set(bytes.toString('latin1', idOffset, bytes.indexOf(0, idOffset)), revision);
-    } else if (key[1] === userPartition) {
-      const [, accountId, kind, id] = decodeKey(key);
-      if (kind !== 'c' && kind !== 'g') return;
-      const own = this.entries.get(String(accountId)) ?? new Map<string, Revision>();
-      if (!own.has(String(id))) this.entryCount += 1;
-      this.entries.set(String(accountId), own.set(String(id), revision));
-    }
+    const conversationId = partitions.conversation.idOf(key);
+    if (conversationId !== undefined) this.conversations.set(conversationId, revision);
+    else if (tables.entry.has(key)) this.addEntry(tables.entry.partsOf(key), revision);
+    else if (tables.groupEntry.has(key)) this.addEntry(tables.groupEntry.partsOf(key), revision);
+  }
+
+  private addEntry([accountId, id]: readonly [string, string], revision: Revision): void {
+    const own = this.entries.get(accountId) ?? new Map<string, Revision>();
+    if (!own.has(id)) this.entryCount += 1;
+    this.entries.set(accountId, own.set(id, revision));
   }
 }
 

@@ -1,4 +1,3 @@
-import { decodeKey } from '../../storage/kv/key-codec.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { isGroupId } from '../context/ids.js';
@@ -6,16 +5,18 @@ import type { Caller, EventBody } from '../context/types.js';
 import type { ConversationStore } from '../conversations/conversation-store.js';
 import { UnreadablePack, unlessUnreadable } from '../errors/unreadable-pack.js';
 import type { Access, Accesses } from '../membership/access.js';
-import { decodeAnnotations, annotationRequests } from '../message-log/annotations.js';
+import { accessIn } from '../membership/access.js';
+import { entryAt } from '../membership/conversation-entries.js';
+import { annotationQueries, decodeAnnotations } from '../message-log/annotations.js';
 import type { ChangeEntry } from '../message-log/change-entries.js';
 import { changesSince } from '../message-log/change-log.js';
 import { readMessage, readMessages } from '../message-log/message-log.js';
 import type { MessageViews } from '../message-views/message-views.js';
+import { readSnapshot } from '../store-access/read-rows.js';
 import { isImported } from '../tables/imported-id.js';
 import { isReadable } from '../tables/readable-ranges.js';
 import type { InfoRecord } from '../tables/tables.js';
 import { tables } from '../tables/tables.js';
-import { hiddenRange } from '../tables/key-ranges.js';
 
 const pageSize = 200;
 const maxHidden = 1_000;
@@ -64,19 +65,17 @@ export class CatchUp {
   ): AsyncGenerator<Step> {
     const { accountId } = caller;
     const group = isGroupId(id);
-    const about = await this.accesses.requests(accountId, id);
-    const { results, revision: readAt } = await this.context.store.read([
-      ...about,
-      { key: group ? tables.groupEntry.key(accountId, id) : tables.entry.key(accountId, id) },
-      { ...hiddenRange(accountId, id, 0, Number.MAX_SAFE_INTEGER), limit: maxHidden },
-      ...(group ? [{ key: tables.reported.key(id) }] : []),
+    const { rows, revision: readAt } = await readSnapshot(this.context.store, [
+      await this.accesses.queries(accountId, id),
+      entryAt(accountId, id),
+      tables.hidden.range(accountId, id).first(maxHidden),
+      group ? tables.reported.at(id) : undefined,
     ]);
-    const [[entry] = [], hidden = [], reports = []] = results.slice(about.length);
-    const [reported] = reports;
-    const access = this.accesses.decode(accountId, id, results);
+    const [about, entry, hidden, reported] = rows;
+    const access = accessIn(accountId, id, about);
     // A person who was never a member gets no event.
-    const row = group ? results[0]?.[0] : undefined;
-    const wasIn = !row || tables.member.decode(row.value).since > 0;
+    const [, , member] = about;
+    const wasIn = !member || member.record.since > 0;
     if (!access && group) leave(readAt);
     if (!access && group && wasIn) yield left(id);
     if (!access || !entry) return;
@@ -113,15 +112,14 @@ export class CatchUp {
       if (hidden.length === maxHidden) yield { body: { type: 'resync', conversationId: id } };
       const seqs = hidden
         .filter(({ revision }) => revision > base && revision <= until)
-        .map((mark) => decodeKey(mark.key)[4] as number)
+        .map(({ parts: [, , hiddenSeq] }) => hiddenSeq)
         .filter((hiddenSeq) => hiddenSeq < first);
       yield* deleted(id, seqs, false);
-      const record = (group ? tables.groupEntry : tables.entry).decode(entry.value);
-      const { readSeq, notifications, notificationsUntil, marked, sectionTime } = record;
+      const { readSeq, notifications, notificationsUntil, marked, sectionTime, markVersion } = entry.record;
       if (
         notifications !== '' ||
         notificationsUntil > 0 ||
-        record.markVersion ||
+        markVersion ||
         (personal && (marked !== '' || sectionTime > 0))
       )
         yield* await this.conversation(caller, id);
@@ -270,22 +268,22 @@ export class CatchUp {
     until: number,
     leave: Leave,
   ): AsyncGenerator<Step> {
-    const about = await this.accesses.requests(accountId, id);
+    const about = await this.accesses.queries(accountId, id);
     let isResynced = false;
     for (let from = first; from <= last; from += pageSize) {
       await yieldToEventLoop();
       const to = Math.min(from + pageSize, last + 1);
-      const requests = annotationRequests(id, accountId, from, to);
+      const queries = annotationQueries(id, accountId, from, to);
       const { messages, beside, revision } = await readMessages(
         this.context.store,
         [{ id, from, to }],
-        [...about, hiddenRange(accountId, id, from, to), ...requests],
+        [about, tables.hidden.between([accountId, id, from], [accountId, id, to]), queries],
       );
-      const access = this.accesses.decode(accountId, id, beside);
+      const [membership, marks, changes] = beside;
+      const access = accessIn(accountId, id, membership);
       if (!access && isGroupId(id) && leave(revision)) yield left(id);
       if (!access) return;
-      const [marks = [], ...changes] = beside.slice(about.length);
-      const hidden = new Set(marks.map((mark) => decodeKey(mark.key)[4]));
+      const hidden = new Set(marks.map(({ parts: [, , seq] }) => seq));
       const found = messages[0] ?? [];
       const end = found.findIndex(({ appended }) => appended > until);
       const readable = (end < 0 ? found : found.slice(0, end)).filter(
@@ -297,7 +295,7 @@ export class CatchUp {
         isResynced = true;
         yield { body: { type: 'resync', conversationId: id } };
       }
-      const annotations = await decodeAnnotations(this.context.store, requests, changes);
+      const annotations = await decodeAnnotations(this.context.store, queries, changes);
       for (const message of await this.views.show(access, shown, annotations)) {
         yield { body: { type: 'message', message }, seq: message.seq };
       }

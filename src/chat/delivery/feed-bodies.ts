@@ -8,9 +8,9 @@ import type { MemberLookup } from '../message-log/member-lookup.js';
 import { toMessage } from '../message-log/to-message.js';
 import { peopleInUpdate, readReactors, updateBody, withOwn } from '../message-views/message-updates.js';
 import type { MessageUpdate } from '../message-views/message-updates.js';
+import { readRow } from '../store-access/read-rows.js';
 import type { InfoRecord } from '../tables/tables.js';
 import { tables } from '../tables/tables.js';
-import { readRecord } from '../store-access/optimistic.js';
 import type { FeedChange } from './feed-change.js';
 
 type NewMessage = FeedChange & { readonly type: 'message' };
@@ -95,7 +95,7 @@ export class FeedBodies {
     const known = this.infos.get(conversationId);
     if (known) return known;
     const revision = this.revision();
-    const info = await readRecord(this.store, tables.info.key(conversationId), tables.info);
+    const info = await readRow(this.store, tables.info.at(conversationId));
     // Don't cache a record that was read before a change the feed has passed on meanwhile.
     if (info && revision === this.revision()) this.infos.set(conversationId, info.record);
     return info?.record;

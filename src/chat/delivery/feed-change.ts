@@ -1,4 +1,3 @@
-import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { KeyPart } from '../../storage/kv/key-codec.js';
 import type { Change } from '../../storage/kv/store.js';
 import type { EventBody } from '../context/types.js';
@@ -75,8 +74,8 @@ export type FeedChange =
 export type FeedBatch = { readonly revision: number; readonly changes: readonly FeedChange[] };
 
 /** The record, if the change is to a user's entry for a group. */
-export function groupEntryOf(change: Change, { type, rest }: Partition): GroupEntryRecord | undefined {
-  if (type !== 'user' || rest[0] !== 'g' || change.type === 'delete') return undefined;
+export function groupEntryOf(change: Change): GroupEntryRecord | undefined {
+  if (change.type === 'delete' || !tables.groupEntry.has(change.key)) return undefined;
   return tables.groupEntry.decode(change.value);
 }
 
@@ -86,7 +85,7 @@ export function headsWithBlocks(changes: readonly Change[]): ReadonlyMap<string,
   for (const change of changes) {
     if (change.type === 'delete' || !isHeadWithBlocks(change.key, change.value)) continue;
     heads ??= new Map();
-    heads.set(String(decodeKey(change.key)[1]), tables.head.decode(change.value));
+    heads.set(tables.head.partsOf(change.key)[0], tables.head.decode(change.value));
   }
   return heads;
 }
@@ -97,28 +96,36 @@ function isHeadWithBlocks(key: Uint8Array, value: Uint8Array): boolean {
 }
 
 /** Undefined if the change concerns no subscriber. Throws StoreError `CORRUPT`. */
-export function decodeChange(change: Change, partition: Partition): FeedChange | undefined {
-  const { type, id, rest } = partition;
-  const [kind, first, second] = rest;
-  if (type === 'user') {
-    if (kind === 's') {
-      return change.type === 'delete' ? { type: 'sessionEnded', sessionId: String(first) } : undefined;
-    }
-    const conversationId = String(first);
-    if (change.type === 'delete') return undefined;
-    if (kind === 'c') return { type: 'entry', conversationId, record: tables.entry.decode(change.value) };
-    const record = groupEntryOf(change, partition);
-    if (record) return { type: 'entry', conversationId, record };
-    return kind === 'h' ? { type: 'hidden', conversationId, seq: Number(second) } : undefined;
-  }
+export function decodeChange(
+  change: Change,
+  { type, id: conversationId }: Partition,
+): FeedChange | undefined {
+  if (type === 'user') return decodeUserChange(change);
   if (change.type === 'delete') return undefined;
-  const conversationId = id;
-  if (kind === 'i') return { type: 'info', conversationId, record: tables.info.decode(change.value) };
-  if (kind === 'd') return { type: 'deletion', conversationId, record: tables.deletion.decode(change.value) };
-  if (kind !== 'm') return undefined;
-  const record = tables.message.decode(change.value);
+  const { key, value } = change;
+  if (tables.info.has(key)) return { type: 'info', conversationId, record: tables.info.decode(value) };
+  if (tables.deletion.has(key))
+    return { type: 'deletion', conversationId, record: tables.deletion.decode(value) };
+  if (!tables.message.has(key)) return undefined;
+  const record = tables.message.decode(value);
   // An edit or a deletion has rewritten the message. The change log has an entry for that.
   if (record.appended !== null) return undefined;
   if (isImported(record)) return { type: 'imported', conversationId };
-  return { type: 'message', conversationId, seq: Number(first), record };
+  return { type: 'message', conversationId, seq: tables.message.partsOf(key)[1], record };
+}
+
+function decodeUserChange(change: Change): FeedChange | undefined {
+  const { key } = change;
+  if (change.type === 'delete')
+    return tables.session.has(key)
+      ? { type: 'sessionEnded', sessionId: tables.session.partsOf(key)[1] }
+      : undefined;
+  if (tables.hidden.has(key)) {
+    const [, conversationId, seq] = tables.hidden.partsOf(key);
+    return { type: 'hidden', conversationId, seq };
+  }
+  const table = [tables.entry, tables.groupEntry].find((one) => one.has(key));
+  return (
+    table && { type: 'entry', conversationId: table.partsOf(key)[1], record: table.decode(change.value) }
+  );
 }

@@ -231,10 +231,10 @@ export class Feed {
     for (const change of changes) {
       act(change, (partition) => {
         if (partition.type === 'conversation') this.onConversation(partition.id);
-        this.followReader(partition, offers);
+        this.followReader(change, offers);
         if (!this.concerns(partition, change)) return;
-        if (this.followGroupEntry(change, partition, revision, offers)) return;
-        if (this.followReports(partition, offers)) return;
+        if (this.followGroupEntry(change, revision, offers)) return;
+        if (this.followReports(change, partition, offers)) return;
         if (partition.type === 'conversation') updates.take(change, partition);
         if (this.followThread(change, partition, offers)) return;
         const decoded = decodeChange(change, partition);
@@ -320,11 +320,11 @@ export class Feed {
    * Handles the deletion of a group, which marks the entries of its members. Returns whether the change was
    * of that kind.
    */
-  private followGroupEntry(change: Change, partition: Partition, revision: number, offers: Offers): boolean {
-    const entry = groupEntryOf(change, partition);
+  private followGroupEntry(change: Change, revision: number, offers: Offers): boolean {
+    const entry = groupEntryOf(change);
     if (!entry || entry.joined) return false;
-    const conversationId = String(partition.rest[1]);
-    for (const listener of this.byAccount.all(partition.id)) {
+    const [accountId, conversationId] = tables.groupEntry.partsOf(change.key);
+    for (const listener of this.byAccount.all(accountId)) {
       if (this.leave(conversationId, listener, revision))
         offers.add([listener], { type: 'left', conversationId });
     }
@@ -332,9 +332,9 @@ export class Feed {
   }
 
   /** Only for direct conversations: in a group, each read cursor would go to every member. */
-  private followReader({ type, id: accountId, rest }: Partition, offers: Offers): void {
-    if (type !== 'user' || rest[0] !== 'c') return;
-    const conversationId = String(rest[1]);
+  private followReader({ key }: Change, offers: Offers): void {
+    if (!tables.entry.has(key)) return;
+    const [accountId, conversationId] = tables.entry.partsOf(key);
     const others = this.byConversation
       .all(conversationId)
       .filter(({ readersFor }) => readersFor !== undefined && readersFor !== accountId);
@@ -342,7 +342,7 @@ export class Feed {
   }
 
   private followThread(change: Change, partition: Partition, offers: Offers): boolean {
-    const found = decodeThreadChange(change, partition);
+    const found = decodeThreadChange(change);
     if (!found) return false;
     const { conversationId, follower } = found;
     const concerned = (listener: FeedListener) =>
@@ -353,8 +353,8 @@ export class Feed {
   }
 
   /** Tells moderators that the number of reported messages has changed. */
-  private followReports({ type, id: conversationId, rest }: Partition, offers: Offers): boolean {
-    if (type !== 'conversation' || rest[0] !== 'qn') return false;
+  private followReports({ key }: Change, { id: conversationId }: Partition, offers: Offers): boolean {
+    if (!tables.reported.has(key)) return false;
     const moderators = this.byConversation
       .all(conversationId)
       .filter((listener) => this.joined.get(listener)?.get(conversationId)?.moderates);
@@ -362,18 +362,20 @@ export class Feed {
     return true;
   }
 
-  private concerns({ type, id, rest }: Partition, change: Change): boolean {
+  private concerns({ type, id }: Partition, change: Change): boolean {
+    const { key } = change;
     if (type === 'user') {
-      if (rest[0] === 'b') {
+      if (tables.block.has(key)) {
         this.blocks.forget(id);
         this.altered.add(id);
       }
       // This is how a node learns that a session in its cache was ended on another node.
-      if (rest[0] === 's' && change.type === 'delete') this.onSessionEnded(String(rest[1]));
+      if (change.type === 'delete' && tables.session.has(key))
+        this.onSessionEnded(tables.session.partsOf(key)[1]);
       return this.byAccount.has(id);
     }
-    if (rest[0] === 'i') this.bodies.forget(id);
-    if (rest[0] === 'n') this.people.forget(id, Number(rest[1]));
+    if (tables.info.has(key)) this.bodies.forget(id);
+    if (tables.person.has(key)) this.people.forget(...tables.person.partsOf(key));
     return this.byConversation.has(id);
   }
 

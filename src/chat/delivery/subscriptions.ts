@@ -6,6 +6,7 @@ import type { ConversationStore } from '../conversations/conversation-store.js';
 import { ChatError } from '../errors/chat-error.js';
 import type { Accesses } from '../membership/access.js';
 import type { MessageViews } from '../message-views/message-views.js';
+import { readRow } from '../store-access/read-rows.js';
 import { tables } from '../tables/tables.js';
 import { CatchUp } from './catch-up.js';
 import type { Delivery, SubscribeRequest } from './delivery.js';
@@ -127,8 +128,7 @@ export class Subscriptions implements Delivery, SubscriptionRegistry {
 
   /** The position between the restored data and all that is new to a subscriber of before. Undefined without a rewind. */
   private async afterRewind(): Promise<ResumePosition | undefined> {
-    const { results } = await this.context.store.read([{ key: tables.rewind.key() }]);
-    const rewind = results[0]?.[0];
+    const rewind = await readRow(this.context.store, tables.rewind.at());
     return rewind && ResumePosition.at(rewind.revision);
   }
 

@@ -2,11 +2,10 @@ import { admit, dismiss, findHeir, heirOf, isLastPerson, promote } from '../comm
 import type { Heir } from '../commits/groups/group-roster.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { ChatError } from '../errors/chat-error.js';
+import { findMember } from '../membership/find-member.js';
 import { findProfile } from '../people/account-lookup.js';
 import { foldUsername } from '../people/username.js';
 import type { MemberRecord } from '../tables/group-tables.js';
-import { tables } from '../tables/tables.js';
-import { readRecord } from '../store-access/optimistic.js';
 import { changeGroup } from '../writer/change-group.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import type { GroupMembers } from './group-members.js';
@@ -72,8 +71,6 @@ export class ExternalMembers {
     const { store } = this.context;
     const profile = await findProfile(store, accountId);
     if (!profile) throw new ChatError('ACCOUNT_NOT_FOUND');
-    const key = tables.member.key(groupId, foldUsername(profile.record.username));
-    const member = (await readRecord(store, key, tables.member))?.record;
-    return member?.accountId === accountId ? member : undefined;
+    return findMember(store, groupId, { accountId, folded: foldUsername(profile.record.username) });
   }
 }

@@ -5,16 +5,15 @@ import type { ChatContext } from '../context/chat-context.js';
 import { isGroupId } from '../context/ids.js';
 import type { GroupHandles } from '../conversations/group-handles.js';
 import { ChatError } from '../errors/chat-error.js';
+import { findMember } from '../membership/find-member.js';
 import { authorize, refusal, requireWritable } from '../membership/group-permissions.js';
 import { findProfile } from '../people/account-lookup.js';
 import { foldUsername } from '../people/username.js';
 import type { GroupRecord, MemberRecord } from '../tables/group-tables.js';
-import { tables } from '../tables/tables.js';
 import type { Admission } from '../tables/service-tables.js';
 import { adminReader } from '../service/admin-reader.js';
 import type { Actor } from '../service/staff.js';
 import { isSuspended } from '../service/suspension.js';
-import { readRecord } from '../store-access/optimistic.js';
 import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
 import { changeGroup } from '../writer/change-group.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
@@ -122,13 +121,9 @@ export class GroupAdmissions {
   private async member(accountId: string, groupId: string): Promise<MemberRecord | undefined> {
     const { store } = this.context;
     const profile = await findProfile(store, accountId);
-    if (!profile) return undefined;
-    const row = await readRecord(
-      store,
-      tables.member.key(groupId, foldUsername(profile.record.username)),
-      tables.member,
+    return (
+      profile && findMember(store, groupId, { accountId, folded: foldUsername(profile.record.username) })
     );
-    return row?.record.accountId === accountId ? row.record : undefined;
   }
 }
 

@@ -10,7 +10,8 @@ import { partitions } from '../tables/partitions.js';
 import { tables } from '../tables/tables.js';
 import { LegalHoldList } from '../service/legal-hold-list.js';
 import { clearRange } from '../store-access/clear-range.js';
-import { readRecord } from '../store-access/optimistic.js';
+import { read, readRow } from '../store-access/read-rows.js';
+import { deleteRows } from '../store-access/transaction.js';
 import { changeGroup } from '../writer/change-group.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 
@@ -70,7 +71,7 @@ export class GroupDeletion {
   async run(groupId: string, by?: Writer): Promise<void> {
     const { store } = this.context;
     if (await this.close(groupId, by)) return;
-    const group = await readRecord(store, tables.group.key(groupId), tables.group);
+    const group = await readRow(store, tables.group.at(groupId));
     if (group) await this.handles.release(group.record.handle, groupId);
     // A legal hold keeps the data out of sight. The end of the hold deletes it.
     const isHeld = (await (await LegalHoldList.read(store)).inConversation(store, groupId)) !== undefined;
@@ -85,22 +86,17 @@ export class GroupDeletion {
   /** Marks the group as left in all members' partitions. Deletes the members' rows unless `keep` is set. */
   private async tellMembers(groupId: string, keep: boolean): Promise<void> {
     const { store } = this.context;
-    const { start: first, end } = tables.member.range(groupId);
-    for (let start = first; ;) {
+    for (let range = tables.member.range(groupId).first(width); ;) {
       this.requireGoing();
-      const [entries = []] = (await store.read([{ start, end, limit: width }])).results;
-      const last = entries.at(-1);
-      if (!last) return;
+      const [rows] = await read(store, [range]);
+      if (rows.length === 0) return;
       await Promise.all(
-        entries.map(async ({ value }) => {
-          const { accountId } = tables.member.decode(value);
-          await this.entries.markLeft(accountId, groupId, Number.MAX_SAFE_INTEGER, this.memberRows);
-        }),
+        rows.map(async ({ record }) =>
+          this.entries.markLeft(record.accountId, groupId, Number.MAX_SAFE_INTEGER, this.memberRows),
+        ),
       );
-      start = keyAfter(last.key);
-      if (keep) continue;
-      const writes = entries.map(({ key }) => ({ type: 'delete' as const, key }));
-      await store.commit({ reserve: true, checks: [], writes });
+      if (!keep) await deleteRows(store, rows);
+      range = range.after(rows.at(-1));
     }
   }
 

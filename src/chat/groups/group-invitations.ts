@@ -1,4 +1,3 @@
-import { decodeKey } from '../../storage/kv/key-codec.js';
 import { readGroup, readMembers } from '../commits/groups/group-state.js';
 import type { GroupState } from '../commits/groups/group-state.js';
 import { isCreatorActive, lets, readInvitation, works } from '../commits/groups/invitation-use.js';
@@ -15,7 +14,7 @@ import type { Usernames } from '../people/usernames.js';
 import type { InvitationRecord } from '../tables/group-tables.js';
 import { tables } from '../tables/tables.js';
 import { decodeSettings } from '../service/service-settings.js';
-import { readRecord } from '../store-access/optimistic.js';
+import { readRow } from '../store-access/read-rows.js';
 import { changeGroup } from '../writer/change-group.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import type { Groups } from './groups.js';
@@ -55,9 +54,9 @@ export class GroupInvitations {
     const { expireTime = now() + usualLife } = request;
     if (expireTime <= now() || expireTime >= now() + longestLife + clockSlack)
       throw new ChatError('INVITATION_TIME_INVALID');
-    const [settings] = (await this.context.store.read([{ key: tables.settings.key() }])).results;
+    const settings = await readRow(this.context.store, tables.settings.at());
     // The limits that administrators set for invitations apply to groups too.
-    const { invitationDays, invitationUses } = decodeSettings(settings?.[0]);
+    const { invitationDays, invitationUses } = decodeSettings(settings);
     const id = Buffer.from(random(16)).toString('base64url');
     let known: readonly UsedInvitation[] = [];
     let active: readonly boolean[] = [];
@@ -146,19 +145,19 @@ export class GroupInvitations {
     const { conversationId: groupId, invitationId: id } = request;
     const actor = await this.usernames.writer(caller);
     if (!/^[A-Za-z0-9_-]{22}$/.test(id)) throw new ChatError('INVITATION_ENDED');
-    const key = tables.invitation.key(groupId, id);
+    const place = tables.invitation.at(groupId, id);
     let found: InvitationRecord | undefined;
     await changeGroup(this.writers.group(groupId), {
       names: [actor.folded],
       frees: true,
       prepare: async () => {
-        found = (await readRecord(this.context.store, key, tables.invitation))?.record;
+        found = (await readRow(this.context.store, place))?.record;
       },
       apply: (draft) => {
         const { number } = draft.actor(actor);
         if (!found) return;
         if (found.creator !== number) draft.actor(actor, 'moderate');
-        draft.deleteRow(key);
+        draft.deleteRow(place.key);
         draft.invitations.set(id, undefined);
         draft.changeHead({});
       },
@@ -168,11 +167,8 @@ export class GroupInvitations {
   /** Also reads the creators into `state`. */
   private async all(groupId: string, { members }: GroupState): Promise<readonly UsedInvitation[]> {
     const { store } = this.context;
-    const [entries = []] = (await store.read([tables.invitation.range(groupId)])).results;
-    const found = entries.map(({ key, value }) => ({
-      id: decodeKey(key)[3] as string,
-      record: tables.invitation.decode(value),
-    }));
+    const [rows] = await read(store, [tables.invitation.range(groupId)]);
+    const found = rows.map(({ parts: [, id], record }) => ({ id, record }));
     const creators = found.map(({ record }) => record.creator);
     const people = await this.people.of(groupId, [], creators);
     const all = found.map((one) => ({ ...one, creator: foldUsername(people(one.record.creator).username) }));

@@ -7,15 +7,16 @@ import type { GroupHandles } from '../conversations/group-handles.js';
 import { ChatError } from '../errors/chat-error.js';
 import { ignoreUnavailable } from '../errors/ignore-unavailable.js';
 import type { Accesses } from '../membership/access.js';
+import { findMember } from '../membership/find-member.js';
 import { GroupEntries } from '../membership/group-entries.js';
 import type { MemberRows, Newcomer } from '../membership/group-entries.js';
 import { authorize, requireWritable } from '../membership/group-permissions.js';
 import { callerProfile, findAccount } from '../people/account-lookup.js';
 import { foldUsername, validateAnyName, validateUsername } from '../people/username.js';
 import type { Usernames } from '../people/usernames.js';
+import { readSnapshot } from '../store-access/read-rows.js';
 import type { MemberRecord } from '../tables/group-tables.js';
 import { tables } from '../tables/tables.js';
-import { readRecord } from '../store-access/optimistic.js';
 import { changeGroup } from '../writer/change-group.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import type { Groups } from './groups.js';
@@ -45,11 +46,12 @@ export class GroupMembers {
   async findAccounts({ accountId }: Caller, usernames: readonly string[]): Promise<readonly string[]> {
     if (usernames.length > addedAtOnce) throw new ChatError('USERNAMES_TOO_MANY');
     for (const name of usernames) validateUsername(name, usernames.length > 1);
-    const { results } = await this.context.store.read(
-      usernames.map((name) => ({ key: tables.account.key(foldUsername(name)) })),
+    const { rows } = await readSnapshot(
+      this.context.store,
+      usernames.map((name) => tables.account.at(foldUsername(name))),
     );
-    const ids = results.map(([entry], i) => {
-      const account = entry && tables.account.decode(entry.value);
+    const ids = rows.map((row, i) => {
+      const account = row?.record;
       if (account?.state !== 'active') {
         throw new ChatError('ACCOUNT_NOT_FOUND', { about: usernames[i] ?? '' });
       }
@@ -87,13 +89,12 @@ export class GroupMembers {
     await callerProfile(store, accountId);
     const folded = await this.usernames.of(accountId);
     const group = await this.handles.summary(groupId);
-    const known = await readRecord(store, tables.member.key(groupId, folded), tables.member);
-    if (group && known?.record.accountId === accountId && known.record.state === 'in') return;
+    const known = await findMember(store, groupId, { accountId, folded });
+    if (group && known?.state === 'in') return;
     // Check what is certain to be refused before writing anything.
     if (!group) throw new ChatError(invitation === undefined ? 'GROUP_NOT_FOUND' : 'INVITATION_ENDED');
     if (group.join !== 'open' && invitation === undefined) throw new ChatError('GROUP_NOT_FOUND');
-    if (known?.record.accountId === accountId && known.record.state === 'banned')
-      throw new ChatError('BANNED');
+    if (known?.state === 'banned') throw new ChatError('BANNED');
     if (invitation === undefined) requireWritable(group);
     const newcomers = await this.enter([accountId], groupId);
     await this.writers.group(groupId).request({ accountId, folded }, { type: 'join', newcomers, invitation });
@@ -205,8 +206,7 @@ export class GroupMembers {
     const account = await findAccount(store, folded);
     if (!account) throw new ChatError('ACCOUNT_NOT_FOUND');
     const { id } = account.record;
-    const known = await readRecord(store, tables.member.key(groupId, folded), tables.member);
-    if (known?.record.accountId === id) return undefined;
+    if (await findMember(store, groupId, { accountId: id, folded })) return undefined;
     return (await this.enter([id], groupId))[0];
   }
 

@@ -1,5 +1,3 @@
-import { keyAfter } from '../../storage/kv/key-codec.js';
-import type { Entry } from '../../storage/kv/store.js';
 import { findHeir, heirOf, promote } from '../commits/groups/group-roster.js';
 import type { Heir } from '../commits/groups/group-roster.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
@@ -8,8 +6,9 @@ import { readEntryPages } from '../membership/conversation-entries.js';
 import { foldUsername } from '../people/username.js';
 import { tables } from '../tables/tables.js';
 import { importUnfinished } from '../store-access/import-state.js';
-import { readRecord } from '../store-access/optimistic.js';
-import { readAll } from '../store-access/read-all.js';
+import { read, readRow } from '../store-access/read-rows.js';
+import { tryTransact } from '../store-access/transaction.js';
+import type { RowOf } from '../tables/table.js';
 import { changeGroup } from '../writer/change-group.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 
@@ -29,13 +28,12 @@ export class GroupOwners {
   async provide(accountId: string, folded: string, isCurrent: () => Promise<boolean>): Promise<void> {
     const { store } = this.context;
     for await (const { ids } of readEntryPages(store, tables.groupEntry.range(accountId))) {
-      const rows = await readAll(
+      const rows = await read(
         store,
-        ids.map((id) => ({ key: tables.member.key(id, folded) })),
+        ids.map((id) => tables.member.at(id, folded)),
       );
       const owned = ids.filter((_, i) => {
-        const entry = rows[i]?.[0];
-        const member = entry && tables.member.decode(entry.value);
+        const member = rows[i]?.record;
         return member?.accountId === accountId && member.state === 'in' && member.role === 'owner';
       });
       for (const id of owned) if (await isCurrent()) await this.provideIn(id, accountId, folded);
@@ -48,29 +46,29 @@ export class GroupOwners {
    */
   async catchUp(): Promise<void> {
     const { store, now, logger } = this.context;
-    const key = tables.ownersProvided.key();
-    if ((await importUnfinished(store)) || (await readRecord(store, key, tables.ownersProvided))) return;
+    const done = tables.ownersProvided.at();
+    if ((await importUnfinished(store)) || (await readRow(store, done))) return;
     let isWhole = true;
-    const { start: first, end } = tables.account.range();
-    for (let start = first; ;) {
-      const [entries = []] = (await store.read([{ start, end }])).results;
-      for (const entry of entries) {
+    for (let range = tables.account.range(); ;) {
+      const [accounts] = await read(store, [range]);
+      for (const account of accounts) {
         try {
-          await this.provideForAccount(entry);
+          await this.provideForAccount(account);
         } catch (error) {
           isWhole = false;
           logger.warn({ err: error }, 'the groups of a disabled account have no other owner yet');
         }
       }
       if (this.isStopped) return;
-      const last = entries.at(-1);
-      if (!last) break;
-      start = keyAfter(last.key);
+      if (accounts.length === 0) break;
+      range = range.after(accounts.at(-1));
       await yieldToEventLoop();
     }
     if (!isWhole) return;
-    const value = tables.ownersProvided.encode({ time: now() });
-    await store.commit({ reserve: true, checks: [], writes: [{ type: 'put', key, value }] });
+    await tryTransact(store, (tx) => {
+      tx.put(done, { time: now() });
+      tx.useReserve();
+    });
   }
 
   /** Ends `catchUp` soon. */
@@ -78,12 +76,12 @@ export class GroupOwners {
     this.isStopped = true;
   }
 
-  private async provideForAccount({ key, value }: Entry): Promise<void> {
-    const { id, username, state } = tables.account.decode(value);
+  private async provideForAccount(row: RowOf<typeof tables.account>): Promise<void> {
+    const { id, username, state } = row.record;
     if (state !== 'disabled') return;
     await this.provide(id, foldUsername(username), async () => {
       if (this.isStopped) return false;
-      const account = await readRecord(this.context.store, key, tables.account);
+      const account = await readRow(this.context.store, row);
       return account?.record.id === id && account.record.state === 'disabled';
     });
   }

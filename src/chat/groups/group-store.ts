@@ -15,10 +15,10 @@ import { callerProfile } from '../people/account-lookup.js';
 import { requireMember, assertNotSilenced } from '../people/restrictions.js';
 import { foldUsername } from '../people/username.js';
 import type { Usernames } from '../people/usernames.js';
+import { readRow } from '../store-access/read-rows.js';
 import type { MemberRecord } from '../tables/group-tables.js';
 import { closedAt, openedAt } from '../tables/readable-ranges.js';
 import { tables } from '../tables/tables.js';
-import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
 import { firstSchemaWith, requireGroups, requireSchema } from '../store-access/schema.js';
 import type { UnfinishedTasks } from '../tasks/unfinished-tasks.js';
 import { changeGroup } from '../writer/change-group.js';
@@ -159,11 +159,8 @@ export class GroupStore implements Groups {
     authorize((await accesses.requireGroup(caller, id)).member, 'own');
     const by = await usernames.writer(caller);
     const record = { kind: 'deleteGroup' as const, ...by, keepSession: '', passwordHash: '' };
-    await optimistically(async () => {
-      // Replaces another member's task, because that member may not be allowed to delete the group.
-      const task = await readRecord(context.store, tables.task.key(id), tables.task);
-      return applied(await tasks.plan(id, record, task?.revision ?? null));
-    });
+    // Replaces another member's task, because that member may not be allowed to delete the group.
+    await tasks.replace(id, record);
     const refused = await tasks.carryOut(id, async () => deletion.close(id, by));
     // If the deletion was refused, this only removes the task.
     await tasks.carryOut(id, async () => tasks.resume(id));
@@ -286,7 +283,7 @@ export class GroupStore implements Groups {
       if (!(await this.tryToCreate(caller, id, titled, others))) continue;
       // If somebody else was faster, the next attempt checks the members of that group.
       const own = await afterCommit(async () =>
-        readRecord(context.store, tables.member.key(id, usernames[0] ?? ''), tables.member),
+        readRow(context.store, tables.member.at(id, usernames[0] ?? '')),
       );
       if (own?.record.number === 1) return this.show(caller, id);
     }

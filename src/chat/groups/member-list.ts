@@ -1,5 +1,5 @@
 import { nameMatcher } from '../../model/name-match.js';
-import type { Entry, Store } from '../../storage/kv/store.js';
+import type { Store } from '../../storage/kv/store.js';
 import type { Caller, Member, Page } from '../context/types.js';
 import type { Accesses } from '../membership/access.js';
 import { authorize } from '../membership/group-permissions.js';
@@ -9,10 +9,10 @@ import type { ScanLimiter } from '../paging/scan-limiter.js';
 import { parseWildcard } from '../paging/wildcard.js';
 import { anyone, requireShortText } from '../people/people-search.js';
 import { foldUsername } from '../people/username.js';
+import { read } from '../store-access/read-rows.js';
 import type { MemberRecord } from '../tables/group-tables.js';
+import type { RowOf } from '../tables/table.js';
 import { tables } from '../tables/tables.js';
-import { readAll } from '../store-access/read-all.js';
-import { memberRange } from '../tables/key-ranges.js';
 import type { Groups } from './groups.js';
 
 /** Lists a group's members or the people banned from it, by name. */
@@ -34,10 +34,9 @@ export class MemberList {
     const wildcard = banned ? { ...asked, prefixOnly: false } : asked;
     const query = ['members', groupId, pattern.toLowerCase(), banned ? 1 : 0, ...(text === '' ? [] : [text])];
     const paging = new Paging(query, request, namePosition);
-    if (wildcard.nothing) return { items: [], nextPageToken: '' };
     const wanted = banned ? 'banned' : 'in';
-    const show = async (entries: readonly Entry[]) => {
-      const members = entries.map(({ value }) => tables.member.decode(value));
+    const show = async (rows: readonly RowOf<typeof tables.member>[]) => {
+      const members = rows.map(({ record }) => record);
       const found = text === '' ? members : await this.called(text, members);
       return members.map((one): Member | undefined => {
         const { accountId, username, state, role } = one;
@@ -46,8 +45,8 @@ export class MemberList {
           : undefined;
       });
     };
-    const range = (prefix: string, after: string | undefined) => memberRange(groupId, prefix, after);
-    const scan = async () => scanNames({ store, wildcard, paging, range, show });
+    const at = (name: string) => tables.member.at(groupId, name);
+    const scan = async () => scanNames({ store, wildcard, paging, at, show });
     const page = await (text === '' ? scan() : this.searches.run(scan));
     // The caller may have been removed during the search, and must not see who has joined since.
     await this.accesses.require(caller, groupId);
@@ -57,13 +56,12 @@ export class MemberList {
   /** The members whose username or display name matches. Display names are only stored in the accounts. */
   private async called(text: string, members: readonly MemberRecord[]): Promise<readonly MemberRecord[]> {
     const matches = nameMatcher(text);
-    const accounts = await readAll(
+    const accounts = await read(
       this.store,
-      members.map(({ username }) => ({ key: tables.account.key(foldUsername(username)) })),
+      members.map(({ username }) => tables.account.at(foldUsername(username))),
     );
     return members.filter(({ accountId, username }, i) => {
-      const entry = accounts[i]?.[0];
-      const account = entry && tables.account.decode(entry.value);
+      const account = accounts[i]?.record;
       const displayName = account?.id === accountId ? account.displayName : '';
       return matches({ username, displayName });
     });

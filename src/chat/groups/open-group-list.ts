@@ -1,5 +1,4 @@
 import { foldName, nameMatcher } from '../../model/name-match.js';
-import type { Entry } from '../../storage/kv/store.js';
 import { readGroup, readMembers } from '../commits/groups/group-state.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { isGroupId } from '../context/ids.js';
@@ -7,23 +6,27 @@ import type { Caller, GroupSummary, Page, PageRequest } from '../context/types.j
 import { isJoinable } from '../membership/group-permissions.js';
 import { shownReceipts } from '../membership/read-receipt-settings.js';
 import { namePosition, scanNames } from '../paging/name-scan.js';
+import type { NamePaging } from '../paging/name-scan.js';
 import { Paging } from '../paging/paging.js';
 import type { ScanLimiter } from '../paging/scan-limiter.js';
 import { parseWildcard } from '../paging/wildcard.js';
 import type { Wildcard } from '../paging/wildcard.js';
 import { anyone, requireShortText } from '../people/people-search.js';
 import type { Usernames } from '../people/usernames.js';
+import type { GroupHeadRecord, GroupRecord, MemberRecord } from '../tables/group-tables.js';
+import type { RowOf } from '../tables/table.js';
 import { tables } from '../tables/tables.js';
-import { handleRange } from '../tables/key-ranges.js';
 
 /** A page token for a text contains the part of the results in which the page ends, and the last handle. */
 const textPosition = ['number', 'text'] as const;
 /** Groups whose handles begin with the text, so that the exact handle comes first; then all others. */
 const parts = { beginning: 0, rest: 1 };
 
+type HandleRow = RowOf<typeof tables.handle>;
+
 type Scan = {
   readonly wildcard: Wildcard;
-  readonly paging: Parameters<typeof scanNames>[0]['paging'];
+  readonly paging: NamePaging;
   readonly isFound: (group: GroupSummary) => boolean;
 };
 
@@ -38,7 +41,6 @@ export class OpenGroupList {
   async matching(caller: Caller, request: PageRequest & { pattern: string }): Promise<Page<GroupSummary>> {
     const wildcard = parseWildcard(request.pattern);
     const paging = new Paging(['groups', request.pattern.toLowerCase()], request, namePosition);
-    if (wildcard.nothing) return { items: [], nextPageToken: '' };
     return this.scan(caller, { wildcard, paging, isFound: () => true });
   }
 
@@ -48,20 +50,7 @@ export class OpenGroupList {
     if (!state?.group || !isJoinable(state.group)) return { items: [], nextPageToken: '' };
     const folded = await this.usernames.of(accountId);
     await readMembers(this.store, id, state.members, [folded]);
-    const own = state.members.get(folded);
-    const joined = own?.accountId === accountId && own.state === 'in';
-    const { handle, title, topic } = state.group;
-    const { memberCount } = state.head;
-    const group = {
-      id,
-      handle,
-      title,
-      topic,
-      memberCount,
-      joined,
-      ...shownReceipts(state.group),
-      ...(state.group.preview && { preview: true }),
-    };
+    const group = summaryOf(id, state.group, state.head, accountId, state.members.get(folded));
     return { items: [group], nextPageToken: '' };
   }
 
@@ -102,54 +91,62 @@ export class OpenGroupList {
   }
 
   private async scan(caller: Caller, { wildcard, paging, isFound }: Scan): Promise<Page<GroupSummary>> {
-    const show = async (entries: readonly Entry[]) => {
-      const groups = await this.summaries(caller, entries);
+    const show = async (handles: readonly HandleRow[]) => {
+      const groups = await this.summaries(caller, handles);
       return groups.map((group) => (group && isFound(group) ? group : undefined));
     };
-    return scanNames({ store: this.store, wildcard, paging, range: handleRange, show });
+    return scanNames({ store: this.store, wildcard, paging, at: (name) => tables.handle.at(name), show });
   }
 
   /** Summaries of the open groups behind these handles; undefined for the others. */
   private async summaries(
     caller: Caller,
-    entries: readonly Entry[],
+    handles: readonly HandleRow[],
   ): Promise<readonly (GroupSummary | undefined)[]> {
     const { store, usernames } = this;
     const folded = await usernames.of(caller.accountId);
-    const ids = entries.map(({ value }) => tables.handle.decode(value).groupId);
     const shown: (GroupSummary | undefined)[] = [];
-    for (let at = 0; at < ids.length; at += 150) {
-      const part = ids.slice(at, at + 150);
-      const { results } = await store.read(
-        part.flatMap((id) => [
-          { key: tables.group.key(id) },
-          { key: tables.groupHead.key(id) },
-          { key: tables.member.key(id, folded) },
-        ]),
+    for (let at = 0; at < handles.length; at += 150) {
+      const part = handles.slice(at, at + 150);
+      const ids = part.map(({ record }) => record.groupId);
+      const rows = await read(
+        store,
+        ids.map(
+          (id) => [tables.group.at(id), tables.groupHead.at(id), tables.member.at(id, folded)] as const,
+        ),
       );
-      part.forEach((id, i) => {
-        const [group, head, member] = [results[3 * i]?.[0], results[3 * i + 1]?.[0], results[3 * i + 2]?.[0]];
-        const record = group && tables.group.decode(group.value);
-        const state = head && tables.groupHead.decode(head.value);
-        const handle = entries[at + i];
-        const owns = record && handle && tables.handle.key(record.handle.toLowerCase());
-        if (!record || !state || state.closed || !isJoinable(record) || !owns) return shown.push(undefined);
-        if (!Buffer.from(handle.key).equals(owns)) return shown.push(undefined);
-        const own = member && tables.member.decode(member.value);
-        const joined = own?.accountId === caller.accountId && own.state === 'in';
-        const { title, topic } = record;
-        return shown.push({
-          id,
-          handle: record.handle,
-          title,
-          topic,
-          memberCount: state.memberCount,
-          joined,
-          ...shownReceipts(record),
-          ...(record.preview && { preview: true }),
-        });
-      });
+      for (const [i, [group, head, own]] of rows.entries()) {
+        const hasHandle = group && group.record.handle.toLowerCase() === part[i]?.parts[0];
+        const isOpen = hasHandle && head && !head.record.closed && isJoinable(group.record);
+        shown.push(
+          isOpen
+            ? summaryOf(group.parts[0], group.record, head.record, caller.accountId, own?.record)
+            : undefined,
+        );
+      }
     }
     return shown;
   }
+}
+
+/** `own`: the row under the account's username. */
+function summaryOf(
+  id: string,
+  group: GroupRecord,
+  { memberCount }: GroupHeadRecord,
+  accountId: string,
+  own: MemberRecord | undefined,
+): GroupSummary {
+  const { handle, title, topic, preview } = group;
+  const joined = own?.accountId === accountId && own.state === 'in';
+  return {
+    id,
+    handle,
+    title,
+    topic,
+    memberCount,
+    joined,
+    ...shownReceipts(group),
+    ...(preview && { preview }),
+  };
 }

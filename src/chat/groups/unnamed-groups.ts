@@ -7,9 +7,9 @@ import { decodeGroupAccess } from '../membership/access.js';
 import type { Accesses } from '../membership/access.js';
 import { readOwnGroups } from '../membership/own-groups.js';
 import { foldUsername } from '../people/username.js';
+import { read } from '../store-access/read-rows.js';
 import type { GroupRecord } from '../tables/group-tables.js';
 import { tables } from '../tables/tables.js';
-import { readAll } from '../store-access/read-all.js';
 
 const idsPerRead = 16;
 
@@ -24,23 +24,21 @@ export async function findUnnamedGroup(
   // Read first: a group that is created meanwhile is then either found below, or has the next id.
   const used = await usedIds(store, accountIds);
   const own = (await readOwnGroups(store, accesses, callerId)).groups.map(({ id }) => id);
-  const settings = await readAll(
+  const settings = await read(
     store,
-    own.map((id) => ({ key: tables.group.key(id) })),
+    own.map((id) => tables.group.at(id)),
   );
   const candidates = own.filter((id, i) => {
-    const [entry] = settings[i] ?? [];
-    const group = entry && tables.group.decode(entry.value);
+    const group = settings[i]?.record;
     return group && isPrivateTalk(group) && (used.includes(id) || isListOf(group.title, usernames));
   });
   const found: { readonly id: string; readonly lastTime: number }[] = [];
   for (const id of candidates) {
-    const members = usernames.map((name) => ({ key: tables.member.key(id, foldUsername(name)) }));
-    const [[head] = [], ...rows] = (await store.read([{ key: tables.groupHead.key(id) }, ...members]))
-      .results;
+    const members = usernames.map((name) => tables.member.at(id, foldUsername(name)));
+    const [head, rows] = await read(store, [tables.groupHead.at(id), members]);
     if (!head) continue;
-    const { memberCount, lastTime } = tables.groupHead.decode(head.value);
-    const areIn = accountIds.every((one, i) => decodeGroupAccess(one, id, rows[i]?.[0], head));
+    const { memberCount, lastTime } = head.record;
+    const areIn = accountIds.every((one, i) => decodeGroupAccess(one, id, rows[i], head));
     if (areIn && memberCount === accountIds.length) found.push({ id, lastTime });
   }
   const [latest] = found.sort((a, b) => b.lastTime - a.lastTime);
@@ -68,8 +66,11 @@ async function usedIds(store: Store, accountIds: readonly string[]): Promise<rea
   const used: string[] = [];
   for (;;) {
     const ids = Array.from({ length: idsPerRead }, (_, i) => unnamedGroupId(accountIds, used.length + i));
-    const { results } = await store.read(ids.map((id) => ({ key: tables.groupHead.key(id) })));
-    const free = results.findIndex((entries) => entries.length === 0);
+    const heads = await read(
+      store,
+      ids.map((id) => tables.groupHead.at(id)),
+    );
+    const free = heads.indexOf(undefined);
     if (free >= 0) return [...used, ...ids.slice(0, free)];
     used.push(...ids);
   }

@@ -1,12 +1,13 @@
 import type { KeywordChange } from '../../model/activity.js';
 import { foldWords } from '../../model/whole-words.js';
-import type { Entry, Store } from '../../storage/kv/store.js';
+import type { Store } from '../../storage/kv/store.js';
 import type { Caller } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
-import { callerProfile, profileCheck } from '../people/account-lookup.js';
+import { callerProfile, transactAs } from '../people/account-lookup.js';
+import { readRow } from '../store-access/read-rows.js';
 import { tables } from '../tables/tables.js';
-import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
 import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
+import type { RowOf } from '../tables/table.js';
 import { KeywordMatcher, noKeywords } from './keyword-matcher.js';
 
 export const maxKeywords = 50;
@@ -28,20 +29,15 @@ export class KeywordStore {
     const added = add.map((word) => word.trim());
     if (!added.every(isKeyword)) throw new ChatError('KEYWORD_INVALID');
     await requireSchema(store, firstSchemaWith.keywords);
-    const key = tables.keywords.key(accountId);
-    return optimistically(async () => {
-      const profile = await callerProfile(store, accountId);
-      const stored = await readRecord(store, key, tables.keywords);
+    return transactAs(store, accountId, async (tx) => {
+      const stored = await tx.readRow(tables.keywords.at(accountId));
       const byFolded = new Map((stored?.record.words ?? []).map((word) => [foldWords(word), word]));
       for (const word of remove) byFolded.delete(foldWords(word));
       for (const word of added) byFolded.set(foldWords(word), word);
       if (byFolded.size > maxKeywords) throw new ChatError('KEYWORDS_TOO_MANY');
       const words = [...byFolded.values()];
-      const result = await store.commit({
-        checks: [profileCheck(accountId, profile), { key, revision: stored?.revision ?? null }],
-        writes: [{ type: 'put', key, value: tables.keywords.encode({ words }), erase: true }],
-      });
-      return applied(result) && words;
+      tx.put(tables.keywords.at(accountId), { words }, { erase: true });
+      return words;
     });
   }
 }
@@ -51,11 +47,10 @@ export function isKeyword(word: string): boolean {
   return isOneLine && Array.from(word).length <= maxKeywordLength && foldWords(word) !== '';
 }
 
-/** `entry`: of `tables.keywords.key`. */
-export function decodeKeywords(entry: Entry | undefined): KeywordMatcher {
-  return entry ? new KeywordMatcher(tables.keywords.decode(entry.value).words) : noKeywords;
+export function decodeKeywords(row: RowOf<typeof tables.keywords> | undefined): KeywordMatcher {
+  return row ? new KeywordMatcher(row.record.words) : noKeywords;
 }
 
 export async function readKeywords(store: Pick<Store, 'read'>, accountId: string): Promise<KeywordMatcher> {
-  return decodeKeywords((await store.read([{ key: tables.keywords.key(accountId) }])).results[0]?.[0]);
+  return decodeKeywords(await readRow(store, tables.keywords.at(accountId)));
 }

@@ -1,4 +1,4 @@
-import type { Entry, ReadRequest, Store } from '../../storage/kv/store.js';
+import type { Store } from '../../storage/kv/store.js';
 import { checkConversationId } from '../context/ids.js';
 import { isGroupId } from '../context/ids.js';
 import { requireReach } from '../context/reach.js';
@@ -15,7 +15,7 @@ import type { Query, Results } from '../store-access/read-rows.js';
 import type { GroupHeadRecord, MemberRecord } from '../tables/group-tables.js';
 import { union } from '../tables/readable-ranges.js';
 import type { Readable } from '../tables/readable-ranges.js';
-import type { RefOf } from '../tables/table.js';
+import type { RefOf, RowOf } from '../tables/table.js';
 import type { HeadRecord, InfoRecord, MessageRecord } from '../tables/tables.js';
 import { tables } from '../tables/tables.js';
 import { readableBy } from './direct-heads.js';
@@ -58,6 +58,10 @@ export type GroupAccess = Access & { readonly kind: 'group' };
 /** `preview`: also admits a non-member to a group that allows it. Only for reads that leave nothing behind. */
 export type AccessOptions = { readonly preview?: boolean | undefined };
 
+type MemberRow = RowOf<typeof tables.member> | undefined;
+type GroupHeadRow = RowOf<typeof tables.groupHead> | undefined;
+type GroupRows = readonly [MemberRow, GroupHeadRow];
+
 /** The rows that prove a membership. Those of the other kind of conversation are undefined. */
 export type AccessQueries = readonly [
   info: RefOf<typeof tables.info> | undefined,
@@ -86,8 +90,8 @@ export function previewFor(caller: Caller, isWanted = true): AccessOptions {
 }
 
 /**
- * Decides who may see a conversation (G11). Read the records of `requests` in the same snapshot as the data
- * that a member asks for, and pass their results to `decode`: membership and data then belong together.
+ * Decides who may see a conversation (G11). The rows that prove a membership are read in the same snapshot as the data
+ * that a member asks for, so that both belong together.
  */
 export class Accesses {
   constructor(
@@ -96,7 +100,7 @@ export class Accesses {
     private readonly people: GroupPeople,
   ) {}
 
-  /** Throws SESSION_ENDED when the account is gone. */
+  /** For a read that `find` cannot make. Pass the results to `accessIn`. Throws SESSION_ENDED when the account is gone. */
   async queries(accountId: string, id: string, { preview }: AccessOptions = {}): Promise<AccessQueries> {
     if (!isGroupId(id)) return [tables.info.at(id), tables.head.at(id), undefined, undefined, undefined];
     const member = tables.member.at(id, await this.usernames.of(accountId));
@@ -116,33 +120,11 @@ export class Accesses {
     return { access: accessIn(accountId, id, own), rows: rows as Results<Queries> };
   }
 
-  /** The read requests that `decode` needs: two, unless for a preview. Throws SESSION_ENDED when the account is gone. */
-  async requests(accountId: string, id: string, { preview }: AccessOptions = {}): Promise<ReadRequest[]> {
-    if (!isGroupId(id)) return [{ key: tables.info.key(id) }, { key: tables.head.key(id) }];
-    return [
-      { key: tables.member.key(id, await this.usernames.of(accountId)) },
-      { key: tables.groupHead.key(id) },
-      ...(preview ? [{ key: tables.group.key(id) }] : []),
-    ];
-  }
-
-  /** Like `requests`, for many groups: two requests for each, in the order of `ids`. */
-  async requestsOfGroups(accountId: string, ids: readonly string[]): Promise<ReadRequest[]> {
+  /** For each of up to 256 groups, from one snapshot, the rows for `decodeGroupAccess`. */
+  async readGroups(accountId: string, ids: readonly string[]): Promise<readonly GroupRows[]> {
     const folded = await this.usernames.of(accountId);
-    return ids.flatMap((id) => [{ key: tables.member.key(id, folded) }, { key: tables.groupHead.key(id) }]);
-  }
-
-  /** Undefined when the account is not a member. Takes the same options as `requests`. */
-  decode(
-    accountId: string,
-    id: string,
-    [about, head, group]: readonly (readonly Entry[])[],
-    { preview }: AccessOptions = {},
-  ): Access | undefined {
-    return isGroupId(id)
-      ? (decodeGroupAccess(accountId, id, about?.[0], head?.[0]) ??
-          (preview ? decodePreview(accountId, id, about?.[0], head?.[0], group?.[0]) : undefined))
-      : decodeDirectAccess(accountId, id, about?.[0], head?.[0]);
+    const queries = ids.map((id) => [tables.member.at(id, folded), tables.groupHead.at(id)] as const);
+    return (await readSnapshot(this.store, queries)).rows;
   }
 
   /** Throws CONVERSATION_NOT_FOUND, or SESSION_ENDED when the account is gone. */
@@ -150,15 +132,18 @@ export class Accesses {
     return (await this.read(caller, id, [], options)).access;
   }
 
-  /** Like `require`, and reads further `requests` from the same snapshot. */
-  async read(caller: Caller, id: string, requests: readonly ReadRequest[], options?: AccessOptions) {
+  /** Like `require`, and reads further `queries` from the same snapshot. */
+  async read<const Queries extends readonly Query[]>(
+    caller: Caller,
+    id: string,
+    queries: Queries,
+    options?: AccessOptions,
+  ): Promise<{ readonly access: Access; readonly rows: Results<Queries> }> {
     const { accountId } = caller;
     checkConversationId(id);
     requireReach(caller, id);
-    const about = await this.requests(accountId, id, options);
-    const { results } = await this.store.read([...about, ...requests]);
-    const access = this.decode(accountId, id, results, options);
-    if (access) return { access, results: results.slice(about.length) };
+    const { access, rows } = await this.find(accountId, id, queries, options);
+    if (access) return { access, rows };
     await callerProfile(this.store, accountId);
     throw new ChatError('CONVERSATION_NOT_FOUND');
   }
@@ -172,9 +157,8 @@ export class Accesses {
 
   /** Like `require`, and also throws GROUP_ARCHIVED. For work that precedes the commit, which checks again. */
   async requireWritable(caller: Caller, id: string): Promise<void> {
-    const { results } = await this.read(caller, id, isGroupId(id) ? [{ key: tables.group.key(id) }] : []);
-    const [[group] = []] = results;
-    if (group) requireWritable(tables.group.decode(group.value));
+    const { rows } = await this.read(caller, id, [isGroupId(id) ? tables.group.at(id) : undefined]);
+    if (rows[0]) requireWritable(rows[0].record);
   }
 
   /** Finds the people to whom these messages refer by number. `others`: further numbers to look up. */
@@ -192,14 +176,14 @@ export class Accesses {
 function decodeDirectAccess(
   accountId: string,
   id: string,
-  about: Entry | undefined,
-  stored: Entry | undefined,
+  about: RowOf<typeof tables.info> | undefined,
+  stored: RowOf<typeof tables.head> | undefined,
 ): Access | undefined {
   if (!about || !stored) return undefined;
-  const info = tables.info.decode(about.value);
+  const info = about.record;
   const self = info.memberIds.indexOf(accountId);
   if (self < 0) return undefined;
-  const head = tables.head.decode(stored.value);
+  const head = stored.record;
   return {
     kind: 'direct',
     id,
@@ -216,14 +200,14 @@ function decodeDirectAccess(
 function decodePreview(
   accountId: string,
   id: string,
-  row: Entry | undefined,
-  stored: Entry | undefined,
-  settings: Entry | undefined,
+  row: MemberRow,
+  stored: GroupHeadRow,
+  settings: RowOf<typeof tables.group> | undefined,
 ): GroupAccess | undefined {
   if (!stored || !settings) return undefined;
-  const head = tables.groupHead.decode(stored.value);
-  const group = tables.group.decode(settings.value);
-  const named = row && tables.member.decode(row.value);
+  const head = stored.record;
+  const group = settings.record;
+  const named = row?.record;
   const former = named?.accountId === accountId ? named : undefined;
   if (head.closed || !group.preview || !isJoinable(group) || former?.state === 'banned') return undefined;
   const readable = union(former?.readable ?? [], group.newcomers);
@@ -254,13 +238,13 @@ function decodePreview(
 export function decodeGroupAccess(
   accountId: string,
   id: string,
-  row: Entry | undefined,
-  stored: Entry | undefined,
+  row: MemberRow,
+  stored: GroupHeadRow,
 ): GroupAccess | undefined {
   if (!row || !stored) return undefined;
-  const member = tables.member.decode(row.value);
+  const member = row.record;
   if (member.accountId !== accountId || member.state !== 'in') return undefined;
-  const head = tables.groupHead.decode(stored.value);
+  const head = stored.record;
   if (head.closed) return undefined;
   return {
     kind: 'group',

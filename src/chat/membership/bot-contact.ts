@@ -3,8 +3,8 @@ import type { Store } from '../../storage/kv/store.js';
 import { ChatError } from '../errors/chat-error.js';
 import { findBotHome } from '../people/bot-homes.js';
 import { foldUsername } from '../people/username.js';
+import { read } from '../store-access/read-rows.js';
 import { tables } from '../tables/tables.js';
-import { readAll } from '../store-access/read-all.js';
 import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
 import { decodeGroupAccess } from './access.js';
 import { readEntryPages } from './conversation-entries.js';
@@ -30,18 +30,18 @@ export async function requireBotContact(
 }
 
 async function shareGroup(store: Store, bot: Party, person: Party): Promise<boolean> {
-  const both = [bot, person];
+  const membersIn = (id: string) =>
+    [bot, person].map(({ username }) => tables.member.at(id, foldUsername(username)));
   for await (const { ids } of readEntryPages(store, tables.groupEntry.range(bot.id))) {
-    const rows = await readAll(
+    const rows = await read(
       store,
-      ids.flatMap((id) => [
-        { key: tables.groupHead.key(id) },
-        ...both.map(({ username }) => ({ key: tables.member.key(id, foldUsername(username)) })),
-      ]),
+      ids.map((id) => [tables.groupHead.at(id), membersIn(id)] as const),
     );
-    const hasBoth = (id: string, i: number): boolean =>
-      both.every((one, j) => decodeGroupAccess(one.id, id, rows[3 * i + 1 + j]?.[0], rows[3 * i]?.[0]));
-    if (ids.some(hasBoth)) return true;
+    for (const [i, [head, [ofBot, ofPerson]]] of rows.entries()) {
+      const id = ids[i] ?? '';
+      if (decodeGroupAccess(bot.id, id, ofBot, head) && decodeGroupAccess(person.id, id, ofPerson, head))
+        return true;
+    }
   }
   return false;
 }

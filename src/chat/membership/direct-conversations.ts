@@ -6,22 +6,27 @@ import { checkConversationId, directConversationId, directMembers } from '../con
 import { requireReach } from '../context/reach.js';
 import type { Caller, Target } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
-import { activeProfile, callerProfile, profileCheck } from '../people/account-lookup.js';
+import { activeProfile, callerProfile } from '../people/account-lookup.js';
 import { requireMember } from '../people/restrictions.js';
 import { foldUsername, validateAnyName, validateUsername } from '../people/username.js';
-import type { InfoRecord, ProfileRecord } from '../tables/tables.js';
+import type { InfoRecord } from '../tables/tables.js';
 import { tables } from '../tables/tables.js';
-import { optimistically, readRecord, storedRecord } from '../store-access/optimistic.js';
-import type { Stored } from '../store-access/optimistic.js';
+import { optimistically } from '../store-access/optimistic.js';
+import { readRow } from '../store-access/read-rows.js';
 import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
+import type { RowOf } from '../tables/table.js';
 import { requireBotContact } from './bot-contact.js';
-import { encodeEntry } from './conversation-entries.js';
+import { noEntry } from './conversation-entries.js';
 
 /** Reads this node's replica as it is, without a quorum. */
 const local: ReadOptions = { atLeast: 0 };
 
 /** An active account, and whether its partition lists the conversation. */
-type Member = { readonly id: string; readonly profile: Stored<ProfileRecord>; readonly hasEntry: boolean };
+type Member = {
+  readonly id: string;
+  readonly profile: RowOf<typeof tables.profile>;
+  readonly hasEntry: boolean;
+};
 
 /** Finds the direct conversation for a username or id, and creates it if needed. */
 export class DirectConversations {
@@ -49,7 +54,7 @@ export class DirectConversations {
     if (known) return known;
     const key = tables.account.key(foldUsername(target.username));
     const { results } = await this.context.store.read([{ key }], local);
-    const account = storedRecord(results[0]?.[0], tables.account)?.record;
+    const account = results[0]?.[0] && tables.account.decode(results[0][0].value);
     // A refusal needs the current state.
     if (account?.state !== 'active') return this.resolve(caller, target);
     const found = { conversationId: directConversationId(caller.accountId, account.id), peerId: account.id };
@@ -73,12 +78,11 @@ export class DirectConversations {
     if (isBot(target.username)) await requireSchema(this.context.store, firstSchemaWith.sharedBots);
     const folded = foldUsername(target.username);
     const { store } = this.context;
-    const account = await readRecord(store, tables.account.key(folded), tables.account);
+    const account = await readRow(store, tables.account.at(folded));
     if (!account) throw new ChatError('ACCOUNT_NOT_FOUND');
     const { id: peerId, state } = account.record;
     const found = { conversationId: directConversationId(caller.accountId, peerId), peerId };
-    const hasTalked = async () =>
-      readRecord(store, tables.entry.key(caller.accountId, found.conversationId), tables.entry);
+    const hasTalked = async () => readRow(store, tables.entry.at(caller.accountId, found.conversationId));
     if (state !== 'active' && !(state === 'disabled' && (await hasTalked())))
       throw new ChatError('ACCOUNT_NOT_FOUND');
     this.known.set(nameOf(caller, folded), found);
@@ -160,23 +164,26 @@ export class DirectConversations {
     const { results } = await this.context.store.read(requests, options);
     return accountIds.flatMap((id, i) => {
       const stored = results[2 * i]?.[0];
-      const profile = stored && activeProfile(stored);
+      const profile = stored && activeProfile(tables.profile.row(stored));
       return profile ? [{ id, profile, hasEntry: results[2 * i + 1]?.[0] !== undefined }] : [];
     });
   }
 
   /**
    * One commit for each partition. They begin in the same turn of the event loop, so that a cluster sends them in
-   * one batch. False if a check has failed.
+   * one batch. Like `readMembers`, it uses the store directly, because a first message waits for it. False if a check has failed.
    */
   private async addEntries(members: readonly Member[], conversationId: string): Promise<boolean> {
-    const value = encodeEntry({ readSeq: 0, readOthers: 0, hiddenUnread: 0 });
+    const value = tables.entry.encode(noEntry);
     const commits = members
       .filter(({ hasEntry }) => !hasEntry)
       .map(async ({ id, profile }) => {
         const key = tables.entry.key(id, conversationId);
         return this.context.store.commit({
-          checks: [profileCheck(id, profile), { key, revision: null }],
+          checks: [
+            { key: profile.key, revision: profile.revision },
+            { key, revision: null },
+          ],
           writes: [{ type: 'put', key, value }],
         });
       });

@@ -1,27 +1,20 @@
-import type { Entry, Store } from '../../storage/kv/store.js';
+import type { Store } from '../../storage/kv/store.js';
 import type { Conversation, Message, Notifications } from '../context/types.js';
-import type { HeadRecord, InfoRecord, MessageRecord } from '../tables/tables.js';
+import { read } from '../store-access/read-rows.js';
+import type { RowOf } from '../tables/table.js';
+import type { InfoRecord, MessageRecord } from '../tables/tables.js';
 import { tables } from '../tables/tables.js';
-import type { Stored } from '../store-access/optimistic.js';
 
 /** A direct conversation's records without its messages. */
-export type DirectRecords = { readonly info: Stored<InfoRecord>; readonly head: Stored<HeadRecord> };
+export type DirectRecords = {
+  readonly info: Pick<RowOf<typeof tables.info>, 'record' | 'revision'>;
+  readonly head: Pick<RowOf<typeof tables.head>, 'record' | 'revision'>;
+};
 
 /** Undefined when the conversation does not exist. */
-export function decodeDirect(info: Entry | undefined, head: Entry | undefined): DirectRecords | undefined {
-  if (!info || !head) return undefined;
-  return {
-    info: { record: tables.info.decode(info.value), revision: info.revision },
-    head: { record: tables.head.decode(head.value), revision: head.revision },
-  };
-}
-
 export async function readDirect(store: Store, conversationId: string): Promise<DirectRecords | undefined> {
-  const { results } = await store.read([
-    { key: tables.info.key(conversationId) },
-    { key: tables.head.key(conversationId) },
-  ]);
-  return decodeDirect(results[0]?.[0], results[1]?.[0]);
+  const [info, head] = await read(store, [tables.info.at(conversationId), tables.head.at(conversationId)]);
+  return info && head && { info, head };
 }
 
 /** The records of a conversation. Undefined if the account is not a member. */

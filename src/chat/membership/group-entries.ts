@@ -1,12 +1,12 @@
 import type { Key, Store } from '../../storage/kv/store.js';
 import { ChatError } from '../errors/chat-error.js';
-import { findProfile, profileCheck } from '../people/account-lookup.js';
+import { activeProfile } from '../people/account-lookup.js';
 import { foldUsername } from '../people/username.js';
+import { read, readSnapshot } from '../store-access/read-rows.js';
+import { transact } from '../store-access/transaction.js';
 import type { GroupEntryRecord } from '../tables/group-tables.js';
 import { tables } from '../tables/tables.js';
-import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
-import { threadKeys } from '../tables/thread-keys.js';
-import { encodeGroupEntry, readEntryPages } from './conversation-entries.js';
+import { readEntryPages } from './conversation-entries.js';
 import { movedTo, neverMoved } from './sections.js';
 import { endedMark } from './unread-marks.js';
 
@@ -56,34 +56,23 @@ export class GroupEntries {
    */
   async enter(accountId: string, groupId: string): Promise<Newcomer | undefined> {
     const { store } = this;
-    const key = tables.groupEntry.key(accountId, groupId);
-    const { newcomer } = await optimistically(async () => {
-      const profile = await findProfile(store, accountId);
-      if (!profile) return { newcomer: undefined };
+    const place = tables.groupEntry.at(accountId, groupId);
+    return transact(store, async (tx) => {
+      const profile = activeProfile(await tx.readRow(tables.profile.at(accountId)));
+      if (!profile) return undefined;
       const { username } = profile.record;
       const folded = foldUsername(username);
-      const { results } = await store.read([{ key }, { key: tables.member.key(groupId, folded) }]);
-      const [found, row] = [results[0]?.[0], results[1]?.[0]];
-      const entry = found ? tables.groupEntry.decode(found.value) : noGroupEntry;
+      const [found, row] = await read(store, [place, tables.member.at(groupId, folded)]);
+      const entry = found?.record ?? noGroupEntry;
       if (!entry.joined && (await this.isFull(accountId))) {
         throw new ChatError('GROUPS_TOO_MANY', { about: username });
       }
-      const member = row && tables.member.decode(row.value);
-      const turn = Math.max(entry.turn, member?.accountId === accountId ? member.turn : 0) + 1;
-      const value = encodeGroupEntry({
-        ...entry,
-        ...endedMark(entry),
-        unreadFrom: entry.joined ? entry.unreadFrom : 0,
-        joined: true,
-        turn,
-      });
-      const checks = [profileCheck(accountId, profile), { key, revision: found?.revision ?? null }];
-      const result = await store.commit({ checks, writes: [{ type: 'put', key, value }] });
-      return result.ok
-        ? { newcomer: { accountId, username, folded, turn, readSeq: entry.readSeq } }
-        : undefined;
+      const turn = Math.max(entry.turn, row?.record.accountId === accountId ? row.record.turn : 0) + 1;
+      const unreadFrom = entry.joined ? entry.unreadFrom : 0;
+      tx.check(place, found);
+      tx.put(place, { ...entry, ...endedMark(entry), unreadFrom, joined: true, turn });
+      return { accountId, username, folded, turn, readSeq: entry.readSeq };
     });
-    return newcomer;
   }
 
   /** Entries of groups that the user has left don't count. */
@@ -93,15 +82,18 @@ export class GroupEntries {
     if ((await store.count(range)) < maxGroups) return false;
     let joined = 0;
     for await (const { entries } of readEntryPages(store, range)) {
-      joined += entries.filter(({ value }) => tables.groupEntry.decode(value).joined).length;
+      joined += entries.filter(({ record }) => record.joined).length;
     }
     return joined >= maxGroups;
   }
 
   /** Whether all these accounts still exist and are active. */
   async active(accountIds: readonly string[]): Promise<boolean> {
-    const { results } = await this.store.read(accountIds.map((id) => ({ key: tables.profile.key(id) })));
-    return results.every(([entry]) => entry && tables.profile.decode(entry.value).state === 'active');
+    const { rows } = await readSnapshot(
+      this.store,
+      accountIds.map((id) => tables.profile.at(id)),
+    );
+    return rows.every(activeProfile);
   }
 
   /** Throws ACCOUNT_NOT_FOUND unless all their accounts are active. */
@@ -112,10 +104,11 @@ export class GroupEntries {
 
   /** Those of these accounts that block `blockedId`. */
   async blocking(accountIds: readonly string[], blockedId: string): Promise<ReadonlySet<string>> {
-    const { results } = await this.store.read(
-      accountIds.map((id) => ({ key: tables.block.key(id, blockedId) })),
+    const { rows } = await readSnapshot(
+      this.store,
+      accountIds.map((id) => tables.block.at(id, blockedId)),
     );
-    return new Set(accountIds.filter((_, i) => results[i]?.[0]));
+    return new Set(accountIds.filter((_, i) => rows[i]));
   }
 
   /**
@@ -123,30 +116,29 @@ export class GroupEntries {
    */
   async markLeft(accountId: string, groupId: string, turn: number, memberRows: MemberRows): Promise<void> {
     const { store } = this;
-    const key = tables.groupEntry.key(accountId, groupId);
-    await optimistically(async () => {
-      const found = await readRecord(store, key, tables.groupEntry);
-      // Somebody who comes back finds the positions in threads again, unless the group is deleted.
-      const ranges = [
-        threadKeys.positions(accountId, groupId),
-        tables.mergedPositions.range(accountId, groupId),
-      ];
-      const positions =
-        turn === Number.MAX_SAFE_INTEGER
-          ? ranges.map((range) => ({ type: 'deleteRange' as const, ...range }))
-          : [];
-      if (!found || found.record.turn > turn) return true;
-      if (!found.record.joined) {
-        if (positions.length === 0) return true;
-        const { results } = await store.read(ranges.map((range) => ({ ...range, limit: 1 })));
-        if (results.flat().length === 0) return true;
-        return applied(await store.commit({ reserve: true, checks: [], writes: positions }));
+    // Somebody who comes back finds the positions in threads again, unless the group is deleted.
+    const isDeleted = turn === Number.MAX_SAFE_INTEGER;
+    const positions = isDeleted
+      ? [
+          tables.position.between([accountId, groupId, 0], [accountId, groupId, Number.MAX_SAFE_INTEGER]),
+          tables.mergedPositions.range(accountId, groupId),
+        ]
+      : [];
+    await transact(store, async (tx) => {
+      const found = await tx.readRow(tables.groupEntry.at(accountId, groupId));
+      if (!found || found.record.turn > turn) return;
+      if (found.record.joined) {
+        tx.put(found, { ...found.record, ...movedTo('main', found.record, 0), joined: false });
+        for (const row of memberRows(accountId, groupId)) tx.delete(row);
+      } else {
+        const left = await read(
+          store,
+          positions.map((range) => range.first(1)),
+        );
+        if (left.every((rows) => rows.length === 0)) return;
       }
-      const value = encodeGroupEntry({ ...found.record, ...movedTo('main', found.record, 0), joined: false });
-      const checks = [{ key, revision: found.revision }];
-      const ended = memberRows(accountId, groupId).map((row) => ({ type: 'delete' as const, key: row.key }));
-      const writes = [{ type: 'put' as const, key, value }, ...ended, ...positions];
-      return applied(await store.commit({ reserve: true, checks, writes }));
+      for (const range of positions) tx.delete(range);
+      tx.useReserve();
     });
   }
 }

@@ -1,15 +1,15 @@
 import { limits } from '../../storage/kv/limits.js';
-import type { ReadRequest, Store } from '../../storage/kv/store.js';
+import type { Store } from '../../storage/kv/store.js';
 import type { Time } from '../context/types.js';
 import { eachUnlessUnreadable } from '../errors/unreadable-pack.js';
 import { readMessages } from '../message-log/message-log.js';
+import { readSnapshot } from '../store-access/read-rows.js';
 import { readableUpTo } from '../tables/readable-ranges.js';
 import type { Readable } from '../tables/readable-ranges.js';
 import type { EntryRecord } from '../tables/tables.js';
 import { tables } from '../tables/tables.js';
 import { readEntryPages } from './conversation-entries.js';
 import { readableBy } from './direct-heads.js';
-import { decodeDirect } from './direct-records.js';
 import type { DirectRecords } from './direct-records.js';
 
 /** A direct conversation as one of its members sees it. */
@@ -41,18 +41,19 @@ export async function readOwnDirects(store: Store, accountId: string) {
   let revision: number | undefined;
   for await (const page of readEntryPages(store, tables.entry.range(accountId))) {
     revision ??= page.revision;
-    const { entries, ids } = page;
-    const requests: ReadRequest[] = ids.flatMap((id) => [
-      { key: tables.info.key(id) },
-      { key: tables.head.key(id) },
-    ]);
-    const { results } = await store.read(requests);
-    entries.forEach((entry, i) => {
-      const state = decodeDirect(results[2 * i]?.[0], results[2 * i + 1]?.[0]);
-      const id = ids[i];
-      if (!state || id === undefined) return;
-      const record = tables.entry.decode(entry.value);
-      const own = ownDirect(accountId, { id, state, entry: record, revision: entry.revision });
+    const { rows } = await readSnapshot(
+      store,
+      page.ids.map((id) => [tables.info.at(id), tables.head.at(id)] as const),
+    );
+    page.entries.forEach((entry, i) => {
+      const [id, [info, head] = []] = [page.ids[i], rows[i]];
+      if (!info || !head || id === undefined) return;
+      const own = ownDirect(accountId, {
+        id,
+        state: { info, head },
+        entry: entry.record,
+        revision: entry.revision,
+      });
       if (own) conversations.push(own);
     });
   }

@@ -26,22 +26,22 @@ export async function readOwnGroups(store: Store, accesses: Accesses, accountId:
     revision ??= page.revision;
     const found = page.entries.map((entry, i) => ({
       id: page.ids[i] ?? '',
-      entry: tables.groupEntry.decode(entry.value),
+      entry: entry.record,
       revision: entry.revision,
     }));
     former.push(...found.filter(({ entry }) => !entry.joined));
     const joined = found.filter(({ entry }) => entry.joined);
     const ids = joined.map(({ id }) => id);
-    const { results } = await store.read(await accesses.requestsOfGroups(accountId, ids));
+    const rows = await accesses.readGroups(accountId, ids);
     joined.forEach((own, i) => {
-      const [row, head] = [results[2 * i]?.[0], results[2 * i + 1]?.[0]];
+      const [row, head] = rows[i] ?? [];
       const access = decodeGroupAccess(accountId, own.id, row, head);
       if (access) {
         groups.push({ ...own, access });
         return;
       }
       // The deletion of a group closes it first, and updates the members' entries later.
-      const closed = head && tables.groupHead.decode(head.value).closed ? head.revision : 0;
+      const closed = head?.record.closed ? head.revision : 0;
       former.push({ id: own.id, revision: Math.max(own.revision, row?.revision ?? 0, closed) });
     });
   }

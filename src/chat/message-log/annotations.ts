@@ -1,11 +1,11 @@
-import { decodeKey, keyAfter } from '../../storage/kv/key-codec.js';
 import { limits } from '../../storage/kv/limits.js';
-import type { Entry, ReadRange, Store } from '../../storage/kv/store.js';
+import type { Store } from '../../storage/kv/store.js';
 import type { Message, Reaction } from '../context/types.js';
+import { readRows } from '../store-access/read-rows.js';
+import type { Results } from '../store-access/read-rows.js';
 import type { AnnotationRecord } from '../tables/change-tables.js';
+import type { RowOf } from '../tables/table.js';
 import { tables } from '../tables/tables.js';
-import { readRange } from '../store-access/read-all.js';
-import { reactedRange, annotationRange } from '../tables/key-ranges.js';
 import { emojiOfKey, keyOfEmoji, withReactions } from './votes.js';
 
 /** The annotations of some messages, as one reader sees them. */
@@ -15,28 +15,32 @@ export type Annotations = {
   readonly own: ReadonlySet<string>;
 };
 
-/**
- * Two read requests for the annotations of messages with from <= seq < to. Pass their results to `decodeAnnotations`.
- */
-export function annotationRequests(
+type AnnotationQueries = readonly [
+  ReturnType<typeof tables.annotation.range>,
+  ReturnType<typeof tables.reacted.range>,
+];
+
+/** For the annotations of messages with from <= seq < to. Pass their results to `decodeAnnotations`. */
+export function annotationQueries(
   id: string,
   accountId: string,
   from: number,
   to: number,
-): readonly [ReadRange, ReadRange] {
-  return [annotationRange(id, from, to), reactedRange(id, accountId, from, to)];
+): AnnotationQueries {
+  return [
+    tables.annotation.between([id, from], [id, to]),
+    tables.reacted.between([id, accountId, from], [id, accountId, to]),
+  ];
 }
 
-/** Takes the requests that `annotationRequests` returned, and their results. */
 export async function decodeAnnotations(
   store: Pick<Store, 'read'>,
-  [, reactions]: readonly [ReadRange, ReadRange],
-  [annotations = [], reacted = []]: readonly (readonly Entry[])[],
+  [, reactions]: AnnotationQueries,
+  [annotations, reacted]: Results<AnnotationQueries>,
 ): Promise<Annotations> {
-  const last = reacted.at(-1);
-  if (!last || reacted.length < limits.readEntries) return toAnnotations(annotations, reacted);
+  if (reacted.length < limits.readEntries) return toAnnotations(annotations, reacted);
   // Only a reader with more than 1,000 reactions on these messages needs a further read.
-  const more = await readRange(store, { ...reactions, start: keyAfter(last.key) });
+  const more = await readRows(store, reactions.after(reacted.at(-1)));
   return toAnnotations(annotations, [...reacted, ...more]);
 }
 
@@ -70,16 +74,12 @@ export function reactionsOf({
   });
 }
 
-export function toAnnotations(annotations: readonly Entry[], own: readonly Entry[]): Annotations {
+export function toAnnotations(
+  annotations: readonly RowOf<typeof tables.annotation>[],
+  own: readonly RowOf<typeof tables.reacted>[],
+): Annotations {
   return {
-    bySeq: new Map(
-      annotations.map(({ key, value }) => [decodeKey(key)[3] as number, tables.annotation.decode(value)]),
-    ),
-    own: new Set(
-      own.map(({ key }) => {
-        const [, , , , seq, emoji] = decodeKey(key);
-        return `${String(seq)} ${String(emoji)}`;
-      }),
-    ),
+    bySeq: new Map(annotations.map(({ parts: [, seq], record }) => [seq, record])),
+    own: new Set(own.map(({ parts: [, , seq, emoji] }) => `${seq} ${emoji}`)),
   };
 }

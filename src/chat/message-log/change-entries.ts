@@ -1,9 +1,9 @@
 // The two stored forms of the change log: a row for each entry, and merged rows for the older ones.
-import { decodeKey } from '../../storage/kv/key-codec.js';
-import type { Entry, Revision } from '../../storage/kv/store.js';
+import type { Revision } from '../../storage/kv/store.js';
 import type { ChangeRecord } from '../tables/change-tables.js';
 import { changeTables } from '../tables/change-tables.js';
 import { fromDeltas, toDeltas } from '../tables/deltas.js';
+import type { RowOf } from '../tables/table.js';
 
 /** A merged row covers this many numbers of the log. Part of the format. */
 export const changeBlockSize = 128;
@@ -15,8 +15,8 @@ export function changeBlockOf(number: number): number {
   return Math.floor(number / changeBlockSize);
 }
 
-export function toChangeEntry({ key, value, revision }: Entry): ChangeEntry {
-  return { ...changeTables.deletion.decode(value), number: Number(decodeKey(key)[3]), revision };
+export function toChangeEntry({ parts, record, revision }: RowOf<typeof changeTables.deletion>): ChangeEntry {
+  return { ...record, number: parts[1], revision };
 }
 
 export function encodeMergedChanges(entries: readonly ChangeEntry[]): Uint8Array {
@@ -28,8 +28,8 @@ export function encodeMergedChanges(entries: readonly ChangeEntry[]): Uint8Array
   });
 }
 
-export function decodeMergedChanges(row: Entry): ChangeEntry[] {
-  const record = changeTables.mergedChanges.decode(row.value);
+export function decodeMergedChanges(row: RowOf<typeof changeTables.mergedChanges>): ChangeEntry[] {
+  const { record } = row;
   const [revisions, seqs] = [fromDeltas(record.revisions), fromDeltas(record.seqs)];
   let end = 0;
   return fromDeltas(record.numbers).map((number, i) => {

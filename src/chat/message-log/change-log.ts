@@ -1,6 +1,8 @@
 import { limits } from '../../storage/kv/limits.js';
-import type { ReadRequest, Revision, Store, Write } from '../../storage/kv/store.js';
+import type { Revision, Store, Write } from '../../storage/kv/store.js';
+import { read } from '../store-access/read-rows.js';
 import type { ChangeRecord } from '../tables/change-tables.js';
+import type { RowRange } from '../tables/table.js';
 import { tables } from '../tables/tables.js';
 import { changeBlockOf, decodeMergedChanges, toChangeEntry } from './change-entries.js';
 import type { ChangeEntry } from './change-entries.js';
@@ -17,6 +19,8 @@ const logLength = 10_000;
 /** Maximum number of missed entries that a client gets. With more, reading the conversation again is less work. */
 const mostTold = 1_000;
 const firstLook = 64;
+
+type LogRange = RowRange<[string, number], ChangeRecord>;
 
 /** The writes that add an entry. `number`: one more than the number of the last entry. */
 export function logWrites(id: string, number: number, record: ChangeRecord): readonly Write[] {
@@ -35,7 +39,7 @@ export async function readLog(
   after: number,
   last = Number.MAX_SAFE_INTEGER - 1,
 ): Promise<readonly ChangeEntry[]> {
-  const range = { start: tables.deletion.key(id, after + 1), end: tables.deletion.key(id, last + 1) };
+  const range = tables.deletion.between([id, after + 1], [id, last + 1]);
   return (await readEntries(store, id, [range], after + 1, last)).slice(0, limits.readEntries);
 }
 
@@ -92,11 +96,11 @@ async function readTail(
   from: number,
   last: number,
 ): Promise<readonly ChangeEntry[]> {
-  const ranges: ReadRequest[] = [];
+  const ranges: LogRange[] = [];
   for (let start = from; start <= last; start += limits.readEntries) {
     const next = start + limits.readEntries;
     const end = next > last ? Number.MAX_SAFE_INTEGER : next;
-    ranges.push({ start: tables.deletion.key(id, start), end: tables.deletion.key(id, end) });
+    ranges.push(tables.deletion.between([id, start], [id, end]));
   }
   return readEntries(store, id, ranges, from, Number.MAX_SAFE_INTEGER);
 }
@@ -105,15 +109,12 @@ async function readTail(
 async function readEntries(
   store: Pick<Store, 'read'>,
   id: string,
-  ranges: readonly ReadRequest[],
+  ranges: readonly LogRange[],
   from: number,
   last: number,
 ): Promise<readonly ChangeEntry[]> {
-  const blocks = {
-    start: tables.mergedChanges.key(id, changeBlockOf(from)),
-    end: tables.mergedChanges.key(id, changeBlockOf(last) + 1),
-  };
-  const [merged = [], ...rows] = (await store.read([blocks, ...ranges])).results;
+  const blocks = tables.mergedChanges.between([id, changeBlockOf(from)], [id, changeBlockOf(last) + 1]);
+  const [merged, rows] = await read(store, [blocks, ranges]);
   const single = rows.flat().map(toChangeEntry);
   if (merged.length === 0) return single;
   const entries = [...merged.flatMap(decodeMergedChanges), ...single]

@@ -1,9 +1,10 @@
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Entry, Put, ReadRequest, Revision, Store } from '../../storage/kv/store.js';
 import { isGroupId } from '../context/ids.js';
+import { readRow, requestsOf, resultsOf } from '../store-access/read-rows.js';
+import type { Query, Results } from '../store-access/read-rows.js';
 import type { MessageRecord } from '../tables/tables.js';
 import { tables } from '../tables/tables.js';
-import { messageRange } from '../tables/key-ranges.js';
 
 /** Fields of a new message that is neither a reply nor forwarded, and has no files. */
 export const plainMessage = {
@@ -32,31 +33,32 @@ export type StoredMessage = {
 /** Messages with from <= seq < to, at most 1,000. Without `to`: one message. */
 export type Stretch = { readonly id: string; readonly from: number; readonly to?: number };
 
-export type Reading = {
+export type Reading<Beside extends readonly Query[]> = {
   readonly revision: Revision;
   /** The messages of each stretch, in the same order. */
   readonly messages: readonly (readonly StoredMessage[])[];
-  /** Results of the other requests. */
-  readonly beside: readonly (readonly Entry[])[];
+  /** Results of the other queries. */
+  readonly beside: Results<Beside>;
 };
 
 /**
- * Reads messages, and other entries from the same snapshot. All other code reads messages through this
- * function, except for src/data/store-io, which copies whole conversations.
+ * Reads messages, and other rows from the same snapshot.
  */
-export async function readMessages(
+export async function readMessages<const Beside extends readonly Query[] = []>(
   store: Pick<Store, 'read'>,
   stretches: readonly Stretch[],
-  beside: readonly ReadRequest[] = [],
-): Promise<Reading> {
+  beside?: Beside,
+): Promise<Reading<Beside>> {
   const requests = stretches.map(({ id, from, to }): ReadRequest =>
-    to === undefined ? { key: tables.message.key(id, from) } : messageRange(id, from, Math.max(from, to)),
+    to === undefined
+      ? { key: tables.message.key(id, from) }
+      : tables.message.between([id, from], [id, Math.max(from, to)]),
   );
-  const { revision, results } = await store.read([...requests, ...beside]);
+  const { revision, results } = await store.read([...requests, ...requestsOf(beside ?? [])]);
   return {
     revision,
     messages: results.slice(0, stretches.length).map((entries) => entries.map(decodeMessage)),
-    beside: results.slice(stretches.length),
+    beside: resultsOf<readonly Query[]>(beside ?? [], results.slice(stretches.length)) as Results<Beside>,
   };
 }
 
@@ -66,7 +68,8 @@ export async function readMessage(
   id: string,
   seq: number,
 ): Promise<StoredMessage | undefined> {
-  return (await readMessages(store, [{ id, from: seq }])).messages[0]?.[0];
+  const row = await readRow(store, tables.message.at(id, seq));
+  return row && decodeMessage(row);
 }
 
 export function decodeMessage({ key, value, revision }: Entry): StoredMessage {

@@ -1,13 +1,11 @@
-import { decodeKey } from '../../storage/kv/key-codec.js';
 import { limits } from '../../storage/kv/limits.js';
-import type { Entry, Store } from '../../storage/kv/store.js';
+import type { Store } from '../../storage/kv/store.js';
+import { read, readRows } from '../store-access/read-rows.js';
 import { intersection } from '../tables/readable-ranges.js';
 import type { Readable } from '../tables/readable-ranges.js';
+import type { RowOf } from '../tables/table.js';
 import { tables } from '../tables/tables.js';
 import type { ReplyRecord } from '../tables/thread-tables.js';
-import { threadTables } from '../tables/thread-tables.js';
-import { readAll, readRange } from '../store-access/read-all.js';
-import { threadKeys } from '../tables/thread-keys.js';
 
 export type Reply = ReplyRecord & { readonly seq: number };
 
@@ -26,8 +24,10 @@ export async function firstReplies(
   most: number,
 ): Promise<Reply[]> {
   if (from >= to) return [];
-  const range = { ...threadKeys.answers(id, root, from, to), limit: Math.min(most, limits.readEntries) };
-  return ((await store.read([range])).results[0] ?? []).map(toAnswer);
+  const [rows] = await read(store, [
+    tables.answer.between([id, root, from], [id, root, to]).first(Math.min(most, limits.readEntries)),
+  ]);
+  return rows.map(toAnswer);
 }
 
 /**
@@ -42,8 +42,10 @@ export async function lastReplies(
   const found: Reply[] = [];
   for (let end = to, length = 8 * most; end > from && found.length < most; length *= 8) {
     const start = Math.max(from, end - length);
-    const range = { ...threadKeys.answers(id, root, start, end), limit: most - found.length, reverse: true };
-    found.push(...((await store.read([range])).results[0] ?? []).map(toAnswer));
+    const [rows] = await read(store, [
+      tables.answer.between([id, root, start], [id, root, end]).last(most - found.length),
+    ]);
+    found.push(...rows.map(toAnswer));
     end = start;
   }
   return found;
@@ -56,10 +58,10 @@ export async function readableReply(
   readable: Readable,
 ): Promise<Reply | undefined> {
   const bounds = intersection(readable, [from, to]);
-  const requests = bounds.flatMap((start, i) =>
-    i % 2 === 0 ? [{ ...threadKeys.answers(id, root, start, bounds[i + 1] ?? to), limit: 1 }] : [],
+  const ranges = bounds.flatMap((start, i) =>
+    i % 2 === 0 ? [tables.answer.between([id, root, start], [id, root, bounds[i + 1] ?? to]).first(1)] : [],
   );
-  return (await readAll(store, requests)).flat().map(toAnswer)[0];
+  return (await read(store, ranges)).flat().map(toAnswer)[0];
 }
 
 /** Those of these messages that are answers in a thread, in the same order. */
@@ -69,8 +71,11 @@ export async function repliesAmong(
   root: number,
   seqs: readonly number[],
 ): Promise<Reply[]> {
-  const requests = seqs.map((seq) => ({ key: tables.answer.key(id, root, seq) }));
-  return (await readAll(store, requests)).flat().map(toAnswer);
+  const rows = await read(
+    store,
+    seqs.map((seq) => tables.answer.at(id, root, seq)),
+  );
+  return rows.filter((row) => row !== undefined).map(toAnswer);
 }
 
 /** Numbers of the people who follow a thread, including former members. */
@@ -79,10 +84,10 @@ export async function readFollowers(
   id: string,
   root: number,
 ): Promise<Set<number>> {
-  const rows = await readRange(store, tables.follower.range(id, root));
-  return new Set(rows.map(({ key }) => Number(decodeKey(key)[4])));
+  const rows = await readRows(store, tables.follower.range(id, root));
+  return new Set(rows.map(({ parts: [, , number] }) => number));
 }
 
-function toAnswer({ key, value }: Entry): Reply {
-  return { ...threadTables.answer.decode(value), seq: Number(decodeKey(key)[4]) };
+function toAnswer({ parts: [, , seq], record }: RowOf<typeof tables.answer>): Reply {
+  return { ...record, seq };
 }

@@ -1,13 +1,12 @@
 // How far somebody has read a thread is written as a row of its own, and later merged with its neighbours into one row.
 // Read both forms from one snapshot, or the single rows first: a position only ever moves from there.
-import { decodeKey } from '../../storage/kv/key-codec.js';
 import { limits } from '../../storage/kv/limits.js';
-import type { Entry, Key, ReadRequest, Store } from '../../storage/kv/store.js';
+import type { Store } from '../../storage/kv/store.js';
+import { read, readRows } from '../store-access/read-rows.js';
 import { fromDeltas, toDeltas } from '../tables/deltas.js';
+import type { RefOf, RowOf } from '../tables/table.js';
 import { tables } from '../tables/tables.js';
 import { threadTables } from '../tables/thread-tables.js';
-import { readRange } from '../store-access/read-all.js';
-import { threadKeys } from '../tables/thread-keys.js';
 
 /** A merged row covers this many message numbers. It fits into a value even if each begins a thread. Part of the format. */
 const blockSize = 4_096;
@@ -19,49 +18,53 @@ function blockOf(root: number): number {
   return Math.floor(root / blockSize);
 }
 
+type Single = typeof tables.position;
+type Merged = typeof tables.mergedPositions;
+
 /** The merged row that the position in this thread belongs into. */
-export function mergedKeyOf(accountId: string, id: string, root: number): Key {
-  return tables.mergedPositions.key(accountId, id, blockOf(root));
+export function mergedPlaceOf(accountId: string, id: string, root: number): RefOf<Merged> {
+  return tables.mergedPositions.at(accountId, id, blockOf(root));
 }
 
-/** Requests for `decodePositions`. */
-export function positionRequests(accountId: string, id: string, roots: readonly number[]): ReadRequest[] {
+/** Queries for `decodePositions`. */
+export function positionQueries(
+  accountId: string,
+  id: string,
+  roots: readonly number[],
+): [RefOf<Single>[], RefOf<Merged>[]] {
   const blocks = [...new Set(roots.map(blockOf))];
   return [
-    ...roots.map((root) => ({ key: tables.position.key(accountId, id, root) })),
-    ...blocks.map((block) => ({ key: tables.mergedPositions.key(accountId, id, block) })),
+    roots.map((root) => tables.position.at(accountId, id, root)),
+    blocks.map((block) => tables.mergedPositions.at(accountId, id, block)),
   ];
 }
 
-/** Like `positionRequests`, for from <= root < to. */
+/** Like `positionQueries`, for from <= root < to. */
 export function positionRanges(
   accountId: string,
   id: string,
   from: number,
   to: number,
-): [ReadRequest, ReadRequest] {
+): [ReturnType<Single['range']>, ReturnType<Merged['range']>] {
   return [
-    threadKeys.positions(accountId, id, from, to),
-    {
-      start: mergedKeyOf(accountId, id, from),
-      end: tables.mergedPositions.key(accountId, id, blockOf(to - 1) + 1),
-    },
+    tables.position.between([accountId, id, from], [accountId, id, to]),
+    tables.mergedPositions.between([accountId, id, blockOf(from)], [accountId, id, blockOf(to - 1) + 1]),
   ];
 }
 
-/** `entries`: single and merged rows of one person and group. The result can have more threads than were asked for. */
-export function decodePositions(entries: readonly Entry[]): Positions {
+/** Takes rows of one person and group. The result can have more threads than were asked for. */
+export function decodePositions([single, merged]: readonly [
+  readonly (RowOf<Single> | undefined)[],
+  readonly (RowOf<Merged> | undefined)[],
+]): Positions {
   const positions = new Map<number, number>();
   const note = (root: number, seq: number): void => {
     positions.set(root, Math.max(seq, positions.get(root) ?? 0));
   };
-  for (const { key, value } of entries) {
-    const [, , kind, , number] = decodeKey(key);
-    if (kind === 'tp') note(Number(number), threadTables.position.decode(value).readSeq);
-    else {
-      const { roots, distances } = threadTables.mergedPositions.decode(value);
-      fromDeltas(roots).forEach((root, i) => note(root, root + (distances[i] ?? 0)));
-    }
+  for (const row of single) if (row) note(row.parts[2], row.record.readSeq);
+  for (const row of merged) {
+    const { roots = [], distances = [] } = row?.record ?? {};
+    fromDeltas(roots).forEach((root, i) => note(root, root + (distances[i] ?? 0)));
   }
   return positions;
 }
@@ -81,11 +84,14 @@ export async function readAllPositions(
   accountId: string,
   id: string,
 ): Promise<[root: number, readSeq: number][]> {
-  const [single, merged] = [threadKeys.positions(accountId, id), tables.mergedPositions.range(accountId, id)];
-  let { results } = await store.read([single, merged]);
-  if (results.some(({ length }) => length >= limits.readEntries))
-    results = [await readRange(store, single), await readRange(store, merged)];
-  return sorted(decodePositions(results.flat()));
+  const [single, merged] = [
+    tables.position.range(accountId, id),
+    tables.mergedPositions.range(accountId, id),
+  ];
+  let rows = await read(store, [single, merged]);
+  if (rows.some(({ length }) => length >= limits.readEntries))
+    rows = [await readRows(store, single), await readRows(store, merged)];
+  return sorted(decodePositions(rows));
 }
 
 function sorted(positions: Positions): [number, number][] {

@@ -1,5 +1,4 @@
 import { peopleInContent } from '../tables/stored-content.js';
-import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Change, Store } from '../../storage/kv/store.js';
 import type { EventBody } from '../context/types.js';
 import { reactionsOf, withAnnotation } from '../message-log/annotations.js';
@@ -14,10 +13,10 @@ import {
   voteKey,
   withReactions,
 } from '../message-log/votes.js';
+import { readRows } from '../store-access/read-rows.js';
 import type { AnnotationRecord } from '../tables/change-tables.js';
 import type { HeadRecord, MessageRecord } from '../tables/tables.js';
 import { tables } from '../tables/tables.js';
-import { readRange } from '../store-access/read-all.js';
 import type { Partition } from '../tables/partition-of.js';
 
 /** A message that a commit has changed, with the details from other rows of the commit. */
@@ -69,26 +68,31 @@ export class MessageUpdates {
   }
 
   /** Reads the details from a row that follows the log entry. */
-  take(change: Change, { id, rest }: Partition): void {
+  take(change: Change, { id }: Partition): void {
     if (this.byName.size === 0) return;
-    const [kind, first, second, , accountId] = rest;
-    if (kind === 'k') for (const update of this.all) update.pins = true;
-    const update = this.byName.get(`${id} ${String(kind === 'x' || kind === 'tr' ? second : first)}`);
-    if (!update) return;
-    if (kind === 'tr') update.moved = true;
-    if (kind === 'r') {
-      const reaction = { emoji: String(second), accountId: String(accountId) };
-      if (change.type === 'delete') update.reacted.push(reaction);
-      else update.reacted.push({ ...reaction, number: tables.reaction.decode(change.value).number });
-    }
-    if (change.type === 'delete') return;
-    if (kind === 'e') update.annotation = tables.annotation.decode(change.value);
-    if (kind === 'm') {
-      const record = tables.message.decode(change.value);
+    const { key } = change;
+    const value = change.type === 'put' ? change.value : undefined;
+    const updateOf = (seq: number) => this.byName.get(`${id} ${seq}`);
+    if (tables.pins.has(key)) {
+      for (const update of this.all) update.pins = true;
+    } else if (tables.answer.has(key)) {
+      const update = updateOf(tables.answer.partsOf(key)[2]);
+      if (update) update.moved = true;
+    } else if (tables.reaction.has(key)) {
+      const [, seq, emoji, , accountId] = tables.reaction.partsOf(key);
+      updateOf(seq)?.reacted.push({ emoji, accountId, ...(value && tables.reaction.decode(value)) });
+    } else if (value && tables.annotation.has(key)) {
+      const update = updateOf(tables.annotation.partsOf(key)[1]);
+      if (update) update.annotation = tables.annotation.decode(value);
+    } else if (value && tables.message.has(key)) {
+      const update = updateOf(tables.message.partsOf(key)[1]);
+      const record = update && tables.message.decode(value);
       // Without a text, the same commit has deleted the message, which has its own log entry.
-      if (record.text !== null) update.record = record;
+      if (update && record?.text !== null) update.record = record;
+    } else if (value && tables.mention.has(key)) {
+      const [, number, seq] = tables.mention.partsOf(key);
+      updateOf(seq)?.mentioned.push(...newlyMentioned(number, value));
     }
-    if (kind === 'x') update.mentioned.push(...newlyMentioned(Number(first), change.value));
   }
 }
 
@@ -138,10 +142,9 @@ export async function readReactors(
   seq: number,
 ): Promise<ReadonlyMap<string, ReadonlySet<string>>> {
   const reactors = new Map<string, Set<string>>();
-  for (const { key } of await readRange(store, tables.reaction.range(id, seq))) {
-    const [, , , , emoji, , accountId] = decodeKey(key).map(String);
-    const own = reactors.get(accountId ?? '') ?? new Set();
-    reactors.set(accountId ?? '', own.add(emoji ?? ''));
+  for (const { parts } of await readRows(store, tables.reaction.range(id, seq))) {
+    const [, , emoji, , accountId] = parts;
+    reactors.set(accountId, (reactors.get(accountId) ?? new Set<string>()).add(emoji));
   }
   return reactors;
 }

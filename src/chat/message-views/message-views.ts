@@ -1,4 +1,4 @@
-import type { Entry, ReadRequest, Store } from '../../storage/kv/store.js';
+import type { Store } from '../../storage/kv/store.js';
 import type { IgnoredReactions } from '../blocking/ignored-reactions.js';
 import type { Message } from '../context/types.js';
 import type { Access, Accesses, AccessOptions } from '../membership/access.js';
@@ -11,7 +11,6 @@ import { toMessage } from '../message-log/to-message.js';
 import { withReactions } from '../message-log/votes.js';
 import { isReadable } from '../tables/readable-ranges.js';
 import { tables } from '../tables/tables.js';
-import { reactedRange } from '../tables/key-ranges.js';
 
 /** Number of messages per read. Each needs four requests. */
 const together = 100;
@@ -61,29 +60,24 @@ export class MessageViews {
     const shown: Message[] = [];
     for (let at = 0; at === 0 || at < seqs.length; at += together) {
       const part = seqs.slice(at, at + together);
-      const about = await this.accesses.requests(accountId, id, options);
-      const { results } = await this.store.read([
-        ...about,
-        ...part.flatMap((seq): ReadRequest[] => [
-          { key: tables.message.key(id, seq) },
-          { key: tables.annotation.key(id, seq) },
-          { key: tables.hidden.key(accountId, id, seq) },
-          reactedRange(id, accountId, seq, seq + 1),
-        ]),
-      ]);
-      const access = this.accesses.decode(accountId, id, results, options);
+      const queries = part.map(
+        (seq) =>
+          [
+            tables.message.at(id, seq),
+            tables.annotation.at(id, seq),
+            tables.hidden.at(accountId, id, seq),
+            tables.reacted.between([id, accountId, seq], [id, accountId, seq + 1]),
+          ] as const,
+      );
+      const { access, rows } = await this.accesses.find(accountId, id, queries, options);
       if (!access) return undefined;
-      const found: StoredMessage[] = [];
-      const [annotations, own]: [Entry[], Entry[]] = [[], []];
-      part.forEach((seq, i) => {
-        const [message, annotation = [], hidden, reacted = []] = results.slice(about.length + 4 * i);
-        const entry = message?.[0];
-        if (!entry || hidden?.[0] || !isReadable(access.readable, seq)) return;
-        found.push(decodeMessage(entry));
-        annotations.push(...annotation);
-        own.push(...reacted);
-      });
-      shown.push(...(await this.show(access, found, toAnnotations(annotations, own))));
+      const visible = rows.filter(([, , hidden], i) => !hidden && isReadable(access.readable, part[i] ?? 0));
+      const found = visible.flatMap(([message]) => (message ? decodeMessage(message) : []));
+      const annotations = toAnnotations(
+        visible.flatMap(([, annotation]) => annotation ?? []),
+        visible.flatMap(([, , , reacted]) => reacted),
+      );
+      shown.push(...(await this.show(access, found, annotations)));
     }
     return shown;
   }

@@ -2,7 +2,6 @@ import { textWith } from '../../model/content/fallback.js';
 import { nameInShortcode } from '../../model/custom-emoji.js';
 import { parseReaction } from '../../model/emoji.js';
 import { clientIdPattern } from '../../model/limits.js';
-import { decodeKey, keyAfter } from '../../storage/kv/key-codec.js';
 import type { IgnoredReactions } from '../blocking/ignored-reactions.js';
 import { markOf } from '../commits/messages/edit-marks.js';
 import type { ChatContext } from '../context/chat-context.js';
@@ -33,7 +32,6 @@ import { isReadable } from '../tables/readable-ranges.js';
 import type { MessageRecord } from '../tables/tables.js';
 import { tables } from '../tables/tables.js';
 import { firstSchemaWith, hasSchema, requireSchema } from '../store-access/schema.js';
-import { reactorRange } from '../tables/key-ranges.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import type { EditOperation } from '../writer/forwarding/operation.js';
 import { botButtons } from './bot-buttons.js';
@@ -112,21 +110,18 @@ export class MessageChangeStore implements MessageChanges {
 
   async listVersions(caller: Caller, { conversationId: id, seq }: MessageRequest): Promise<MessageVersion[]> {
     checkConversationId(id);
-    const { access, results } = await this.accesses.read(
+    const { access, rows } = await this.accesses.read(
       caller,
       id,
-      [{ key: tables.message.key(id, seq) }, tables.version.range(id, seq)],
+      [tables.message.at(id, seq), tables.version.range(id, seq)],
       previewFor(caller),
     );
-    const [[entry] = [], versions = []] = results;
-    if (!entry || !isReadable(access.readable, seq)) throw new ChatError('MESSAGE_NOT_FOUND');
-    const { text, createTime, editTime, event } = tables.message.decode(entry.value);
+    const [message, versions] = rows;
+    if (!message || !isReadable(access.readable, seq)) throw new ChatError('MESSAGE_NOT_FOUND');
+    const { text, createTime, editTime, event } = message.record;
     if (text === null) throw new ChatError('MESSAGE_DELETED');
     if (event !== '') throw new ChatError('EVENT_NOT_CHANGEABLE');
-    const earlier = versions.map(({ value }): MessageVersion => {
-      const version = tables.version.decode(value);
-      return { text: version.text, createTime: version.time };
-    });
+    const earlier = versions.map(({ record }) => ({ text: record.text, createTime: record.time }));
     return [...earlier, { text, createTime: editTime || createTime }];
   }
 
@@ -161,14 +156,13 @@ export class MessageChangeStore implements MessageChanges {
     const emoji = parseReaction(request.emoji);
     if (emoji === undefined) throw new ChatError('EMOJI_INVALID');
     if (!isVoteKey(emoji)) return this.listByKey(caller, request, emoji);
-    const { results } = await this.accesses.read(
+    const { rows } = await this.accesses.read(
       caller,
       id,
-      [{ key: tables.annotation.key(id, seq) }],
+      [tables.annotation.at(id, seq)],
       previewFor(caller),
     );
-    const [[stored] = []] = results;
-    const optionIds = stored && tables.annotation.decode(stored.value).optionIds;
+    const optionIds = rows[0]?.record.optionIds;
     const key = keyOfEmoji(emoji, optionIds);
     const page = await this.listByKey(caller, request, key);
     return emojiOfKey(key, optionIds) === emoji ? page : { items: [], nextPageToken: '' };
@@ -196,34 +190,34 @@ export class MessageChangeStore implements MessageChanges {
   ): Promise<Page<Member>> {
     const { conversationId: id, seq } = request;
     const paging = new Paging(['reactions', id, seq, key], request, ['number', 'text']);
-    const { start, end } = reactorRange(id, seq, key);
-    const [order, accountId] = paging.position ?? [];
-    const after =
-      order !== undefined && accountId !== undefined
-        ? keyAfter(tables.reaction.key(id, seq, key, order, accountId))
-        : start;
-    const { access, results } = await this.accesses.read(
+    const after = paging.position && tables.reaction.at(id, seq, key, ...paging.position);
+    const { access, rows } = await this.accesses.read(
       caller,
       id,
-      [{ key: tables.message.key(id, seq) }, { start: after, end, limit: paging.size + 1 }],
+      [
+        tables.message.at(id, seq),
+        tables.reaction
+          .range(id, seq, key)
+          .after(after)
+          .first(paging.size + 1),
+      ],
       previewFor(caller),
     );
-    const [[message] = [], rows = []] = results;
+    const [message, reactions] = rows;
     if (!message || !isReadable(access.readable, seq)) throw new ChatError('MESSAGE_NOT_FOUND');
-    const record = tables.message.decode(message.value);
+    const { record } = message;
     // The reactions of a deleted message may remain for a moment.
     if (record.text === null) return { items: [], nextPageToken: '' };
     check?.(record);
-    const page = rows.slice(0, paging.size);
-    const numbers = page.map(({ value }) => tables.reaction.decode(value).number);
+    const page = reactions.slice(0, paging.size);
+    const numbers = page.map((reaction) => reaction.record.number);
     const people = await this.accesses.membersIn(access, [], numbers);
     const last = page.at(-1);
     const blocked = await this.ignored.blocks.by(caller.accountId);
     const items = numbers.map(people).filter((one) => !blocked.has(one.accountId));
-    if (!last || rows.length === page.length) return { items, nextPageToken: '' };
-    const [, , , , , lastOrder, lastAccount] = decodeKey(last.key);
-    const nextPageToken = paging.tokenAt([Number(lastOrder), String(lastAccount)]);
-    return { items, nextPageToken };
+    if (!last || reactions.length === page.length) return { items, nextPageToken: '' };
+    const [, , , order, accountId] = last.parts;
+    return { items, nextPageToken: paging.tokenAt([order, accountId]) };
   }
 
   async pin(caller: Caller, request: MessageRequest & { readonly remove: boolean }): Promise<void> {

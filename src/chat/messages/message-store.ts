@@ -1,7 +1,6 @@
 import type { UrgentPreview } from '../../model/content/urgent.js';
 import type { UrgentSends } from '../urgent/urgent-sends.js';
 import { replacesText, textWith } from '../../model/content/fallback.js';
-import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Attachments } from '../attachments/attachments.js';
 import { isUnopened } from '../commits/direct/direct-log.js';
 import { checkedTitle } from '../commits/threads/thread-title.js';
@@ -13,10 +12,10 @@ import type { Caller, Message, Page } from '../context/types.js';
 import { ChatError, isRefusal } from '../errors/chat-error.js';
 import { BucketFailure } from '../errors/unreadable-pack.js';
 import type { Reason } from '../errors/chat-error.js';
-import { previewFor } from '../membership/access.js';
+import { accessIn, previewFor } from '../membership/access.js';
 import type { Accesses } from '../membership/access.js';
 import type { DirectConversations } from '../membership/direct-conversations.js';
-import { decodeAnnotations, annotationRequests } from '../message-log/annotations.js';
+import { annotationQueries, decodeAnnotations } from '../message-log/annotations.js';
 import { checkContent, newContent } from '../message-log/message-content.js';
 import { readMessages } from '../message-log/message-log.js';
 import { checkText } from '../message-log/message-text.js';
@@ -28,7 +27,6 @@ import { isReadable, readableFrom, readableUpTo } from '../tables/readable-range
 import type { InfoRecord } from '../tables/tables.js';
 import { LegalHoldList } from '../service/legal-hold-list.js';
 import { firstSchemaWith, hasSchema, requireSchema } from '../store-access/schema.js';
-import { hiddenRange } from '../tables/key-ranges.js';
 import type { ThreadedPages } from '../threads/threaded-pages.js';
 import { unreadPosition } from '../unread/unread-list.js';
 import type { UnreadList } from '../unread/unread-list.js';
@@ -261,19 +259,27 @@ export class MessageStore implements Messages {
       return { ...paging.finish(found, ({ seq }) => [seq]), threads };
     };
     if (request.threads && this.withThreads.has(conversationId)) return withoutAnswers();
-    const about = await this.accesses.requests(caller.accountId, conversationId, options);
+    const about = await this.accesses.queries(caller.accountId, conversationId, options);
     for (;;) {
       // Message numbers have no gaps, so a range of numbers is one cheap read.
       const limit = paging.size + 1;
       const from = forward ? Math.min(position + 1, endOfLog) : Math.max(1, position - limit);
       const to = forward ? Math.min(from + limit, endOfLog) : position;
-      const requests = annotationRequests(conversationId, caller.accountId, from, to);
+      const queries = annotationQueries(conversationId, caller.accountId, from, to);
       const { messages, beside } = await readMessages(
         this.context.store,
         [{ id: conversationId, from, to }],
-        [...about, hiddenRange(caller.accountId, conversationId, from, to), ...requests],
+        [
+          about,
+          tables.hidden.between(
+            [caller.accountId, conversationId, from],
+            [caller.accountId, conversationId, to],
+          ),
+          queries,
+        ],
       );
-      const access = this.accesses.decode(caller.accountId, conversationId, beside, options);
+      const [membership, marks, changes] = beside;
+      const access = accessIn(caller.accountId, conversationId, membership);
       if (!access) {
         await this.directory.requireCaller(caller);
         if (peerId === undefined) throw new ChatError('CONVERSATION_NOT_FOUND');
@@ -285,12 +291,11 @@ export class MessageStore implements Messages {
         position = last + 1;
         continue;
       }
-      const [marks = [], ...changes] = beside.slice(about.length);
-      const hidden = new Set(marks.map((entry) => decodeKey(entry.key)[4]));
+      const hidden = new Set(marks.map(({ parts: [, , seq] }) => seq));
       const found = [...(messages[0] ?? [])];
       if (!forward) found.reverse();
       const shown = found.filter(({ seq }) => !hidden.has(seq) && isReadable(access.readable, seq));
-      const annotations = await decodeAnnotations(this.context.store, requests, changes);
+      const annotations = await decodeAnnotations(this.context.store, queries, changes);
       await page.fill(shown, async (some) => this.views.show(access, some, annotations));
       // Skip to the next message that the caller may read.
       const next = forward ? readableFrom(access.readable, to) : readableUpTo(access.readable, from - 1);
@@ -313,7 +318,7 @@ export class MessageStore implements Messages {
     checkConversationId(conversationId);
     if (seqs.length === 0) throw new ChatError('SEQS_MISSING');
     if (seqs.length > maxDeleted) throw new ChatError('SEQS_TOO_MANY');
-    const { access, results } = await this.accesses.read(caller, conversationId, [LegalHoldList.request]);
+    const { access, rows } = await this.accesses.read(caller, conversationId, [tables.holds.at()]);
     const missing = seqs.some((seq) => seq < 1 || seq > access.head.seq || !isReadable(access.readable, seq));
     if (missing) throw new ChatError('MESSAGE_NOT_FOUND');
     if (!forEveryone) {
@@ -322,8 +327,6 @@ export class MessageStore implements Messages {
     }
     const { accountId } = caller;
     const folded = access.kind === 'group' ? await this.usernames.of(accountId) : '';
-    await this.writers
-      .get(conversationId)
-      .delete({ accountId, folded }, seqs, LegalHoldList.from(results[0]?.[0]));
+    await this.writers.get(conversationId).delete({ accountId, folded }, seqs, LegalHoldList.from(rows[0]));
   }
 }

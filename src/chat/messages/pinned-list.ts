@@ -41,17 +41,16 @@ export class PinnedList {
     seqs: readonly number[],
   ): Promise<readonly number[]> {
     if (seqs.length === 0) return [];
-    const marks = seqs.map((seq) => ({ key: tables.hidden.key(caller.accountId, id, seq) }));
-    const { results } = await this.accesses.read(caller, id, marks);
-    return seqs.filter((_, i) => !results[i]?.[0]);
+    const marks = seqs.map((seq) => tables.hidden.at(caller.accountId, id, seq));
+    const { rows } = await this.accesses.read(caller, id, marks);
+    return seqs.filter((_, i) => !rows[i]);
   }
 
   private async pinsOf(caller: Caller, id: string): Promise<Pins> {
     checkConversationId(id);
-    const { access, results } = await this.accesses.read(caller, id, [{ key: tables.pins.key(id) }]);
-    const [[stored] = []] = results;
-    if (!stored) return new Map();
-    const { seqs, people } = tables.pins.decode(stored.value);
+    const { access, rows } = await this.accesses.read(caller, id, [tables.pins.at(id)]);
+    if (!rows[0]) return new Map();
+    const { seqs, people } = rows[0].record;
     const names = await this.accesses.membersIn(access, [], people);
     const pins = seqs.map((seq, i) => [seq, names(people[i] ?? 0).username] as const);
     return new Map(pins.filter(([seq]) => isReadable(access.readable, seq)).sort(([a], [b]) => b - a));

@@ -1,9 +1,10 @@
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { isGroupId } from '../context/ids.js';
+import { findMember } from '../membership/find-member.js';
 import { readMessages } from '../message-log/message-log.js';
+import { readRow } from '../store-access/read-rows.js';
 import { tables } from '../tables/tables.js';
-import { readRecord } from '../store-access/optimistic.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 
 const together = 100;
@@ -18,13 +19,8 @@ export class SentMessages {
   /** The account's number in the conversation; undefined if it was never a member. */
   async numberOf(accountId: string, folded: string, id: string): Promise<number | undefined> {
     const { store } = this.context;
-    if (isGroupId(id)) {
-      const member = await readRecord(store, tables.member.key(id, folded), tables.member);
-      return member?.record.accountId === accountId ? member.record.number : undefined;
-    }
-    const at = (await readRecord(store, tables.info.key(id), tables.info))?.record.memberIds.indexOf(
-      accountId,
-    );
+    if (isGroupId(id)) return (await findMember(store, id, { accountId, folded }))?.number;
+    const at = (await readRow(store, tables.info.at(id)))?.record.memberIds.indexOf(accountId);
     return at === undefined || at < 0 ? undefined : at;
   }
 

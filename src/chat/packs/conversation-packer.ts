@@ -4,7 +4,6 @@ import type { Store } from '../../storage/kv/store.js';
 import { UnreadablePack } from '../errors/unreadable-pack.js';
 import { readRange } from '../store-access/read-all.js';
 import { firstSchemaWith, hasSchema } from '../store-access/schema.js';
-import { messageRange } from '../tables/key-ranges.js';
 import { PackFence } from './pack-fence.js';
 import type { PackFiles } from './pack-files.js';
 import { firstIn, messageSeries, numberOf, packOf, packSize } from './pack-keys.js';
@@ -204,7 +203,7 @@ export class ConversationPacker {
 
   private async firstInStore(from: number, last: number): Promise<number | undefined> {
     if (from > last) return undefined;
-    const range = { ...messageRange(this.id, from, last + 1), limit: 1 };
+    const range = { ...tables.message.between([this.id, from], [this.id, last + 1]), limit: 1 };
     const [[row] = []] = (await this.dependencies.store.read([range])).results;
     return row && numberOf(row.key);
   }

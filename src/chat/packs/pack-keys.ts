@@ -1,5 +1,5 @@
-import { encodeKey, rangeOf } from '../../storage/kv/key-codec.js';
-import type { Key, KeyRange, ReadRequest } from '../../storage/kv/store.js';
+import { encodeKey } from '../../storage/kv/key-codec.js';
+import type { Key, ReadRequest } from '../../storage/kv/store.js';
 import { senderBlock } from '../tables/sender-blocks.js';
 
 /** Pack n has the messages from n * packSize + 1 on. A part of the stored format. */
@@ -7,8 +7,6 @@ export const packSize = 2_048;
 
 /** What the anchor of a side row counts: messages, or the turns of threads. Each axis has its own packs. */
 export type Axis = 'seq' | 'turn';
-
-export const packKeys = {};
 
 /** Rows of a conversation that are numbered without gaps, and go into packs. A part of the stored format. */
 export type Series = {
@@ -106,21 +104,4 @@ export function rowsOf(request: ReadRequest): Rows | undefined {
       : undefined;
   if (Buffer.compare(start.subarray(0, rest), request.end.subarray(0, rest)) !== 0) return undefined;
   return { id, series, from: Math.max(from, series.first), to: boundOf(request.end, rest) };
-}
-
-/** Whether this is the key of a pack. */
-export function isPackKey(key: Key): boolean {
-  return hasKind(key, 0x70);
-}
-
-export function isFenceKey(key: Key): boolean {
-  return hasKind(key, 0x66);
-}
-
-/** Whether the kind of a conversation's row is 'l' and this letter. */
-function hasKind(key: Key, letter: number): boolean {
-  const at = key[26] === 0x00 ? 27 : 28;
-  return (
-    key[1] === 0x63 && key[2] === 0x00 && key[at + 1] === 0x6c && key[at + 2] === letter && key[at + 3] === 0
-  );
 }

@@ -1,12 +1,11 @@
 import type { Entry, ReadOptions, Store } from '../../storage/kv/store.js';
-import { storedRecord } from '../store-access/optimistic.js';
-import type { Stored } from '../store-access/optimistic.js';
+import type { RowOf } from '../tables/table.js';
 import type { Axis } from './pack-keys.js';
 import type { MarkRecord, Watermark } from './pack-tables.js';
 import { packTables } from './pack-tables.js';
 import type { SideRange } from './side-keys.js';
 
-export type Mark = Stored<MarkRecord>;
+export type Mark = Pick<RowOf<typeof packTables.mark>, 'record' | 'revision'>;
 
 export const emptyMark: MarkRecord = {
   seq: 0,
@@ -21,7 +20,7 @@ export const emptyMark: MarkRecord = {
 const maxRewritten = 16;
 
 export function decodeMark(entry: Entry | undefined): Mark | undefined {
-  return storedRecord(entry, packTables.mark);
+  return entry && { record: packTables.mark.decode(entry.value), revision: entry.revision };
 }
 
 export async function readMark(

@@ -11,8 +11,7 @@ import { decodeKey, keyAfter } from '../../storage/kv/key-codec.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Check, Entry, Put, Write } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
-import { storedRecord } from '../store-access/optimistic.js';
-import type { Stored } from '../store-access/optimistic.js';
+import type { RowOf } from '../tables/table.js';
 import { decodeBlock, encodeBlock } from './pack-block.js';
 import type { PackedRow } from './pack-block.js';
 import type { PackFiles } from './pack-files.js';
@@ -46,7 +45,7 @@ type Found = { readonly series: Series; readonly entries: readonly Entry[] };
 type Base = {
   readonly id: string;
   readonly number: number;
-  readonly before: Stored<PackRecord> | undefined;
+  readonly before: RowOf<typeof packTables.pack> | undefined;
   /** A message in the store. Like `before`, it is gone before the deletion of a conversation ends. */
   readonly witness: Entry | undefined;
   readonly side: SideUpdate | undefined;
@@ -68,7 +67,7 @@ export class PackWriter {
     ).results;
     // The schema has risen meanwhile.
     if (index && !side) return undefined;
-    const before = storedRecord(row, packTables.pack);
+    const before = row && packTables.pack.row(row);
     const first = firstIn(messageSeries, number);
     const known = before?.record.last ?? first - 1;
     const last = Math.max(known, Math.min(upTo, firstIn(messageSeries, number + 1) - 1));

@@ -19,7 +19,6 @@ import type {
   Write,
 } from '../../storage/kv/store.js';
 import type { PackFiles } from './pack-files.js';
-import { isFenceKey } from './pack-keys.js';
 import { decodeMark, reachesPacks } from './pack-mark.js';
 import type { Mark } from './pack-mark.js';
 import type { Watermark } from './pack-tables.js';
@@ -150,14 +149,14 @@ function withTombstones(writes: readonly Write[], marks: Marks): Write[] {
 }
 
 function isOfPacking(change: Change): boolean {
-  return change.type === 'put' && (isTombstone(change.value) || isFenceKey(change.key));
+  return change.type === 'put' && (isTombstone(change.value) || packTables.fence.has(change.key));
 }
 
 /** Other commits can share the packer's revision. Their deletions below the fence's watermark are tombstones. */
 function withoutPacking({ revision, changes }: ChangeBatch): ChangeBatch {
   const fences = new Map<unknown, Watermark>();
   for (const change of changes) {
-    if (change.type === 'put' && isFenceKey(change.key))
+    if (change.type === 'put' && packTables.fence.has(change.key))
       fences.set(decodeKey(change.key)[1], packTables.fence.decode(change.value));
   }
   const shown = changes.flatMap((change): Change | [] => {

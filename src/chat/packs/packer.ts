@@ -5,9 +5,9 @@ import type { ChangeBatch } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { confirmedTime } from '../context/confirmed-time.js';
 import { isOfOneConversation } from '../errors/unreadable-pack.js';
-import { readRecord } from '../store-access/optimistic.js';
 import { firstSchemaWith, hasSchema } from '../store-access/schema.js';
 import { conversationIds } from '../store-access/conversation-ids.js';
+import { readRow } from '../store-access/read-rows.js';
 import { ConversationPacker } from './conversation-packer.js';
 import { readPacks } from './conversation-packs.js';
 import type { PackFiles } from './pack-files.js';
@@ -144,8 +144,7 @@ export class Packer {
   private async visit(id: string): Promise<boolean> {
     const { store } = this.context;
     const count = await store.count(packTables.pack.range(id));
-    const pack =
-      count > 0 ? await readRecord(store, packTables.pack.key(id, count - 1), packTables.pack) : undefined;
+    const pack = count > 0 ? await readRow(store, packTables.pack.at(id, count - 1)) : undefined;
     const packer = await this.packerOf(id, pack?.record.last ?? 0);
     return !(await packer.isDue()) || packer.run();
   }

@@ -1,7 +1,7 @@
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import type { ChangeBatch, Store } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
-import { readRecord } from '../store-access/optimistic.js';
+import { readRow } from '../store-access/read-rows.js';
 import { BucketPackFiles } from './bucket-pack-files.js';
 import { PackFiles } from './pack-files.js';
 import type { PackTotals } from './pack-tables.js';
@@ -24,7 +24,6 @@ export class Packs {
   readonly packer: Packer;
   /** As in `ChatContext`. */
   readonly prioritize: ChatContext['prioritize'];
-  private readonly totalsKey = packTables.totals.key();
   /** Revision of the totals that were last reported. */
   private told = 0;
 
@@ -63,9 +62,7 @@ export class Packs {
     }
     try {
       this.packer.take(batch);
-      const totals = batch.changes.find(
-        ({ key }) => key[1] === 0x7a && Buffer.compare(key, this.totalsKey) === 0,
-      );
+      const totals = batch.changes.find(({ key }) => packTables.totals.has(key));
       if (totals?.type === 'put') this.tell(packTables.totals.decode(totals.value), batch.revision);
     } catch (error) {
       this.context.logger.warn({ err: error }, 'the row of a pack cannot be read');
@@ -73,7 +70,7 @@ export class Packs {
   }
 
   private async readTotals(): Promise<void> {
-    const stored = await readRecord(this.context.store, this.totalsKey, packTables.totals);
+    const stored = await readRow(this.context.store, packTables.totals.at());
     if (stored) this.tell(stored.record, stored.revision);
   }
 

@@ -2,9 +2,8 @@
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import { limits } from '../../storage/kv/limits.js';
 import type { Entry, Store } from '../../storage/kv/store.js';
-import { threadTables } from '../tables/thread-tables.js';
+import { activitiesBetween, threadTables } from '../tables/thread-tables.js';
 import { latestFirst } from '../tables/key-ranges.js';
-import { threadKeys } from '../tables/thread-keys.js';
 import { packSize } from './pack-keys.js';
 import type { Axis } from './pack-keys.js';
 import type { SideRow } from './side-block.js';
@@ -105,10 +104,10 @@ export async function lastOldTurn(
   seq: number,
 ): Promise<number> {
   const turnOf = ({ key }: Entry) => latestFirst(Number(decodeKey(key)[3]));
-  const [[latest] = []] = (await store.read([{ ...threadKeys.activities(id, known), limit: 1 }])).results;
+  const [[latest] = []] = (await store.read([{ ...activitiesBetween(id, known), limit: 1 }])).results;
   if (!latest) return known;
   for (let after = known; after < turnOf(latest); after += limits.readEntries) {
-    const [rows = []] = (await store.read([threadKeys.activities(id, after, after + limits.readEntries)]))
+    const [rows = []] = (await store.read([activitiesBetween(id, after, after + limits.readEntries)]))
       .results;
     const recent = rows.findLast(
       ({ value }) => !isTombstone(value) && threadTables.activity.decode(value).seq > seq,

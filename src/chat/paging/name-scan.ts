@@ -1,7 +1,9 @@
-import { decodeKey } from '../../storage/kv/key-codec.js';
-import type { Entry, KeyRange, Store } from '../../storage/kv/store.js';
+import type { KeyPart } from '../../storage/kv/key-codec.js';
+import type { Store } from '../../storage/kv/store.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import type { Page } from '../context/types.js';
+import { read } from '../store-access/read-rows.js';
+import type { Row, RowRef } from '../tables/table.js';
 import type { Paging } from './paging.js';
 import type { Wildcard } from './wildcard.js';
 
@@ -11,44 +13,49 @@ const scanLimit = 10_000;
 /** A page token contains the last name of its page. */
 export const namePosition = ['text'] as const;
 
-export type NameScan<T> = {
+export type NamePaging = Pick<Paging<typeof namePosition>, 'size' | 'position' | 'tokenAt'>;
+
+export type NameScan<K extends KeyPart[], R, T> = {
   readonly store: Pick<Store, 'read'>;
   readonly wildcard: Wildcard;
-  readonly paging: Pick<Paging<typeof namePosition>, 'size' | 'position' | 'tokenAt'>;
-  /** The keys of folded names that start with `prefix`, after the name `after` if given. */
-  readonly range: (prefix: string, after: string | undefined) => KeyRange;
-  /** Converts entries with matching names to items; undefined leaves one out. */
-  readonly show: (entries: readonly Entry[]) => Promise<readonly (T | undefined)[]>;
+  readonly paging: NamePaging;
+  /** The row of a folded name, which is the last part of its key. */
+  readonly at: (name: string) => RowRef<K, R>;
+  /** Converts rows with matching names to items; undefined leaves one out. */
+  readonly show: (rows: readonly Row<K, R>[]) => Promise<readonly (T | undefined)[]>;
 };
 
 /**
  * Returns a page of the items whose names match a wildcard, in the order of their names. A page can be
  * shorter than requested, or empty, and still have a next one.
  */
-export async function scanNames<T>(scan: NameScan<T>): Promise<Page<T>> {
-  const { store, wildcard, paging, range, show } = scan;
+export async function scanNames<K extends KeyPart[], R, T>(scan: NameScan<K, R, T>): Promise<Page<T>> {
+  const { store, wildcard, paging, at, show } = scan;
+  if (wildcard.nothing) return { items: [], nextPageToken: '' };
+  const [first, end] = [at(wildcard.prefix), at(`${wildcard.prefix}\u{10ffff}`)];
+  const range = first.table.between(first.parts, end.parts);
   let after = paging.position?.[0];
   const items: T[] = [];
   for (let scanned = 0; scanned < scanLimit;) {
     const limit = wildcard.prefixOnly ? paging.size - items.length + 1 : 1_000;
-    const [entries = []] = (await store.read([{ ...range(wildcard.prefix, after), limit }])).results;
-    const matching = entries.filter((entry) => wildcard.matches(nameOf(entry)));
+    const [rows] = await read(store, [range.after(after === undefined ? undefined : at(after)).first(limit)]);
+    const matching = rows.filter((row) => wildcard.matches(nameOf(row)));
     const shown = new Map((await show(matching)).map((item, i) => [matching[i], item]));
-    for (const entry of entries) {
-      const item = shown.get(entry);
+    for (const row of rows) {
+      const item = shown.get(row);
       if (item !== undefined) {
         if (items.length === paging.size) return { items, nextPageToken: paging.tokenAt([after ?? '']) };
         items.push(item);
       }
-      after = nameOf(entry);
+      after = nameOf(row);
     }
-    if (entries.length < limit) return { items, nextPageToken: '' };
-    scanned += entries.length;
+    if (rows.length < limit) return { items, nextPageToken: '' };
+    scanned += rows.length;
     await yieldToEventLoop();
   }
   return { items, nextPageToken: paging.tokenAt([after ?? '']) };
 }
 
-function nameOf({ key }: Entry): string {
-  return decodeKey(key).at(-1) as string;
+function nameOf({ parts }: { readonly parts: readonly KeyPart[] }): string {
+  return parts.at(-1) as string;
 }

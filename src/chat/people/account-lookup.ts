@@ -1,46 +1,16 @@
-import type { Check, Entry, Store } from '../../storage/kv/store.js';
+import type { Store } from '../../storage/kv/store.js';
 import type { Account, Profile } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
-import type { AccountRecord, ProfileRecord } from '../tables/tables.js';
+import { read, readRow } from '../store-access/read-rows.js';
+import type { AccountRecord } from '../tables/tables.js';
 import { tables } from '../tables/tables.js';
-import { readRecord } from '../store-access/optimistic.js';
-import type { Stored } from '../store-access/optimistic.js';
 import { transact } from '../store-access/transaction.js';
 import type { Transaction } from '../store-access/transaction.js';
+import type { RowOf } from '../tables/table.js';
 import { foldUsername } from './username.js';
 
-type Added = Pick<
-  AccountRecord,
-  | 'displayName'
-  | 'status'
-  | 'role'
-  | 'silenced'
-  | 'hidesPresence'
-  | 'hidesTyping'
-  | 'hidesReading'
-  | 'picture'
->;
-
-const added: Added = {
-  displayName: '',
-  status: '',
-  role: 'member',
-  silenced: false,
-  hidesPresence: false,
-  hidesTyping: false,
-  hidesReading: false,
-  picture: '',
-};
-
-/** Uses the version that programs before schema 3 can read, unless a newer field is in use. */
-export function encodeAccount(record: Omit<AccountRecord, keyof Added> & Partial<Added>): Uint8Array {
-  const whole = { ...added, ...record };
-  const names = Object.keys(added) as (keyof Added)[];
-  const isKnown =
-    (record.state === 'active' || record.state === 'deleting') &&
-    names.every((name) => whole[name] === added[name]);
-  return tables.account.encode(whole, isKnown ? 1 : 3);
-}
+export type AccountRow = RowOf<typeof tables.account>;
+export type ProfileRow = RowOf<typeof tables.profile>;
 
 /** The public data of an account. */
 export function accountView(record: AccountRecord): Account {
@@ -63,37 +33,43 @@ export function profileView(record: AccountRecord): Profile {
 }
 
 /** The account with this folded username, if it is active. */
-export async function findAccount(store: Store, folded: string): Promise<Stored<AccountRecord> | undefined> {
-  const account = await readRecord(store, tables.account.key(folded), tables.account);
+export async function findAccount(store: Store, folded: string): Promise<AccountRow | undefined> {
+  const account = await readRow(store, tables.account.at(folded));
   return account?.record.state === 'active' ? account : undefined;
 }
 
 /** The profile record of an account, if it is active. */
-export async function findProfile(
-  store: Store,
-  accountId: string,
-): Promise<Stored<ProfileRecord> | undefined> {
-  const [entries] = (await store.read([{ key: tables.profile.key(accountId) }])).results;
-  const entry = entries?.[0];
-  return entry && activeProfile(entry);
+export async function findProfile(store: Store, accountId: string): Promise<ProfileRow | undefined> {
+  return activeProfile(await readRow(store, tables.profile.at(accountId)));
 }
 
-/** The profile in an entry, unless its account is being deleted or disabled. */
-export function activeProfile({ value, revision }: Entry): Stored<ProfileRecord> | undefined {
-  const record = tables.profile.decode(value);
-  return record.state === 'active' ? { record, revision } : undefined;
+/** Undefined if the account is being deleted or disabled. */
+export function activeProfile(profile: ProfileRow | undefined): ProfileRow | undefined {
+  return profile?.record.state === 'active' ? profile : undefined;
+}
+
+/** The accounts with the usernames of these ids. Compare the ids: the name of a deleted account may belong to another one by now. */
+export async function readAccounts(
+  store: Pick<Store, 'read'>,
+  ids: readonly string[],
+): Promise<AccountRow[]> {
+  const profiles = await read(
+    store,
+    ids.map((id) => tables.profile.at(id)),
+  );
+  const names = profiles.flatMap((profile) => profile?.record.username ?? []);
+  const accounts = await read(
+    store,
+    names.map((name) => tables.account.at(foldUsername(name))),
+  );
+  return accounts.filter((account) => account !== undefined);
 }
 
 /** The caller's own profile record. Throws SESSION_ENDED when the account is gone. */
-export async function callerProfile(store: Store, accountId: string): Promise<Stored<ProfileRecord>> {
+export async function callerProfile(store: Store, accountId: string): Promise<ProfileRow> {
   const profile = await findProfile(store, accountId);
   if (!profile) throw new ChatError('SESSION_ENDED');
   return profile;
-}
-
-/** Makes a commit to the user's partition fail if the account was deleted or disabled in the meantime. */
-export function profileCheck(accountId: string, profile: Stored<ProfileRecord>): Check {
-  return { key: tables.profile.key(accountId), revision: profile.revision };
 }
 
 /**
@@ -115,7 +91,7 @@ export async function transactAs<T>(
 export async function callerAccount(
   store: Store,
   accountId: string,
-): Promise<{ folded: string; account: Stored<AccountRecord> }> {
+): Promise<{ folded: string; account: AccountRow }> {
   const profile = await callerProfile(store, accountId);
   const folded = foldUsername(profile.record.username);
   const account = await findAccount(store, folded);

@@ -1,6 +1,6 @@
 import { isBot } from '../../model/bots.js';
 import { foldName, nameMatcher } from '../../model/name-match.js';
-import type { Entry, Store } from '../../storage/kv/store.js';
+import type { Store } from '../../storage/kv/store.js';
 import type { Page, Profile } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
 import { scanNames } from '../paging/name-scan.js';
@@ -8,9 +8,9 @@ import { Paging } from '../paging/paging.js';
 import type { ScanLimiter } from '../paging/scan-limiter.js';
 import { parseWildcard } from '../paging/wildcard.js';
 import type { Wildcard } from '../paging/wildcard.js';
+import type { RowOf } from '../tables/table.js';
 import type { AccountRecord } from '../tables/tables.js';
 import { tables } from '../tables/tables.js';
-import { accountRange } from '../tables/key-ranges.js';
 import { profileView } from './account-lookup.js';
 import { botHomes } from './bot-homes.js';
 import type { PeopleRequest } from './profiles.js';
@@ -85,13 +85,8 @@ export class PeopleSearch {
     isFound: (record: AccountRecord) => boolean,
   ): Promise<Page<Profile>> {
     const [begun, after = ''] = paging.position ?? [];
-    const show = async (entries: readonly Entry[]) =>
-      Promise.resolve(
-        entries.map(({ value }) => {
-          const record = tables.account.decode(value);
-          return record.state === 'active' && isFound(record) ? profileView(record) : undefined;
-        }),
-      );
+    const shown = ({ record }: RowOf<typeof tables.account>) =>
+      record.state === 'active' && isFound(record) ? profileView(record) : undefined;
     return scanNames({
       store: this.store,
       wildcard,
@@ -100,8 +95,8 @@ export class PeopleSearch {
         position: begun === part ? [after] : undefined,
         tokenAt: ([name]) => paging.tokenAt([part, name]),
       },
-      range: accountRange,
-      show,
+      at: (name) => tables.account.at(name),
+      show: async (rows) => Promise.resolve(rows.map(shown)),
     });
   }
 }

@@ -2,12 +2,10 @@ import { LoadingCache } from '../concurrency/loading-cache.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { Caller, Privacy } from '../context/types.js';
 import type { AccountRecord } from '../tables/tables.js';
-import { tables } from '../tables/tables.js';
 import { optimistically } from '../store-access/optimistic.js';
-import { readAll } from '../store-access/read-all.js';
 import { requireSchema } from '../store-access/schema.js';
-import { callerAccount, encodeAccount } from './account-lookup.js';
-import { foldUsername } from './username.js';
+import { tryTransact } from '../store-access/transaction.js';
+import { callerAccount, readAccounts } from './account-lookup.js';
 
 /** `revision`: of the account's record. */
 type Known = { readonly privacy: Privacy; readonly revision: number };
@@ -35,7 +33,7 @@ export class PrivacyStore {
     const { store } = this.context;
     await requireSchema(store, 3);
     return optimistically(async () => {
-      const { folded, account } = await callerAccount(store, accountId);
+      const { account } = await callerAccount(store, accountId);
       const before = account.record;
       const record = {
         ...before,
@@ -43,11 +41,7 @@ export class PrivacyStore {
         hidesTyping: hideTyping ?? before.hidesTyping,
         hidesReading: hideReading ?? before.hidesReading,
       };
-      const key = tables.account.key(folded);
-      const result = await store.commit({
-        checks: [{ key, revision: account.revision }],
-        writes: [{ type: 'put', key, value: encodeAccount(record), erase: true }],
-      });
+      const result = await tryTransact(store, (tx) => tx.replace(account, record, { erase: true }));
       return result.ok ? this.note(record, result.revision) : undefined;
     });
   }
@@ -67,22 +61,9 @@ export class PrivacyStore {
   }
 
   private async read(ids: readonly string[]): Promise<ReadonlyMap<string, Known>> {
-    const { store } = this.context;
-    const profiles = await readAll(
-      store,
-      ids.map((id) => ({ key: tables.profile.key(id) })),
-    );
-    const names = profiles.flatMap(([entry]) => (entry ? [tables.profile.decode(entry.value).username] : []));
-    const accounts = await readAll(
-      store,
-      names.map((name) => ({ key: tables.account.key(foldUsername(name)) })),
-    );
+    const accounts = await readAccounts(this.context.store, ids);
     return new Map(
-      accounts.flatMap(([entry]) => {
-        if (!entry) return [];
-        const account = tables.account.decode(entry.value);
-        return [[account.id, { privacy: privacyOf(account), revision: entry.revision }]];
-      }),
+      accounts.map(({ record, revision }) => [record.id, { privacy: privacyOf(record), revision }]),
     );
   }
 

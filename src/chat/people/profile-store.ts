@@ -6,16 +6,13 @@ import type { Caller, Page, Profile } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
 import { maxPageSize } from '../paging/paging.js';
 import type { ScanLimiter } from '../paging/scan-limiter.js';
-import { tables } from '../tables/tables.js';
-import { applied, optimistically } from '../store-access/optimistic.js';
-import { readAll } from '../store-access/read-all.js';
 import { requireSchema } from '../store-access/schema.js';
-import { callerAccount, encodeAccount, profileView } from './account-lookup.js';
+import { transact } from '../store-access/transaction.js';
+import { callerAccount, profileView, readAccounts } from './account-lookup.js';
 import { PeopleSearch } from './people-search.js';
 import { cleanDisplayName, cleanStatus } from './profile-text.js';
 import type { PeopleRequest, Profiles } from './profiles.js';
 import { assertNotSilenced } from './restrictions.js';
-import { foldUsername } from './username.js';
 
 /** What a person changes of its profile. Missing fields stay. */
 export type ProfileChange = {
@@ -55,41 +52,25 @@ export class ProfileStore implements Profiles {
     };
     await requireSchema(store, 3);
     if (picture) await this.attachments.attachPicture({ accountId }, ownPicture(accountId), picture);
-    return optimistically(async () => {
-      const { folded, account } = await callerAccount(store, accountId);
+    return transact(store, async (tx) => {
+      const { account } = await callerAccount(store, accountId);
       const record = { ...account.record, ...wanted };
       const profile = profileView(record);
       const { displayName: name, status: words, picture: shown } = account.record;
       if (record.displayName === name && record.status === words && record.picture === shown) return profile;
-      const key = tables.account.key(folded);
-      const result = await store.commit({
-        reserve: !displayName && !status && !picture,
-        checks: [{ key, revision: account.revision }],
-        writes: [{ type: 'put', key, value: encodeAccount(record), erase: true }],
-      });
-      return applied(result) && profile;
+      tx.replace(account, record, { erase: true });
+      if (!displayName && !status && !picture) tx.useReserve();
+      return profile;
     });
   }
 
   async get(accountIds: readonly string[]): Promise<readonly Profile[]> {
     if (accountIds.length > maxPageSize) throw new ChatError('PROFILES_TOO_MANY');
-    const { store } = this.context;
-    const ids = [...new Set(accountIds)].filter(isId);
-    const rows = await readAll(
-      store,
-      ids.map((id) => ({ key: tables.profile.key(id) })),
-    );
-    const names = rows.flatMap(([entry]) => (entry ? [tables.profile.decode(entry.value).username] : []));
-    const accounts = await readAll(
-      store,
-      names.map((name) => ({ key: tables.account.key(foldUsername(name)) })),
-    );
-    // Compare ids: the name of a deleted account may belong to another one by now.
+    const accounts = await readAccounts(this.context.store, [...new Set(accountIds)].filter(isId));
     const found = new Map(
-      accounts.flatMap(([entry]) => {
-        const record = entry && tables.account.decode(entry.value);
-        return record && record.state !== 'deleting' ? [[record.id, profileView(record)] as const] : [];
-      }),
+      accounts
+        .filter(({ record }) => record.state !== 'deleting')
+        .map(({ record }) => [record.id, profileView(record)]),
     );
     return accountIds.map((accountId) => found.get(accountId) ?? deletedProfile(accountId));
   }

@@ -5,7 +5,8 @@ import type { Store } from '../../storage/kv/store.js';
 import { ChatError } from '../errors/chat-error.js';
 import { tables } from '../tables/tables.js';
 import type { TeamRecord } from '../tables/team-tables.js';
-import { readAll, readRange } from '../store-access/read-all.js';
+import { readAll } from '../store-access/read-all.js';
+import { readRows } from '../store-access/read-rows.js';
 import { foldUsername } from './username.js';
 
 type Reader = Pick<Store, 'read'>;
@@ -33,7 +34,7 @@ export async function readTeams(store: Reader, names: readonly string[]): Promis
 }
 
 export async function readAllTeams(store: Reader): Promise<readonly TeamRecord[]> {
-  return (await readRange(store, tables.team.range())).map(({ value }) => tables.team.decode(value));
+  return (await readRows(store, tables.team.range())).map(({ record }) => record);
 }
 
 /** The names of a person's teams. */
@@ -44,15 +45,14 @@ export async function teamsOf(store: Reader, accountId: string): Promise<readonl
 
 /** Leaves out deleted accounts, whose usernames may belong to others by now. */
 export async function toTeam(store: Reader, { name, members }: TeamRecord): Promise<Team> {
-  const rows = await readAll(
+  const rows = await read(
     store,
-    members.map(([accountId]) => ({ key: tables.profile.key(accountId) })),
+    members.map(([accountId]) => tables.profile.at(accountId)),
   );
   return {
     name,
     members: members.flatMap(([accountId, username, source], i) => {
-      const entry = rows[i]?.[0];
-      const state = entry && tables.profile.decode(entry.value).state;
+      const state = rows[i]?.record.state;
       if (!state || state === 'deleting') return [];
       return [{ accountId, username, synced: source !== '', disabled: state === 'disabled' }];
     }),
@@ -73,13 +73,12 @@ export async function teamInGroup(
   groupId: string,
 ): Promise<Record<'present' | 'absent' | 'banned', readonly TeamMember[]>> {
   const active = team.members.filter(({ disabled }) => !disabled);
-  const rows = await readAll(
+  const rows = await read(
     store,
-    active.map(({ username }) => ({ key: tables.member.key(groupId, foldUsername(username)) })),
+    active.map(({ username }) => tables.member.at(groupId, foldUsername(username))),
   );
   const states = active.map(({ accountId }, i) => {
-    const entry = rows[i]?.[0];
-    const member = entry && tables.member.decode(entry.value);
+    const member = rows[i]?.record;
     return member?.accountId === accountId ? member.state : undefined;
   });
   return {

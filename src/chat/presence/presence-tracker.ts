@@ -10,8 +10,8 @@ import type { Accesses } from '../membership/access.js';
 import { isBlocking } from '../membership/direct-heads.js';
 import { maxPageSize } from '../paging/paging.js';
 import type { PrivacyStore } from '../people/privacy-store.js';
+import { read } from '../store-access/read-rows.js';
 import { tables } from '../tables/tables.js';
-import { readAll } from '../store-access/read-all.js';
 import type { LiveShare, LiveSignals, Present, SignalEvent } from './live-signals.js';
 import { PresenceWatches } from './presence-watches.js';
 
@@ -258,10 +258,11 @@ export class PresenceTracker implements LiveSignals {
 
   /** Which of these people block this account. */
   private async blocking(accountId: string, people: readonly string[]): Promise<ReadonlySet<string>> {
-    if (people.length === 0) return new Set();
-    const requests = people.map((id) => ({ key: tables.block.key(id, accountId) }));
-    const rows = await readAll(this.context.store, requests);
-    return new Set(people.filter((_, i) => rows[i]?.[0] !== undefined));
+    const rows = await read(
+      this.context.store,
+      people.map((id) => tables.block.at(id, accountId)),
+    );
+    return new Set(people.filter((_, i) => rows[i]));
   }
 }
 

@@ -8,6 +8,7 @@ import {
 } from '../message-log/change-entries.js';
 import { oldestLogged } from '../message-log/change-log.js';
 import { decodeLogEnd, logEndRequests } from '../message-log/log-ends.js';
+import { read } from '../store-access/read-rows.js';
 import { tables } from '../tables/tables.js';
 import { mergeCommit } from './merge-commit.js';
 
@@ -19,15 +20,16 @@ export async function* changeMerges(store: Pick<Store, 'read'>, id: string): Asy
   const [about, head] = (await store.read(logEndRequests(id))).results;
   const last = decodeLogEnd(id, about?.[0], head?.[0])?.head.deletions ?? 0;
   const [first, end] = [changeBlockOf(oldestLogged(last)), changeBlockOf(last - unmerged)];
-  const expired = { start: tables.mergedChanges.key(id, 0), end: tables.mergedChanges.key(id, first) };
-  if (first > 0 && (await store.read([{ ...expired, limit: 1 }])).results[0]?.[0])
-    yield { reserve: true, checks: [], writes: [{ type: 'deleteRange', ...expired }] };
-  for (let block = first; block < end; block += 1) {
-    const range = {
-      start: tables.deletion.key(id, block * changeBlockSize),
-      end: tables.deletion.key(id, end * changeBlockSize),
+  const expired = tables.mergedChanges.between([id, 0], [id, first]);
+  if (first > 0 && (await read(store, [expired.first(1)]))[0].length > 0)
+    yield {
+      reserve: true,
+      checks: [],
+      writes: [{ type: 'deleteRange', start: expired.start, end: expired.end }],
     };
-    const [rows = []] = (await store.read([{ ...range, limit: changeBlockSize }])).results;
+  for (let block = first; block < end; block += 1) {
+    const range = tables.deletion.between([id, block * changeBlockSize], [id, end * changeBlockSize]);
+    const [rows] = await read(store, [range.first(changeBlockSize)]);
     const entries = rows.map(toChangeEntry);
     if (!entries[0]) return;
     const found = changeBlockOf(entries[0].number);

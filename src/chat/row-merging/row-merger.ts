@@ -9,8 +9,7 @@ import { conversationIds } from '../store-access/conversation-ids.js';
 import type { PackingOptions } from '../packs/packing-options.js';
 import { tables } from '../tables/tables.js';
 import { importUnfinished } from '../store-access/import-state.js';
-import { readAll } from '../store-access/read-all.js';
-import { readPages } from '../store-access/read-pages.js';
+import { read, readRowPages } from '../store-access/read-rows.js';
 import { firstSchemaWith, hasSchema } from '../store-access/schema.js';
 import { changeMerges } from './change-merges.js';
 import { positionMerges } from './position-merges.js';
@@ -86,11 +85,11 @@ export class RowMerger {
   private async *partitions(): AsyncGenerator<AsyncIterable<Commit>> {
     const { store } = this.context;
     for await (const id of conversationIds(store)) yield changeMerges(store, id);
-    for await (const { entries } of readPages(store, tables.account.range(), accountsPerRead)) {
-      const ids = entries.map(({ value }) => tables.account.decode(value).id);
-      const rows = await readAll(
+    for await (const accounts of readRowPages(store, tables.account.range(), accountsPerRead)) {
+      const ids = accounts.map(({ record }) => record.id);
+      const rows = await read(
         store,
-        ids.map((id) => ({ ...tables.position.range(id), limit: minPositions })),
+        ids.map((id) => tables.position.range(id).first(minPositions)),
       );
       for (const [i, id] of ids.entries())
         if (rows[i]?.length === minPositions) yield positionMerges(store, id);

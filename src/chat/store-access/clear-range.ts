@@ -1,5 +1,6 @@
 import { keyAfter } from '../../storage/kv/key-codec.js';
 import type { KeyRange, Store } from '../../storage/kv/store.js';
+import { deleteRows } from './transaction.js';
 
 /**
  * Deletes a range in commits of bounded size. Calls `requireGoing` before each; it stops the deletion by
@@ -12,7 +13,6 @@ export async function clearRange(store: Store, range: KeyRange, requireGoing?: (
     const last = entries?.at(-1);
     if (!last) return;
     // From the start of the range, because deleting a single row beside a packed message leaves a tombstone.
-    const writes = [{ type: 'deleteRange' as const, start: range.start, end: keyAfter(last.key) }];
-    await store.commit({ reserve: true, checks: [], writes });
+    await deleteRows(store, [{ start: range.start, end: keyAfter(last.key) }]);
   }
 }

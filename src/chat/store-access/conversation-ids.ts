@@ -1,4 +1,4 @@
-import { decodeKey } from '../../storage/kv/key-codec.js';
+import { encodeKey } from '../../storage/kv/key-codec.js';
 import type { Key, KeyRange, ReadOptions, Store } from '../../storage/kv/store.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import { partitions } from '../tables/partitions.js';
@@ -25,6 +25,12 @@ export function smallRanges(within: KeyRange): KeyRange[] {
   return bounds.slice(1).map((end, i) => ({ start: bounds[i] ?? end, end }));
 }
 
+/** All groups, and the few direct conversations whose ids also begin with 'g'. */
+export function groupRange(): KeyRange {
+  const { letter } = partitions.conversation;
+  return { start: encodeKey([letter, 'g']), end: encodeKey([letter, 'h']) };
+}
+
 /** The ids of the conversations that have any row in `within`, in no order. */
 export async function* conversationIds(
   store: Pick<Store, 'read'>,
@@ -37,8 +43,8 @@ export async function* conversationIds(
     const { results } = await store.read(ranges, options);
     for (const [i, range] of ranges.entries()) {
       const entry = results[i]?.[0];
-      if (!entry) continue;
-      const id = String(decodeKey(entry.key)[1]);
+      const id = entry && partitions.conversation.idOf(entry.key);
+      if (id === undefined) continue;
       left.push({ ...range, start: partitions.conversation.of(id).end });
       yield id;
     }

@@ -3,7 +3,7 @@ import type { ChatContext } from '../context/chat-context.js';
 import { ChatError } from '../errors/chat-error.js';
 import type { FeatureReason } from '../errors/chat-error.js';
 import { tables } from '../tables/tables.js';
-import { readRecord } from './optimistic.js';
+import { readRow } from './read-rows.js';
 
 /** Whether an import or a restore into this store has begun and not ended. The data is incomplete then. */
 export async function importUnfinished(store: Pick<Store, 'read'>): Promise<boolean> {
@@ -51,5 +51,5 @@ export function unfinished(): ChatError {
 }
 
 async function readMarker(store: Pick<Store, 'read'>) {
-  return readRecord(store, tables.importMarker.key(), tables.importMarker);
+  return readRow(store, tables.importMarker.at());
 }

@@ -4,8 +4,6 @@ import { ChatError } from '../errors/chat-error.js';
 import { tables } from '../tables/tables.js';
 import { readRewind } from './rewind.js';
 
-const key = tables.rewind.key();
-
 /** Keeps the rewind record in memory. It is written at most once, possibly by a restore into a running cluster. */
 export class RewindWatcher {
   private rewind: Rewind | undefined;
@@ -31,7 +29,7 @@ export class RewindWatcher {
   take(batch: ChangeBatch | undefined): void {
     if (!batch) this.start().catch(() => (this.isUnknown = true));
     for (const change of batch?.changes ?? []) {
-      if (change.type === 'put' && change.key.length === key.length && Buffer.compare(change.key, key) === 0)
+      if (change.type === 'put' && tables.rewind.has(change.key))
         this.rewind = tables.rewind.decode(change.value);
     }
   }

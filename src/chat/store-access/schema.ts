@@ -1,7 +1,7 @@
-import type { Store } from '../../storage/kv/store.js';
+import type { ReadOptions, Store } from '../../storage/kv/store.js';
 import { ChatError } from '../errors/chat-error.js';
 import { tables } from '../tables/tables.js';
-import { applied, optimistically, readRecord } from './optimistic.js';
+import { readRow } from './read-rows.js';
 
 /**
  * The newest schema that this program supports. The program reads data of all older schemas too. It writes
@@ -38,8 +38,8 @@ export const firstSchemaWith = {
 } as const;
 
 /** The schema of a store. A store without a schema record has schema 1. */
-export async function readSchema(store: Pick<Store, 'read'>): Promise<number> {
-  const stored = await readRecord(store, tables.schema.key(), tables.schema);
+export async function readSchema(store: Pick<Store, 'read'>, options?: ReadOptions): Promise<number> {
+  const stored = await readRow(store, tables.schema.at(), options);
   return stored?.record.version ?? 1;
 }
 
@@ -52,15 +52,23 @@ export async function requireGroups(store: Pick<Store, 'read'>): Promise<void> {
 }
 
 /** Throws UPGRADE_UNFINISHED while a program without this schema may be using the store. */
-export async function requireSchema(store: Pick<Store, 'read'>, wanted: number): Promise<void> {
-  if (!(await hasSchema(store, wanted))) throw new ChatError('UPGRADE_UNFINISHED');
+export async function requireSchema(
+  store: Pick<Store, 'read'>,
+  wanted: number,
+  options?: ReadOptions,
+): Promise<void> {
+  if (!(await hasSchema(store, wanted, options))) throw new ChatError('UPGRADE_UNFINISHED');
 }
 
 /** Whether all programs that may use the store know this schema. */
-export async function hasSchema(store: Pick<Store, 'read'>, wanted: number): Promise<boolean> {
+export async function hasSchema(
+  store: Pick<Store, 'read'>,
+  wanted: number,
+  options?: ReadOptions,
+): Promise<boolean> {
   const known = schemas.get(store) ?? 0;
   if (known >= wanted) return true;
-  const schema = await readSchema(store);
+  const schema = await readSchema(store, options);
   schemas.set(store, schema);
   return schema >= wanted;
 }
@@ -77,21 +85,4 @@ export async function requireKnownSchema(store: Pick<Store, 'read'>): Promise<vo
   throw new SchemaError(
     `the data was written by a newer Holdfast (schema ${schema}, this program supports ${newestSchema}): use the newer version`,
   );
-}
-
-/** Raises the store's schema to the newest. Call this only when no older program uses the store. */
-export async function raiseSchema(store: Store): Promise<void> {
-  await optimistically(async () => {
-    const stored = await readRecord(store, tables.schema.key(), tables.schema);
-    const schema = stored?.record.version ?? 1;
-    if (schema >= newestSchema) return true;
-    const value = tables.schema.encode({ version: newestSchema });
-    return applied(
-      await store.commit({
-        reserve: true,
-        checks: [{ key: tables.schema.key(), revision: stored?.revision ?? null }],
-        writes: [{ type: 'put', key: tables.schema.key(), value }],
-      }),
-    );
-  });
 }

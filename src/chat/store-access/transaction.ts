@@ -19,6 +19,8 @@ import { requestsOf, resultsOf, whole } from './read-rows.js';
 import type { Query, Results } from './read-rows.js';
 import { requireSchema } from './schema.js';
 
+type Committer = Pick<Store, 'read' | 'commit'>;
+
 type PutOptions = {
   /** Also erases the old record from the disk, as deletions do. */
   readonly erase?: boolean;
@@ -33,7 +35,7 @@ export class Transaction {
   private reserve = false;
   private schema = 1;
 
-  constructor(private readonly store: Store) {}
+  constructor(private readonly store: Committer) {}
 
   /**
    * The commit fails if one of the single rows changes, appears or disappears. Ranges are not checked: guard a list with
@@ -63,6 +65,12 @@ export class Transaction {
     this.writes.push({ type: 'put', ...place.with(record, version), ...(erase && { erase }) });
   }
 
+  /** `check` and `put` for a row that was read elsewhere. */
+  replace<K extends KeyPart[], T>(row: Row<K, T>, record: NoInfer<T>, options?: PutOptions): void {
+    this.check(row, row);
+    this.put(row, record, options);
+  }
+
   delete(rows: { readonly key: Key } | KeyRange): void {
     if ('key' in rows) this.writes.push({ type: 'delete', key: rows.key });
     else this.writes.push({ type: 'deleteRange', ...whole(rows) });
@@ -87,7 +95,7 @@ export class Transaction {
   async commit(options?: RequestOptions): Promise<CommitResult> {
     const { store, checks, writes, reserve, schema } = this;
     if (writes.length === 0) return { ok: true, revision: 0 };
-    if (schema > 1) await requireSchema(store, schema);
+    if (schema > 1) await requireSchema(store, schema, options);
     return store.commit({ checks, writes, ...(reserve && { reserve }) }, options);
   }
 }
@@ -96,7 +104,7 @@ export class Transaction {
  * Runs `work` and commits what it wrote. If a check fails, `work` runs again, so its other effects must be safe to
  * repeat. A commit of unknown outcome is never repeated. Throws UNKNOWN_OUTCOME, CONTENDED or UPGRADE_UNFINISHED.
  */
-export async function transact<T>(store: Store, work: (tx: Transaction) => T | Promise<T>): Promise<T> {
+export async function transact<T>(store: Committer, work: (tx: Transaction) => T | Promise<T>): Promise<T> {
   const { value } = await optimistically(async () => {
     const tx = new Transaction(store);
     const outcome = { value: await work(tx) };
@@ -107,7 +115,7 @@ export async function transact<T>(store: Store, work: (tx: Transaction) => T | P
 
 /** One attempt of `transact`, for work that is no longer wanted if a check fails, or that needs the commit's revision. */
 export async function tryTransact(
-  store: Store,
+  store: Committer,
   work: (tx: Transaction) => void | Promise<void>,
   options?: RequestOptions,
 ): Promise<CommitResult> {
@@ -131,7 +139,7 @@ export async function deleteIfUnchanged(
 
 /** Deletes rows of one partition without checks, in as many commits as it takes. It works in a full store. */
 export async function deleteRows(
-  store: Store,
+  store: Committer,
   rows: readonly ({ readonly key: Key } | KeyRange)[],
 ): Promise<void> {
   for (let at = 0; at < rows.length; at += limits.commitOperations) {

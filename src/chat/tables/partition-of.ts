@@ -1,17 +1,12 @@
-import { decodeKey } from '../../storage/kv/key-codec.js';
-import type { KeyPart } from '../../storage/kv/key-codec.js';
 import type { Change } from '../../storage/kv/store.js';
+import { partitions } from './partitions.js';
 
-/** The partition that a change belongs to. `rest`: the parts of the key after the id. */
-export type Partition = {
-  readonly type: 'user' | 'conversation';
-  readonly id: string;
-  readonly rest: readonly KeyPart[];
-};
+/** The partition that a change belongs to. */
+export type Partition = { readonly type: 'user' | 'conversation'; readonly id: string };
 
-export function partitionOf(change: Change): Partition | undefined {
-  const [partition, id, ...rest] = decodeKey(change.key);
-  if (typeof id !== 'string') return undefined;
-  if (partition === 'u') return { type: 'user', id, rest };
-  return partition === 'c' ? { type: 'conversation', id, rest } : undefined;
+export function partitionOf({ key }: Change): Partition | undefined {
+  const conversationId = partitions.conversation.idOf(key);
+  if (conversationId !== undefined) return { type: 'conversation', id: conversationId };
+  const accountId = partitions.user.idOf(key);
+  return accountId === undefined ? undefined : { type: 'user', id: accountId };
 }

@@ -1,6 +1,6 @@
 import { rangeOf } from '../../storage/kv/key-codec.js';
 import type { KeyPart } from '../../storage/kv/key-codec.js';
-import type { KeyRange } from '../../storage/kv/store.js';
+import type { Key, KeyRange } from '../../storage/kv/store.js';
 
 /**
  * The first two parts of a key are its partition, and every commit writes to one partition
@@ -16,6 +16,13 @@ export class PartitionKind {
   /** The rows of the partition with this id. */
   of(id: string): KeyRange {
     return rangeOf([this.letter, id]);
+  }
+
+  /** Undefined for a key of another kind. Decodes nothing else, because the feed asks this for every change. */
+  idOf(key: Key): string | undefined {
+    // A key begins with 02, the letter, 00, 02, the id, 00.
+    if (key[1] !== this.letter.charCodeAt(0) || key[2] !== 0x00 || key[3] !== 0x02) return undefined;
+    return (Buffer.isBuffer(key) ? key : Buffer.from(key)).toString('utf8', 4, key.indexOf(0, 4));
   }
 }
 
@@ -69,6 +76,7 @@ export const keyIn = {
   signIn: single(partitions.signIn, 'sign-in'),
   bots: single(partitions.bots, 'bots'),
   store: single(partitions.store),
+  acme: single(partitions.store, 'acme'),
 };
 
 /** For a table whose rows are each a partition of their own. */

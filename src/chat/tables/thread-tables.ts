@@ -4,6 +4,7 @@ import { keyIn } from './partitions.js';
 import { defineRecord, kinds } from './record.js';
 import type { MessageRecord } from './tables.js';
 import { defineTable } from './table.js';
+import type { RowRange } from './table.js';
 
 const { number, flag, listOf } = kinds;
 
@@ -122,3 +123,17 @@ export const threadTables = {
     export: 'custom',
   }),
 };
+
+/** Converts a turn to a number that is lower for later turns, and back. */
+export function latestFirst(turn: number): number {
+  return Number.MAX_SAFE_INTEGER - turn;
+}
+
+/** The activities of threads with after < turn <= upTo, latest first. */
+export function activitiesBetween(
+  groupId: string,
+  after: number,
+  upTo = Number.MAX_SAFE_INTEGER,
+): RowRange<[string, number], ActivityRecord> {
+  return threadTables.activity.between([groupId, latestFirst(upTo)], [groupId, latestFirst(after)]);
+}

@@ -4,8 +4,10 @@ import type { ChatContext } from '../context/chat-context.js';
 import { ChatError } from '../errors/chat-error.js';
 import type { TaskRecord } from '../tables/tables.js';
 import { tables } from '../tables/tables.js';
-import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
-import type { Stored } from '../store-access/optimistic.js';
+import { optimistically } from '../store-access/optimistic.js';
+import { readRow } from '../store-access/read-rows.js';
+import { tryTransact } from '../store-access/transaction.js';
+import type { RowOf } from '../tables/table.js';
 import { WorkReconciler } from './work-reconciler.js';
 import type { WorkReconcilerOptions } from './work-reconciler.js';
 
@@ -16,21 +18,19 @@ const passingCodes: ReadonlySet<string> = new Set(['UNAVAILABLE', 'UNKNOWN_OUTCO
 type Rest = Pick<TaskRecord, 'accountId' | 'keepName' | 'erase'>;
 export type NewTask = Omit<TaskRecord, keyof Rest> & Partial<Rest>;
 
-/** Uses the version that older programs can read, unless the task has a field that they don't know. */
-export function encodeTask({
+export function taskRecord({
   accountId = '',
   keepName = false,
   erase = false,
   ...task
-}: NewTask): Uint8Array {
-  const isKnown = accountId === '' && !keepName && !erase;
-  return tables.task.encode({ ...task, accountId, keepName, erase }, isKnown ? 1 : 2);
+}: NewTask): TaskRecord {
+  return { ...task, accountId, keepName, erase };
 }
 
 /** Knows the steps of each kind of task. */
 export interface TaskRunner {
   /** Carries out the task of an account or a group, and removes it. Safe if another node has completed it. */
-  run(id: string, task: Stored<TaskRecord>): Promise<void>;
+  run(id: string, task: RowOf<typeof tables.task>): Promise<void>;
   /** Interrupts running tasks between two steps. */
   stop(): void;
 }
@@ -67,18 +67,27 @@ export class UnfinishedTasks {
 
   /** Stores a task. `revision`: of the task that it replaces; null if there must be none. */
   async plan(accountId: string, record: NewTask, revision: number | null): Promise<CommitResult> {
-    const key = tables.task.key(accountId);
+    const place = tables.task.at(accountId);
     try {
-      return await this.context.store.commit({
-        reserve: true,
-        checks: [{ key, revision }],
-        writes: [{ type: 'put', key, value: encodeTask(record), erase: true }],
+      return await tryTransact(this.context.store, (tx) => {
+        tx.check(place, revision === null ? undefined : { revision });
+        tx.put(place, taskRecord(record), { erase: true });
+        tx.useReserve();
       });
     } catch (error) {
       // The task may have been stored.
       this.left.resumeSoon(accountId);
       throw error;
     }
+  }
+
+  /** Stores a task in place of any other, except for the deletion of an account. */
+  async replace(id: string, record: NewTask): Promise<void> {
+    await optimistically(async () => {
+      const task = await readRow(this.context.store, tables.task.at(id));
+      if (task?.record.kind === 'delete') return true;
+      return (await this.plan(id, record, task?.revision ?? null)).ok || undefined;
+    });
   }
 
   /**
@@ -101,18 +110,20 @@ export class UnfinishedTasks {
     folded: string,
     { keepName = false, erase = false }: Partial<Pick<TaskRecord, 'keepName' | 'erase'>> = {},
   ): Promise<void> {
-    await optimistically(async () => {
-      const task = await readRecord(this.context.store, tables.task.key(accountId), tables.task);
-      if (task?.record.kind === 'delete') return true;
-      const record = { kind: 'delete' as const, folded, keepSession: '', passwordHash: '', keepName, erase };
-      return applied(await this.plan(accountId, record, task?.revision ?? null));
+    await this.replace(accountId, {
+      kind: 'delete',
+      folded,
+      keepSession: '',
+      passwordHash: '',
+      keepName,
+      erase,
     });
     await this.carryOut(accountId, async () => this.resume(accountId));
   }
 
   /** Completes the account's task, if any, and returns its kind. */
   async resume(accountId: string): Promise<TaskRecord['kind'] | undefined> {
-    const task = await readRecord(this.context.store, tables.task.key(accountId), tables.task);
+    const task = await readRow(this.context.store, tables.task.at(accountId));
     if (!task) return undefined;
     await this.carryOut(accountId, async () => this.steps.run(accountId, task));
     return task.record.kind;
@@ -126,7 +137,7 @@ export class UnfinishedTasks {
     try {
       // Check again: another node may have completed the task, and sessions that began after that must not
       // end.
-      const now = await readRecord(this.context.store, tables.task.key(accountId), tables.task);
+      const now = await readRow(this.context.store, tables.task.at(accountId));
       if (now?.revision === revision) await this.steps.run(accountId, now);
     } catch (error) {
       const own =

@@ -1,9 +1,8 @@
 import { Job } from '../../platform/jobs/job.js';
-import { decodeKey } from '../../storage/kv/key-codec.js';
-import type { KeyRange } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { importUnfinished } from '../store-access/import-state.js';
-import { readRange } from '../store-access/read-all.js';
+import { readRows } from '../store-access/read-rows.js';
+import type { RowRange } from '../tables/table.js';
 
 export type WorkReconcilerOptions = {
   /** Milliseconds between searches for work that another node has left unfinished. */
@@ -16,8 +15,8 @@ export type WorkReconcilerOptions = {
 export type KindOfWork = {
   /** Begins the names of its jobs. */
   readonly name: string;
-  /** The records. The last part of a key is the name of the work. */
-  readonly range: KeyRange;
+  /** The records, by the name of the work. */
+  readonly range: RowRange<[name: string], unknown>;
   /** Completes work that a search has found. An error ends the search. */
   readonly complete: (name: string, revision: number) => Promise<void>;
   /** Completes work that has failed here. */
@@ -130,9 +129,9 @@ export class WorkReconciler {
   private async *all(): AsyncGenerator<{ readonly name: string; readonly revision: number }> {
     const { store } = this.context;
     if (await importUnfinished(store)) return;
-    for (const { key, revision } of await readRange(store, this.kind.range)) {
+    for (const { parts, revision } of await readRows(store, this.kind.range)) {
       if (this.closed) return;
-      yield { name: String(decodeKey(key).at(-1)), revision };
+      yield { name: parts[0], revision };
     }
   }
 }

@@ -23,9 +23,9 @@ export async function latestReplies(
     const { messages, beside } = await readMessages(
       reader.store,
       part.map((from) => ({ id, from })),
-      part.map((seq) => ({ key: tables.hidden.key(access.member.accountId, id, seq) })),
+      part.map((seq) => tables.hidden.at(access.member.accountId, id, seq)),
     );
-    stored.push(...messages.filter((_, i) => !beside[i]?.[0]).flat());
+    stored.push(...messages.filter((_, i) => !beside[i]).flat());
   }
   if (stored.some(({ revision }) => revision > access.headRevision)) reader.isDoubtful = true;
   const people = await accesses.membersIn(

@@ -9,7 +9,6 @@ import { readFollowers } from '../message-log/reply-rows.js';
 import { closedBetween } from '../tables/readable-ranges.js';
 import { noReplies, threadTables } from '../tables/thread-tables.js';
 import type { ThreadRecord } from '../tables/thread-tables.js';
-import type { Partition } from '../tables/partition-of.js';
 import { sharedThread } from './thread-reader.js';
 import type { ThreadReaders } from './thread-readers.js';
 import { readNews } from './thread-scans.js';
@@ -26,18 +25,20 @@ export type ThreadChange = {
 };
 
 /** Undefined if the change concerns no thread. Throws StoreError `CORRUPT`. */
-export function decodeThreadChange(change: Change, { type, id, rest }: Partition): ThreadChange | undefined {
-  const [kind, first, second] = rest;
-  if (type === 'conversation' && kind === 'tf')
-    return { type: 'thread', conversationId: id, root: Number(second), follower: Number(first) };
+export function decodeThreadChange(change: Change): ThreadChange | undefined {
+  const { key } = change;
+  if (threadTables.follow.has(key)) {
+    const [conversationId, follower, root] = threadTables.follow.partsOf(key);
+    return { type: 'thread', conversationId, root, follower };
+  }
   if (change.type === 'delete') return undefined;
-  if (type === 'user')
-    return kind === 'tp'
-      ? { type: 'thread', conversationId: String(first), root: Number(second) }
-      : undefined;
-  if (kind !== 't') return undefined;
-  const row = threadTables.thread.decode(change.value);
-  return { type: 'thread', conversationId: id, root: Number(first), row };
+  if (threadTables.position.has(key)) {
+    const [, conversationId, root] = threadTables.position.partsOf(key);
+    return { type: 'thread', conversationId, root };
+  }
+  if (!threadTables.thread.has(key)) return undefined;
+  const [conversationId, root] = threadTables.thread.partsOf(key);
+  return { type: 'thread', conversationId, root, row: threadTables.thread.decode(change.value) };
 }
 
 const nobody = membersIn(new Map());

@@ -83,9 +83,9 @@ export class ThreadList {
     const { messages, beside } = await readMessages(
       this.store,
       page.map(({ reader, thread }) => ({ id: reader.own.id, from: thread.root })),
-      marked.map(({ reader, thread }) => ({ key: tables.hidden.key(accountId, reader.own.id, thread.root) })),
+      marked.map(({ reader, thread }) => tables.hidden.at(accountId, reader.own.id, thread.root)),
     );
-    const hidden = new Set(marked.filter((_, i) => beside[i]?.[0]));
+    const hidden = new Set(marked.filter((_, i) => beside[i]));
     const byGroup = new Map<ThreadReader, number[]>();
     page.forEach(({ reader }, i) => byGroup.set(reader, [...(byGroup.get(reader) ?? []), i]));
     const shown: (ListedThread | undefined)[] = page.map(() => undefined);

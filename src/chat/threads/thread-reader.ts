@@ -1,7 +1,6 @@
 import { maxUnreadCount } from '../../model/limits.js';
 import type { Thread } from '../../model/threads.js';
-import { decodeKey } from '../../storage/kv/key-codec.js';
-import type { Entry, Store } from '../../storage/kv/store.js';
+import type { Store } from '../../storage/kv/store.js';
 import { IgnoredSenders } from '../blocking/ignored-senders.js';
 import type { Blocked } from '../blocking/ignored-senders.js';
 import type { GroupPeople } from '../membership/group-people.js';
@@ -9,15 +8,13 @@ import type { OwnGroup } from '../membership/own-groups.js';
 import type { MemberLookup } from '../message-log/member-lookup.js';
 import { repliesAmong, firstReplies, lastReplies } from '../message-log/reply-rows.js';
 import type { Reply, ReplySpan } from '../message-log/reply-rows.js';
-import { decodePositions, positionRequests } from '../message-log/thread-positions.js';
+import { decodePositions, positionQueries } from '../message-log/thread-positions.js';
+import { read, readRowPages, readRows } from '../store-access/read-rows.js';
 import { closedBetween, intersection, isReadable } from '../tables/readable-ranges.js';
+import type { RowOf } from '../tables/table.js';
 import { tables } from '../tables/tables.js';
-import { noReplies, tailLength, threadTables } from '../tables/thread-tables.js';
+import { noReplies, tailLength } from '../tables/thread-tables.js';
 import type { ThreadRecord } from '../tables/thread-tables.js';
-import { readAll, readRange } from '../store-access/read-all.js';
-import { readPages } from '../store-access/read-pages.js';
-import { hiddenRange, mentionRange } from '../tables/key-ranges.js';
-import { threadKeys } from '../tables/thread-keys.js';
 
 /** A thread with what is stored of it for one member. */
 export type OwnThread = {
@@ -71,31 +68,33 @@ export class ThreadReader {
   /** In the order of `roots`, without messages for which no thread was begun. */
   async read(roots: readonly number[]): Promise<OwnThread[]> {
     const { id, access } = this.own;
-    const results = await readAll(this.store, [
-      ...roots.flatMap((root) => [
-        { key: tables.thread.key(id, root) },
-        { key: tables.follow.key(id, access.self, root) },
-      ]),
-      ...positionRequests(access.member.accountId, id, roots),
+    const [threads, stored] = await read(this.store, [
+      roots.map((root) => [tables.thread.at(id, root), tables.follow.at(id, access.self, root)] as const),
+      positionQueries(access.member.accountId, id, roots),
     ]);
-    const positions = decodePositions(results.slice(2 * roots.length).flat());
+    const positions = decodePositions(stored);
     return roots.flatMap((root, i) => {
-      const row = results[2 * i]?.[0];
-      return row ? [this.decode(root, row, results[2 * i + 1]?.[0], positions.get(root))] : [];
+      const [row, follow] = threads[i] ?? [];
+      return row ? [this.decode(root, row, follow, positions.get(root))] : [];
     });
   }
 
   /** Without `row`: a message for which no thread was begun. */
-  decode(root: number, row?: Entry, follow?: Entry, position = 0): OwnThread {
+  decode(
+    root: number,
+    row?: RowOf<typeof tables.thread>,
+    follow?: RowOf<typeof tables.follow>,
+    position = 0,
+  ): OwnThread {
     const { entry, access } = this.own;
     if (row && row.revision > access.headRevision) this.isDoubtful = true;
-    const since = follow ? threadTables.follow.decode(follow.value).since : 0;
-    const read = this.planned?.root === root ? this.planned.readSeq : position;
+    const since = follow?.record.since ?? 0;
+    const reached = this.planned?.root === root ? this.planned.readSeq : position;
     return {
       root,
-      row: row ? threadTables.thread.decode(row.value) : noReplies,
+      row: row?.record ?? noReplies,
       following: follow !== undefined,
-      readSeq: Math.max(root, since, read, entry.answersRead, access.member.since),
+      readSeq: Math.max(root, since, reached, entry.answersRead, access.member.since),
     };
   }
 
@@ -162,12 +161,9 @@ export class ThreadReader {
   private async mentionsIn({ id, root, from, to }: ReplySpan, most: number): Promise<number> {
     const found = new Set<number>();
     for (const number of [this.own.access.self, 0]) {
-      for await (const { entries } of readPages(
-        this.store,
-        mentionRange(id, number, from, to),
-        maxUnreadCount,
-      )) {
-        const seqs = entries.map(({ key }) => Number(decodeKey(key)[4]));
+      const range = tables.mention.between([id, number, from], [id, number, to]);
+      for await (const rows of readRowPages(this.store, range, maxUnreadCount)) {
+        const seqs = rows.map(({ parts: [, , seq] }) => seq);
         const others = await this.fromOthers(await repliesAmong(this.store, id, root, seqs));
         await this.ignored?.look(others.map(({ sender }) => sender));
         for (const { seq, sender, mentions } of others) {
@@ -187,11 +183,12 @@ export class ThreadReader {
     const others = answers.filter(({ sender, imported }) => sender !== access.self && !imported);
     const [first, last] = [others[0], others.at(-1)];
     if (!first || !last || entry.lastHidden < first.seq) return others;
-    const marks = await readRange(
+    const { accountId } = access.member;
+    const marks = await readRows(
       this.store,
-      hiddenRange(access.member.accountId, id, first.seq, last.seq + 1),
+      tables.hidden.between([accountId, id, first.seq], [accountId, id, last.seq + 1]),
     );
-    const hidden = new Set(marks.map(({ key }) => decodeKey(key)[4]));
+    const hidden = new Set(marks.map(({ parts: [, , seq] }) => seq));
     return others.filter(({ seq }) => !hidden.has(seq));
   }
 
@@ -203,7 +200,7 @@ export class ThreadReader {
     let answers = 0;
     for (let i = bounds.length - 2; i >= 0; i -= 2) {
       const [from = 0, to = 0] = bounds.slice(i);
-      answers += await this.store.count(threadKeys.answers(id, root, from, to));
+      answers += await this.store.count(tables.answer.between([id, root, from], [id, root, to]));
       last.push(...(await lastReplies(this.store, { id, root, from, to }, tailLength - last.length)));
     }
     last.reverse();

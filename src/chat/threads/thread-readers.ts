@@ -10,6 +10,7 @@ import { noGroupEntry } from '../membership/group-entries.js';
 import type { GroupPeople } from '../membership/group-people.js';
 import { readOwnGroups } from '../membership/own-groups.js';
 import type { OwnGroup } from '../membership/own-groups.js';
+import { read } from '../store-access/read-rows.js';
 import { tables } from '../tables/tables.js';
 import { ThreadReader } from './thread-reader.js';
 
@@ -32,15 +33,12 @@ export class ThreadReaders {
   async open(caller: Caller, id: string, options?: AccessOptions): Promise<ThreadReader> {
     const { accountId } = caller;
     checkConversationId(id);
-    const requests = [{ key: tables.groupEntry.key(accountId, id) }, tables.block.range(accountId)];
-    const { access, results } = await this.accesses.read(caller, id, requests, options);
+    const queries = [tables.groupEntry.at(accountId, id), tables.block.range(accountId)] as const;
+    const { access, rows } = await this.accesses.read(caller, id, queries, options);
     if (access.kind !== 'group') throw new ChatError('NOT_A_GROUP');
-    if (access.isPreview)
-      return this.of({ id, access, entry: noGroupEntry, revision: 0 }, decodeBlocked(results[1]));
-    const entry = results[0]?.[0];
+    const entry = access.isPreview ? { record: noGroupEntry, revision: 0 } : rows[0];
     if (!entry) throw new ChatError('CONVERSATION_NOT_FOUND');
-    const own = { id, access, entry: tables.groupEntry.decode(entry.value), revision: entry.revision };
-    return this.of(own, decodeBlocked(results[1]));
+    return this.of({ id, access, entry: entry.record, revision: entry.revision }, decodeBlocked(rows[1]));
   }
 
   /** Calls `read`, and again if the caller has left and joined meanwhile. Throws like `open`. */
@@ -74,8 +72,7 @@ export class ThreadReaders {
     if (!isDoubtful) return true;
     const { accountId, since } = own.access.member;
     const options = { preview: own.access.isPreview };
-    const { results } = await this.store.read(await this.accesses.requests(accountId, own.id, options));
-    const access = this.accesses.decode(accountId, own.id, results, options);
+    const { access } = await this.accesses.find(accountId, own.id, [], options);
     // A preview also narrows when the group's history becomes private.
     if (options.preview && access?.readable.join() !== own.access.readable.join()) return false;
     return access?.kind === 'group' && access.member.since === since;

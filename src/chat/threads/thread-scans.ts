@@ -1,14 +1,11 @@
 import { maxUnreadCount } from '../../model/limits.js';
 import type { ThreadNews } from '../../model/threads.js';
-import { decodeKey, keyAfter } from '../../storage/kv/key-codec.js';
 import { limits } from '../../storage/kv/limits.js';
-import type { Entry, KeyRange } from '../../storage/kv/store.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
+import { read } from '../store-access/read-rows.js';
 import type { GroupEntryRecord } from '../tables/group-tables.js';
 import { tables } from '../tables/tables.js';
-import { threadTables } from '../tables/thread-tables.js';
-import { readAll } from '../store-access/read-all.js';
-import { threadKeys } from '../tables/thread-keys.js';
+import { activitiesBetween, latestFirst } from '../tables/thread-tables.js';
 import type { OwnThread, ThreadReader } from './thread-reader.js';
 
 // Finds threads of a group without reading all of them. An answer writes nothing for the thread's followers, however
@@ -25,16 +22,14 @@ export type Turns = { readonly after: number; readonly upTo?: number | undefined
 /** Yields all threads of the group, latest activity first. `first`: number of threads in the first part. */
 export async function* allThreads(reader: ThreadReader, { after, upTo }: Turns, first: number) {
   const { id, access } = reader.own;
-  let range = threadKeys.activities(id, after, upTo);
+  let range = activitiesBetween(id, after, upTo);
   for (let limit = first; ; limit = Math.min(4 * limit, limits.readEntries)) {
-    const [entries = []] = (await reader.store.read([{ ...range, limit }])).results;
+    const [entries] = await read(reader.store, [range.first(limit)]);
     // The member can read nothing of threads that have been quiet since before its first readable message.
-    const rows = entries
-      .map(({ value }) => threadTables.activity.decode(value))
-      .filter(({ seq }) => seq >= (access.readable[0] ?? 0));
+    const rows = entries.map(({ record }) => record).filter(({ seq }) => seq >= (access.readable[0] ?? 0));
     yield await reader.read(rows.map(({ root }) => root));
     if (rows.length < limit) return;
-    range = rest(range, entries);
+    range = range.after(entries.at(-1));
     await yieldToEventLoop();
   }
 }
@@ -48,48 +43,47 @@ export async function* followedThreads(reader: ThreadReader, { after, upTo }: Tu
   const { id, access } = own;
   const followed = new Set<number>();
   const told = new Set<number>();
-  const read = async (roots: readonly number[]) => {
+  const threadsOf = async (roots: readonly number[]) => {
     const fresh = roots.filter((root) => !told.has(root));
     for (const root of fresh) told.add(root);
     return (await reader.read(fresh))
       .filter(({ following, row }) => following && row.turn > after && row.turn <= (upTo ?? Infinity))
       .sort((a, b) => b.row.turn - a.row.turn);
   };
-  let [activities, follows] = [threadKeys.activities(id, after, upTo), threadKeys.follows(id, access.self)];
+  let [activities, follows] = [
+    activitiesBetween(id, after, upTo),
+    tables.follow.between([id, access.self, 0], [id, access.self, Number.MAX_SAFE_INTEGER]),
+  ];
   // Usually little has happened. The member's follows begin with the oldest threads, and can lie in any pack.
   if ((upTo ?? access.head.threadTurn) - after < firstRows) {
-    const [active = []] = (await store.read([{ ...activities, limit: firstRows }])).results;
+    const [active] = await read(store, [activities.first(firstRows)]);
     if (active.length < firstRows) {
-      const roots = active.map(({ value }) => threadTables.activity.decode(value).root);
-      yield await read(roots.length <= fewThreads ? roots : await amongFollowed(reader, roots));
+      const roots = active.map(({ record }) => record.root);
+      yield await threadsOf(roots.length <= fewThreads ? roots : await amongFollowed(reader, roots));
       return;
     }
   }
   let top: number | undefined;
   for (let limit = firstRows; ; limit = Math.min(4 * limit, limits.readEntries)) {
-    const { results } = await store.read([
-      { ...activities, limit },
-      { ...follows, limit },
-    ]);
-    const [active = [], mine = []] = results;
-    for (const { key } of mine) followed.add(Number(decodeKey(key)[4]));
+    const [active, mine] = await read(store, [activities.first(limit), follows.first(limit)]);
+    for (const { parts } of mine) followed.add(parts[2]);
     if (active.length === limit && mine.length < limit) {
-      yield await read([...followed]);
+      yield await threadsOf([...followed]);
       return;
     }
-    const roots = active.map(({ value }) => threadTables.activity.decode(value).root);
-    yield await read(
+    const roots = active.map(({ record }) => record.root);
+    yield await threadsOf(
       mine.length < limit ? roots.filter((root) => followed.has(root)) : await amongFollowed(reader, roots),
     );
     if (active.length < limit) break;
-    top ??= Number.MAX_SAFE_INTEGER - Number(decodeKey(active[0]?.key ?? activities.start)[3]);
-    [activities, follows] = [rest(activities, active), rest(follows, mine)];
+    top ??= latestFirst(active[0]?.parts[1] ?? 0);
+    [activities, follows] = [activities.after(active.at(-1)), follows.after(mine.at(-1))];
     await yieldToEventLoop();
   }
   if (top === undefined || upTo !== undefined) return;
   // Threads that were answered between the reads have moved to the top.
-  const [moved = []] = (await store.read([threadKeys.activities(id, top)])).results;
-  yield await read(moved.map(({ value }) => threadTables.activity.decode(value).root));
+  const [moved] = await read(store, [activitiesBetween(id, top)]);
+  yield await threadsOf(moved.map(({ record }) => record.root));
 }
 
 /**
@@ -144,12 +138,9 @@ export async function* withUnread(reader: ThreadReader) {
 }
 
 async function amongFollowed({ store, own }: ThreadReader, roots: readonly number[]): Promise<number[]> {
-  const requests = roots.map((root) => ({ key: tables.follow.key(own.id, own.access.self, root) }));
-  const rows = await readAll(store, requests);
-  return roots.filter((_, i) => rows[i]?.[0]);
-}
-
-function rest(range: KeyRange, read: readonly Entry[]): KeyRange {
-  const last = read.at(-1);
-  return last ? { ...range, start: keyAfter(last.key) } : range;
+  const rows = await read(
+    store,
+    roots.map((root) => tables.follow.at(own.id, own.access.self, root)),
+  );
+  return roots.filter((_, i) => rows[i]);
 }

@@ -7,20 +7,19 @@ import { afterCommit } from '../errors/after-commit.js';
 import { ChatError } from '../errors/chat-error.js';
 import { previewFor } from '../membership/access.js';
 import type { Accesses, AccessOptions } from '../membership/access.js';
-import { encodeGroupEntry } from '../membership/conversation-entries.js';
 import { readMessage } from '../message-log/message-log.js';
 import { firstReplies, lastReplies } from '../message-log/reply-rows.js';
-import { decodePositions, positionRequests } from '../message-log/thread-positions.js';
+import { decodePositions, positionQueries } from '../message-log/thread-positions.js';
 import type { MessageViews } from '../message-views/message-views.js';
 import { PageBuilder } from '../paging/page-builder.js';
 import { maxPageSize, Paging } from '../paging/paging.js';
-import { callerProfile, profileCheck } from '../people/account-lookup.js';
+import { callerProfile, transactAs } from '../people/account-lookup.js';
 import { assertNotSilenced } from '../people/restrictions.js';
 import type { Usernames, Writer } from '../people/usernames.js';
+import { read } from '../store-access/read-rows.js';
 import { isReadable, readableFrom, readableUpTo } from '../tables/readable-ranges.js';
 import { tables } from '../tables/tables.js';
-import { noReplies, threadTables } from '../tables/thread-tables.js';
-import { applied, optimistically } from '../store-access/optimistic.js';
+import { noReplies } from '../tables/thread-tables.js';
 import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import { ThreadList } from './thread-list.js';
@@ -98,28 +97,22 @@ export class ThreadStore implements Threads {
     const { conversationId: id, threadSeq, seq } = request;
     const { accountId } = caller;
     await this.requireThreads(id);
-    const root = await optimistically(async () => {
-      const profile = await callerProfile(store, accountId);
+    const root = await transactAs(store, accountId, async (tx) => {
       const reader = await readers.open(caller, id);
       const { own } = await this.find(reader, threadSeq);
       if (seq > reader.own.access.head.seq) throw new ChatError('MESSAGE_NOT_FOUND');
-      const key = tables.position.key(accountId, id, own.root);
-      const { results } = await store.read(positionRequests(accountId, id, [own.root]));
-      const before = decodePositions(results.flat()).get(own.root) ?? own.root;
+      const positions = await read(store, positionQueries(accountId, id, [own.root]));
+      const before = decodePositions(positions).get(own.root) ?? own.root;
       if (seq <= before || own.row === noReplies) return own.root;
-      // The entry is written too: its revision tells streams that catch up, and orders the member's devices.
-      const entry = tables.groupEntry.key(accountId, id);
       reader.planned = { root: own.root, readSeq: seq };
       const { check } = await readNews(reader);
-      const result = await store.commit({
-        reserve: true,
-        checks: [profileCheck(accountId, profile), { key: entry, revision: reader.own.revision }],
-        writes: [
-          { type: 'put', key, value: threadTables.position.encode({ readSeq: seq }) },
-          { type: 'put', key: entry, value: encodeGroupEntry({ ...reader.own.entry, ...check }) },
-        ],
-      });
-      return applied(result) && own.root;
+      tx.put(tables.position.at(accountId, id, own.root), { readSeq: seq });
+      // The entry is written too: its revision tells streams that catch up, and orders the member's devices.
+      const entry = tables.groupEntry.at(accountId, id);
+      tx.check(entry, reader.own);
+      tx.put(entry, { ...reader.own.entry, ...check });
+      tx.useReserve();
+      return own.root;
     });
     return afterCommit(async () => this.state(caller, id, root));
   }

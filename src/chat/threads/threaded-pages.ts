@@ -1,24 +1,23 @@
 import type { Thread } from '../../model/threads.js';
-import { decodeKey } from '../../storage/kv/key-codec.js';
 import { limits } from '../../storage/kv/limits.js';
-import type { Entry, Store } from '../../storage/kv/store.js';
+import type { Store } from '../../storage/kv/store.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import type { Caller, Message } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
 import { unlessUnreadable } from '../errors/unreadable-pack.js';
 import type { Accesses, AccessOptions } from '../membership/access.js';
-import { annotationRequests, decodeAnnotations } from '../message-log/annotations.js';
+import { accessIn } from '../membership/access.js';
+import { annotationQueries, decodeAnnotations } from '../message-log/annotations.js';
 import { readMessages } from '../message-log/message-log.js';
 import type { Stretch } from '../message-log/message-log.js';
 import { decodePositions, positionRanges } from '../message-log/thread-positions.js';
 import type { MessageViews } from '../message-views/message-views.js';
 import { PageBuilder } from '../paging/page-builder.js';
+import { read } from '../store-access/read-rows.js';
 import { isReadable, readableFrom, readableUpTo } from '../tables/readable-ranges.js';
 import { tables } from '../tables/tables.js';
 import { blockOf, firstOf, isAside, isAsideAt, noSenders, senderBlock } from '../tables/sender-blocks.js';
 import type { Senders } from '../tables/sender-blocks.js';
-import { hiddenRange } from '../tables/key-ranges.js';
-import { threadKeys } from '../tables/thread-keys.js';
 import type { OwnThread, ThreadReader } from './thread-reader.js';
 import type { ThreadReaders } from './thread-readers.js';
 
@@ -86,9 +85,9 @@ export class ThreadedPages {
         const from = forward ? block : Math.max(0, block + 1 - length);
         const to = forward ? Math.min(whole, block + length) : block + 1;
         // Reading ahead can reach a pack that the page does not need.
-        const read =
+        const found =
           (await unlessUnreadable(this.senders(id, from, to))) ?? (await this.senders(id, block, block + 1));
-        for (const [number, senders] of read) rows.set(number, senders);
+        for (const [number, senders] of found) rows.set(number, senders);
         length = Math.min(4 * length, limits.readEntries);
       }
       if (!isAsideAt(rows.get(block) ?? noSenders, seq - firstOf(block))) seqs.push(seq);
@@ -100,9 +99,8 @@ export class ThreadedPages {
   private async senders(id: string, from: number, to: number): Promise<ReadonlyMap<number, Senders>> {
     const rows = new Map<number, Senders>();
     for (let block = from; block < to; block += 1) rows.set(block, noSenders);
-    const range = { start: tables.senders.key(id, from), end: tables.senders.key(id, to) };
-    for (const { key, value } of (await this.store.read([range])).results[0] ?? [])
-      rows.set(Number(decodeKey(key)[3]), tables.senders.decode(value).senders);
+    const [stored] = await read(this.store, [tables.senders.between([id, from], [id, to])]);
+    for (const { parts, record } of stored) rows.set(parts[1], record.senders);
     return rows;
   }
 
@@ -112,31 +110,30 @@ export class ThreadedPages {
     const { accountId } = before.member;
     const [from, to] = [seqs[0] ?? 0, (seqs.at(-1) ?? 0) + 1];
     const options = { preview: before.isPreview };
-    const about = await this.accesses.requests(accountId, id, options);
-    const requests = annotationRequests(id, accountId, from, to);
+    const queries = annotationQueries(id, accountId, from, to);
     const { messages, beside } = await readMessages(this.store, stretchesOf(id, seqs), [
-      ...about,
-      hiddenRange(accountId, id, from, to),
-      threadKeys.threads(id, from, to),
-      threadKeys.follows(id, before.self, from, to),
-      ...positionRanges(accountId, id, from, to),
-      ...requests,
+      await this.accesses.queries(accountId, id, options),
+      tables.hidden.between([accountId, id, from], [accountId, id, to]),
+      tables.thread.between([id, from], [id, to]),
+      tables.follow.between([id, before.self, from], [id, before.self, to]),
+      positionRanges(accountId, id, from, to),
+      queries,
     ]);
-    const access = this.accesses.decode(accountId, id, beside, options);
+    const [about, marks, rows, follows, stored, changes] = beside;
+    const access = accessIn(accountId, id, about);
     if (!access) throw new ChatError('CONVERSATION_NOT_FOUND');
-    const [marks = [], rows = [], follows = [], positions = [], merged = [], ...changes] = beside.slice(
-      about.length,
-    );
-    const hidden = byNumber(marks, 4);
+    const hidden = new Set(marks.map(({ parts: [, , seq] }) => seq));
     const shown = messages
       .flat()
       .filter(({ seq, record }) => !hidden.has(seq) && !isAside(record) && isReadable(access.readable, seq));
-    const [followed, read] = [byNumber(follows, 4), decodePositions([...positions, ...merged])];
+    const followed = new Map(follows.map((follow) => [follow.parts[2], follow]));
+    const positions = decodePositions(stored);
     return {
-      messages: await this.views.show(access, shown, await decodeAnnotations(this.store, requests, changes)),
-      threads: [...byNumber(rows, 3)].map(([root, row]) =>
-        reader.decode(root, row, followed.get(root), read.get(root)),
-      ),
+      messages: await this.views.show(access, shown, await decodeAnnotations(this.store, queries, changes)),
+      threads: rows.map((row) => {
+        const [, root] = row.parts;
+        return reader.decode(root, row, followed.get(root), positions.get(root));
+      }),
     };
   }
 }
@@ -160,8 +157,4 @@ function stretchesOf(id: string, seqs: readonly number[]): Stretch[] {
     else runs.push({ from: seq, to: seq + 1 });
   }
   return runs.map(({ from, to }) => (to === from + 1 ? { id, from } : { id, from, to }));
-}
-
-function byNumber(entries: readonly Entry[], part: number): Map<number, Entry> {
-  return new Map(entries.map((entry) => [Number(decodeKey(entry.key)[part]), entry]));
 }

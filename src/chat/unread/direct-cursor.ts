@@ -1,13 +1,11 @@
-import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Store } from '../../storage/kv/store.js';
-import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import { othersUpTo } from '../membership/direct-records.js';
 import type { OwnDirect } from '../membership/own-directs.js';
 import { countedAfter } from '../membership/unread-marks.js';
 import { readMessage } from '../message-log/message-log.js';
+import { readRowPages } from '../store-access/read-rows.js';
 import type { EntryRecord } from '../tables/tables.js';
 import { tables } from '../tables/tables.js';
-import { hiddenRange } from '../tables/key-ranges.js';
 
 /** The fields of an entry for a read cursor at `seq`. Undefined if there is no such message. */
 export async function cursorAt(
@@ -36,13 +34,8 @@ export async function withCursorAtMark(store: Store, accountId: string, own: Own
 /** Number of messages from others after `seq` that the account has deleted for itself. */
 async function hiddenAfter(store: Store, accountId: string, id: string, seq: number): Promise<number> {
   let count = 0;
-  for (let from = seq + 1; ;) {
-    const range = hiddenRange(accountId, id, from, Number.MAX_SAFE_INTEGER);
-    const entries = (await store.read([range])).results[0] ?? [];
-    count += entries.filter((entry) => !tables.hidden.decode(entry.value).own).length;
-    const last = entries.at(-1);
-    if (!last || entries.length < 1_000) return count;
-    await yieldToEventLoop();
-    from = (decodeKey(last.key)[4] as number) + 1;
-  }
+  const range = tables.hidden.between([accountId, id, seq + 1], [accountId, id, Number.MAX_SAFE_INTEGER]);
+  for await (const rows of readRowPages(store, range, 1_000))
+    count += rows.filter(({ record }) => !record.own).length;
+  return count;
 }

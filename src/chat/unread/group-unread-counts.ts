@@ -1,7 +1,6 @@
 import { maxUnreadCount } from '../../model/limits.js';
-import { decodeKey, keyAfter } from '../../storage/kv/key-codec.js';
 import { limits } from '../../storage/kv/limits.js';
-import type { Entry, ReadRange, Store } from '../../storage/kv/store.js';
+import type { Store } from '../../storage/kv/store.js';
 import { IgnoredSenders } from '../blocking/ignored-senders.js';
 import type { Blocked } from '../blocking/ignored-senders.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
@@ -10,11 +9,11 @@ import type { GroupPeople } from '../membership/group-people.js';
 import type { OwnGroup } from '../membership/own-groups.js';
 import { countedAfter } from '../membership/unread-marks.js';
 import { mentionsMember } from '../message-log/mention-rows.js';
+import { read } from '../store-access/read-rows.js';
 import { tables } from '../tables/tables.js';
 import { blockOf, firstOf, isAsideAt, noSenders, senderAt, senderBlock } from '../tables/sender-blocks.js';
 import type { Senders } from '../tables/sender-blocks.js';
-import { readAll } from '../store-access/read-all.js';
-import { hiddenRange, mentionRange } from '../tables/key-ranges.js';
+import type { RowOf } from '../tables/table.js';
 
 /** Number of rows of senders in the first read. Each further read has eight times as many. */
 const firstRows = 4;
@@ -25,7 +24,11 @@ export type GroupCount = { readonly unread: number; readonly mentions: number };
 const nothing: GroupCount = { unread: 0, mentions: 0 };
 
 /** A range of marks to read: messages that the reader has deleted for itself, or messages that mention it. */
-type Marks = { readonly count: Count; readonly kind: 'hidden' | 'mentioned'; readonly range: ReadRange };
+type Marks = {
+  readonly count: Count;
+  readonly kind: 'hidden' | 'mentioned';
+  readonly range: ReturnType<typeof tables.hidden.range | typeof tables.mention.range>;
+};
 
 /** Counts the unread messages of one group for one reader. */
 class Count {
@@ -93,18 +96,16 @@ class Count {
   }
 
   /** The range of the next older rows to read. */
-  missing(rows: number): ReadRange {
+  missing(rows: number): ReturnType<typeof tables.senders.range> {
     const last = blockOf(this.counted - 1);
     const first = Math.max(blockOf(this.from), last - rows + 1);
     // Count a missing row as empty: the group is being deleted.
     for (let block = first; block <= last; block += 1) this.rows.set(block, noSenders);
-    return { start: tables.senders.key(this.own.id, first), end: tables.senders.key(this.own.id, last + 1) };
+    return tables.senders.between([this.own.id, first], [this.own.id, last + 1]);
   }
 
-  add(entries: readonly Entry[]): void {
-    for (const { key, value } of entries) {
-      this.rows.set(decodeKey(key)[3] as number, tables.senders.decode(value).senders);
-    }
+  add(rows: readonly (RowOf<typeof tables.senders> | undefined)[]): void {
+    for (const row of rows) if (row) this.rows.set(row.parts[1], row.record.senders);
   }
 }
 
@@ -178,8 +179,8 @@ export class GroupUnreadCounts {
       const block = blockOf(seq);
       const to = Math.min(block + firstRows, Math.floor(last / senderBlock));
       if (block < to) {
-        const range = { start: tables.senders.key(own.id, block), end: tables.senders.key(own.id, to) };
-        count.add((await this.store.read([range])).results[0] ?? []);
+        const [rows] = await read(this.store, [tables.senders.between([own.id, block], [own.id, to])]);
+        count.add(rows);
       }
       await count.lookAtSenders();
       const end = Math.min(last, firstOf(Math.max(to, block + 1)) - 1);
@@ -201,9 +202,12 @@ export class GroupUnreadCounts {
       const { id, entry, access } = count.own;
       const { from } = count;
       const to = access.head.seq + 1;
-      const hidden = entry.lastHidden < from ? [] : [hiddenRange(accountId, id, from, to)];
+      const hidden =
+        entry.lastHidden < from ? [] : [tables.hidden.between([accountId, id, from], [accountId, id, to])];
       const numbers = access.head.lastMention < from ? [] : [access.self, 0];
-      const mentioned = numbers.map((one) => ({ ...mentionRange(id, one, from, to), limit: maxUnreadCount }));
+      const mentioned = numbers.map((one) =>
+        tables.mention.between([id, one, from], [id, one, to]).first(maxUnreadCount),
+      );
       return [
         ...hidden.map((range) => ({ count, kind: 'hidden' as const, range })),
         ...mentioned.map((range) => ({ count, kind: 'mentioned' as const, range })),
@@ -218,30 +222,27 @@ export class GroupUnreadCounts {
 
   /** Reads marks, and returns the ranges that have further ones. */
   private async readOn(wanted: readonly Marks[]): Promise<Marks[]> {
-    const results = await readAll(
+    const results = await read(
       this.store,
       wanted.map(({ range }) => range),
     );
     return wanted.flatMap((marks, i) => {
-      const { count, kind, range } = marks;
-      const entries = results[i] ?? [];
-      for (const { key, value } of entries) {
-        const { self } = count.own.access;
-        const mention = kind === 'mentioned' && tables.mention.decode(value);
-        const seq = decodeKey(key)[4] as number;
-        if (!mention) count.hidden.add(seq);
+      const { count, range } = marks;
+      const rows = results[i] ?? [];
+      const { self } = count.own.access;
+      for (const { parts, record } of rows) {
+        if (!('sender' in record)) count.hidden.add(parts[2]);
         // Ignore the reader's own messages to everybody.
-        else if (mention.sender !== self && mentionsMember(mention, self))
-          count.mentioned.set(seq, mention.sender);
+        else if (record.sender !== self && mentionsMember(record, self))
+          count.mentioned.set(parts[2], record.sender);
       }
-      const last = entries.at(-1);
-      const full = entries.length === (range.limit ?? limits.readEntries);
-      return last && full ? [{ ...marks, range: { ...range, start: keyAfter(last.key) } }] : [];
+      const isFull = rows.length === (range.limit ?? limits.readEntries);
+      return isFull ? [{ ...marks, range: range.after(rows.at(-1)) }] : [];
     });
   }
 
   private async readRows(counts: readonly Count[], rows: number): Promise<void> {
-    const results = await readAll(
+    const results = await read(
       this.store,
       counts.map((count) => count.missing(rows)),
     );
@@ -255,14 +256,14 @@ export class GroupUnreadCounts {
     const wanted = counts.flatMap((count) =>
       [...new Set([...count.mentioned.keys()].map(blockOf))]
         .filter((block) => !count.rows.has(block))
-        .map((block) => ({ count, key: tables.senders.key(count.own.id, block) })),
+        .map((block) => ({ count, place: tables.senders.at(count.own.id, block) })),
     );
-    const results = await readAll(
+    const results = await read(
       this.store,
-      wanted.map(({ key }) => ({ key })),
+      wanted.map(({ place }) => place),
     );
     wanted.forEach(({ count }, i) => {
-      count.add(results[i] ?? []);
+      count.add([results[i]]);
     });
     await lookAtSenders(wanted.map(({ count }) => count));
   }

@@ -1,5 +1,5 @@
-import type { Entry, Store } from '../../storage/kv/store.js';
-import { decodeBlocked } from '../blocking/ignored-senders.js';
+import type { Store } from '../../storage/kv/store.js';
+import { readBlocked } from '../blocking/ignored-senders.js';
 import { checkConversationId } from '../context/ids.js';
 import type { Caller, Member, Readers, MessageRequest } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
@@ -7,14 +7,15 @@ import type { Access, Accesses, GroupAccess } from '../membership/access.js';
 import { isBlocking } from '../membership/direct-heads.js';
 import { memberPages } from '../membership/member-pages.js';
 import { receiptsFor } from '../membership/read-receipt-settings.js';
-import { decodePositions, positionRequests } from '../message-log/thread-positions.js';
+import { decodePositions, positionQueries } from '../message-log/thread-positions.js';
 import type { ScanLimiter } from '../paging/scan-limiter.js';
 import { foldUsername } from '../people/username.js';
+import { readRow } from '../store-access/read-rows.js';
 import type { MemberRecord } from '../tables/group-tables.js';
 import { isReadable } from '../tables/readable-ranges.js';
+import type { RowOf } from '../tables/table.js';
 import type { MessageRecord } from '../tables/tables.js';
 import { tables } from '../tables/tables.js';
-import { readAll } from '../store-access/read-all.js';
 
 /** Number of readers whose names are returned. */
 const named = 50;
@@ -40,13 +41,13 @@ export class ReadReceiptStore {
 
   async list(caller: Caller, { conversationId: id, seq }: MessageRequest): Promise<Readers> {
     checkConversationId(id);
-    const { access, results } = await this.accesses.read(caller, id, [
-      { key: tables.message.key(id, seq) },
-      { key: tables.group.key(id) },
+    const { access, rows } = await this.accesses.read(caller, id, [
+      tables.message.at(id, seq),
+      tables.group.at(id),
     ]);
-    const [[stored], [settings]] = [results[0] ?? [], results[1] ?? []];
+    const [stored, settings] = rows;
     if (!stored || !isReadable(access.readable, seq)) throw new ChatError('MESSAGE_NOT_FOUND');
-    const message = tables.message.decode(stored.value);
+    const message = stored.record;
     if (access.kind === 'direct') {
       const { readSeq, hidesOwn, other } = await this.other(caller, access);
       if (hidesOwn) return withheld;
@@ -54,7 +55,7 @@ export class ReadReceiptStore {
       return { ...nobody, readSeq, ...(isReader && other && { members: [other], count: 1 }) };
     }
     if (message.text === null || message.event !== '') return nobody;
-    const receipts = settings ? receiptsFor(tables.group.decode(settings.value), seq) : 'off';
+    const receipts = settings ? receiptsFor(settings.record, seq) : 'off';
     const isRequired = receipts === 'required';
     if (receipts === 'off' || (!isRequired && (await this.hides(access.member)))) return withheld;
     const find = async () => this.inGroup(access, { seq, record: message, isRequired });
@@ -66,9 +67,8 @@ export class ReadReceiptStore {
 
   /** How far the other person in a direct conversation has read, if the caller may know it; 0: unknown. */
   async position(caller: Caller, id: string): Promise<number> {
-    const { results } = await this.store.read(await this.accesses.requests(caller.accountId, id));
     // An entry can exist shortly before its conversation.
-    const access = this.accesses.decode(caller.accountId, id, results);
+    const { access } = await this.accesses.find(caller.accountId, id);
     return access?.kind === 'direct' ? (await this.other(caller, access)).readSeq : 0;
   }
 
@@ -78,26 +78,23 @@ export class ReadReceiptStore {
     if (at < 0 || info.memberDeleted[at]) return { readSeq: 0, hidesOwn: false };
     const names = [info.memberNames[self] ?? '', username];
     // Use one snapshot: a person who starts to hide what it reads, and then reads, must not be seen.
-    const { results } = await this.store.read([
-      { key: tables.entry.key(other, id) },
-      ...names.map((name) => ({ key: tables.account.key(foldUsername(name)) })),
+    const [entry, [own, others]] = await read(this.store, [
+      tables.entry.at(other, id),
+      names.map((name) => tables.account.at(foldUsername(name))),
     ]);
-    const [[entry] = [], own, others] = results;
     const hidesOwn = isHiding(own);
     // Hide the position during a block. After it, the messages sent meanwhile count as read, so that the
     // person who was blocked does not learn of it.
     const isShown = entry && !hidesOwn && !isHiding(others) && !head.readable.some(isBlocking);
     return {
-      readSeq: isShown ? tables.entry.decode(entry.value).readSeq : 0,
+      readSeq: isShown ? entry.record.readSeq : 0,
       hidesOwn,
       other: { accountId: other, username, deleted: false },
     };
   }
 
   private async hides({ username }: MemberRecord): Promise<boolean> {
-    return isHiding(
-      (await this.store.read([{ key: tables.account.key(foldUsername(username)) }])).results[0],
-    );
+    return isHiding(await readRow(this.store, tables.account.at(foldUsername(username))));
   }
 
   private async inGroup(
@@ -107,7 +104,7 @@ export class ReadReceiptStore {
     const { id, self } = access;
     const { seq, record, isRequired } = message;
     const { accountId } = access.member;
-    const blocked = decodeBlocked((await this.store.read([tables.block.range(accountId)])).results[0]);
+    const blocked = await readBlocked(this.store, accountId);
     const members: Member[] = [];
     let count = 0;
     for await (const found of memberPages(this.store, id)) {
@@ -137,21 +134,21 @@ export class ReadReceiptStore {
     seq: number,
     { thread, alsoToGroup }: MessageRecord,
   ): Promise<readonly MemberRecord[]> {
-    const entries = await readAll(
+    const entries = await read(
       this.store,
-      members.map(({ accountId }) => ({ key: tables.groupEntry.key(accountId, id) })),
+      members.map(({ accountId }) => tables.groupEntry.at(accountId, id)),
     );
-    const positions = await readAll(
+    const positions = await read(
       this.store,
-      thread === 0 ? [] : members.flatMap(({ accountId }) => positionRequests(accountId, id, [thread])),
+      thread === 0 ? [] : members.map(({ accountId }) => positionQueries(accountId, id, [thread])),
     );
     return members.filter((_, i) => {
-      const entry = entries[i]?.[0];
+      const entry = entries[i];
       if (!entry) return false;
-      const { readSeq, answersRead } = tables.groupEntry.decode(entry.value);
+      const { readSeq, answersRead } = entry.record;
       // An answer is read where it is shown.
       if ((thread === 0 || alsoToGroup ? readSeq : answersRead) >= seq) return true;
-      return (decodePositions(positions.slice(2 * i, 2 * i + 2).flat()).get(thread) ?? 0) >= seq;
+      return (decodePositions(positions[i] ?? [[], []]).get(thread) ?? 0) >= seq;
     });
   }
 
@@ -161,20 +158,23 @@ export class ReadReceiptStore {
     readers: readonly MemberRecord[],
     blocked: ReadonlySet<string>,
   ): Promise<readonly MemberRecord[]> {
-    const rows = await readAll(
+    const rows = await read(
       this.store,
-      readers.flatMap((reader) => [
-        { key: tables.account.key(foldUsername(reader.username)) },
-        { key: tables.block.key(reader.accountId, accountId) },
-      ]),
+      readers.map(
+        (reader) =>
+          [
+            tables.account.at(foldUsername(reader.username)),
+            tables.block.at(reader.accountId, accountId),
+          ] as const,
+      ),
     );
-    return readers.filter(
-      (reader, i) => !blocked.has(reader.accountId) && !isHiding(rows[2 * i]) && !rows[2 * i + 1]?.[0],
-    );
+    return readers.filter((reader, i) => {
+      const [account, block] = rows[i] ?? [];
+      return !blocked.has(reader.accountId) && !isHiding(account) && !block;
+    });
   }
 }
 
-function isHiding(account: readonly Entry[] | undefined): boolean {
-  const entry = account?.[0];
-  return entry === undefined || tables.account.decode(entry.value).hidesReading;
+function isHiding(account: RowOf<typeof tables.account> | undefined): boolean {
+  return account?.record.hidesReading ?? true;
 }

@@ -1,5 +1,4 @@
 import { reaches } from '../context/reach.js';
-import { decodeKey } from '../../storage/kv/key-codec.js';
 import { readBlocked } from '../blocking/ignored-senders.js';
 import type { Blocked } from '../blocking/ignored-senders.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
@@ -16,7 +15,6 @@ import { readMessage, readMessages } from '../message-log/message-log.js';
 import { toMessage } from '../message-log/to-message.js';
 import type { Paging } from '../paging/paging.js';
 import { isReadable, readableFrom } from '../tables/readable-ranges.js';
-import { hiddenRange } from '../tables/key-ranges.js';
 import type { OwnThread, ThreadReader } from '../threads/thread-reader.js';
 import { forGroups } from '../threads/thread-readers.js';
 import type { ThreadReaders } from '../threads/thread-readers.js';
@@ -167,14 +165,16 @@ export class UnreadList {
       const { messages, beside } = await readMessages(
         this.context.store,
         stretches,
-        stretches.map(({ id, from, to }) => hiddenRange(accountId, id, from, to)),
+        stretches.map(({ id, from, to }) =>
+          tables.hidden.between([accountId, id, from], [accountId, id, to]),
+        ),
       );
       const ownOnly: DirectSource[] = [];
       empty.forEach((source, i) => {
         const { id, own, others } = source;
         const info = own.state.info.record;
         const people = directMembers(info);
-        const hidden = new Set((beside[i] ?? []).map((entry) => decodeKey(entry.key)[4]));
+        const hidden = new Set((beside[i] ?? []).map(({ parts: [, , seq] }) => seq));
         for (const { seq, record } of messages[i] ?? []) {
           source.others = othersUpTo(seq, record, info, accountId);
           const message = toMessage(id, seq, record, people);

@@ -1,8 +1,9 @@
-import { decodeKey } from '../../storage/kv/key-codec.js';
 import { limits } from '../../storage/kv/limits.js';
-import type { Entry, Store, Write } from '../../storage/kv/store.js';
+import type { Key, Store } from '../../storage/kv/store.js';
+import { read } from '../store-access/read-rows.js';
+import { deleteRows } from '../store-access/transaction.js';
+import type { RowOf } from '../tables/table.js';
 import { tables } from '../tables/tables.js';
-import { readAll } from '../store-access/read-all.js';
 
 /** Number of reactions removed per commit. */
 const together = 200;
@@ -15,23 +16,19 @@ export async function deleteReactions(store: Store, id: string, seqs: readonly n
   // All messages share each read: with a round trip for each, a deletion between sites would outlast its call.
   for (let left = seqs; left.length > 0;) {
     const limit = Math.ceil(limits.readEntries / left.length);
-    const found = await readAll(
+    const found = await read(
       store,
-      left.map((seq) => ({ ...tables.reaction.range(id, seq), limit })),
+      left.map((seq) => tables.reaction.range(id, seq).first(limit)),
     );
     const rows = found.flat();
     for (let at = 0; at < rows.length; at += together) {
-      const writes = rows.slice(at, at + together).flatMap((row) => erasures(id, row));
-      await store.commit({ reserve: true, checks: [], writes });
+      await deleteRows(store, rows.slice(at, at + together).flatMap(withIndexRow));
     }
     left = left.filter((_, i) => found[i]?.length === limit);
   }
 }
 
-function erasures(id: string, { key }: Entry): readonly Write[] {
-  const [, , , seq, emoji, , accountId] = decodeKey(key);
-  return [
-    { type: 'delete', key },
-    { type: 'delete', key: tables.reacted.key(id, String(accountId), Number(seq), String(emoji)) },
-  ];
+function withIndexRow(reaction: RowOf<typeof tables.reaction>): readonly { readonly key: Key }[] {
+  const [id, seq, emoji, , accountId] = reaction.parts;
+  return [reaction, tables.reacted.at(id, accountId, seq, emoji)];
 }

@@ -4,12 +4,10 @@ import { packTables } from '../../chat/packs/pack-tables.js';
 import { isTeamReservation } from '../../chat/people/team-reservation.js';
 import type { AnyTable } from '../../chat/tables/table.js';
 import { tables } from '../../chat/tables/tables.js';
-import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Key } from '../../storage/kv/store.js';
 import type { BackupKind } from './backup-kind.js';
 import type { BackupCounts, BackupTrailer } from './backup-line.js';
 
-/** An entry of a backup. */
 /** The total in the last line that includes each table's rows. */
 const totals = new Map<AnyTable, keyof BackupCounts>([
   [tables.account, 'accounts'],
@@ -20,6 +18,7 @@ const totals = new Map<AnyTable, keyof BackupCounts>([
   [tables.session, 'sessions'],
 ]);
 
+/** An entry of a backup. */
 export type Tallied = { readonly key: Key; readonly value: Uint8Array; readonly kind: BackupKind };
 
 /** Computes the last line of a backup, which describes the lines before it. */
@@ -45,7 +44,7 @@ export class BackupTally {
   }
 
   private addPack({ key, value }: Tallied): void {
-    const id = String(decodeKey(key)[1]);
+    const [id] = packTables.pack.partsOf(key);
     const { last } = packTables.pack.decode(value);
     this.counts.messages += last - (id === this.packed.id ? this.packed.last : 0);
     this.packed = { id, last };

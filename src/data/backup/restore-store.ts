@@ -3,7 +3,6 @@ import { putMessage } from '../../chat/message-log/message-log.js';
 import { packTables } from '../../chat/packs/pack-tables.js';
 import { tables } from '../../chat/tables/tables.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
-import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Store } from '../../storage/kv/store.js';
 import { Commits } from '../store-io/commits.js';
 import { fillStore } from '../store-io/fill-store.js';
@@ -135,6 +134,5 @@ function asNew({ key, value, kind }: BackupEntry): Uint8Array {
   if (kind.table !== tables.message) return value;
   const record = tables.message.decode(value);
   if (record.appended === null) return value;
-  const [, conversationId, , seq] = decodeKey(key);
-  return putMessage(String(conversationId), Number(seq), { ...record, appended: 0 }).value;
+  return putMessage(...tables.message.partsOf(key), { ...record, appended: 0 }).value;
 }

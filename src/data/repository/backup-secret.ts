@@ -1,6 +1,7 @@
 import { createHmac, randomBytes } from 'node:crypto';
+import { readRow } from '../../chat/store-access/read-rows.js';
+import { tryTransact } from '../../chat/store-access/transaction.js';
 import { tables } from '../../chat/tables/tables.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
 import type { Store } from '../../storage/kv/store.js';
 
 /** Equal for equal data. Whoever lacks the store's secret cannot compute it to confirm a guess. */
@@ -10,10 +11,10 @@ const secretBytes = 32;
 
 /** Creates the store's secret for fingerprints, unless it has one. The secret decrypts nothing. */
 export async function provideBackupSecret(store: Pick<Store, 'read' | 'commit'>): Promise<void> {
-  const key = tables.backupSecret.key();
-  if (await readRecord(store, key, tables.backupSecret)) return;
-  const value = tables.backupSecret.encode({ secret: randomBytes(secretBytes) });
-  await store.commit({ checks: [{ key, revision: null }], writes: [{ type: 'put', key, value }] });
+  const place = tables.backupSecret.at();
+  await tryTransact(store, async (tx) => {
+    if (!(await tx.readRow(place))) tx.put(place, { secret: randomBytes(secretBytes) });
+  });
 }
 
 /**
@@ -24,7 +25,7 @@ export async function readFingerprinter(
   store: Pick<Store, 'read'>,
   recipients: readonly string[],
 ): Promise<Fingerprinter> {
-  const stored = await readRecord(store, tables.backupSecret.key(), tables.backupSecret);
+  const stored = await readRow(store, tables.backupSecret.at());
   const key = createHmac('sha256', stored?.record.secret ?? randomBytes(secretBytes))
     .update([...new Set(recipients)].sort().join(' '))
     .digest();

@@ -6,12 +6,11 @@ import { isDeepStrictEqual } from 'node:util';
 import { PackFiles } from '../../chat/packs/pack-files.js';
 import { chunksOf, packTables } from '../../chat/packs/pack-tables.js';
 import { sideRowsOf } from '../../chat/packs/side-index.js';
+import { readRow } from '../../chat/store-access/read-rows.js';
 import { tables } from '../../chat/tables/tables.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
 import { BlobError } from '../../storage/blobs/blob-store.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import { DiskBlobs } from '../../storage/blobs/disk-blobs.js';
-import { decodeKey } from '../../storage/kv/key-codec.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Entry, Store } from '../../storage/kv/store.js';
 import { LmdbStore } from '../../storage/lmdb/lmdb-store.js';
@@ -129,9 +128,9 @@ async function decodeSideRows(
   store: Pick<Store, 'read'>,
   contents: Pick<BlobStore, 'read'>,
 ): Promise<void> {
-  const [, id, , , number] = decodeKey(key);
-  const pack = await readRecord(store, packTables.pack.key(String(id), Number(number)), packTables.pack);
-  await sideRowsOf(new PackFiles(contents, true), String(id), value, pack?.record);
+  const [id, , number] = packTables.index.partsOf(key);
+  const pack = await readRow(store, packTables.pack.at(id, number));
+  await sideRowsOf(new PackFiles(contents, true), id, value, pack?.record);
 }
 
 function mismatch(what: string): RepositoryError {

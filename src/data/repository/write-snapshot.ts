@@ -3,7 +3,7 @@ import { isoTime } from '../../chat/context/iso-time.js';
 import { partitions } from '../../chat/tables/partitions.js';
 import { tables } from '../../chat/tables/tables.js';
 import { importUnfinished } from '../../chat/store-access/import-state.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
+import { readRow } from '../../chat/store-access/read-rows.js';
 import { readRewind } from '../../chat/store-access/rewind.js';
 import { readSchema } from '../../chat/store-access/schema.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
@@ -102,7 +102,7 @@ async function planRun(moment: Moment, { target, now, wait }: SnapshotOptions): 
       'an import or a restore into this data is unfinished: finish it first',
     );
   const { revision } = await reader.read([]);
-  const incarnation = await readRecord(reader, tables.incarnation.key(), tables.incarnation);
+  const incarnation = await readRow(reader, tables.incarnation.at());
   const series = seriesOf(incarnation?.record.id ?? '');
   const markers = (await listMarkers(target)).filter((marker) => marker.series === series);
   const earlier = inSeries((await listSnapshots(target)).snapshots, series);

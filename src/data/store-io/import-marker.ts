@@ -1,15 +1,17 @@
+import { readRow } from '../../chat/store-access/read-rows.js';
+import { tryTransact } from '../../chat/store-access/transaction.js';
+import type { Transaction } from '../../chat/store-access/transaction.js';
+import type { RowOf } from '../../chat/tables/table.js';
 import type { ImportRecord } from '../../chat/tables/tables.js';
 import { tables } from '../../chat/tables/tables.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
-import type { Stored } from '../../chat/store-access/optimistic.js';
 import { StoreError } from '../../storage/kv/store-error.js';
-import type { Store, Write } from '../../storage/kv/store.js';
+import type { Store } from '../../storage/kv/store.js';
 import { withRetries } from './retry.js';
 import type { Wait } from './retry.js';
 import { TransferError } from './transfer-error.js';
 
 const attempts = 20;
-const key = tables.importMarker.key();
+const place = tables.importMarker.at();
 
 export class TakenOverError extends TransferError {
   constructor() {
@@ -25,11 +27,11 @@ export class ImportMarker {
   private constructor(
     private readonly store: Store,
     private readonly wait: Wait,
-    private stored: Stored<ImportRecord> | undefined,
+    private stored: RowOf<typeof tables.importMarker> | undefined,
   ) {}
 
   static async read(store: Store, wait: Wait): Promise<ImportMarker> {
-    const stored = await withRetries(wait, () => readRecord(store, key, tables.importMarker));
+    const stored = await withRetries(wait, () => readRow(store, place));
     return new ImportMarker(store, wait, stored);
   }
 
@@ -42,12 +44,9 @@ export class ImportMarker {
    * since.
    */
   async put(record: ImportRecord | undefined): Promise<void> {
-    const write: Write = record
-      ? { type: 'put', key, value: tables.importMarker.encode(record) }
-      : { type: 'delete', key };
     for (let i = 0; i < attempts; i += 1) {
-      await this.tryPut(write);
-      const now = await withRetries(this.wait, () => readRecord(this.store, key, tables.importMarker));
+      await this.tryPut(record);
+      const now = await withRetries(this.wait, () => readRow(this.store, place));
       if (same(now?.record, record)) {
         this.stored = now;
         return;
@@ -58,10 +57,14 @@ export class ImportMarker {
   }
 
   /** Ignores the result. The caller reads the marker again to see whether this has worked. */
-  private async tryPut(write: Write): Promise<void> {
-    const checks = [{ key, revision: this.stored?.revision ?? null }];
+  private async tryPut(record: ImportRecord | undefined): Promise<void> {
+    const write = (tx: Transaction): void => {
+      tx.check(place, this.stored);
+      if (record) tx.put(place, record);
+      else tx.delete(place);
+    };
     try {
-      await withRetries(this.wait, () => this.store.commit({ checks, writes: [write] }));
+      await withRetries(this.wait, () => tryTransact(this.store, write));
     } catch (error) {
       if (!(error instanceof StoreError) || error.code !== 'UNKNOWN_OUTCOME') throw error;
       await this.wait(100);

@@ -14,7 +14,7 @@ import type { TcpPort } from '../network/tcp-port.js';
 import { readAuthorities } from '../network/tls-files.js';
 import type { ServerCertificates } from '../network/tls-server.js';
 import type { OwnAddresses } from '../peers/node-directory.js';
-import { noOrder } from './acme-records.js';
+import { noOrder } from './acme-tables.js';
 import { AcmeStore } from './acme-store.js';
 import { createChallengeServer } from './challenge-server.js';
 import { certifiableNodeName, nodeHost } from './node-name.js';

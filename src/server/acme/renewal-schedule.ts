@@ -1,7 +1,7 @@
 // When to order. The reasons for the numbers are in docs/development/decisions/acme.md.
 import type { Time } from '../../chat/context/types.js';
 import { backOffDelay } from '../../platform/retry/back-off.js';
-import type { OrderRecord } from './acme-records.js';
+import type { OrderRecord } from './acme-tables.js';
 
 export type Validity = { readonly from: Time; readonly until: Time };
 

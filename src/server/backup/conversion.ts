@@ -10,7 +10,7 @@ import type { Logger } from 'pino';
 import { partitions } from '../../chat/tables/partitions.js';
 import { tables } from '../../chat/tables/tables.js';
 import { requireInvitations } from '../../chat/service/service-settings.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
+import { readRow } from '../../chat/store-access/read-rows.js';
 import { readRewind } from '../../chat/store-access/rewind.js';
 import { checkDataLayout } from '../../cluster/etcd-supervisor/data-layout.js';
 import { checkBackup } from '../../data/backup/read-backup.js';
@@ -32,7 +32,7 @@ import { syncFolder } from '../../platform/folder/sync-folder.js';
 import type { Store } from '../../storage/kv/store.js';
 import { DataFolder, databaseIn } from '../../storage/lmdb/data-folder.js';
 import { LmdbMoment } from '../../storage/lmdb/lmdb-moment.js';
-import { acmeKeys } from '../acme/acme-records.js';
+import { acmeTables } from '../acme/acme-tables.js';
 import { fileReserve, filesFolder } from '../blobs/files-folder.js';
 import { withBlobs } from '../blobs/with-blobs.js';
 import type { Config } from '../config/config.js';
@@ -178,7 +178,7 @@ async function backUp(
     if (rows * etcdRowBytes > quota * usableQuota)
       throw new Error(`${rows} rows need more than "store_quota_bytes" allows (docs/admin/scale.md)`);
     const { s3 } = config.files;
-    const incarnation = s3 && (await readRecord(moment, tables.incarnation.key(), tables.incarnation));
+    const incarnation = s3 && (await readRow(moment, tables.incarnation.at()));
     if (incarnation)
       note(
         `The cluster gets a new folder in the bucket. Delete ${s3.prefix}${incarnation.record.id}/ there when you delete ${archiveName}.`,
@@ -231,8 +231,8 @@ async function copyOwnRecords(folder: string, store: Store): Promise<void> {
       { key: tables.linkSecret.key() },
       tables.signingKey.range(),
       { key: signInTables.sealSecret.key() },
-      acmeKeys.accounts(),
-      acmeKeys.certificates(),
+      acmeTables.account.range(),
+      acmeTables.certificate.range(),
     ]);
     for (const { key, value } of results.flat())
       await new IdempotentWriter(store, wait).create([{ key, value }]);

@@ -1,6 +1,6 @@
 import { tables } from '../../chat/tables/tables.js';
 import { saysUnfinished } from '../../chat/store-access/import-state.js';
-import { storedRecord } from '../../chat/store-access/optimistic.js';
+import { readSnapshot } from '../../chat/store-access/read-rows.js';
 import type { Rewind } from '../../model/rewind.js';
 import type { ReadOptions, Revision, Store } from '../../storage/kv/store.js';
 
@@ -17,18 +17,14 @@ export type DataStatus = {
 };
 
 export async function readDataState(store: Pick<Store, 'read'>, options?: ReadOptions): Promise<DataStatus> {
-  const requests = [
-    { key: tables.importMarker.key() },
-    { ...tables.account.range(), limit: 1 },
-    { key: tables.rewind.key() },
-  ];
-  const { results, revision } = await store.read(requests, options);
-  const [marker, account, rewind] = results.map(([entry]) => entry);
+  const queries = [tables.importMarker.at(), tables.account.range().first(1), tables.rewind.at()] as const;
+  const { rows, revision } = await readSnapshot(store, queries, options);
+  const [marker, [account], rewind] = rows;
   const settled = (marker ?? account) ? 'whole' : 'empty';
   return {
     state: saysUnfinished(marker) ? 'partial' : settled,
     revision,
     markerRevision: marker?.revision ?? 0,
-    rewind: storedRecord(rewind, tables.rewind)?.record,
+    rewind: rewind?.record,
   };
 }

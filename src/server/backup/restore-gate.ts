@@ -2,7 +2,6 @@ import { readImport } from '../../chat/packs/packable-import.js';
 import { tables } from '../../chat/tables/tables.js';
 import { saysUnfinished } from '../../chat/store-access/import-state.js';
 import type { Rewind } from '../../model/rewind.js';
-import { isWithin } from '../../storage/kv/key-codec.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type {
   ChangeBatch,
@@ -18,9 +17,6 @@ import type {
 } from '../../storage/kv/store.js';
 import { readDataState } from './data-state.js';
 import type { DataState } from './data-state.js';
-
-const markerKey = Buffer.from(tables.importMarker.key());
-const accounts = tables.account.range();
 
 /**
  * The store of a node that serves an empty cluster, into which a restore or an import can begin at any time. Reads of
@@ -94,7 +90,7 @@ export class RestoreGate implements Store {
     this.rewind ??= rewind;
     this.note(state, revision);
     // A caller that reads the marker has its own response to it.
-    if (requests.some((request) => 'key' in request && markerKey.equals(request.key))) return snapshot;
+    if (requests.some((request) => 'key' in request && tables.importMarker.has(request.key))) return snapshot;
     if (state === 'partial' || markerRevision > snapshot.revision)
       throw new StoreError('UNAVAILABLE', 'a restore or an import has not finished');
     return snapshot;
@@ -104,10 +100,10 @@ export class RestoreGate implements Store {
     for (const change of changes) {
       const { key } = change;
       if (change.type === 'delete') {
-        if (markerKey.equals(key)) this.note('empty', revision);
-      } else if (markerKey.equals(key)) {
+        if (tables.importMarker.has(key)) this.note('empty', revision);
+      } else if (tables.importMarker.has(key)) {
         this.note(saysUnfinished({ ...change, revision }) ? 'partial' : 'whole', revision);
-      } else if (isWithin(key, accounts)) {
+      } else if (tables.account.has(key)) {
         this.hasHadAccount = true;
       }
     }

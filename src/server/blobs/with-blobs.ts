@@ -1,6 +1,6 @@
 import { join } from 'node:path';
+import { readRow } from '../../chat/store-access/read-rows.js';
 import { tables } from '../../chat/tables/tables.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
 import { giveToOwner } from '../../platform/folder/give-to-owner.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import { DiskBlobs } from '../../storage/blobs/disk-blobs.js';
@@ -22,7 +22,7 @@ export async function withBlobs<Result>(
   const folder = cluster ? join(serverData, cluster.nodeId) : serverData;
   const disk = await DiskBlobs.open(join(folder, filesFolder), { beside: true });
   try {
-    const stored = s3 && (await readRecord(store, tables.incarnation.key(), tables.incarnation));
+    const stored = s3 && (await readRow(store, tables.incarnation.at()));
     // Without a name, the store is new, and the bucket has nothing of it.
     if (!stored) return await use(disk);
     const { besideBucket } = await import('./open-bucket.js');

@@ -1,12 +1,12 @@
 import { randomBytes } from 'node:crypto';
+import { readRow } from '../../chat/store-access/read-rows.js';
 import { tables } from '../../chat/tables/tables.js';
 import { TokenCipher } from '../../features/single-sign-on/oidc/token-cipher.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
 import { MomentReader } from '../../data/store-io/moment-reader.js';
 import { signInTables } from '../../features/single-sign-on/tables.js';
 import type { Moment } from '../../storage/kv/moment.js';
 import type { Key, Store } from '../../storage/kv/store.js';
-import { acmeKeys } from '../acme/acme-records.js';
+import { acmeTables } from '../acme/acme-tables.js';
 import { wait } from '../backup/export-import.js';
 
 /**
@@ -18,10 +18,10 @@ export async function carryOver(old: Moment, store: Store, incarnation: string):
     store.commit({ reserve: true, checks: [], writes: [{ type: 'put', key, value }] });
   const reader = new MomentReader(old, wait, 100);
   await put(tables.incarnation.key(), tables.incarnation.encode({ id: incarnation }));
-  for await (const { key, value } of reader.entries(acmeKeys.certificates())) await put(key, value);
+  for await (const { key, value } of reader.entries(acmeTables.certificate.range())) await put(key, value);
 
   // A login through a provider ends once its refresh token cannot be read.
-  const secret = await readRecord(old, signInTables.sealSecret.key(), signInTables.sealSecret);
+  const secret = await readRow(old, signInTables.sealSecret.at());
   if (!secret) return;
   const context = { store, random: randomBytes };
   const [oldCipher, cipher] = [new TokenCipher(context, secret.record.secret), new TokenCipher(context)];

@@ -2,15 +2,13 @@ import { conversationIds } from '../../chat/store-access/conversation-ids.js';
 import { firstIn, messageSeries } from '../../chat/packs/pack-keys.js';
 import { chunksOf, packTables, sizeOf } from '../../chat/packs/pack-tables.js';
 import type { PackRecord } from '../../chat/packs/pack-tables.js';
+import { readRow } from '../../chat/store-access/read-rows.js';
 import { partitions } from '../../chat/tables/partitions.js';
 import { tables } from '../../chat/tables/tables.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
-import { kindOf } from '../../data/backup/backup-kind.js';
 import { MomentReader } from '../../data/store-io/moment-reader.js';
 import { putCopy } from '../../storage/blobs/blob-store.js';
 import type { BlobStore, Chunk } from '../../storage/blobs/blob-store.js';
 import { isMissing } from '../../storage/blobs/s3/places.js';
-import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Moment } from '../../storage/kv/moment.js';
 import { wait } from '../backup/export-import.js';
 import type { Data, LostPack } from './lost-packs.js';
@@ -80,7 +78,7 @@ async function* packsOf(moment: Moment): AsyncGenerator<LostPack & { readonly pa
       const pack = packTables.pack.decode(value);
       yield {
         conversationId,
-        first: firstIn(messageSeries, Number(decodeKey(key)[3])),
+        first: firstIn(messageSeries, packTables.pack.partsOf(key)[1]),
         last: pack.last,
         pack,
       };
@@ -91,7 +89,7 @@ async function* packsOf(moment: Moment): AsyncGenerator<LostPack & { readonly pa
 async function visitUploads(moment: Moment, visit: (chunk: Chunk) => Promise<void>): Promise<MissingFile[]> {
   const ids = new Set<string>();
   for await (const { entries } of new MomentReader(moment, wait, pageSize).pages(partitions.file.all())) {
-    const chunks = entries.filter(({ key }) => kindOf(key)?.table === tables.piece);
+    const chunks = entries.filter(({ key }) => tables.piece.has(key));
     while (chunks.length > 0) {
       const some = chunks.splice(0, concurrency);
       const outcomes = await Promise.allSettled(
@@ -101,23 +99,23 @@ async function visitUploads(moment: Moment, visit: (chunk: Chunk) => Promise<voi
         const outcome = outcomes[i];
         if (outcome?.status !== 'rejected') continue;
         if (!isMissing(outcome.reason)) throw outcome.reason;
-        ids.add(String(decodeKey(key)[1]));
+        ids.add(tables.piece.partsOf(key)[0]);
       }
     }
   }
   const files: MissingFile[] = [];
   for (const id of ids) {
-    const file = (await readRecord(moment, tables.file.key(id), tables.file))?.record;
+    const file = (await readRow(moment, tables.file.at(id)))?.record;
     if (!file) continue;
-    const owner = await readRecord(moment, tables.profile.key(file.ownerId), tables.profile);
+    const owner = await readRow(moment, tables.profile.at(file.ownerId));
     files.push({ id, name: file.name, owner: owner?.record.username ?? '', size: file.size });
   }
   return files;
 }
 
 export async function conversationName(moment: Moment, id: string): Promise<string> {
-  const group = (await readRecord(moment, tables.group.key(id), tables.group))?.record;
+  const group = (await readRow(moment, tables.group.at(id)))?.record;
   if (group) return group.handle === '' ? group.title : `#${group.handle}`;
-  const names = (await readRecord(moment, tables.info.key(id), tables.info))?.record.memberNames;
+  const names = (await readRow(moment, tables.info.at(id)))?.record.memberNames;
   return names?.map((name) => name || 'a deleted account').join(' and ') ?? id;
 }

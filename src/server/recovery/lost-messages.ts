@@ -11,7 +11,7 @@ import type { AttachedFile } from '../../chat/tables/attached-file.js';
 import type { PersonRecord } from '../../chat/tables/group-tables.js';
 import { tables } from '../../chat/tables/tables.js';
 import { conversationIds } from '../../chat/store-access/conversation-ids.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
+import { readRow } from '../../chat/store-access/read-rows.js';
 import { MomentReader } from '../../data/store-io/moment-reader.js';
 import { wait } from '../backup/export-import.js';
 import { conversationName } from './inventory.js';
@@ -133,10 +133,10 @@ class Log {
   private async readPerson(number: number): Promise<PersonRecord> {
     const { reader, id } = this;
     if (isGroupId(id)) {
-      const stored = await readRecord(reader, tables.person.key(id, number), tables.person);
+      const stored = await readRow(reader, tables.person.at(id, number));
       return stored?.record ?? { accountId: '', username: '' };
     }
-    const info = (await readRecord(reader, tables.info.key(id), tables.info))?.record;
+    const info = (await readRow(reader, tables.info.at(id)))?.record;
     return { accountId: info?.memberIds[number] ?? '', username: info?.memberNames[number] ?? '' };
   }
 }

@@ -12,16 +12,14 @@ import { packFileOf, packTables } from '../../chat/packs/pack-tables.js';
 import { PackedReader } from '../../chat/packs/packed-reader.js';
 import { withoutFile } from '../../chat/packs/side-index.js';
 import { latin1 } from '../../chat/packs/side-keys.js';
+import { readRow, readRows } from '../../chat/store-access/read-rows.js';
 import type { MessageRecord } from '../../chat/tables/tables.js';
 import { tables } from '../../chat/tables/tables.js';
 import { noSenders, senderBlock, withAside, withSender } from '../../chat/tables/sender-blocks.js';
-import { messageRange } from '../../chat/tables/key-ranges.js';
-import { threadKeys } from '../../chat/tables/thread-keys.js';
 import { inOrder } from '../../data/store-io/in-order.js';
 import { MomentReader } from '../../data/store-io/moment-reader.js';
 import { hashOf, inBlocks } from '../../storage/blobs/blob-store.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
-import { decodeKey, rangeOf } from '../../storage/kv/key-codec.js';
 import type { Moment } from '../../storage/kv/moment.js';
 import type { Entry } from '../../storage/kv/store.js';
 import { wait } from '../backup/export-import.js';
@@ -61,9 +59,11 @@ export async function replaceLostPacks(data: Data, lost: readonly LostPack[]): P
     },
   };
   for (const { conversationId, first } of lost) {
-    const key = packTables.index.key(conversationId, 'seq', packOf(messageSeries, first));
-    const [[index] = []] = (await data.moment.read([{ key }])).results;
-    if (index) rows.set(latin1(key), withoutFile(index.value));
+    const index = await readRow(
+      data.moment,
+      packTables.index.at(conversationId, 'seq', packOf(messageSeries, first)),
+    );
+    if (index) rows.set(latin1(index.key), withoutFile(index.value));
   }
   let traces: Traces = new Map();
   for (const [i, pack] of lost.entries()) {
@@ -93,7 +93,8 @@ async function placeholders(
   for (const other of lost) if (other.conversationId === id && other.first === end) end = other.last + 1;
   // Messages that have changed since they were packed are still in the store.
   const known: StoredMessage[] = [];
-  for await (const entry of store.entries(messageRange(id, first, end))) known.push(decodeMessage(entry));
+  for await (const entry of store.entries(tables.message.between([id, first], [id, end])))
+    known.push(decodeMessage(entry));
   const after = await readMessage(log, id, end);
   if (after) known.push(after);
   let previous = first > 1 ? (await readMessage(log, id, first - 1))?.record : undefined;
@@ -132,13 +133,13 @@ function directSender(
 async function readTraces({ moment, blobs }: Data, id: string): Promise<Traces> {
   const store = new MomentReader(moment, wait, 1_000, new PackFiles(blobs));
   const traces = new Map<number, Partial<MessageRecord>>();
-  for await (const { key } of store.entries(tables.kept.range(id)))
-    traces.set(Number(decodeKey(key)[3]), { text: null, appended: 0 });
-  for await (const { key, value } of store.entries(threadKeys.threads(id, 0, Number.MAX_SAFE_INTEGER)))
-    if (tables.thread.decode(value).titled) traces.set(Number(decodeKey(key)[3]), { title: lostTitle });
-  for await (const { key, value } of store.entries(rangeOf(['c', id, 'tr']))) {
-    const [thread = 0, seq = 0] = decodeKey(key).slice(3).map(Number);
-    traces.set(seq, { thread, sender: tables.answer.decode(value).sender });
+  for (const { parts } of await readRows(store, tables.kept.range(id)))
+    traces.set(parts[1], { text: null, appended: 0 });
+  for (const { parts, record } of await readRows(store, tables.thread.range(id)))
+    if (record.titled) traces.set(parts[1], { title: lostTitle });
+  for (const { parts, record } of await readRows(store, tables.answer.range(id))) {
+    const [, thread, seq] = parts;
+    traces.set(seq, { thread, sender: record.sender });
   }
   return traces;
 }

@@ -8,14 +8,11 @@ import { PackedStore } from '../../chat/packs/packed-store.js';
 import { fileWrites } from '../../chat/tables/attached-file.js';
 import { partitions } from '../../chat/tables/partitions.js';
 import { tables } from '../../chat/tables/tables.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
 import { readRange } from '../../chat/store-access/read-all.js';
-import { annotationRange, messageRange, reactedRange } from '../../chat/tables/key-ranges.js';
-import { kindOf } from '../../data/backup/backup-kind.js';
+import { readRow, readRows } from '../../chat/store-access/read-rows.js';
 import { MomentReader } from '../../data/store-io/moment-reader.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
-import { decodeKey } from '../../storage/kv/key-codec.js';
-import type { KeyRange, Store, Write } from '../../storage/kv/store.js';
+import type { Store, Write } from '../../storage/kv/store.js';
 import { wait } from '../backup/export-import.js';
 import type { LostPack } from './lost-packs.js';
 import { replyWrites, threadWrites } from './lost-threads.js';
@@ -40,7 +37,9 @@ export async function repairLostRows(
   };
   for (const pack of lost) {
     const { conversationId: id, first, last } = pack;
-    const all = (await readRange(store, messageRange(id, first, last + 1))).map(decodeMessage);
+    const all = (await readRange(store, tables.message.between([id, first], [id, last + 1]))).map(
+      decodeMessage,
+    );
     const messages = all.filter(({ record }) => record.text !== null);
     await commit(await changeWrites(store, pack, messages));
     await commit(await reactedWrites(store, pack));
@@ -51,14 +50,6 @@ export async function repairLostRows(
   for await (const write of uploadWrites(store, lostSeqs)) await commit([write]);
 }
 
-/** The rows of one kind for all messages of a pack. */
-function spanOf(
-  { conversationId: id, first, last }: LostPack,
-  rangeOf: (id: string, seq: number) => KeyRange,
-): KeyRange {
-  return { start: rangeOf(id, first).start, end: rangeOf(id, last).end };
-}
-
 /** Counts the reactions that are left, and fills in earlier texts, marks of pins and lists of files. */
 async function changeWrites(
   store: Store,
@@ -66,21 +57,17 @@ async function changeWrites(
   messages: readonly StoredMessage[],
 ): Promise<Write[]> {
   const { conversationId: id, first, last } = pack;
-  const annotations = await readGrouped(store, annotationRange(id, first, last + 1));
-  const reactions = await readGrouped(
-    store,
-    spanOf(pack, (id, seq) => tables.reaction.range(id, seq)),
-  );
-  const texts = await readGrouped(
-    store,
-    spanOf(pack, (id, seq) => tables.version.range(id, seq)),
-  );
-  const pins = (await readRecord(store, tables.pins.key(id), tables.pins))?.record.seqs ?? [];
+  const from: [string, number] = [id, first];
+  const to: [string, number] = [id, last + 1];
+  const annotations = await readGrouped(store, tables.annotation.between(from, to), ([, seq]) => seq);
+  const reactions = await readGrouped(store, tables.reaction.between(from, to), ([, seq]) => seq);
+  const texts = await readGrouped(store, tables.version.between(from, to), ([, seq]) => seq);
+  const pins = (await readRow(store, tables.pins.at(id)))?.record.seqs ?? [];
   return messages.flatMap(({ seq, record }) => {
     const stored = annotations.get(seq) ?? [];
-    const before = stored[0] ? tables.annotation.decode(stored[0].value) : firstAnnotation(record);
-    const given = (reactions.get(seq) ?? []).map(({ key }) => String(decodeKey(key)[4]));
-    const numbers = (texts.get(seq) ?? []).map(({ key }) => Number(decodeKey(key)[4]));
+    const before = stored[0]?.record ?? firstAnnotation(record);
+    const given = (reactions.get(seq) ?? []).map(({ parts: [, , emoji] }) => emoji);
+    const numbers = (texts.get(seq) ?? []).map(({ parts: [, , number] }) => number);
     const versions = stored[0] ? before.versions : Math.max(...numbers, Number(record.editTime > 0));
     const edits = stored[0] ? before.edits : Array<string>(versions).fill(lostEditMark);
     const fileIds = record.files.map(([fileId]) => fileId);
@@ -89,11 +76,11 @@ async function changeWrites(
     if (stored.length + given.length + versions === 0 && !pinned && !hasExtras && !record.content) return [];
     const emojis = [...new Set([...before.emojis, ...given])].filter((emoji) => given.includes(emoji));
     const counts = emojis.map((emoji) => given.filter((one) => one === emoji).length);
-    const annotation = tables.annotation.encode({ ...before, versions, edits, pinned, emojis, counts });
-    const writes = replacing(stored, [put(tables.annotation.key(id, seq), annotation)]);
-    const placeholder = tables.version.encode({ text: lostVersion, time: record.createTime });
+    const annotation = { ...before, versions, edits, pinned, emojis, counts };
+    const writes = replacing(stored, [put(tables.annotation.at(id, seq), annotation)]);
+    const placeholder = { text: lostVersion, time: record.createTime };
     for (let number = 1; number <= versions; number += 1)
-      if (!numbers.includes(number)) writes.push(put(tables.version.key(id, seq, number), placeholder));
+      if (!numbers.includes(number)) writes.push(put(tables.version.at(id, seq, number), placeholder));
     if (versions > 0 && record.editTime === 0)
       writes.push(putMessage(id, seq, { ...record, editTime: record.createTime, appended: 0 }));
     return fileIds.length > 0 ? [...writes, ...fileWrites(id, seq, fileIds)] : writes;
@@ -103,27 +90,22 @@ async function changeWrites(
 /** Makes the index of reactions by account agree with the reactions. A deleted account has no index in a group. */
 async function reactedWrites(store: Store, pack: LostPack): Promise<Write[]> {
   const { conversationId: id, first, last } = pack;
-  const pair = (await readRecord(store, tables.info.key(id), tables.info))?.record.memberIds;
-  const members = (await readRange(store, tables.member.range(id))).map(
-    ({ value }) => tables.member.decode(value).accountId,
+  const pair = (await readRow(store, tables.info.at(id)))?.record.memberIds;
+  const members = (await readRows(store, tables.member.range(id))).map(({ record }) => record.accountId);
+  const reactions = (await readRows(store, tables.reaction.between([id, first], [id, last + 1]))).map(
+    ({ parts }) => parts,
   );
-  const reactions = (
-    await readRange(
-      store,
-      spanOf(pack, (id, seq) => tables.reaction.range(id, seq)),
-    )
-  ).map(({ key }) => decodeKey(key));
   const writes: Write[] = [];
   for (const accountId of pair ?? members) {
     const wanted = reactions
-      .filter((parts) => parts[6] === accountId)
-      .map(([, , , seq, emoji, order]) =>
-        put(
-          tables.reacted.key(id, accountId, Number(seq), String(emoji)),
-          tables.reacted.encode({ order: Number(order) }),
-        ),
-      );
-    writes.push(...replacing(await readRange(store, reactedRange(id, accountId, first, last + 1)), wanted));
+      .filter(([, , , , reactorId]) => reactorId === accountId)
+      .map(([, seq, emoji, order]) => put(tables.reacted.at(id, accountId, seq, emoji), { order }));
+    writes.push(
+      ...replacing(
+        await readRange(store, tables.reacted.between([id, accountId, first], [id, accountId, last + 1])),
+        wanted,
+      ),
+    );
   }
   return writes;
 }
@@ -134,11 +116,11 @@ async function reactedWrites(store: Store, pack: LostPack): Promise<Write[]> {
  */
 async function* uploadWrites(store: Store, lostSeqs: ReadonlyMap<string, number>): AsyncGenerator<Write> {
   for await (const { key } of new MomentReader(store, wait, 500).entries(partitions.file.all())) {
-    const [, fileId = '', , id = ''] = decodeKey(key).map(String);
+    if (!tables.fileUse.has(key)) continue;
+    const [fileId, id] = tables.fileUse.partsOf(key);
     const seq = lostSeqs.get(id);
-    if (seq === undefined || kindOf(key)?.table !== tables.fileUse) continue;
-    const { results } = await store.read([{ ...tables.messageOfFile.range(id, fileId), limit: 1 }]);
-    if (results.flat().length === 0)
-      yield put(tables.messageOfFile.key(id, fileId, seq), tables.messageOfFile.encode({ seq }));
+    if (seq === undefined) continue;
+    const [messages] = await read(store, [tables.messageOfFile.range(id, fileId).first(1)]);
+    if (messages.length === 0) yield put(tables.messageOfFile.at(id, fileId, seq), { seq });
   }
 }

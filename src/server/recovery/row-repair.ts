@@ -1,9 +1,10 @@
-import { readRange } from '../../chat/store-access/read-all.js';
-import { decodeKey } from '../../storage/kv/key-codec.js';
-import type { Entry, Key, KeyRange, Put, Store, Write } from '../../storage/kv/store.js';
+import { readRows } from '../../chat/store-access/read-rows.js';
+import type { Row, RowRange, RowRef } from '../../chat/tables/table.js';
+import type { KeyPart } from '../../storage/kv/key-codec.js';
+import type { Entry, Put, Store, Write } from '../../storage/kv/store.js';
 
-export function put(key: Key, value: Uint8Array): Put {
-  return { type: 'put', key, value };
+export function put<K extends KeyPart[], T>(place: RowRef<K, T>, record: NoInfer<T>): Put {
+  return { type: 'put', ...place.with(record) };
 }
 
 /** The writes that turn the stored rows into the wanted ones. */
@@ -19,15 +20,15 @@ export function replacing(stored: readonly Entry[], wanted: readonly Put[]): Wri
   return writes;
 }
 
-/** Rows of a conversation by a number in their keys. `part`: its position; by default it follows the kind. */
-export async function readGrouped(
+/** The rows of a range, by a number in their keys. */
+export async function readGrouped<K extends KeyPart[], T>(
   store: Pick<Store, 'read'>,
-  range: KeyRange,
-  part = 3,
-): Promise<Map<number, Entry[]>> {
-  const groups = new Map<number, Entry[]>();
-  for (const row of await readRange(store, range)) {
-    const number = Number(decodeKey(row.key)[part]);
+  range: RowRange<K, T>,
+  numberOf: (parts: K) => number,
+): Promise<Map<number, Row<K, T>[]>> {
+  const groups = new Map<number, Row<K, T>[]>();
+  for (const row of await readRows(store, range)) {
+    const number = numberOf(row.parts);
     const group = groups.get(number);
     if (group) group.push(row);
     else groups.set(number, [row]);

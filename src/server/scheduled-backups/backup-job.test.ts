@@ -6,7 +6,7 @@ import { MemoryStore } from '../../../test/testkit/store/memory-store.js';
 import { tables } from '../../chat/tables/tables.js';
 import { raiseSchema } from '../../chat/store-access/schema.js';
 import { BackupJob } from './backup-job.js';
-import { emptyRecord, scheduleKey, scheduleRecord } from './schedule-record.js';
+import { emptyRecord, scheduleTable } from './schedule-record.js';
 
 const hour = 3_600_000;
 const keep = { last: 1, daily: 0, weekly: 0, monthly: 0 };
@@ -76,7 +76,7 @@ it('lets another node try after a failure, and backs off', async () => {
 
 it('takes over from a silent node', async () => {
   const { world, start, pass, put } = await setUp();
-  await put(scheduleKey, scheduleRecord.encode({ ...emptyRecord, holder: 'dead' }));
+  await put(scheduleTable.key(), scheduleTable.encode({ ...emptyRecord, holder: 'dead' }));
   const { job } = start('a');
   await pass(29_000);
   expect(world.attempts).toEqual([]);
@@ -121,7 +121,7 @@ it('writes nothing for an empty service, beside older nodes, or during a restore
   );
   await raiseSchema(store);
   expect((await job.takeNow()).error).toContain('restore');
-  expect((await store.read([{ key: scheduleKey }])).results).toEqual([[]]);
+  expect((await store.read([{ key: scheduleTable.key() }])).results).toEqual([[]]);
 });
 
 it('retries a backup that an operator asked for', async () => {

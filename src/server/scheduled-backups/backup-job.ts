@@ -5,7 +5,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
 import { tables } from '../../chat/tables/tables.js';
 import { saysUnfinished } from '../../chat/store-access/import-state.js';
-import { firstSchemaWith, hasSchema } from '../../chat/store-access/schema.js';
+import { read } from '../../chat/store-access/read-rows.js';
+import { hasSchema } from '../../chat/store-access/schema.js';
 import type { BackupSchedule, Time } from '../../model/types.js';
 import { Job } from '../../platform/jobs/job.js';
 import type { JobObserver, JobResult } from '../../platform/jobs/job.js';
@@ -15,7 +16,7 @@ import type { Store } from '../../storage/kv/store.js';
 import { targetName } from '../config/backup-config.js';
 import type { BackupConfig } from '../config/backup-config.js';
 import type { BackupOutcome } from '../status/backup-scheduler.js';
-import { describeSchedule, nextBackupTime } from './schedule-record.js';
+import { describeSchedule, nextBackupTime, scheduleTable } from './schedule-record.js';
 import type { ScheduleRecord } from './schedule-record.js';
 import { ScheduleStore } from './schedule-store.js';
 import type { ScheduleState } from './schedule-store.js';
@@ -191,17 +192,15 @@ export class BackupJob {
   }
 
   private async findObstacle(signal: AbortSignal): Promise<string | undefined> {
-    const store: Pick<Store, 'read'> = {
-      read: async (requests) => this.options.store.read(requests, { signal }),
-    };
-    const { results } = await store.read([
-      { key: tables.importMarker.key() },
-      { ...tables.account.range(), limit: 1 },
-    ]);
-    const [marker, account] = results.map(([entry]) => entry);
+    const { store } = this.options;
+    const [marker, [account]] = await read(
+      store,
+      [tables.importMarker.at(), tables.account.range().first(1)],
+      { signal },
+    );
     if (saysUnfinished(marker)) return 'a restore or an import is not finished';
     if (!account) return 'the service has no accounts yet';
-    return (await hasSchema(store, firstSchemaWith.scheduledBackups)) ? undefined : upgrading;
+    return (await hasSchema(store, scheduleTable.sinceSchema, { signal })) ? undefined : upgrading;
   }
 
   /** Never throws. */

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
+import { readRow } from '../../chat/store-access/read-rows.js';
 import { tables } from '../../chat/tables/tables.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
 import { provideBackupSecret } from '../../data/repository/backup-secret.js';
 import { keepRunning } from '../../platform/keep-running.js';
 import { packagePath } from '../../platform/package-path.js';
@@ -35,8 +35,7 @@ export async function runBackup(options: RunOptions): Promise<BackupOutcome> {
     commit: async (commit) => options.store.commit({ ...commit, reserve: true }, { signal }),
   };
   await provideBackupSecret(store);
-  const incarnation =
-    (await readRecord(store, tables.incarnation.key(), tables.incarnation))?.record.id ?? '';
+  const incarnation = (await readRow(store, tables.incarnation.at()))?.record.id ?? '';
   signal.throwIfAborted();
   const child = spawn(process.execPath, ['--max-semi-space-size=4', program], {
     env: { ...process.env, MALLOC_ARENA_MAX: '2' },

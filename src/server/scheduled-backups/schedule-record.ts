@@ -1,7 +1,7 @@
+import { keyIn } from '../../chat/tables/partitions.js';
 import { defineRecord, kinds } from '../../chat/tables/record.js';
+import { defineTable } from '../../chat/tables/table.js';
 import type { BackupSchedule, Time } from '../../model/types.js';
-import { encodeKey } from '../../storage/kv/key-codec.js';
-import type { Key } from '../../storage/kv/store.js';
 import { targetName } from '../config/backup-config.js';
 import type { BackupConfig } from '../config/backup-config.js';
 
@@ -28,22 +28,24 @@ export const emptyRecord: ScheduleRecord = {
   ...{ failures: 0, error: '', errorNode: '', errorTime: 0 },
 };
 
-/** Among the keys that describe the store itself, so a restored service begins with a backup of its own. */
-export const scheduleKey: Key = encodeKey(['z', 'backup-schedule']);
-
 const { text, number } = kinds;
 
-export const scheduleRecord = defineRecord<ScheduleRecord>('backup schedule', 1, {
-  holder: text,
-  snapshot: text,
-  node: text,
-  time: number,
-  endTime: number,
-  destination: text,
-  failures: number,
-  error: text,
-  errorNode: text,
-  errorTime: number,
+/** Among the rows that describe the store itself, so a restored service begins with a backup of its own. */
+export const scheduleTable = defineTable({
+  key: keyIn.store('backup-schedule'),
+  record: defineRecord<ScheduleRecord>('backup schedule', 1, {
+    holder: text,
+    snapshot: text,
+    node: text,
+    time: number,
+    endTime: number,
+    destination: text,
+    failures: number,
+    error: text,
+    errorNode: text,
+    errorTime: number,
+  }),
+  sinceSchema: 6,
 });
 
 const hour = 3_600_000;

@@ -1,6 +1,9 @@
-import { optimistically, storedRecord } from '../../chat/store-access/optimistic.js';
+import { optimistically } from '../../chat/store-access/optimistic.js';
+import { readRow } from '../../chat/store-access/read-rows.js';
+import { tryTransact } from '../../chat/store-access/transaction.js';
+import type { Transaction } from '../../chat/store-access/transaction.js';
 import type { Revision, Store } from '../../storage/kv/store.js';
-import { emptyRecord, scheduleKey, scheduleRecord } from './schedule-record.js';
+import { emptyRecord, scheduleTable } from './schedule-record.js';
 import type { ScheduleRecord } from './schedule-record.js';
 
 export type ScheduleState = { readonly record: ScheduleRecord; readonly revision: Revision | null };
@@ -15,23 +18,20 @@ export class ScheduleStore {
 
   /** Reads this node's copy, which may be behind. `replace` notices that. */
   async read(signal: AbortSignal): Promise<ScheduleState> {
-    const { results } = await this.store.read([{ key: scheduleKey }], { atLeast: this.revision, signal });
-    const state = storedRecord(results[0]?.[0], scheduleRecord) ?? { record: emptyRecord, revision: null };
-    this.cached = state.record;
-    return state;
+    const row = await readRow(this.store, scheduleTable.at(), { atLeast: this.revision, signal });
+    this.cached = row?.record ?? emptyRecord;
+    return { record: this.cached, revision: row?.revision ?? null };
   }
 
   /** Returns false if the record has changed since. Uses the reserve, because a full store needs backups too. */
   async replace(old: ScheduleState, fields: Partial<ScheduleRecord>, signal: AbortSignal): Promise<boolean> {
     const record = { ...old.record, ...fields };
-    const result = await this.store.commit(
-      {
-        checks: [{ key: scheduleKey, revision: old.revision }],
-        writes: [{ type: 'put', key: scheduleKey, value: scheduleRecord.encode(record) }],
-        reserve: true,
-      },
-      { signal },
-    );
+    const write = (tx: Transaction): void => {
+      tx.check(scheduleTable.at(), old.revision === null ? undefined : { revision: old.revision });
+      tx.put(scheduleTable.at(), record);
+      tx.useReserve();
+    };
+    const result = await tryTransact(this.store, write, { signal });
     this.revision = result.revision ?? (await this.store.read([], { signal })).revision;
     if (result.ok) this.cached = record;
     return result.ok;

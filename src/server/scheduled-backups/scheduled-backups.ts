@@ -1,6 +1,6 @@
 import type { Logger } from 'pino';
-import { storedRecord } from '../../chat/store-access/optimistic.js';
 import { adminTables } from '../../features/admin/tables.js';
+import { readRow } from '../../chat/store-access/read-rows.js';
 import type { BackupSchedule, Time } from '../../model/types.js';
 import type { JobObserver } from '../../platform/jobs/job.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
@@ -57,8 +57,7 @@ export class ScheduledBackups implements BackupScheduler {
     if (this.job || !this.store) return this.schedule?.lastSuccess?.time;
     try {
       const local = { atLeast: 0, signal: AbortSignal.timeout(readTimeout) };
-      const { results } = await this.store.read([{ key: adminTables.lastBackup.key() }], local);
-      this.manualTime = storedRecord(results[0]?.[0], adminTables.lastBackup)?.record.time;
+      this.manualTime = (await readRow(this.store, adminTables.lastBackup.at(), local))?.record.time;
     } catch (err) {
       this.options.logger.debug({ err }, 'the time of the last backup cannot be read now');
     }

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { readRow } from '../../chat/store-access/read-rows.js';
 import { tables } from '../../chat/tables/tables.js';
 import { etcdFolder } from '../../cluster/etcd-supervisor/member-flags.js';
 import type { FolderRecord } from '../../cluster/etcd-supervisor/node-folder.js';
@@ -69,7 +70,7 @@ export async function readFolderCopy(
   if (!result) throw new UnsalvageableError(folder, damage);
   const { copy, basis } = result;
   // The state from before the first start is consistent, but saves nothing.
-  if ((await copy.read([{ key: tables.incarnation.key() }])).results[0]?.length !== 1) {
+  if (!(await readRow(copy, tables.incarnation.at()))) {
     await copy.close();
     throw new UnsalvageableError(folder, damage);
   }

@@ -1,8 +1,8 @@
 import { access, constants, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { readRow } from '../../chat/store-access/read-rows.js';
 import { tables } from '../../chat/tables/tables.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
 import { SchemaError, requireKnownSchema } from '../../chat/store-access/schema.js';
 import { pkiFiles } from '../../cluster/certs/pki-files.js';
 import { prefixRange } from '../../cluster/etcd-client/prefix-range.js';
@@ -139,7 +139,7 @@ export class Survivor {
 }
 
 export async function incarnationOf({ moment }: { readonly moment: Moment }): Promise<string | undefined> {
-  return (await readRecord(moment, tables.incarnation.key(), tables.incarnation))?.record.id;
+  return (await readRow(moment, tables.incarnation.at()))?.record.id;
 }
 
 /** For a lost database, in etcd's form. The record doesn't tell learners from voters. */
@@ -184,7 +184,7 @@ async function openBlobs(
   moment: Moment,
 ): Promise<Pick<BlobStore, 'read'>> {
   const disk = DiskBlobs.forReading(join(folder, filesFolder));
-  const stored = s3 && (await readRecord(moment, tables.incarnation.key(), tables.incarnation));
+  const stored = s3 && (await readRow(moment, tables.incarnation.at()));
   if (!stored) return disk;
   const { besideBucket } = await import('../blobs/open-bucket.js');
   return besideBucket(s3, stored.record.id, disk);

@@ -6,8 +6,8 @@ import { eventually } from '../../../harness/deadline.js';
 import { NodeService, SearchIndexRequestSchema } from '../../../src/api/holdfast/internal/v1/node_pb.js';
 import { newSessionToken } from '../../../src/chat/auth/sessions/session-token.js';
 import { tables } from '../../../src/chat/tables/tables.js';
-import { readRecord } from '../../../src/chat/store-access/optimistic.js';
 import { readRange } from '../../../src/chat/store-access/read-all.js';
+import { readRow } from '../../../src/chat/store-access/read-rows.js';
 import { prefixRange } from '../../../src/cluster/etcd-client/prefix-range.js';
 import { ChunkClient } from '../../../src/server/blobs/chunk-client.js';
 import { ForwardingClient } from '../../../src/server/forwarding/forwarding-client.js';
@@ -43,7 +43,7 @@ export class StolenNode {
   /** The copy must have this file, and a session of ben. */
   static async read(copy: MemberCopy, node: TestNode, fileId: string): Promise<StolenNode> {
     const cluster = storedCluster(copy, (prefix) => copy.table.range(prefixRange(prefix)), {});
-    const accountId = (await readRecord(copy, tables.account.key('ben'), tables.account))?.record.id ?? '';
+    const accountId = (await readRow(copy, tables.account.at('ben')))?.record.id ?? '';
     const [session] = await readRange(copy, tables.session.range(accountId));
     const [piece] = await readRange(copy, tables.piece.range(fileId));
     const tokenHash = cluster.records.get(node.id)?.tokenHash;

@@ -1,13 +1,15 @@
 import { createHash } from 'node:crypto';
 import { resetBarrier } from '../../../storage/kv/read-barrier.js';
-import type { Check, Write } from '../../../storage/kv/store.js';
 import { lruCache } from '../../concurrency/lru-cache.js';
 import { Semaphore } from '../../concurrency/semaphore.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import { ChatError } from '../../errors/chat-error.js';
-import { findProfile, profileCheck } from '../../people/account-lookup.js';
+import { activeProfile } from '../../people/account-lookup.js';
+import { readRow } from '../../store-access/read-rows.js';
+import { transact } from '../../store-access/transaction.js';
+import type { Transaction } from '../../store-access/transaction.js';
+import type { RowOf } from '../../tables/table.js';
 import { tables } from '../../tables/tables.js';
-import { applied, optimistically, readRecord } from '../../store-access/optimistic.js';
 import {
   afterFailure,
   afterSuccess,
@@ -87,14 +89,17 @@ export class LoginGuard {
     readonly origin?: string | undefined;
   }): Promise<string | undefined> {
     const name = nameOf({ accountId, folded: '', origin });
-    return isKnown((await this.stored(accountId)).logins, name) ? name : undefined;
+    return isKnown(await this.stored(accountId), name) ? name : undefined;
   }
 
-  /** Checks and writes to add to the commit that creates the session after a right password. */
-  async success(accountId: string, from: LoginOrigin): Promise<{ checks: Check[]; writes: Write[] }> {
-    const { logins, revision } = await this.stored(accountId);
-    const after = afterSuccess(logins, nameOf(from), this.context.now());
-    return after ? change(accountId, revision, after) : { checks: [], writes: [] };
+  /** Notes a right password in the transaction that creates the session. */
+  async success(tx: Transaction, accountId: string, from: LoginOrigin): Promise<void> {
+    const place = tables.logins.at(accountId);
+    const row = await readRow(this.context.store, place);
+    const after = afterSuccess(loginsIn(row), nameOf(from), this.context.now());
+    if (!after) return;
+    tx.check(place, row);
+    tx.put(place, encodeLogins(after));
   }
 
   /**
@@ -103,7 +108,7 @@ export class LoginGuard {
    */
   private async requireNow(from: LoginOrigin): Promise<boolean> {
     const { accountId, folded, own = false } = from;
-    const logins = accountId === undefined ? this.strange.get(folded) : (await this.stored(accountId)).logins;
+    const logins = accountId === undefined ? this.strange.get(folded) : await this.stored(accountId);
     const retryDelay = Math.ceil(loginDelay(logins ?? noLogins, nameOf(from), this.context.now()));
     if (retryDelay > 0) throw new ChatError('LOGIN_DELAYED', { retryDelay });
     return own || isKnown(logins ?? noLogins, nameOf(from));
@@ -117,29 +122,22 @@ export class LoginGuard {
       this.strange.set(folded, afterFailure(this.strange.get(folded) ?? noLogins, nameOf(from), now(), own));
       return;
     }
-    await optimistically(async () => {
-      const profile = await findProfile(store, accountId);
-      if (!profile) return true;
-      const { logins, revision } = await this.stored(accountId);
-      const after = afterFailure(logins, nameOf(from), now(), own);
-      const { checks, writes } = change(accountId, revision, after);
-      checks.push(profileCheck(accountId, profile));
-      return applied(await store.commit({ reserve: true, checks, writes }));
+    await transact(store, async (tx) => {
+      if (!activeProfile(await tx.readRow(tables.profile.at(accountId)))) return;
+      const place = tables.logins.at(accountId);
+      const logins = loginsIn(await tx.readRow(place));
+      tx.put(place, encodeLogins(afterFailure(logins, nameOf(from), now(), own)));
+      tx.useReserve();
     });
   }
 
-  private async stored(accountId: string): Promise<{ logins: Logins; revision: number | null }> {
-    const stored = await readRecord(this.context.store, tables.logins.key(accountId), tables.logins);
-    if (!stored) return { logins: noLogins, revision: null };
-    return { logins: decodeLogins(stored.record), revision: stored.revision };
+  private async stored(accountId: string): Promise<Logins> {
+    return loginsIn(await readRow(this.context.store, tables.logins.at(accountId)));
   }
 }
 
-function change(accountId: string, revision: number | null, logins: Logins) {
-  const key = tables.logins.key(accountId);
-  const checks: Check[] = [{ key, revision }];
-  const writes: Write[] = [{ type: 'put', key, value: tables.logins.encode(encodeLogins(logins)) }];
-  return { checks, writes };
+function loginsIn(row: RowOf<typeof tables.logins> | undefined): Logins {
+  return row ? decodeLogins(row.record) : noLogins;
 }
 
 /** The stored name of an origin: a hash that hides the network address and differs between accounts. */

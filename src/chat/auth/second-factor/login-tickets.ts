@@ -1,15 +1,17 @@
 import { createHash } from 'node:crypto';
-import type { Check, Entry, Key, Write } from '../../../storage/kv/store.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import { confirmedTime } from '../../context/confirmed-time.js';
 import type { Time } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
-import { findProfile, profileCheck } from '../../people/account-lookup.js';
+import { activeProfile } from '../../people/account-lookup.js';
+import { readRows } from '../../store-access/read-rows.js';
 import type { TicketRecord } from '../../tables/factor-tables.js';
 import type { AccountRecord } from '../../tables/tables.js';
 import { tables } from '../../tables/tables.js';
-import { applied, optimistically } from '../../store-access/optimistic.js';
 import { firstSchemaWith, hasSchema } from '../../store-access/schema.js';
+import { transact } from '../../store-access/transaction.js';
+import type { Transaction } from '../../store-access/transaction.js';
+import type { RowOf } from '../../tables/table.js';
 import type { LoginGuard } from '../passwords/login-guard.js';
 import { idOfCode } from '../secrets/secret-code.js';
 import type { SharedSecret } from '../secrets/shared-secret.js';
@@ -27,7 +29,7 @@ export type LoginTicket = {
 };
 
 type TicketOwner = Pick<LoginTicket, 'accountId' | 'folded'> & { readonly origin?: string | undefined };
-type StoredTicket = TicketRecord & { readonly key: Key };
+type TicketRow = RowOf<typeof tables.loginTicket>;
 
 /**
  * Tickets that stand for a first proof until the second step, so that nobody keeps or sends a password twice. A ticket has
@@ -56,19 +58,18 @@ export class LoginTickets {
     ]);
     if (!(await hasSchema(store, firstSchemaWith.storedTickets))) return ticket;
     const isKnown = (await this.guard.knownPlace(owner)) !== undefined;
-    const value = tables.loginTicket.encode({ expireTime, origin: idOfCode(accountId + origin), isKnown });
-    await optimistically(async () => {
-      const [profile, { results }] = await Promise.all([
-        findProfile(store, accountId),
-        store.read([tables.loginTicket.range(accountId)]),
+    await transact(store, async (tx) => {
+      const [profile, rows] = await Promise.all([
+        tx.readRow(tables.profile.at(accountId)),
+        readRows(store, tables.loginTicket.range(accountId)),
       ]);
-      if (!profile) throw new ChatError('CREDENTIALS_WRONG');
-      const { live, expired } = this.decode(results[0] ?? []);
-      const put = { type: 'put' as const, key: keyOf(accountId, ticket), value };
-      const writes = [...deletions([...expired, ...surplus(live)]), put];
-      return applied(
-        await store.commit({ reserve: true, checks: [profileCheck(accountId, profile)], writes }),
-      );
+      if (!activeProfile(profile)) throw new ChatError('CREDENTIALS_WRONG');
+      const expired = this.expired(rows);
+      const live = rows.filter((row) => !expired.includes(row));
+      for (const row of [...expired, ...surplus(live)]) tx.delete(row);
+      const record = { expireTime, origin: idOfCode(accountId + origin), isKnown };
+      tx.put(tables.loginTicket.at(accountId, hashOf(ticket)), record);
+      tx.useReserve();
     });
     return ticket;
   }
@@ -82,32 +83,24 @@ export class LoginTickets {
     return { accountId, folded, holds: (account) => stampOf(account) === stamp };
   }
 
-  /**
-   * The part of a session's commit that uses up the ticket, if the login has one, and deletes expired ones. Throws
-   * LOGIN_TOO_OLD.
-   */
-  async use(
-    accountId: string,
-    ticket: string | undefined,
-  ): Promise<{ readonly checks: readonly Check[]; readonly writes: readonly Write[] }> {
+  /** Uses up the ticket, if the login has one, and deletes expired ones. Throws LOGIN_TOO_OLD. */
+  async use(tx: Transaction, accountId: string, ticket: string | undefined): Promise<void> {
     const { store } = this.context;
-    if (!(await hasSchema(store, firstSchemaWith.storedTickets))) return { checks: [], writes: [] };
-    const [rows = []] = (await store.read([tables.loginTicket.range(accountId)])).results;
-    if (ticket === undefined) return { checks: [], writes: deletions(this.decode(rows).expired) };
-    const key = keyOf(accountId, ticket);
-    const own = rows.find((row) => Buffer.compare(row.key, key) === 0);
-    if (!own) throw new ChatError('LOGIN_TOO_OLD');
-    const { expired } = this.decode(rows.filter((row) => row !== own));
-    return { checks: [{ key, revision: own.revision }], writes: deletions([own, ...expired]) };
+    if (!(await hasSchema(store, firstSchemaWith.storedTickets))) return;
+    const rows = await readRows(store, tables.loginTicket.range(accountId));
+    const hash = ticket === undefined ? undefined : hashOf(ticket);
+    const own = rows.find(({ parts }) => parts[1] === hash);
+    if (ticket !== undefined && !own) throw new ChatError('LOGIN_TOO_OLD');
+    if (own) {
+      tx.check(own, own);
+      tx.delete(own);
+    }
+    for (const row of this.expired(rows.filter((one) => one !== own))) tx.delete(row);
   }
 
-  private decode(rows: readonly Entry[]): Record<'live' | 'expired', readonly StoredTicket[]> {
+  private expired(rows: readonly TicketRow[]): readonly TicketRow[] {
     const now = confirmedTime(this.context);
-    const all = rows.map(({ key, value }) => ({ key, ...tables.loginTicket.decode(value) }));
-    return {
-      live: all.filter(({ expireTime }) => expireTime > now),
-      expired: all.filter(({ expireTime }) => expireTime <= now),
-    };
+    return rows.filter(({ record }) => record.expireTime <= now);
   }
 }
 
@@ -116,21 +109,18 @@ export class LoginTickets {
  * from the busiest network. So somebody who has only the password can't displace the owner's ticket from one network, nor
  * from many if the owner uses a known one.
  */
-function surplus(live: readonly StoredTicket[]): readonly StoredTicket[] {
-  const load = ({ origin }: StoredTicket): number => live.filter((one) => one.origin === origin).length;
+function surplus(live: readonly TicketRow[]): readonly TicketRow[] {
+  const load = ({ origin }: TicketRecord): number =>
+    live.filter(({ record }) => record.origin === origin).length;
+  const compare = (a: TicketRecord, b: TicketRecord): number =>
+    Number(a.isKnown) - Number(b.isKnown) || load(b) - load(a) || a.expireTime - b.expireTime;
   return live
-    .toSorted(
-      (a, b) => Number(a.isKnown) - Number(b.isKnown) || load(b) - load(a) || a.expireTime - b.expireTime,
-    )
+    .toSorted((a, b) => compare(a.record, b.record))
     .slice(0, Math.max(0, live.length - maxTickets + 1));
 }
 
-function deletions(rows: readonly { readonly key: Key }[]): Write[] {
-  return rows.map(({ key }) => ({ type: 'delete', key }));
-}
-
-function keyOf(accountId: string, ticket: string): Key {
-  return tables.loginTicket.key(accountId, createHash('sha256').update(ticket).digest('base64url'));
+function hashOf(ticket: string): string {
+  return createHash('sha256').update(ticket).digest('base64url');
 }
 
 function stampOf({ passwordHash }: AccountRecord): string {

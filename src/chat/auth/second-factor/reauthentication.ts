@@ -1,11 +1,12 @@
+import type { Store } from '../../../storage/kv/store.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import type { Caller } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
-import { callerAccount, callerProfile, profileCheck } from '../../people/account-lookup.js';
+import { callerAccount, transactAs } from '../../people/account-lookup.js';
+import { read, readRow } from '../../store-access/read-rows.js';
 import { hasApp, hasFactor, noFactors } from '../../tables/factor-tables.js';
 import type { FactorsRecord } from '../../tables/factor-tables.js';
 import { tables } from '../../tables/tables.js';
-import { optimistically, storedRecord } from '../../store-access/optimistic.js';
 import { hasSchema, requireSchema } from '../../store-access/schema.js';
 import type { LoginGuard } from '../passwords/login-guard.js';
 import type { FactorResponse, FactorChecks, Verdict } from './factor-checks.js';
@@ -13,7 +14,6 @@ import { fitsHost } from './passkey-domain.js';
 import type { PageSite } from './passkey-domain.js';
 import type { Passkeys } from './passkeys.js';
 import type { ProofWays } from './second-factors.js';
-import { change } from './second-step.js';
 
 /** Milliseconds for which a login or a proof is enough for sensitive changes. */
 const lasting = 30 * 60_000;
@@ -30,7 +30,7 @@ export class Reauthentication {
   async start({ accountId }: Caller, { host }: PageSite): Promise<ProofWays> {
     const { store } = this.context;
     const { account } = await callerAccount(store, accountId);
-    const { record } = await this.read(accountId);
+    const record = await readFactors(store, accountId);
     const here = record.passkeys.filter(({ domain }) => fitsHost(domain, host));
     const [latest] = here.toSorted((a, b) => b.useTime - a.useTime);
     const offered = here.filter(({ domain }) => domain === latest?.domain);
@@ -46,24 +46,20 @@ export class Reauthentication {
   async prove(caller: Caller, answer: FactorResponse & { readonly password?: string }): Promise<void> {
     const { accountId, sessionId } = caller;
     const { store } = this.context;
-    await requireSchema(store, 3);
-    const { record: before } = await this.read(accountId);
+    await requireSchema(store, tables.factors.sinceSchema);
+    const before = await readFactors(store, accountId);
     if (!hasFactor(before)) await this.requirePassword(caller, answer.password ?? '');
-    const done = await optimistically(async () => {
-      const profile = await callerProfile(store, accountId);
-      const { record, revision } = await this.read(accountId);
+    const done = await transactAs(store, accountId, async (tx) => {
+      const place = tables.factors.at(accountId);
+      const record = (await tx.readRow(place))?.record ?? noFactors;
       const check = { use: 'prove' as const, accountId, place: `session ${sessionId}` };
       const verdict: Verdict = hasFactor(record)
         ? await this.checks.check(check, answer, record)
         : { record };
       const next = verdict.refusal ? verdict.record : this.noted(verdict.record, sessionId);
-      const { checks, writes } = change(accountId, revision, next);
-      const result = await store.commit({
-        reserve: true,
-        checks: [profileCheck(accountId, profile), ...checks],
-        writes,
-      });
-      return result.ok ? verdict : undefined;
+      tx.put(place, next, { erase: true });
+      tx.useReserve();
+      return verdict;
     });
     if (done.refusal) throw done.refusal;
   }
@@ -71,19 +67,17 @@ export class Reauthentication {
   /** Throws PROOF_NEEDED. */
   async require({ accountId, sessionId }: Caller): Promise<void> {
     const { store, now } = this.context;
-    const requests = [
-      { key: tables.session.key(accountId, sessionId) },
-      { key: tables.factors.key(accountId) },
-    ];
-    const { results } = await store.read(requests);
-    const session = storedRecord(results[0]?.[0], tables.session);
+    const [session, factors] = await read(store, [
+      tables.session.at(accountId, sessionId),
+      tables.factors.at(accountId),
+    ]);
     if (!session) throw new ChatError('SESSION_ENDED');
-    const { proofs } = storedRecord(results[1]?.[0], tables.factors)?.record ?? noFactors;
+    const { proofs } = factors?.record ?? noFactors;
     const proof = proofs.find((one) => one.sessionId === sessionId);
     const last = Math.max(session.record.createTime, proof?.time ?? 0);
     if (now() - last < lasting) return;
     // Until all servers know this, nobody could prove anything.
-    if (await hasSchema(store, 3)) throw new ChatError('PROOF_NEEDED');
+    if (await hasSchema(store, tables.factors.sinceSchema)) throw new ChatError('PROOF_NEEDED');
   }
 
   private noted(record: FactorsRecord, sessionId: string): FactorsRecord {
@@ -100,10 +94,8 @@ export class Reauthentication {
     const right = await this.guard.compare(from, async () => this.context.hasher.verify(hash, password));
     if (!right) throw new ChatError('PASSWORD_WRONG');
   }
+}
 
-  private async read(accountId: string) {
-    const { results } = await this.context.store.read([{ key: tables.factors.key(accountId) }]);
-    const stored = storedRecord(results[0]?.[0], tables.factors);
-    return { record: stored?.record ?? noFactors, revision: stored?.revision ?? null };
-  }
+export async function readFactors(store: Store, accountId: string): Promise<FactorsRecord> {
+  return (await readRow(store, tables.factors.at(accountId)))?.record ?? noFactors;
 }

@@ -1,23 +1,23 @@
 import type { ChatContext } from '../../context/chat-context.js';
 import type { Caller } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
-import { callerAccount, callerProfile, profileCheck } from '../../people/account-lookup.js';
+import { callerAccount, callerProfile, transactAs } from '../../people/account-lookup.js';
 import { cleanLabel } from '../../people/profile-text.js';
+import { read } from '../../store-access/read-rows.js';
 import { hasApp, hasFactor, noFactors } from '../../tables/factor-tables.js';
 import type { FactorsRecord } from '../../tables/factor-tables.js';
 import { tables } from '../../tables/tables.js';
-import { applied, optimistically, readRecord, storedRecord } from '../../store-access/optimistic.js';
 import { requireSchema } from '../../store-access/schema.js';
 import type { LoginGuard } from '../passwords/login-guard.js';
 import { SharedSecret } from '../secrets/shared-secret.js';
 import type { LocalLoginRule } from '../sessions/login-sources.js';
 import { FactorChecks } from './factor-checks.js';
-import { policyReads, requirementFor } from './factor-policy.js';
+import { policyQueries, requirementFor } from './factor-policy.js';
 import { FactorSetup } from './factor-setup.js';
 import { passkeyDomain } from './passkey-domain.js';
 import type { PageSite } from './passkey-domain.js';
 import { Passkeys } from './passkeys.js';
-import { Reauthentication } from './reauthentication.js';
+import { Reauthentication, readFactors } from './reauthentication.js';
 import type { NewCodes, SecondFactorState, SecondFactors } from './second-factors.js';
 import { SecondStep, change } from './second-step.js';
 
@@ -52,9 +52,9 @@ export class SecondFactorStore implements SecondFactors {
   async state({ accountId }: Caller): Promise<SecondFactorState> {
     const { store } = this.context;
     const { record: profile } = await callerProfile(store, accountId);
-    const { results } = await store.read([{ key: tables.factors.key(accountId) }, ...policyReads()]);
-    const record = storedRecord(results[0]?.[0], tables.factors)?.record ?? noFactors;
-    const { isRequired, until } = requirementFor({ ...profile, id: accountId }, results.slice(1));
+    const [factors, policy] = await read(store, [tables.factors.at(accountId), policyQueries]);
+    const record = factors?.record ?? noFactors;
+    const { isRequired, until } = requirementFor({ ...profile, id: accountId }, policy);
     return {
       codesTime: hasApp(record) ? record.secretTime : 0,
       passkeys: record.passkeys.map(({ id, name, domain, createTime, useTime, synced }) => {
@@ -73,7 +73,7 @@ export class SecondFactorStore implements SecondFactors {
   }
 
   async startCodes(caller: Caller, host: string) {
-    await requireSchema(this.context.store, 3);
+    await requireSchema(this.context.store, tables.factors.sinceSchema);
     // Asked for now, so that nobody is interrupted between the app and its first code.
     await this.requireProof(caller);
     const { username } = (await callerProfile(this.context.store, caller.accountId)).record;
@@ -97,10 +97,10 @@ export class SecondFactorStore implements SecondFactors {
   async startPasskey(caller: Caller, site: PageSite): Promise<string> {
     const { store } = this.context;
     const { accountId } = caller;
-    await requireSchema(store, 3);
+    await requireSchema(store, tables.factors.sinceSchema);
     await this.requireProof(caller);
     const { username } = (await callerProfile(store, accountId)).record;
-    const { passkeys } = await this.read(accountId);
+    const { passkeys } = await readFactors(this.context.store, accountId);
     if (passkeys.length >= maxPasskeys) throw new ChatError('PASSKEYS_TOO_MANY');
     return this.passkeys.creation({ accountId, username }, domainOf(site), passkeys);
   }
@@ -146,7 +146,7 @@ export class SecondFactorStore implements SecondFactors {
   /** Checks an answer to the options of `startPasskeyLogin`, and uses it up. Throws PASSKEY_REFUSED. */
   async provePasskeyAlone(caller: Caller, passkey: string): Promise<void> {
     const { accountId } = caller;
-    const { passkeys } = await this.read(accountId);
+    const { passkeys } = await readFactors(this.context.store, accountId);
     const { used } = await this.passkeys.verify({ use: 'sign in', accountId }, passkey, passkeys);
     await this.change(caller, (record) => ({ record: this.checks.withChallenge(record, used) }), false);
   }
@@ -165,7 +165,7 @@ export class SecondFactorStore implements SecondFactors {
 
   /** Whether logins need more than the password. */
   async isOn(accountId: string): Promise<boolean> {
-    return hasFactor(await this.read(accountId));
+    return hasFactor(await readFactors(this.context.store, accountId));
   }
 
   private async remove(caller: Caller, without: (record: FactorsRecord) => FactorsRecord): Promise<void> {
@@ -180,11 +180,6 @@ export class SecondFactorStore implements SecondFactors {
     });
   }
 
-  private async read(accountId: string): Promise<FactorsRecord> {
-    const stored = await readRecord(this.context.store, tables.factors.key(accountId), tables.factors);
-    return stored?.record ?? noFactors;
-  }
-
   private async change(
     caller: Caller,
     apply: (record: FactorsRecord) => {
@@ -195,20 +190,15 @@ export class SecondFactorStore implements SecondFactors {
   ): Promise<NewCodes> {
     const { store } = this.context;
     const { accountId } = caller;
-    await requireSchema(store, 3);
+    await requireSchema(store, tables.factors.sinceSchema);
     if (isSensitive) await this.requireProof(caller);
-    return optimistically(async () => {
-      const profile = await callerProfile(store, accountId);
-      const stored = await readRecord(store, tables.factors.key(accountId), tables.factors);
-      const { record, recoveryCodes = [] } = apply(stored?.record ?? noFactors);
-      const { checks, writes } = change(accountId, stored?.revision ?? null, record);
+    return transactAs(store, accountId, async (tx) => {
+      const place = tables.factors.at(accountId);
+      const { record, recoveryCodes = [] } = apply((await tx.readRow(place))?.record ?? noFactors);
+      tx.put(place, record, { erase: true });
       // A lost factor must be replaceable on a full store. Each account has one record of bounded size.
-      const result = await store.commit({
-        reserve: true,
-        checks: [profileCheck(accountId, profile), ...checks],
-        writes,
-      });
-      return applied(result) && { recoveryCodes };
+      tx.useReserve();
+      return { recoveryCodes };
     });
   }
 }

@@ -1,19 +1,21 @@
 import { createHmac, timingSafeEqual } from 'node:crypto';
-import type { Check, Write } from '../../../storage/kv/store.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import type { RandomBytes } from '../../context/ids.js';
 import type { Time } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
+import { read } from '../../store-access/read-rows.js';
+import type { Results } from '../../store-access/read-rows.js';
+import { tryTransact } from '../../store-access/transaction.js';
+import type { Transaction } from '../../store-access/transaction.js';
 import { hasApp, hasFactor, noFactors } from '../../tables/factor-tables.js';
 import type { FactorsRecord } from '../../tables/factor-tables.js';
 import type { AccountRecord } from '../../tables/tables.js';
 import { tables } from '../../tables/tables.js';
-import { storedRecord } from '../../store-access/optimistic.js';
 import type { LoginGuard } from '../passwords/login-guard.js';
 import type { SharedSecret } from '../secrets/shared-secret.js';
 import { strangers } from './code-delays.js';
-import type { FactorResponse, FactorChecks } from './factor-checks.js';
-import { policyReads, requirementFor } from './factor-policy.js';
+import type { FactorChecks, FactorResponse, Verdict } from './factor-checks.js';
+import { policyQueries, requirementFor } from './factor-policy.js';
 import { FactorSetup } from './factor-setup.js';
 import type { CodeSetup } from './factor-setup.js';
 import { LoginTickets } from './login-tickets.js';
@@ -59,14 +61,13 @@ export class SecondStepNeeded extends ChatError {
 }
 
 export type PassedStep = {
-  /** For the commit that opens the session. */
-  readonly checks: readonly Check[];
-  readonly writes: readonly Write[];
   /** What the device should keep; '': nothing new. */
   readonly device: string;
   /** New recovery codes, if the login has set up the account's first factor. */
   readonly recoveryCodes: readonly string[];
 };
+
+const nothingNew: PassedStep = { device: '', recoveryCodes: [] };
 
 export type StepOwner = {
   readonly accountId: string;
@@ -100,53 +101,64 @@ export class SecondStep {
   }
 
   /** Throws SecondStepNeeded, LOGIN_TOO_OLD, or the reason why an answer was refused, which is then noted. */
-  async pass(owner: StepOwner, account: AccountRecord): Promise<PassedStep> {
+  async pass(tx: Transaction, owner: StepOwner, account: AccountRecord): Promise<PassedStep> {
     // First, so that a used or forged ticket can neither try codes nor get another ticket.
-    const used = await this.tickets.use(owner.accountId, owner.ticket);
-    const step = await this.check(owner, account);
-    return { ...step, checks: [...used.checks, ...step.checks], writes: [...used.writes, ...step.writes] };
+    await this.tickets.use(tx, owner.accountId, owner.ticket);
+    if (owner.isWhole) return nothingNew;
+    const { store } = this.context;
+    const place = tables.factors.at(owner.accountId);
+    for (;;) {
+      const [stored, policy] = await read(store, [place, policyQueries]);
+      const { record, refusal, ...passed } = await this.judge(
+        owner,
+        account,
+        stored?.record ?? noFactors,
+        policy,
+      );
+      const note = (into: Transaction): void => {
+        // Checked in every case, so that no login slips past a factor that is being added.
+        into.check(place, stored);
+        if (record) into.put(place, record, { erase: true });
+        into.useReserve();
+      };
+      if (!refusal) {
+        note(tx);
+        return { ...nothingNew, ...passed };
+      }
+      // If another login was first, the answer is judged again with the new record.
+      if ((await tryTransact(store, note)).ok) throw refusal;
+    }
   }
 
-  private async check(owner: StepOwner, account: AccountRecord): Promise<PassedStep> {
+  /** Without `record`, the account's factors stay as they are. */
+  private async judge(
+    owner: StepOwner,
+    account: AccountRecord,
+    record: FactorsRecord,
+    policy: Results<typeof policyQueries>,
+  ): Promise<Partial<Verdict & PassedStep>> {
     const { accountId, second = {} } = owner;
-    if (owner.isWhole) return { checks: [], writes: [], device: '', recoveryCodes: [] };
-    const { store, now, random } = this.context;
-    const { results } = await store.read([{ key: tables.factors.key(accountId) }, ...policyReads()]);
-    const stored = storedRecord(results[0]?.[0], tables.factors);
-    const record = stored?.record ?? noFactors;
-    const revision = stored?.revision ?? null;
-    // Checked in every case, so that no login slips past a factor that is being added.
-    const checks = [{ key: tables.factors.key(accountId), revision }];
-    const nothing: PassedStep = { checks, writes: [], device: '', recoveryCodes: [] };
+    const { now, random } = this.context;
     if (!hasFactor(record)) {
-      const { isRequired, until } = requirementFor(account, results.slice(1));
+      const { isRequired, until } = requirementFor(account, policy);
       if (second.alone) throw new ChatError('PASSKEY_REFUSED');
-      if (!isRequired || now() < until) return nothing;
+      if (!isRequired || now() < until) return {};
       if (!second.setup) throw await this.needed(owner, account, record, true);
-      const { record: next, recoveryCodes } = this.setup.confirmed(
-        accountId,
-        record,
-        await this.setup.read(accountId, second.setup),
-        second.code ?? '',
-      );
-      return { ...nothing, ...change(accountId, revision, next), recoveryCodes };
+      const secret = await this.setup.read(accountId, second.setup);
+      return this.setup.confirmed(accountId, record, secret, second.code ?? '');
     }
     const device = readDevice(record.deviceKey, second.device ?? '');
-    if (device && device.expireTime > now() && !second.alone) return nothing;
+    if (device && device.expireTime > now() && !second.alone) return {};
     if (!second.code && !second.passkey) throw await this.needed(owner, account, record, false);
     const place = device ? `device ${device.id}` : ((await this.guard.knownPlace(owner)) ?? strangers);
     const use = second.alone ? 'sign in' : 'second step';
-    const { record: next, refusal } = await this.factors.check({ use, accountId, place }, second, record);
-    const commit = change(accountId, revision, next);
-    if (refusal) {
-      // If another login was first, the caller tries again with the new record.
-      if ((await store.commit({ reserve: true, ...commit })).ok) throw refusal;
-      return this.check(owner, account);
-    }
-    if (!second.remember) return { ...nothing, ...commit };
-    const deviceKey = next.deviceKey.length > 0 ? next.deviceKey : random(32);
-    const kept = rememberDevice(deviceKey, random, now() + rememberedFor);
-    return { ...nothing, ...change(accountId, revision, { ...next, deviceKey }), device: kept };
+    const verdict = await this.factors.check({ use, accountId, place }, second, record);
+    if (verdict.refusal || !second.remember) return verdict;
+    const deviceKey = verdict.record.deviceKey.length > 0 ? verdict.record.deviceKey : random(32);
+    return {
+      record: { ...verdict.record, deviceKey },
+      device: rememberDevice(deviceKey, random, now() + rememberedFor),
+    };
   }
 
   private async needed(
@@ -170,15 +182,6 @@ export class SecondStep {
       ...(isNew && { setup: await this.setup.create(accountId, account.username, host) }),
     });
   }
-}
-
-/** What replaces the record of an account's factors, if it is unchanged. */
-export function change(accountId: string, revision: number | null, record: FactorsRecord) {
-  const key = tables.factors.key(accountId);
-  return {
-    checks: [{ key, revision }],
-    writes: [{ type: 'put' as const, key, value: tables.factors.encode(record), erase: true }],
-  };
 }
 
 /** The text that a device keeps. `key`: that of the account, so that another key ends all of its devices. */

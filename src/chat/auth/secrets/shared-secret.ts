@@ -2,7 +2,9 @@ import { createHmac, timingSafeEqual } from 'node:crypto';
 import type { ChatContext } from '../../context/chat-context.js';
 import { makeToken, readToken } from '../../paging/checked-token.js';
 import { tables } from '../../tables/tables.js';
-import { optimistically, readRecord } from '../../store-access/optimistic.js';
+import { optimistically } from '../../store-access/optimistic.js';
+import { readRow } from '../../store-access/read-rows.js';
+import { tryTransact } from '../../store-access/transaction.js';
 
 const signatureBytes = 32;
 
@@ -35,23 +37,21 @@ export class SharedSecret {
   }
 
   private async read(): Promise<Uint8Array | undefined> {
-    return (await readRecord(this.context.store, tables.linkSecret.key(), tables.linkSecret))?.record.secret;
+    return (await readRow(this.context.store, tables.linkSecret.at()))?.record.secret;
   }
 
   /** The first server that needs the secret creates it. */
   private async create(): Promise<Uint8Array> {
     const { store, random } = this.context;
-    const key = tables.linkSecret.key();
     return optimistically(async () => {
       const secret = random(signatureBytes);
-      const write = { type: 'put' as const, key, value: tables.linkSecret.encode({ secret }) };
-      // Logins and downloads need the secret on a full store, too.
-      const result = await store.commit({
-        reserve: true,
-        checks: [{ key, revision: null }],
-        writes: [write],
+      const { ok } = await tryTransact(store, (tx) => {
+        tx.check(tables.linkSecret.at(), undefined);
+        tx.put(tables.linkSecret.at(), { secret });
+        // Logins and downloads need the secret on a full store, too.
+        tx.useReserve();
       });
-      return result.ok ? secret : this.read();
+      return ok ? secret : this.read();
     });
   }
 }

@@ -4,9 +4,10 @@ import { outsideRequest } from '../../../storage/kv/read-barrier.js';
 import { lruCache } from '../../concurrency/lru-cache.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import { confirmedTime } from '../../context/confirmed-time.js';
+import { readRow } from '../../store-access/read-rows.js';
 import { tables } from '../../tables/tables.js';
-import { readRecord } from '../../store-access/optimistic.js';
 import { firstSchemaWith, hasSchema } from '../../store-access/schema.js';
+import { tryTransact } from '../../store-access/transaction.js';
 import { SharedSecret } from './shared-secret.js';
 
 const day = 86_400_000;
@@ -77,19 +78,16 @@ export class SignedTokens {
       type: 'pkcs8',
     });
     const publicKey = createPublicKey(privateKey).export({ format: 'der', type: 'spki' });
-    const value = tables.signingKey.encode({ publicKey, expireTime: now() + retention });
+    const expireTime = now() + retention;
     // An expired key never becomes valid again, so this node's replica is recent enough.
-    const [stored = []] = (await store.read([tables.signingKey.range()], { atLeast: 0 })).results;
+    const [stored] = await read(store, [tables.signingKey.range()], { atLeast: 0 });
     const confirmed = confirmedTime(this.context);
-    const expired = stored.filter((row) => tables.signingKey.decode(row.value).expireTime <= confirmed);
-    // Downloads and urgent messages need a key on a full store, too.
-    await store.commit({
-      reserve: true,
-      checks: [],
-      writes: [
-        ...expired.slice(0, 500).map(({ key }) => ({ type: 'delete' as const, key })),
-        { type: 'put', key: tables.signingKey.key(id), value },
-      ],
+    const expired = stored.filter(({ record }) => record.expireTime <= confirmed);
+    await tryTransact(store, (tx) => {
+      for (const row of expired.slice(0, 500)) tx.delete(row);
+      tx.put(tables.signingKey.at(id), { publicKey, expireTime });
+      // Downloads and urgent messages need a key on a full store, too.
+      tx.useReserve();
     });
     return { id, privateKey };
   }
@@ -97,7 +95,7 @@ export class SignedTokens {
   private async publicKey(id: string): Promise<KeyObject | undefined> {
     const cached = this.publicKeys.get(id);
     if (cached) return cached;
-    const stored = await readRecord(this.context.store, tables.signingKey.key(id), tables.signingKey);
+    const stored = await readRow(this.context.store, tables.signingKey.at(id));
     if (!stored) return undefined;
     const key = createPublicKey({ key: Buffer.from(stored.record.publicKey), format: 'der', type: 'spki' });
     this.publicKeys.set(id, key);

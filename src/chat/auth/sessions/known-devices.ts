@@ -1,11 +1,12 @@
 import { createHash } from 'node:crypto';
-import type { Check, Write } from '../../../storage/kv/store.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import { confirmedTime } from '../../context/confirmed-time.js';
 import type { ClientKind } from '../../context/types.js';
+import { readRow } from '../../store-access/read-rows.js';
+import { transact } from '../../store-access/transaction.js';
+import type { Transaction } from '../../store-access/transaction.js';
 import type { DevicesRecord } from '../../tables/tables.js';
 import { tables } from '../../tables/tables.js';
-import { applied, optimistically, readRecord } from '../../store-access/optimistic.js';
 
 const day = 24 * 60 * 60 * 1_000;
 /** Milliseconds after its last login for which a device is known. */
@@ -28,9 +29,6 @@ type Arrival = {
   /** Stored with the session, so that the device can be forgotten with it. */
   readonly name: string;
   readonly isNew: boolean;
-  /** For the commit that opens the session. */
-  readonly checks: readonly Check[];
-  readonly writes: readonly Write[];
 };
 
 const none: DevicesRecord = { devices: [], times: [], programTime: 0 };
@@ -45,32 +43,33 @@ export class KnownDevices {
 
   /** `isFirst`: the account has no other sessions, so that there is nobody to tell. */
   async arrive(
+    tx: Transaction,
     accountId: string,
     deviceName: string,
     device: DeviceInUse,
     isFirst: boolean,
   ): Promise<Arrival> {
     const now = this.context.now();
-    const key = tables.devices.key(accountId);
-    const stored = await readRecord(this.context.store, key, tables.devices);
+    const place = tables.devices.at(accountId);
+    const stored = await readRow(this.context.store, place);
     const { devices, times, programTime } = stored?.record ?? none;
     const name = nameOf(accountId, deviceName, device);
     const last = times[devices.indexOf(name)] ?? 0;
     const isProgram = device.client !== 'browser';
     const isUnknown = last < now - memory && !(isFirst && !stored);
     const isNew = isUnknown && !(isProgram && programTime > now - day);
-    if (last > now - day) return { name, isNew, checks: [], writes: [] };
+    if (last > now - day) return { name, isNew };
     const kept = devices
       .map((one, i) => ({ one, time: times[i] ?? 0 }))
       .filter(({ one, time }) => one !== name && time >= confirmedTime(this.context) - memory)
       .slice(1 - maxDevices);
-    const value = tables.devices.encode({
+    tx.check(place, stored);
+    tx.put(place, {
       devices: [...kept.map(({ one }) => one), name],
       times: [...kept.map(({ time }) => time), now],
       programTime: isNew && isProgram ? now : programTime,
     });
-    const checks = [{ key, revision: stored?.revision ?? null }];
-    return { name, isNew, checks, writes: [{ type: 'put', key, value }] };
+    return { name, isNew };
   }
 
   /**
@@ -78,20 +77,17 @@ export class KnownDevices {
    * that count as new if they come back.
    */
   async change(accountId: string, strange: readonly string[]): Promise<void> {
-    const { store } = this.context;
-    const key = tables.devices.key(accountId);
-    await optimistically(async () => {
-      const stored = await readRecord(store, key, tables.devices);
-      if (!stored) return true;
+    await transact(this.context.store, async (tx) => {
+      const stored = await tx.readRow(tables.devices.at(accountId));
+      if (!stored) return;
       const { devices, times } = stored.record;
       const kept = devices.flatMap((one, i) => (strange.includes(one) ? [] : [i]));
-      const value = tables.devices.encode({
+      tx.put(stored, {
         ...stored.record,
         devices: kept.map((i) => devices[i] ?? ''),
         times: kept.map((i) => times[i] ?? 0),
       });
-      const checks = [{ key, revision: stored.revision }];
-      return applied(await store.commit({ reserve: true, checks, writes: [{ type: 'put', key, value }] }));
+      tx.useReserve();
     });
   }
 }

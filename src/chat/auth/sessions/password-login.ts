@@ -4,7 +4,7 @@ import { foldUsername, validateUsername } from '../../people/username.js';
 import { tables } from '../../tables/tables.js';
 import type { SignInLog } from '../../service/sign-in-log.js';
 import { requireWhole } from '../../store-access/import-state.js';
-import { readRecord } from '../../store-access/optimistic.js';
+import { readRow } from '../../store-access/read-rows.js';
 import type { LoginGuard } from '../passwords/login-guard.js';
 import { validatePassword } from '../passwords/password-validation.js';
 import type { DirectoryPerson, DirectoryAuthenticator, LocalLoginRule } from './login-sources.js';
@@ -31,7 +31,7 @@ export class PasswordLogin {
     const { store, hasher } = this.context;
     const typed = request.username.trim().normalize();
     const folded = foldUsername(typed);
-    const stored = await readRecord(store, tables.account.key(folded), tables.account);
+    const stored = await readRow(store, tables.account.at(folded));
     const isDisabled = stored?.record.state === 'disabled';
     const found = isDisabled || stored?.record.state === 'active' ? stored : undefined;
     // Check the import marker after reading the account: if the account comes from a running import, this
@@ -61,7 +61,7 @@ export class PasswordLogin {
       const owner = await directory.enter(outside.person, address);
       return this.opening.open({
         ...{ ...owner, deviceName, address, device, origin: from.origin, second, holds: () => true },
-        also: async () => this.guard.success(owner.accountId, { ...from, ...owner }),
+        also: async (tx) => this.guard.success(tx, owner.accountId, { ...from, ...owner }),
       });
     }
     if (!right || isDisabled) {
@@ -77,7 +77,7 @@ export class PasswordLogin {
       ...{ accountId: account.id, folded, deviceName, address, device, origin: from.origin, second },
       // The password was checked against an earlier state of the account.
       holds: (current) => current.passwordHash === account.passwordHash,
-      also: async () => this.guard.success(account.id, from),
+      also: async (tx) => this.guard.success(tx, account.id, from),
     });
   }
 }

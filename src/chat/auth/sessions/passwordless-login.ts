@@ -64,7 +64,7 @@ export class PasswordlessLogin {
     return this.opening.open({
       ...owner,
       ...{ deviceName, device, address, origin },
-      also: async () => this.guard.success(accountId, { accountId, folded, origin }),
+      also: async (tx) => this.guard.success(tx, accountId, { accountId, folded, origin }),
     });
   }
 }

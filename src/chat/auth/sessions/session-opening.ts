@@ -1,19 +1,20 @@
 import { breakGlassLimits } from '../../../model/break-glass.js';
-import { decodeKey } from '../../../storage/kv/key-codec.js';
-import type { Check, Key, Store, Write } from '../../../storage/kv/store.js';
+import type { Key, Store } from '../../../storage/kv/store.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import { confirmedTime } from '../../context/confirmed-time.js';
 import type { Account, Time } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
-import { accountView, profileCheck } from '../../people/account-lookup.js';
+import { accountView } from '../../people/account-lookup.js';
 import type { AccountRecord, SessionRecord } from '../../tables/tables.js';
 import { tables } from '../../tables/tables.js';
 import type { SignInLog } from '../../service/sign-in-log.js';
-import { optimistically, storedRecord } from '../../store-access/optimistic.js';
+import { read } from '../../store-access/read-rows.js';
 import { hasSchema } from '../../store-access/schema.js';
+import { transact } from '../../store-access/transaction.js';
+import type { Transaction } from '../../store-access/transaction.js';
 import type { SecondStep, StepOwner } from '../second-factor/second-step.js';
 import type { DeviceInUse, KnownDevices } from './known-devices.js';
-import { encodeSession, lifetime, noDevice } from './session-renewal.js';
+import { lifetime, noDevice } from './session-renewal.js';
 import { newSessionToken } from './session-token.js';
 
 const maxSessions = 100;
@@ -30,7 +31,7 @@ export type ProvenOwner = StepOwner & {
   /** Opens a short, restricted session. Default: false. */
   readonly breakGlass?: boolean;
   /** What the commit that opens the session also checks and writes in the account's partition. */
-  readonly also?: () => Promise<{ readonly checks: readonly Check[]; readonly writes: readonly Write[] }>;
+  readonly also?: (tx: Transaction) => Promise<void>;
 };
 
 export type OpenedSession = {
@@ -66,9 +67,9 @@ export class SessionOpening {
   async open(owner: ProvenOwner): Promise<OpenedSession> {
     const { accountId, folded, deviceName, address, breakGlass } = owner;
     const { store } = this.context;
-    return optimistically(async () => {
-      const [{ profile, current }, sessions] = await Promise.all([
-        this.bothRecords(accountId, folded),
+    const { opened, hasEnded, newSessionId } = await transact(store, async (tx) => {
+      const [[profile, current], sessions] = await Promise.all([
+        read(store, [tables.profile.at(accountId), tables.account.at(folded)]),
         allSessions(store, accountId),
       ]);
       // Disabling and enabling an account change its two records one after the other.
@@ -79,84 +80,58 @@ export class SessionOpening {
       if (!isActive || current.record.id !== accountId || !owner.holds(current.record)) {
         throw new ChatError('CREDENTIALS_WRONG');
       }
+      tx.check(profile, profile);
       const standing = { silenced: current.record.silenced, guest: current.record.role === 'guest' };
       const session = newSessionToken(accountId, this.context.random);
       const createTime = this.context.now();
       const expireTime = createTime + (breakGlass ? breakGlassLimits.sessionLifetime : lifetime);
       const surplus = this.surplus(sessions);
       const { username } = current.record;
-      const step = await this.step.pass(owner, current.record).catch((error: unknown) => {
+      const step = await this.step.pass(tx, owner, current.record).catch((error: unknown) => {
         const isWrong = error instanceof ChatError && error.code === 'PERMISSION_DENIED';
         if (isWrong) this.log.note({ outcome: 'wrong', accountId, username, address });
         throw error;
       });
-      const [arrival, also = { checks: [], writes: [] }] = await Promise.all([
-        this.arrival(owner, sessions),
-        owner.also?.(),
-      ]);
-      const result = await store.commit({
-        reserve: true,
-        checks: [profileCheck(accountId, profile), ...step.checks, ...also.checks, ...arrival.checks],
-        writes: [
-          ...step.writes,
-          ...also.writes,
-          ...arrival.writes,
-          ...surplus.map((key) => ({ type: 'delete' as const, key })),
-          {
-            type: 'put',
-            key: tables.session.key(accountId, session.sessionId),
-            value: encodeSession({
-              deviceName,
-              createTime,
-              expireTime,
-              breakGlass,
-              ...standing,
-              ...arrival.fields,
-            }),
-          },
-        ],
-      });
-      if (!result.ok) return undefined;
-      if (surplus.length > 0) this.ended();
-      this.log.note({ outcome: 'right', accountId, username, address });
-      if (arrival.fields.isNew) this.onNewDevice({ accountId, username, sessionId: session.sessionId });
+      const [device] = await Promise.all([this.arrive(tx, owner, sessions.length === 0), owner.also?.(tx)]);
+      for (const old of surplus) tx.delete(old);
+      const record = { deviceName, createTime, expireTime, breakGlass, ...standing, ...device };
+      tx.put(tables.session.at(accountId, session.sessionId), record);
+      tx.useReserve();
       const { device: remembered, recoveryCodes } = step;
       const account = accountView(current.record);
-      return { token: session.token, account, expireTime, remembered, recoveryCodes };
+      return {
+        opened: { token: session.token, account, expireTime, remembered, recoveryCodes },
+        hasEnded: surplus.length > 0,
+        newSessionId: device.isNew ? session.sessionId : undefined,
+      };
     });
+    const { username } = opened.account;
+    if (hasEnded) this.ended();
+    this.log.note({ outcome: 'right', accountId, username, address });
+    if (newSessionId !== undefined) this.onNewDevice({ accountId, username, sessionId: newSessionId });
+    return opened;
   }
 
-  /** What the session says about its device. */
-  private async arrival(
+  /** Notes the device, and returns what the session says about it. */
+  private async arrive(
+    tx: Transaction,
     { accountId, deviceName, device, address }: ProvenOwner,
-    sessions: readonly object[],
+    isFirst: boolean,
   ) {
-    if (!device || !(await hasSchema(this.context.store, 3)))
-      return { fields: noDevice, checks: [], writes: [] };
-    const isFirst = sessions.length === 0;
-    const { name, isNew, ...commit } = await this.devices.arrive(accountId, deviceName, device, isFirst);
+    if (!device || !(await hasSchema(this.context.store, 3))) return noDevice;
+    const { name, isNew } = await this.devices.arrive(tx, accountId, deviceName, device, isFirst);
     const { client, browser, system } = device;
-    return { fields: { client, browser, system, address, device: name, isNew }, ...commit };
-  }
-
-  /** Both records of an account, read at the same moment. */
-  private async bothRecords(accountId: string, folded: string) {
-    const requests = [{ key: tables.profile.key(accountId) }, { key: tables.account.key(folded) }];
-    const [profiles, accounts] = (await this.context.store.read(requests)).results;
-    return {
-      profile: storedRecord(profiles?.[0], tables.profile),
-      current: storedRecord(accounts?.[0], tables.account),
-    };
+    return { client, browser, system, address, device: name, isNew };
   }
 
   /** Expired sessions, and the least recently used ones if a new session would exceed the limit. */
-  private surplus(all: readonly StoredSession[]): Key[] {
+  private surplus(all: readonly StoredSession[]): StoredSession[] {
     const now = confirmedTime(this.context);
     const sessions = all.toSorted((a, b) => a.expireTime - b.expireTime || a.createTime - b.createTime);
     const live = sessions.filter((session) => session.expireTime > now);
     const expired = sessions.filter((session) => session.expireTime <= now);
     const oldest = live.slice(0, Math.max(0, live.length - maxSessions + 1));
-    return [...expired, ...oldest].slice(0, 500).map(({ key }) => key);
+    return [...expired, ...oldest].slice(0, 500);
   }
 }
 
@@ -164,15 +139,6 @@ type StoredSession = SessionRecord & { readonly id: string; readonly key: Key };
 
 /** All sessions of an account, also expired ones. */
 export async function allSessions(store: Pick<Store, 'read'>, accountId: string): Promise<StoredSession[]> {
-  const [entries] = (await store.read([tables.session.range(accountId)])).results;
-  return (entries ?? []).map((entry) => ({
-    id: sessionIdOf(entry.key),
-    key: entry.key,
-    ...tables.session.decode(entry.value),
-  }));
-}
-
-function sessionIdOf(key: Key): string {
-  const last = decodeKey(key).at(-1);
-  return typeof last === 'string' ? last : '';
+  const [rows] = await read(store, [tables.session.range(accountId)]);
+  return rows.map(({ parts: [, id], key, record }) => ({ id, key, ...record }));
 }

@@ -1,11 +1,9 @@
 import { limits } from '../../../storage/kv/limits.js';
 import { outsideRequest } from '../../../storage/kv/read-barrier.js';
-import type { Key, Revision, Store } from '../../../storage/kv/store.js';
-import type { SessionRecord } from '../../tables/tables.js';
+import type { Entry, Key, Revision, Store } from '../../../storage/kv/store.js';
 import { tables } from '../../tables/tables.js';
 import { requireFinished, saysUnfinished } from '../../store-access/import-state.js';
-import { storedRecord } from '../../store-access/optimistic.js';
-import type { Stored } from '../../store-access/optimistic.js';
+import type { RowOf } from '../../tables/table.js';
 
 /**
  * Milliseconds to wait before reading a session that no call waits for, so that several reads can be
@@ -13,9 +11,11 @@ import type { Stored } from '../../store-access/optimistic.js';
  */
 const gathered = 100;
 
+export type SessionRow = RowOf<typeof tables.session>;
+
 type PendingRead = {
   readonly key: Key;
-  readonly resolve: (session: Stored<SessionRecord> | undefined) => void;
+  readonly resolve: (session: SessionRow | undefined) => void;
   readonly reject: (error: unknown) => void;
 };
 
@@ -32,7 +32,7 @@ export class SessionReads {
   constructor(private readonly store: Store) {}
 
   /** Returns the session as it is now or later. */
-  async later(key: Key): Promise<Stored<SessionRecord> | undefined> {
+  async later(key: Key): Promise<SessionRow | undefined> {
     const look = this.add(key);
     // Reserve one request for the import marker.
     if (this.waiting.length >= limits.readRequests - 1) this.now();
@@ -41,10 +41,10 @@ export class SessionReads {
   }
 
   /** Returns the session as of the last finished read or later, without a quorum. Undefined during an import. */
-  async local(key: Key): Promise<Stored<SessionRecord> | undefined> {
+  async local(key: Key): Promise<SessionRow | undefined> {
     const requests = [{ key }, { key: tables.importMarker.key() }];
     const [sessions, markers] = (await this.store.read(requests, { atLeast: this.revision })).results;
-    return saysUnfinished(markers?.[0]) ? undefined : storedRecord(sessions?.[0], tables.session);
+    return saysUnfinished(markers?.[0]) ? undefined : rowOf(sessions?.[0]);
   }
 
   /** Reads the collected sessions. */
@@ -57,7 +57,7 @@ export class SessionReads {
     if (reads.length > 0) void outsideRequest(() => this.read(reads));
   }
 
-  private async add(key: Key): Promise<Stored<SessionRecord> | undefined> {
+  private async add(key: Key): Promise<SessionRow | undefined> {
     return new Promise((resolve, reject) => this.waiting.push({ key, resolve, reject }));
   }
 
@@ -67,16 +67,13 @@ export class SessionReads {
       const { results, revision } = await this.store.read(requests);
       this.revision = Math.max(this.revision, revision);
       requireFinished(results.at(-1)?.[0]);
-      reads.forEach(({ resolve, reject }, i) => {
-        try {
-          const entry = results[i]?.[0];
-          resolve(storedRecord(entry, tables.session));
-        } catch (error) {
-          reject(error);
-        }
-      });
+      reads.forEach(({ resolve }, i) => resolve(rowOf(results[i]?.[0])));
     } catch (error) {
       for (const { reject } of reads) reject(error);
     }
   }
+}
+
+function rowOf(entry: Entry | undefined): SessionRow | undefined {
+  return entry && tables.session.row(entry);
 }

@@ -3,8 +3,9 @@ import type { ChatContext } from '../../context/chat-context.js';
 import type { Caller, Time } from '../../context/types.js';
 import type { SessionRecord } from '../../tables/tables.js';
 import { tables } from '../../tables/tables.js';
-import type { Stored } from '../../store-access/optimistic.js';
 import { hasSchema } from '../../store-access/schema.js';
+import { tryTransact } from '../../store-access/transaction.js';
+import type { SessionRow } from './session-reads.js';
 
 /** Of a session of which nothing is known but its name. */
 export const noDevice = {
@@ -43,7 +44,7 @@ export class SessionRenewal {
   constructor(private readonly context: ChatContext) {}
 
   /** Call this with a valid session that is in use. `address`: from where; '' if unknown. */
-  use({ accountId, sessionId }: Caller, session: Stored<SessionRecord>, address: string): void {
+  use({ sessionId }: Caller, session: SessionRow, address: string): void {
     if (session.record.breakGlass) return;
     const { now, elapsed } = this.context;
     const expireTime = now() + lifetime;
@@ -53,24 +54,18 @@ export class SessionRenewal {
     if (!isDue || this.running >= maxRunning) return;
     if (last !== undefined && elapsed() - last < pause) return;
     this.tried.set(sessionId, elapsed());
-    void this.renew(accountId, sessionId, session, { expireTime, ...(isElsewhere && { address }) });
+    void this.renew(session, { expireTime, ...(isElsewhere && { address }) });
   }
 
   private async renew(
-    accountId: string,
-    sessionId: string,
-    { record, revision }: Stored<SessionRecord>,
+    session: SessionRow,
     change: { readonly expireTime: Time; readonly address?: string },
   ): Promise<void> {
-    const key = tables.session.key(accountId, sessionId);
+    const { store } = this.context;
     this.running += 1;
     try {
-      const known = { ...record, expireTime: change.expireTime };
-      const changed = (await hasSchema(this.context.store, 3)) ? { ...record, ...change } : known;
-      await this.context.store.commit({
-        checks: [{ key, revision }],
-        writes: [{ type: 'put', key, value: encodeSession(changed) }],
-      });
+      const fields = (await hasSchema(store, 3)) ? change : { expireTime: change.expireTime };
+      await tryTransact(store, (tx) => tx.replace(session, { ...session.record, ...fields }));
     } catch {
       // The next use of the session tries again.
     } finally {

@@ -8,8 +8,8 @@ import type { SessionRecord } from '../../tables/tables.js';
 import { tables } from '../../tables/tables.js';
 import type { SignInLog } from '../../service/sign-in-log.js';
 import { requireFinished, unknownToken } from '../../store-access/import-state.js';
-import { applied, optimistically, readRecord } from '../../store-access/optimistic.js';
-import type { Stored } from '../../store-access/optimistic.js';
+import { read, readRow } from '../../store-access/read-rows.js';
+import { deleteRows, transact } from '../../store-access/transaction.js';
 import type { LoginGuard } from '../passwords/login-guard.js';
 import { SecondFactorStore } from '../second-factor/second-factor-store.js';
 import { KnownDevices } from './known-devices.js';
@@ -19,8 +19,10 @@ import { PasswordlessLogin } from './passwordless-login.js';
 import { SessionOpening, allSessions } from './session-opening.js';
 import type { NewDevice } from './session-opening.js';
 import { SessionReads } from './session-reads.js';
-import { SessionRenewal, encodeSession, lifetime } from './session-renewal.js';
-import { isSessionId, parseSessionToken } from './session-token.js';
+import type { SessionRow } from './session-reads.js';
+import { SessionRenewal } from './session-renewal.js';
+import { parseSessionToken } from './session-token.js';
+import { callerOf, requireSessionId, viewOf } from './session-views.js';
 import { requireDeviceName } from './sessions.js';
 import type { LoginRequest, SessionUpdate, SessionWatcher, Sessions } from './sessions.js';
 
@@ -181,13 +183,12 @@ export class SessionStore implements Sessions {
 
   /** Reads the caller's session and returns when it expires. Throws SESSION_ENDED, SESSION_EXPIRED or IMPORT_UNFINISHED. */
   async check(caller: Caller): Promise<Time> {
-    const { accountId, sessionId } = caller;
-    const requests = [{ key: tables.session.key(accountId, sessionId) }, { key: tables.importMarker.key() }];
-    const [sessions, markers] = (await this.context.store.read(requests)).results;
-    requireFinished(markers?.[0]);
-    const entry = sessions?.[0];
-    const record = entry && tables.session.decode(entry.value);
-    return this.requireLive(caller, record && { record, revision: entry.revision }, '');
+    const [session, marker] = await read(this.context.store, [
+      tables.session.at(caller.accountId, caller.sessionId),
+      tables.importMarker.at(),
+    ]);
+    requireFinished(marker);
+    return this.requireLive(caller, session, '');
   }
 
   /** The caller that a session's token would give now. Throws SESSION_ENDED or SESSION_EXPIRED. */
@@ -215,14 +216,14 @@ export class SessionStore implements Sessions {
   }
 
   /** Checks that the session has not ended or expired, and extends it. */
-  private requireLive(caller: Caller, session: Stored<SessionRecord> | undefined, address: string): Time {
+  private requireLive(caller: Caller, session: SessionRow | undefined, address: string): Time {
     this.assertLive(session);
     this.renewal.use(caller, session, address);
     if (session.record.scope) this.onBotRequest(caller.accountId);
     return session.record.expireTime;
   }
 
-  private assertLive(session: Stored<SessionRecord> | undefined): asserts session {
+  private assertLive(session: SessionRow | undefined): asserts session {
     if (!session) throw unknownToken(this.context, 'SESSION_ENDED');
     if (this.context.now() >= session.record.expireTime) throw new ChatError('SESSION_EXPIRED');
   }
@@ -247,22 +248,20 @@ export class SessionStore implements Sessions {
     requireSessionId(sessionId);
     if (deviceName !== undefined) requireDeviceName(deviceName);
     const { accountId } = caller;
-    const { store } = this.context;
-    const key = tables.session.key(accountId, sessionId);
-    const done = await optimistically(async () => {
-      const session = await this.read(accountId, sessionId);
+    const done = await transact(this.context.store, async (tx) => {
+      const session = await tx.readRow(tables.session.at(accountId, sessionId));
       if (!session || this.context.now() >= session.record.expireTime)
         throw new ChatError('SESSION_ID_INVALID');
-      const { record, revision } = session;
+      const { record } = session;
       const isConfirmed = confirm && record.isNew && sessionId !== caller.sessionId;
       const changed = {
         ...record,
         deviceName: deviceName ?? record.deviceName,
         isNew: record.isNew && !isConfirmed,
       };
-      const checks = [{ key, revision }];
-      const writes = [{ type: 'put' as const, key, value: encodeSession(changed) }];
-      return applied(await store.commit({ reserve: true, checks, writes })) && { changed, isConfirmed };
+      tx.put(session, changed);
+      tx.useReserve();
+      return { changed, isConfirmed };
     });
     if (done.isConfirmed) await this.devices.change(accountId, []);
     return viewOf({ id: sessionId, ...done.changed }, caller);
@@ -285,11 +284,7 @@ export class SessionStore implements Sessions {
       const ending = (await this.all(accountId)).filter(({ id }) => id !== keep).slice(0, 500);
       if (ending.length === 0) break;
       strange.push(...ending.filter(({ isNew }) => isNew).map(({ device }) => device));
-      await this.context.store.commit({
-        reserve: true,
-        checks: [],
-        writes: ending.map(({ key }) => ({ type: 'delete', key })),
-      });
+      await deleteRows(this.context.store, ending);
     }
     this.forget();
     if (strange.length > 0) await this.devices.change(accountId, strange);
@@ -300,15 +295,13 @@ export class SessionStore implements Sessions {
    * second on every node.
    */
   async mark(accountId: string, standing: Pick<SessionRecord, 'silenced' | 'guest'>): Promise<void> {
-    const { store } = this.context;
-    for (const { key } of await this.all(accountId)) {
-      await optimistically(async () => {
-        const session = await readRecord(store, key, tables.session);
+    for (const { id } of await this.all(accountId)) {
+      await transact(this.context.store, async (tx) => {
+        const session = await tx.readRow(tables.session.at(accountId, id));
         const { silenced, guest } = session?.record ?? standing;
-        if (!session || (silenced === standing.silenced && guest === standing.guest)) return true;
-        const value = encodeSession({ ...session.record, ...standing });
-        const checks = [{ key, revision: session.revision }];
-        return applied(await store.commit({ reserve: true, checks, writes: [{ type: 'put', key, value }] }));
+        if (!session || (silenced === standing.silenced && guest === standing.guest)) return;
+        tx.put(session, { ...session.record, ...standing });
+        tx.useReserve();
       });
     }
     this.forget();
@@ -322,59 +315,15 @@ export class SessionStore implements Sessions {
   }
 
   private async end(accountId: string, sessionId: string): Promise<void> {
-    await optimistically(async () => {
-      const key = tables.session.key(accountId, sessionId);
-      return applied(
-        await this.context.store.commit({ reserve: true, checks: [], writes: [{ type: 'delete', key }] }),
-      );
-    });
+    await deleteRows(this.context.store, [tables.session.at(accountId, sessionId)]);
     this.forget();
   }
 
   private async read(accountId: string, sessionId: string) {
-    return readRecord(this.context.store, tables.session.key(accountId, sessionId), tables.session);
+    return readRow(this.context.store, tables.session.at(accountId, sessionId));
   }
 
   private async all(accountId: string) {
     return allSessions(this.context.store, accountId);
   }
-}
-
-function requireSessionId(sessionId: string): void {
-  if (sessionId === '') throw new ChatError('SESSION_ID_MISSING');
-  if (!isSessionId(sessionId)) throw new ChatError('SESSION_ID_INVALID');
-}
-
-/** `sessionId`: of the caller. */
-function viewOf(session: SessionRecord & { readonly id: string }, { sessionId }: Caller): Session {
-  const { id, deviceName, createTime, expireTime, client, browser, system, address, isNew } = session;
-  return {
-    ...{ id, deviceName, createTime, expireTime, current: id === sessionId },
-    useTime: session.breakGlass ? createTime : expireTime - lifetime,
-    ...(client !== '' && { client }),
-    ...(browser !== '' && { browser }),
-    ...(system !== '' && { system }),
-    ...(address !== '' && { address }),
-    ...(isNew && { isNew }),
-  };
-}
-
-function callerOf(
-  { accountId, sessionId }: Caller,
-  {
-    silenced = false,
-    guest = false,
-    scope = '',
-    reach,
-    breakGlass = false,
-    expireTime = 0,
-  }: Partial<SessionRecord>,
-): Caller {
-  return {
-    ...{ accountId, sessionId },
-    ...(silenced && { silenced }),
-    ...(breakGlass && { breakGlassUntil: expireTime }),
-    ...(scope === '' ? guest && { guest } : { scope }),
-    ...(reach && { reach }),
-  };
 }

@@ -33,7 +33,6 @@ import {
   withoutSenders,
 } from '../../tables/sender-blocks.js';
 import type { Senders } from '../../tables/sender-blocks.js';
-import { threadKeys } from '../../tables/thread-keys.js';
 import { LogCommitBuilder } from '../messages/log-commit-builder.js';
 import type { CommitBase } from '../messages/log-commit-builder.js';
 import type { Append, Delete, LogOperation, Edit, MessageOperation } from '../messages/message-operations.js';
@@ -178,7 +177,10 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
     // The reactions stay on the messages. Only the index by account is deleted.
     const reactions = tables.reacted.range(this.groupId, accountId);
     this.rows.set(nameOf(reactions.start), { type: 'deleteRange', ...reactions });
-    const follows = threadKeys.follows(this.groupId, number);
+    const follows = tables.follow.between(
+      [this.groupId, number, 0],
+      [this.groupId, number, Number.MAX_SAFE_INTEGER],
+    );
     if (this.head?.threadTurn) this.rows.set(nameOf(follows.start), { type: 'deleteRange', ...follows });
     this.changeHead({});
   }

@@ -6,9 +6,9 @@ import type { GroupPeople } from '../../membership/group-people.js';
 import type { StoredMessage } from '../../message-log/message-log.js';
 import { toMessage } from '../../message-log/to-message.js';
 import type { Writer } from '../../people/usernames.js';
+import { readRow } from '../../store-access/read-rows.js';
 import { tables } from '../../tables/tables.js';
 import { blockOf, senderBlock } from '../../tables/sender-blocks.js';
-import { readRecord } from '../../store-access/optimistic.js';
 import type { CommitBase } from '../messages/log-commit-builder.js';
 import type { LogKind } from '../messages/log-kind.js';
 import { appendWeight, changeWeight, changesUrgent, editBytes } from '../messages/message-operations.js';
@@ -96,7 +96,7 @@ export class GroupLog implements LogKind<GroupState, GroupOperation> {
 
   async senderOf(_: GroupState, { accountId, folded }: Writer): Promise<number> {
     // Don't cache this member in the state: a commit may change it during the read.
-    const found = await readRecord(this.store, tables.member.key(this.groupId, folded), tables.member);
+    const found = await readRow(this.store, tables.member.at(this.groupId, folded));
     return found?.record.accountId === accountId ? found.record.number : -1;
   }
 

@@ -4,8 +4,8 @@ import type { ReportedRecord } from '../../tables/block-tables.js';
 import type { GroupHeadRecord, GroupRecord, MemberRecord } from '../../tables/group-tables.js';
 import { tables } from '../../tables/tables.js';
 import type { Senders } from '../../tables/sender-blocks.js';
-import { readRecord } from '../../store-access/optimistic.js';
 import { readAll } from '../../store-access/read-all.js';
+import { readRow } from '../../store-access/read-rows.js';
 import type { LogState } from '../messages/log-commit-builder.js';
 import type { ThreadBase } from '../threads/thread-base.js';
 
@@ -63,8 +63,7 @@ export async function readGroup(
   const [group, stored] = [results[0]?.[0], results[1]?.[0]];
   if (!stored) return undefined;
   const head = tables.groupHead.decode(stored.value);
-  const reported =
-    head.reports > 0 ? await readRecord(store, tables.reported.key(groupId), tables.reported) : undefined;
+  const reported = head.reports > 0 ? await readRow(store, tables.reported.at(groupId)) : undefined;
   return {
     head,
     revision: stored.revision,

@@ -10,7 +10,7 @@ import { intersection } from '../../tables/readable-ranges.js';
 import type { Readable } from '../../tables/readable-ranges.js';
 import { tables } from '../../tables/tables.js';
 import { isSuspended } from '../../service/suspension.js';
-import { readRecord } from '../../store-access/optimistic.js';
+import { readRow } from '../../store-access/read-rows.js';
 import type { GroupCommitBuilder } from './group-commit-builder.js';
 import { readMembers } from './group-state.js';
 import type { GroupState } from './group-state.js';
@@ -31,7 +31,7 @@ export async function readInvitation(
   id: string,
   state: GroupState | undefined,
 ): Promise<UsedInvitation> {
-  const found = await readRecord(store, tables.invitation.key(groupId, id), tables.invitation);
+  const found = await readRow(store, tables.invitation.at(groupId, id));
   if (!found || !state) throw new ChatError('INVITATION_ENDED');
   const { record } = found;
   const people = await groupPeople.of(groupId, [], [record.creator]);

@@ -7,7 +7,6 @@ import { isVoteKey } from '../../message-log/votes.js';
 import type { PinsRecord, AnnotationRecord } from '../../tables/change-tables.js';
 import { tables } from '../../tables/tables.js';
 import { readAll } from '../../store-access/read-all.js';
-import { reactedRange } from '../../tables/key-ranges.js';
 import type { LogOperation } from './message-operations.js';
 
 /** The stored messages that the operations of a commit refer to, and their changes. */
@@ -104,7 +103,7 @@ export async function readReferenced(
   // Reading a range is the most expensive part, and most edited messages have no reactions.
   const own = [...changers.values()]
     .filter(([, seq]) => (annotations.get(seq)?.emojis.length ?? 0) > 0)
-    .map(([accountId, seq]) => reactedRange(id, accountId, seq, seq + 1));
+    .map(([accountId, seq]) => tables.reacted.between([id, accountId, seq], [id, accountId, seq + 1]));
   const reacted = [...rest, ...(await readAll(store, own, options))].flat();
   const answers = operations.flatMap((one) =>
     one.type === 'answerUrgent' && one.reader ? [{ seq: one.seq, number: one.reader.number }] : [],

@@ -4,14 +4,13 @@ import type { StoredMessage } from '../../message-log/message-log.js';
 import { lastReplies, readableReply } from '../../message-log/reply-rows.js';
 import type { Reply } from '../../message-log/reply-rows.js';
 import type { AnnotationRecord } from '../../tables/change-tables.js';
-import { changeTables } from '../../tables/change-tables.js';
 import type { MemberRecord } from '../../tables/group-tables.js';
 import { isReadable } from '../../tables/readable-ranges.js';
 import { tables } from '../../tables/tables.js';
 import { tailLength, threadTables } from '../../tables/thread-tables.js';
 import type { ThreadRecord } from '../../tables/thread-tables.js';
-import { readRecord } from '../../store-access/optimistic.js';
 import { readAll } from '../../store-access/read-all.js';
+import { readRow } from '../../store-access/read-rows.js';
 
 /** The members of a group that have been read, by folded username, and the revision of its head. */
 type KnownMembers = {
@@ -106,7 +105,7 @@ export async function readThreadBase(
   const followed = pairs.filter((_, i) => results[roots.length + i]?.[0]);
   const annotations = new Map<number, AnnotationRecord>();
   for (const { seq } of needs.filter(({ rewrites }) => rewrites)) {
-    const stored = await readRecord(store, tables.annotation.key(id, seq), changeTables.annotation);
+    const stored = await readRow(store, tables.annotation.at(id, seq));
     if (stored) annotations.set(seq, stored.record);
   }
   const tails = new Map<number, readonly Reply[]>();

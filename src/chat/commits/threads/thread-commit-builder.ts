@@ -8,9 +8,8 @@ import type { MemberRecord } from '../../tables/group-tables.js';
 import { isReadable } from '../../tables/readable-ranges.js';
 import type { MessageRecord } from '../../tables/tables.js';
 import { tables } from '../../tables/tables.js';
-import { noReplies, replyOf, tailLength, threadTables } from '../../tables/thread-tables.js';
+import { latestFirst, noReplies, replyOf, tailLength, threadTables } from '../../tables/thread-tables.js';
 import type { ThreadRecord } from '../../tables/thread-tables.js';
-import { threadKeys } from '../../tables/thread-keys.js';
 import type { Append } from '../messages/message-operations.js';
 import { blockName } from './blocked-mentions.js';
 import type { MemberMention } from './blocked-mentions.js';
@@ -226,7 +225,10 @@ export class ThreadCommitBuilder {
     const { writes } = this;
     this.unlist(root);
     const { turn, seq, time } = writes.nextTurn();
-    writes.putRow(threadKeys.activity(writes.groupId, turn), threadTables.activity.encode({ root, seq }));
+    writes.putRow(
+      tables.activity.key(writes.groupId, latestFirst(turn)),
+      threadTables.activity.encode({ root, seq }),
+    );
     this.set(root, { turn, time });
   }
 
@@ -238,7 +240,7 @@ export class ThreadCommitBuilder {
   private unlist(root: number): void {
     const { turn } = this.row(root);
     if (turn === 0) return;
-    this.writes.deleteRow(threadKeys.activity(this.writes.groupId, turn));
+    this.writes.deleteRow(tables.activity.key(this.writes.groupId, latestFirst(turn)));
     this.set(root, { turn: 0 });
   }
 

@@ -8,8 +8,8 @@ import type { Config } from '../../config/config.js';
 import { openLocalEtcd } from '../../operator/local-etcd.js';
 import { NodeDirectory } from '../../peers/node-directory.js';
 import type { NodeRecord } from '../../peers/node-directory.js';
-import { scheduleKey, scheduleRecord } from '../../scheduled-backups/schedule-record.js';
 import type { ScheduleRecord } from '../../scheduled-backups/schedule-record.js';
+import { scheduleTable } from '../../scheduled-backups/schedule-record.js';
 import { Unavailable, attempt } from './attempt.js';
 
 export type StoredFacts = {
@@ -39,7 +39,7 @@ async function readSingle(folder: string): Promise<StoredFacts> {
     const { results } = await moment.read([
       { key: adminTables.lastBackup.key() },
       pushTables.subscription.range(),
-      { key: scheduleKey },
+      { key: scheduleTable.key() },
     ]);
     const facts = decode(results[0] ?? [], results[1] ?? [], results[2] ?? []);
     return {
@@ -61,7 +61,7 @@ async function readNode(serverData: string, nodeId: string, deadline: number): P
     const [backup, subscriptions, schedule] = await Promise.all([
       client.range({ key: keyspace.toEtcd(adminTables.lastBackup.key()), ...local }, { deadline }),
       client.range({ ...keyspace.rangeToEtcd(pushTables.subscription.range()), ...local }, { deadline }),
-      client.range({ key: keyspace.toEtcd(scheduleKey), ...local }, { deadline }),
+      client.range({ key: keyspace.toEtcd(scheduleTable.key()), ...local }, { deadline }),
       directory.refresh(),
     ]);
     return { ...decode(backup.kvs, subscriptions.kvs, schedule.kvs), nodes: directory.all };
@@ -78,7 +78,7 @@ function decode([backup]: Values, subscriptions: Values, [schedule]: Values): Om
   }
   return {
     lastBackup: backup && adminTables.lastBackup.decode(backup.value).time,
-    backupSchedule: schedule && scheduleRecord.decode(schedule.value),
+    backupSchedule: schedule && scheduleTable.decode(schedule.value),
     pushOrigins: [...counts].sort(([, a], [, b]) => b - a).map(([origin]) => origin),
   };
 }

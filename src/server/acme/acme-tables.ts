@@ -1,8 +1,8 @@
 import type { Challenge, IssuedCertificate } from '../../adapters/acme/certificate-authority.js';
 import type { Time } from '../../chat/context/types.js';
+import { keyIn } from '../../chat/tables/partitions.js';
 import { defineRecord, kinds } from '../../chat/tables/record.js';
-import { encodeKey, rangeOf } from '../../storage/kv/key-codec.js';
-import type { Key, KeyRange } from '../../storage/kv/store.js';
+import { defineTable } from '../../chat/tables/table.js';
 
 const { text, number, flag } = kinds;
 
@@ -41,33 +41,36 @@ export const noOrder: OrderRecord = {
   attemptTime: 0,
 };
 
-/** They are among the keys that describe the store itself, which no export or backup has. */
-export const acmeKeys = {
-  account: (directory: string): Key => encodeKey(['z', 'acme', 'a', directory]),
-  certificate: (name: string): Key => encodeKey(['z', 'acme', 'c', name]),
-  accounts: (): KeyRange => rangeOf(['z', 'acme', 'a']),
-  certificates: (): KeyRange => rangeOf(['z', 'acme', 'c']),
-  order: (name: string): Key => encodeKey(['z', 'acme', 'o', name]),
-  orders: (): KeyRange => rangeOf(['z', 'acme', 'o']),
-};
-
-export const acmeRecords = {
-  account: defineRecord<{ readonly key: string }>('ACME account', 1, { key: text }),
-  certificate: defineRecord<CertificateRecord>('public certificate', 1, {
-    directory: text,
-    chain: text,
-    key: text,
+/** They are among the rows that describe the store itself, which no export or backup has. */
+export const acmeTables = {
+  account: defineTable({
+    key: keyIn.acme<[directory: string]>('a'),
+    record: defineRecord<{ readonly key: string }>('ACME account', 1, { key: text }),
+    sinceSchema: 6,
   }),
-  order: defineRecord<OrderRecord>('ACME order', 1, {
-    directory: text,
-    holder: text,
-    token: text,
-    keyAuthorization: text,
-    requested: flag,
-    failures: number,
-    error: text,
-    attemptTime: number,
-    retryTime: number,
-    blockedUntil: number,
+  certificate: defineTable({
+    key: keyIn.acme<[name: string]>('c'),
+    record: defineRecord<CertificateRecord>('public certificate', 1, {
+      directory: text,
+      chain: text,
+      key: text,
+    }),
+    sinceSchema: 6,
+  }),
+  order: defineTable({
+    key: keyIn.acme<[name: string]>('o'),
+    record: defineRecord<OrderRecord>('ACME order', 1, {
+      directory: text,
+      holder: text,
+      token: text,
+      keyAuthorization: text,
+      requested: flag,
+      failures: number,
+      error: text,
+      attemptTime: number,
+      retryTime: number,
+      blockedUntil: number,
+    }),
+    sinceSchema: 6,
   }),
 };

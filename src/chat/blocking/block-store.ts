@@ -15,7 +15,6 @@ import { tables } from '../tables/tables.js';
 import { requireSchema } from '../store-access/schema.js';
 import type { RowOf } from '../tables/table.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
-import type { Blocks } from './blocks.js';
 
 /** The maximum number of entries that one read returns. */
 const mostBlocked = 1_000;
@@ -28,12 +27,14 @@ export type WithheldRows = (
 ) => Promise<readonly { readonly key: Key }[]>;
 
 /**
+ * Lets users block people. A blocked person is not told.
+ *
  * A block is stored in two partitions. In the direct conversation, the head hides new messages from the
  * blocker (src/chat/membership/direct-heads.ts). In the blocker's own partition, a row tells groups whose messages not
  * to count. Blocking and unblocking both write the conversation first, so if the second step fails, the list
  * still shows the old state and the user can try again.
  */
-export class BlockStore implements Blocks {
+export class BlockStore {
   constructor(
     private readonly context: ChatContext,
     private readonly directory: DirectConversations,
@@ -41,6 +42,7 @@ export class BlockStore implements Blocks {
     private readonly withheldRows: WithheldRows,
   ) {}
 
+  /** Does nothing if the person is already blocked. */
   async block(caller: Caller, username: string): Promise<void> {
     const blockedId = await this.find(caller, username);
     await this.requireRoom(caller, blockedId);
@@ -51,10 +53,12 @@ export class BlockStore implements Blocks {
     await this.change(caller, blockedId, true);
   }
 
+  /** Messages that were sent during the block stay hidden. Does nothing if the person is not blocked. */
   async unblock(caller: Caller, username: string): Promise<void> {
     await this.change(caller, await this.find(caller, username), false);
   }
 
+  /** Ordered by username. */
   async list(caller: Caller, request: PageRequest): Promise<Page<BlockedPerson>> {
     const { store } = this.context;
     const { accountId } = caller;

@@ -4,7 +4,6 @@ import type { ConversationWriters } from '../writer/conversation-writers.js';
 import { BlockCache } from './block-cache.js';
 import { BlockStore } from './block-store.js';
 import type { WithheldRows } from './block-store.js';
-import type { Blocks } from './blocks.js';
 import { IgnoredReactions } from './ignored-reactions.js';
 
 type BlockingDependencies = {
@@ -14,7 +13,7 @@ type BlockingDependencies = {
 };
 
 export type BlockingModule = {
-  readonly blocks: Blocks;
+  readonly blocks: BlockStore;
   readonly blockCache: BlockCache;
   readonly ignored: IgnoredReactions;
 };

@@ -1,10 +1,12 @@
-import type { Caller, Conversation } from '../context/types.js';
+import type { Caller, Conversation, ConversationPage } from '../context/types.js';
 import { maxPageSize } from '../paging/paging.js';
-import type { Conversations } from './conversations.js';
+import type { ListRequest } from './conversations.js';
+
+export type ConversationLister = { list(caller: Caller, request: ListRequest): Promise<ConversationPage> };
 
 /** Yields all conversations of somebody, page by page, the latest first. */
 export async function* conversationPages(
-  conversations: Pick<Conversations, 'list'>,
+  conversations: ConversationLister,
   caller: Caller,
 ): AsyncGenerator<readonly Conversation[]> {
   for (let pageToken = ''; ;) {

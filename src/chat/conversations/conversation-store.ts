@@ -32,7 +32,7 @@ import { transact } from '../store-access/transaction.js';
 import type { ThreadReaders } from '../threads/thread-readers.js';
 import { readNews } from '../threads/thread-scans.js';
 import { cursorAt } from '../unread/direct-cursor.js';
-import type { Conversations, ListRequest } from './conversations.js';
+import type { ListRequest, MarkReadRequest } from './conversations.js';
 import type { DirectViews } from './direct-views.js';
 import type { GroupHandles } from './group-handles.js';
 import type { GroupViews } from './group-views.js';
@@ -44,7 +44,7 @@ type EntryFields = Partial<
   Pick<EntryRecord, 'notifications' | 'notificationsUntil' | 'marked' | 'markedAt'> & Sectioned & MarkedFrom
 >;
 
-export class ConversationStore implements Conversations {
+export class ConversationStore {
   constructor(
     private readonly context: ChatContext,
     private readonly directory: DirectConversations,
@@ -83,6 +83,10 @@ export class ConversationStore implements Conversations {
     };
   }
 
+  /**
+   * `handle`: of a group that the caller is a member of. `unopened`: also returns the conversation with a person before its
+   * first message.
+   */
   async get(
     caller: Caller,
     target: Target | { readonly handle: string } | undefined,
@@ -119,13 +123,15 @@ export class ConversationStore implements Conversations {
     return own && (await this.direct.show(accountId, [own]))[0];
   }
 
-  async markRead(caller: Caller, request: Parameters<Conversations['markRead']>[1]): Promise<number> {
+  /** Returns the read cursor after the call. Also removes a mark as unread. `threads`: the client shows threads, so their answers stay unread. */
+  async markRead(caller: Caller, request: MarkReadRequest): Promise<number> {
     checkConversationId(request.conversationId);
     return isGroupId(request.conversationId)
       ? this.markGroupRead(caller, request)
       : this.markDirectRead(caller, request);
   }
 
+  /** `notifications`: undefined restores the default. With a username, the conversation needs no message yet. */
   async setNotifications(
     caller: Caller,
     request: Target & { readonly notifications: Notifications | undefined },
@@ -143,6 +149,10 @@ export class ConversationStore implements Conversations {
     await this.changeEntry(caller.accountId, id, () => set);
   }
 
+  /**
+   * Marks the conversation as unread until the caller reads it or sends a message to it. Throws
+   * UPGRADE_UNFINISHED.
+   */
   async markUnread(caller: Caller, id: string): Promise<void> {
     checkConversationId(id);
     await requireSchema(this.context.store, 3);
@@ -152,6 +162,7 @@ export class ConversationStore implements Conversations {
     });
   }
 
+  /** Counts the messages from `seq` on as unread, without moving the read cursor. Throws UPGRADE_UNFINISHED. */
   async markUnreadFrom(caller: Caller, id: string, seq: number): Promise<void> {
     checkConversationId(id);
     await requireSchema(this.context.store, firstSchemaWith.unreadFrom);
@@ -166,10 +177,12 @@ export class ConversationStore implements Conversations {
     });
   }
 
+  /** Reads all conversations and their threads. Returns the number of conversations in which something was unread. */
   async markAllRead(caller: Caller): Promise<number> {
     return markAllRead(this, caller);
   }
 
+  /** Pins or archives the conversation, or puts it back. Throws UPGRADE_UNFINISHED. */
   async setSection(caller: Caller, id: string, section: Section): Promise<void> {
     const { store, now } = this.context;
     checkConversationId(id);
@@ -215,7 +228,7 @@ export class ConversationStore implements Conversations {
 
   private async markGroupRead(
     caller: Caller,
-    { conversationId: id, seq, threads = false, markVersion }: Parameters<Conversations['markRead']>[1],
+    { conversationId: id, seq, threads = false, markVersion }: MarkReadRequest,
   ): Promise<number> {
     const { store } = this.context;
     const { accountId } = caller;
@@ -251,7 +264,7 @@ export class ConversationStore implements Conversations {
 
   private async markDirectRead(
     { accountId }: Caller,
-    { conversationId, seq, markVersion }: Parameters<Conversations['markRead']>[1],
+    { conversationId, seq, markVersion }: MarkReadRequest,
   ): Promise<number> {
     const { store } = this.context;
     return transactAs(store, accountId, async (tx) => {

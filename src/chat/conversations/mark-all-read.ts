@@ -2,14 +2,15 @@ import { hasAnythingUnread } from '../../model/unread.js';
 import type { Caller, Conversation } from '../context/types.js';
 import { isRefusal } from '../errors/chat-error.js';
 import { conversationPages } from './conversation-pages.js';
-import type { Conversations } from './conversations.js';
+import type { ConversationLister } from './conversation-pages.js';
+import type { MarkReadRequest } from './conversations.js';
 
 /** Number of cursors that are written at the same time. */
 const batchSize = 16;
 
 /** Lists before it writes, so that messages and marks that come meanwhile stay unread. */
 export async function markAllRead(
-  conversations: Pick<Conversations, 'list' | 'markRead'>,
+  conversations: ConversationLister & { markRead(caller: Caller, request: MarkReadRequest): Promise<number> },
   caller: Caller,
 ): Promise<number> {
   const unread: Conversation[] = [];

@@ -1,4 +1,4 @@
-import type { Caller, Event, Kinds } from '../context/types.js';
+import type { Kinds } from '../context/types.js';
 
 /**
  * Where the subscriber stopped: cursors or a resume token. Without either, the stream starts with the
@@ -41,19 +41,4 @@ export interface TakenStream<T> extends AsyncIterableIterator<T> {
   take(taker: Taker<T>): void;
   /** Can be called at any time. Ends the stream for a waiting taker too. */
   return(): Promise<IteratorResult<T, undefined>>;
-}
-
-export interface Delivery {
-  /**
-   * Yields events from where the caller left off, beginning with a heartbeat, until the signal aborts or
-   * `return` is called. Throws SESSION_ENDED or SESSION_EXPIRED when the caller's session ends,
-   * STREAMS_TOO_MANY, or SHUTTING_DOWN when the chat closes.
-   */
-  subscribe(
-    caller: Caller,
-    request: SubscribeRequest,
-    options?: { readonly signal?: AbortSignal | undefined },
-  ): TakenStream<Event>;
-  /** Sends every stream its heartbeat now. That reads its session, and ends the stream if the store does not answer. */
-  recheck(): void;
 }

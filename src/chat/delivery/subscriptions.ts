@@ -9,7 +9,7 @@ import type { MessageViews } from '../message-views/message-views.js';
 import { readRow } from '../store-access/read-rows.js';
 import { tables } from '../tables/tables.js';
 import { CatchUp } from './catch-up.js';
-import type { Delivery, SubscribeRequest } from './delivery.js';
+import type { SubscribeRequest } from './delivery.js';
 import type { Feed } from './feed.js';
 import { ResumePosition } from './resume-position.js';
 import type { Starts } from './resume-position.js';
@@ -21,7 +21,7 @@ const maxStreams = 100;
 /** Maximum number of milliseconds between checks for due heartbeats. Those of one check share a quorum read. */
 const longestPause = 500;
 
-export class Subscriptions implements Delivery, SubscriptionRegistry {
+export class Subscriptions implements SubscriptionRegistry {
   /** Open subscriptions with the time since which they are idle, in the order of their next heartbeats. */
   private readonly open = new Map<Subscription, number>();
   private timer: NodeJS.Timeout | undefined;
@@ -66,6 +66,11 @@ export class Subscriptions implements Delivery, SubscriptionRegistry {
     };
   }
 
+  /**
+   * Yields events from where the caller left off, beginning with a heartbeat, until the signal aborts or
+   * `return` is called. Throws SESSION_ENDED or SESSION_EXPIRED when the caller's session ends,
+   * STREAMS_TOO_MANY, or SHUTTING_DOWN when the chat closes.
+   */
   subscribe(
     caller: Caller,
     request: SubscribeRequest,
@@ -108,6 +113,7 @@ export class Subscriptions implements Delivery, SubscriptionRegistry {
     this.feed.remove(accountId, subscription);
   }
 
+  /** Sends every stream its heartbeat now. That reads its session, and ends the stream if the store does not answer. */
   recheck(): void {
     for (const subscription of this.open.keys()) subscription.sendHeartbeat();
   }

@@ -16,7 +16,6 @@ import { GroupInvitations } from './group-invitations.js';
 import { GroupMembers } from './group-members.js';
 import { GroupOwners } from './group-owners.js';
 import { GroupStore } from './group-store.js';
-import type { Groups } from './groups.js';
 import { MemberList } from './member-list.js';
 import { OpenGroupList } from './open-group-list.js';
 
@@ -34,7 +33,7 @@ type GroupsDependencies = {
 };
 
 export type GroupsModule = {
-  readonly groups: Groups;
+  readonly groups: GroupStore;
   readonly members: GroupMembers;
   readonly externalMembers: ExternalMembers;
   readonly admissions: GroupAdmissions;

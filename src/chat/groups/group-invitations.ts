@@ -17,7 +17,7 @@ import { decodeSettings } from '../service/service-settings.js';
 import { readRow } from '../store-access/read-rows.js';
 import { changeGroup } from '../writer/change-group.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
-import type { Groups } from './groups.js';
+import type { CreateInvitationRequest, RevokeInvitationRequest } from './groups.js';
 
 const day = 86_400_000;
 const usualLife = 7 * day;
@@ -47,7 +47,7 @@ export class GroupInvitations {
     return { groupId, id };
   }
 
-  async create(caller: Caller, request: Parameters<Groups['createInvitation']>[1]): Promise<Invitation> {
+  async create(caller: Caller, request: CreateInvitationRequest): Promise<Invitation> {
     const { conversationId: groupId, allHistory } = request;
     const { now, random } = this.context;
     const actor = await this.usernames.writer(caller);
@@ -141,7 +141,7 @@ export class GroupInvitations {
     return views.sort((a, b) => b.createTime - a.createTime);
   }
 
-  async revoke(caller: Caller, request: Parameters<Groups['revokeInvitation']>[1]): Promise<void> {
+  async revoke(caller: Caller, request: RevokeInvitationRequest): Promise<void> {
     const { conversationId: groupId, invitationId: id } = request;
     const actor = await this.usernames.writer(caller);
     if (!/^[A-Za-z0-9_-]{22}$/.test(id)) throw new ChatError('INVITATION_ENDED');

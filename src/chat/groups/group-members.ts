@@ -19,7 +19,7 @@ import type { MemberRecord } from '../tables/group-tables.js';
 import { tables } from '../tables/tables.js';
 import { changeGroup } from '../writer/change-group.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
-import type { Groups } from './groups.js';
+import type { AddMembersRequest, RemoveMemberRequest } from './groups.js';
 
 /** Number of users whose entries are written at the same time. */
 const width = 16;
@@ -100,7 +100,7 @@ export class GroupMembers {
     await this.writers.group(groupId).request({ accountId, folded }, { type: 'join', newcomers, invitation });
   }
 
-  async add(caller: Caller, request: Parameters<Groups['addMembers']>[1]): Promise<void> {
+  async add(caller: Caller, request: AddMembersRequest): Promise<void> {
     const { conversationId: groupId, allHistory } = request;
     const actor = await this.usernames.writer(caller);
     // Check the permission first, so that others can't write into people's partitions.
@@ -129,7 +129,7 @@ export class GroupMembers {
     return owner;
   }
 
-  async remove(caller: Caller, request: Parameters<Groups['removeMember']>[1]): Promise<void> {
+  async remove(caller: Caller, request: RemoveMemberRequest): Promise<void> {
     const { conversationId: groupId, username, ban } = request;
     validateUsername(username);
     const folded = foldUsername(username);

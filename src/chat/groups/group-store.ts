@@ -2,7 +2,7 @@ import type { Attachments } from '../attachments/attachments.js';
 import { Overtaken } from '../commits/groups/group-change.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { checkConversationId, groupIdOf, isGroupId, newGroupId } from '../context/ids.js';
-import type { Caller, Conversation, GroupSummary, JoinTarget, Page } from '../context/types.js';
+import type { Caller, Conversation, GroupSummary, JoinTarget, MemberRole, Page } from '../context/types.js';
 import type { ConversationStore } from '../conversations/conversation-store.js';
 import type { GroupHandles } from '../conversations/group-handles.js';
 import { afterCommit } from '../errors/after-commit.js';
@@ -27,7 +27,16 @@ import type { GroupDeletion } from './group-deletion.js';
 import type { GroupInvitations } from './group-invitations.js';
 import type { GroupMembers } from './group-members.js';
 import { changesIn, newGroup, validateRetention, validateTexts } from './group-settings.js';
-import type { CreateGroupRequest, Groups, UpdateGroupRequest } from './groups.js';
+import type {
+  AddMembersRequest,
+  CreateGroupRequest,
+  CreateInvitationRequest,
+  ListGroupsRequest,
+  ListMembersRequest,
+  RemoveMemberRequest,
+  RevokeInvitationRequest,
+  UpdateGroupRequest,
+} from './groups.js';
 import type { MemberList } from './member-list.js';
 import type { OpenGroupList } from './open-group-list.js';
 import { findUnnamedGroup, isPrivateTalk, titleOfPeople } from './unnamed-groups.js';
@@ -51,7 +60,8 @@ export type GroupStoreDependencies = {
   readonly attachments: Attachments;
 };
 
-export class GroupStore implements Groups {
+/** Every method throws GROUPS_NOT_READY while the store's schema does not support groups. */
+export class GroupStore {
   constructor(private readonly parts: GroupStoreDependencies) {}
 
   async create(caller: Caller, request: CreateGroupRequest): Promise<Conversation> {
@@ -167,7 +177,11 @@ export class GroupStore implements Groups {
     if (refused) throw refused;
   }
 
-  async list(caller: Caller, request: Parameters<Groups['list']>[1]): Promise<Page<GroupSummary>> {
+  /**
+   * Lists open groups whose handle matches the pattern or, if there is a text, those with words in the handle or title that
+   * begin with its words. With `conversationId`, lists only that group, if it is open.
+   */
+  async list(caller: Caller, request: ListGroupsRequest): Promise<Page<GroupSummary>> {
     const { context, openGroups } = this.parts;
     const { text = '', conversationId = '' } = request;
     requireMember(caller);
@@ -195,12 +209,14 @@ export class GroupStore implements Groups {
     return this.show(caller, id);
   }
 
+  /** Returns the username of the new owner if the last owner has left; otherwise undefined. */
   async leave(caller: Caller, id: string): Promise<string | undefined> {
     await this.requireGroup(id);
     return this.parts.members.leave(caller, id);
   }
 
-  async addMembers(caller: Caller, request: Parameters<Groups['addMembers']>[1]): Promise<Conversation> {
+  /** Adds people. For a direct conversation, creates a group of its members and the new people. */
+  async addMembers(caller: Caller, request: AddMembersRequest): Promise<Conversation> {
     const { conversationId: id, usernames, clientGroupId = '' } = request;
     const { conversations, members, context } = this.parts;
     requireMember(caller);
@@ -223,13 +239,20 @@ export class GroupStore implements Groups {
     });
   }
 
-  async removeMember(caller: Caller, request: Parameters<Groups['removeMember']>[1]): Promise<Conversation> {
+  async removeMember(caller: Caller, request: RemoveMemberRequest): Promise<Conversation> {
     await this.requireGroup(request.conversationId);
     await this.parts.members.remove(caller, request);
     return this.show(caller, request.conversationId);
   }
 
-  async setRole(caller: Caller, request: Parameters<Groups['setRole']>[1]): Promise<Conversation> {
+  async setRole(
+    caller: Caller,
+    request: {
+      readonly conversationId: string;
+      readonly username: string;
+      readonly role: MemberRole | undefined;
+    },
+  ): Promise<Conversation> {
     const { role, conversationId } = request;
     await this.requireGroup(conversationId);
     if (!role) throw new ChatError('ROLE_MISSING');
@@ -237,17 +260,18 @@ export class GroupStore implements Groups {
     return this.show(caller, conversationId);
   }
 
-  async listMembers(caller: Caller, request: Parameters<Groups['listMembers']>[1]) {
+  async listMembers(caller: Caller, request: ListMembersRequest) {
     await this.requireGroup(request.conversationId);
     return this.parts.memberList.list(caller, request);
   }
 
-  async createInvitation(caller: Caller, request: Parameters<Groups['createInvitation']>[1]) {
+  async createInvitation(caller: Caller, request: CreateInvitationRequest) {
     requireMember(caller);
     await this.requireGroup(request.conversationId);
     return this.parts.invitations.create(caller, request);
   }
 
+  /** `invitation`: a code or link, as in `join`. Throws INVITATION_ENDED. */
   async getInvitation(caller: Caller, invitation: string) {
     await requireGroups(this.parts.context.store);
     return this.parts.invitations.get(caller, invitation);
@@ -258,7 +282,7 @@ export class GroupStore implements Groups {
     return this.parts.invitations.list(caller, id);
   }
 
-  async revokeInvitation(caller: Caller, request: Parameters<Groups['revokeInvitation']>[1]): Promise<void> {
+  async revokeInvitation(caller: Caller, request: RevokeInvitationRequest): Promise<void> {
     await this.requireGroup(request.conversationId);
     await this.parts.invitations.revoke(caller, request);
   }

@@ -13,7 +13,7 @@ import { read } from '../store-access/read-rows.js';
 import type { MemberRecord } from '../tables/group-tables.js';
 import type { RowOf } from '../tables/table.js';
 import { tables } from '../tables/tables.js';
-import type { Groups } from './groups.js';
+import type { ListMembersRequest } from './groups.js';
 
 /** Lists a group's members or the people banned from it, by name. */
 export class MemberList {
@@ -23,7 +23,7 @@ export class MemberList {
     private readonly searches: ScanLimiter,
   ) {}
 
-  async list(caller: Caller, request: Parameters<Groups['listMembers']>[1]): Promise<Page<Member>> {
+  async list(caller: Caller, request: ListMembersRequest): Promise<Page<Member>> {
     const { conversationId: groupId, pattern, text = '', banned } = request;
     const { store } = this;
     requireShortText(text);

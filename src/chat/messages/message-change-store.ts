@@ -36,7 +36,7 @@ import type { ConversationWriters } from '../writer/conversation-writers.js';
 import type { EditOperation } from '../writer/forwarding/operation.js';
 import { botButtons } from './bot-buttons.js';
 import type { MentionResolver } from './mention-resolver.js';
-import type { MessageChanges, ListedChanges, PinnedMessage, ReadablePinned } from './message-changes.js';
+import type { EditRequest, ListedChanges, PinnedMessage, ReadablePinned } from './message-changes.js';
 import { PinnedList } from './pinned-list.js';
 
 const maxSeqs = 100;
@@ -46,7 +46,11 @@ const listed = 200;
 /** Whether people can react with `:name:`. */
 export type ShortcodeCheck = (name: string) => Promise<boolean>;
 
-export class MessageChangeStore implements MessageChanges {
+/**
+ * Changes messages after they were sent; for deletions see `MessageStore`. Writing methods throw
+ * UPGRADE_UNFINISHED while the store's schema does not support them.
+ */
+export class MessageChangeStore {
   private readonly pins: PinnedList;
 
   constructor(
@@ -62,7 +66,11 @@ export class MessageChangeStore implements MessageChanges {
     this.pins = new PinnedList(accesses, async (caller, id, seqs) => this.read(caller, id, seqs));
   }
 
-  async edit(caller: Caller, request: Parameters<MessageChanges['edit']>[1]): Promise<Message> {
+  /**
+   * Replaces the text of one of the caller's messages. Repeating a call with the same `clientEditId` changes
+   * nothing. Throws EDIT_CONFLICT if `base` is not the current version.
+   */
+  async edit(caller: Caller, request: EditRequest): Promise<Message> {
     assertNotSilenced(caller);
     const { conversationId: id, seq, clientEditId, base } = request;
     const content =
@@ -95,6 +103,7 @@ export class MessageChangeStore implements MessageChanges {
     });
   }
 
+  /** Ends the voting. For the poll's author, and for a group's moderators. */
   async closePoll(caller: Caller, { conversationId: id, seq }: MessageRequest): Promise<Message> {
     const sender = await this.writerIn(caller, id);
     await requireSchema(this.context.store, firstSchemaWith.content);
@@ -108,6 +117,7 @@ export class MessageChangeStore implements MessageChanges {
     );
   }
 
+  /** All texts of a message, from the oldest to the current one. */
   async listVersions(caller: Caller, { conversationId: id, seq }: MessageRequest): Promise<MessageVersion[]> {
     checkConversationId(id);
     const { access, rows } = await this.accesses.read(
@@ -125,7 +135,11 @@ export class MessageChangeStore implements MessageChanges {
     return [...earlier, { text, createTime: editTime || createTime }];
   }
 
-  async react(caller: Caller, request: Parameters<MessageChanges['react']>[1]): Promise<void> {
+  /** Adds a reaction, or removes it with `remove`. Repeating the call changes nothing. */
+  async react(
+    caller: Caller,
+    request: MessageRequest & { readonly emoji: string; readonly remove: boolean },
+  ): Promise<void> {
     const { conversationId: id, seq, remove } = request;
     if (!remove) assertNotSilenced(caller);
     const emoji = parseReaction(request.emoji);
@@ -139,7 +153,11 @@ export class MessageChangeStore implements MessageChanges {
     await this.writers.get(id).toggle({ type: 'react', sender, seq, emoji, remove, typed });
   }
 
-  async vote(caller: Caller, request: Parameters<MessageChanges['vote']>[1]): Promise<void> {
+  /** Chooses an option of a poll, or takes that back with `remove`. Repeating the call changes nothing. */
+  async vote(
+    caller: Caller,
+    request: MessageRequest & { readonly optionId: number; readonly remove: boolean },
+  ): Promise<void> {
     const { conversationId: id, seq, optionId, remove } = request;
     if (!remove) assertNotSilenced(caller);
     const sender = await this.writerIn(caller, id);
@@ -147,6 +165,7 @@ export class MessageChangeStore implements MessageChanges {
     await this.writers.get(id).toggle({ type: 'vote', sender, seq, optionId, remove, typed });
   }
 
+  /** The people who have reacted with this emoji, earliest first. */
   async listReactions(
     caller: Caller,
     request: MessageRequest & PageRequest & { readonly emoji: string },
@@ -168,9 +187,10 @@ export class MessageChangeStore implements MessageChanges {
     return emojiOfKey(key, optionIds) === emoji ? page : { items: [], nextPageToken: '' };
   }
 
+  /** The people who have chosen this option, earliest first. */
   async listVoters(
     caller: Caller,
-    request: Parameters<MessageChanges['listVoters']>[1],
+    request: MessageRequest & PageRequest & { readonly optionId: number },
   ): Promise<Page<Member>> {
     const { conversationId, optionId } = request;
     checkConversationId(conversationId);
@@ -220,21 +240,34 @@ export class MessageChangeStore implements MessageChanges {
     return { items, nextPageToken: paging.tokenAt([order, accountId]) };
   }
 
+  /**
+   * Pins a message, or unpins it with `remove`. For both members of a direct conversation, and for a group's
+   * moderators.
+   */
   async pin(caller: Caller, request: MessageRequest & { readonly remove: boolean }): Promise<void> {
     const { conversationId: id, seq, remove } = request;
     const sender = await this.writerIn(caller, id);
     await this.writers.get(id).toggle({ type: 'pin', sender, seq, remove });
   }
 
+  /** Newest message first, each with the username of the person who pinned it. */
   async listPinned(caller: Caller, id: string): Promise<readonly PinnedMessage[]> {
     return this.pins.all(caller, id);
   }
 
+  /** Like `listPinned`, but only names the messages whose pack cannot be read now. */
   async listReadablePinned(caller: Caller, id: string): Promise<ReadablePinned> {
     return this.pins.readable(caller, id);
   }
 
-  async list(caller: Caller, request: Parameters<MessageChanges['list']>[1]): Promise<ListedChanges> {
+  /**
+   * The messages that changed after entry `after` of the change log, as they are now. Without `after`,
+   * returns no messages and the number to start from as `next`. Throws CHANGES_NOT_KEPT.
+   */
+  async list(
+    caller: Caller,
+    request: { readonly conversationId: string; readonly after: number | undefined },
+  ): Promise<ListedChanges> {
     const { conversationId: id, after } = request;
     const { head } = await this.accesses.require(caller, id);
     const last = head.deletions;
@@ -265,9 +298,10 @@ export class MessageChangeStore implements MessageChanges {
     return { messages: page.items.flat(), next, more: next < end };
   }
 
+  /** Returns the messages with these numbers, without those that the caller can't see. */
   async get(
     caller: Caller,
-    { conversationId: id, seqs }: Parameters<MessageChanges['get']>[1],
+    { conversationId: id, seqs }: { readonly conversationId: string; readonly seqs: readonly number[] },
   ): Promise<readonly Message[]> {
     checkConversationId(id);
     if (seqs.length === 0) throw new ChatError('SEQS_MISSING');

@@ -41,7 +41,6 @@ import type {
   ListMessagesRequest,
   ListUnreadRequest,
   MessagePage,
-  Messages,
   SendRequest,
 } from './messages.js';
 
@@ -67,7 +66,7 @@ function validateSend({ text, content, clientMessageId, forward, fileIds = [] }:
   if (!/^[\x21-\x7e]+$/.test(clientMessageId)) throw new ChatError('CLIENT_MESSAGE_ID_INVALID');
 }
 
-export class MessageStore implements Messages {
+export class MessageStore {
   private readonly order = new SendOrder();
   /** Groups that have had a thread. */
   private readonly withThreads = lruCache<string, 1>(20_000);
@@ -86,6 +85,10 @@ export class MessageStore implements Messages {
     private readonly urgent: UrgentSends,
   ) {}
 
+  /**
+   * Keeps the messages of a session in the order of the calls. Take a turn before the first `await`, pass it
+   * to `send`, and leave it when the call ends. `session` is any name for the session.
+   */
   takeTurn(session: string): SendTurn {
     return this.order.enter(session);
   }
@@ -107,6 +110,7 @@ export class MessageStore implements Messages {
     }
   }
 
+  /** Whom an urgent message with this text would address in a group. Stores nothing. */
   async previewUrgent(caller: Caller, groupId: string, text: string): Promise<UrgentPreview> {
     checkConversationId(groupId);
     if (text !== '') checkText(text);

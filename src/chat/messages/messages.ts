@@ -1,8 +1,6 @@
 import type { ContentInput } from '../../model/content/content.js';
-import type { UrgentPreview } from '../../model/content/urgent.js';
 import type { Thread } from '../../model/threads.js';
 import type {
-  Caller,
   Kinds,
   Message,
   Page,
@@ -60,17 +58,3 @@ export type DeleteMessagesRequest = {
   readonly seqs: readonly number[];
   readonly forEveryone: boolean;
 };
-
-export interface Messages {
-  /**
-   * Keeps the messages of a session in the order of the calls. Take a turn before the first `await`, pass it
-   * to `send`, and leave it when the call ends. `session` is any name for the session.
-   */
-  takeTurn(session: string): SendTurn;
-  send(caller: Caller, request: SendRequest): Promise<Message>;
-  /** Whom an urgent message with this text would address in a group. Stores nothing. */
-  previewUrgent(caller: Caller, groupId: string, text: string): Promise<UrgentPreview>;
-  list(caller: Caller, request: ListMessagesRequest): Promise<MessagePage>;
-  listUnread(caller: Caller, request: ListUnreadRequest): Promise<Page<Message>>;
-  delete(caller: Caller, request: DeleteMessagesRequest): Promise<void>;
-}

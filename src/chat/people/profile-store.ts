@@ -11,7 +11,7 @@ import { transact } from '../store-access/transaction.js';
 import { callerAccount, profileView, readAccounts } from './account-lookup.js';
 import { PeopleSearch } from './people-search.js';
 import { cleanDisplayName, cleanStatus } from './profile-text.js';
-import type { PeopleRequest, Profiles } from './profiles.js';
+import type { PeopleRequest } from './profiles.js';
 import { assertNotSilenced } from './restrictions.js';
 
 /** What a person changes of its profile. Missing fields stay. */
@@ -26,7 +26,7 @@ export type ProfileChange = {
  * Reads and changes display names and statuses. They are stored only in the accounts, so that one commit
  * changes them everywhere.
  */
-export class ProfileStore implements Profiles {
+export class ProfileStore {
   private readonly search: PeopleSearch;
 
   constructor(
@@ -37,6 +37,9 @@ export class ProfileStore implements Profiles {
     this.search = new PeopleSearch(context.store, searches);
   }
 
+  /**
+   * Undefined fields stay as they are; '' removes one. Throws UPGRADE_UNFINISHED, or an error about the text.
+   */
   async set(
     caller: Pick<Caller, 'accountId' | 'silenced'>,
     { displayName, status, picture }: ProfileChange,
@@ -64,6 +67,7 @@ export class ProfileStore implements Profiles {
     });
   }
 
+  /** One profile for each id, in the same order. Throws PROFILES_TOO_MANY. */
   async get(accountIds: readonly string[]): Promise<readonly Profile[]> {
     if (accountIds.length > maxPageSize) throw new ChatError('PROFILES_TOO_MANY');
     const accounts = await readAccounts(this.context.store, [...new Set(accountIds)].filter(isId));
@@ -75,6 +79,7 @@ export class ProfileStore implements Profiles {
     return accountIds.map((accountId) => found.get(accountId) ?? deletedProfile(accountId));
   }
 
+  /** Finds people by the beginnings of words in their names. Throws SEARCH_TEXT_TOO_LONG. */
   async find(request: PeopleRequest): Promise<Page<Profile>> {
     return this.search.find(request);
   }

@@ -12,7 +12,7 @@ import { maxPageSize } from '../paging/paging.js';
 import type { PrivacyStore } from '../people/privacy-store.js';
 import { read } from '../store-access/read-rows.js';
 import { tables } from '../tables/tables.js';
-import type { LiveShare, LiveSignals, Present, SignalEvent } from './live-signals.js';
+import type { LiveShare, Present, SignalEvent } from './live-signals.js';
 import { PresenceWatches } from './presence-watches.js';
 
 /** Milliseconds for which a person counts as active after using a client. */
@@ -38,7 +38,7 @@ type Seen = { readonly activeUntil: number; readonly connectedUntil: number };
  * and again. Information that is not repeated expires: people on a node that dies or is cut off go offline
  * within a minute.
  */
-export class PresenceTracker implements LiveSignals {
+export class PresenceTracker {
   /** People connected to this node or another one, by account id. */
   private readonly seen = new Map<string, Seen>();
   /** What other nodes were last told about the people connected here. */
@@ -69,6 +69,7 @@ export class PresenceTracker implements LiveSignals {
     clearInterval(this.looking);
   }
 
+  /** Tells the others in a conversation that the caller is typing. Throws CONVERSATION_NOT_FOUND. */
   async typing(caller: Caller, conversationId: string, threadSeq = 0): Promise<void> {
     const { accountId, silenced } = caller;
     const access = await this.accesses.require(caller, conversationId);
@@ -91,6 +92,7 @@ export class PresenceTracker implements LiveSignals {
     await this.whisper(signal, this.signalEvent(signal), signal.toAccountId);
   }
 
+  /** Call this when the caller uses a client: it counts as active for the next 5 minutes. */
   active({ accountId }: Caller): void {
     this.used.set(accountId, this.context.elapsed() + activeFor);
   }
@@ -112,12 +114,19 @@ export class PresenceTracker implements LiveSignals {
     return there.filter((id) => privacies.get(id)?.hidePresence === false);
   }
 
+  /**
+   * One state for each id, in the same order. People who block the caller appear offline. Throws
+   * PROFILES_TOO_MANY.
+   */
   async presence(caller: Caller, accountIds: readonly string[]): Promise<readonly Presence[]> {
     if (accountIds.length > maxPageSize) throw new ChatError('PROFILES_TOO_MANY');
     // Every client asks every few seconds: what the feed has brought is enough.
     return this.states(accountIds, async (there) => this.blocks.blocking(caller.accountId, there));
   }
 
+  /**
+   * The same. `reported`: the caller has a live stream here, which reports changes for the next 3 minutes.
+   */
   async watch(caller: Caller, accountIds: readonly string[]) {
     const states = await this.presence(caller, accountIds);
     // Reports go to all streams of an account, and would tell a bot's other tokens whom it meets elsewhere.
@@ -161,10 +170,15 @@ export class PresenceTracker implements LiveSignals {
     return this.privacies.get(caller);
   }
 
-  async setPrivacy(caller: Caller, change: Parameters<LiveSignals['setPrivacy']>[1]): Promise<Privacy> {
+  /** Undefined fields stay as they are. Throws UPGRADE_UNFINISHED. */
+  async setPrivacy(
+    caller: Caller,
+    change: { readonly [K in keyof Privacy]?: Privacy[K] | undefined },
+  ): Promise<Privacy> {
     return this.privacies.set(caller, change);
   }
 
+  /** Takes over what another node has sent. */
   receive({ present, typing, signals = [] }: LiveShare): void {
     const now = this.context.elapsed();
     for (const { accountId, ...one } of present) {

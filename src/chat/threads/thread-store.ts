@@ -26,13 +26,7 @@ import { ThreadList } from './thread-list.js';
 import type { OwnThread, ThreadReader } from './thread-reader.js';
 import type { ThreadReaders } from './thread-readers.js';
 import { readNews } from './thread-scans.js';
-import type {
-  ListRepliesRequest,
-  ListThreadsRequest,
-  ThreadRequest,
-  Threads,
-  ThreadState,
-} from './threads.js';
+import type { ListRepliesRequest, ListThreadsRequest, ThreadRequest, ThreadState } from './threads.js';
 
 export type ThreadStoreDependencies = {
   readonly context: ChatContext;
@@ -43,7 +37,11 @@ export type ThreadStoreDependencies = {
   readonly readers: ThreadReaders;
 };
 
-export class ThreadStore implements Threads {
+/**
+ * The threads of groups (proto/holdfast/v1/thread.proto). Answers are sent with `MessageStore.send`. Methods that change
+ * something throw UPGRADE_UNFINISHED while the store's schema has no threads.
+ */
+export class ThreadStore {
   private readonly lists: ThreadList;
 
   constructor(private readonly parts: ThreadStoreDependencies) {
@@ -82,7 +80,10 @@ export class ThreadStore implements Threads {
     return this.lists.page(caller, request);
   }
 
-  async get(caller: Caller, { conversationId, seqs }: Parameters<Threads['get']>[1]): Promise<Thread[]> {
+  async get(
+    caller: Caller,
+    { conversationId, seqs }: { readonly conversationId: string; readonly seqs: readonly number[] },
+  ): Promise<Thread[]> {
     if (seqs.length === 0) throw new ChatError('SEQS_MISSING');
     if (seqs.length > maxPageSize) throw new ChatError('THREADS_TOO_MANY');
     return this.parts.readers.using(caller, conversationId, async (reader) => {
@@ -124,6 +125,7 @@ export class ThreadStore implements Threads {
     return afterCommit(async () => this.state(caller, id, root));
   }
 
+  /** Moves the message `seq`. `threadSeq` 0: into the conversation. */
   async move(caller: Caller, request: ThreadRequest & { readonly seq: number }): Promise<Message> {
     assertNotSilenced(caller);
     const { conversationId: id, seq, threadSeq } = request;

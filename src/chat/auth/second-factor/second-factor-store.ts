@@ -12,20 +12,21 @@ import type { LoginGuard } from '../passwords/login-guard.js';
 import { SharedSecret } from '../secrets/shared-secret.js';
 import type { LocalLoginRule } from '../sessions/login-sources.js';
 import { FactorChecks } from './factor-checks.js';
+import type { FactorResponse } from './factor-checks.js';
 import { policyQueries, requirementFor } from './factor-policy.js';
 import { FactorSetup } from './factor-setup.js';
 import { passkeyDomain } from './passkey-domain.js';
 import type { PageSite } from './passkey-domain.js';
 import { Passkeys } from './passkeys.js';
 import { Reauthentication, readFactors } from './reauthentication.js';
-import type { NewCodes, SecondFactorState, SecondFactors } from './second-factors.js';
+import type { NewCodes, ProofWays, SecondFactorState } from './second-factors.js';
 import { SecondStep, change } from './second-step.js';
 
 const maxPasskeys = 20;
 const maxPasskeyName = 64;
 
-/** Changes the second factors of an account. */
-export class SecondFactorStore implements SecondFactors {
+/** The second factors of an account, and proofs for sensitive changes. */
+export class SecondFactorStore {
   readonly step: SecondStep;
   readonly passkeys: Passkeys;
   private readonly proofs: Reauthentication;
@@ -45,9 +46,22 @@ export class SecondFactorStore implements SecondFactors {
     this.step = new SecondStep(context, guard, secret, this.passkeys, this.checks);
   }
 
-  startProof: SecondFactors['startProof'] = async (caller, site) => this.proofs.start(caller, site);
-  prove: SecondFactors['prove'] = async (caller, answer) => this.proofs.prove(caller, answer);
-  requireProof: SecondFactors['requireProof'] = async (caller) => this.proofs.require(caller);
+  async startProof(caller: Caller, site: PageSite): Promise<ProofWays> {
+    return this.proofs.start(caller, site);
+  }
+
+  /**
+   * Proves again who uses the session. Accounts with a second factor need it: whoever has found an open browser and knows the
+   * password must not be able to replace it. Throws PASSWORD_WRONG, LOGIN_DELAYED or the errors of a second step.
+   */
+  async prove(caller: Caller, answer: FactorResponse & { readonly password?: string }): Promise<void> {
+    await this.proofs.prove(caller, answer);
+  }
+
+  /** Throws PROOF_NEEDED unless the person has logged in or proven who they are within the last half hour. */
+  async requireProof(caller: Caller): Promise<void> {
+    await this.proofs.require(caller);
+  }
 
   async state({ accountId }: Caller): Promise<SecondFactorState> {
     const { store } = this.context;
@@ -66,12 +80,14 @@ export class SecondFactorStore implements SecondFactors {
     };
   }
 
+  /** Throws SECOND_FACTOR_SETUP_NEEDED if the account should have a second factor by now and has none. */
   async requireFactor(caller: Caller): Promise<void> {
     const { isRequired, requiredTime, codesTime, passkeys } = await this.state(caller);
     const isMissing = isRequired && codesTime === 0 && passkeys.length === 0;
     if (isMissing && this.context.now() >= requiredTime) throw new ChatError('SECOND_FACTOR_SETUP_NEEDED');
   }
 
+  /** Throws PROOF_NEEDED, as all changes below do. */
   async startCodes(caller: Caller, host: string) {
     await requireSchema(this.context.store, tables.factors.sinceSchema);
     // Asked for now, so that nobody is interrupted between the app and its first code.
@@ -80,20 +96,24 @@ export class SecondFactorStore implements SecondFactors {
     return this.setup.create(caller.accountId, username, host);
   }
 
+  /** Throws SETUP_TOO_OLD, CODE_WRONG or CODE_OF_OTHER_TIME. */
   async confirmCodes(caller: Caller, answer: { readonly setup: string; readonly code: string }) {
     const { accountId } = caller;
     const secret = await this.setup.read(accountId, answer.setup);
     return this.change(caller, (record) => this.setup.confirmed(accountId, record, secret, answer.code));
   }
 
+  /** Throws SECOND_FACTOR_REQUIRED if it is the last factor and there has to be one. */
   async removeCodes(caller: Caller): Promise<void> {
     await this.remove(caller, (record) => ({ ...record, secret: new Uint8Array(), secretTime: 0 }));
   }
 
+  /** Voids the earlier codes. */
   async renewRecoveryCodes(caller: Caller): Promise<NewCodes> {
     return this.change(caller, (record) => this.setup.newRecoveryCodes(caller.accountId, record));
   }
 
+  /** Options for the browser. Throws PASSKEYS_NEED_DOMAIN or PASSKEYS_TOO_MANY. */
   async startPasskey(caller: Caller, site: PageSite): Promise<string> {
     const { store } = this.context;
     const { accountId } = caller;
@@ -105,6 +125,7 @@ export class SecondFactorStore implements SecondFactors {
     return this.passkeys.creation({ accountId, username }, domainOf(site), passkeys);
   }
 
+  /** Throws PASSKEY_REFUSED or PASSKEY_NAME_INVALID. */
   async addPasskey(caller: Caller, answer: { readonly passkey: string; readonly name: string }) {
     const name = cleanPasskeyName(answer.name);
     const { accountId } = caller;
@@ -131,6 +152,7 @@ export class SecondFactorStore implements SecondFactors {
     }));
   }
 
+  /** Succeeds if it is gone already. Throws SECOND_FACTOR_REQUIRED like `removeCodes`. */
   async removePasskey(caller: Caller, id: string): Promise<void> {
     const { store } = this.context;
     const { account } = await callerAccount(store, caller.accountId);
@@ -151,14 +173,17 @@ export class SecondFactorStore implements SecondFactors {
     await this.change(caller, (record) => ({ record: this.checks.withChallenge(record, used) }), false);
   }
 
+  /** Asks for the second factor again on every remembered device. */
   async forgetDevices(caller: Caller): Promise<void> {
     await this.change(caller, (record) => ({ record: { ...record, deviceKey: new Uint8Array() } }), false);
   }
 
+  /** The person has read that an administrator has removed the second factor. */
   async dismissReset(caller: Caller): Promise<void> {
     await this.change(caller, (record) => ({ record: { ...record, resetTime: 0 } }), false);
   }
 
+  /** Options for logging in with nothing but a passkey. Throws PASSKEYS_NEED_DOMAIN. */
   async startPasskeyLogin(site: PageSite): Promise<string> {
     return this.passkeys.request('sign in', '', domainOf(site));
   }

@@ -1,7 +1,4 @@
-import type { Caller, Time } from '../../context/types.js';
-import type { FactorResponse } from './factor-checks.js';
-import type { CodeSetup } from './factor-setup.js';
-import type { PageSite } from './passkey-domain.js';
+import type { Time } from '../../context/types.js';
 
 export type Passkey = {
   readonly id: string;
@@ -40,42 +37,3 @@ export type ProofWays = {
 
 /** New recovery codes; empty if the account has some already. */
 export type NewCodes = { readonly recoveryCodes: readonly string[] };
-
-/** The second factors of an account, and proofs for sensitive changes. */
-export interface SecondFactors {
-  state(caller: Caller): Promise<SecondFactorState>;
-  startProof(caller: Caller, site: PageSite): Promise<ProofWays>;
-  /**
-   * Proves again who uses the session. Accounts with a second factor need it: whoever has found an open browser and knows the
-   * password must not be able to replace it. Throws PASSWORD_WRONG, LOGIN_DELAYED or the errors of a second step.
-   */
-  prove(caller: Caller, answer: FactorResponse & { readonly password?: string }): Promise<void>;
-  /** Throws PROOF_NEEDED unless the person has logged in or proven who they are within the last half hour. */
-  requireProof(caller: Caller): Promise<void>;
-  /** Throws SECOND_FACTOR_SETUP_NEEDED if the account should have a second factor by now and has none. */
-  requireFactor(caller: Caller): Promise<void>;
-  /** Throws PROOF_NEEDED, as all changes below do. */
-  startCodes(caller: Caller, host: string): Promise<CodeSetup>;
-  /** Throws SETUP_TOO_OLD, CODE_WRONG or CODE_OF_OTHER_TIME. */
-  confirmCodes(caller: Caller, answer: { readonly setup: string; readonly code: string }): Promise<NewCodes>;
-  /** Throws SECOND_FACTOR_REQUIRED if it is the last factor and there has to be one. */
-  removeCodes(caller: Caller): Promise<void>;
-  /** Voids the earlier codes. */
-  renewRecoveryCodes(caller: Caller): Promise<NewCodes>;
-  /** Options for the browser. Throws PASSKEYS_NEED_DOMAIN or PASSKEYS_TOO_MANY. */
-  startPasskey(caller: Caller, site: PageSite): Promise<string>;
-  /** Throws PASSKEY_REFUSED or PASSKEY_NAME_INVALID. */
-  addPasskey(
-    caller: Caller,
-    answer: { readonly passkey: string; readonly name: string },
-  ): Promise<NewCodes & { readonly id: string }>;
-  renamePasskey(caller: Caller, passkey: { readonly id: string; readonly name: string }): Promise<void>;
-  /** Succeeds if it is gone already. Throws SECOND_FACTOR_REQUIRED like `removeCodes`. */
-  removePasskey(caller: Caller, id: string): Promise<void>;
-  /** Asks for the second factor again on every remembered device. */
-  forgetDevices(caller: Caller): Promise<void>;
-  /** The person has read that an administrator has removed the second factor. */
-  dismissReset(caller: Caller): Promise<void>;
-  /** Options for logging in with nothing but a passkey. Throws PASSKEYS_NEED_DOMAIN. */
-  startPasskeyLogin(site: PageSite): Promise<string>;
-}

@@ -24,7 +24,7 @@ import { SessionRenewal } from './session-renewal.js';
 import { parseSessionToken } from './session-token.js';
 import { callerOf, requireSessionId, viewOf } from './session-views.js';
 import { requireDeviceName } from './sessions.js';
-import type { LoginRequest, SessionUpdate, SessionWatcher, Sessions } from './sessions.js';
+import type { AuthenticateOptions, LoginRequest, SessionUpdate, SessionWatcher } from './sessions.js';
 
 /** Milliseconds for which this node may accept changes from a session that another node has ended (the exception in G6). */
 const trustedFor = 1_000;
@@ -39,7 +39,7 @@ type Check = { readonly started: number; readonly endings: number; readonly done
 type Trusted = { readonly caller: Caller; readonly expireTime: Time; readonly until: number };
 
 /** Creates, checks and ends sessions. Each login creates one. */
-export class SessionStore implements Sessions {
+export class SessionStore {
   private readonly trusted = lruCache<string, Trusted>(50_000);
   /** The home groups of bots, which never change. */
   private readonly homes = lruCache<string, string>(10_000);
@@ -80,6 +80,7 @@ export class SessionStore implements Sessions {
     this.renewal = new SessionRenewal(context);
   }
 
+  /** Throws SecondStepNeeded if the first proof is right and there has to be another one. */
   async login(request: LoginRequest) {
     requireDeviceName(request.deviceName);
     const { ticket = '', username, password, second: { passkey = '' } = {} } = request;
@@ -88,9 +89,14 @@ export class SessionStore implements Sessions {
     return this.passwords.login(request);
   }
 
+  /**
+   * Returns the session's account. Throws TOKEN_MALFORMED, SESSION_ENDED, SESSION_EXPIRED or
+   * IMPORT_UNFINISHED. `address`: IP address of the caller. `current`: without the cache of logins, so that a
+   * session that another node has ended is refused at once.
+   */
   async authenticate(
     token: string,
-    { patient = false, current = false, address = () => '' }: Parameters<Sessions['authenticate']>[1] = {},
+    { patient = false, current = false, address = () => '' }: AuthenticateOptions = {},
   ): Promise<Caller> {
     const started = this.context.elapsed();
     const isStrict = current && !this.context.alone;
@@ -199,12 +205,14 @@ export class SessionStore implements Sessions {
     return caller.scope ? this.withHome(caller) : caller;
   }
 
+  /** Reads a session within 0.1 s, without extending it. Throws SESSION_ENDED, SESSION_EXPIRED or IMPORT_UNFINISHED. */
   async expiryOf({ accountId, sessionId }: Caller): Promise<Time> {
     const session = await this.reads.later(tables.session.key(accountId, sessionId));
     this.assertLive(session);
     return session.record.expireTime;
   }
 
+  /** Reports the sessions that any node ends from now on. Idempotent. */
   watchEndings(watcher: SessionWatcher): void {
     this.watchers.add(watcher);
   }
@@ -240,10 +248,12 @@ export class SessionStore implements Sessions {
     if (session?.record.isNew) await this.devices.change(accountId, [session.record.device]);
   }
 
+  /** Ends all sessions of the account but the caller's. */
   async revokeOthers({ accountId, sessionId }: Caller): Promise<void> {
     await this.endAll(accountId, sessionId);
   }
 
+  /** Names a device, or confirms that a new one is the caller's. */
   async update(caller: Caller, { sessionId, deviceName, confirm }: SessionUpdate): Promise<Session> {
     requireSessionId(sessionId);
     if (deviceName !== undefined) requireDeviceName(deviceName);

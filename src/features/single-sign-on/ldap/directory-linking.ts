@@ -1,5 +1,5 @@
 import type { LoginGuard } from '../../../chat/auth/passwords/login-guard.js';
-import type { SecondFactors } from '../../../chat/auth/second-factor/second-factors.js';
+import type { SecondFactorStore } from '../../../chat/auth/second-factor/second-factor-store.js';
 import type { DirectoryPerson } from '../../../chat/auth/sessions/login-sources.js';
 import type { Caller } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
@@ -11,7 +11,7 @@ import type { DirectoryLogin } from './directory-login.js';
 export class DirectoryLinking {
   constructor(
     private readonly guard: LoginGuard,
-    private readonly proofs: Pick<SecondFactors, 'requireProof'>,
+    private readonly proofs: Pick<SecondFactorStore, 'requireProof'>,
     /** Undefined: there is no directory. */
     private readonly login: Pick<DirectoryLogin, 'prove' | 'link'> | undefined,
   ) {}

@@ -340,17 +340,17 @@ export class Subscription implements Subscriber, TakenStream<Event> {
     this.parts.registry.leave(this, this.caller);
   }
 
-  /** `inCall` gives the start the barrier of the call that subscribes, so all later reads include it too (G6). */
-  private async *begin(request: SubscribeRequest, inCall: ScopeRunner): AsyncGenerator<Event> {
+  /** `inRequest` gives the start the barrier of the call that subscribes, so all later reads include it too (G6). */
+  private async *begin(request: SubscribeRequest, inRequest: ScopeRunner): AsyncGenerator<Event> {
     const { context, sessions, registry } = this.parts;
-    const { position, starts, resync } = await inCall(() => registry.enter(this, this.caller, request));
+    const { position, starts, resync } = await inRequest(() => registry.enter(this, this.caller, request));
     this.starts = starts;
     // The subscription ended while it was being registered. Remove it, because nobody else will.
     if (this.over) {
       registry.leave(this, this.caller);
       return;
     }
-    this.expireTime = await inCall(() => sessions.check(this.caller));
+    this.expireTime = await inRequest(() => sessions.check(this.caller));
     this.position = position ?? ResumePosition.at((await context.store.read([])).revision);
     yield this.event({ type: 'heartbeat' }, this.position);
     if (resync) yield this.event({ type: 'resync', conversationId: undefined }, this.position);

@@ -569,7 +569,7 @@ export const tables = {
   /** `GroupOwners.catchUp` is done. */
   ownersProvided: defineTable({
     key: keyIn.store('owners'),
-    record: defineRecord<{ readonly time: number }>('search for owners', 1, { time: number }),
+    record: defineRecord<{ readonly time: number }>('mark of provided owners', 1, { time: number }),
   }),
   /** Signs the links of files. */
   linkSecret: defineTable({

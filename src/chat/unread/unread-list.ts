@@ -226,13 +226,12 @@ export class UnreadList {
           this.context.store,
           part.map(({ source }, i) => ({ id: source.id, from: middles[i] ?? 0 })),
         );
-        part.forEach((search, i) => {
+        part.forEach((span, i) => {
           const seq = middles[i] ?? 0;
-          if (search.low >= search.high) return;
+          if (span.low >= span.high) return;
           const createTime = messages[i]?.[0]?.record.createTime ?? 0;
-          if (compare({ createTime, conversationId: search.source.id, seq }, after) <= 0)
-            search.low = seq + 1;
-          else search.high = seq;
+          if (compare({ createTime, conversationId: span.source.id, seq }, after) <= 0) span.low = seq + 1;
+          else span.high = seq;
         });
       }
       for (const { source, low, high } of open) if (low >= high) source.next = low;

@@ -114,7 +114,7 @@ export class MessageAppender<State extends LogState> {
 
   /** Runs a search beyond the index. */
   private async scan<T>(
-    search: () => Promise<T>,
+    scan: () => Promise<T>,
     { escalation }: SendOperation,
     { limit, turn, fence, release }: AppendOptions,
   ): Promise<T> {
@@ -128,7 +128,7 @@ export class MessageAppender<State extends LogState> {
     release?.();
     try {
       // Urgent messages have a rate limit of their own.
-      return await (escalation ? search() : this.scans.run(search));
+      return await (escalation ? scan() : this.scans.run(scan));
     } finally {
       limit?.resume();
     }

@@ -4,7 +4,7 @@ import type { ChangesOutcome, ImportChanges, ImportedAccount } from '../../model
 import { maxTextBytes } from '../../model/limits.js';
 import type { Put } from '../../storage/kv/store.js';
 import type { Attachments } from '../../chat/attachments/attachments.js';
-import { encodeGroupHead, readGroup, readMembers } from '../../chat/commits/groups/group-state.js';
+import { readGroup, readMembers } from '../../chat/commits/groups/group-state.js';
 import { maxEdits } from '../../chat/commits/messages/log-commit-builder.js';
 import { MessageCommitBuilder } from '../../chat/commits/messages/message-commit-builder.js';
 import { maxEmojis } from '../../chat/commits/messages/reaction-change.js';
@@ -173,7 +173,7 @@ export class ImportedChanges {
       put: (deletions) => ({
         type: 'put',
         key: tables.groupHead.key(id),
-        value: encodeGroupHead({ ...head, deletions }),
+        value: tables.groupHead.encode({ ...head, deletions }),
       }),
     };
   }

@@ -12,7 +12,7 @@ import { SharedSecret } from './shared-secret.js';
 
 const day = 86_400_000;
 /** Milliseconds for which a public key is stored. It signs for a day, and no token lasts more than 14 days. */
-const retention = 16 * day;
+const keyLifetime = 16 * day;
 /** An Ed25519 private key in PKCS #8 is this prefix and 32 random bytes (RFC 8410). */
 const privateKeyPrefix = Buffer.from('302e020100300506032b657004220420', 'hex');
 /** What `SharedSecret` has sealed, the id of the key, and its signature. */
@@ -78,7 +78,7 @@ export class SignedTokens {
       type: 'pkcs8',
     });
     const publicKey = createPublicKey(privateKey).export({ format: 'der', type: 'spki' });
-    const expireTime = now() + retention;
+    const expireTime = now() + keyLifetime;
     // An expired key never becomes valid again, so this node's replica is recent enough.
     const [stored] = await read(store, [tables.signingKey.range()], { atLeast: 0 });
     const confirmed = confirmedTime(this.context);

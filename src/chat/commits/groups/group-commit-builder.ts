@@ -42,7 +42,7 @@ import { ThreadCommitBuilder } from '../threads/thread-commit-builder.js';
 import type { Place, ThreadWrites } from '../threads/thread-commit-builder.js';
 import { titleFrom } from '../threads/thread-title.js';
 import { GroupReports } from './group-reports.js';
-import { encodeGroup, encodeGroupHead, encodeMember } from './group-state.js';
+import { encodeMember } from './group-state.js';
 import type { GroupState } from './group-state.js';
 
 /** A change of members, roles or settings. */
@@ -153,7 +153,7 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
 
   setGroup(record: GroupRecord): void {
     this.record = record;
-    this.putRow(tables.group.key(this.groupId), encodeGroup(record));
+    this.putRow(tables.group.key(this.groupId), tables.group.encode(record));
     this.changeHead({});
   }
 
@@ -462,7 +462,7 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
   protected headWrite(): readonly Write[] {
     const rows = [...this.rows.values()];
     if (!this.head) return rows;
-    const value = encodeGroupHead(this.head);
+    const value = tables.groupHead.encode(this.head);
     return [...rows, { type: 'put', key: tables.groupHead.key(this.groupId), value }];
   }
 

@@ -63,15 +63,15 @@ export class GroupLog implements LogKind<GroupState, GroupOperation> {
         ...needs.flatMap(({ seq, leaves }) => (leaves ? [seq] : [])),
       ]);
       const threads = await readThreadBase(this.replica, this.groupId, state, needs, named.messages);
-      const calls = operations.flatMap((one, i) =>
+      const mentioning = operations.flatMap((one, i) =>
         threadMentions(one, state, named, needsOf[i] ?? [], threads),
       );
       const peopleOf = async (numbers: readonly number[]) =>
         this.people.of(this.groupId, [], numbers, state.head.changes);
       state.threads =
-        calls.length === 0
+        mentioning.length === 0
           ? threads
-          : { ...threads, blocks: await readBlockedMentions(this.store, peopleOf, calls) };
+          : { ...threads, blocks: await readBlockedMentions(this.store, peopleOf, mentioning) };
       await this.readAuthors(state, operations, named);
     }
     const possible = await Promise.all(

@@ -30,22 +30,6 @@ export type GroupState = LogState & {
 
 const nothingReported: ReportedRecord = { seqs: [], first: [] };
 
-/** Uses the oldest version that can hold the head, because older programs may read it. */
-export function encodeGroupHead(head: GroupHeadRecord): Uint8Array {
-  if (head.hasTeams) return tables.groupHead.encode(head, 5);
-  if (head.epoch > 0) return tables.groupHead.encode(head, 4);
-  return tables.groupHead.encode(head, head.threadTurn > 0 ? 3 : head.reports === 0 ? 1 : 2);
-}
-
-/** Uses the version that programs before schema 3 can read, unless a newer setting is in use. */
-export function encodeGroup(group: GroupRecord): Uint8Array {
-  if (group.preview || group.readOnly) return tables.group.encode(group, 5);
-  return tables.group.encode(
-    group,
-    group.topics ? 4 : group.retentionDays > 0 || group.picture !== '' ? 3 : group.readersFrom > 0 ? 2 : 1,
-  );
-}
-
 /** Uses the version that programs before schema 3 can read, unless the group has had read receipts. */
 export function encodeMember(member: MemberRecord): Uint8Array {
   return tables.member.encode(member, member.readBefore.length === 0 ? 1 : 2);

@@ -15,10 +15,10 @@ export function blockName(blocker: number, blocked: number): string {
 export async function readBlockedMentions(
   store: Pick<Store, 'read'>,
   peopleOf: (numbers: readonly number[]) => Promise<MemberLookup>,
-  calls: readonly MemberMention[],
+  mentioning: readonly MemberMention[],
 ): Promise<ReadonlySet<string>> {
   const pairs = new Map<string, readonly [number, number]>();
-  for (const { sender, mentions } of calls) {
+  for (const { sender, mentions } of mentioning) {
     // 0 stands for everybody.
     for (const number of mentions.filter((one) => one !== 0 && one !== sender))
       pairs.set(blockName(number, sender), [number, sender]);

@@ -110,7 +110,7 @@ export class ThreadCommitBuilder {
     }
     if (!imported) {
       this.seed(root);
-      this.call(root, record, seq - 1);
+      this.followMentioned(root, record, seq - 1);
       this.follow(root, sender, seq);
     }
     this.putAnswer(seq, record);
@@ -135,7 +135,7 @@ export class ThreadCommitBuilder {
     this.putAnswer(seq, record);
     if (added.length === 0) return;
     this.seed(root);
-    this.call(root, { sender: record.sender, mentions: added }, seq - 1);
+    this.followMentioned(root, { sender: record.sender, mentions: added }, seq - 1);
     // Counts only look at threads with activity.
     this.touch(root);
   }
@@ -153,7 +153,7 @@ export class ThreadCommitBuilder {
     // From here on, the group has threads.
     this.writes.nextTurn();
     this.follow(root, record.sender);
-    this.call(root, record, this.end(root));
+    this.followMentioned(root, record, this.end(root));
   }
 
   /** `since`: default: after the answers that the thread has now. Changes nothing for a follower. */
@@ -176,7 +176,7 @@ export class ThreadCommitBuilder {
   }
 
   /** Makes the mentioned people follow, except for those who block the sender. */
-  private call(root: number, { sender, mentions }: MemberMention, since: number): void {
+  private followMentioned(root: number, { sender, mentions }: MemberMention, since: number): void {
     for (const number of this.notFollowing(root, mentions).slice(0, maxMentionRows))
       if (!this.base.blocks?.has(blockName(number, sender))) this.follow(root, number, since);
   }

@@ -1,5 +1,5 @@
 import { emptyGroupHead } from '../../../chat/commits/groups/group-commit-builder.js';
-import { encodeGroup, encodeGroupHead, encodeMember } from '../../../chat/commits/groups/group-state.js';
+import { encodeMember } from '../../../chat/commits/groups/group-state.js';
 import { mentionRows } from '../../../chat/message-log/mention-rows.js';
 import { plainMessage, putMessage } from '../../../chat/message-log/message-log.js';
 import { foldUsername } from '../../../chat/people/username.js';
@@ -46,7 +46,7 @@ export class ImportedGroup {
     const { id, create_time, history, last_number, retention_days: retentionDays = 0, ...line } = this.group;
     this.head = { ...this.head, lastNumber: last_number };
     const { title, topic, handle, join, posting, adding, owners, moderators, newcomers } = line;
-    const value = encodeGroup({
+    const value = tables.group.encode({
       ...{ title, topic, handle, join, posting, adding, owners, moderators, newcomers },
       createTime: Date.parse(create_time),
       history: history === 'all' ? 'all' : 'sinceJoining',
@@ -171,7 +171,13 @@ export class ImportedGroup {
     const closed = this.group.deleted ?? false;
     const head = {
       key: tables.groupHead.key(id),
-      value: encodeGroupHead({ ...this.head, deletions, reports, closed, threadTurn: this.threads.turn }),
+      value: tables.groupHead.encode({
+        ...this.head,
+        deletions,
+        reports,
+        closed,
+        threadTurn: this.threads.turn,
+      }),
     };
     if (reports === 0) return [head];
     return [tables.reported.at(id).with(reported), head];
@@ -180,5 +186,8 @@ export class ImportedGroup {
 
 /** The permanent row that keeps a deleted group's id from being used again. */
 export function deletedGroupRow({ id }: LineOf<'deleted_group'>): NewEntry {
-  return { key: tables.groupHead.key(id), value: encodeGroupHead({ ...emptyGroupHead, closed: true }) };
+  return {
+    key: tables.groupHead.key(id),
+    value: tables.groupHead.encode({ ...emptyGroupHead, closed: true }),
+  };
 }

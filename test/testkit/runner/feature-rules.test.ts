@@ -1,0 +1,32 @@
+import { expect, it } from 'vitest';
+import { errorsIn } from '../../../scripts/feature-rules.js';
+
+const features = ['drafts', 'reminders', 'saved-messages'];
+const service = 'src/features/reminders/reminders.ts';
+const feed = 'src/chat/delivery/feed.ts';
+
+it.each([
+  [service, 'await store.commit(commit);', 'commits by hand'],
+  [service, "const write = { type: 'put' as const, ...row };", 'builds a write'],
+  [service, "const write = { type: 'delete', key };", 'builds a write'],
+  [service, "const write = { type: 'deleteRange', ...range };", 'builds a write'],
+  [service, "import { encodeKey as key } from '../../storage/kv/key-codec.js';", 'handles keys'],
+  [service, "import type { Route } from '../../server/rpc/route.js';", 'only routes'],
+  [service, "await import('../../data/export/format/line.js');", 'only export lines'],
+  [feed, "import { x } from '../../features/reminders/tables.js';", 'imports a feature'],
+  [feed, 'type SavedMessageEvent = object;', 'feature saved-messages'],
+  [feed, 'const reason = `${name} REMINDERS_TOO_MANY`;', 'feature reminders'],
+  [feed, "if (change.type === 'draft') tell();", 'feature drafts'],
+])('%s may not have %s', (path, source, problem) => {
+  expect(errorsIn(path, `\n${source}`, features)).toEqual([expect.stringMatching(`^${path}:2 .*${problem}`)]);
+});
+
+it.each([
+  [service, "tx.put(place, { type: 'delete' });"],
+  ['src/features/reminders/routes.ts', "import { unary } from '../../server/rpc/route.js';"],
+  ['src/features/reminders/export-lines.ts', "import { x } from '../../data/export/format/line.js';"],
+  [feed, 'await store.commit(remainder); // Such as reminders.'],
+  ['src/chat/commits/groups/group-log.ts', 'draft.announce();'],
+])('%s may have %s', (path, source) => {
+  expect(errorsIn(path, source, features)).toEqual([]);
+});

@@ -12,6 +12,7 @@ import type {
   Store,
   Write,
 } from '../../storage/kv/store.js';
+import { fitsInCommit } from '../../storage/kv/validate.js';
 import type { Row, RowRef } from '../tables/table.js';
 import { optimistically } from './optimistic.js';
 import { readAll } from './read-all.js';
@@ -89,6 +90,11 @@ export class Transaction {
 
   protected get hasWrites(): boolean {
     return this.writes.length > 0;
+  }
+
+  /** Whether the store's limits permit a commit of this size. */
+  fits(): boolean {
+    return fitsInCommit({ checks: this.checks, writes: this.writes });
   }
 
   /** Without writes, nothing is committed or checked, and the revision is 0. Throws UPGRADE_UNFINISHED. */

@@ -12,7 +12,6 @@ import { nothingReferenced } from '../../chat/commits/messages/referenced-messag
 import type { ChatContext } from '../../chat/context/chat-context.js';
 import { isGroupId } from '../../chat/context/ids.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import { encodeHead } from '../../chat/membership/direct-heads.js';
 import { readDirect } from '../../chat/membership/direct-records.js';
 import { readMessages } from '../../chat/message-log/message-log.js';
 import { isVoteKey } from '../../chat/message-log/votes.js';
@@ -21,6 +20,8 @@ import { fileWrites } from '../../chat/tables/attached-file.js';
 import { isImported } from '../../chat/tables/imported-id.js';
 import { tables } from '../../chat/tables/tables.js';
 import { optimistically } from '../../chat/store-access/optimistic.js';
+import { tryTransact } from '../../chat/store-access/transaction.js';
+import type { Transaction } from '../../chat/store-access/transaction.js';
 import { requireValid } from './import-checks.js';
 import { isShut } from './imported-directs.js';
 import { rowOf } from './imported-members.js';
@@ -28,10 +29,10 @@ import type { ImportedMembers } from './imported-members.js';
 
 /** A conversation at one revision of its head. `numbers`: of the request's people; undefined: it has none yet. */
 type Head = {
-  readonly revision: number;
   readonly deletions: number;
   readonly numbers: readonly (number | undefined)[];
-  readonly put: (deletions: number) => Put;
+  /** Also checks that the head is unchanged. */
+  readonly put: (tx: Transaction, deletions: number) => void;
 };
 
 /** What an import has put before the text of a message that came late. */
@@ -63,12 +64,12 @@ export class ImportedChanges {
       const missing = people.filter((_, i) => head.numbers[i] === undefined);
       await this.members.introduce(id, missing);
       if (missing.length > 0) return undefined;
-      const put = head.put(draft.log(seq, head.deletions + 1));
-      const result = await store.commit({
-        checks: [{ key: put.key, revision: head.revision }],
-        writes: [...draft.writes, ...fileRows, put],
+      const deletions = draft.log(seq, head.deletions + 1);
+      const { ok } = await tryTransact(store, (tx) => {
+        tx.include({ writes: [...draft.writes, ...fileRows] });
+        head.put(tx, deletions);
       });
-      return result.ok ? outcome : undefined;
+      return ok ? outcome : undefined;
     });
   }
 
@@ -77,18 +78,18 @@ export class ImportedChanges {
     const wanted = reactions.flatMap(({ emoji, people: who }) =>
       who.map((one) => ({ emoji, accountId: people[one]?.accountId ?? '', number: head.numbers[one] ?? 0 })),
     );
-    const requests = wanted.map(({ emoji, accountId }) => ({
-      key: tables.reacted.key(id, accountId, seq, emoji),
-    }));
     const { messages, beside } = await readMessages(
       store,
       [{ id, from: seq }],
-      [{ key: tables.annotation.key(id, seq) }, ...requests],
+      [
+        tables.annotation.at(id, seq),
+        wanted.map(({ emoji, accountId }) => tables.reacted.at(id, accountId, seq, emoji)),
+      ],
     );
     const message = messages[0]?.[0];
     if (!message || !isImported(message.record)) throw new ChatError('MESSAGE_NOT_FOUND');
-    const [[stored] = [], ...reacted] = beside;
-    const annotations = new Map(stored ? [[seq, tables.annotation.decode(stored.value)]] : []);
+    const [stored, reacted] = beside;
+    const annotations = new Map(stored ? [[seq, stored.record]] : []);
     const draft = new MessageCommitBuilder(id, {
       ...nothingReferenced,
       messages: new Map([[seq, message]]),
@@ -101,7 +102,7 @@ export class ImportedChanges {
     const counts = new Map(emojis.map((emoji, i) => [emoji, stood[i] ?? 0]));
     for (const [i, { emoji, accountId, number }] of wanted.entries()) {
       if (message.record.content?.type === 'poll' && isVoteKey(emoji)) continue;
-      if (reacted[i]?.[0]) outcome.there += 1;
+      if (reacted[i]) outcome.there += 1;
       else if (counts.has(emoji) || counts.size < maxEmojis) {
         const order = (counts.get(emoji) ?? 0) + 1;
         counts.set(emoji, order);
@@ -159,7 +160,7 @@ export class ImportedChanges {
     const { store } = this.context;
     const state = await readGroup(store, id);
     if (!state?.group) throw new ChatError('CONVERSATION_NOT_FOUND');
-    const { head, revision, members } = state;
+    const { head, members } = state;
     await readMembers(
       store,
       id,
@@ -167,32 +168,28 @@ export class ImportedChanges {
       people.map(({ username }) => foldUsername(username)),
     );
     return {
-      revision,
       deletions: head.deletions,
       numbers: people.map((one) => rowOf({ member: (folded) => members.get(folded) }, one)?.number),
-      put: (deletions) => ({
-        type: 'put',
-        key: tables.groupHead.key(id),
-        value: tables.groupHead.encode({ ...head, deletions }),
-      }),
+      put(tx, deletions) {
+        tx.check(tables.groupHead.at(id), state);
+        tx.put(tables.groupHead.at(id), { ...head, deletions });
+      },
     };
   }
 
   private async readDirect(id: string, people: readonly ImportedAccount[]): Promise<Head> {
     const state = await readDirect(this.context.store, id);
     if (!state || isShut(state.head.record)) throw new ChatError('CONVERSATION_NOT_FOUND');
-    const { record: head, revision } = state.head;
+    const head = state.head.record;
     const numbers = people.map(({ accountId }) => state.info.record.memberIds.indexOf(accountId));
     requireValid(!numbers.includes(-1));
     return {
-      revision,
       numbers,
       deletions: head.deletions,
-      put: (deletions) => ({
-        type: 'put',
-        key: tables.head.key(id),
-        value: encodeHead({ ...head, deletions }),
-      }),
+      put(tx, deletions) {
+        tx.check(tables.head.at(id), state.head);
+        tx.put(tables.head.at(id), { ...head, deletions });
+      },
     };
   }
 }

@@ -1,21 +1,18 @@
 import type { ImportMessages, ImportedAccount, MessagesOutcome } from '../../model/imports.js';
-import type { Write } from '../../storage/kv/store.js';
-import { fitsInCommit } from '../../storage/kv/validate.js';
 import { DirectLog } from '../../chat/commits/direct/direct-log.js';
 import type { ChatContext } from '../../chat/context/chat-context.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import { encodeEntry } from '../../chat/membership/conversation-entries.js';
-import { emptyHead, encodeHead, isBlocking } from '../../chat/membership/direct-heads.js';
+import { emptyHead, isBlocking } from '../../chat/membership/direct-heads.js';
 import { othersUpTo, readDirect } from '../../chat/membership/direct-records.js';
 import { neverMoved } from '../../chat/membership/sections.js';
 import { putMessage, readMessage } from '../../chat/message-log/message-log.js';
-import { profileCheck } from '../../chat/people/account-lookup.js';
+import { tryTransact } from '../../chat/store-access/transaction.js';
+import type { Transaction } from '../../chat/store-access/transaction.js';
 import { fileWrites } from '../../chat/tables/attached-file.js';
 import { isImported } from '../../chat/tables/imported-id.js';
 import type { EntryRecord, HeadRecord } from '../../chat/tables/tables.js';
 import { tables } from '../../chat/tables/tables.js';
-import { applied, optimistically, readRecord } from '../../chat/store-access/optimistic.js';
-import { forEach, existingProfile } from './existing-profile.js';
+import { changeEntry, forEach } from './existing-profile.js';
 import { requireValid } from './import-checks.js';
 import { ImportedRows, readPins } from './imported-rows.js';
 import type { ReadyMessage } from './imported-rows.js';
@@ -53,39 +50,23 @@ export class ImportedDirects {
     if (before.seq !== afterSeq) return notStored;
     const last = afterSeq > 0 ? await readMessage(store, id, afterSeq) : undefined;
     if (last && !isImported(last.record)) return notStored;
-    const writes: Write[] = [];
-    if (afterSeq === 0) {
-      // First the entries, so that the deletion of either account finds the conversation and closes its head.
-      await forEach(pair, async (one) => this.changeEntry(one, id, (entry) => entry));
-      const memberNames = pair.map(({ username }) => username);
-      const info = { memberIds, memberNames, memberDeleted: pair.map(() => false) };
-      writes.push({ type: 'put', key: tables.info.key(id), value: tables.info.encode(info) });
-    }
+    // First the entries, so that the deletion of either account finds the conversation and closes its head.
+    if (afterSeq === 0)
+      await forEach(pair, async (one) =>
+        changeEntry(store, one, tables.entry.at(one.accountId, id), noEntry),
+      );
     const rows = new ImportedRows(id, people, now(), await readPins(store, id, messages));
-    const counts = [...before.counts];
-    let { seq, lastTime } = before;
-    for (const ready of messages) {
-      const { message } = ready;
-      const plain = rows.record(ready, lastTime);
-      const record = { ...plain, ordinal: (counts[plain.sender] ?? 0) + 1, replyTo: message.threadSeq };
-      counts[record.sender] = record.ordinal;
-      seq += 1;
-      lastTime = record.createTime;
-      writes.push(putMessage(id, seq, record));
-      if (message.fileIds.length > 0) writes.push(...fileWrites(id, seq, message.fileIds));
-      rows.annotate(seq, message, record);
-    }
-    const key = tables.head.key(id);
-    writes.push(...rows.finish(), {
-      type: 'put',
-      key,
-      value: encodeHead({ ...before, seq, lastTime, counts }),
+    const { ok } = await tryTransact(store, (tx) => {
+      tx.check(tables.head.at(id), state);
+      if (afterSeq === 0) {
+        const memberNames = pair.map(({ username }) => username);
+        tx.put(tables.info.at(id), { memberIds, memberNames, memberDeleted: pair.map(() => false) });
+      }
+      add(tx, id, before, messages, rows);
+      if (!tx.fits()) throw new ChatError(importReasons.IMPORT_TOO_LARGE);
     });
-    const commit = { checks: [{ key, revision: state?.revision ?? null }], writes };
-    if (!fitsInCommit(commit)) throw new ChatError(importReasons.IMPORT_TOO_LARGE);
-    const result = await store.commit(commit);
-    if (!result.ok) return notStored;
-    await this.markRead(id, pair, seq);
+    if (!ok) return notStored;
+    await this.markRead(id, pair, afterSeq + messages.length);
     return { stored: true, unpinned: rows.unpinned };
   }
 
@@ -95,7 +76,7 @@ export class ImportedDirects {
     const [state, message] = await Promise.all([readDirect(store, id), readMessage(store, id, seq)]);
     if (!state || !message || !isImported(message.record)) return;
     await forEach(pair, async (one) =>
-      this.changeEntry(one, id, (entry) => {
+      changeEntry(store, one, tables.entry.at(one.accountId, id), noEntry, (entry) => {
         // Somebody who has hidden unread messages has seen the conversation, and its counts have to stay exact.
         if (entry.readSeq >= seq || entry.hiddenUnread > 0) return entry;
         const readOthers = othersUpTo(seq, message.record, state.info.record, one.accountId);
@@ -103,28 +84,30 @@ export class ImportedDirects {
       }),
     );
   }
+}
 
-  /** Creates the entry if it is missing. */
-  private async changeEntry(
-    person: ImportedAccount,
-    id: string,
-    change: (entry: EntryRecord) => EntryRecord,
-  ) {
-    const { store } = this.context;
-    const key = tables.entry.key(person.accountId, id);
-    await optimistically(async () => {
-      const [profile, stored] = await Promise.all([
-        existingProfile(store, person),
-        readRecord(store, key, tables.entry),
-      ]);
-      const entry = change(stored?.record ?? noEntry);
-      if (entry === stored?.record) return true;
-      const checks = [profileCheck(person.accountId, profile), { key, revision: stored?.revision ?? null }];
-      return applied(
-        await store.commit({ checks, writes: [{ type: 'put', key, value: encodeEntry(entry) }] }),
-      );
-    });
+function add(
+  tx: Transaction,
+  id: string,
+  before: HeadRecord,
+  messages: readonly ReadyMessage[],
+  rows: ImportedRows,
+): void {
+  const counts = [...before.counts];
+  let { seq, lastTime } = before;
+  for (const ready of messages) {
+    const { message } = ready;
+    const plain = rows.record(ready, lastTime);
+    const record = { ...plain, ordinal: (counts[plain.sender] ?? 0) + 1, replyTo: message.threadSeq };
+    counts[record.sender] = record.ordinal;
+    seq += 1;
+    lastTime = record.createTime;
+    tx.include({ writes: [putMessage(id, seq, record)] });
+    if (message.fileIds.length > 0) tx.include({ writes: fileWrites(id, seq, message.fileIds) });
+    rows.annotate(seq, message, record);
   }
+  rows.finish(tx);
+  tx.put(tables.head.at(id), { ...before, seq, lastTime, counts });
 }
 
 const noEntry: EntryRecord = {

@@ -127,7 +127,7 @@ function add(
     draft.threads.add(seq, record, { imported: true });
     rows.annotate(seq, message, record);
   }
-  for (const { key, value } of rows.finish()) draft.putRow(key, value);
+  rows.finish({ put: (place, record) => draft.putRow(place.key, place.table.encode(record)) });
   return { stored: true, unpinned: rows.unpinned };
 }
 

@@ -5,20 +5,17 @@ import { readGroup, readMembers } from '../../chat/commits/groups/group-state.js
 import type { ChatContext } from '../../chat/context/chat-context.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { requireWritable } from '../../chat/membership/group-permissions.js';
-import { encodeGroupEntry } from '../../chat/membership/conversation-entries.js';
 import { GroupEntries, noGroupEntry } from '../../chat/membership/group-entries.js';
 import type { Newcomer } from '../../chat/membership/group-entries.js';
 import { plainMessage } from '../../chat/message-log/message-log.js';
-import { profileCheck } from '../../chat/people/account-lookup.js';
 import { foldUsername } from '../../chat/people/username.js';
 import { readIn } from '../../chat/tables/group-tables.js';
 import type { GroupEntryRecord, MemberRecord } from '../../chat/tables/group-tables.js';
 import type { MessageRecord } from '../../chat/tables/tables.js';
 import { tables } from '../../chat/tables/tables.js';
-import { applied, optimistically, readRecord } from '../../chat/store-access/optimistic.js';
 import { changeGroup } from '../../chat/writer/change-group.js';
 import type { ConversationWriters } from '../../chat/writer/conversation-writers.js';
-import { forEach, existingProfile } from './existing-profile.js';
+import { changeEntry, existingProfile, forEach } from './existing-profile.js';
 
 /** People whom one commit introduces. */
 const together = 200;
@@ -38,9 +35,7 @@ export class ImportedMembers {
 
   /** Writes the entries by which the deletion of an account finds its name in the group. Throws ACCOUNT_NOT_FOUND. */
   async enter(groupId: string, people: readonly ImportedAccount[]): Promise<readonly Newcomer[]> {
-    return forEach(people, async (one) =>
-      newcomerOf(one, await this.changeEntry(one, groupId, (entry) => entry)),
-    );
+    return forEach(people, async (one) => newcomerOf(one, await this.changeEntry(one, groupId)));
   }
 
   /** Call this in `prepare`, as `GroupMembers.requireActive`. */
@@ -121,23 +116,13 @@ export class ImportedMembers {
     });
   }
 
-  /** Creates the entry if it is missing. */
   private async changeEntry(
     person: ImportedAccount,
     groupId: string,
-    change: (entry: GroupEntryRecord) => GroupEntryRecord,
+    change?: (entry: GroupEntryRecord) => GroupEntryRecord,
   ): Promise<GroupEntryRecord> {
-    const { store } = this.context;
-    const key = tables.groupEntry.key(person.accountId, groupId);
-    return optimistically(async () => {
-      const reads = [existingProfile(store, person), readRecord(store, key, tables.groupEntry)] as const;
-      const [profile, stored] = await Promise.all(reads);
-      const entry = change(stored?.record ?? noGroupEntry);
-      if (entry === stored?.record) return entry;
-      const checks = [profileCheck(person.accountId, profile), { key, revision: stored?.revision ?? null }];
-      const writes = [{ type: 'put' as const, key, value: encodeGroupEntry(entry) }];
-      return applied(await store.commit({ checks, writes })) && entry;
-    });
+    const place = tables.groupEntry.at(person.accountId, groupId);
+    return changeEntry(this.context.store, person, place, noGroupEntry, change);
   }
 }
 

@@ -37,8 +37,7 @@ export async function readImported(
       [{ id, from, to }],
       [tables.annotation.between([id, from], [id, to])],
     );
-    const rows = beside.flat().map((entry) => tables.annotation.row(entry));
-    const annotations = new Map(rows.map(({ parts: [, seq], record }) => [seq, record]));
+    const annotations = new Map(beside[0].map(({ parts: [, seq], record }) => [seq, record]));
     for (const { seq, record } of messages[0] ?? []) {
       if (isImported(record)) {
         seqs.push(seq);

@@ -1,9 +1,10 @@
 import type { ImportedAccount, ImportedMessage } from '../../model/imports.js';
-import type { Put, Store } from '../../storage/kv/store.js';
+import type { Store } from '../../storage/kv/store.js';
 import { maxPins } from '../../chat/commits/messages/log-commit-builder.js';
 import { nothingDone } from '../../chat/commits/messages/message-commit-builder.js';
 import type { Time } from '../../chat/context/types.js';
 import { readRow } from '../../chat/store-access/read-rows.js';
+import type { Transaction } from '../../chat/store-access/transaction.js';
 import type { AttachedFile } from '../../chat/tables/attached-file.js';
 import type { PinsRecord } from '../../chat/tables/change-tables.js';
 import { importedId } from '../../chat/tables/imported-id.js';
@@ -15,6 +16,8 @@ export type Numbered = ImportedAccount & { readonly number: number };
 
 /** A message whose files have been connected with the conversation. */
 export type ReadyMessage = { readonly message: ImportedMessage; readonly files: readonly AttachedFile[] };
+
+type Annotated = Pick<ImportedMessage, 'reactions' | 'pinned'> & { readonly seq: number };
 
 export const noPins: PinsRecord = { seqs: [], people: [], times: [] };
 
@@ -30,7 +33,7 @@ export async function readPins(
 
 /** Builds what imported messages have in groups and in direct conversations alike. */
 export class ImportedRows {
-  private readonly puts: Put[] = [];
+  private readonly annotated: Annotated[] = [];
   private readonly pinsBefore: PinsRecord;
   /** Messages for which there was no pin left. */
   unpinned = 0;
@@ -77,7 +80,7 @@ export class ImportedRows {
     return this.people[position]?.number ?? 0;
   }
 
-  /** Adds the reactions and the pin of a new message. */
+  /** Notes the reactions and the pin of a new message. */
   annotate(seq: number, { reactions, pinned }: ImportedMessage, record: MessageRecord): void {
     const { seqs, people: pinners, times } = this.pins;
     const isPinned = pinned && seqs.length < maxPins;
@@ -89,31 +92,28 @@ export class ImportedRows {
       };
     else if (pinned) this.unpinned += 1;
     const isPlain = record.replyTo === 0 && record.editTime === 0 && record.files.length === 0;
-    if (!isPinned && reactions.length === 0 && isPlain) return;
+    if (isPinned || reactions.length > 0 || !isPlain)
+      this.annotated.push({ seq, reactions, pinned: isPinned });
+  }
+
+  /** Writes the rows, except for those of the messages themselves and their files. */
+  finish(tx: Pick<Transaction, 'put'>): void {
     const { id } = this;
-    for (const { emoji, people } of reactions) {
-      for (const [i, { accountId, number }] of people.flatMap((one) => this.people[one] ?? []).entries()) {
-        const order = i + 1;
-        this.put(tables.reaction.key(id, seq, emoji, order, accountId), tables.reaction.encode({ number }));
-        this.put(tables.reacted.key(id, accountId, seq, emoji), tables.reacted.encode({ order }));
+    for (const { seq, reactions, pinned } of this.annotated) {
+      for (const { emoji, people } of reactions) {
+        for (const [i, { accountId, number }] of people.flatMap((one) => this.people[one] ?? []).entries()) {
+          const order = i + 1;
+          tx.put(tables.reaction.at(id, seq, emoji, order, accountId), { number });
+          tx.put(tables.reacted.at(id, accountId, seq, emoji), { order });
+        }
       }
+      tx.put(tables.annotation.at(id, seq), {
+        ...nothingDone,
+        pinned,
+        emojis: reactions.map(({ emoji }) => emoji),
+        counts: reactions.map(({ people }) => people.length),
+      });
     }
-    const annotation = {
-      ...nothingDone,
-      pinned: isPinned,
-      emojis: reactions.map(({ emoji }) => emoji),
-      counts: reactions.map(({ people }) => people.length),
-    };
-    this.put(tables.annotation.key(id, seq), tables.annotation.encode(annotation));
-  }
-
-  /** The rows, except for those of the messages themselves and their files. */
-  finish(): readonly Put[] {
-    if (this.pins !== this.pinsBefore) this.put(tables.pins.key(this.id), tables.pins.encode(this.pins));
-    return this.puts;
-  }
-
-  private put(key: Uint8Array, value: Uint8Array): void {
-    this.puts.push({ type: 'put', key, value });
+    if (this.pins !== this.pinsBefore) tx.put(tables.pins.at(id), this.pins);
   }
 }

@@ -11,6 +11,8 @@ import { parseAst } from 'vite';
  * @type {Record<string, string[]>}
  */
 const sharedWords = {
+  // A table declares what a person's account file says about its rows.
+  'account-export': ['tables/'],
   // Every row and request belongs to an account.
   accounts: [''],
   // A thread's last activity orders the list of threads.
@@ -121,7 +123,8 @@ function namedFeature(node, patterns) {
 
 /** @type {(node: Node) => string | undefined} */
 function rawAccess(node) {
-  if (node.type === 'CallExpression' && textOf(/** @type {Node} */ (node.callee).property) === 'commit')
+  // A class may have a method of its own with that name.
+  if (textOf(node.property) === 'commit' && /** @type {Node} */ (node.object).type !== 'ThisExpression')
     return 'commits by hand: use transact';
   if (node.type === 'ImportSpecifier' && /^(encodeKey|decodeKey|rangeOf)$/.test(textOf(node.imported)))
     return 'handles keys by hand: declare a table';

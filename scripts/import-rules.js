@@ -4,7 +4,7 @@ import { readdirSync } from 'node:fs';
 import { posix } from 'node:path';
 import * as chat from './layers/chat.js';
 import * as clients from './layers/clients.js';
-import { unneededFeatures } from './layers/features.js';
+import * as features from './layers/features.js';
 import * as server from './layers/server.js';
 import * as src from './layers/src.js';
 import * as web from './layers/web.js';
@@ -19,7 +19,14 @@ import * as web from './layers/web.js';
  */
 
 /** @type {Layers} */
-const layers = { ...src.layers, ...chat.layers, ...server.layers, ...clients.layers, ...web.layers };
+const layers = {
+  ...src.layers,
+  ...chat.layers,
+  ...features.layers,
+  ...server.layers,
+  ...clients.layers,
+  ...web.layers,
+};
 const maxSourceFiles = 40;
 
 /** @type {(folder: string, parent: string) => boolean} */
@@ -85,7 +92,7 @@ export function importRules(tree) {
     /** @type {Pattern[]} */
     const ofSource = patternsOf(
       folder,
-      unneededFeatures(folder, folders),
+      features.unneededFeatures(folder, folders),
       'list the feature under `needs` in feature.ts',
     );
     if (isIn(folder, 'web/src')) always.push({ regex: '^node:', message: 'web runs in browsers' });

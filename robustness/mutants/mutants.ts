@@ -1,4 +1,3 @@
-import { tables } from '../../src/chat/tables/tables.js';
 import type { FaultKind } from '../faults/fault.js';
 import { adminMutants } from './admin-mutants.js';
 import { changeMutants } from './change-mutants.js';
@@ -21,7 +20,7 @@ const calm: readonly FaultKind[] = ['restart', 'kill'];
  * sessions for too long, just as the limited trust would hide a late feed.
  */
 const deafToEndings: Edit = {
-  file: 'chat/delivery/create-delivery.js',
+  file: 'chat/create-core.js',
   find: 'blockCache, privacies, (sessionId) => sessions.noteEnding(sessionId),',
   replace: 'blockCache, privacies, () => undefined,',
 };

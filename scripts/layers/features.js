@@ -1,9 +1,36 @@
 // @ts-check
-// Features have no list of layers: each may import the features that its descriptor needs.
+// Features have no order among themselves: each may import the features that its descriptor needs.
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 
 const top = 'src/features';
+
+/**
+ * For the features that have subfolders, as `Layers` in import-rules.js.
+ * @type {Record<string, string[][]>}
+ */
+export const layers = {
+  'src/features/bots': [
+    ['reasons.ts', 'tables.ts'],
+    ['accounts'],
+    ['incoming-webhooks', 'interactions'],
+    ['event-queue'],
+    ['outgoing-hooks'],
+    ['bot-administration.ts', 'bots.ts'],
+    ['account-file.ts', 'admin-routes.ts', 'bot-routes.ts', 'export-lines.ts', 'interaction-routes.ts'],
+    ['feature.ts'],
+  ],
+  'src/features/notifications': [['content', 'quiet-hours'], ['email', 'push'], ['.']],
+  'src/features/single-sign-on': [
+    ['reasons.ts', 'tables.ts'],
+    ['identities'],
+    ['break-glass'],
+    ['ldap', 'oidc'],
+    ['sign-in-requests.ts'],
+    ['break-glass-routes.ts', 'export-lines.ts', 'sign-in-routes.ts'],
+    ['feature.ts'],
+  ],
+};
 
 /**
  * @param {string} name

@@ -1,30 +1,23 @@
 import type { BlobStore } from '../storage/blobs/blob-store.js';
 import { noBlobs } from '../storage/blobs/no-blobs.js';
 import type { FileKeeper } from './attachments/attachments.js';
-import type { AuthHooks } from './auth/create-auth.js';
 import { BlobReconciler } from './blob-replication/blob-reconciler.js';
 import type { BlobReconcilerOptions } from './blob-replication/blob-reconciler.js';
 import { ChunkFetcher } from './blob-replication/chunk-fetcher.js';
-import type { WithheldRows } from './blocking/block-store.js';
 import type { CoreChat } from './chat.js';
 import type { AccountFileHook } from './context/account-file-hook.js';
 import type { ChatContext } from './context/chat-context.js';
 import { Hooks } from './context/hooks.js';
 import { createCore } from './create-core.js';
-import type { CoreOptions } from './create-core.js';
-import type { DeliveryHooks } from './delivery/create-delivery.js';
+import type { CoreHooks, CoreOptions } from './create-core.js';
 import { KeywordStore } from './keywords/keyword-store.js';
-import type { MemberRows } from './membership/group-entries.js';
-import type { ShortcodeCheck } from './messages/message-change-store.js';
 import { Packs } from './packs/packs.js';
 import type { PacksOptions } from './packs/packs.js';
 import { PreferenceStore } from './people/preference-store.js';
-import type { SignalEvent } from './presence/live-signals.js';
 import { RowMerger } from './row-merging/row-merger.js';
 import { readIncarnation } from './store-access/incarnation.js';
 import { RewindWatcher } from './store-access/rewind-watcher.js';
 import type { Background } from './tasks/background.js';
-import type { TaskRunner } from './tasks/unfinished-tasks.js';
 
 export type HostOptions = CoreOptions & {
   /** Called when a conversation has changed, through this node or another one. Must not throw. Default: does nothing. */
@@ -36,23 +29,27 @@ export type HostOptions = CoreOptions & {
 };
 
 /** What a feature can do for the core. */
-export type FeatureHooks = Pick<AuthHooks, 'onNewDevice' | 'onBotRequest'> &
-  Pick<DeliveryHooks, 'onConversation'> & {
-    readonly loginRule: Required<AuthHooks['loginRule']>;
-    readonly directoryLogin: ReturnType<AuthHooks['directoryLogin']>;
-    readonly taskRunner: TaskRunner;
-    readonly accountFile: AccountFileHook;
-    /**
-     * Removes what a feature has about an account that is being deleted. Must be idempotent. Rows in the user's
-     * partition need no hook: they are deleted afterwards.
-     */
-    readonly forgetAccount: (accountId: string) => Promise<void>;
-    readonly withheldRows: WithheldRows;
-    readonly keepsFile: FileKeeper;
-    readonly memberRows: MemberRows;
-    readonly isShortcode: ShortcodeCheck;
-    readonly signalEvent: SignalEvent;
-  };
+export type FeatureHooks = Pick<
+  CoreHooks,
+  | 'onNewDevice'
+  | 'onBotRequest'
+  | 'onConversation'
+  | 'taskRunner'
+  | 'withheldRows'
+  | 'memberRows'
+  | 'isShortcode'
+  | 'signalEvent'
+> & {
+  readonly loginRule: Required<CoreHooks['loginRule']>;
+  readonly directoryLogin: ReturnType<CoreHooks['directoryLogin']>;
+  readonly accountFile: AccountFileHook;
+  /**
+   * Removes what a feature has about an account that is being deleted. Must be idempotent. Rows in the user's
+   * partition need no hook: they are deleted afterwards.
+   */
+  readonly forgetAccount: (accountId: string) => Promise<void>;
+  readonly keepsFile: FileKeeper;
+};
 
 /** What features are built on. */
 export type Core = ReturnType<typeof createCore> & {

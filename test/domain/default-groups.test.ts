@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
+import { readRow } from '../../src/chat/store-access/read-rows.js';
 import { noOrder } from '../../src/features/admin/account-orders.js';
 import { tables } from '../../src/chat/tables/tables.js';
-import { readRecord } from '../../src/chat/store-access/optimistic.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { adminTables } from '../../src/features/admin/tables.js';
 import type { Store } from '../../src/storage/kv/store.js';
@@ -90,7 +90,7 @@ it('skips a full group, and joins the next one', async () => {
   const { store, chat, join, ann, general, secret, members } = await start();
   await chat.setup.update(actorOf(ann), { defaultGroups: [general, secret] });
   const key = tables.groupHead.key(general);
-  const head = (await readRecord(store, key, tables.groupHead))?.record ?? expect.fail();
+  const head = (await readRow(store, tables.groupHead.at(general)))?.record ?? expect.fail();
   const value = tables.groupHead.encode({ ...head, memberCount: 50_000, changes: head.changes + 1 });
   await store.commit({ checks: [], writes: [{ type: 'put', key, value }] });
   await join('cat');

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { groupRange } from '../../src/chat/tables/key-ranges.js';
+import { groupRange } from '../../src/chat/store-access/conversation-ids.js';
 import { actorOf, joinAs, operator, reasonOf, startService } from '../testkit/domain/admin.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
 import { allPages, say } from '../testkit/domain/test-chat.js';

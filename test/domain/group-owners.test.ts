@@ -1,8 +1,6 @@
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
-import { encodeAccount } from '../../src/chat/people/account-lookup.js';
 import { tables } from '../../src/chat/tables/tables.js';
-import { readRecord } from '../../src/chat/store-access/optimistic.js';
 import { readRow } from '../../src/chat/store-access/read-rows.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { joinAs, operator, startService } from '../testkit/domain/admin.js';
@@ -59,9 +57,9 @@ it('keeps an owner when nobody else can run the group', async () => {
 /** As a program did that gave groups no other owner. */
 async function disableOnly(store: Store, username: string): Promise<void> {
   const key = tables.account.key(username);
-  const found = await readRecord(store, key, tables.account);
+  const found = await readRow(store, tables.account.at(username));
   if (!found) throw new Error(`there is no ${username}`);
-  const value = encodeAccount({ ...found.record, state: 'disabled' });
+  const value = tables.account.encode({ ...found.record, state: 'disabled' });
   await store.commit({ checks: [], writes: [{ type: 'put', key, value }] });
 }
 

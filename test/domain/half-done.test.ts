@@ -5,7 +5,7 @@ import type { Caller } from '../../src/chat/context/types.js';
 import { createChat } from '../../src/features/create-chat.js';
 import { ChatError } from '../../src/chat/errors/chat-error.js';
 import { tables } from '../../src/chat/tables/tables.js';
-import { encodeTask } from '../../src/chat/tasks/unfinished-tasks.js';
+import { taskRecord } from '../../src/chat/tasks/unfinished-tasks.js';
 import { decodeKey } from '../../src/storage/kv/key-codec.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import type { Store } from '../../src/storage/kv/store.js';
@@ -151,7 +151,7 @@ it('asking again finishes what was cut off', async () => {
 it('a start finishes any number of tasks', async () => {
   const store = await openStore();
   const record = { kind: 'endSessions' as const, folded: 'gone', keepSession: '', passwordHash: '' };
-  const value = encodeTask(record);
+  const value = tables.task.encode(taskRecord(record));
   for (let at = 0; at < 1_200; at += 400) {
     const writes = Array.from({ length: 400 }, (_, i) => {
       return { type: 'put' as const, key: tables.task.key(`account ${at + i}`), value };
@@ -169,7 +169,9 @@ it('what cannot be finished holds up neither a start nor the rest', async () => 
   await Promise.all(
     people.map(async ({ accountId }, i) => {
       const folded = i === 0 ? 'ann' : 'ben';
-      const value = encodeTask({ kind: 'delete', folded, keepSession: '', passwordHash: '' });
+      const value = tables.task.encode(
+        taskRecord({ kind: 'delete', folded, keepSession: '', passwordHash: '' }),
+      );
       await inner.commit({ checks: [], writes: [{ type: 'put', key: tables.task.key(accountId), value }] });
     }),
   );
@@ -201,7 +203,9 @@ it('what another node has finished meanwhile ends no session that began since', 
   for (const [i, { accountId }] of callers.entries()) {
     const folded = i === 0 ? 'ann' : 'ben';
     const passwordHash = await plainHasher.hash(password);
-    const value = encodeTask({ kind: 'endSessions', folded, keepSession: '', passwordHash });
+    const value = tables.task.encode(
+      taskRecord({ kind: 'endSessions', folded, keepSession: '', passwordHash }),
+    );
     await inner.commit({ checks: [], writes: [{ type: 'put', key: tables.task.key(accountId), value }] });
   }
   await before.chat.close();
@@ -270,7 +274,11 @@ describe('closing while an account with much is being deleted', () => {
   it('does so while a start finishes what a crash has left', async () => {
     const { inner, ann } = await annAndMany();
     const task = { kind: 'delete' as const, folded: 'ann', keepSession: '', passwordHash: '' };
-    const write = { type: 'put' as const, key: tables.task.key(ann.accountId), value: encodeTask(task) };
+    const write = {
+      type: 'put' as const,
+      key: tables.task.key(ann.accountId),
+      value: tables.task.encode(taskRecord(task)),
+    };
     await inner.commit({ checks: [], writes: [write] });
     let commits = 0;
     let closing: Promise<void> | undefined;

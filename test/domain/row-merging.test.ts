@@ -4,7 +4,7 @@ import type { ChatOptions } from '../../src/features/create-chat.js';
 import { changesSince, logWrites, readLog } from '../../src/chat/message-log/change-log.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { positionMerges } from '../../src/chat/row-merging/position-merges.js';
-import { readRecord } from '../../src/chat/store-access/optimistic.js';
+import { readRow } from '../../src/chat/store-access/read-rows.js';
 import { rangeOf } from '../../src/storage/kv/key-codec.js';
 import { bodyOf, exportText } from '../testkit/data/transfer.js';
 import { MemoryContents, newGroup, packing, sendMany } from '../testkit/domain/packs.js';
@@ -146,7 +146,7 @@ it('tells the same changes from a merged log, also after a restore', async () =>
 it('deletes merged entries when the log has moved past them', async () => {
   const { store, chat, id } = await start();
   const key = tables.groupHead.key(id);
-  const { record } = (await readRecord(store, key, tables.groupHead)) ?? expect.fail();
+  const { record } = (await readRow(store, tables.groupHead.at(id))) ?? expect.fail();
   for (let deletions = 100; deletions <= 15_000; deletions += 100) {
     const value = tables.groupHead.encode({ ...record, deletions });
     const entry = logWrites(id, deletions, { seqs: [deletions], changed: true });

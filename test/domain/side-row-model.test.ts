@@ -4,7 +4,7 @@ import { pack } from 'msgpackr';
 import { expect, it } from 'vitest';
 import { Random } from '../../robustness/random.js';
 import { sideKindOf, sideKinds } from '../../src/chat/packs/side-keys.js';
-import { latestFirst } from '../../src/chat/tables/key-ranges.js';
+import { latestFirst } from '../../src/chat/tables/latest-first.js';
 import { encodeKey, keyAfter, rangeOf } from '../../src/storage/kv/key-codec.js';
 import type { KeyPart } from '../../src/storage/kv/key-codec.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { readRow } from '../../src/chat/store-access/read-rows.js';
 import { tables } from '../../src/chat/tables/tables.js';
-import { readRecord } from '../../src/chat/store-access/optimistic.js';
 import { recordRewind } from '../../src/data/store-io/record-rewind.js';
 import { urgentLimits } from '../../src/model/content/urgent.js';
 import { maxNameLength } from '../../src/model/limits.js';
@@ -114,7 +114,7 @@ it('the largest escalation fits its row, and has room for its last step', async 
   });
   const sent = await send('@cat fire');
   const key = tables.escalation.key(id, sent.seq);
-  const row = (await readRecord(store, key, tables.escalation))?.record ?? expect.unreachable();
+  const row = (await readRow(store, tables.escalation.at(id, sent.seq)))?.record ?? expect.unreachable();
   const teams = Array.from({ length: maxNames - 1 }, (_, i) => String(i).padStart(maxNameLength, 't'));
   const value = tables.escalation.encode({
     ...row,

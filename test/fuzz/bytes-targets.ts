@@ -17,7 +17,7 @@ import { checkText } from '../../src/chat/message-log/message-text.js';
 import { makeToken } from '../../src/chat/paging/checked-token.js';
 import { Paging } from '../../src/chat/paging/paging.js';
 import { parseWildcard } from '../../src/chat/paging/wildcard.js';
-import { encodeAccount } from '../../src/chat/people/account-lookup.js';
+import { plainAccount } from '../../src/chat/tables/account-tables.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { partitionOf } from '../../src/chat/tables/partition-of.js';
 import { readExport } from '../../src/data/export/read/read-export.js';
@@ -133,7 +133,14 @@ function tokens(): Target[] {
 function stored(): Target[] {
   const types = allTables;
   const corpus = [
-    encodeAccount({ id, username: 'ann', passwordHash: 'x', createTime: 1.7e12, state: 'active' }),
+    tables.account.encode({
+      ...plainAccount,
+      id,
+      username: 'ann',
+      passwordHash: 'x',
+      createTime: 1.7e12,
+      state: 'active',
+    }),
     tables.message.encode({
       sender: 0,
       ordinal: 1,

@@ -6,7 +6,7 @@ import type { ChatError } from '../../src/chat/errors/chat-error.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { importUnfinished } from '../../src/chat/store-access/import-state.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
-import { encodeTask } from '../../src/chat/tasks/unfinished-tasks.js';
+import { taskRecord } from '../../src/chat/tasks/unfinished-tasks.js';
 import { kindOf } from '../../src/data/backup/backup-kind.js';
 import { checkBackup } from '../../src/data/backup/read-backup.js';
 import { TransferError } from '../../src/data/store-io/transfer-error.js';
@@ -101,7 +101,7 @@ beforeEach(async () => {
   }
   await chat.messages.delete(ann, { conversationId: id, seqs: [3], forEveryone: true });
   const task = { kind: 'delete' as const, folded: 'cat', keepSession: '', passwordHash: '' };
-  const value = encodeTask(task);
+  const value = tables.task.encode(taskRecord(task));
   await store.commit({ checks: [], writes: [{ type: 'put', key: tables.task.key(cat.accountId), value }] });
   sample = await backupOf(folder);
   const kinds = linesOf(sample).map((line) =>

@@ -9,8 +9,8 @@ import { PackFiles } from '../../src/chat/packs/pack-files.js';
 import { chunksOf as chunksOfPack, packTables } from '../../src/chat/packs/pack-tables.js';
 import { PackedStore } from '../../src/chat/packs/packed-store.js';
 import { isTombstone } from '../../src/chat/packs/tombstones.js';
+import { readRow } from '../../src/chat/store-access/read-rows.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
-import { readRecord } from '../../src/chat/store-access/optimistic.js';
 import { verifyDeep } from '../../src/data/repository/verify-deep.js';
 import { takeInventory } from '../../src/server/recovery/inventory.js';
 import { replaceLostPacks } from '../../src/server/recovery/lost-packs.js';
@@ -185,7 +185,7 @@ it.each(['index', 'file'])(
     for (const { id } of history.rooms) {
       await contents.remove((await readPacks(store, id)).packs.flatMap(chunksOfPack).map(({ name }) => name));
       const key = packTables.index.key(id, 'seq', 0);
-      const { record } = (await readRecord(store, key, packTables.index)) ?? expect.fail();
+      const { record } = (await readRow(store, packTables.index.at(id, 'seq', 0))) ?? expect.fail();
       const value = packTables.index.encode({ ...record, blocks: pack([]) });
       if (place === 'file') await store.commit({ checks: [], writes: [{ type: 'put', key, value }] });
     }

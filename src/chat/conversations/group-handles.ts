@@ -7,7 +7,7 @@ import type { Caller } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
 import { mayBrowse } from '../people/restrictions.js';
 import { readRow } from '../store-access/read-rows.js';
-import { transact, tryTransact } from '../store-access/transaction.js';
+import { deleteIfUnchanged, transact } from '../store-access/transaction.js';
 import type { GroupRecord } from '../tables/group-tables.js';
 import { tables } from '../tables/tables.js';
 
@@ -73,12 +73,9 @@ export class GroupHandles {
     if (handle === '') return;
     const { store } = this.context;
     const folded = handle.toLowerCase();
-    await tryTransact(store, async (tx) => {
-      const found = await tx.readRow(tables.handle.at(folded));
-      if (found?.record.groupId !== groupId || hasHandle(await disturb(store, groupId), folded)) return;
-      tx.delete(found);
-      tx.useReserve();
-    });
+    const found = await readRow(store, tables.handle.at(folded));
+    if (found?.record.groupId !== groupId || hasHandle(await disturb(store, groupId), folded)) return;
+    await deleteIfUnchanged(store, found);
   }
 }
 

@@ -16,6 +16,7 @@ import { readMessages } from '../message-log/message-log.js';
 import type { StoredMessage } from '../message-log/message-log.js';
 import { toMessage } from '../message-log/to-message.js';
 import { foldUsername } from '../people/username.js';
+import { read } from '../store-access/read-rows.js';
 import { readIn } from '../tables/group-tables.js';
 import type { GroupRecord } from '../tables/group-tables.js';
 import { isReadable } from '../tables/readable-ranges.js';

@@ -11,7 +11,7 @@ import { findProfile } from '../people/account-lookup.js';
 import { foldUsername } from '../people/username.js';
 import type { GroupRecord, MemberRecord } from '../tables/group-tables.js';
 import type { Admission } from '../tables/service-tables.js';
-import { adminReader } from '../service/admin-reader.js';
+import { staffReader } from '../service/staff-reader.js';
 import type { Actor } from '../service/staff.js';
 import { isSuspended } from '../service/suspension.js';
 import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
@@ -41,7 +41,7 @@ export class GroupAdmissions {
     { kept = [], forGuests = false }: { readonly kept?: readonly Admission[]; readonly forGuests?: boolean },
   ): Promise<readonly Admission[]> {
     const { store } = this.context;
-    await adminReader(store, actor).read([]);
+    await staffReader(store, actor).read([]);
     await requireSchema(store, firstSchemaWith.serviceSetup);
     if (names.length > maxSelectedGroups) throw new ChatError('SELECTED_GROUPS_TOO_MANY');
     const selected = new Map<string, Admission>();

@@ -14,7 +14,7 @@ import type { Usernames } from '../people/usernames.js';
 import type { InvitationRecord } from '../tables/group-tables.js';
 import { tables } from '../tables/tables.js';
 import { decodeSettings } from '../service/service-settings.js';
-import { readRow } from '../store-access/read-rows.js';
+import { read, readRow } from '../store-access/read-rows.js';
 import { changeGroup } from '../writer/change-group.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import type { CreateInvitationRequest, RevokeInvitationRequest } from './groups.js';

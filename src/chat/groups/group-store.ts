@@ -70,7 +70,7 @@ export class GroupStore {
     assertNotSilenced(caller);
     await requireGroups(context.store);
     if (!/^[\x21-\x7e]{0,64}$/.test(request.clientGroupId)) throw new ChatError('CLIENT_GROUP_ID_INVALID');
-    if (request.topics) await requireSchema(context.store, firstSchemaWith.threads);
+    if (request.topics) await requireSchema(context.store, tables.thread.sinceSchema);
     if (request.preview) await requireSchema(context.store, firstSchemaWith.groupPreviews);
     if (request.unnamed && isPrivateTalk(newGroup({ ...request, title: request.title || '…' }, 1, 0)))
       return this.openUnnamed(caller, request);
@@ -93,7 +93,7 @@ export class GroupStore {
     const { conversationId: id, handle } = request;
     await this.requireGroup(id);
     if (request.readReceipts) await requireSchema(context.store, 3);
-    if (request.topics) await requireSchema(context.store, firstSchemaWith.threads);
+    if (request.topics) await requireSchema(context.store, tables.thread.sinceSchema);
     if (request.preview) await requireSchema(context.store, firstSchemaWith.groupPreviews);
     validateTexts(request);
     validateRetention(request.retentionDays);

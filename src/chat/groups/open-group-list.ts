@@ -13,6 +13,7 @@ import { parseWildcard } from '../paging/wildcard.js';
 import type { Wildcard } from '../paging/wildcard.js';
 import { anyone, requireShortText } from '../people/people-search.js';
 import type { Usernames } from '../people/usernames.js';
+import { read } from '../store-access/read-rows.js';
 import type { GroupHeadRecord, GroupRecord, MemberRecord } from '../tables/group-tables.js';
 import type { RowOf } from '../tables/table.js';
 import { tables } from '../tables/tables.js';

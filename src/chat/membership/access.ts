@@ -60,7 +60,6 @@ export type AccessOptions = { readonly preview?: boolean | undefined };
 
 type MemberRow = RowOf<typeof tables.member> | undefined;
 type GroupHeadRow = RowOf<typeof tables.groupHead> | undefined;
-type GroupRows = readonly [MemberRow, GroupHeadRow];
 
 /** The rows that prove a membership. Those of the other kind of conversation are undefined. */
 export type AccessQueries = readonly [
@@ -120,11 +119,10 @@ export class Accesses {
     return { access: accessIn(accountId, id, own), rows: rows as Results<Queries> };
   }
 
-  /** For each of up to 256 groups, from one snapshot, the rows for `decodeGroupAccess`. */
-  async readGroups(accountId: string, ids: readonly string[]): Promise<readonly GroupRows[]> {
+  /** For each of many groups, the queries for `decodeGroupAccess`. */
+  async queriesOfGroups(accountId: string, ids: readonly string[]) {
     const folded = await this.usernames.of(accountId);
-    const queries = ids.map((id) => [tables.member.at(id, folded), tables.groupHead.at(id)] as const);
-    return (await readSnapshot(this.store, queries)).rows;
+    return ids.map((id) => [tables.member.at(id, folded), tables.groupHead.at(id)] as const);
   }
 
   /** Throws CONVERSATION_NOT_FOUND, or SESSION_ENDED when the account is gone. */

@@ -2,7 +2,7 @@ import type { Key, Store } from '../../storage/kv/store.js';
 import { ChatError } from '../errors/chat-error.js';
 import { activeProfile } from '../people/account-lookup.js';
 import { foldUsername } from '../people/username.js';
-import { read, readSnapshot } from '../store-access/read-rows.js';
+import { read, readRow, readSnapshot } from '../store-access/read-rows.js';
 import { transact } from '../store-access/transaction.js';
 import type { GroupEntryRecord } from '../tables/group-tables.js';
 import { tables } from '../tables/tables.js';
@@ -125,10 +125,10 @@ export class GroupEntries {
         ]
       : [];
     await transact(store, async (tx) => {
-      const found = await tx.readRow(tables.groupEntry.at(accountId, groupId));
+      const found = await readRow(store, tables.groupEntry.at(accountId, groupId));
       if (!found || found.record.turn > turn) return;
       if (found.record.joined) {
-        tx.put(found, { ...found.record, ...movedTo('main', found.record, 0), joined: false });
+        tx.replace(found, { ...found.record, ...movedTo('main', found.record, 0), joined: false });
         for (const row of memberRows(accountId, groupId)) tx.delete(row);
       } else {
         const left = await read(

@@ -1,4 +1,5 @@
 import type { Store } from '../../storage/kv/store.js';
+import { readSnapshot } from '../store-access/read-rows.js';
 import type { GroupEntryRecord } from '../tables/group-tables.js';
 import { tables } from '../tables/tables.js';
 import { decodeGroupAccess } from './access.js';
@@ -32,7 +33,7 @@ export async function readOwnGroups(store: Store, accesses: Accesses, accountId:
     former.push(...found.filter(({ entry }) => !entry.joined));
     const joined = found.filter(({ entry }) => entry.joined);
     const ids = joined.map(({ id }) => id);
-    const rows = await accesses.readGroups(accountId, ids);
+    const { rows } = await readSnapshot(store, await accesses.queriesOfGroups(accountId, ids));
     joined.forEach((own, i) => {
       const [row, head] = rows[i] ?? [];
       const access = decodeGroupAccess(accountId, own.id, row, head);

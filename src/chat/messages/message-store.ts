@@ -27,6 +27,7 @@ import { isReadable, readableFrom, readableUpTo } from '../tables/readable-range
 import type { InfoRecord } from '../tables/tables.js';
 import { LegalHoldList } from '../service/legal-hold-list.js';
 import { firstSchemaWith, hasSchema, requireSchema } from '../store-access/schema.js';
+import { tables } from '../tables/tables.js';
 import type { ThreadedPages } from '../threads/threaded-pages.js';
 import { unreadPosition } from '../unread/unread-list.js';
 import type { UnreadList } from '../unread/unread-list.js';
@@ -197,7 +198,7 @@ export class MessageStore {
     if (thread === 0 && title === '') return { alsoToGroup };
     if (thread > 0 && title !== '') throw new ChatError('THREAD_TITLE_OF_ANSWER');
     if (!isGroupId(id)) throw new ChatError('NOT_A_GROUP');
-    await requireSchema(this.context.store, firstSchemaWith.threads);
+    await requireSchema(this.context.store, tables.thread.sinceSchema);
     return { thread, alsoToGroup, title };
   }
 

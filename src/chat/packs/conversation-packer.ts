@@ -3,7 +3,8 @@ import { StoreError } from '../../storage/kv/store-error.js';
 import type { Store } from '../../storage/kv/store.js';
 import { UnreadablePack } from '../errors/unreadable-pack.js';
 import { readRange } from '../store-access/read-all.js';
-import { firstSchemaWith, hasSchema } from '../store-access/schema.js';
+import { hasSchema } from '../store-access/schema.js';
+import { tables } from '../tables/tables.js';
 import { PackFence } from './pack-fence.js';
 import type { PackFiles } from './pack-files.js';
 import { firstIn, messageSeries, numberOf, packOf, packSize } from './pack-keys.js';
@@ -49,7 +50,7 @@ export class ConversationPacker {
     const { id, packed } = this;
     const { store, rest } = this.dependencies;
     if (this.upTo > packed || (await this.firstInStore(1, packed)) !== undefined) return true;
-    if (this.upTo === 0 || !(await hasSchema(store, firstSchemaWith.sideRows))) return false;
+    if (this.upTo === 0 || !(await hasSchema(store, packTables.index.sinceSchema))) return false;
     const mark = (await readMark(store, id))?.record ?? emptyMark;
     if (mark.cleared.length > 0) return true;
     for (const axis of ['seq', 'turn'] as const) {
@@ -65,7 +66,7 @@ export class ConversationPacker {
   /** Returns false if a pack could not be written because something has changed meanwhile. */
   async run(): Promise<boolean> {
     const { store } = this.dependencies;
-    const hasSideRows = await hasSchema(store, firstSchemaWith.sideRows);
+    const hasSideRows = await hasSchema(store, packTables.index.sinceSchema);
     const isComplete = await (hasSideRows
       ? this.packAll()
       : this.writePacks(await this.dueByMessages(1, this.upTo)));

@@ -5,7 +5,7 @@ import type { ChangeBatch } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { confirmedTime } from '../context/confirmed-time.js';
 import { isOfOneConversation } from '../errors/unreadable-pack.js';
-import { firstSchemaWith, hasSchema } from '../store-access/schema.js';
+import { hasSchema } from '../store-access/schema.js';
 import { conversationIds } from '../store-access/conversation-ids.js';
 import { readRow } from '../store-access/read-rows.js';
 import { ConversationPacker } from './conversation-packer.js';
@@ -185,7 +185,7 @@ export class Packer {
     const importing = await readImport(store);
     await this.lookAtSpace();
     this.pace.begin();
-    return importing !== 'closed' && (await hasSchema(store, firstSchemaWith.packs));
+    return importing !== 'closed' && (await hasSchema(store, packTables.pack.sinceSchema));
   }
 
   private async lookAtSpace(): Promise<void> {

@@ -3,7 +3,7 @@
 // compare like their bytes.
 import { encodeKey } from '../../storage/kv/key-codec.js';
 import type { Key, KeyRange, ReadRequest } from '../../storage/kv/store.js';
-import { latestFirst } from '../tables/key-ranges.js';
+import { latestFirst } from '../tables/latest-first.js';
 import { packSize } from './pack-keys.js';
 import type { Axis } from './pack-keys.js';
 

@@ -2,8 +2,8 @@
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import { limits } from '../../storage/kv/limits.js';
 import type { Entry, Store } from '../../storage/kv/store.js';
+import { latestFirst } from '../tables/latest-first.js';
 import { activitiesBetween, threadTables } from '../tables/thread-tables.js';
-import { latestFirst } from '../tables/key-ranges.js';
 import { packSize } from './pack-keys.js';
 import type { Axis } from './pack-keys.js';
 import type { SideRow } from './side-block.js';

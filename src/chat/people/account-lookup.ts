@@ -2,10 +2,10 @@ import type { Store } from '../../storage/kv/store.js';
 import type { Account, Profile } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
 import { read, readRow } from '../store-access/read-rows.js';
-import type { AccountRecord } from '../tables/tables.js';
 import { tables } from '../tables/tables.js';
 import { transact } from '../store-access/transaction.js';
 import type { Transaction } from '../store-access/transaction.js';
+import type { AccountRecord } from '../tables/account-tables.js';
 import type { RowOf } from '../tables/table.js';
 import { foldUsername } from './username.js';
 

@@ -2,9 +2,9 @@ import type { Layout, Preferences } from '../../model/layout.js';
 import type { Store } from '../../storage/kv/store.js';
 import type { Caller } from '../context/types.js';
 import { readRow } from '../store-access/read-rows.js';
+import { requireSchema } from '../store-access/schema.js';
 import { preferencesOf } from '../tables/preference-tables.js';
 import { tables } from '../tables/tables.js';
-import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
 import { transactAs } from './account-lookup.js';
 
 /** Reads and changes what people choose for all their devices. */
@@ -18,7 +18,7 @@ export class PreferenceStore {
   /** Undefined: the service's default. */
   async setLayout({ accountId }: Caller, layout: Layout | undefined): Promise<void> {
     const { store } = this;
-    await requireSchema(store, firstSchemaWith.preferences);
+    await requireSchema(store, tables.preferences.sinceSchema);
     await transactAs(store, accountId, (tx) =>
       tx.put(tables.preferences.at(accountId), { layout: layout ?? '' }),
     );

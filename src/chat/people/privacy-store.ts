@@ -1,10 +1,10 @@
 import { LoadingCache } from '../concurrency/loading-cache.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { Caller, Privacy } from '../context/types.js';
-import type { AccountRecord } from '../tables/tables.js';
 import { optimistically } from '../store-access/optimistic.js';
 import { requireSchema } from '../store-access/schema.js';
 import { tryTransact } from '../store-access/transaction.js';
+import type { AccountRecord } from '../tables/account-tables.js';
 import { callerAccount, readAccounts } from './account-lookup.js';
 
 /** `revision`: of the account's record. */

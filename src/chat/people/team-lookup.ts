@@ -6,7 +6,7 @@ import { ChatError } from '../errors/chat-error.js';
 import { tables } from '../tables/tables.js';
 import type { TeamRecord } from '../tables/team-tables.js';
 import { readAll } from '../store-access/read-all.js';
-import { readRows } from '../store-access/read-rows.js';
+import { read, readRows } from '../store-access/read-rows.js';
 import { foldUsername } from './username.js';
 
 type Reader = Pick<Store, 'read'>;

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { AccountRecord } from '../tables/tables.js';
+import type { AccountRecord } from '../tables/account-tables.js';
 
 /** The id of the account record that holds a team's name. It follows from the name, so a retry recognises the record. */
 export function teamReservationId(name: string): string {

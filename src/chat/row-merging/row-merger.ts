@@ -10,7 +10,7 @@ import type { PackingOptions } from '../packs/packing-options.js';
 import { tables } from '../tables/tables.js';
 import { importUnfinished } from '../store-access/import-state.js';
 import { read, readRowPages } from '../store-access/read-rows.js';
-import { firstSchemaWith, hasSchema } from '../store-access/schema.js';
+import { hasSchema } from '../store-access/schema.js';
 import { changeMerges } from './change-merges.js';
 import { positionMerges } from './position-merges.js';
 
@@ -64,7 +64,7 @@ export class RowMerger {
     const { store } = this.context;
     if (
       !this.mayWork() ||
-      !(await hasSchema(store, firstSchemaWith.mergedRows)) ||
+      !(await hasSchema(store, tables.mergedPositions.sinceSchema)) ||
       (await importUnfinished(store))
     )
       return 'skipped';

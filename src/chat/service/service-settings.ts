@@ -6,7 +6,7 @@ import { read, readRow } from '../store-access/read-rows.js';
 import { tryTransact } from '../store-access/transaction.js';
 import { tables } from '../tables/tables.js';
 import { serviceTables } from '../tables/service-tables.js';
-import { adminReader } from './admin-reader.js';
+import { staffReader } from './staff-reader.js';
 import type { ServiceStore } from './service-store.js';
 import type { Actor } from './staff.js';
 
@@ -69,7 +69,7 @@ export class SettingsStore {
 
   /** Throws ADMINISTRATORS_ONLY. */
   async get(actor: Actor): Promise<ServiceSettings> {
-    return readSettings(adminReader(this.context.store, actor));
+    return readSettings(staffReader(this.context.store, actor));
   }
 
   /** Changes the given settings. Throws ADMINISTRATORS_ONLY, SERVICE_OWNERS_ONLY or SETTING_INVALID. */

@@ -3,8 +3,7 @@ import { MemoryStore } from '../../../test/testkit/store/memory-store.js';
 import type { KeyRange, Store } from '../../storage/kv/store.js';
 import { partitions } from '../tables/partitions.js';
 import { tables } from '../tables/tables.js';
-import { groupRange } from '../tables/key-ranges.js';
-import { conversationIds } from './conversation-ids.js';
+import { conversationIds, groupRange } from './conversation-ids.js';
 
 const ids = ['-a', 'Aa', 'Ab', 'fz', 'g-', 'ga', 'gz', 'h-', 'zz'].map((id) => id.padEnd(22, 'x'));
 const between = (from: number, to: number): KeyRange => ({

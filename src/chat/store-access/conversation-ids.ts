@@ -60,5 +60,5 @@ export async function firstConversation<const Queries extends readonly Query[]>(
 ): Promise<{ readonly id: string | undefined; readonly rows: Results<Queries> }> {
   const { results } = await store.read([{ ...range, limit: 1 }, ...requestsOf(queries)]);
   const [[entry] = [], ...rest] = results;
-  return { id: entry && String(decodeKey(entry.key)[1]), rows: resultsOf(queries, rest) };
+  return { id: entry && partitions.conversation.idOf(entry.key), rows: resultsOf(queries, rest) };
 }

@@ -1,6 +1,7 @@
 import type { ReadOptions, Store } from '../../storage/kv/store.js';
 import { ChatError } from '../errors/chat-error.js';
 import { tables } from '../tables/tables.js';
+import { optimistically } from './optimistic.js';
 import { readRow } from './read-rows.js';
 
 /**
@@ -13,27 +14,19 @@ export const newestSchema = 7;
 /** The first schema with groups. */
 const groupsSchema = 2;
 
-/** The first schema that permits each of these. Schema 3 has many features: display names, blocks, drafts, edits, reactions. */
+/**
+ * The first schema that permits each of these new fields and behaviors. A new kind of row has `sinceSchema` in its table
+ * instead. Schema 3 has many: display names, edits, reactions.
+ */
 export const firstSchemaWith = {
-  threads: 4,
-  packs: 4,
   sections: 5,
-  preferences: 6,
   content: 6,
   forwarding: 6,
-  mergedRows: 6,
-  sideRows: 6,
-  acme: 6,
-  urgent: 6,
   sharedBots: 6,
-  keywords: 6,
   serviceSetup: 6,
   groupPreviews: 6,
   archivedGroups: 6,
   unreadFrom: 6,
-  scheduledBackups: 6,
-  storedTickets: 7,
-  signingKeys: 7,
   processTokens: 7,
 } as const;
 
@@ -85,4 +78,20 @@ export async function requireKnownSchema(store: Pick<Store, 'read'>): Promise<vo
   throw new SchemaError(
     `the data was written by a newer Holdfast (schema ${schema}, this program supports ${newestSchema}): use the newer version`,
   );
+}
+
+/** Raises the store's schema to the newest. Call this only when no older program uses the store. */
+export async function raiseSchema(store: Store): Promise<void> {
+  const place = tables.schema.at();
+  // Without `transact`, which builds on this file.
+  await optimistically(async () => {
+    const stored = await readRow(store, place);
+    if ((stored?.record.version ?? 1) >= newestSchema) return true;
+    const { ok } = await store.commit({
+      reserve: true,
+      checks: [{ key: place.key, revision: stored?.revision ?? null }],
+      writes: [{ type: 'put', ...place.with({ version: newestSchema }) }],
+    });
+    return ok || undefined;
+  });
 }

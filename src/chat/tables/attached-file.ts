@@ -1,8 +1,8 @@
 import type { Entry, Put, Write } from '../../storage/kv/store.js';
 import type { FileInfo } from '../context/types.js';
-import { latestFirst } from './key-ranges.js';
 import type { FileRecord } from './file-tables.js';
 import { fileTables } from './file-tables.js';
+import { latestFirst } from './latest-first.js';
 import { tables } from './tables.js';
 import { isStoredKind, withKind } from './stored-kind.js';
 import type { StoredKind } from './stored-kind.js';

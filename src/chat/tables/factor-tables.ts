@@ -129,6 +129,7 @@ export const factorTables = {
       origin: text,
       isKnown: kinds.flag,
     }),
+    sinceSchema: 7,
     backup: false,
   }),
   /** Second factors. */
@@ -173,6 +174,7 @@ export const factorTables = {
         };
       },
     },
+    sinceSchema: 3,
     changeEvent: 'security',
     accountExport: { position: 70, lines: ({ record }) => factorLines(record) },
   }),

@@ -16,6 +16,7 @@ export const preferenceTables = {
     record: defineRecord<PreferencesRecord>('preferences', 1, {
       layout: kinds.oneOf('', 'bubbles', 'team'),
     }),
+    sinceSchema: 6,
     changeEvent: 'preferences',
     accountExport: {
       position: 160,

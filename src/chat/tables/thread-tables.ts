@@ -1,5 +1,6 @@
 import type { Time } from '../context/types.js';
 import { isImported } from './imported-id.js';
+import { latestFirst } from './latest-first.js';
 import { keyIn } from './partitions.js';
 import { defineRecord, kinds } from './record.js';
 import type { MessageRecord } from './tables.js';
@@ -11,7 +12,7 @@ const { number, flag, listOf } = kinds;
 /** Number of last answers whose numbers and senders a thread's record has. */
 export const tailLength = 5;
 
-/** Partition conversation: a thread. It stays when its answers are deleted. */
+/** A thread. It stays when its answers are deleted. */
 export type ThreadRecord = {
   readonly answers: number;
   /** Numbers of the last answers in their order, and of their senders. */
@@ -38,7 +39,7 @@ export const noReplies: ThreadRecord = {
   ...{ titled: false, seeded: false, turn: 0, time: 0 },
 };
 
-/** Partition conversation: what counts need of an answer, so that they read no messages. Deleted with it. */
+/** What counts need of an answer, so that they read no messages. Deleted with it. */
 export type ReplyRecord = {
   readonly sender: number;
   readonly time: Time;
@@ -52,16 +53,16 @@ export function replyOf(record: MessageRecord): ReplyRecord {
   return { sender, time, mentions, imported: isImported(record) };
 }
 
-/** Partition conversation: orders a group's threads by activity. `seq`: the group's last message at that time. */
+/** Orders a group's threads by activity. `seq`: the group's last message at that time. */
 export type ActivityRecord = { readonly root: number; readonly seq: number };
 
-/** Partition conversation: a member follows a thread. Only answers after `since` can be unread. */
+/** A member follows a thread. Only answers after `since` can be unread. */
 export type FollowRecord = { readonly since: number };
 
-/** Partition user: how far the user has read a thread. */
+/** How far the user has read a thread. */
 export type PositionRecord = { readonly readSeq: number };
 
-/** Partition user: the same for many threads. `roots`: as deltas. `distances`: from each root to its `readSeq`. */
+/** The same for many threads. `roots`: as deltas. `distances`: from each root to its `readSeq`. */
 export type MergedPositionsRecord = {
   readonly roots: readonly number[];
   readonly distances: readonly number[];
@@ -83,6 +84,7 @@ export const threadTables = {
       turn: number,
       time: number,
     }),
+    sinceSchema: 4,
   }),
   answer: defineTable({
     key: keyIn.conversation<[root: number, seq: number]>('tr'),
@@ -92,25 +94,30 @@ export const threadTables = {
       mentions: listOf(number),
       imported: flag,
     }),
+    sinceSchema: 4,
     backup: 'lasting',
   }),
   activity: defineTable({
     key: keyIn.conversation<[latestFirstTurn: number]>('ta'),
     record: defineRecord<ActivityRecord>('activity of a thread', 1, { root: number, seq: number }),
+    sinceSchema: 4,
   }),
   /** `number`: of the member. */
   follow: defineTable({
     key: keyIn.conversation<[number: number, root: number]>('tf'),
     record: follow,
+    sinceSchema: 4,
   }),
   /** The same, indexed by thread. */
   follower: defineTable({
     key: keyIn.conversation<[root: number, number: number]>('tw'),
     record: follow,
+    sinceSchema: 4,
   }),
   position: defineTable({
     key: keyIn.user<[groupId: string, root: number]>('tp'),
     record: defineRecord<PositionRecord>('position in a thread', 1, { readSeq: number }),
+    sinceSchema: 4,
     export: 'custom',
   }),
   mergedPositions: defineTable({
@@ -119,15 +126,11 @@ export const threadTables = {
       roots: listOf(number),
       distances: listOf(number),
     }),
+    sinceSchema: 6,
     backup: 'lasting',
     export: 'custom',
   }),
 };
-
-/** Converts a turn to a number that is lower for later turns, and back. */
-export function latestFirst(turn: number): number {
-  return Number.MAX_SAFE_INTEGER - turn;
-}
 
 /** The activities of threads with after < turn <= upTo, latest first. */
 export function activitiesBetween(

@@ -2,11 +2,11 @@ import { StoreError } from '../../storage/kv/store-error.js';
 import type { CommitResult } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { ChatError } from '../errors/chat-error.js';
-import type { TaskRecord } from '../tables/tables.js';
 import { tables } from '../tables/tables.js';
 import { optimistically } from '../store-access/optimistic.js';
 import { readRow } from '../store-access/read-rows.js';
 import { tryTransact } from '../store-access/transaction.js';
+import type { TaskRecord } from '../tables/account-tables.js';
 import type { RowOf } from '../tables/table.js';
 import { WorkReconciler } from './work-reconciler.js';
 import type { WorkReconcilerOptions } from './work-reconciler.js';
@@ -27,10 +27,12 @@ export function taskRecord({
   return { ...task, accountId, keepName, erase };
 }
 
+export type StoredTask = Pick<RowOf<typeof tables.task>, 'record' | 'revision'>;
+
 /** Knows the steps of each kind of task. */
 export interface TaskRunner {
   /** Carries out the task of an account or a group, and removes it. Safe if another node has completed it. */
-  run(id: string, task: RowOf<typeof tables.task>): Promise<void>;
+  run(id: string, task: StoredTask): Promise<void>;
   /** Interrupts running tasks between two steps. */
   stop(): void;
 }

@@ -4,8 +4,9 @@ import { limits } from '../../storage/kv/limits.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import { read } from '../store-access/read-rows.js';
 import type { GroupEntryRecord } from '../tables/group-tables.js';
+import { latestFirst } from '../tables/latest-first.js';
 import { tables } from '../tables/tables.js';
-import { activitiesBetween, latestFirst } from '../tables/thread-tables.js';
+import { activitiesBetween } from '../tables/thread-tables.js';
 import type { OwnThread, ThreadReader } from './thread-reader.js';
 
 // Finds threads of a group without reading all of them. An answer writes nothing for the thread's followers, however

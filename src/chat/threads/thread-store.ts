@@ -20,7 +20,7 @@ import { read } from '../store-access/read-rows.js';
 import { isReadable, readableFrom, readableUpTo } from '../tables/readable-ranges.js';
 import { tables } from '../tables/tables.js';
 import { noReplies } from '../tables/thread-tables.js';
-import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
+import { requireSchema } from '../store-access/schema.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import { ThreadList } from './thread-list.js';
 import type { OwnThread, ThreadReader } from './thread-reader.js';
@@ -216,6 +216,6 @@ export class ThreadStore {
   private async requireThreads(id: string): Promise<void> {
     checkConversationId(id);
     if (!isGroupId(id)) throw new ChatError('NOT_A_GROUP');
-    await requireSchema(this.parts.context.store, firstSchemaWith.threads);
+    await requireSchema(this.parts.context.store, tables.thread.sinceSchema);
   }
 }

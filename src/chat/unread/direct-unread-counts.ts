@@ -93,10 +93,10 @@ export class DirectUnreadCounts {
       const { messages, beside } = await readMessages(
         this.store,
         part.map((from) => ({ id, from })),
-        part.map((seq) => ({ key: tables.hidden.key(accountId, id, seq) })),
+        part.map((seq) => tables.hidden.at(accountId, id, seq)),
       );
       part.forEach((seq, i) => {
-        const record = beside[i]?.[0] ? undefined : messages[i]?.[0]?.record;
+        const record = beside[i] ? undefined : messages[i]?.[0]?.record;
         if (record?.text === null && record.sender !== self) found.push(seq);
       });
       await yieldToEventLoop();

@@ -10,7 +10,7 @@ import { receiptsFor } from '../membership/read-receipt-settings.js';
 import { decodePositions, positionQueries } from '../message-log/thread-positions.js';
 import type { ScanLimiter } from '../paging/scan-limiter.js';
 import { foldUsername } from '../people/username.js';
-import { readRow } from '../store-access/read-rows.js';
+import { read, readRow } from '../store-access/read-rows.js';
 import type { MemberRecord } from '../tables/group-tables.js';
 import { isReadable } from '../tables/readable-ranges.js';
 import type { RowOf } from '../tables/table.js';

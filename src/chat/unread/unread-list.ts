@@ -15,6 +15,7 @@ import { readMessage, readMessages } from '../message-log/message-log.js';
 import { toMessage } from '../message-log/to-message.js';
 import type { Paging } from '../paging/paging.js';
 import { isReadable, readableFrom } from '../tables/readable-ranges.js';
+import { tables } from '../tables/tables.js';
 import type { OwnThread, ThreadReader } from '../threads/thread-reader.js';
 import { forGroups } from '../threads/thread-readers.js';
 import type { ThreadReaders } from '../threads/thread-readers.js';

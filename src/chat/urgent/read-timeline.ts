@@ -1,7 +1,5 @@
 import type { TimelineEntry, UrgentTimelinePage } from '../../model/content/urgent-timeline.js';
 import type { UrgentTarget } from '../../model/content/urgent.js';
-import { keyAfter } from '../../storage/kv/key-codec.js';
-import type { Entry } from '../../storage/kv/store.js';
 import type { BlockCache } from '../blocking/block-cache.js';
 import type { Caller, PageRequest } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
@@ -10,6 +8,7 @@ import type { MemberLookup } from '../message-log/member-lookup.js';
 import { urgentIn } from '../message-log/message-content.js';
 import { Paging } from '../paging/paging.js';
 import { isReadable } from '../tables/readable-ranges.js';
+import type { RowOf } from '../tables/table.js';
 import type { MessageRecord } from '../tables/tables.js';
 import { tables } from '../tables/tables.js';
 import { timelinePosition } from '../tables/timeline-records.js';
@@ -22,9 +21,13 @@ type Shown = { readonly row: TimelineRecord; readonly entry: TimelineEntry };
 const rowsPerRead = 500;
 
 /** Throws MESSAGE_NOT_FOUND, MESSAGE_DELETED or NOT_URGENT. */
-export function readableUrgent(access: Access, seq: number, stored: Entry | undefined): MessageRecord {
+export function readableUrgent(
+  access: Access,
+  seq: number,
+  stored: RowOf<typeof tables.message> | undefined,
+): MessageRecord {
   if (!stored || !isReadable(access.readable, seq)) throw new ChatError('MESSAGE_NOT_FOUND');
-  const record = tables.message.decode(stored.value);
+  const { record } = stored;
   if (record.text === null) throw new ChatError('MESSAGE_DELETED');
   if (!urgentIn(record)) throw new ChatError('NOT_URGENT');
   return record;
@@ -42,19 +45,19 @@ export async function readTimeline(
   request: PageRequest,
 ): Promise<UrgentTimelinePage> {
   const paging = new Paging(['urgentTimeline', id, seq], request, ['number', 'number', 'number', 'number']);
-  const { start, end } = tables.timelineEntry.range(id, seq);
   const shown: Shown[] = [];
-  let from = paging.position ? keyAfter(tables.timelineEntry.key(id, seq, ...paging.position)) : start;
+  let range = tables.timelineEntry
+    .range(id, seq)
+    .after(paging.position && tables.timelineEntry.at(id, seq, ...paging.position));
   // Neither a token nor a short page may reveal a withheld row.
   for (let limit = paging.size + 1; ; limit = rowsPerRead) {
-    const { access, results } = await dependencies.accesses.read(caller, id, [
-      { key: tables.message.key(id, seq) },
-      { start: from, end, limit },
-    ]);
-    const [[stored] = [], found = []] = results;
+    const {
+      access,
+      rows: [stored, found],
+    } = await dependencies.accesses.read(caller, id, [tables.message.at(id, seq), range.first(limit)]);
     const seesAll = seesDeliveries(access, readableUrgent(access, seq, stored));
     const rows = found
-      .map(({ value }) => tables.timelineEntry.decode(value))
+      .map(({ record }) => record)
       .filter(({ event, recipient }) => seesAll || event !== null || recipient === access.self);
     shown.push(...(await show(dependencies, caller, access, rows)));
     const last = shown.length > paging.size ? shown[paging.size - 1] : undefined;
@@ -65,7 +68,7 @@ export async function readTimeline(
         deliveriesWithheld: !seesAll,
         nextPageToken: last ? paging.tokenAt(positionOf(last.row)) : '',
       };
-    from = keyAfter(lastRead.key);
+    range = range.after(lastRead);
   }
 }
 

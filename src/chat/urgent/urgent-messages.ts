@@ -1,7 +1,5 @@
 import type { UrgentTimelinePage } from '../../model/content/urgent-timeline.js';
 import type { UrgentDetails, UrgentRecipient, UrgentTarget } from '../../model/content/urgent.js';
-import { decodeKey } from '../../storage/kv/key-codec.js';
-import type { Entry } from '../../storage/kv/store.js';
 import type { BlockCache } from '../blocking/block-cache.js';
 import type { IgnoredReactions } from '../blocking/ignored-reactions.js';
 import type { AnswerUrgent } from '../commits/messages/message-operations.js';
@@ -17,6 +15,7 @@ import type { MessageViews } from '../message-views/message-views.js';
 import type { Usernames } from '../people/usernames.js';
 import { read, readRows } from '../store-access/read-rows.js';
 import { requireSchema } from '../store-access/schema.js';
+import type { RowOf } from '../tables/table.js';
 import { tables } from '../tables/tables.js';
 import { nextStepTime, ownersStep, waitingIn } from '../tables/urgent-tables.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
@@ -75,12 +74,14 @@ export class UrgentMessages {
   ): Promise<UrgentDetails & { readonly message: Message; readonly seesDeliveries: boolean }> {
     const { accesses, context } = this.parts;
     checkConversationId(id);
-    const { access, results } = await accesses.read(caller, id, [
-      { key: tables.message.key(id, seq) },
-      { key: tables.escalation.key(id, seq) },
+    const {
+      access,
+      rows: [stored, open, lists],
+    } = await accesses.read(caller, id, [
+      tables.message.at(id, seq),
+      tables.escalation.at(id, seq),
       tables.urgentRecipients.range(id, seq),
     ]);
-    const [[stored] = [], [open] = [], lists = []] = results;
     const record = readableUrgent(access, seq, stored);
     const steps = stepsIn(lists);
     const rows = await readRows(context.store, tables.acknowledgement.range(id, seq));
@@ -99,7 +100,7 @@ export class UrgentMessages {
         ? []
         : [{ accountId, username, ...since, ...(acknowledgeTime !== undefined && { acknowledgeTime }) }];
     });
-    const next = open && nextStepTime(tables.escalation.decode(open.value));
+    const next = open && nextStepTime(open.record);
     return {
       message,
       urgent: message.content,
@@ -170,12 +171,14 @@ export class UrgentMessages {
     seq: number,
   ): Promise<Pick<AnswerUrgent, 'reader' | 'departed'>> {
     const { accesses, context } = this.parts;
-    const { access, results } = await accesses.read(caller, id, [
-      { key: tables.escalation.key(id, seq) },
+    const {
+      access,
+      rows: [open, lists],
+    } = await accesses.read(caller, id, [
+      tables.escalation.at(id, seq),
       tables.urgentRecipients.range(id, seq),
     ]);
-    const [[open] = [], lists = []] = results;
-    const waiting = open && isGroupId(id) ? tables.escalation.decode(open.value).addressed : [];
+    const waiting = open && isGroupId(id) ? open.record.addressed : [];
     return {
       reader: { number: access.self, step: stepsIn(lists).get(access.self) },
       departed: await departedAmong(context.store, id, waiting.slice(0, checkedForLeavers)),
@@ -184,12 +187,11 @@ export class UrgentMessages {
 }
 
 /** The step that first addressed each recipient, by the person's number. */
-function stepsIn(lists: readonly Entry[]): ReadonlyMap<number, number> {
+function stepsIn(lists: readonly RowOf<typeof tables.urgentRecipients>[]): ReadonlyMap<number, number> {
   const steps = new Map<number, number>();
-  for (const { key, value } of lists) {
-    const step = Number(decodeKey(key)[4]);
-    for (const number of tables.urgentRecipients.decode(value).numbers)
-      steps.set(number, steps.get(number) ?? step);
+  for (const { parts, record } of lists) {
+    const [, , step] = parts;
+    for (const number of record.numbers) steps.set(number, steps.get(number) ?? step);
   }
   return steps;
 }

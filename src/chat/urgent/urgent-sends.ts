@@ -75,14 +75,14 @@ export class UrgentSends {
     id: string,
     mentions: Pick<Send, 'mentioned' | 'teams'>,
   ): Promise<UrgentPreview> {
-    const draft = {
+    const send = {
       type: 'urgent',
       mode: 'any',
       clientMessageId: '',
       opening: undefined,
       knownSeq: undefined,
     } as const;
-    const { addressed, isFromStep } = await this.inGroup(caller, id, { ...draft, ...mentions });
+    const { addressed, isFromStep } = await this.inGroup(caller, id, { ...send, ...mentions });
     if (addressed.length > urgentLimits.maxRecipients) throw new ChatError('URGENT_RECIPIENTS_TOO_MANY');
     // A guest must not learn who is in a step's team.
     if (isFromStep && caller.guest) return { people: [], count: addressed.length };
@@ -111,11 +111,11 @@ export class UrgentSends {
   }
 
   private async inGroup(caller: Caller, id: string, send: Send): Promise<NewEscalation & Addressed> {
-    const { access, results } = await this.accesses.read(caller, id, [{ key: tables.group.key(id) }]);
-    const [[group] = []] = results;
+    const { access, rows } = await this.accesses.read(caller, id, [tables.group.at(id)]);
+    const [group] = rows;
     if (access.kind !== 'group' || !group) throw new ChatError('CONVERSATION_NOT_FOUND');
     const { member } = access;
-    authorize(member, 'post', tables.group.decode(group.value));
+    authorize(member, 'post', group.record);
     const policy = await readPolicy(this.context.store, id);
     // An owner has put a bot here to raise alerts.
     const isTrusted = member.role !== 'member' || isBot(member.username);
@@ -169,9 +169,9 @@ export class UrgentSends {
     if (named.length > 0 || (isPerson && teams)) return { addressed: named };
     // A refusal because of an empty or huge team would prevent the later steps.
     for (const step of steps) {
-      const onCall = othersAmong(await membersOfStep(store, access.id, step), access);
-      if (onCall.length > 0)
-        return { addressed: onCall.slice(0, urgentLimits.maxRecipients), isFromStep: true };
+      const inStep = othersAmong(await membersOfStep(store, access.id, step), access);
+      if (inStep.length > 0)
+        return { addressed: inStep.slice(0, urgentLimits.maxRecipients), isFromStep: true };
     }
     // Where all members would be too many, the owners take their place.
     const mayGoOn = (!isPerson || steps.length > 0) && (await this.fallsThrough());

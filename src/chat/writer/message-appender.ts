@@ -8,7 +8,7 @@ import type { Message, TimeLimit } from '../context/types.js';
 import { afterCommit } from '../errors/after-commit.js';
 import { ChatError } from '../errors/chat-error.js';
 import { UnreadablePack } from '../errors/unreadable-pack.js';
-import { annotationRequests, decodeAnnotations, withAnnotation } from '../message-log/annotations.js';
+import { annotationQueries, decodeAnnotations, withAnnotation } from '../message-log/annotations.js';
 import { readMessages } from '../message-log/message-log.js';
 import type { Writer } from '../people/usernames.js';
 import { recognised } from './cached-log.js';
@@ -149,12 +149,12 @@ export class MessageAppender<State extends LogState> {
   /** Includes edits, reactions and pins, because clients replace their copy with this message. */
   private async readStored(seq: number, { accountId }: Writer) {
     const { context, conversationId: id } = this;
-    const requests = annotationRequests(id, accountId, seq, seq + 1);
-    const { messages, beside } = await readMessages(context.store, [{ id, from: seq }], requests);
+    const queries = annotationQueries(id, accountId, seq, seq + 1);
+    const { messages, beside } = await readMessages(context.store, [{ id, from: seq }], queries);
     const [[stored] = []] = messages;
     const state = await this.log.load();
     if (!stored || !state) return undefined;
-    const { bySeq, own } = await decodeAnnotations(context.store, requests, beside);
+    const { bySeq, own } = await decodeAnnotations(context.store, queries, beside);
     return {
       stored,
       message: withAnnotation(await this.kind.toMessage(state, stored), bySeq.get(seq), own),

@@ -1,8 +1,8 @@
 import { readRow } from '../../chat/store-access/read-rows.js';
 import { tryTransact } from '../../chat/store-access/transaction.js';
 import type { Transaction } from '../../chat/store-access/transaction.js';
+import type { ImportRecord } from '../../chat/tables/store-tables.js';
 import type { RowOf } from '../../chat/tables/table.js';
-import type { ImportRecord } from '../../chat/tables/tables.js';
 import { tables } from '../../chat/tables/tables.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Store } from '../../storage/kv/store.js';

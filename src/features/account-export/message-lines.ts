@@ -3,14 +3,14 @@ import type { ChatContext } from '../../chat/context/chat-context.js';
 import { isoTime } from '../../chat/context/iso-time.js';
 import type { Message } from '../../chat/context/types.js';
 import { accessIn } from '../../chat/membership/access.js';
-import { annotationRequests, decodeAnnotations, withAnnotation } from '../../chat/message-log/annotations.js';
+import { annotationQueries, decodeAnnotations, withAnnotation } from '../../chat/message-log/annotations.js';
 import type { Annotations } from '../../chat/message-log/annotations.js';
 import type { MemberLookup } from '../../chat/message-log/member-lookup.js';
 import { readMessages } from '../../chat/message-log/message-log.js';
 import type { StoredMessage } from '../../chat/message-log/message-log.js';
 import { toMessage } from '../../chat/message-log/to-message.js';
 import { emojiOfKey } from '../../chat/message-log/votes.js';
-import { read, readRow, requestsOf, resultsOf } from '../../chat/store-access/read-rows.js';
+import { read, readRow } from '../../chat/store-access/read-rows.js';
 import { accountFileFields } from '../../chat/tables/attached-file.js';
 import { isReadable, readableFrom } from '../../chat/tables/readable-ranges.js';
 import { tables } from '../../chat/tables/tables.js';
@@ -41,22 +41,21 @@ export async function messageLines(
   const declared = declaredTables(allTables, subject).filter(
     (one) => 'addsTo' in one && one.addsTo === 'message',
   );
-  const queries = [
-    membership(subject, id),
-    tables.hidden.between([accountId, id, from], [accountId, id, to]),
-    tables.kept.between([id, from], [id, to]),
-    declared.map(({ table }) => table.between([accountId, id, from], [accountId, id, to])),
-  ] as const;
-  const requests = requestsOf(queries);
-  const annotationRanges = annotationRequests(id, accountId, from, to);
+  const annotationRanges = annotationQueries(id, accountId, from, to);
   const { messages, beside } = await readMessages(
     store,
     [{ id, from, to }],
-    [...requests, ...annotationRanges],
+    [
+      membership(subject, id),
+      tables.hidden.between([accountId, id, from], [accountId, id, to]),
+      tables.kept.between([id, from], [id, to]),
+      declared.map(({ table }) => table.between([accountId, id, from], [accountId, id, to])),
+      annotationRanges,
+    ],
   );
   const [found = []] = messages;
-  const [about, marks, held, added] = resultsOf(queries, beside);
-  const annotations = await decodeAnnotations(store, annotationRanges, beside.slice(requests.length));
+  const [about, marks, held, added, changes] = beside;
+  const annotations = await decodeAnnotations(store, annotationRanges, changes);
   const access = caller && accessIn(accountId, id, about);
   const number = numberOf(subject, about);
   const hidden = new Set(marks.map(({ parts: [, , seq] }) => seq));

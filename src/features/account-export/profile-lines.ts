@@ -6,9 +6,9 @@ import { isoTime } from '../../chat/context/iso-time.js';
 import { foldUsername } from '../../chat/people/username.js';
 import { Staff } from '../../chat/service/staff.js';
 import { read, readRows } from '../../chat/store-access/read-rows.js';
+import type { AccountRecord } from '../../chat/tables/account-tables.js';
 import type { RowOf } from '../../chat/tables/table.js';
 import { tables } from '../../chat/tables/tables.js';
-import type { AccountRecord } from '../../chat/tables/tables.js';
 import { declaredTables } from './file-subject.js';
 import type { FileSubject } from './file-subject.js';
 

@@ -1,5 +1,4 @@
 import { isBot } from '../../model/bots.js';
-import type { Entry } from '../../storage/kv/store.js';
 import type { AccountDecisions } from '../admin/account-decisions.js';
 import { noOrder } from '../admin/account-orders.js';
 import type { ServiceInvitations } from '../admin/service-invitations.js';
@@ -14,18 +13,17 @@ import { Paging } from '../../chat/paging/paging.js';
 import { parseWildcard } from '../../chat/paging/wildcard.js';
 import type { Wildcard } from '../../chat/paging/wildcard.js';
 import { accountView, callerAccount, findAccount } from '../../chat/people/account-lookup.js';
+import type { AccountRow } from '../../chat/people/account-lookup.js';
 import { foldUsername, validateAnyName, validateUsername } from '../../chat/people/username.js';
 import { tables } from '../../chat/tables/tables.js';
 import { LegalHoldList } from '../../chat/service/legal-hold-list.js';
 import { defaultSettings } from '../../chat/service/service-settings.js';
 import type { PasswordRule } from '../single-sign-on/identities/password-rule.js';
 import { importedSince, requireWhole, unfinished } from '../../chat/store-access/import-state.js';
-import type { Stored } from '../../chat/store-access/optimistic.js';
 import { read } from '../../chat/store-access/read-rows.js';
 import type { Transaction } from '../../chat/store-access/transaction.js';
 import { deleteIfUnchanged, deleteRows, tryTransact } from '../../chat/store-access/transaction.js';
-import { accountRange } from '../../chat/tables/key-ranges.js';
-import type { AccountRecord } from '../../chat/tables/tables.js';
+import { taskRecord } from '../../chat/tasks/unfinished-tasks.js';
 import type { Administration } from '../admin/administration.js';
 import { insertAccount } from '../admin/insert-account.js';
 import { adminReasons } from '../admin/reasons.js';
@@ -144,14 +142,19 @@ export class Accounts {
   }
 
   private async scan(wildcard: Wildcard, paging: Paging<typeof namePosition>): Promise<Page<Account>> {
-    const show = async (entries: readonly Entry[]) =>
+    const show = async (rows: readonly AccountRow[]) =>
       Promise.resolve(
-        entries.map((entry) => {
-          const { record } = tables.account.row(entry);
+        rows.map(({ record }) => {
           return record.state === 'active' && !isBot(record.username) ? accountView(record) : undefined;
         }),
       );
-    return scanNames({ store: this.parts.context.store, wildcard, paging, range: accountRange, show });
+    return scanNames({
+      store: this.parts.context.store,
+      wildcard,
+      paging,
+      at: (name) => tables.account.at(name),
+      show,
+    });
   }
 
   async changePassword(caller: Caller, request: { oldPassword: string; newPassword: string }): Promise<void> {
@@ -165,8 +168,7 @@ export class Accounts {
     await this.requireOwner(caller, folded, account.record.passwordHash, request.oldPassword);
     const passwordHash = await hasher.hash(request.newPassword);
     const keepSession = caller.sessionId;
-    const nothingElse = { accountId: '', keepName: false, erase: false };
-    const record = { kind: 'endSessions' as const, folded, keepSession, passwordHash, ...nothingElse };
+    const record = taskRecord({ kind: 'endSessions', folded, keepSession, passwordHash });
     const planned = await this.parts.tasks.plan(accountId, record, null);
     // Another task on this account is running: a password change or its deletion.
     if (!planned.ok) throw new ChatError('CONTENDED');
@@ -248,9 +250,7 @@ export class Accounts {
 }
 
 /** The commit fails if the account has changed since it was read. It erases the old password's hash. */
-function putPassword(tx: Transaction, account: Stored<AccountRecord>, passwordHash: string): void {
+function putPassword(tx: Transaction, account: AccountRow, passwordHash: string): void {
   const { record } = account;
-  const place = tables.account.at(foldUsername(record.username));
-  tx.check(place, account);
-  tx.put(place, { ...record, passwordHash }, { erase: record.passwordHash !== '' });
+  tx.replace(account, { ...record, passwordHash }, { erase: record.passwordHash !== '' });
 }

@@ -1,10 +1,8 @@
 import { SessionEnding } from '../../chat/auth/sessions/session-ending.js';
 import type { Core } from '../../chat/chat-host.js';
-import type { TaskRecord } from '../../chat/tables/tables.js';
 import { tables } from '../../chat/tables/tables.js';
-import type { Stored } from '../../chat/store-access/optimistic.js';
 import { deleteIfUnchanged } from '../../chat/store-access/transaction.js';
-import type { TaskRunner } from '../../chat/tasks/unfinished-tasks.js';
+import type { StoredTask, TaskRunner } from '../../chat/tasks/unfinished-tasks.js';
 import { AccountDeletion } from './account-deletion.js';
 
 /**
@@ -35,7 +33,7 @@ export class TaskSteps implements TaskRunner {
    * Carries out the task of an account, or of a group (then `accountId` is the group's id). Safe if another
    * node has already completed the task.
    */
-  async run(accountId: string, task: Stored<TaskRecord>): Promise<void> {
+  async run(accountId: string, task: StoredTask): Promise<void> {
     this.deletion.requireGoing();
     if (task.record.kind === 'delete') await this.deletion.run(accountId, task.record);
     else if (task.record.kind === 'deleteGroup') await this.parts.groupDeletion.run(accountId, task.record);

@@ -1,7 +1,7 @@
 import type { Time } from '../../chat/context/types.js';
 import type { OwnGroup } from '../../chat/membership/own-groups.js';
 import { read } from '../../chat/store-access/read-rows.js';
-import { latestFirst } from '../../chat/tables/key-ranges.js';
+import { latestFirst } from '../../chat/tables/latest-first.js';
 import { tables } from '../../chat/tables/tables.js';
 import { followedThreads } from '../../chat/threads/thread-scans.js';
 import { isAmongRecipients } from './activity-reader.js';

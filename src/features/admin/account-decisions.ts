@@ -1,13 +1,13 @@
 import { isBot } from '../../model/bots.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { foldUsername, validateAnyName, validateUsername } from '../../chat/people/username.js';
-import type { AccountRecord } from '../../chat/tables/tables.js';
 import { tables } from '../../chat/tables/tables.js';
 import type { Admission } from '../../chat/tables/service-tables.js';
 import type { RowRefs, ServiceStore } from '../../chat/service/service-store.js';
 import type { ServiceTransaction } from '../../chat/service/service-transaction.js';
 import type { Actor } from '../../chat/service/staff.js';
 import type { Results } from '../../chat/store-access/read-rows.js';
+import type { AccountRecord } from '../../chat/tables/account-tables.js';
 import { orderFor } from './account-orders.js';
 import type { AccountOrders } from './account-orders.js';
 import { adminTables } from './tables.js';

@@ -4,7 +4,7 @@ import { confirmedTime } from '../../chat/context/confirmed-time.js';
 import type { AuditEntry, Page, PageRequest } from '../../chat/context/types.js';
 import { Paging } from '../../chat/paging/paging.js';
 import { foldUsername } from '../../chat/people/username.js';
-import { adminReader } from '../../chat/service/admin-reader.js';
+import { staffReader } from '../../chat/service/staff-reader.js';
 import { tables } from '../../chat/tables/tables.js';
 import { resetLife } from '../../chat/tables/service-tables.js';
 import type { LogRecord } from '../../chat/tables/service-tables.js';
@@ -63,7 +63,7 @@ export class AuditLog {
     for (let scanned = 0; scanned < scanLimit; scanned += together) {
       const from = Math.max(1, before - together);
       const ranges = logs.map((table) => table.between([from], [before]));
-      const rows = await read(adminReader(store, actor), ranges);
+      const rows = await read(staffReader(store, actor), ranges);
       const found = rows.flat().map(({ parts: [number], record }) => ({ number, record }));
       for (const { number, record } of found.sort((a, b) => b.number - a.number)) {
         if (folded !== '' && !concerns(record, folded)) continue;

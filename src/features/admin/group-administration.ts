@@ -7,7 +7,7 @@ import { requireWritable } from '../../chat/membership/group-permissions.js';
 import { foldUsername, validateAnyName } from '../../chat/people/username.js';
 import type { GroupRecord } from '../../chat/tables/group-tables.js';
 import { tables } from '../../chat/tables/tables.js';
-import { requireAdministrator } from '../../chat/service/admin-reader.js';
+import { requireAdministrator } from '../../chat/service/staff-reader.js';
 import type { AuditAction } from '../../chat/service/audit-actions.js';
 import type { Actor } from '../../chat/service/staff.js';
 import { readRow } from '../../chat/store-access/read-rows.js';

@@ -8,11 +8,10 @@ import { Paging } from '../../chat/paging/paging.js';
 import { requireShortText } from '../../chat/people/people-search.js';
 import { partitions } from '../../chat/tables/partitions.js';
 import { tables } from '../../chat/tables/tables.js';
-import { adminReader } from '../../chat/service/admin-reader.js';
+import { staffReader } from '../../chat/service/staff-reader.js';
 import { LegalHoldList } from '../../chat/service/legal-hold-list.js';
 import type { Actor } from '../../chat/service/staff.js';
-import { firstConversation, smallRanges } from '../../chat/store-access/conversation-ids.js';
-import { groupRange } from '../../chat/tables/key-ranges.js';
+import { firstConversation, groupRange, smallRanges } from '../../chat/store-access/conversation-ids.js';
 import { isOrphaned } from './is-orphaned.js';
 
 /** Maximum number of groups to examine for one page: each takes a read. */
@@ -33,7 +32,7 @@ export class GroupList {
     requireShortText(text);
     const paging = new Paging(['managed groups', text], request, ['text']);
     const matches = nameMatcher(text);
-    const store = adminReader(this.parts.context.store, actor);
+    const store = staffReader(this.parts.context.store, actor);
     return this.parts.scans.run(async () => {
       const holds = await LegalHoldList.read(store);
       const items: ManagedGroup[] = [];

@@ -1,6 +1,6 @@
 import type { Core } from '../../chat/chat-host.js';
 import type { Time } from '../../chat/context/types.js';
-import { adminReader } from '../../chat/service/admin-reader.js';
+import { staffReader } from '../../chat/service/staff-reader.js';
 import type { Actor } from '../../chat/service/staff.js';
 import { readRow } from '../../chat/store-access/read-rows.js';
 import { adminTables } from './tables.js';
@@ -11,7 +11,7 @@ export class LastBackup {
 
   /** Undefined if no backup is known. Throws ADMINISTRATORS_ONLY. */
   async get(actor: Actor): Promise<Time | undefined> {
-    const store = adminReader(this.parts.context.store, actor);
+    const store = staffReader(this.parts.context.store, actor);
     return (await readRow(store, adminTables.lastBackup.at()))?.record.time;
   }
 

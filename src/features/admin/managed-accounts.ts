@@ -5,20 +5,20 @@ import { namePosition, scanNames } from '../../chat/paging/name-scan.js';
 import { Paging } from '../../chat/paging/paging.js';
 import { parseWildcard } from '../../chat/paging/wildcard.js';
 import { accountView } from '../../chat/people/account-lookup.js';
+import type { AccountRow } from '../../chat/people/account-lookup.js';
 import { requireShortText } from '../../chat/people/people-search.js';
 import { isTeamReservation } from '../../chat/people/team-reservation.js';
 import { foldUsername } from '../../chat/people/username.js';
-import { adminReader, requireAdministrator } from '../../chat/service/admin-reader.js';
+import { staffReader, requireAdministrator } from '../../chat/service/staff-reader.js';
 import type { Actor } from '../../chat/service/staff.js';
 import { Staff } from '../../chat/service/staff.js';
 import { read, readRow } from '../../chat/store-access/read-rows.js';
+import type { AccountRecord } from '../../chat/tables/account-tables.js';
 import type { FactorsRecord } from '../../chat/tables/factor-tables.js';
 import { hasFactor } from '../../chat/tables/factor-tables.js';
-import { accountRange } from '../../chat/tables/key-ranges.js';
-import type { AccountRecord } from '../../chat/tables/tables.js';
 import { tables } from '../../chat/tables/tables.js';
 import { foldName, nameMatcher } from '../../model/name-match.js';
-import type { Entry, Store } from '../../storage/kv/store.js';
+import type { Store } from '../../storage/kv/store.js';
 
 export type AccountQuery = PageRequest & {
   readonly pattern: string;
@@ -66,8 +66,8 @@ export async function listManagedAccounts(
   const part = foldName(text).trim();
   const isFound = (account: AccountRecord) =>
     !isTeamReservation(account) && (matches(account) || foldName(account.username).includes(part));
-  const show = async (entries: readonly Entry[]) => {
-    const accounts = entries.map((entry) => tables.account.row(entry).record);
+  const show = async (rows: readonly AccountRow[]) => {
+    const accounts = rows.map(({ record }) => record);
     const details = await read(
       store,
       accounts.map((one) =>
@@ -82,7 +82,13 @@ export async function listManagedAccounts(
       return view(staff, account, factors?.record, suspension?.record);
     });
   };
-  return scanNames({ store: adminReader(store, actor), wildcard, paging, range: accountRange, show });
+  return scanNames({
+    store: staffReader(store, actor),
+    wildcard,
+    paging,
+    at: (name) => tables.account.at(name),
+    show,
+  });
 }
 
 function view(

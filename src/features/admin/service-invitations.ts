@@ -9,7 +9,7 @@ import { callerProfile } from '../../chat/people/account-lookup.js';
 import { foldUsername } from '../../chat/people/username.js';
 import { tables } from '../../chat/tables/tables.js';
 import type { ServiceInvitationRecord } from '../../chat/tables/service-tables.js';
-import { adminReader } from '../../chat/service/admin-reader.js';
+import { staffReader } from '../../chat/service/staff-reader.js';
 import { recentAuditEntries } from '../../chat/service/recent-audit-entries.js';
 import { defaultSettings } from '../../chat/service/service-settings.js';
 import { isStaff, readStaff } from '../../chat/service/staff.js';
@@ -103,7 +103,7 @@ export class ServiceInvitations {
   /** Lists invitations that still work. Throws ADMINISTRATORS_ONLY. */
   async list(actor: Actor): Promise<readonly ServiceInvitation[]> {
     const { store, now } = this.parts.context;
-    const working = (await this.all(adminReader(store, actor))).filter(({ record }) => works(record, now()));
+    const working = (await this.all(staffReader(store, actor))).filter(({ record }) => works(record, now()));
     return working
       .map(({ parts: [id], record }) => view(id, record))
       .sort((a, b) => b.createTime - a.createTime);

@@ -4,7 +4,7 @@ import type { ServiceInfo, ServiceSetup, SetupChange } from '../../model/service
 import type { Store } from '../../storage/kv/store.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { cleanLabel } from '../../chat/people/profile-text.js';
-import { adminReader } from '../../chat/service/admin-reader.js';
+import { staffReader } from '../../chat/service/staff-reader.js';
 import type { Actor } from '../../chat/service/staff.js';
 import { optimistically } from '../../chat/store-access/optimistic.js';
 import { readRow } from '../../chat/store-access/read-rows.js';
@@ -27,7 +27,7 @@ export class SetupStore {
 
   /** Throws ADMINISTRATORS_ONLY. */
   async get(actor: Actor): Promise<ServiceSetup> {
-    return this.view((await readSetup(adminReader(this.parts.context.store, actor))).record);
+    return this.view((await readSetup(staffReader(this.parts.context.store, actor))).record);
   }
 
   /** Throws SERVICE_NAME_INVALID, or the errors of `GroupAdmissions.select`. */
@@ -35,7 +35,7 @@ export class SetupStore {
     const { store } = this.parts.context;
     const name = change.name === undefined ? undefined : cleanName(change.name);
     return optimistically(async () => {
-      const { record: old, revision } = await readSetup(adminReader(store, actor));
+      const { record: old, revision } = await readSetup(staffReader(store, actor));
       await requireSchema(store, adminTables.setup.sinceSchema);
       const kept = old.defaultGroups;
       const record: SetupRecord = {

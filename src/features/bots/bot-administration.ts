@@ -2,7 +2,7 @@ import type { Core } from '../../chat/chat-host.js';
 import { isId } from '../../chat/context/ids.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { foldUsername } from '../../chat/people/username.js';
-import { requireAdministrator } from '../../chat/service/admin-reader.js';
+import { requireAdministrator } from '../../chat/service/staff-reader.js';
 import type { Actor } from '../../chat/service/staff.js';
 import { readRow } from '../../chat/store-access/read-rows.js';
 import { transact } from '../../chat/store-access/transaction.js';

@@ -61,8 +61,8 @@ export class Calls {
     const retryDelay = Math.ceil(this.rate.delay(accountId));
     if (retryDelay > 0) throw new ChatError('CALLS_TOO_MANY', { retryDelay });
     this.rate.take(accountId, Math.ceil(bytes / 1_024));
-    const settings = isGroupId(conversationId) ? [{ key: tables.group.key(conversationId) }] : [];
-    const { access, results } = await this.core.accesses.read(caller, conversationId, settings);
+    const settings = isGroupId(conversationId) ? tables.group.at(conversationId) : undefined;
+    const { access, rows } = await this.core.accesses.read(caller, conversationId, [settings]);
     const signal = { conversationId, accountId, toAccountId, content };
     if (access.kind === 'direct') {
       // Somebody who is blocked must not notice it.
@@ -71,9 +71,9 @@ export class Calls {
       return;
     }
     if (access.head.memberCount > maxCallMembers) throw new ChatError(callReasons.VOICE_GROUP_TOO_LARGE);
-    const group = results[0]?.[0];
+    const [group] = rows;
     if (!group) throw new ChatError('CONVERSATION_NOT_FOUND');
-    authorize(access.member, 'post', tables.group.decode(group.value));
+    authorize(access.member, 'post', group.record);
     await this.core.live.spread({ ...signal, username: access.member.username });
   }
 }

@@ -1,6 +1,6 @@
 import type { Core } from '../../chat/chat-host.js';
 import { checkConversationId, isGroupId } from '../../chat/context/ids.js';
-import type { Caller, Draft, Page, PageRequest } from '../../chat/context/types.js';
+import type { Caller, Page, PageRequest } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { checkText } from '../../chat/message-log/message-text.js';
 import { Paging } from '../../chat/paging/paging.js';
@@ -9,6 +9,7 @@ import { read } from '../../chat/store-access/read-rows.js';
 import { tables } from '../../chat/tables/tables.js';
 import { requireSchema } from '../../chat/store-access/schema.js';
 import type { RowOf } from '../../chat/tables/table.js';
+import type { Draft } from '../../model/types.js';
 import { draftTables } from './tables.js';
 
 type SaveRequest = { readonly conversationId: string; readonly text: string; readonly knownVersion: number };

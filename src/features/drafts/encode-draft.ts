@@ -1,7 +1,8 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import type { DraftSchema } from '../../api/holdfast/v1/message_pb.js';
-import type { Draft, FeatureEvent } from '../../chat/context/types.js';
+import type { FeatureEvent } from '../../chat/context/types.js';
+import type { Draft } from '../../model/types.js';
 import { featureEvent } from '../feature-event.js';
 
 export function encodeDraft(draft: Draft): MessageInitShape<typeof DraftSchema> {

@@ -1,7 +1,7 @@
 import type { ChatContext } from '../../chat/context/chat-context.js';
 import { isId } from '../../chat/context/ids.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import { adminReader } from '../../chat/service/admin-reader.js';
+import { staffReader } from '../../chat/service/staff-reader.js';
 import type { ServiceStore } from '../../chat/service/service-store.js';
 import type { Actor } from '../../chat/service/staff.js';
 import { read, readRow } from '../../chat/store-access/read-rows.js';
@@ -114,7 +114,7 @@ export class DrillStore {
   }
 
   private async admit(actor: Actor): Promise<void> {
-    await adminReader(this.context.store, actor).read([]);
+    await staffReader(this.context.store, actor).read([]);
     await requireSchema(this.context.store, drillTables.drill.sinceSchema);
   }
 }

@@ -3,8 +3,8 @@ import { checkConversationId } from '../../chat/context/ids.js';
 import type { Caller, Page, PageRequest, SentFiles } from '../../chat/context/types.js';
 import { Paging } from '../../chat/paging/paging.js';
 import { read } from '../../chat/store-access/read-rows.js';
+import { latestFirst } from '../../chat/tables/latest-first.js';
 import { tables } from '../../chat/tables/tables.js';
-import { latestFirst } from '../../chat/tables/key-ranges.js';
 
 export type SentFilesRequest = PageRequest & { readonly conversationId: string };
 

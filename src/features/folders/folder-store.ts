@@ -6,7 +6,7 @@ import type { Caller } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { decodeGroupAccess } from '../../chat/membership/access.js';
 import { transactAs } from '../../chat/people/account-lookup.js';
-import { readAll } from '../../chat/store-access/read-all.js';
+import { read } from '../../chat/store-access/read-rows.js';
 import { requireSchema } from '../../chat/store-access/schema.js';
 import type { Transaction } from '../../chat/store-access/transaction.js';
 import { folderReasons } from './reasons.js';
@@ -107,13 +107,11 @@ export class FolderStore {
   /** The groups in these folders that the person is no longer in. */
   private async formerGroups(accountId: string, folders: readonly Folder[]): Promise<readonly string[]> {
     const ids = folders.flatMap(({ conversationIds }) => conversationIds.filter(isGroupId));
-    const results = await readAll(
+    const rows = await read(
       this.core.context.store,
-      await this.core.accesses.requestsOfGroups(accountId, ids),
+      await this.core.accesses.queriesOfGroups(accountId, ids),
     );
-    return ids.filter(
-      (id, i) => !decodeGroupAccess(accountId, id, results[2 * i]?.[0], results[2 * i + 1]?.[0]),
-    );
+    return ids.filter((id, i) => !decodeGroupAccess(accountId, id, rows[i]?.[0], rows[i]?.[1]));
   }
 
   private async change<T>(

@@ -3,7 +3,7 @@ import { readGroupName } from '../admin/group-name.js';
 import { checkConversationId } from '../../chat/context/ids.js';
 import { afterCommit } from '../../chat/errors/after-commit.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import { adminReader } from '../../chat/service/admin-reader.js';
+import { staffReader } from '../../chat/service/staff-reader.js';
 import type { AuditNote } from '../../chat/service/service-transaction.js';
 import type { Actor } from '../../chat/service/staff.js';
 import { readAuthors } from './message-authors.js';
@@ -22,7 +22,7 @@ export class Moderation {
     checkConversationId(conversationId);
     if (seqs.length === 0) throw new ChatError('SEQS_MISSING');
     if (seqs.length > maxDeleted) throw new ChatError('SEQS_TOO_MANY');
-    const store = adminReader(this.parts.context.store, actor);
+    const store = staffReader(this.parts.context.store, actor);
     const authors = await readAuthors(store, conversationId, seqs);
     const after = await readGroupName(store, conversationId);
     const notes = authors.map(({ accountId: subjectId, username: subject, seqs: own }): AuditNote => {

@@ -40,25 +40,27 @@ export async function readReported(
   const { messages, beside } = await readMessages(
     store,
     stretches,
-    reported.flatMap(({ conversationId: id, seq }) => {
-      const about = isGroupId(id)
-        ? [tables.group.key(id), tables.groupHead.key(id)]
-        : [tables.info.key(id), tables.head.key(id)];
-      return [moderationTables.report.key(id, seq), ...about].map((key) => ({ key }));
-    }),
+    reported.map(
+      ({ conversationId: id, seq }) =>
+        [
+          moderationTables.report.at(id, seq),
+          (isGroupId(id) ? tables.group : tables.info).at(id),
+          (isGroupId(id) ? tables.groupHead : tables.head).at(id),
+        ] as const,
+    ),
   );
   const found = reported.map(({ conversationId, seq }, i) => {
-    const [row, about, head] = beside.slice(i * 3, i * 3 + 3).map(([entry]) => entry);
+    const [row, about, head] = beside[i] ?? [];
     const record = messages[i]?.[0]?.record;
     if (!record || record.text === null || !about || !head) return 'gone';
     if (!row) return 'dismissed';
-    const whole = { conversationId, seq, record, reports: moderationTables.report.decode(row.value) };
-    if (!isGroupId(conversationId)) {
-      const sender = directMembers(tables.info.decode(about.value))(record.sender);
+    const whole = { conversationId, seq, record, reports: row.record };
+    if ('memberIds' in about.record) {
+      const sender = directMembers(about.record)(record.sender);
       return { ...whole, groupTitle: undefined, sender };
     }
-    const { closed, changes } = tables.groupHead.decode(head.value);
-    return closed ? 'gone' : { ...whole, groupTitle: tables.group.decode(about.value).title, changes };
+    if (head.record.closed || !('changes' in head.record)) return 'gone';
+    return { ...whole, groupTitle: about.record.title, changes: head.record.changes };
   });
   await people.load(
     found.flatMap((one) => {

@@ -5,6 +5,7 @@ import type { Caller, Page, PageRequest, ReportedMessage } from '../../chat/cont
 import { afterCommit } from '../../chat/errors/after-commit.js';
 import { ChatError, isRefusal } from '../../chat/errors/chat-error.js';
 import type { Access, GroupAccess } from '../../chat/membership/access.js';
+import { accessIn } from '../../chat/membership/access.js';
 import { authorize } from '../../chat/membership/group-permissions.js';
 import type { MemberLookup } from '../../chat/message-log/member-lookup.js';
 import { readMessages } from '../../chat/message-log/message-log.js';
@@ -97,11 +98,9 @@ export class Reports {
 
   /** Throws CONVERSATION_NOT_FOUND, MESSAGE_NOT_FOUND, EVENT_NOT_REPORTABLE or OWN_MESSAGE_REPORTED. */
   private async requireReportable(caller: Caller, id: string, seq: number): Promise<Access> {
-    const about = await this.parts.accesses.requests(caller.accountId, id);
+    const about = await this.parts.accesses.queries(caller.accountId, id);
     const { messages, beside } = await readMessages(this.parts.context.store, [{ id, from: seq }], about);
-    const access =
-      this.parts.accesses.decode(caller.accountId, id, beside) ??
-      (await this.parts.accesses.require(caller, id));
+    const access = accessIn(caller.accountId, id, beside) ?? (await this.parts.accesses.require(caller, id));
     requireOthers(messages[0]?.[0], access.readable, access.self);
     return access;
   }
@@ -120,11 +119,10 @@ export class Reports {
         const { messages, beside } = await readMessages(
           store,
           [{ id, from: seq }],
-          [{ key: tables.report.key(id, seq) }],
+          [tables.report.at(id, seq)],
         );
-        const stored = beside[0]?.[0];
         message = messages[0]?.[0];
-        before = stored && tables.report.decode(stored.value);
+        before = beside[0]?.record;
       },
       apply: (draft) => {
         const { number, readable } = draft.actor(actor);
@@ -141,20 +139,21 @@ export class Reports {
     seqs: readonly number[],
   ): Promise<readonly ReportedMessage[]> {
     const { accountId } = caller;
-    const about = await this.parts.accesses.requests(accountId, id);
+    const about = await this.parts.accesses.queries(accountId, id);
     const { messages, beside } = await readMessages(
       this.parts.context.store,
       seqs.map((from) => ({ id, from })),
-      [...about, ...seqs.map((seq) => ({ key: tables.report.key(id, seq) }))],
+      [about, seqs.map((seq) => tables.report.at(id, seq))],
     );
-    const access = this.parts.accesses.decode(accountId, id, beside);
+    const [membership, reports] = beside;
+    const access = accessIn(accountId, id, membership);
     if (access?.kind !== 'group') throw new ChatError('CONVERSATION_NOT_FOUND');
     authorize(access.member, 'moderate');
     const found = seqs.flatMap((_, i) => {
-      const [message, row] = [messages[i]?.[0], beside[about.length + i]?.[0]];
+      const [message, row] = [messages[i]?.[0], reports[i]];
       // The report was dismissed or the message deleted in the meantime.
       if (!message || !row || message.record.text === null) return [];
-      return [{ message, report: tables.report.decode(row.value) }];
+      return [{ message, report: row.record }];
     });
     const people = await this.parts.people.of(
       id,

@@ -6,7 +6,7 @@ import { checkConversationId } from '../../chat/context/ids.js';
 import type { Page, PageRequest, ServiceReport } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { Paging } from '../../chat/paging/paging.js';
-import { adminReader } from '../../chat/service/admin-reader.js';
+import { staffReader } from '../../chat/service/staff-reader.js';
 import type { ServiceTransaction } from '../../chat/service/service-transaction.js';
 import type { Actor } from '../../chat/service/staff.js';
 import { readRow } from '../../chat/store-access/read-rows.js';
@@ -83,7 +83,7 @@ export class ServiceReports {
   /** Most recently reported first. Throws ADMINISTRATORS_ONLY. */
   async list(actor: Actor, request: PageRequest): Promise<Page<ServiceReport>> {
     const paging = new Paging(['service reports'], request, ['number']);
-    const store = adminReader(this.parts.context.store, actor);
+    const store = staffReader(this.parts.context.store, actor);
     const before = paging.position?.[0] ?? Infinity;
     const open = (await readOpen(store)).filter(({ number }) => number < before).reverse();
     const page = paging.begin<{ readonly number: number; readonly report: ServiceReport }>();
@@ -126,7 +126,7 @@ export class ServiceReports {
     const { conversationId, seq } = reported;
     checkConversationId(conversationId);
     const place = moderationTables.report.at(conversationId, seq);
-    const store = adminReader(this.parts.context.store, actor);
+    const store = staffReader(this.parts.context.store, actor);
     const [author] = await readAuthors(store, conversationId, [seq]);
     const { accountId: subjectId = '', username: subject = '' } = author ?? {};
     const after = await readGroupName(store, conversationId);

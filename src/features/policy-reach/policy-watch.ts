@@ -1,11 +1,10 @@
 import type { Core } from '../../chat/chat-host.js';
 import { yieldToEventLoop } from '../../chat/concurrency/yield-to-event-loop.js';
-import { conversationIds } from '../../chat/store-access/conversation-ids.js';
+import { conversationIds, groupRange } from '../../chat/store-access/conversation-ids.js';
 import { importUnfinished } from '../../chat/store-access/import-state.js';
 import { read, readRows } from '../../chat/store-access/read-rows.js';
 import { hasSchema } from '../../chat/store-access/schema.js';
 import { deleteRows, transact } from '../../chat/store-access/transaction.js';
-import { groupRange } from '../../chat/tables/key-ranges.js';
 import { tables } from '../../chat/tables/tables.js';
 import { SingletonJob } from '../../chat/tasks/singleton-job.js';
 import type { JobResult } from '../../platform/jobs/job.js';

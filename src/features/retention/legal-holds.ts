@@ -10,7 +10,7 @@ import { validateRetention } from '../../chat/groups/group-settings.js';
 import { readEntryPages } from '../../chat/membership/conversation-entries.js';
 import { validateUsername } from '../../chat/people/username.js';
 import { tables } from '../../chat/tables/tables.js';
-import { adminReader, requireAdministrator } from '../../chat/service/admin-reader.js';
+import { staffReader, requireAdministrator } from '../../chat/service/staff-reader.js';
 import { LegalHoldList } from '../../chat/service/legal-hold-list.js';
 import type { Actor } from '../../chat/service/staff.js';
 import { readRow } from '../../chat/store-access/read-rows.js';
@@ -35,7 +35,7 @@ export class LegalHolds {
 
   /** Throws ADMINISTRATORS_ONLY. */
   async list(actor: Actor): Promise<readonly LegalHold[]> {
-    const holds = await LegalHoldList.read(adminReader(this.parts.context.store, actor));
+    const holds = await LegalHoldList.read(staffReader(this.parts.context.store, actor));
     const { ids, names, times } = holds.record;
     return ids.flatMap((id, i) =>
       holds.has(id)

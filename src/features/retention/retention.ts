@@ -10,11 +10,10 @@ import { readMessage, readMessages } from '../../chat/message-log/message-log.js
 import { partitions } from '../../chat/tables/partitions.js';
 import { tables } from '../../chat/tables/tables.js';
 import type { StickerStore } from '../stickers/sticker-store.js';
-import { conversationIds } from '../../chat/store-access/conversation-ids.js';
+import { conversationIds, groupRange } from '../../chat/store-access/conversation-ids.js';
 import { importUnfinished } from '../../chat/store-access/import-state.js';
 import { read } from '../../chat/store-access/read-rows.js';
 import { deleteRows, tryTransact } from '../../chat/store-access/transaction.js';
-import { groupRange } from '../../chat/tables/key-ranges.js';
 import { SingletonJob } from '../../chat/tasks/singleton-job.js';
 import type { FileCollector } from '../files/file-collector.js';
 import type { LegalHolds } from './legal-holds.js';

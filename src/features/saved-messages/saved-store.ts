@@ -1,19 +1,13 @@
 import type { Core } from '../../chat/chat-host.js';
 import { checkConversationId } from '../../chat/context/ids.js';
-import type {
-  Caller,
-  Message,
-  Page,
-  PageRequest,
-  SavedMessage,
-  MessageRequest,
-} from '../../chat/context/types.js';
+import type { Caller, Message, Page, PageRequest, MessageRequest } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { requireMessage } from '../../chat/message-views/require-message.js';
 import { Paging } from '../../chat/paging/paging.js';
 import { callerProfile, transactAs } from '../../chat/people/account-lookup.js';
 import { read } from '../../chat/store-access/read-rows.js';
 import { requireSchema } from '../../chat/store-access/schema.js';
+import type { SavedMessage } from '../../model/types.js';
 import { savedReasons } from './reasons.js';
 import { savedTables } from './tables.js';
 

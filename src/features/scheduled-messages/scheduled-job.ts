@@ -163,8 +163,7 @@ export class ScheduledJob implements Background {
     accountId: string,
     { conversationId, peerId }: ScheduledRecord,
   ): Promise<number | undefined> {
-    const { context, accesses } = this.core;
-    const { results } = await context.store.read(await accesses.requests(accountId, conversationId));
-    return accesses.decode(accountId, conversationId, results)?.head.seq ?? (peerId === '' ? undefined : 0);
+    const { access } = await this.core.accesses.find(accountId, conversationId);
+    return access?.head.seq ?? (peerId === '' ? undefined : 0);
   }
 }

@@ -1,8 +1,8 @@
 import { read } from '../../chat/store-access/read-rows.js';
 import { tryTransact } from '../../chat/store-access/transaction.js';
 import type { Transaction } from '../../chat/store-access/transaction.js';
+import type { ProfileRecord } from '../../chat/tables/account-tables.js';
 import type { Store } from '../../storage/kv/store.js';
-import type { ProfileRecord } from '../../chat/tables/tables.js';
 import { tables } from '../../chat/tables/tables.js';
 import type { ScheduledRecord } from './tables.js';
 import { scheduledTables } from './tables.js';

@@ -125,10 +125,10 @@ export class SearchScope {
 
   /** A group that the caller may not know of is like one that does not exist. */
   private async groupWithHandle(caller: Caller, handle: string): Promise<string> {
-    const { accesses, context, handles } = this.core;
+    const { accesses, handles } = this.core;
     const id = await handles.require(handle);
-    const { results } = await context.store.read(await accesses.requests(caller.accountId, id));
-    const isOwn = reaches(caller, id) && accesses.decode(caller.accountId, id, results) !== undefined;
+    const { access } = await accesses.find(caller.accountId, id);
+    const isOwn = reaches(caller, id) && access !== undefined;
     if (!isOwn && !(await handles.isPublicTo(caller, id))) throw new ChatError('GROUP_NOT_FOUND');
     return id;
   }

@@ -1,9 +1,8 @@
 import { works } from '../../chat/commits/groups/invitation-use.js';
 import type { ChatContext } from '../../chat/context/chat-context.js';
 import { isGroupId } from '../../chat/context/ids.js';
-import { conversationIds } from '../../chat/store-access/conversation-ids.js';
+import { conversationIds, groupRange } from '../../chat/store-access/conversation-ids.js';
 import { read } from '../../chat/store-access/read-rows.js';
-import { groupRange } from '../../chat/tables/key-ranges.js';
 import { tables } from '../../chat/tables/tables.js';
 import { changeGroup } from '../../chat/writer/change-group.js';
 import type { ConversationWriters } from '../../chat/writer/conversation-writers.js';

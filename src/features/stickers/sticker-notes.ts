@@ -3,8 +3,8 @@ import { directConversationId } from '../../chat/context/ids.js';
 import type { FileInfo } from '../../chat/context/types.js';
 import type { MessageViews } from '../../chat/message-views/message-views.js';
 import { read, readRows } from '../../chat/store-access/read-rows.js';
+import { latestFirst } from '../../chat/tables/latest-first.js';
 import { tables } from '../../chat/tables/tables.js';
-import { latestFirst } from '../../chat/tables/key-ranges.js';
 
 export type StickerNote = { readonly seq: number; readonly file: FileInfo };
 

@@ -15,14 +15,15 @@ import {
 } from '../../chat/people/team-lookup.js';
 import { teamReservationId } from '../../chat/people/team-reservation.js';
 import { foldUsername, validateUsername } from '../../chat/people/username.js';
-import { plainAccount, tables } from '../../chat/tables/tables.js';
+import { tables } from '../../chat/tables/tables.js';
 import type { StoredTeamMember } from '../../chat/tables/team-tables.js';
-import { adminReader } from '../../chat/service/admin-reader.js';
+import { staffReader } from '../../chat/service/staff-reader.js';
 import type { Actor } from '../../chat/service/staff.js';
 import { requireWhole } from '../../chat/store-access/import-state.js';
 import { readSnapshot } from '../../chat/store-access/read-rows.js';
 import { requireSchema } from '../../chat/store-access/schema.js';
 import { tryTransact } from '../../chat/store-access/transaction.js';
+import { plainAccount } from '../../chat/tables/account-tables.js';
 import { adminTables } from '../admin/tables.js';
 import { teamReasons } from './reasons.js';
 import { putTeam, withoutMembers } from './team-members.js';
@@ -164,7 +165,7 @@ export class TeamStore {
     const names = [...new Set(usernames.map(foldUsername))];
     // Unlike `read`, this checks the role even if there are no names.
     const { rows } = await readSnapshot(
-      adminReader(this.parts.context.store, actor),
+      staffReader(this.parts.context.store, actor),
       names.map((name) => tables.account.at(name)),
     );
     return names.map((about, i): StoredTeamMember => {

@@ -9,7 +9,7 @@ import { fileWrites } from '../../chat/tables/attached-file.js';
 import { partitions } from '../../chat/tables/partitions.js';
 import { tables } from '../../chat/tables/tables.js';
 import { readRange } from '../../chat/store-access/read-all.js';
-import { readRow, readRows } from '../../chat/store-access/read-rows.js';
+import { read, readRow, readRows } from '../../chat/store-access/read-rows.js';
 import { MomentReader } from '../../data/store-io/moment-reader.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import type { Store, Write } from '../../storage/kv/store.js';

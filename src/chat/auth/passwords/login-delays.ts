@@ -2,7 +2,7 @@ import { backOffDelay } from '../../../platform/retry/back-off.js';
 import { delayOf, dueAfter } from '../../concurrency/rate-limit.js';
 import type { Rate } from '../../concurrency/rate-limit.js';
 import type { Time } from '../../context/types.js';
-import type { LoginsRecord } from '../../tables/tables.js';
+import type { LoginsRecord } from '../../tables/session-tables.js';
 
 const second = 1_000;
 const minute = 60 * second;

@@ -20,7 +20,7 @@ import type { PageSite } from './passkey-domain.js';
 import { Passkeys } from './passkeys.js';
 import { Reauthentication, readFactors } from './reauthentication.js';
 import type { NewCodes, ProofWays, SecondFactorState } from './second-factors.js';
-import { SecondStep, change } from './second-step.js';
+import { SecondStep } from './second-step.js';
 
 const maxPasskeys = 20;
 const maxPasskeyName = 64;

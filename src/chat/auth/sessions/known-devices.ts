@@ -5,7 +5,7 @@ import type { ClientKind } from '../../context/types.js';
 import { readRow } from '../../store-access/read-rows.js';
 import { transact } from '../../store-access/transaction.js';
 import type { Transaction } from '../../store-access/transaction.js';
-import type { DevicesRecord } from '../../tables/tables.js';
+import type { DevicesRecord } from '../../tables/session-tables.js';
 import { tables } from '../../tables/tables.js';
 
 const day = 24 * 60 * 60 * 1_000;

@@ -1,6 +1,6 @@
 import type { ChatContext } from '../../context/chat-context.js';
 import { transact, tryTransact } from '../../store-access/transaction.js';
-import type { TaskRecord } from '../../tables/tables.js';
+import type { TaskRecord } from '../../tables/account-tables.js';
 import { tables } from '../../tables/tables.js';
 import type { SessionStore } from './session-store.js';
 

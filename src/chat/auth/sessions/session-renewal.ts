@@ -1,8 +1,6 @@
 import { lruCache } from '../../concurrency/lru-cache.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import type { Caller, Time } from '../../context/types.js';
-import type { SessionRecord } from '../../tables/tables.js';
-import { tables } from '../../tables/tables.js';
 import { hasSchema } from '../../store-access/schema.js';
 import { tryTransact } from '../../store-access/transaction.js';
 import type { SessionRow } from './session-reads.js';
@@ -16,8 +14,6 @@ export const noDevice = {
   device: '',
   isNew: false,
 } as const;
-
-export const encodeSession = (record: SessionRecord): Uint8Array => tables.session.encode(record);
 
 const day = 24 * 60 * 60 * 1_000;
 /** Minimum time from the last use of a session to its end, in milliseconds. */

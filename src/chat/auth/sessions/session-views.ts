@@ -1,6 +1,6 @@
 import type { Caller, Session } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
-import type { SessionRecord } from '../../tables/tables.js';
+import type { SessionRecord } from '../../tables/session-tables.js';
 import { lifetime } from './session-renewal.js';
 import { isSessionId } from './session-token.js';
 

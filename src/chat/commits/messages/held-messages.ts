@@ -7,7 +7,7 @@ import { heldFileErasures } from '../../tables/attached-file.js';
 import { tables } from '../../tables/tables.js';
 import { LegalHoldList } from '../../service/legal-hold-list.js';
 import { readAll } from '../../store-access/read-all.js';
-import { latestFirst } from '../../tables/key-ranges.js';
+import { latestFirst } from '../../tables/latest-first.js';
 import { urgentErasures } from './urgent-erasures.js';
 
 // Messages under a legal hold are deleted like any others, but their texts are kept until the hold ends. The

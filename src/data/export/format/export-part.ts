@@ -1,8 +1,8 @@
 // The parts of an export that are declared instead of being built into its reader and writer. A feature lists its parts
 // under `exportLines`. Their reads, their order, their validation and the version in the header follow from that.
 import type { z } from 'zod';
+import type { AccountRecord } from '../../../chat/tables/account-tables.js';
 import type { AnyTable } from '../../../chat/tables/table.js';
-import type { AccountRecord } from '../../../chat/tables/tables.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import type { AccountRows } from './account-rows.js';

@@ -1,8 +1,9 @@
-import { encodeEntry, encodeGroupEntry } from '../../../chat/membership/conversation-entries.js';
+import { noEntry } from '../../../chat/membership/conversation-entries.js';
+import { noGroupEntry } from '../../../chat/membership/group-entries.js';
 import { foldUsername } from '../../../chat/people/username.js';
+import type { AccountRecord } from '../../../chat/tables/account-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
-import type { AccountRecord } from '../../../chat/tables/tables.js';
-import { encodeTask } from '../../../chat/tasks/unfinished-tasks.js';
+import { taskRecord } from '../../../chat/tasks/unfinished-tasks.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import type { EntryLine, LineOf } from '../format/export-line.js';
 import { fieldsIn } from '../format/export-part.js';
@@ -63,12 +64,12 @@ export function entryRows(line: EntryLine): readonly NewEntry[] {
     }),
   };
   if (line.type === 'entry') {
-    const value = encodeEntry({ ...common, readOthers: line.read_others, hiddenUnread: line.hidden_unread });
-    return [{ key: tables.entry.key(id, conversationId), value }];
+    const counts = { readOthers: line.read_others, hiddenUnread: line.hidden_unread };
+    return [tables.entry.at(id, conversationId).with({ ...noEntry, ...common, ...counts })];
   }
   const { last_hidden: lastHidden, joined, answers_read: answersRead = 0 } = line;
-  const value = encodeGroupEntry({ ...common, lastHidden, joined, answersRead, turn: importedTurn });
-  return [{ key: tables.groupEntry.key(id, conversationId), value }];
+  const entry = { ...noGroupEntry, ...common, lastHidden, joined, answersRead, turn: importedTurn };
+  return [tables.groupEntry.at(id, conversationId).with(entry)];
 }
 
 /** The `turn` of all members and former members. During an import, nobody joins or leaves. */
@@ -78,5 +79,5 @@ export const importedTurn = 1;
 export function deletionTask(accountId: string, username: string): NewEntry {
   const folded = foldUsername(username);
   const task = { kind: 'delete' as const, folded, keepSession: '', passwordHash: '' };
-  return { key: tables.task.key(accountId), value: encodeTask(task) };
+  return tables.task.at(accountId).with(taskRecord(task));
 }

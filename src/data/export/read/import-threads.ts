@@ -1,4 +1,4 @@
-import { latestFirst } from '../../../chat/tables/key-ranges.js';
+import { latestFirst } from '../../../chat/tables/latest-first.js';
 import type { MessageRecord } from '../../../chat/tables/tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { noReplies, replyOf, tailLength } from '../../../chat/tables/thread-tables.js';

@@ -1,6 +1,6 @@
 import { foldUsername } from '../../../chat/people/username.js';
+import type { AccountRecord } from '../../../chat/tables/account-tables.js';
 import type { AnyRow, AnyTable, RowRange } from '../../../chat/tables/table.js';
-import type { AccountRecord } from '../../../chat/tables/tables.js';
 import type { KeyPart } from '../../../storage/kv/key-codec.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import { AccountRows } from '../format/account-rows.js';

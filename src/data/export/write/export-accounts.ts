@@ -1,7 +1,7 @@
 import { isoTime } from '../../../chat/context/iso-time.js';
-import type { AccountRecord } from '../../../chat/tables/tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { read } from '../../../chat/store-access/read-rows.js';
+import type { AccountRecord } from '../../../chat/tables/account-tables.js';
 import { corrupt } from '../../store-io/moment-reader.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import type { FormatVersion, Line, LineOf } from '../format/export-line.js';

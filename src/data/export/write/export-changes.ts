@@ -3,7 +3,7 @@ import type { MessageRecord } from '../../../chat/tables/tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { LegalHoldList, IsHeld } from '../../../chat/service/legal-hold-list.js';
 import { read, readRow } from '../../../chat/store-access/read-rows.js';
-import { latestFirst } from '../../../chat/tables/key-ranges.js';
+import { latestFirst } from '../../../chat/tables/latest-first.js';
 import type { RowOf } from '../../../chat/tables/table.js';
 import { ownersStep } from '../../../chat/tables/urgent-tables.js';
 import type { KeyPart } from '../../../storage/kv/key-codec.js';

@@ -2,7 +2,8 @@ import type { Core } from '../../../chat/chat-host.js';
 import type { Caller, Message } from '../../../chat/context/types.js';
 import { ChatError, isRefusal } from '../../../chat/errors/chat-error.js';
 import { unlessUnreadable } from '../../../chat/errors/unreadable-pack.js';
-import type { Messages, SendRequest } from '../../../chat/messages/messages.js';
+import type { MessageStore } from '../../../chat/messages/message-store.js';
+import type { SendRequest } from '../../../chat/messages/messages.js';
 import { hasSchema } from '../../../chat/store-access/schema.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { isUrgencyRefused } from '../../../chat/urgent/urgent-messages.js';
@@ -151,7 +152,7 @@ export function isLimit({ reason }: ChatError): boolean {
 
 /** Sends the request's text with the cause of a refusal, once for the request's id. */
 export async function sendWarning(
-  messages: Pick<Messages, 'send'>,
+  messages: Pick<MessageStore, 'send'>,
   bot: Caller,
   request: SendRequest,
   reason: string | undefined,

@@ -14,7 +14,7 @@ import { validateUsername } from '../../../chat/people/username.js';
 import type { BreakGlassGrant } from './break-glass-tables.js';
 import type { PasskeyRecord } from '../../../chat/tables/factor-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { adminReader } from '../../../chat/service/admin-reader.js';
+import { staffReader } from '../../../chat/service/staff-reader.js';
 import { findGrant, forgetBreakGlass, readGrants } from './break-glass-grants.js';
 import type { Actor } from '../../../chat/service/staff.js';
 import { isSuspended } from '../../../chat/service/suspension.js';
@@ -43,7 +43,7 @@ export class BreakGlass {
 
   /** Sorted by username. Throws ADMINISTRATORS_ONLY. */
   async list(actor: Actor): Promise<BreakGlassPerson[]> {
-    const grants = await readGrants(adminReader(this.parts.context.store, actor));
+    const grants = await readGrants(staffReader(this.parts.context.store, actor));
     const named = [...grants].filter(([, grant]) => !grant.withdrawn);
     const people = await Promise.all(named.map(async ([id, grant]) => this.describe(id, grant)));
     return people.sort((a, b) => (a.username < b.username ? -1 : 1));
@@ -56,7 +56,7 @@ export class BreakGlass {
   ): Promise<void> {
     const { context, service } = this.parts;
     const { store } = context;
-    const grants = await readGrants(adminReader(store, actor));
+    const grants = await readGrants(staffReader(store, actor));
     validateUsername(username);
     await requireSchema(store, breakGlassTables.grant.sinceSchema);
     const account = await readAccount(store, username);

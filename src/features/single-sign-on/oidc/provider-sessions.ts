@@ -1,4 +1,4 @@
-import type { Sessions } from '../../../chat/auth/sessions/sessions.js';
+import type { SessionStore } from '../../../chat/auth/sessions/session-store.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import type { ProviderSessionRecord } from '../tables.js';
 import { read, readRows } from '../../../chat/store-access/read-rows.js';
@@ -17,7 +17,7 @@ export type ProviderSession = RowOf<typeof signInTables.session>;
 export class ProviderSessions {
   constructor(
     private readonly context: Pick<ChatContext, 'store' | 'now'>,
-    private readonly sessions: Pick<Sessions, 'revoke'>,
+    private readonly sessions: Pick<SessionStore, 'revoke'>,
   ) {}
 
   async note(accountId: string, sessionId: string, record: ProviderSessionRecord): Promise<void> {

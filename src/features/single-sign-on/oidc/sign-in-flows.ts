@@ -7,7 +7,6 @@ import type { RandomBytes } from '../../../chat/context/ids.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import type { RowRefs } from '../../../chat/service/service-store.js';
 import type { FlowRecord } from '../tables.js';
-import type { Stored } from '../../../chat/store-access/optimistic.js';
 import { read, readRow } from '../../../chat/store-access/read-rows.js';
 import { requireSchema } from '../../../chat/store-access/schema.js';
 import type { Transaction } from '../../../chat/store-access/transaction.js';
@@ -22,7 +21,7 @@ const life = 10 * 60_000;
 /** Without vowels, so that no words come up, and without signs that look alike. */
 const letters = 'BCDFGHJKLMNPQRSTVWXZ';
 
-export type Flow = Stored<FlowRecord> & { readonly id: string };
+export type Flow = { readonly id: string; readonly record: FlowRecord; readonly revision: Revision };
 
 export const emptyFlow: Omit<FlowRecord, 'provider' | 'kind' | 'deviceName' | 'address' | 'origin'> = {
   ...{ stage: 'begun', accountId: '', typed: '', state: '', browser: '', code: '', nonce: '', verifier: '' },

@@ -1,6 +1,6 @@
 import type { DeviceInUse } from '../../../chat/auth/sessions/known-devices.js';
 import type { OpenedSession } from '../../../chat/auth/sessions/session-opening.js';
-import type { Sessions } from '../../../chat/auth/sessions/sessions.js';
+import type { SessionStore } from '../../../chat/auth/sessions/session-store.js';
 import type { Time } from '../../../chat/context/types.js';
 import type { ChatError } from '../../../chat/errors/chat-error.js';
 
@@ -37,7 +37,7 @@ export type FinishRequest = {
   /** For a new account; '': one that the provider suggests. */
   readonly username: string;
   /** Logs in to an account that the person has, to link it. */
-  readonly existing?: Parameters<Sessions['login']>[0] | undefined;
+  readonly existing?: Parameters<SessionStore['login']>[0] | undefined;
   /** What the beginner uses. Default: unknown. */
   readonly device?: DeviceInUse | undefined;
 };

@@ -4,7 +4,7 @@ import { Staff, readStaff } from './staff.js';
 import type { Actor } from './staff.js';
 
 /** A view of the store that throws ADMINISTRATORS_ONLY at each read unless the actor is an administrator. */
-export function adminReader(store: Store, actor: Actor): Pick<Store, 'read'> {
+export function staffReader(store: Store, actor: Actor): Pick<Store, 'read'> {
   return {
     read: async (requests) => {
       const { revision, results } = await store.read([...requests, { key: tables.staff.key() }]);

@@ -1,0 +1,148 @@
+import type { ServiceRole, Time } from '../context/types.js';
+import { defineRecord, kinds } from './record.js';
+import { keyAs, keyIn, partitions } from './partitions.js';
+import { defineTable } from './table.js';
+
+const { text, number, flag, oneOf } = kinds;
+
+/** The key has the folded username. */
+export type AccountRecord = {
+  readonly id: string;
+  readonly username: string;
+  readonly passwordHash: string;
+  readonly createTime: Time;
+  /**
+   * 'disabled': nobody can log in to the account or find it, but all data stays. 'reserved': the account was
+   * deleted, and its name can't be used again; or the name is a team's.
+   */
+  readonly state: 'active' | 'deleting' | 'disabled' | 'reserved';
+  /** Shown beside the username; '': none. */
+  readonly displayName: string;
+  /** A short text about what the user is doing, such as "on call"; '': none. */
+  readonly status: string;
+  /** Role in the whole service. */
+  readonly role: ServiceRole;
+  /** The user can read, but not send anything. */
+  readonly silenced: boolean;
+  /** Hide from others whether the user is online, and whether it is typing. */
+  readonly hidesPresence: boolean;
+  readonly hidesTyping: boolean;
+  /** Hides what the user has read from others, and what they have read from the user. */
+  readonly hidesReading: boolean;
+  /** Id of a file with a picture of the person; '': none. */
+  readonly picture: string;
+};
+
+/** The fields of a new account that nobody has changed. */
+export const plainAccount = {
+  displayName: '',
+  status: '',
+  role: 'member',
+  silenced: false,
+  hidesPresence: false,
+  hidesTyping: false,
+  hidesReading: false,
+  picture: '',
+} as const;
+
+/**
+ * Commits that add to the partition check the revision of this record. So nothing is added to
+ * a deleted account. A password change rewrites the record, and so stops concurrent logins with the old
+ * password.
+ */
+export type ProfileRecord = {
+  readonly username: string;
+  readonly createTime: Time;
+  readonly state: 'active' | 'deleting' | 'disabled';
+};
+
+/**
+ * Work on an account or a group that spans partitions. It is stored before the first step and
+ * removed after the last, so that another node can complete it.
+ */
+export type TaskRecord = {
+  /** The key has the id of the account, or for 'deleteGroup' that of the group. */
+  readonly kind: 'delete' | 'endSessions' | 'deleteGroup';
+  /** Folded username of the account. For 'deleteGroup': that of the owner who deletes the group. */
+  readonly folded: string;
+  /** For 'endSessions': the session to keep, and the hash of the new password. */
+  readonly keepSession: string;
+  readonly passwordHash: string;
+  /** For 'deleteGroup': account id of the owner who deletes the group. */
+  readonly accountId: string;
+  /** For 'delete': nobody else can get the username. */
+  readonly keepName: boolean;
+  /** For 'delete': also deletes the account's messages for everyone. */
+  readonly erase: boolean;
+};
+
+export const accountTables = {
+  account: defineTable({
+    key: keyAs<[folded: string]>(partitions.account),
+    record: defineRecord<AccountRecord>(
+      'account',
+      3,
+      {
+        id: text,
+        username: text,
+        passwordHash: text,
+        createTime: number,
+        state: oneOf('active', 'deleting', 'disabled', 'reserved'),
+        displayName: text,
+        status: text,
+        role: oneOf('owner', 'administrator', 'member', 'guest'),
+        silenced: flag,
+        hidesPresence: flag,
+        hidesTyping: flag,
+        hidesReading: flag,
+        picture: text,
+      },
+      {
+        displayName: { since: 2, before: '' },
+        status: { since: 2, before: '' },
+        role: { since: 2, before: 'member' },
+        silenced: { since: 2, before: false },
+        hidesPresence: { since: 2, before: false },
+        hidesTyping: { since: 2, before: false },
+        hidesReading: { since: 3, before: false },
+        picture: { since: 3, before: '' },
+      },
+      (account) => {
+        const fields = Object.keys(plainAccount) as (keyof typeof plainAccount)[];
+        const isPlain = fields.every((field) => account[field] === plainAccount[field]);
+        return isPlain && (account.state === 'active' || account.state === 'deleting') ? 1 : 3;
+      },
+    ),
+  }),
+  profile: defineTable({
+    key: keyIn.user('p'),
+    record: defineRecord<ProfileRecord>('profile', 1, {
+      username: text,
+      createTime: number,
+      state: oneOf('active', 'deleting', 'disabled'),
+    }),
+    export: 'custom',
+  }),
+  task: defineTable({
+    key: keyAs<[accountId: string]>(partitions.task),
+    record: defineRecord<TaskRecord>(
+      'task',
+      2,
+      {
+        kind: oneOf('delete', 'endSessions', 'deleteGroup'),
+        folded: text,
+        keepSession: text,
+        passwordHash: text,
+        accountId: text,
+        keepName: flag,
+        erase: flag,
+      },
+      {
+        accountId: { since: 2, before: '' },
+        keepName: { since: 2, before: false },
+        erase: { since: 2, before: false },
+      },
+      ({ accountId, keepName, erase }) => (accountId === '' && !keepName && !erase ? 1 : 2),
+    ),
+  }),
+};

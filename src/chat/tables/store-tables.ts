@@ -1,0 +1,77 @@
+import type { Rewind } from '../../model/rewind.js';
+import type { Time } from '../context/types.js';
+import { defineRecord, kinds } from './record.js';
+import { keyIn } from './partitions.js';
+import { defineTable } from './table.js';
+
+const { text, number, oneOf } = kinds;
+
+/** One record for the whole service: the last import that was started (docs/api/export-format.md). */
+export type ImportRecord = {
+  /** SHA-256 of the file, as given in its last line. */
+  readonly file: string;
+  /** Identifies the process that runs the import. Another process takes over by writing its own id. */
+  readonly run: string;
+  /** Number of the last line that is stored. */
+  readonly line: number;
+  readonly state: 'unfinished' | 'done';
+};
+
+/** They describe the store itself, so no backup has them. */
+export const storeTables = {
+  importMarker: defineTable({
+    key: keyIn.store('import'),
+    record: defineRecord<ImportRecord>('import marker', 1, {
+      file: text,
+      run: text,
+      line: number,
+      state: oneOf('unfinished', 'done'),
+    }),
+  }),
+  /** `GroupOwners.catchUp` is done. */
+  ownersProvided: defineTable({
+    key: keyIn.store('owners'),
+    record: defineRecord<{ readonly time: number }>('mark of provided owners', 1, { time: number }),
+  }),
+  /** Signs the links of files. */
+  linkSecret: defineTable({
+    key: keyIn.store('links'),
+    record: defineRecord<{ readonly secret: Uint8Array }>('secret of links', 1, { secret: kinds.bytes }),
+  }),
+  /** The public half of a key that signs tokens (src/chat/auth/secrets/signed-tokens.ts). */
+  signingKey: defineTable({
+    key: keyIn.store<[id: string]>('signers'),
+    record: defineRecord<{ readonly publicKey: Uint8Array; readonly expireTime: Time }>('signing key', 1, {
+      publicKey: kinds.bytes,
+      expireTime: number,
+    }),
+    sinceSchema: 7,
+  }),
+  backupSecret: defineTable({
+    key: keyIn.store('fingerprints'),
+    record: defineRecord<{ readonly secret: Uint8Array }>('secret of backups', 1, {
+      secret: kinds.bytes,
+    }),
+  }),
+  /** The last request to yield. Only its change in the feed counts (forwarding/writer-coordinator.ts). */
+  yieldRequest: defineTable({
+    key: keyIn.store('yield'),
+    record: defineRecord<{
+      readonly conversationId: string;
+      readonly node: string;
+      readonly milliseconds: number;
+    }>('request to yield', 1, { conversationId: text, node: text, milliseconds: number }),
+  }),
+  schema: defineTable({
+    key: keyIn.store('schema'),
+    record: defineRecord<{ readonly version: number }>('schema', 1, { version: number }),
+  }),
+  rewind: defineTable({
+    key: keyIn.store('rewind'),
+    record: defineRecord<Rewind>('rewind', 1, { keptUntil: number, reopenedAt: number, generation: number }),
+  }),
+  incarnation: defineTable({
+    key: keyIn.store('incarnation'),
+    record: defineRecord<{ readonly id: string }>('incarnation', 1, { id: text }),
+  }),
+};

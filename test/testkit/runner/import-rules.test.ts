@@ -23,7 +23,7 @@ it.each([
     'src/features/bots/accounts/x.js',
   ],
   ['a feature', 'its neighbour', false, 'src/features/search', 'src/features/drafts/x.js'],
-  ['a feature', 'the wiring', false, 'src/features/search', 'src/chat/create-chat.js'],
+  ['the core', 'the wiring', false, 'src/chat', 'src/features/create-chat.js'],
   ['a port', 'its adapter', false, 'src/storage/blobs', 'src/storage/blobs/s3/x.js'],
   ['the chat', 'the store port', true, 'src/chat/messages', 'src/storage/kv/x.js'],
   ['the chat', 'an adapter of the store', false, 'src/chat/messages', 'src/storage/etcd/x.js'],

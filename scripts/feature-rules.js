@@ -2,7 +2,7 @@
 // Keeps features and the core apart in ways that the order of folders cannot (docs/development/features.md). Tests are exempt.
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
-import { parseAst } from 'vite';
+import { parseSync } from 'vite';
 
 /** @typedef {{ type: string, start: number, [field: string]: unknown }} Node */
 
@@ -86,8 +86,9 @@ export function errorsIn(path, source, features) {
     name,
     pattern: new RegExp(` ${name.replaceAll('-', ' ').replace(/s$/, 's?')} `),
   }));
+  /** @type {Set<string>} */
   const errors = new Set();
-  visit(parseAst(source, { lang: 'ts' }), (node) => {
+  visit(parseSync(path, source).program, (node) => {
     const problem = wrongImport(node, path) ?? (isCore ? namedFeature(node, patterns) : rawAccess(node));
     if (problem) errors.add(`${path}:${source.slice(0, node.start).split('\n').length} ${problem}`);
   });

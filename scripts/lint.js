@@ -15,7 +15,7 @@ const typescriptRules = `
   no-duplicate-enum-values no-duplicate-type-constituents no-dynamic-delete no-empty-object-type
   no-explicit-any no-extra-non-null-assertion no-extraneous-class no-floating-promises
   no-for-in-array no-generated-empty-object-type no-implied-eval no-invalid-void-type
-  no-meaningless-void-operator no-misused-new no-misused-promises no-misused-spread
+  no-meaningless-void-operator no-misused-new no-misused-promises
   no-mixed-enums no-namespace no-non-null-asserted-nullish-coalescing no-non-null-asserted-optional-chain
   no-non-null-assertion no-redundant-type-constituents no-require-imports no-this-alias
   no-unnecessary-boolean-literal-compare no-unnecessary-condition no-unnecessary-template-expression no-unnecessary-type-arguments
@@ -46,6 +46,7 @@ const everyFile = {
     // Also through types: whoever reads one file of a circle has to read them all.
     'import/no-cycle': ['error', { ignoreTypes: false }],
     'typescript/ban-ts-comment': ['error', { minimumDescriptionLength: 10 }],
+    'typescript/no-misused-spread': ['error', { allow: ['RowRange'] }],
     'typescript/restrict-plus-operands': [
       'error',
       {

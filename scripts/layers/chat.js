@@ -5,7 +5,8 @@ export const layers = {
     ['errors'],
     ['context'],
     ['concurrency', 'tables'],
-    ['paging', 'store-access'],
+    ['store-access'],
+    ['paging'],
 
     // Stored messages, who people are, and what they may see.
     ['attachments', 'message-log', 'tasks'],

@@ -32,6 +32,22 @@ it('loses none of several concurrent changes, also while the row does not exist'
   expect((await readRow(store, counter))?.record).toEqual({ count: 8 });
 });
 
+it('returns and checks the rows of nested queries', async () => {
+  const store = await open();
+  const other = counters.at('ann', 'b');
+  const seen: unknown[] = [];
+  await transact(store, async (tx) => {
+    const [nothing, [[row], all]] = await tx.read([undefined, [[counter], counters.range('ann')]]);
+    seen.push([nothing, row?.record.count, all.length]);
+    if (!row) await increment(store);
+    tx.put(other, { count: 1 });
+  });
+  expect(seen).toEqual([
+    [undefined, undefined, 0],
+    [undefined, 1, 1],
+  ]);
+});
+
 it('never repeats a commit of unknown outcome', async () => {
   const store = await open();
   const lossy = {

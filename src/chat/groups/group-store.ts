@@ -164,7 +164,7 @@ export class GroupStore {
   }
 
   async delete(caller: Caller, id: string): Promise<void> {
-    const { context, tasks, accesses, usernames, deletion } = this.parts;
+    const { tasks, accesses, usernames, deletion } = this.parts;
     await this.requireGroup(id);
     authorize((await accesses.requireGroup(caller, id)).member, 'own');
     const by = await usernames.writer(caller);

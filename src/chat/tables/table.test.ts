@@ -20,7 +20,13 @@ it('builds, recognizes and takes apart the keys of each layout', () => {
     ['n', 'ops'],
   ]);
   const index = new TableIndex([notes, head, shared, names]);
-  expect(keys.map((key) => index.of(key)?.partsOf(key))).toEqual([['ann', 7], ['x'], ['xn'], ['ops']]);
+  expect(keys.map((key) => index.of(key)?.partsOf(key) as unknown)).toEqual([
+    ['ann', 7],
+    ['x'],
+    ['xn'],
+    ['ops'],
+  ]);
+  expect(keys.map((key) => partitions.user.idOf(key))).toEqual(['ann', 'x', undefined, undefined]);
   expect(keys.map((key) => isWithin(key, notes.range('ann')))).toEqual([true, false, false, false]);
 });
 

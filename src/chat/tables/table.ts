@@ -218,7 +218,7 @@ export class RowRange<K extends KeyPart[], T> implements KeyRange {
 
   /** The part of this range after a row, with the same limit. Undefined: all of it. */
   after(row: { readonly key: Key } | undefined): RowRange<K, T> {
-    return row ? Object.assign(new RowRange(this.table, this), this, { start: keyAfter(row.key) }) : this;
+    return Object.assign(new RowRange(this.table, this), this, row && { start: keyAfter(row.key) });
   }
 
   first(limit: number): RowRange<K, T> {

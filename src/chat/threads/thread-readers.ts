@@ -10,7 +10,6 @@ import { noGroupEntry } from '../membership/group-entries.js';
 import type { GroupPeople } from '../membership/group-people.js';
 import { readOwnGroups } from '../membership/own-groups.js';
 import type { OwnGroup } from '../membership/own-groups.js';
-import { read } from '../store-access/read-rows.js';
 import { tables } from '../tables/tables.js';
 import { ThreadReader } from './thread-reader.js';
 

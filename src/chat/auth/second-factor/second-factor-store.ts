@@ -10,7 +10,6 @@ import { tables } from '../../tables/tables.js';
 import { requireSchema } from '../../store-access/schema.js';
 import type { LoginGuard } from '../passwords/login-guard.js';
 import { SharedSecret } from '../secrets/shared-secret.js';
-import type { LocalLoginRule } from '../sessions/login-sources.js';
 import { FactorChecks } from './factor-checks.js';
 import type { FactorResponse } from './factor-checks.js';
 import { policyQueries, requirementFor } from './factor-policy.js';
@@ -36,7 +35,7 @@ export class SecondFactorStore {
   constructor(
     private readonly context: ChatContext,
     guard: LoginGuard,
-    private readonly loginRule: Pick<LocalLoginRule, 'hasProvider'>,
+    private readonly loginRule: { hasProvider(accountId: string): Promise<boolean> },
   ) {
     const secret = new SharedSecret(context);
     this.passkeys = new Passkeys(context, secret);

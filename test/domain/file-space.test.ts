@@ -2,16 +2,19 @@ import { randomBytes } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { BlobReconciler } from '../../src/chat/blob-replication/blob-reconciler.js';
 import type { ChatError } from '../../src/chat/errors/chat-error.js';
+import { readRow } from '../../src/chat/store-access/read-rows.js';
 import { FileCollector } from '../../src/features/files/file-collector.js';
 import { FileQuota } from '../../src/features/files/file-quota.js';
 import { noPictures } from '../../src/features/files/pictures.js';
 import type { Pictures } from '../../src/features/files/pictures.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { quotaTables } from '../../src/features/files/tables.js';
+import type { Store } from '../../src/storage/kv/store.js';
 import { operator } from '../testkit/domain/admin.js';
 import { bytesOf, filesOnDisk, inChunks, nothingKept, uploadTo } from '../testkit/domain/files.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
 import { silentLogger, startChat } from '../testkit/domain/test-chat.js';
+import { storeOver } from '../testkit/store/store-over.js';
 
 const hour = 3_600_000;
 
@@ -134,6 +137,22 @@ it('deletes nothing that is being sent at the same moment', async () => {
   clock.now += 2 * hour;
   expect([await collector.collect(), raced]).toEqual([0, true]);
   expect(await store.count(tables.piece.range(file.id))).toBe(1);
+});
+
+it('gives the space of a file back once when two nodes free it at once', async () => {
+  const { chat, store, ann } = await start();
+  const [file, other] = [await uploadTo(chat, ann), await uploadTo(chat, ann)];
+  const free = async (through: Store) => new FileQuota(through, Infinity).free(ann.accountId, file.id);
+  const slow = storeOver(store, {
+    async read(...request) {
+      const snapshot = await store.read(...request);
+      await free(store);
+      return snapshot;
+    },
+  });
+  await free(slow);
+  const sum = await readRow(store, quotaTables.sum.at(ann.accountId));
+  expect(sum?.record).toEqual({ files: 1, bytes: other.size });
 });
 
 it('keeps the files of messages under a legal hold until it ends', async () => {

@@ -180,6 +180,21 @@ it('after a rewind, holds what came due until the first start, but not until lat
   expect(await chat.scheduled.list(ann)).toMatchObject([{ id: 'a', refusal: { reason: 'SCHEDULED_HELD' } }]);
 });
 
+it('after a rewind, still holds a message at the next start if holding it has failed', async () => {
+  const { store, chat, clock, ann, ben, request, failing } = await start();
+  await chat.scheduled.schedule(ann, request('a'));
+  await chat.scheduled.schedule(ann, request('b', undefined, 3 * hour));
+  await markRewound(store, clock.now);
+  clock.now += 2 * hour;
+  await (await failing(0, 'lost')).chat.scheduler.round();
+  await (await startChat({ store, clock, isMyTurn })).chat.scheduler.round();
+  expect(await texts(chat, ben)).toEqual([]);
+  expect(await chat.scheduled.list(ann)).toMatchObject([
+    { refusal: { reason: 'SCHEDULED_HELD' } },
+    { id: 'b' },
+  ]);
+});
+
 it('sends nothing while an import is unfinished', async () => {
   const { store, chat, clock, ann, ben, request } = await start();
   await chat.scheduled.schedule(ann, request('a'));

@@ -1,4 +1,4 @@
-import type { Entry, ReadRequest } from '../../storage/kv/store.js';
+import type { Entry } from '../../storage/kv/store.js';
 import { isGroupId } from '../context/ids.js';
 import type { Time } from '../context/types.js';
 import { tables } from '../tables/tables.js';
@@ -14,11 +14,11 @@ export type LogHead = {
   readonly epoch: number;
 };
 
-/** The two read requests whose results `decodeLogEnd` needs. */
-export function logEndRequests(id: string): ReadRequest[] {
+/** The two rows that `decodeLogEnd` needs. */
+export function logEndRows(id: string) {
   return isGroupId(id)
-    ? [{ key: tables.group.key(id) }, { key: tables.groupHead.key(id) }]
-    : [{ key: tables.info.key(id) }, { key: tables.head.key(id) }];
+    ? ([tables.group.at(id), tables.groupHead.at(id)] as const)
+    : ([tables.info.at(id), tables.head.at(id)] as const);
 }
 
 /**

@@ -1,6 +1,7 @@
 import type { Check, Put, Revision, Store, Write } from '../../storage/kv/store.js';
 import { isGroupId } from '../context/ids.js';
-import { decodeLogEnd, logEndRequests } from '../message-log/log-ends.js';
+import { decodeLogEnd, logEndRows } from '../message-log/log-ends.js';
+import { read } from '../store-access/read-rows.js';
 import { decodeMark, emptyMark } from './pack-mark.js';
 import type { MarkRecord, Watermark } from './pack-tables.js';
 import { packTables } from './pack-tables.js';
@@ -25,7 +26,7 @@ export class PackFence {
 
   /** Undefined if the conversation's rows are being deleted, or it has changed this moment. Throws StoreError. */
   static async take(store: Pick<Store, 'read' | 'commit'>, id: string): Promise<PackFence | undefined> {
-    const [[about] = [], [head] = []] = (await store.read(logEndRequests(id))).results;
+    const [about, head] = await read(store, logEndRows(id));
     // A deletion removes or changes this row first, then the fence, then the packs.
     if (!about || (!isGroupId(id) && decodeLogEnd(id, about, head)?.over)) return undefined;
     const checks = [{ key: about.key, revision: about.revision }];

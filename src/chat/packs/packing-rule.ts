@@ -1,8 +1,9 @@
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Store } from '../../storage/kv/store.js';
 import type { Time } from '../context/types.js';
-import { decodeLogEnd, logEndRequests } from '../message-log/log-ends.js';
+import { decodeLogEnd, logEndRows } from '../message-log/log-ends.js';
 import { readMessage } from '../message-log/message-log.js';
+import { read } from '../store-access/read-rows.js';
 import { tables } from '../tables/tables.js';
 import { packSize } from './pack-keys.js';
 
@@ -33,8 +34,8 @@ export class PackingRule {
    * store needs space, so all messages count as old.
    */
   async upTo(id: string, packed: number, isShort: boolean): Promise<number> {
-    const [about, stored] = (await this.store.read(logEndRequests(id))).results;
-    const end = decodeLogEnd(id, about?.[0], stored?.[0]);
+    const [about, stored] = await read(this.store, logEndRows(id));
+    const end = decodeLogEnd(id, about, stored);
     if (!end || end.over) return packed;
     const { seq } = end.head;
     const many = Math.max(packed, Math.floor((seq - this.keep) / this.step) * this.step);

@@ -7,7 +7,7 @@ import {
   toChangeEntry,
 } from '../message-log/change-entries.js';
 import { oldestLogged } from '../message-log/change-log.js';
-import { decodeLogEnd, logEndRequests } from '../message-log/log-ends.js';
+import { decodeLogEnd, logEndRows } from '../message-log/log-ends.js';
 import { read } from '../store-access/read-rows.js';
 import { tables } from '../tables/tables.js';
 import { mergeCommit } from './merge-commit.js';
@@ -17,8 +17,8 @@ const unmerged = 64;
 
 /** Yields the commits that merge the older entries of a change log, and delete merged rows that have expired. */
 export async function* changeMerges(store: Pick<Store, 'read'>, id: string): AsyncGenerator<Commit> {
-  const [about, head] = (await store.read(logEndRequests(id))).results;
-  const last = decodeLogEnd(id, about?.[0], head?.[0])?.head.deletions ?? 0;
+  const [about, head] = await read(store, logEndRows(id));
+  const last = decodeLogEnd(id, about, head)?.head.deletions ?? 0;
   const [first, end] = [changeBlockOf(oldestLogged(last)), changeBlockOf(last - unmerged)];
   const expired = tables.mergedChanges.between([id, 0], [id, first]);
   if (first > 0 && (await read(store, [expired.first(1)]))[0].length > 0)

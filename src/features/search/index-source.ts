@@ -2,11 +2,11 @@ import { limits } from '../../storage/kv/limits.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { ReadRequest, Revision, Store } from '../../storage/kv/store.js';
 import { isLogged, readLog } from '../../chat/message-log/change-log.js';
-import { decodeLogEnd, logEndRequests } from '../../chat/message-log/log-ends.js';
+import { decodeLogEnd, logEndRows } from '../../chat/message-log/log-ends.js';
 import type { LogHead } from '../../chat/message-log/log-ends.js';
 import { decodeMessage, readMessages } from '../../chat/message-log/message-log.js';
 import type { StoredMessage, Stretch } from '../../chat/message-log/message-log.js';
-import { read } from '../../chat/store-access/read-rows.js';
+import { read, readSnapshot } from '../../chat/store-access/read-rows.js';
 import { tables } from '../../chat/tables/tables.js';
 import type { IndexedMessage, IndexedPart, IndexWrite } from './search-index.js';
 import { searchedTexts } from './searched-texts.js';
@@ -53,7 +53,7 @@ export async function readNews(
   unindexed?: UnindexedMessages,
 ): Promise<IndexNews> {
   const options = atLeast === undefined ? {} : { atLeast };
-  const { revision, results } = await store.read(ids.flatMap(logEndRequests), options);
+  const { revision, rows } = await readSnapshot(store, ids.map(logEndRows), options);
   const writes: IndexWrite[] = [];
   const plans: Plan[] = [];
   const unfinished: string[] = [];
@@ -61,7 +61,7 @@ export async function readNews(
   const perStep = Math.max(share, Math.floor(stepMessages / ids.length));
   let missing = 0;
   for (const [i, id] of ids.entries()) {
-    const end = decodeLogEnd(id, results[2 * i]?.[0], results[2 * i + 1]?.[0]);
+    const end = decodeLogEnd(id, rows[i]?.[0], rows[i]?.[1]);
     const known = parts[i];
     if (!end || end.over) {
       if (known) writes.push({ id, part: undefined, put: [], remove: [] });

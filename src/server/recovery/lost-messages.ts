@@ -3,7 +3,7 @@
 //    and so still counts as shared.
 // 2. After the fork, the same numbers mean other messages. A message is lost unless its sender has sent it again.
 import { isGroupId } from '../../chat/context/ids.js';
-import { decodeLogEnd, logEndRequests } from '../../chat/message-log/log-ends.js';
+import { decodeLogEnd, logEndRows } from '../../chat/message-log/log-ends.js';
 import { readMessages } from '../../chat/message-log/message-log.js';
 import type { StoredMessage } from '../../chat/message-log/message-log.js';
 import { PackFiles } from '../../chat/packs/pack-files.js';
@@ -11,7 +11,7 @@ import type { AttachedFile } from '../../chat/tables/attached-file.js';
 import type { PersonRecord } from '../../chat/tables/group-tables.js';
 import { tables } from '../../chat/tables/tables.js';
 import { conversationIds } from '../../chat/store-access/conversation-ids.js';
-import { readRow } from '../../chat/store-access/read-rows.js';
+import { read, readRow } from '../../chat/store-access/read-rows.js';
 import { MomentReader } from '../../data/store-io/moment-reader.js';
 import { wait } from '../backup/export-import.js';
 import { conversationName } from './inventory.js';
@@ -100,7 +100,7 @@ class Log {
   ) {}
 
   static async open(reader: MomentReader, id: string): Promise<Log> {
-    const [about, head] = (await reader.read(logEndRequests(id))).results.map(([entry]) => entry);
+    const [about, head] = await read(reader, logEndRows(id));
     const end = decodeLogEnd(id, about, head);
     return new Log(reader, id, end?.head.seq ?? 0, end?.over ?? false);
   }

@@ -148,7 +148,10 @@ it('passes a burst of signals of a call to the members who are meant, on both no
   await Promise.all([signal('1'), signal('2', ben.accountId), signal('3', dan.accountId), signal('4')]);
   const heard = () => listening.map(({ signals }) => signals().sort().join(''));
   await expect.poll(heard).toEqual(['14', '124', '14', '']);
-  expect(listening[1]?.told.at(-1)).toMatchObject({ signal: { accountId: ann.accountId, username: 'ann' } });
+  expect(listening[1]?.told.map(signalIn).at(-1)).toMatchObject({
+    accountId: ann.accountId,
+    username: 'ann',
+  });
   expect(commits.count).toBe(0);
   for (const stream of listening) await stream.close();
 });

@@ -108,7 +108,7 @@ export class DurableTimers<K extends TimerKey> implements Background {
         const results = await Promise.allSettled(timers.map(async (timer) => this.fire(timer)));
         for (const result of results) {
           if (result.status === 'rejected') throw result.reason;
-          if (result.value === 'failed') hasFailed = true;
+          if (!result.value) hasFailed = true;
         }
       }
       const waiting = page[due.length];
@@ -118,19 +118,21 @@ export class DurableTimers<K extends TimerKey> implements Background {
     return Infinity;
   }
 
-  private async fire(timer: Row<K, object>): Promise<'failed' | void> {
+  /** False after an error. */
+  private async fire(timer: Row<K, object>): Promise<boolean> {
     const { context, name, fire } = this.options;
     try {
       const outcome = await fire(...timer.parts);
-      if (outcome === 'later') return;
-      if (outcome === 'missing' && confirmedTime(context) < timer.parts[0] + missingTimeout) return;
+      if (outcome === 'later') return true;
+      if (outcome === 'missing' && confirmedTime(context) < timer.parts[0] + missingTimeout) return true;
       // If the timer was set again meanwhile, its subject may exist now.
       await deleteIfUnchanged(context.store, timer);
+      return true;
     } catch (error) {
       if (error instanceof StoreError && error.retryable) throw error;
       // A problem with one timer must not hold up the others.
       context.logger.warn({ err: error, job: name }, 'a timer has failed and will fire again');
-      return 'failed';
+      return false;
     }
   }
 }

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import type { Caller, EventBody, Message } from '../../src/chat/context/types.js';
 import type { LiveShare } from '../../src/chat/presence/live-signals.js';
-import type { PresenceTracker } from '../../src/chat/presence/presence-tracker.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import type { Chat } from '../../src/features/create-chat.js';
 import type { CallSignal } from '../../src/model/calls.js';
@@ -17,7 +16,7 @@ const minute = 60_000;
 const both = ['direct', 'group'] as const;
 
 /** Looks at the open streams, as a timer does otherwise. */
-const look = (chat: Chat) => (chat.live as PresenceTracker).look();
+const look = (chat: Chat) => chat.live.look();
 
 /** Two nodes that tell each other who is there, unless `cut`; Ann is on the first one, Ben on the second. */
 async function startTwo() {

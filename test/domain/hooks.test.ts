@@ -131,6 +131,19 @@ it('a command is done once its receiver has taken it, even if the group was arch
   expect(await texts()).not.toContain('deployed');
 });
 
+it('a command is done once its receiver has taken it, even if its sender has left meanwhile', async () => {
+  const { chat, id, clock, ben, receiver, say, state } = await world({ command: 'deploy', events: [] });
+  receiver.reply = () => ({ status: 503 });
+  await say('/deploy');
+  await eventually('it has failed', async () => Boolean((await state())?.problem));
+  await chat.groups.leave(ben, id);
+  const body = JSON.stringify({ response_type: 'ephemeral', text: 'deployed' });
+  receiver.reply = () => ({ headers: { 'content-type': 'application/json' }, body });
+  clock.now += 2_000;
+  await eventually('it is done', async () => (await state())?.lastNumber === 1);
+  expect(receiver.received).toHaveLength(2);
+});
+
 it('two nodes that both think it is their turn give each event the same number', async () => {
   const { store, clock, receiver, say, state } = await world();
   await startChat({ store, clock, hooks });

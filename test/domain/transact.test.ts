@@ -1,13 +1,16 @@
 import { expect, it, onTestFinished } from 'vitest';
+import { BucketFailure } from '../../src/chat/errors/unreadable-pack.js';
 import { readRow } from '../../src/chat/store-access/read-rows.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { transact } from '../../src/chat/store-access/transaction.js';
 import { keyIn } from '../../src/chat/tables/partitions.js';
 import { defineRecord, kinds } from '../../src/chat/tables/record.js';
 import { defineTable } from '../../src/chat/tables/table.js';
+import { DurableTimers } from '../../src/chat/tasks/durable-timers.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
+import { silentLogger } from '../testkit/domain/test-chat.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
 const record = defineRecord<{ count: number }>('counter', 1, { count: kinds.number });
@@ -77,4 +80,23 @@ it('does not take a limited range for the whole one', async () => {
   await increment(store);
   await expect(transact(store, (tx) => tx.delete(counters.range('ann').first(1)))).rejects.toThrow('limit');
   expect(await readRow(store, counter)).toBeDefined();
+});
+
+it('fires the later timers although one needs a pack that cannot be read', async () => {
+  const store = await open();
+  const fired: number[] = [];
+  const timers = new DurableTimers({
+    context: { store, now: () => 10, logger: silentLogger } as never,
+    name: 'test',
+    table: defineTable({ key: keyIn.service<[time: number]>('x'), record: defineRecord('timer', 1, {}) }),
+    isMyTurn: () => true,
+    inOrder: true,
+    async fire(time) {
+      if (time === 1) throw new BucketFailure(undefined);
+      fired.push(time);
+      return Promise.resolve('done');
+    },
+  });
+  for (const time of [1, 2, 11]) await timers.set(time);
+  expect([await timers.round(), fired]).toEqual([11, [2]]);
 });

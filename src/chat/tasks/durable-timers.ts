@@ -3,6 +3,7 @@ import { StoreError } from '../../storage/kv/store-error.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { confirmedTime } from '../context/confirmed-time.js';
 import type { Time } from '../context/types.js';
+import { isOfOneConversation } from '../errors/unreadable-pack.js';
 import { importUnfinished } from '../store-access/import-state.js';
 import { readRow, readRowPages } from '../store-access/read-rows.js';
 import { deleteIfUnchanged, deleteRows, transact } from '../store-access/transaction.js';
@@ -129,7 +130,7 @@ export class DurableTimers<K extends TimerKey> implements Background {
       await deleteIfUnchanged(context.store, timer);
       return true;
     } catch (error) {
-      if (error instanceof StoreError && error.retryable) throw error;
+      if (error instanceof StoreError && error.retryable && !isOfOneConversation(error)) throw error;
       // A problem with one timer must not hold up the others.
       context.logger.warn({ err: error, job: name }, 'a timer has failed and will fire again');
       return false;

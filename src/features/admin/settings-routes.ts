@@ -2,7 +2,11 @@ import type { MessageInitShape } from '@bufbuild/protobuf';
 import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { Registration } from '../../api/holdfast/v1/account_pb.js';
 import { AdminService, SecondFactorRule } from '../../api/holdfast/v1/admin_pb.js';
-import type { AuditEntrySchema, ServiceSettingsSchema, ServiceSetupSchema } from '../../api/holdfast/v1/admin_pb.js';
+import type {
+  AuditEntrySchema,
+  ServiceSettingsSchema,
+  ServiceSetupSchema,
+} from '../../api/holdfast/v1/admin_pb.js';
 import type { AuditEntry } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { ServiceSetup } from '../../model/service-setup.js';
@@ -104,9 +108,7 @@ function decodeRule(rule = SecondFactorRule.UNSPECIFIED): ServiceSettings['secon
   return secondFactorRules.nameOf(rule);
 }
 
-function encodeServiceSettings(
-  settings: ServiceSettings,
-): MessageInitShape<typeof ServiceSettingsSchema> {
+function encodeServiceSettings(settings: ServiceSettings): MessageInitShape<typeof ServiceSettingsSchema> {
   const { registration, secondFactor, secondFactorTime: time, ...numbers } = settings;
   return {
     ...numbers,

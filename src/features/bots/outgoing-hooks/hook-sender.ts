@@ -201,10 +201,9 @@ export class HookSender {
     try {
       await this.parts.ephemeral.post(bot, { ...place, text, clientReplyId: eventId(hook.record, to) });
     } catch (error) {
-      if (!(error instanceof ChatError)) throw error;
-      if (error.reason === 'UPGRADE_UNFINISHED') await this.tell(hook, bot, 'answer', notShown, to);
+      if (isRefusal(error, 'UPGRADE_UNFINISHED')) await this.tell(hook, bot, 'answer', notShown, to);
       // A retry would repeat the command.
-      else if (![botReasons.EPHEMERAL_RECIPIENT_INVALID, 'SILENCED', 'GROUP_ARCHIVED'].includes(error.reason))
+      else if (!isRefusal(error, botReasons.EPHEMERAL_RECIPIENT_INVALID, 'SILENCED', 'GROUP_ARCHIVED'))
         throw error;
     }
   }

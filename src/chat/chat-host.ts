@@ -1,12 +1,13 @@
 import type { BlobStore } from '../storage/blobs/blob-store.js';
 import { noBlobs } from '../storage/blobs/no-blobs.js';
+import type { ChangeBatch } from '../storage/kv/store.js';
 import type { FileKeeper } from './attachments/attachments.js';
 import { BlobReconciler } from './blob-replication/blob-reconciler.js';
 import type { BlobReconcilerOptions } from './blob-replication/blob-reconciler.js';
 import { ChunkFetcher } from './blob-replication/chunk-fetcher.js';
 import type { CoreChat } from './chat.js';
 import type { AccountFileHook } from './context/account-file-hook.js';
-import type { ChatContext } from './context/chat-context.js';
+import type { ChatContext, ChatLogger } from './context/chat-context.js';
 import { Hooks } from './context/hooks.js';
 import { createCore } from './create-core.js';
 import type { CoreHooks, CoreOptions } from './create-core.js';
@@ -144,14 +145,7 @@ export class ChatHost {
         options.onWritten?.();
       },
       onBatch: (batch) => {
-        for (const job of this.jobs) {
-          try {
-            job.take?.(batch);
-          } catch (err) {
-            // The other jobs and the streams still have to hear of the commit.
-            context.logger.error({ err }, 'a job has failed to follow a commit');
-          }
-        }
+        for (const job of this.jobs) pass(batch, job, context.logger);
       },
     });
     return { ...core, hooks, incarnation };
@@ -168,5 +162,16 @@ export class ChatHost {
     this.core.delivery.close();
     await Promise.all(this.jobs.map(async (job) => job.close?.()));
     await this.core.feed.close();
+  }
+}
+
+/** Never throws, because the other jobs and the streams still have to hear of the commit. */
+function pass(batch: ChangeBatch | undefined, job: Background, logger: ChatLogger): void {
+  try {
+    job.take?.(batch);
+  } catch (err) {
+    logger.error({ err }, 'a job has failed to follow a commit');
+    // The job has missed the rest of the commit, so it must read the store again.
+    if (batch) pass(undefined, job, logger);
   }
 }

@@ -43,7 +43,7 @@ export class ChangeEvents {
     const changed = new Map<string, Revision>();
     for (const row of (await read(store, ranges)).flat()) {
       const event = row.table.changeEvent;
-      if (event && event.concerns?.(caller, row.record) !== false)
+      if (event && event.concerns?.(caller, row) !== false)
         changed.set(event.list, Math.max(row.revision, changed.get(event.list) ?? 0));
     }
     return [...changed].map(([list, revision]) => ({
@@ -57,7 +57,7 @@ export class ChangeEvents {
 export function listEvents(changes: readonly FeedChange[], { caller, personal }: Listener): EventBody[] {
   const lists = changes.flatMap((change) => {
     if (change.type !== 'list' || !(personal || change.event.always)) return [];
-    return change.event.concerns?.(caller, change.row.record) === false ? [] : change.event.list;
+    return change.event.concerns?.(caller, change.row) === false ? [] : change.event.list;
   });
   return [...new Set(lists)].map((list) => ({ type: 'listChanged', list }));
 }

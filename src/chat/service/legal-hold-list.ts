@@ -1,4 +1,4 @@
-import type { Entry, ReadRequest, Store } from '../../storage/kv/store.js';
+import type { Entry, Store } from '../../storage/kv/store.js';
 import { isGroupId } from '../context/ids.js';
 import { ChatError } from '../errors/chat-error.js';
 import { foldUsername } from '../people/username.js';
@@ -18,11 +18,6 @@ export class LegalHoldList {
 
   static from(entry: Entry | undefined): LegalHoldList {
     return new LegalHoldList(entry && serviceTables.holds.decode(entry.value));
-  }
-
-  /** For `from`: put beside another read, it costs next to nothing. */
-  static get request(): ReadRequest {
-    return { key: tables.holds.key() };
   }
 
   static async read(store: Pick<Store, 'read'>): Promise<LegalHoldList> {

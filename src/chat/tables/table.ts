@@ -39,7 +39,7 @@ export type ChangeEvent<K extends KeyPart[], T> = {
   /** The one account that is told of a row outside the users' partitions. It needs `catchUp: false`. */
   recipient?(...parts: K): string;
   /** Default: every row concerns every session. */
-  concerns?(caller: Caller, record: T): boolean;
+  concerns?(caller: Caller, row: Row<K, T>): boolean;
   /** Open streams get this event, which carries the change, in place of the list's. Undefined: they get none. */
   live?(row: Row<K, T>): FeatureEvent | undefined;
   /** false: a resuming stream does not read this table, because another one has the same list. */

@@ -44,7 +44,8 @@ export const interactionTables = {
     backup: false,
     changeEvent: {
       list: 'presses',
-      concerns: (caller, { conversationId }) => reaches(caller, conversationId),
+      concerns: (caller, row) =>
+        onlyGroupOf(caller) === undefined || reaches(caller, row.record.conversationId),
     },
   }),
   ephemeral: defineTable({

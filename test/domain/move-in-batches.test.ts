@@ -1,7 +1,7 @@
 // Whatever passes the dry run imports completely, however much its messages write.
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { ChatError } from '../../src/chat/errors/chat-error.js';
+import { ChatError, knownReasons } from '../../src/chat/errors/chat-error.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { idOf } from '../../src/data/importers/seq-table.js';
 import type { ImportMessages, ImportTarget } from '../../src/model/imports.js';
@@ -120,7 +120,7 @@ it.each(['IMPORT_TOO_LARGE', 'REQUEST_TOO_LARGE', 'DELETION_TOO_LARGE'] as const
     const { chat, target, moveWith } = await start(history);
     const moveUpTo = async (max: number) =>
       moveWith(async (request) => {
-        if (request.messages.length > max) throw new ChatError(reason);
+        if (request.messages.length > max) throw new ChatError(knownReasons.get(reason) ?? 'INTERNAL');
         return target.messages(request);
       });
     expect(await reasonOf(moveUpTo(1))).toBe(reason);

@@ -8,8 +8,7 @@ import { pino } from 'pino';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import type { ExchangeResponse } from '../../src/api/holdfast/v1/stream_pb.js';
 import type { ServiceRole } from '../../src/chat/context/types.js';
-import { ChatError } from '../../src/chat/errors/chat-error.js';
-import type { Reason } from '../../src/chat/errors/chat-error.js';
+import { ChatError, knownReasons } from '../../src/chat/errors/chat-error.js';
 import type { Chat } from '../../src/features/create-chat.js';
 import { machineClock } from '../../src/server/clock/machine-clock.js';
 import { ServiceClock } from '../../src/server/clock/service-clock.js';
@@ -890,7 +889,8 @@ async function call(method: DescMethod, transport: Transport, request: object, w
   if (isExchange) {
     for await (const answer of calling ?? []) {
       const { error } = answer as Partial<ExchangeResponse>;
-      if (error) throw new Refusal(new ChatError(error.reason as Reason)).toConnectError();
+      if (error)
+        throw new Refusal(new ChatError(knownReasons.get(error.reason) ?? 'INTERNAL')).toConnectError();
       events.push(answer);
     }
     return events;

@@ -81,7 +81,7 @@ export class LegalHolds {
       if (isGroupId(id)) await this.release(id);
       else {
         for (const range of [tables.entry.range(id), tables.groupEntry.range(id)]) {
-          for await (const page of readEntryPages(this.parts.context.store, range))
+          for await (const page of readEntryPages<unknown>(this.parts.context.store, range))
             for (const one of page.ids) await this.release(one);
         }
       }

@@ -278,7 +278,7 @@ export class EventQueue {
   private async conversationIds(): Promise<readonly string[]> {
     const all: string[] = [];
     for (const range of [tables.groupEntry.range(this.bot.accountId), tables.entry.range(this.bot.accountId)])
-      for await (const { ids } of readEntryPages(this.parts.context.store, range)) all.push(...ids);
+      for await (const { ids } of readEntryPages<unknown>(this.parts.context.store, range)) all.push(...ids);
     return all.filter((id) => reaches(this.bot, id));
   }
 }

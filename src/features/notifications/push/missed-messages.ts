@@ -21,7 +21,7 @@ export async function* missedMessages(
   const known = new Set<string>();
   for (const accountId of accountIds) {
     for (const entries of [tables.entry.range(accountId), tables.groupEntry.range(accountId)]) {
-      for await (const page of readEntryPages(store, entries)) {
+      for await (const page of readEntryPages<unknown>(store, entries)) {
         const ids = page.ids.filter((id) => !known.has(id));
         for (const id of ids) known.add(id);
         const places = ids.map((id) => (isGroupId(id) ? tables.groupHead.at(id) : tables.head.at(id)));

@@ -18,6 +18,7 @@ it('is not shown while what asks for a password is being loaded', async () => {
   await cp(dirname(program), join(folder, 'bin'), { recursive: true });
   await mkdir(join(folder, 'dist', 'program'), { recursive: true });
   await writeFile(join(folder, 'package.json'), '{"type":"module"}');
+  await writeFile(join(folder, 'dist', 'program', 'package.json'), '{"type":"commonjs"}');
   await writeFile(join(folder, 'dist', 'program', 'main.js'), loading);
   const shell = new CommandLine(folder, '');
   const typed = async (...words: string[]) => {

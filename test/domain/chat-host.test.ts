@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { expect, it, onTestFinished } from 'vitest';
 import { ChatHost } from '../../src/chat/chat-host.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
@@ -9,7 +10,7 @@ import { temporaryFolder } from '../testkit/temporary-folder.js';
 it('tells a job that fails on a commit to read the store again, and still feeds the next job', async () => {
   const store = await LmdbStore.open({ folder: await temporaryFolder() });
   const clocks = { now: () => 0, elapsed: () => 0 };
-  const context = { store, hasher: plainHasher, logger: silentLogger, random: Buffer.alloc, ...clocks };
+  const context = { store, hasher: plainHasher, logger: silentLogger, random: randomBytes, ...clocks };
   const host = new ChatHost(context, { allTables });
   onTestFinished(async () => host.chat.close().then(async () => store.close()));
   const heard: string[] = [];

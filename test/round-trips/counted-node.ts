@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { createChat } from '../../src/features/create-chat.js';
-import type { ChatOptions } from '../../src/features/create-chat.js';
+import type { Chat, ChatOptions } from '../../src/features/create-chat.js';
 import type { Email } from '../../src/features/notifications/email/mail-service.js';
 import type { WriterOptions } from '../../src/chat/writer/forwarding/remote-writer.js';
 import { machineClock } from '../../src/server/clock/machine-clock.js';
@@ -28,7 +28,7 @@ export type Environment = {
   readonly clock: { now: number };
 };
 
-export type CountedNode = ServerContext & { readonly counter: CountingStore };
+export type CountedNode = ServerContext<Chat> & { readonly counter: CountingStore };
 
 /** A node with every feature switched on, and with empty caches. By default it is the leader's node. */
 export async function startNode(

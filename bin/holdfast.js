@@ -41,8 +41,8 @@ subscribe('net.client.socket', (message) => {
 
 /** Node.js 22.8 and newer can cache compiled code. Another user could have planted code in its default folder. */
 function cacheCompiledCode() {
-  if (!module.enableCompileCache || process.env.NODE_DISABLE_COMPILE_CACHE) return;
   const user = process.getuid?.();
+  if (!module.enableCompileCache || process.env.NODE_DISABLE_COMPILE_CACHE || user === undefined) return;
   const cache = join(tmpdir(), `holdfast-compile-cache-${user}`);
   try {
     mkdirSync(cache, { mode: 0o700, recursive: true });

@@ -41,7 +41,11 @@ export function watchFolders(model: ChatModel, client: ChatClient): () => void {
     wanted = folders.flatMap(({ conversationIds }) => conversationIds);
     model.showFolders(folders);
   };
-  const list = new LiveList(async () => FolderClient.of(client).list({ signal }), { signal, onItems });
+  const list = new LiveList(async () => FolderClient.of(client).list({ signal }), {
+    signal,
+    onItems,
+    dropsOutdated: true,
+  });
   list.start(model, 'foldersChanged');
   const ends = [
     model.subscribe(() => void complete()),

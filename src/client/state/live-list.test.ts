@@ -15,7 +15,7 @@ beforeEach(() => {
 const unavailable = new ClientError(Code.Unavailable, 'STORE_UNAVAILABLE', '');
 
 /** A list on a connected model. Its first request is running, and the test ends each one with `respond`. */
-async function start(changed: ListChange = 'savedChanged') {
+async function start(changed: ListChange = 'savedChanged', dropsOutdated = false) {
   const [events, changes] = [new Listeners<ChatEvent>(), new Listeners<void>()];
   const requests: ((response: string[] | Error) => void)[] = [];
   const onItems = vi.fn();
@@ -24,7 +24,7 @@ async function start(changed: ListChange = 'savedChanged') {
       new Promise((resolve, reject) => {
         requests.push((response) => (response instanceof Error ? reject(response) : resolve(response)));
       }),
-    { onItems },
+    { onItems, dropsOutdated },
   );
   onTestFinished(() => list.close());
   let state = 'connected';
@@ -109,6 +109,25 @@ it.each([unavailable, new ClientError(Code.Internal, 'INTERNAL', '')])(
     expect(list.getSnapshot()).toEqual({ items: ['due'] });
   },
 );
+
+it('waits longer after each failure in a row', async () => {
+  const { requests, respond, pass } = await start();
+  await respond(unavailable);
+  await pass(5_000);
+  await respond(unavailable);
+  await pass(5_000);
+  expect(requests).toHaveLength(2);
+  await pass(5_000);
+  expect(requests).toHaveLength(3);
+});
+
+it('can ignore a response that a change has overtaken', async () => {
+  const { onItems, respond, emit } = await start('savedChanged', true);
+  await emit({ type: 'savedChanged' });
+  await respond(['outdated']);
+  await respond(['current']);
+  expect(onItems.mock.calls).toEqual([[['current']]]);
+});
 
 it('repeats a failed load even if a page was added meanwhile', async () => {
   const { list, requests, respond, pass } = await start();

@@ -1,3 +1,4 @@
+import { backOffDelay } from '../../platform/retry/back-off.js';
 import { systemClock } from '../async/clock.js';
 import type { Clock } from '../async/clock.js';
 import { Observable } from '../async/observable.js';
@@ -8,7 +9,7 @@ import type { ChatSnapshot } from './chat-snapshot.js';
 /** Milliseconds between two loads, for each item: an import can change a long list thousands of times. */
 const pausePerItem = 2;
 /** Milliseconds before a failed load is repeated. */
-const retryDelay = 5_000;
+const retryDelays = { first: 5_000, longest: 60_000 };
 
 /** The part of `ChatModel` that a list follows. */
 export type ListModel = {
@@ -29,6 +30,8 @@ export type LiveListOptions<T> = {
   readonly clock?: Pick<Clock, 'wait'> | undefined;
   /** Called with each new list, but not after a failure. */
   readonly onItems?: (items: readonly T[]) => void;
+  /** Ignores a response if the list has changed since its request. For lists that are also changed locally, and seldom. */
+  readonly dropsOutdated?: boolean;
   /** Minimum milliseconds between two requests. */
   readonly pause?: ((items: readonly T[]) => number) | undefined;
 };
@@ -47,6 +50,7 @@ export class LiveList<T> {
   private readonly closing = new AbortController();
   private isConnected = false;
   private loads = 0;
+  private failures = 0;
   private isChangedBy: (event: ChatEvent) => boolean = () => false;
   /** Resolves when the next request may begin. */
   private turn: Promise<void> = Promise.resolve();
@@ -114,8 +118,12 @@ export class LiveList<T> {
 
   private onEvent(event: ChatEvent): void {
     const isStale = event.type === 'resync' && event.conversationId === undefined;
-    if (isStale || this.isChangedBy(event)) void this.load();
-    else this.running?.events.push(event);
+    if (!isStale && !this.isChangedBy(event)) {
+      this.running?.events.push(event);
+      return;
+    }
+    if (this.running && this.options.dropsOutdated) this.running.isSuperseded = true;
+    void this.load();
   }
 
   private async run(request: ListRequest<T>): Promise<void> {
@@ -126,6 +134,7 @@ export class LiveList<T> {
     this.running = running;
     try {
       const items = await request(signal);
+      this.failures = 0;
       if (isClosed() || running.isSuperseded) return;
       this.publish(items);
       // An event can concern an item that only this response has brought.
@@ -150,7 +159,9 @@ export class LiveList<T> {
   /** The stream can outlive a failure, and then no connection or event follows. */
   private async retry(): Promise<void> {
     const { loads } = this;
-    await this.wait(retryDelay);
+    const delay = backOffDelay(this.failures, retryDelays);
+    this.failures += 1;
+    await this.wait(delay);
     if (loads === this.loads) this.refresh();
   }
 

@@ -35,8 +35,9 @@ export function startListNotices({ client, model, say }: ListNoticesDependencies
     new LiveList(load, { signal: stop, onItems }).start(model, changed);
   };
   follow({
+    // One at a time: the next device is announced once this one is confirmed or signed out.
     load: async (signal) =>
-      (await client.listSessions({ signal })).filter(({ isNew, current }) => isNew && !current),
+      (await client.listSessions({ signal })).filter(({ isNew, current }) => isNew && !current).slice(0, 1),
     changed: 'devicesChanged',
     keyOf: ({ id }) => id,
     announce: (session) => say(`New device: ${describe(session)}. Was that you? Ctrl-O, d`, 'bad'),

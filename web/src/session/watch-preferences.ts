@@ -7,6 +7,7 @@ import { cacheOwnLayout } from './layout.js';
 /** Keeps the cached layout up to date until the returned function is called. */
 export function watchPreferences(client: ChatClient, model: ChatModel): () => void {
   const list = new LiveList(async (signal) => [await PreferenceClient.of(client).get({ signal })], {
+    dropsOutdated: true,
     onItems: ([preferences]) => preferences && cacheOwnLayout(preferences.layout),
   });
   list.start(model, 'preferencesChanged');

@@ -3,6 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { rolldown } from 'rolldown';
+import { fastSpreads } from './fast-spreads.js';
 import { licencesOf } from './licences.js';
 
 /** Packages that become part of the program; all others are loaded from node_modules. */
@@ -23,6 +24,7 @@ export async function bundleProgram(folder) {
     platform: 'node',
     // What is made for bundlers comes first: jsonc-parser's other form cannot be joined.
     resolve: { mainFields: ['module', 'main'] },
+    plugins: [fastSpreads()],
     external: (id) => !/^[./]/.test(id) && !joined.test(id),
   });
   // As deep as src/platform/package-path.ts, which finds the package's other files.

@@ -9,7 +9,7 @@ const names = `
   docs/api/openapi docs/api/public-api docs/api/reference docs/config-keys docs/generate docs/generated-files
   docs/markdown docs/regions docs/source docs/tables/audit-actions docs/tables/chat-limits
   docs/tables/commands docs/tables/configuration docs/tables/error-reasons docs/tables/exit-statuses
-  docs/tables/metrics docs/tables/terminal-keys docs/tables/web-shortcuts fuzz import-rules
+  docs/tables/metrics docs/tables/terminal-keys docs/tables/web-shortcuts fast-spreads fuzz import-rules
   layers/chat layers/clients layers/server layers/src layers/web licences lint markup/benchmark
   markup/commonmark markup/differences minio package page-sources prepare record-release
   robustness screenshots/main screenshots/sample-data screenshots/scenes setup start suite test tests/helm

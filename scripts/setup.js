@@ -160,6 +160,7 @@ export function compile() {
     'tsconfig.build.json',
     'package-lock.json',
     bundler,
+    join('scripts', 'fast-spreads.js'),
     join('scripts', 'licences.js'),
     join('scripts', 'client-aliases.js'),
   ];

@@ -2,7 +2,7 @@ import { newAccountId } from '../../chat/context/ids.js';
 import type { RandomBytes } from '../../chat/context/ids.js';
 import { partitions } from '../../chat/tables/partitions.js';
 import { tables } from '../../chat/tables/tables.js';
-import type { Store } from '../../storage/kv/store.js';
+import type { KeyRange, Store } from '../../storage/kv/store.js';
 import { IdempotentWriter } from './idempotent-writer.js';
 import { ImportMarker } from './import-marker.js';
 import { withRetries } from './retry.js';
@@ -89,7 +89,11 @@ export async function claimStore(
 
 /** Setting up a service leaves invitations, and audit entries with numbers that the backup uses too. */
 async function discardSetupEntries(store: Store, wait: Wait): Promise<void> {
-  const ranges = [tables.serviceInvitation.range(), tables.log.range(), tables.signInLog.range()];
+  const ranges: readonly KeyRange[] = [
+    tables.serviceInvitation.range(),
+    tables.log.range(),
+    tables.signInLog.range(),
+  ];
   const reads = [
     { key: tables.importMarker.key() },
     { ...tables.account.range(), limit: 1 },
@@ -105,7 +109,7 @@ async function discardSetupEntries(store: Store, wait: Wait): Promise<void> {
 
 /** Throws NOT_EMPTY if the store contains chat data. */
 async function requireEmpty(store: Store, noun: Filling['noun'], wait: Wait): Promise<void> {
-  const ranges = [
+  const ranges: readonly KeyRange[] = [
     tables.account.range(),
     partitions.user.all(),
     partitions.conversation.all(),

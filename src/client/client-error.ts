@@ -31,10 +31,12 @@ type ReasonText = string | ((message: string) => string);
 export const reasonWords: Readonly<Record<string, ReasonText | undefined>> = {};
 
 const sentences = {
-  UNREACHABLE: 'No server can be reached.',
-  CONNECTION_LOST: 'The connection broke before the answer came. The request may have taken effect.',
-  HISTORY_REWOUND: 'The service was restored to an earlier state: load your data again.',
-  SERVER_SUPERSEDED: 'This server has an older history than this device has seen: ask its operator.',
+  UNREACHABLE: "Can't connect to the server.",
+  CONNECTION_LOST:
+    'The connection was lost before the server responded. The request may still have succeeded.',
+  HISTORY_REWOUND: 'The workspace was restored to an earlier state. Reload to see the current data.',
+  SERVER_SUPERSEDED:
+    "This server's data is older than the data this device has already seen. Contact the server operator.",
 };
 
 /** Reasons that concern one server. Another one may succeed. */
@@ -109,7 +111,9 @@ export class ClientError extends Error {
     // There is no answer, or it is not from a Holdfast server but from a proxy, for example.
     if (wasNotSent(error)) return ClientError.ofConnection('UNREACHABLE', cause);
     if (error.code !== Code.Unimplemented) return ClientError.ofConnection('CONNECTION_LOST', cause);
-    return new ClientError(error.code, 'UNIMPLEMENTED', 'This server does not know the call.', { cause });
+    return new ClientError(error.code, 'UNIMPLEMENTED', "This server doesn't support this request.", {
+      cause,
+    });
   }
 
   /** No answer came in time, or a connection is given up. */
@@ -119,13 +123,13 @@ export class ClientError extends Error {
 
   static messageRewound(): ClientError {
     const message =
-      'The service was restored, and the message that this refers to may be lost: check the conversation.';
+      'The workspace was restored to an earlier state, and the original message may have been lost. Check the conversation.';
     return new ClientError(Code.FailedPrecondition, 'MESSAGE_REWOUND', message);
   }
 
   static urgencyLost(): ClientError {
     const message =
-      'The message was sent, but not as urgent, because the server is too old: reach the people in another way.';
+      'The message was sent as a regular message because the server is too old for urgent messages. Contact the recipients another way.';
     return new ClientError(Code.FailedPrecondition, 'URGENCY_LOST', message);
   }
 

@@ -120,7 +120,7 @@ it('sets up a second step, asks for it, and lets somebody without a phone in by 
   const first = page.getByRole('textbox', { name: /code that the app shows/ });
   await first.fill('000000');
   await first.press('Enter');
-  await page.getByText(/This code is wrong/).waitFor();
+  await page.getByText(/Incorrect code/).waitFor();
   await first.fill(appCode(secret, Date.now()));
   await first.press('Enter');
   // A key pressed by mistake does not lose them.
@@ -199,7 +199,7 @@ itLong('takes the focus to what has to be typed again', async () => {
   await secret.and(focused).waitFor();
   await page.getByRole('button', { name: 'Log in instead' }).click();
   await page.getByRole('button', { name: 'Log in', exact: true }).click();
-  await page.getByText('The username or the password is wrong.').waitFor();
+  await page.getByText('Incorrect username or password.').waitFor();
   await secret.and(focused).waitFor();
 });
 

@@ -60,7 +60,7 @@ it('a named person logs in with a passkey while the provider is down, until it r
   expect(await violations(ben)).toEqual([]);
   await page.goto(`${url}/#/settings`);
   await page.getByRole('button', { name: 'Set up', exact: true }).click();
-  await page.getByText('Emergency access does not permit this').waitFor();
+  await page.getByText("You can't do this with emergency access").waitFor();
 
   identity.fault = undefined;
   await page.getByRole('button', { name: 'Continue with Example' }).waitFor();

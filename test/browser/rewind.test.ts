@@ -55,7 +55,7 @@ it('an open page offers its lost messages, and uses the old server only when tol
 
   await service.serve('old');
   await page.reload();
-  await page.getByText('This server has an older history').first().waitFor();
+  await page.getByText("This server's data is older").first().waitFor();
   await Promise.all([page.waitForEvent('load'), press('Use this server anyway')]);
   await logged(0);
   await ann.logIn(service.webAddress, 'ann');

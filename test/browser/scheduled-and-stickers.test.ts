@@ -96,7 +96,7 @@ it('schedules a text once, keeps it until then, and changes, sends and deletes i
   await page.getByRole('alert').getByText('A scheduled message was not sent').waitFor();
   await page.getByRole('button', { name: 'Account ann' }).click();
   await page.getByRole('menuitem', { name: 'Scheduled messages' }).click();
-  await dialog.getByText(/Not sent.*group/).waitFor();
+  await dialog.getByText(/Not sent.*channel/).waitFor();
   await dialog.getByRole('link', { name: 'ben' }).waitFor();
 
   // The call hangs, and the page is loaded again before its answer.

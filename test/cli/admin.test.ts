@@ -38,7 +38,7 @@ describe('holdfast admin', () => {
     const refused = await people.cat.run(['admin', 'enable', 'ben']);
     expect([refused.status, refused.err]).toEqual([
       1,
-      'holdfast: Only administrators of the service can do this: ask one of them. (ADMINISTRATORS_ONLY)\n',
+      'holdfast: Only workspace admins can do this. Ask an admin for help. (ADMINISTRATORS_ONLY)\n',
     ]);
     expect((await admin('accounts')).out).toBe('ann  owner\nben  member  disabled\ncat  member\n');
     expect((await admin('role', 'ann', 'member')).err).toContain('LAST_SERVICE_OWNER');
@@ -123,7 +123,7 @@ ID 1  TIME, between two people
       `Columns that are not used: Phone.
 line 2: dan: boss is not a role: owner, administrator, member, guest
 line 4: EVA: is also in line 3
-line 5: f g: A username consists of letters a to z, digits, '.', '_' and '-': leave out everything else.
+line 5: f g: This username isn't valid. Use only letters a to z, numbers, periods, underscores and hyphens.
 holdfast: FILE: nothing was created, because the table has mistakes
 `,
     ]);
@@ -150,7 +150,7 @@ holdfast: FILE: nothing was created, because the table has mistakes
     expect(reset.status).toBe(0);
     // A spent link is refused before it asks for a password.
     expect((await dan.run(['account', 'reset', link])).err).toContain(
-      'This link does not work: it was used or replaced',
+      'This link has expired, was already used, or was replaced',
     );
     expect((await dan.run(['account', 'show', 'eva'])).out).toMatch(/^name +Eva$/m);
   });

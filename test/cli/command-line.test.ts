@@ -320,7 +320,7 @@ describe('mistakes', () => {
       [2, 'standard input', ['account', 'create', 'cat'], ''],
       [4, 'not logged in', ['--as', 'zoe', 'read', 'ann']],
       [1, 'CREDENTIALS_WRONG', ['login', 'ann'], 'wrong password\n'],
-      [3, 'No server can be reached', ['--server', 'localhost:1', '--as', 'ann', 'account', 'list']],
+      [3, "Can't connect to the server", ['--server', 'localhost:1', '--as', 'ann', 'account', 'list']],
       [2, 'limit', ['--as', 'ann', 'read', 'ben', '--limit', 'many']],
       [2, 'whole number', ['--as', 'ann', 'account', 'list', '--limit', 'abc']],
       [2, 'whole number', ['--as', 'ann', 'account', 'list', '--limit', '1.5']],

@@ -219,7 +219,7 @@ it('what is mistyped or missing gets an answer that helps', async () => {
     expect(status).toBeGreaterThan(0);
   }
   expect((await ben.run(['send', '#ops', 'hi'])).err).toBe(
-    'holdfast: You are not in this group: join it first. (GROUP_NOT_JOINED)\n' +
+    "holdfast: You're not a member of this channel. Join it first. (GROUP_NOT_JOINED)\n" +
       "Try: npx holdfast --as ben group join '#ops'\nThe message is not kept.\n",
   );
   // Whoever mutes somebody who writes in groups only may want more.

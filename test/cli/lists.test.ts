@@ -142,6 +142,6 @@ describe('what belongs to one person', () => {
     const [id = ''] = /\w+$/.exec(out.trim()) ?? [];
     expect((await ben.run(['scheduled'])).out).toMatch(new RegExp(`^${id} +ann .+ See you\n$`));
     expect((await ben.run(['unschedule', id])).out).toBe('Cancelled.\n');
-    expect((await ben.run(['unschedule', id])).err).toContain('it was sent or cancelled');
+    expect((await ben.run(['unschedule', id])).err).toContain('It was already sent or canceled');
   });
 });

@@ -92,7 +92,7 @@ describe('for people', () => {
     const { ann } = people;
     const meant = async (args: string[]) => (await ann.run(args)).err;
     expect(await meant(['send', 'alcie', 'hi'])).toBe(
-      'holdfast: There is no account with this username: check the spelling. (ACCOUNT_NOT_FOUND)\n' +
+      'holdfast: There is no account with this username. Check the spelling. (ACCOUNT_NOT_FOUND)\n' +
         'Did you mean Alice?\nThe message is not kept.\n',
     );
     expect(await meant(['account', 'show', 'nobody'])).not.toContain('Did you mean');

@@ -261,7 +261,7 @@ it('shows pictures of people to everybody, those of groups to their members, and
     { fileId: groups.id, groupId: id },
     { fileId: own.id },
   ])
-    await expect(chat.files.get(cat, place)).rejects.toThrow(/no such file|not in this conversation/);
+    await expect(chat.files.get(cat, place)).rejects.toThrow(/file doesn't exist|not in this conversation/);
   expect([await collect(), await stored()]).toMatchObject([0, { length: 3 }]);
   await chat.profiles.set(ann, { picture: '' });
   await update('');

@@ -67,7 +67,7 @@ it('says what is wrong with a group that somebody wants, and makes none', async 
 it('says which of several usernames is wrong', async () => {
   const { one, ann } = await start();
   const call = one.groups.create(ann, groupOf({ usernames: ['ben', 'María'] }));
-  await expect(call).rejects.toThrow(/^María: A username consists of /);
+  await expect(call).rejects.toThrow(/^María: This username isn't valid/);
 });
 
 /** Calls that name what does not exist, or what is of another kind. */
@@ -194,7 +194,7 @@ it('takes the 50,000th member and refuses the next one, clearly', async () => {
   await store.commit({ checks: [], writes: [{ type: 'put', key, value }] });
   const add = (...usernames: string[]) =>
     one.groups.addMembers(ann, { conversationId: id, usernames, allHistory: false });
-  await expect(add('cleo', 'dora')).rejects.toThrow('at most 50,000 members');
+  await expect(add('cleo', 'dora')).rejects.toThrow('up to 50,000 members');
   expect((await add('cleo')).group?.memberCount).toBe(50_000);
   await expect(add('dora')).rejects.toMatchObject({ reason: 'GROUP_FULL', code: 'FAILED_PRECONDITION' });
   expect(await membersOf(one, ann, id)).toHaveLength(3);

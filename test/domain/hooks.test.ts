@@ -213,10 +213,7 @@ it('a loop through a hook that hears bots and the webhook of another bot ends', 
     return {};
   };
   await say('go');
-  await eventually(
-    'the loop has ended',
-    async () => (await texts()).at(-1)?.includes('looks like a loop') === true,
-  );
+  await eventually('the loop has ended', async () => (await texts()).at(-1)?.includes('in a loop') === true);
   expect(receiver.received).toHaveLength(101);
 });
 

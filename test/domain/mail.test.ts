@@ -311,7 +311,9 @@ it('forgets an address that does not exist, and says so', async () => {
   expect(await chat.mail.state(ann)).toMatchObject({ address: '', unconfirmed: '' });
   const wish = { address: 'nobody@example.org', withText: false, language: 'de' } as const;
   await expect(chat.mail.set(ann, wish)).rejects.toMatchObject({ reason: 'MAIL_ADDRESS_REFUSED' });
-  await expect(chat.mail.set(ann, { ...wish, address: 'a@b\r\nBcc: c@d' })).rejects.toThrow('not an e-mail');
+  await expect(chat.mail.set(ann, { ...wish, address: 'a@b\r\nBcc: c@d' })).rejects.toThrow(
+    "address isn't valid",
+  );
 });
 
 it('sends nothing twice when nodes die or two of them have the duty', async () => {

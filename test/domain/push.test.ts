@@ -277,7 +277,7 @@ it('calls no addresses inside, whatever a name leads to', async () => {
   const { chat, join } = await startChat({ push });
   const [ann, ben] = [await join('ann'), await join('ben')];
   const { subscription } = service.device();
-  await expect(chat.push.subscribe(ann, subscription)).rejects.toThrow('cannot call this address');
+  await expect(chat.push.subscribe(ann, subscription)).rejects.toThrow("can't send to this URL");
   const endpoint = subscription.endpoint.replace('http://127.0.0.1', 'https://localhost');
   await chat.push.subscribe(ann, { ...subscription, endpoint });
   await say(chat, ben, 'ann', 'hello');

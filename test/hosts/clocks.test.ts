@@ -74,7 +74,7 @@ describeOnBed('a wrong clock (G13)', () => {
     }
     expect(server.log).toContain('admin confirm-date');
     expect(await holdfast('status')).toContain('has jumped by +365 d');
-    await expect(confirm(Date.now())).rejects.toThrow("The server's clock shows another date");
+    await expect(confirm(Date.now())).rejects.toThrow("This date doesn't match the server's clock");
     expect(await confirm(Date.now() + year)).toContain('will be deleted');
     expect(await firstSession()).toBe('Unauthenticated SESSION_ENDED');
     await expect.poll(() => server.log).toContain('the clock is confirmed again');

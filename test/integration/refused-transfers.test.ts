@@ -86,7 +86,7 @@ describe.each(['HTTP/1.1', 'HTTP/2'])('over %s', (protocol) => {
     const { proxy } = service();
     const path = await createFile(9);
     proxy.intercept = ({ method }) => (method === 'GET' ? s3Refusal(403, 'AccessDenied') : undefined);
-    expect(await send('PUT', path, Buffer.from('some text'))).toMatch(/^503 .*try again/);
+    expect(await send('PUT', path, Buffer.from('some text'))).toMatch(/^503 .*Try again/);
     proxy.heal();
     expect(await send('PUT', `${path}?offset=9`)).toMatch(/^200 .*"complete":true/);
     expect(await send('GET', path)).toBe('200 some text');
@@ -107,7 +107,7 @@ describe.each(['HTTP/1.1', 'HTTP/2'])('over %s', (protocol) => {
     proxy.intercept = ({ url }) => (url === lastChunk ? refusal : undefined);
     await expect(send('GET', path)).rejects.toThrow(/aborted|NGHTTP2_INTERNAL_ERROR/);
     proxy.intercept = () => refusal;
-    expect(await send('GET', path)).toMatch(/^503 .*try again/);
+    expect(await send('GET', path)).toMatch(/^503 .*Try again/);
     expect(await count('ReadFile', 'UNAVAILABLE')).toBe(before + 2);
   });
 

@@ -174,8 +174,8 @@ itLong('the command line and the terminal client offer lost messages, and a logo
   expect(texts(await read(ben.client))).toEqual(['kept', 'from the terminal', 'from the shell']);
 
   await service.serve('old');
-  expect((await shell.run(['read', 'ben'])).err).toMatch(/older history[^]*logout/);
-  await screen.shows('older history');
+  expect((await shell.run(['read', 'ben'])).err).toMatch(/data is older[^]*logout/);
+  await screen.shows('data is older');
   expect(await shell.run(['logout'])).toMatchObject({ status: 0 });
   expect(await shell.run(['login', 'ann'], `${password}\n`)).toMatchObject({ status: 0 });
 });

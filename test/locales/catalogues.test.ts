@@ -111,7 +111,7 @@ it('every refusal that people can meet can be translated', () => {
   expect(rows.length).toBeGreaterThan(200);
   // The others speak of fields of the API, or of what only programs do wrong.
   const forPrograms =
-    /_|\b(ids?|sequence|token|call|API|UTF-8|[A-Z][a-z]+[A-Z]\w+)\b|page size|compression|Give a (role|log)/;
+    /_|\b(IDs?|sequence|token|call|API|UTF-8|[A-Z][a-z]+[A-Z]\w+)\b|page size|compression|Specify a (role|log)/;
   const known = readCatalogue('errors', 'en');
   const missing = rows.filter(
     ([, reason = '', sentence = '']) => !(reason in known) && !forPrograms.test(sentence),

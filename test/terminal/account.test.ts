@@ -53,7 +53,7 @@ it('changes the password, ends other sessions, and asks to log in again when its
   );
   await screen.answer(['Once more', `wrong\tbattery staple\tbattery staple\r`]);
   await screen.shows('password');
-  await screen.until('it is refused', () => screen.rows.some((row) => /wrong|not match/i.test(row)));
+  await screen.until('it is refused', () => screen.rows.some((row) => /incorrect|not match/i.test(row)));
   screen.type(`\t${'\u007f'.repeat(5)}${password}\t\t\r`);
   await screen.shows('Your password is changed');
   const { saved } = await clientOf(servers).logIn({ ...request, password: 'battery staple' });
@@ -78,7 +78,7 @@ it('logs out, and deletes the account with everything that was kept here', async
   await screen.answer(['for ever', `${password}\r`], ['No account yet?', '']);
   expect(await readdir(join(ann.home, 'drafts'))).toEqual([]);
   screen.type(`ann\r${password}\r`);
-  await screen.until('it is refused', () => screen.rows.some((row) => /wrong|not match/i.test(row)));
+  await screen.until('it is refused', () => screen.rows.some((row) => /incorrect|not match/i.test(row)));
 });
 
 async function ownSession(person: TerminalPerson): Promise<string> {

@@ -34,7 +34,7 @@ it('after a restore, each client tells of the scheduled messages that wait, and 
   expect(await shell.start(['restore', backup, server.configPath])).toMatchObject({ status: 0 });
   await server.start();
 
-  const why = 'The servers were restored';
+  const why = 'The workspace was restored';
   const screen = ann.chat();
   await screen.answer(['3 scheduled messages were not sent', '\u000fl'], ['ben: text one', '\r']);
   await screen.answer([why, 'x']);

@@ -25,7 +25,7 @@ it('keeps what cannot be sent, also over a restart, and sends it once when it ca
   await screen.shows('reconnecting …');
   screen.type('one\r');
   await screen.answer(['ann: one', 'two\r']);
-  await screen.shows('ann: one', 'ann: two', 'No server can be reached');
+  await screen.shows('ann: one', 'ann: two', "Can't connect to the server");
   expect(screen.text).toMatch(/(send…|wait…) ann: two/);
   // Dropped before it was ever tried.
   screen.type(`\u001b`);
@@ -73,7 +73,7 @@ itLong('tells at once what cannot be sent at all, and leaves it to be changed', 
   );
   await screen.until('it is in the text', () => (screen.text.match(/x/g)?.length ?? 0) > 100);
   screen.type('\r');
-  await screen.shows('A text has at most 16 KiB');
+  await screen.shows('longer than the limit of 16 KiB');
   screen.type('\u007f\r');
   await eventually('it is sent', async () => {
     const { items } = await ann.client.listMessages({ target: { username: 'ann' } });

@@ -43,7 +43,7 @@ it('offers no edit of a message that has only lost its urgency, which would send
   const screen = ann.chat();
   await screen.answer(
     ['ben', '\r'],
-    ['not as urgent', escape],
+    ['as a regular message', escape],
     ['choose', `${escape}[Ae`],
     ['It was sent already', 'x'],
     ['The message was sent, and stays.', 'x'],

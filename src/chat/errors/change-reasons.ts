@@ -2,70 +2,79 @@
 export const changeReasons = {
   CLIENT_EDIT_ID_INVALID: [
     'INVALID_ARGUMENT',
-    'Give a client_edit_id of 1 to 64 visible ASCII characters. Use a new one for each edit, and the same one to send an edit again.',
+    'client_edit_id must be 1 to 64 visible ASCII characters. Use a new ID for each edit, and the same ID when you retry.',
   ],
-  EMOJI_INVALID: ['INVALID_ARGUMENT', 'Give exactly one emoji.'],
+  EMOJI_INVALID: ['INVALID_ARGUMENT', 'Choose exactly one emoji.'],
   FORWARD_WITH_TEXT: [
     'INVALID_ARGUMENT',
-    'A forwarded message keeps its text: send your own text as a separate message.',
+    "You can't add text to a forwarded message. Send your text as a separate message.",
   ],
   REPLY_NOT_FOUND: [
     'NOT_FOUND',
-    'There is no message with the number in reply_to_seq that you can see: leave reply_to_seq out.',
+    "The message you're replying to doesn't exist, or you don't have access to it. Send yours as a new message, without reply_to_seq.",
   ],
-  FORWARD_NOT_FOUND: ['NOT_FOUND', 'The message to forward was deleted, or you cannot see it.'],
+  FORWARD_NOT_FOUND: [
+    'NOT_FOUND',
+    "This message can't be forwarded. It was deleted, or you don't have access to it.",
+  ],
   CLIENT_EDIT_ID_REUSED: [
     'ALREADY_EXISTS',
-    'This client_edit_id was already used for a different text of this message: use a new one.',
+    'This client_edit_id was already used for a different edit of this message. Use a new ID.',
   ],
-  NOT_THE_AUTHOR: ['PERMISSION_DENIED', 'Only the author of a message can edit it: reply to it instead.'],
-  MESSAGE_DELETED: ['FAILED_PRECONDITION', 'This message was deleted, so it cannot be changed any more.'],
+  NOT_THE_AUTHOR: [
+    'PERMISSION_DENIED',
+    'Only the author can edit this message. You can reply to it instead.',
+  ],
+  MESSAGE_DELETED: ['FAILED_PRECONDITION', 'This message was deleted and can no longer be changed.'],
   EVENT_NOT_CHANGEABLE: [
     'FAILED_PRECONDITION',
-    'This message only reports an event in the group: choose one that a person has written.',
+    "You can't do this with a system message. Choose a message that someone wrote.",
   ],
   EDIT_TOO_LATE: [
     'FAILED_PRECONDITION',
-    'A message can only be edited for 24 hours: send a new one, or delete this one.',
+    'Messages can only be edited for 24 hours. Send a new message, or delete this one.',
   ],
   EDIT_CONFLICT: [
     'FAILED_PRECONDITION',
-    'This message was edited on another device meanwhile: compare both texts, and edit it again.',
+    'This message was also edited on another device. Compare the two versions, then edit it again.',
   ],
-  EDITS_TOO_MANY: ['FAILED_PRECONDITION', 'A message can be edited at most 100 times: send a new one.'],
+  EDITS_TOO_MANY: [
+    'FAILED_PRECONDITION',
+    'A message can be edited up to 100 times. Send a new message instead.',
+  ],
   REACTIONS_TOO_MANY: [
     'FAILED_PRECONDITION',
-    'A message can have at most 50 different emoji: choose one that it already has.',
+    'A message can have up to 50 different reactions. Choose one that it already has.',
   ],
   CONTENT_INVALID: [
     'INVALID_ARGUMENT',
-    'Send a poll or a call without files or a forward, and give a call less than 100,000 minutes.',
+    "This message's content isn't valid. A poll or call can't include files or a forwarded message, and a call must be shorter than 100,000 minutes.",
   ],
   POLL_INVALID: [
     'INVALID_ARGUMENT',
-    'Give a poll a question and 2 to 10 options, each in one line, and use no option id twice.',
+    "A poll needs a question and 2 to 10 options. Keep each on one line, and don't repeat an option ID.",
   ],
-  NOT_A_POLL: ['FAILED_PRECONDITION', 'This message is not a poll: check its number.'],
-  POLL_OPTION_NOT_FOUND: ['NOT_FOUND', 'The poll has no such option: choose one of its current options.'],
+  NOT_A_POLL: ['FAILED_PRECONDITION', "This message isn't a poll. Check the message number."],
+  POLL_OPTION_NOT_FOUND: ['NOT_FOUND', "This option isn't in the poll. Choose one of the current options."],
   POLL_CLOSED: [
     'FAILED_PRECONDITION',
-    'This poll is closed, so its votes and options cannot be changed any more.',
+    'This poll is closed. Its votes and options can no longer be changed.',
   ],
   POLL_HAS_VOTES: [
     'FAILED_PRECONDITION',
-    'People have voted, so this poll cannot become a single choice or an ordinary message: send a new one.',
+    "This poll already has votes, so you can't change it to single choice or to a regular message. Send a new one instead.",
   ],
-  POLL_NOT_YOURS: ['PERMISSION_DENIED', 'Only its author or a moderator can close a poll: ask one of them.'],
+  POLL_NOT_YOURS: ['PERMISSION_DENIED', "Only the poll's author or a moderator can close it."],
   PINS_TOO_MANY: [
     'FAILED_PRECONDITION',
-    'A conversation can have at most 100 pinned messages: unpin another one first.',
+    'A conversation can have up to 100 pinned messages. Unpin one first.',
   ],
   CHANGES_NOT_KEPT: [
     'FAILED_PRECONDITION',
-    'The changes since this number are no longer available: read the messages again, and call this method without a number.',
+    'The changes after this number are no longer available. Reload the messages, then call this method without a number.',
   ],
   DELETION_TOO_LARGE: [
     'FAILED_PRECONDITION',
-    'These messages have too many files, edits or threads to be deleted at once: delete fewer at a time.',
+    'These messages have too many files, edits or threads to delete at once. Delete fewer at a time.',
   ],
 } as const;

@@ -2,13 +2,19 @@
 export const fileReasons = {
   FILE_NOT_FOUND: [
     'NOT_FOUND',
-    'There is no such file that you can see. It may have been deleted, or never sent within a day.',
+    "This file doesn't exist, or you don't have access to it. It may have been deleted, or not sent within a day of its upload.",
   ],
   FILE_INCOMPLETE: [
     'FAILED_PRECONDITION',
-    'This file is not complete yet: continue its upload from its stored_bytes.',
+    "This file hasn't finished uploading. Resume the upload from stored_bytes.",
   ],
-  FILES_TOO_MANY: ['INVALID_ARGUMENT', 'A message has at most 10 files: send the others with another one.'],
-  FILES_UNAVAILABLE: ['UNAVAILABLE', 'Too few servers can store or find the file now: try again.'],
-  PREVIEW_NOT_FOUND: ['NOT_FOUND', 'There is no smaller picture of this file: download the file itself.'],
+  FILES_TOO_MANY: [
+    'INVALID_ARGUMENT',
+    'A message can have up to 10 files. Send the rest in another message.',
+  ],
+  FILES_UNAVAILABLE: [
+    'UNAVAILABLE',
+    'Not enough servers are available to store or retrieve the file. Try again.',
+  ],
+  PREVIEW_NOT_FOUND: ['NOT_FOUND', 'This file has no preview. Download the file instead.'],
 } as const;

@@ -1,21 +1,18 @@
 /** Reasons for refusals that concern profiles. See `reasons` in chat-error.ts. */
 export const profileReasons = {
-  DISPLAY_NAME_TOO_LONG: [
-    'INVALID_ARGUMENT',
-    'A display name has at most 64 characters: choose a shorter one.',
-  ],
+  DISPLAY_NAME_TOO_LONG: ['INVALID_ARGUMENT', 'This display name is too long. Use 64 characters or fewer.'],
   DISPLAY_NAME_INVALID: [
     'INVALID_ARGUMENT',
-    "A display name is one line of text that does not begin with '@' or '#': choose another one.",
+    "A display name can't start with @ or #, and must be a single line of text. Choose another name.",
   ],
-  STATUS_TOO_LONG: ['INVALID_ARGUMENT', 'A status has at most 100 characters: choose a shorter one.'],
+  STATUS_TOO_LONG: ['INVALID_ARGUMENT', 'This status is too long. Use 100 characters or fewer.'],
   STATUS_INVALID: [
     'INVALID_ARGUMENT',
-    'A status is one line of text: remove line breaks and control characters.',
+    "A status can't contain line breaks or control characters. Remove them and try again.",
   ],
   PROFILES_TOO_MANY: [
     'INVALID_ARGUMENT',
-    'Give at most 200 account ids: request the others with further calls.',
+    'A request can include up to 200 account IDs. Split them across several requests.',
   ],
-  SEARCH_TEXT_TOO_LONG: ['INVALID_ARGUMENT', 'A search text has at most 128 characters: use a shorter one.'],
+  SEARCH_TEXT_TOO_LONG: ['INVALID_ARGUMENT', 'This search is too long. Use 128 characters or fewer.'],
 } as const;

@@ -2,46 +2,52 @@
 export const secondFactorReasons = {
   SECOND_FACTOR_NEEDED: [
     'FAILED_PRECONDITION',
-    'The password is right, but this account also needs a code or a passkey: log in with a newer version of this program, or on the page.',
+    'Your password is correct, but this account also needs a code or passkey. Sign in with a newer version of this app, or use the web app.',
   ],
   SECOND_FACTOR_SETUP_NEEDED: [
     'FAILED_PRECONDITION',
-    'This service needs a second factor, such as a code from your phone: its page helps you to set it up, when you log in or in the settings.',
+    'This workspace requires two-factor authentication. Set it up in the web app, when you sign in or in Settings.',
   ],
   SECOND_FACTOR_REQUIRED: [
     'FAILED_PRECONDITION',
-    'This service requires a second factor: add another one before you remove the last.',
+    'This workspace requires two-factor authentication. Add another method before you remove this one.',
   ],
   LOGIN_TOO_OLD: [
     'FAILED_PRECONDITION',
-    'This login was not completed within ten minutes: begin again with your password.',
+    'Your sign-in timed out after 10 minutes. Enter your password again.',
   ],
   CODE_WRONG: [
     'PERMISSION_DENIED',
-    'This code is wrong: give the one that your app shows now, or one of your recovery codes.',
+    'Incorrect code. Enter the current code from your authenticator app, or a recovery code.',
   ],
-  CODE_USED: ['PERMISSION_DENIED', 'This code was used already: wait until your app shows the next one.'],
+  CODE_USED: [
+    'PERMISSION_DENIED',
+    'This code has already been used. Wait for the next code in your authenticator app.',
+  ],
   CODE_OF_OTHER_TIME: [
     'PERMISSION_DENIED',
-    "This code belongs to another time: set your phone's clock to automatic and take the next code. If that clock is right, the server's is wrong.",
+    "Your phone's clock doesn't match the server's. Set your phone's time to automatic and try the next code. If your phone's time is correct, the server's clock is wrong.",
   ],
   CODES_PAUSED: [
     'RESOURCE_EXHAUSTED',
-    'Too many wrong codes: wait before the next one. A passkey or a recovery code works at once.',
+    'Too many incorrect codes. Wait before trying another, or use a passkey or recovery code now.',
   ],
   PASSKEY_REFUSED: [
     'PERMISSION_DENIED',
-    'This passkey was not accepted: try again, use another one, or enter a code.',
+    "This passkey wasn't accepted. Try again, use another passkey, or enter a code.",
   ],
-  PASSKEY_NAME_INVALID: ['INVALID_ARGUMENT', 'A passkey needs a name of at most 64 characters, on one line.'],
-  PASSKEYS_TOO_MANY: ['FAILED_PRECONDITION', 'You can have at most 20 passkeys: remove one first.'],
+  PASSKEY_NAME_INVALID: [
+    'INVALID_ARGUMENT',
+    'Enter a name for the passkey. Use up to 64 characters, without line breaks.',
+  ],
+  PASSKEYS_TOO_MANY: ['FAILED_PRECONDITION', 'You can have up to 20 passkeys. Remove one first.'],
   PASSKEYS_NEED_DOMAIN: [
     'FAILED_PRECONDITION',
-    'Passkeys need a page with a domain name instead of an IP address: open the page at its domain, or use a code.',
+    "Passkeys don't work on an IP address. Open the web app by its domain name, or use a code.",
   ],
-  SETUP_TOO_OLD: ['FAILED_PRECONDITION', 'This was not completed within ten minutes: begin again.'],
+  SETUP_TOO_OLD: ['FAILED_PRECONDITION', 'Setup timed out after 10 minutes. Start again.'],
   PROOF_NEEDED: [
     'FAILED_PRECONDITION',
-    'Confirm first that it is you: log in again, or use a newer version of this program.',
+    'You need to confirm your identity first. Sign in again, or use a newer version of this app.',
   ],
 } as const;

@@ -1,38 +1,32 @@
 /** Reasons for refusals that concern the whole service. See `reasons` in chat-error.ts. */
 export const serviceReasons = {
-  ADMINISTRATORS_ONLY: [
-    'PERMISSION_DENIED',
-    'Only administrators of the service can do this: ask one of them.',
-  ],
-  SERVICE_OWNERS_ONLY: [
-    'PERMISSION_DENIED',
-    'Only owners of the service can do this to an owner or an administrator: ask one of them.',
-  ],
+  ADMINISTRATORS_ONLY: ['PERMISSION_DENIED', 'Only workspace admins can do this. Ask an admin for help.'],
+  SERVICE_OWNERS_ONLY: ['PERMISSION_DENIED', 'Only workspace owners can do this. Ask an owner for help.'],
   LAST_SERVICE_OWNER: [
     'FAILED_PRECONDITION',
-    'The service needs an owner: make another person an owner first.',
+    'The workspace needs at least one owner. Make someone else an owner first.',
   ],
   STAFF_TOO_MANY: [
     'FAILED_PRECONDITION',
-    'A service has at most 100 owners and administrators: make one of them a member first.',
+    'A workspace can have up to 100 owners and admins. Change one of them to a member first.',
   ],
-  ACCOUNT_DISABLED: ['PERMISSION_DENIED', 'This account is disabled: ask an administrator to enable it.'],
+  ACCOUNT_DISABLED: ['PERMISSION_DENIED', 'This account is disabled. Ask an admin to enable it.'],
   SETTING_INVALID: [
     'INVALID_ARGUMENT',
-    'Invitations can be valid for 1 to 30 days, and the audit log can be kept for 1 to 3,650 days: give a number in this range.',
+    'This value is out of range. Use 1 to 30 days for invitations, and 1 to 3,650 days for the audit log.',
   ],
-  SELECTED_GROUPS_TOO_MANY: ['INVALID_ARGUMENT', 'At most 20 groups can be selected: remove some.'],
+  SELECTED_GROUPS_TOO_MANY: ['INVALID_ARGUMENT', 'You can select up to 20 channels. Remove some first.'],
   SILENCED: [
     'PERMISSION_DENIED',
-    'An administrator has silenced this account, so it cannot send anything: ask an administrator of the service.',
+    "An admin has silenced your account, so you can't send anything. Contact a workspace admin.",
   ],
   MEMBERS_ONLY: [
     'PERMISSION_DENIED',
-    'Guests can only use groups to which they were invited: ask a member for an invitation.',
+    'Guests can only use the channels they were invited to. Ask a member to invite you.',
   ],
-  PASSWORD_COMMON: ['INVALID_ARGUMENT', 'This password is one of the most common ones: choose another one.'],
+  PASSWORD_COMMON: ['INVALID_ARGUMENT', "This password is too common. Choose one that's harder to guess."],
   ACCOUNT_HELD: [
     'FAILED_PRECONDITION',
-    'This account cannot be deleted now, because the service has to keep its data: ask an administrator.',
+    "This account can't be deleted right now because the workspace must retain its data. Contact an admin.",
   ],
 } as const;

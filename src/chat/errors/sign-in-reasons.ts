@@ -2,15 +2,18 @@
 export const signInReasons = {
   SIGN_IN_ADDRESS_UNKNOWN: [
     'FAILED_PRECONDITION',
-    "This address is not among the service's own: open the page at its usual address.",
+    "You can't sign in from this address. Open the web app at the workspace's usual address.",
   ],
   LAST_WAY_IN: [
     'FAILED_PRECONDITION',
-    'You could not sign in any more without this: add a password or another way first.',
+    'This is your only way to sign in. Add a password or another sign-in method first.',
   ],
   BREAK_GLASS_RESTRICTED: [
     'PERMISSION_DENIED',
-    'Emergency access does not permit this: wait until the usual sign-in works again.',
+    "You can't do this with emergency access. Wait until normal sign-in works again.",
   ],
-  PASSWORDS_OFF: ['PERMISSION_DENIED', 'Passwords are switched off here: sign in through your organisation.'],
+  PASSWORDS_OFF: [
+    'PERMISSION_DENIED',
+    'Password sign-in is turned off in this workspace. Sign in through your organization.',
+  ],
 } as const;

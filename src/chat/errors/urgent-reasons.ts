@@ -2,31 +2,28 @@
 export const urgentReasons = {
   URGENT_DENIED: [
     'PERMISSION_DENIED',
-    'You may not send urgent messages in this group: send an ordinary one.',
+    "You don't have permission to send urgent messages in this channel. Send a regular message instead.",
   ],
   URGENT_NO_RECIPIENTS: [
     'FAILED_PRECONDITION',
-    'This addresses nobody: name other people who are in the conversation.',
+    'This urgent message has no recipients. Choose at least one other person in this conversation.',
   ],
   URGENT_RECIPIENTS_TOO_MANY: [
     'FAILED_PRECONDITION',
-    'This urgent message addresses too many people: name fewer people or teams.',
+    'This urgent message has too many recipients. Choose fewer people or teams.',
   ],
   URGENT_RATE_EXCEEDED: [
     'FAILED_PRECONDITION',
-    'You have sent too many urgent messages in the last hour: send an ordinary one.',
+    "You've sent too many urgent messages in the last hour. Send a regular message instead.",
   ],
   URGENT_OPEN_TOO_MANY: [
     'FAILED_PRECONDITION',
-    'Too many urgent messages are open here: acknowledge or cancel some first.',
+    'This conversation has too many open urgent messages. Acknowledge or cancel some first.',
   ],
-  NOT_URGENT: ['FAILED_PRECONDITION', 'This message is not urgent: check its number.'],
+  NOT_URGENT: ['FAILED_PRECONDITION', "This message isn't urgent. Check the message number."],
   URGENT_NOT_ADDRESSED: [
     'PERMISSION_DENIED',
-    'This urgent message is not for you: leave it to its recipients.',
+    "You're not a recipient of this urgent message. Only its recipients can respond to it.",
   ],
-  URGENT_NOT_YOURS: [
-    'PERMISSION_DENIED',
-    'Only the sender or a moderator can cancel an urgent message: ask one of them.',
-  ],
+  URGENT_NOT_YOURS: ['PERMISSION_DENIED', 'Only the sender or a moderator can cancel an urgent message.'],
 } as const;

@@ -10,12 +10,18 @@ export { isTakenFrom } from '../../model/threads.js';
  * writer can correct it at once, even offline.
  */
 export function checkText(text: string): void {
-  if (text === '') throw refused('TEXT_MISSING', 'The text is empty: give at least one character.');
+  if (text === '') throw refused('TEXT_MISSING', 'The message is empty. Enter some text.');
   if (text.length > maxTextBytes || new TextEncoder().encode(text).length > maxTextBytes) {
-    throw refused('TEXT_TOO_LONG', 'A text has at most 16 KiB in UTF-8: send it in parts.');
+    throw refused(
+      'TEXT_TOO_LONG',
+      'This message is longer than the limit of 16 KiB. Split it into shorter messages.',
+    );
   }
   if (!text.isWellFormed()) {
-    throw refused('TEXT_INVALID', 'The text is not valid Unicode: it has half of a surrogate pair.');
+    throw refused(
+      'TEXT_INVALID',
+      'The text contains a broken Unicode character (an unpaired surrogate). Remove it and try again.',
+    );
   }
 }
 

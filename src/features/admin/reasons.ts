@@ -1,51 +1,51 @@
 import { defineReasons } from '../../chat/errors/chat-error.js';
 
 export const adminReasons = defineReasons({
-  USERNAME_TAKEN: ['ALREADY_EXISTS', 'This username is taken: choose another one.'],
+  USERNAME_TAKEN: ['ALREADY_EXISTS', 'This username is already taken. Choose another one.'],
   DATE_DIFFERS: [
     'FAILED_PRECONDITION',
-    "The server's clock shows another date: check the date, or set that clock.",
+    "This date doesn't match the server's clock. Check the date, or correct the clock.",
   ],
-  GROUP_HAS_OWNER: ['FAILED_PRECONDITION', 'This group has an owner: ask them to change roles.'],
+  GROUP_HAS_OWNER: ['FAILED_PRECONDITION', 'This channel already has an owner. Ask them to change roles.'],
   OWNER_INELIGIBLE: [
     'FAILED_PRECONDITION',
-    'Only an active member of the service can become the owner: choose somebody else.',
+    'Only an active workspace member can become the owner. Choose someone else.',
   ],
-  SERVICE_ROLE_MISSING: ['INVALID_ARGUMENT', 'Give a role: owner, administrator, member or guest.'],
+  SERVICE_ROLE_MISSING: ['INVALID_ARGUMENT', 'Specify a role: owner, administrator, member or guest.'],
   ACCOUNT_NOT_DELETED: [
     'FAILED_PRECONDITION',
-    'This username belongs to an existing account: only the username of a deleted account can be released.',
+    'This username is still in use. You can only release the username of a deleted account.',
   ],
   REGISTRATION_INVITED: [
     'PERMISSION_DENIED',
-    'You need an invitation to create an account here: ask an administrator of the service for a link.',
+    'You need an invitation to join this workspace. Ask an admin for an invitation link.',
   ],
   REGISTRATION_CLOSED: [
     'PERMISSION_DENIED',
-    'Only administrators can create accounts here: ask one of them.',
+    'Only admins can create accounts in this workspace. Ask an admin to create one for you.',
   ],
   SERVICE_INVITATION_ENDED: [
     'NOT_FOUND',
-    'This invitation does not work: it has expired, was used up, or never existed. Ask an administrator for a new one.',
+    "This invitation has expired, has been used up, or doesn't exist. Ask an admin for a new one.",
   ],
   SERVICE_INVITATIONS_TOO_MANY: [
     'FAILED_PRECONDITION',
-    'The service can have at most 1,000 valid invitations: revoke one first.',
+    'A workspace can have up to 1,000 active invitations. Revoke one first.',
   ],
   SERVICE_NAME_INVALID: [
     'INVALID_ARGUMENT',
-    'The name of a service is one line of at most 100 characters: choose another one.',
+    "This workspace name isn't valid. Use up to 100 characters, without line breaks.",
   ],
   RESET_ENDED: [
     'NOT_FOUND',
-    'This link does not work: it was used or replaced, or it has expired. Ask an administrator for a new one.',
+    'This link has expired, was already used, or was replaced by a newer one. Ask an admin for a new link.',
   ],
   HOLD_NOT_ENDED: [
     'FAILED_PRECONDITION',
-    'This account, or a group that it was in, is under a legal hold: end the hold first, or disable the account.',
+    'A legal hold applies to this account or to a channel it was in. Release the hold first, or disable the account instead.',
   ],
   LOG_LEVEL_INVALID: [
     'INVALID_ARGUMENT',
-    'Give a log level: trace, debug, info, warn, error, fatal or silent.',
+    'Specify a log level: trace, debug, info, warn, error, fatal or silent.',
   ],
 });

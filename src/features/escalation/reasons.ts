@@ -3,7 +3,7 @@ import { defineReasons } from '../../chat/errors/chat-error.js';
 export const escalationReasons = defineReasons({
   ESCALATION_POLICY_INVALID: [
     'INVALID_ARGUMENT',
-    'Repeat every 30 to 3,600 seconds, and list up to 10 steps in order of time within a day, each with 1 to 100 names, email or a hook.',
+    "This escalation policy isn't valid. It must repeat every 30 to 3,600 seconds and have up to 10 steps, in time order and within one day. Each step needs 1 to 100 people or teams, email, or a webhook.",
   ],
   ESCALATION_TEAMS_DENIED: [
     'PERMISSION_DENIED',

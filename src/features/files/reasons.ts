@@ -3,48 +3,48 @@ import { defineReasons } from '../../chat/errors/chat-error.js';
 export const fileReasons = defineReasons({
   FILE_KIND_INVALID: [
     'INVALID_ARGUMENT',
-    'This file is not a valid sticker or voice message: send it as an ordinary file.',
+    "This file isn't a valid sticker or voice message. Send it as a regular file instead.",
   ],
-  FILE_TOO_LARGE: ['INVALID_ARGUMENT', 'The file is larger than this service accepts: send it in parts.'],
+  FILE_TOO_LARGE: [
+    'INVALID_ARGUMENT',
+    "This file exceeds the workspace's size limit. Split it into smaller files.",
+  ],
   CLIENT_FILE_ID_MISSING: [
     'INVALID_ARGUMENT',
-    'Give a client_file_id. Use a new one for each file, and the same one to continue an upload.',
+    'client_file_id is required. Use a new ID for each file, and the same ID to resume an upload.',
   ],
-  CLIENT_FILE_ID_INVALID: [
-    'INVALID_ARGUMENT',
-    'A client_file_id consists of 1 to 64 visible ASCII characters.',
-  ],
+  CLIENT_FILE_ID_INVALID: ['INVALID_ARGUMENT', 'client_file_id must be 1 to 64 visible ASCII characters.'],
   CLIENT_FILE_ID_REUSED: [
     'ALREADY_EXISTS',
-    'This client_file_id was already used for a file of another size: use a new one.',
+    'This client_file_id was already used for a file of a different size. Use a new ID.',
   ],
   FILE_OFFSET_WRONG: [
     'FAILED_PRECONDITION',
-    'The servers have less of this file than the offset says: continue from its stored_bytes.',
+    'The offset is past the end of the data uploaded so far. Resume the upload from stored_bytes.',
   ],
   FILE_LENGTH_WRONG: [
     'INVALID_ARGUMENT',
-    'There are more bytes than the size of the file: create it again with the right size.',
+    "The upload is larger than the file's declared size. Create the file again with the correct size.",
   ],
   PICTURE_UNREADABLE: [
     'INVALID_ARGUMENT',
-    'Private details cannot be removed from this picture, because of its format, its size or damage: send it as it is, with keep_details.',
+    "Private metadata can't be removed from this image because it's damaged, too large or in an unsupported format. To send it unchanged, set keep_details.",
   ],
   FILE_SPACE_USED: [
     'RESOURCE_EXHAUSTED',
-    'Your files take all the space that one person has: delete messages with large files first.',
+    "You've used all of your file storage. Delete messages with large files to free up space.",
   ],
   FILES_FULL: [
     'RESOURCE_EXHAUSTED',
-    'The service has no space for further files. Messages still work; ask its operator for more space.',
+    'The workspace is out of file storage, but you can still send messages. Ask the server operator to add space.',
   ],
   UPLOADS_TOO_MANY: [
     'RESOURCE_EXHAUSTED',
-    'You are transferring too many files at the same time: wait for one of them.',
+    "You're transferring too many files at once. Wait for one to finish.",
   ],
   UPLOAD_SLOW: [
     'RESOURCE_EXHAUSTED',
-    'This upload is too slow to be completed within a day: continue it over a faster connection.',
+    'This upload is too slow to finish within a day. Resume it on a faster connection.',
   ],
-  FILE_LINK_ENDED: ['PERMISSION_DENIED', 'This link has ended: open the file again.'],
+  FILE_LINK_ENDED: ['PERMISSION_DENIED', 'This link has expired. Open the file again.'],
 });

@@ -3,12 +3,12 @@ import { defineReasons } from '../../chat/errors/chat-error.js';
 export const folderReasons = defineReasons({
   FOLDER_NAME_INVALID: [
     'INVALID_ARGUMENT',
-    'The name of a folder has 1 to 64 characters in one line: choose another one.',
+    "This folder name isn't valid. Use 1 to 64 characters, without line breaks.",
   ],
-  FOLDER_NAME_TAKEN: ['ALREADY_EXISTS', 'You already have a folder with this name: choose another one.'],
-  FOLDER_NOT_FOUND: ['NOT_FOUND', 'You have no such folder: choose one from your list.'],
+  FOLDER_NAME_TAKEN: ['ALREADY_EXISTS', 'You already have a folder with this name. Choose another one.'],
+  FOLDER_NOT_FOUND: ['NOT_FOUND', "This folder doesn't exist. Choose one from your list."],
   FOLDERS_FULL: [
     'FAILED_PRECONDITION',
-    'You can have at most 50 folders with 1,000 conversations in all: remove some first.',
+    'You can have up to 50 folders, holding up to 1,000 conversations in total. Remove some first.',
   ],
 });

@@ -3,10 +3,10 @@ import { defineReasons } from '../../chat/errors/chat-error.js';
 export const importReasons = defineReasons({
   IMPORT_INVALID: [
     'INVALID_ARGUMENT',
-    'This request breaks a rule of ImportService: use "holdfast import" of the same version as the server.',
+    'This request isn\'t valid for ImportService. Run "holdfast import" from the same version as the server.',
   ],
   IMPORT_TOO_LARGE: [
     'INVALID_ARGUMENT',
-    'These messages do not fit into one commit: import fewer at a time.',
+    'This batch of messages is too large for one commit. Import fewer at a time.',
   ],
 });

@@ -1,18 +1,15 @@
 import { defineReasons } from '../../chat/errors/chat-error.js';
 
 export const moderationReasons = defineReasons({
-  EVENT_NOT_REPORTABLE: [
-    'FAILED_PRECONDITION',
-    'This message was not written by a person, so it cannot be reported.',
-  ],
-  OWN_MESSAGE_REPORTED: [
-    'FAILED_PRECONDITION',
-    'This is your own message: delete it instead of reporting it.',
-  ],
+  EVENT_NOT_REPORTABLE: ['FAILED_PRECONDITION', "System messages can't be reported."],
+  OWN_MESSAGE_REPORTED: ['FAILED_PRECONDITION', "You can't report your own message. Delete it instead."],
   REPORTS_IN_GROUPS_ONLY: [
     'FAILED_PRECONDITION',
-    'A conversation between two people has no moderators: block the person instead.',
+    'Direct messages have no moderators to report to. Block the person instead.',
   ],
-  REPORT_REASON_TOO_LONG: ['INVALID_ARGUMENT', 'A reason has at most 500 characters: choose a shorter one.'],
-  REPORT_REASON_INVALID: ['INVALID_ARGUMENT', 'A reason is plain text: remove control characters.'],
+  REPORT_REASON_TOO_LONG: ['INVALID_ARGUMENT', 'This reason is too long. Use 500 characters or fewer.'],
+  REPORT_REASON_INVALID: [
+    'INVALID_ARGUMENT',
+    "A reason can't contain control characters. Remove them and try again.",
+  ],
 });

@@ -1,8 +1,5 @@
 import { defineReasons } from '../../chat/errors/chat-error.js';
 
 export const reminderReasons = defineReasons({
-  REMINDERS_TOO_MANY: [
-    'FAILED_PRECONDITION',
-    'You can have at most 100 reminders: remove some of them first.',
-  ],
+  REMINDERS_TOO_MANY: ['FAILED_PRECONDITION', 'You can have up to 100 reminders. Remove some first.'],
 });

@@ -1,14 +1,14 @@
 import { defineReasons } from '../../chat/errors/chat-error.js';
 
 export const searchReasons = defineReasons({
-  QUERY_MISSING: ['INVALID_ARGUMENT', 'Say what to search for: a word, or a filter such as from:ben.'],
-  QUERY_TOO_LONG: ['INVALID_ARGUMENT', 'A search has at most 1,000 characters: use fewer words.'],
+  QUERY_MISSING: ['INVALID_ARGUMENT', 'Enter a word to search for, or a filter such as from:ben.'],
+  QUERY_TOO_LONG: ['INVALID_ARGUMENT', 'This search is too long. Use 1,000 characters or fewer.'],
   QUERY_OR_INVALID: [
     'INVALID_ARGUMENT',
-    'OR joins words, or filters of one kind, but no days and nothing with a dash. To find the word, write "OR".',
+    'OR only works between words or between filters of the same type, and not with dates or excluded terms. To search for the word itself, put it in quotes: "OR".',
   ],
   SEARCH_UNAVAILABLE: [
     'UNAVAILABLE',
-    'This server cannot search messages now. Try again later, or through another server.',
+    "Search isn't available on this server right now. Try again later, or use another server.",
   ],
 });

@@ -3,59 +3,62 @@ import { defineReasons } from '../../chat/errors/chat-error.js';
 export const signOnReasons = defineReasons({
   SIGN_IN_PROVIDER_UNKNOWN: [
     'NOT_FOUND',
-    'This service has no such way to sign in: use one that ListSignInWays returns.',
+    "This workspace doesn't offer this sign-in method. Use one that ListSignInWays returns.",
   ],
   // UNAVAILABLE would make clients ask another server at once.
   SIGN_IN_PROVIDER_DOWN: [
     'FAILED_PRECONDITION',
-    'The sign-in service of your organisation does not answer: try again in some minutes.',
+    "Your organization's sign-in provider isn't responding. Try again in a few minutes.",
   ],
-  SIGN_IN_DENIED: [
-    'PERMISSION_DENIED',
-    'The sign-in was cancelled, or your organisation does not permit it.',
-  ],
+  SIGN_IN_DENIED: ['PERMISSION_DENIED', "The sign-in was canceled, or your organization doesn't allow it."],
   SIGN_IN_FAILED: [
     'PERMISSION_DENIED',
-    'The answer of the sign-in service is not valid: try again. If that does not help, tell your administrator.',
+    'The sign-in provider sent an invalid response. Try again, and contact an admin if it keeps happening.',
   ],
-  SIGN_IN_ENDED: ['FAILED_PRECONDITION', 'This sign-in was used already, or took too long: begin again.'],
-  SIGN_IN_CODE_WRONG: ['NOT_FOUND', 'This code is wrong or no longer valid: check it, or ask for a new one.'],
+  SIGN_IN_ENDED: [
+    'FAILED_PRECONDITION',
+    'This sign-in attempt has expired or was already used. Start again.',
+  ],
+  SIGN_IN_CODE_WRONG: [
+    'NOT_FOUND',
+    'This code is incorrect or has expired. Check the code, or request a new one.',
+  ],
   NOT_ADMITTED: [
     'PERMISSION_DENIED',
-    'Your account at your organisation has no access to this service: ask its administrator.',
+    "Your organization account doesn't have access to this workspace. Contact an admin.",
   ],
   PERSON_UNKNOWN: [
     'PERMISSION_DENIED',
-    'You have no account here yet, and new ones are not created by signing in: ask an administrator.',
+    "You don't have an account in this workspace yet. Ask an admin to create one for you.",
   ],
   // UNAVAILABLE would make clients ask another server at once.
   DIRECTORY_DOWN: [
     'FAILED_PRECONDITION',
-    "Your organisation's directory does not answer, so its passwords cannot be checked: try again in some minutes.",
+    "Your password can't be checked because your organization's directory isn't responding. Try again in a few minutes.",
   ],
-  DIRECTORY_OFF: ['FAILED_PRECONDITION', 'This service uses no directory of an organisation.'],
+  DIRECTORY_OFF: ['FAILED_PRECONDITION', "This workspace isn't connected to an organization's directory."],
   DIRECTORY_NAME_TAKEN: [
     'ALREADY_EXISTS',
-    "Somebody has your name here already. If it is you, log in with that account's own password and connect it to your organisation; else ask an administrator.",
+    "An account with your username already exists. If it's yours, sign in with its Holdfast password and connect it to your organization. Otherwise, contact an admin.",
   ],
   LINK_TAKEN: [
     'ALREADY_EXISTS',
-    'This sign-in already belongs to another account here: remove it there first.',
+    'This sign-in method is already connected to another account. Remove it from that account first.',
   ],
   LINK_REQUIRED: [
     'FAILED_PRECONDITION',
-    'Your organisation decides through this sign-in whether you may be here: keep it.',
+    "You can't remove this sign-in method because your organization uses it to control your access.",
   ],
   BREAK_GLASS_REFUSED: [
     'PERMISSION_DENIED',
-    'This account has no emergency access now: ask an owner of the service.',
+    "Emergency access isn't available for this account right now. Contact a workspace owner.",
   ],
   BREAK_GLASS_TOO_MANY: [
     'FAILED_PRECONDITION',
-    'At most 100 people can have emergency access: remove somebody first.',
+    'Up to 100 people can have emergency access. Remove someone first.',
   ],
   PROVIDER_EXCLUSIVE: [
     'PERMISSION_DENIED',
-    "This account signs in only through its organisation's provider: use that one.",
+    "This account must use single sign-on. Sign in through your organization's provider.",
   ],
 });

@@ -1,7 +1,7 @@
 import { defineReasons } from '../../chat/errors/chat-error.js';
 
 export const teamReasons = defineReasons({
-  TEAM_FULL: ['FAILED_PRECONDITION', 'A team can have at most 500 members: remove some of them first.'],
-  TEAMS_TOO_MANY: ['FAILED_PRECONDITION', 'There can be at most 200 teams: delete one first.'],
-  TEAM_CHANGE_MISSING: ['INVALID_ARGUMENT', 'Say whether to add, remove or set the members.'],
+  TEAM_FULL: ['FAILED_PRECONDITION', 'A team can have up to 500 members. Remove some first.'],
+  TEAMS_TOO_MANY: ['FAILED_PRECONDITION', 'A workspace can have up to 200 teams. Delete one first.'],
+  TEAM_CHANGE_MISSING: ['INVALID_ARGUMENT', "Specify whether to add, remove or set the team's members."],
 });

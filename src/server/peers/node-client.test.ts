@@ -70,8 +70,8 @@ const take = (calls: NodeClient, address: string) =>
   calls.ask(takePiece, n2At(address), Buffer.alloc(0), 30_000);
 
 it.each([
-  [{ nodeId: 'n1' }, 'Another node answers'],
-  [{ clusterId: 'c2' }, 'Another node answers'],
+  [{ nodeId: 'n1' }, 'A different node responded'],
+  [{ clusterId: 'c2' }, 'A different node responded'],
   [{ nodeId: 'n1', older: true }, 'n1 answers at this address'],
 ])('takes no response of %j for that of the recipient', async (other, reason) => {
   await expect(take(open().calls, `${host}:${await startNode(other)}`)).rejects.toThrow(reason);

@@ -36,6 +36,6 @@ export function watchRewinds(
     if (connection.state !== 'reconnecting') refusals = 0;
     // Old nodes beside new ones are no reason to warn.
     else if (connection.error.reason === 'SERVER_SUPERSEDED' && (refusals += 1) > client.servers.length)
-      warn('This server has an older history. To use it anyway, log out: Ctrl-O, o');
+      warn("This server's data is older. To use it anyway, sign out: Ctrl-O, o");
   });
 }

@@ -99,7 +99,7 @@ export function addScheduledCommands(program: Command): void {
         if (!(await ScheduledClient.of(client).cancel(id))) {
           throw new CliError(
             exitStatus.refused,
-            'There is no such scheduled message: it was sent or cancelled.',
+            'This message is no longer scheduled. It was already sent or canceled.',
           );
         }
         session.output.print('Cancelled.', { id, cancelled: true });

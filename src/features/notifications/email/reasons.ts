@@ -3,27 +3,27 @@ import { defineReasons } from '../../../chat/errors/chat-error.js';
 export const mailReasons = defineReasons({
   MAIL_OFF: [
     'FAILED_PRECONDITION',
-    'This server sends no mail: ask its administrator to name a mail server.',
+    "Email isn't set up on this server. Ask the server operator to configure a mail server.",
   ],
   MAIL_ADDRESS_INVALID: [
     'INVALID_ARGUMENT',
-    'This is not an e-mail address: give one such as ann@example.org.',
+    "This email address isn't valid. Enter an address like ann@example.org.",
   ],
   MAIL_ADDRESS_REFUSED: [
     'FAILED_PRECONDITION',
-    'The mail server does not know this address: check its spelling.',
+    "The mail server doesn't recognize this address. Check the spelling.",
   ],
   // UNAVAILABLE would make clients ask another server at once.
   MAIL_NOT_SENT: [
     'FAILED_PRECONDITION',
-    'The mail server did not take the message: try again in some minutes.',
+    "The mail server didn't accept the email. Try again in a few minutes.",
   ],
   MAIL_CODE_WRONG: [
     'INVALID_ARGUMENT',
-    'This code is wrong or no longer valid: enter the last one that you were sent, or ask for another one.',
+    'This code is incorrect or has expired. Enter the latest code you received, or request a new one.',
   ],
   MAIL_CODES_TOO_MANY: [
     'RESOURCE_EXHAUSTED',
-    'Too many codes were sent: use the last one, or try again tomorrow.',
+    "You've requested too many codes. Use the latest one, or try again tomorrow.",
   ],
 });

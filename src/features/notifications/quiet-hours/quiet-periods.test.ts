@@ -78,10 +78,10 @@ it('refuses what is no time zone, no time and no word', () => {
     false,
   ]);
   const refused = (change: object) => () => changedQuiet(neverQuiet, { ...nothing, ...change }, 0);
-  expect(refused({ hours: [night] })).toThrow('Give the time zone');
+  expect(refused({ hours: [night] })).toThrow('need a time zone');
   expect(refused({ timeZone: 'UTC', hours: [{ ...night, days: [] }] })).toThrow('at least one day');
   expect(refused({ timeZone: 'UTC', hours: [{ ...night, end: 1_440 }] })).toThrow('23:59');
   expect(refused({ until: 0 })).toThrow('within the next year');
   expect(refused({ addWords: [' '] })).toThrow('1 to 64 characters');
-  expect(refused({ addWords: Array.from({ length: 101 }, (_, i) => `w${i}`) })).toThrow('At most 100 words');
+  expect(refused({ addWords: Array.from({ length: 101 }, (_, i) => `w${i}`) })).toThrow('Up to 100 keywords');
 });

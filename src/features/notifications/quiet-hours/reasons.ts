@@ -3,38 +3,38 @@ import { defineReasons } from '../../../chat/errors/chat-error.js';
 export const quietReasons = defineReasons({
   TIME_ZONE_MISSING: [
     'INVALID_ARGUMENT',
-    'Give the time zone of the quiet hours as an IANA name, such as Europe/Berlin.',
+    'Quiet hours need a time zone. Use an IANA name, such as Europe/Berlin.',
   ],
   TIME_ZONE_UNKNOWN: [
     'INVALID_ARGUMENT',
-    'The server does not know this time zone: give an IANA name, such as Europe/Berlin.',
+    "The server doesn't recognize this time zone. Use an IANA name, such as Europe/Berlin.",
   ],
   QUIET_HOURS_INVALID: [
     'INVALID_ARGUMENT',
-    'Quiet hours need at least one day of the week, and times from 0:00 to 23:59.',
+    "These quiet hours aren't valid. Choose at least one day, and times between 0:00 and 23:59.",
   ],
   QUIET_HOURS_TOO_MANY: [
     'INVALID_ARGUMENT',
-    'A week has at most 14 quiet hours: put days with the same times together.',
+    'Quiet hours can have up to 14 time ranges. Combine days that have the same times.',
   ],
   QUIET_TIME_INVALID: [
     'INVALID_ARGUMENT',
-    'Quiet can end at any time within the next year: give such a time.',
+    'You can pause notifications for up to a year. Choose an end time within the next year.',
   ],
   QUIET_WORD_INVALID: [
     'INVALID_ARGUMENT',
-    'A word that comes through has 1 to 64 characters in one line: choose another one.',
+    "This keyword isn't valid. Use 1 to 64 characters, without line breaks.",
   ],
   QUIET_WORDS_TOO_MANY: [
     'FAILED_PRECONDITION',
-    'At most 100 words can come through in quiet hours: remove one first.',
+    'Up to 100 keywords can notify you during quiet hours. Remove one first.',
   ],
   QUIET_PEOPLE_TOO_MANY: [
     'FAILED_PRECONDITION',
-    'At most 100 people can come through in quiet hours: remove somebody first.',
+    'Up to 100 people can notify you during quiet hours. Remove someone first.',
   ],
   QUIET_CONVERSATIONS_TOO_MANY: [
     'FAILED_PRECONDITION',
-    'At most 200 conversations can have quiet hours of their own: reset one first.',
+    'Up to 200 conversations can have their own quiet hours. Reset one first.',
   ],
 });

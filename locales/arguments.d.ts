@@ -216,7 +216,7 @@ export type MessageArguments = {
   'list.messagesWait': { count: number };
   'log.onServer': { who: string };
   'log.repeated': { isInvitation: boolean; sentence: string; often: string };
-  'log.sentences.account.role': { isSelf: boolean; after: string; before: string; subject: string };
+  'log.sentences.account.role': { isSelf: boolean; before: string; after: string; subject: string };
   'log.sentences.account.create': { subject: string };
   'log.sentences.account.disable': { subject: string };
   'log.sentences.account.enable': { subject: string };
@@ -224,7 +224,7 @@ export type MessageArguments = {
   'log.sentences.account.export': { subject: string };
   'log.sentences.hold.begin': { subject: string };
   'log.sentences.hold.end': { subject: string };
-  'log.sentences.group.retention': { subject: string; after: string; before: string };
+  'log.sentences.group.retention': { subject: string; before: string; after: string };
   'log.sentences.group.archive': { subject: string };
   'log.sentences.group.reopen': { subject: string };
   'log.sentences.group.owner': { after: string; subject: string };
@@ -233,7 +233,7 @@ export type MessageArguments = {
   'log.sentences.account.silence': { subject: string };
   'log.sentences.import.run': { before: string };
   'log.sentences.emoji.remove': { before: string };
-  'log.sentences.import.person': { subject: string; before: string };
+  'log.sentences.import.person': { before: string; subject: string };
   'log.sentences.bot.create': { subject: string; after: string };
   'log.sentences.bot.share': { subject: string; after: string };
   'log.sentences.bot.unshare': { subject: string; after: string };
@@ -259,9 +259,9 @@ export type MessageArguments = {
   'log.sentences.team.remove': { before: string; subject: string };
   'log.sentences.team.delete': { subject: string };
   'log.sentences.username.release': { subject: string };
-  'log.sentences.message.delete': { inGroup: boolean; count: number; subject: string; group: string };
-  'log.sentences.report.dismiss': { inGroup: boolean; count: number; subject: string; group: string };
-  'log.sentences.settings.change': { subject: string; after: string; before: string };
+  'log.sentences.message.delete': { count: number; subject: string; inGroup: boolean; group: string };
+  'log.sentences.report.dismiss': { count: number; subject: string; inGroup: boolean; group: string };
+  'log.sentences.settings.change': { subject: string; before: string; after: string };
   'log.sentences.join-token.create': { subject: string };
   'log.sentences.join-token.use': { subject: string; after: string };
   'log.sentences.join-token.revoke': { subject: string };
@@ -298,7 +298,7 @@ export type MessageArguments = {
   'messages.addThis': { name: string };
   'messages.callAllQuestion': { count: number };
   'messages.callAllText': { group: string };
-  'messages.callHereText': { count: number; group: string };
+  'messages.callHereText': { group: string; count: number };
   'messages.callAll': { count: number };
   'messages.everybody': { others: number };
   'messages.namesToChoose': { count: number };

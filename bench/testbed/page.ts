@@ -27,7 +27,7 @@ export class MeasuredPage {
       await page.goto(address);
       await page.getByRole('textbox', { name: 'Username' }).fill(username);
       await page.getByRole('textbox', { name: 'Password', exact: true }).fill(password);
-      await page.getByRole('button', { name: 'Log in', exact: true }).click();
+      await page.getByRole('button', { name: 'Sign in', exact: true }).click();
       await page.getByRole('button', { name: `Account ${username}` }).waitFor();
       return new MeasuredPage(browser, page, devtools);
     } catch (error) {

@@ -30,7 +30,7 @@ export async function captureScenes(browser, cluster, { password, launchId, thre
   await open('', phone);
   await page.getByRole('textbox', { name: 'Username' }).fill('ann');
   await page.getByRole('textbox', { name: 'Password', exact: true }).fill(password);
-  await page.getByRole('button', { name: 'Log in', exact: true }).click();
+  await page.getByRole('button', { name: 'Sign in', exact: true }).click();
   await capture(page, 'phone-list', 'Cleo Fischer');
 
   await open(`conversation/${launchId}`, phone);
@@ -47,10 +47,10 @@ export async function captureScenes(browser, cluster, { password, launchId, thre
   await page.getByRole('searchbox').fill('report');
   await page.getByRole('navigation', { name: 'Messages' }).getByRole('link', { name: 'quarterly' }).click();
   await capture(page, 'search', 'Which one are you taking?');
-  await page.getByRole('button', { name: 'Stop searching' }).click();
+  await page.getByRole('button', { name: 'Close search' }).click();
 
   await open('admin', desktop);
-  await capture(page, 'administration', 'Administration');
+  await capture(page, 'administration', 'New account');
 
   await Promise.all([cluster.node(3).kill(), cluster.node(4).kill()]);
   await open('cluster', desktop);

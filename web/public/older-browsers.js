@@ -24,7 +24,7 @@
     sentence.style.font = 'inherit';
     sentence.textContent = isGerman
       ? 'Dieser Browser ist zu alt für Holdfast: Du brauchst mindestens Safari 16.4 (iOS 16.4), Firefox 125 oder Chrome 120.'
-      : 'This browser is too old for Holdfast: you need at least Safari 16.4 (iOS 16.4), Firefox 125 or Chrome 120.';
+      : 'This browser is too old for Holdfast. Update to at least Safari 16.4 (iOS 16.4), Firefox 125 or Chrome 120.';
     // Without its element, the page does not start.
     document.body.replaceChild(note, document.getElementById('root'));
   } else if (!URL.canParse) {

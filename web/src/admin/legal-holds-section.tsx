@@ -66,7 +66,7 @@ export function LegalHoldsSection({ holds = [], onChanged }: HoldsProps) {
                 aria-label={t('admin.endHoldOf', { name: hold.name })}
                 onClick={() => end(hold)}
               >
-                {t('common.end')}
+                {t('admin.endHold')}
               </Button>
             </li>
           ))}

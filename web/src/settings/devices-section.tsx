@@ -116,7 +116,7 @@ function Device({ session, onChanged }: DeviceProps) {
               aria-label={t('settings.endSession', { device: name })}
               onClick={() => void run(end)}
             >
-              {t('common.end')}
+              {t('common.logOut')}
             </Button>
           )}
         </div>

@@ -36,7 +36,7 @@ async function upload(server: FileServer, part: UploadPart<Blob>): Promise<void>
     });
   } catch (error) {
     if (await isReadable(content)) throw error;
-    const message = 'The file was changed, moved or deleted on this device: add it again.';
+    const message = 'The file was changed, moved or deleted on this device. Attach it again.';
     throw new ClientError(Code.FailedPrecondition, 'FILE_UNUSABLE', message, { cause: error });
   } finally {
     signal.removeEventListener('abort', stop);

@@ -66,7 +66,7 @@ export class DraftFolder {
   private path(target: Target): string {
     const { conversationId } = target;
     const name = conversationId ?? `with.${target.username.toLowerCase()}`;
-    if (!/^[A-Za-z0-9._-]+$/.test(name)) throw new StateError(`${name} is no conversation`);
+    if (!/^[A-Za-z0-9._-]+$/.test(name)) throw new StateError(`${name} is not a conversation ID`);
     return join(this.folder, `${name}.txt`);
   }
 }

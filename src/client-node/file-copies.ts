@@ -35,7 +35,7 @@ export class FileCopies implements PersistedBlobs<FileOnDisk> {
     const before = await statOf(path);
     // A pipe, such as <(command) in a shell, can only be read once.
     if (before.isFIFO()) return this.receive(createReadStream(path), file);
-    if (before.isDirectory()) throw unusableFile(path, 'it is a folder; pack it into a file first');
+    if (before.isDirectory()) throw unusableFile(path, 'it is a folder; put it in a zip or tar file first');
     if (!before.isFile()) throw unusableFile(path, 'it is not a file');
     if (before.size > maxBytes) throw tooLarge(path);
     return this.create(path, file, async (copy) => {
@@ -43,7 +43,10 @@ export class FileCopies implements PersistedBlobs<FileOnDisk> {
       await chmod(copy, 0o600);
       const after = await statOf(path);
       if (after.mtimeMs !== before.mtimeMs || after.size !== before.size)
-        throw unusableFile(path, 'it has changed while it was read; try again when nothing writes to it');
+        throw unusableFile(
+          path,
+          'it changed while it was being read; try again when nothing is writing to it',
+        );
     });
   }
 
@@ -119,7 +122,7 @@ export class FileCopies implements PersistedBlobs<FileOnDisk> {
   }
 
   private path(id: string): string {
-    if (!/^[\w-]+$/.test(id)) throw unusableFile(id, 'it is not the id of a file');
+    if (!/^[\w-]+$/.test(id)) throw unusableFile(id, 'it is not a file ID');
     return join(this.folder, id);
   }
 }
@@ -131,5 +134,5 @@ async function statOf(path: string) {
 }
 
 function tooLarge(path: string) {
-  return unusableFile(path, 'it is larger than 2 GB, which no service accepts');
+  return unusableFile(path, 'it is larger than the maximum of 2 GB');
 }

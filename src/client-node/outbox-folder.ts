@@ -132,9 +132,12 @@ export class OutboxFolder implements OutboxStorage {
     try {
       return fileSchema.parse(JSON.parse(text)).record;
     } catch (cause) {
-      throw new StateError(`${path} is damaged: move it away; it contains an unsent message`, {
-        cause,
-      });
+      throw new StateError(
+        `${path} is damaged. It contains an unsent message. Move it to another folder to continue.`,
+        {
+          cause,
+        },
+      );
     }
   }
 

@@ -43,10 +43,10 @@ it('replaces nothing unless it is told to, and leaves no half files', async () =
     yield* contentOf('new');
     await writeFile(late, 'mine');
   }
-  await expect(saveFile(late, slow(), { size: 3 })).rejects.toThrow('exists already');
+  await expect(saveFile(late, slow(), { size: 3 })).rejects.toThrow('already exists');
   const link = join(folder, 'link');
   await symlink(join(folder, 'elsewhere'), link);
-  await expect(saveFile(link, contentOf('new'), { size: 3 })).rejects.toThrow('exists already');
+  await expect(saveFile(link, contentOf('new'), { size: 3 })).rejects.toThrow('already exists');
   await expect(saveFile(join(folder, 'short'), contentOf('a'), { size: 3 })).rejects.toThrow('1 of 3 bytes');
   await saveFile(path, contentOf('new'), { size: 3, replace: true });
   expect([await readFile(path, 'utf8'), await readFile(late, 'utf8')]).toEqual(['new', 'mine']);

@@ -32,7 +32,7 @@ export async function saveFile(
     } finally {
       await file.close();
     }
-    if (written !== size) throw unusableFile(path, `only ${written} of ${size} bytes came, try again`);
+    if (written !== size) throw unusableFile(path, `only ${written} of ${size} bytes arrived; try again`);
     await (replace ? rename(part, path) : moveToFree(part, path)).catch((cause: unknown) => {
       throw failed(cause);
     });
@@ -68,5 +68,5 @@ async function exists(path: string): Promise<boolean> {
 }
 
 function taken(path: string) {
-  return unusableFile(path, 'this file exists already');
+  return unusableFile(path, 'this file already exists');
 }

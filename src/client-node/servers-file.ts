@@ -46,7 +46,7 @@ export class ServersFile {
       const { servers, askTime, tls, ca } = serversSchema.parse(JSON.parse(text));
       return { servers, askTime, tls, ca };
     } catch (cause) {
-      throw new StateError(`${path} is damaged: remove it and log in again`, { cause });
+      throw new StateError(`${path} is damaged. Delete it and sign in again.`, { cause });
     }
   }
 
@@ -60,7 +60,7 @@ export class ServersFile {
 
   async save(username: string, { servers, askTime, tls, ca }: KnownServers): Promise<void> {
     const path = this.pathOf(username);
-    if (path === undefined) throw new StateError(`${username} is no username`);
+    if (path === undefined) throw new StateError(`${username} is not a valid username`);
     const record = { version: 1, servers, askTime, ...(tls && { tls, ca }) };
     await writePrivateFile(path, `${JSON.stringify(record, null, 2)}\n`);
   }

@@ -56,7 +56,7 @@ export class SessionFile {
       };
     } catch (cause) {
       if (cause instanceof StateError) throw cause;
-      throw new StateError(`${path} is damaged: remove it and log in again`, { cause });
+      throw new StateError(`${path} is damaged. Delete it and sign in again.`, { cause });
     }
   }
 
@@ -80,7 +80,7 @@ export class SessionFile {
     } catch (cause) {
       const reason = cause instanceof Error ? cause.message : String(cause);
       const help = 'Fix this, or set HOLDFAST_HOME to another folder.';
-      throw new StateError(`a login cannot be kept here, so nothing was done: ${reason}. ${help}`, {
+      throw new StateError(`Can't save your session, so nothing was changed: ${reason}. ${help}`, {
         cause,
       });
     }
@@ -92,7 +92,7 @@ export class SessionFile {
     security: ConnectionSecurity = plainText,
   ): Promise<void> {
     const path = this.pathOf(username.toLowerCase());
-    if (path === undefined) throw new StateError(`${username} is no username`);
+    if (path === undefined) throw new StateError(`${username} is not a valid username`);
     await this.servers.save(username, { servers, ...security });
     await writeSession(path, { username, accountId, token, rewind });
     await writePrivateFile(this.currentPath, `${username.toLowerCase()}\n`);

@@ -20,7 +20,7 @@ export function accountPath(
   kind: 'drafts' | 'outbox' | 'sent' | 'streams',
   accountId: string,
 ): string {
-  if (!/^[A-Za-z0-9_-]+$/.test(accountId)) throw new StateError(`${accountId} is no account id`);
+  if (!/^[A-Za-z0-9_-]+$/.test(accountId)) throw new StateError(`${accountId} is not an account ID`);
   return join(folder, kind, accountId);
 }
 

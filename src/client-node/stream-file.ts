@@ -28,7 +28,7 @@ export class StreamFile {
       const { resumeToken, delivered } = positionSchema.parse(JSON.parse(text));
       return { resumeToken, delivered };
     } catch (cause) {
-      throw new StateError(`${this.path} is damaged: remove it to begin with what happens now`, { cause });
+      throw new StateError(`${this.path} is damaged. Delete it to start watching from now.`, { cause });
     }
   }
 

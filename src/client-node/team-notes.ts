@@ -12,13 +12,15 @@ export async function teamNotes(
   for (const { name, accountIds, skippedCount } of teams) {
     if (skippedCount > 0)
       notes.push(
-        `@${name} has not notified ${skippedCount} of its members: the message mentions too many people.`,
+        `@${name} didn't notify ${skippedCount} of its members because the message mentions too many people.`,
       );
-    else if (accountIds.length === 0) notes.push(`@${name} has notified nobody.`);
+    else if (accountIds.length === 0) notes.push(`@${name} didn't notify anyone.`);
     try {
       const absent = await client.listAbsent({ name, conversationId }, { patience: 0 });
       if (absent.length > 0)
-        notes.push(`In @${name} but not in this group, so not notified: ${absent.join(', ')}.`);
+        notes.push(
+          `These members of @${name} weren't notified because they aren't in this channel: ${absent.join(', ')}.`,
+        );
     } catch (error) {
       // The message is sent all the same.
       if (!(error instanceof ClientError)) throw error;

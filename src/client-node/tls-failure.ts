@@ -36,21 +36,23 @@ export function tlsFailure(server: string, cause: unknown): ClientError | undefi
 /** Explains a failed plain text connection, if the server expects TLS. */
 export async function wantsTls(server: string, cause: unknown): Promise<ClientError | undefined> {
   if (!(await speaksTls(server))) return undefined;
-  return failure(`${server} speaks TLS only: name it as https://${server}`, cause);
+  return failure(`${server} requires TLS. Use https://${server}`, cause);
 }
 
 function sentenceFor(server: string, code: string, message: string): string | undefined {
   if (code === 'CERT_HAS_EXPIRED') return `The certificate of ${server} has expired.`;
   if (code === 'CERT_NOT_YET_VALID') {
-    return `The certificate of ${server} is not valid yet: one of the two clocks is wrong.`;
+    return `The certificate of ${server} isn't valid yet. Check the clocks on this machine and the server.`;
   }
   if (unknownAuthority.has(code)) {
-    return `The certificate of ${server} is signed by an authority that is not trusted here: use --ca FILE to trust one.`;
+    return `The certificate of ${server} is signed by an untrusted certificate authority (CA). To trust the CA, use --ca FILE.`;
   }
-  if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') return `The certificate of ${server} is for other names.`;
-  if (noTls.has(code)) return `${server} does not speak TLS: http://${server} speaks to it in plain text.`;
+  if (code === 'ERR_TLS_CERT_ALTNAME_INVALID')
+    return `The certificate of ${server} was issued for a different host name.`;
+  if (noTls.has(code))
+    return `${server} doesn't use TLS. To connect without encryption, use http://${server}`;
   const other = code.startsWith('ERR_SSL_') || code.startsWith('ERR_TLS_') || code.startsWith('CERT_');
-  return other ? `No secure connection to ${server}: ${message.trim()}` : undefined;
+  return other ? `Can't connect securely to ${server}: ${message.trim()}` : undefined;
 }
 
 function failure(sentence: string, cause: unknown): ClientError {

@@ -3,14 +3,14 @@ import { ClientError } from '../client/client-error.js';
 
 const reasons: Readonly<Record<string, string>> = {
   ENOENT: 'there is no such file',
-  ENOTDIR: 'a part of the path is not a folder',
+  ENOTDIR: 'part of the path is not a folder',
   EISDIR: 'it is a folder',
   EACCES: 'permission denied',
   EPERM: 'permission denied',
   EROFS: 'the disk is read-only',
   ENOSPC: 'the disk is full',
-  EDQUOT: 'your share of the disk is full',
-  EFBIG: 'the disk does not take files of this size',
+  EDQUOT: 'your disk quota is used up',
+  EFBIG: 'the file is too large for this disk',
   ENAMETOOLONG: 'the name is too long',
 };
 

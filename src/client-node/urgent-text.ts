@@ -74,11 +74,11 @@ export async function findUnreachable(
 
 /** Undefined if everybody can be reached. */
 export function unreachableNote(people: readonly UrgentRecipient[] | undefined): string | undefined {
-  if (!people) return 'It is not known who can be reached.';
+  if (!people) return "Couldn't check who can be reached.";
   if (people.length === 0) return undefined;
   const names = people
     .slice(0, mostNamed)
     .map(({ username, reach = 'noDevice' }) => `${printable(username)} (${reachTexts[reach]})`);
   const more = people.length > mostNamed ? `, and ${people.length - mostNamed} more` : '';
-  return `Cannot be reached now: ${names.join(', ')}${more}.`;
+  return `Can't be reached right now: ${names.join(', ')}${more}.`;
 }

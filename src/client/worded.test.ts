@@ -4,8 +4,8 @@ import { retentionText } from './display-text/retention-text.js';
 import { eventWords, timeWords, translate } from './worded.js';
 
 it.each([
-  ['created', ['ana', ''], 'ana created the group'],
-  ['created', ['ana', 'ben'], 'ana created the group with ben'],
+  ['created', ['ana', ''], 'ana created the channel'],
+  ['created', ['ana', 'ben'], 'ana created the channel with ben'],
   ['topic', ['ana', ''], 'ana removed the description'],
   ['role', ['ana', 'ben', 'owner'], 'ana made ben an owner'],
 ])('the released text %s takes its arguments by position', (key, values, expected) => {
@@ -25,7 +25,5 @@ it.each([
     clientMessages.overrides.clear();
   });
   replace();
-  expect(retentionText({ retentionDays: 3, retentionFixed: true })).toBe(
-    '3 dagen, as an administrator has set',
-  );
+  expect(retentionText({ retentionDays: 3, retentionFixed: true })).toBe('3 dagen (set by an admin)');
 });

@@ -24,5 +24,7 @@ export function parseCursor(cursor: string): StreamPosition {
   } catch {
     // Reported below, like JSON of another shape.
   }
-  throw new TypeError('the cursor is damaged: pass that of an event unchanged, or none to start now');
+  throw new TypeError(
+    "the cursor is invalid: pass an event's cursor unchanged, or omit it to start from now",
+  );
 }

@@ -33,7 +33,7 @@ async function read(part: Blob): Promise<ArrayBuffer> {
   try {
     return await part.arrayBuffer();
   } catch (cause) {
-    const message = 'The file was changed, moved or deleted: open it again.';
+    const message = 'The file was changed, moved or deleted. Open it again.';
     throw new ClientError(Code.FailedPrecondition, 'FILE_UNUSABLE', message, { cause });
   }
 }

@@ -97,7 +97,7 @@ it('an owner creates accounts, disables one, decides who can sign up, and reads 
   await page.getByRole('link', { name: 'Holds' }).click();
   await page.getByRole('textbox', { name: 'Account or group' }).fill('Trip to Oslo');
   await page.getByRole('button', { name: 'Hold', exact: true }).click();
-  await page.getByText('No group is called “Trip to Oslo”').waitFor();
+  await page.getByText('There is no channel called “Trip to Oslo”').waitFor();
   await page.getByRole('textbox', { name: 'Account or group' }).fill('cleo');
   await page.getByRole('button', { name: 'Hold', exact: true }).click();
   const holds = page.getByRole('list', { name: 'Legal holds' });

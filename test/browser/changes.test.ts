@@ -84,16 +84,16 @@ it('two people answer, edit, react to, pin and forward messages, and both see th
   // Keys right after a message do not count, so he goes on typing.
   await eventually('ben is shown as writing', async () => {
     await ben.field('ann').press('m');
-    return ann.page.getByRole('navigation').getByText('ben is writing').isVisible();
+    return ann.page.getByRole('navigation').getByText('ben is typing').isVisible();
   });
   await ann.talkTo('ben');
   await eventually('ben is shown as writing in the conversation', async () => {
     await ben.field('ann').press('m');
-    return ann.page.getByText('ben is writing').first().isVisible();
+    return ann.page.getByText('ben is typing').first().isVisible();
   });
   await ben.say('ann', 'I am late');
   await ann.messages('ben').getByText('I am late').waitFor();
-  await expect.poll(() => ann.page.getByText('ben is writing').count()).toBe(0);
+  await expect.poll(() => ann.page.getByText('ben is typing').count()).toBe(0);
 
   const client = connect(server().address);
   const target = { case: 'username' as const, value: 'ben' };

@@ -42,7 +42,7 @@ it('carries three people through the life of a group', async () => {
   expect(await suggested()).toBe('ann, ben');
   await ann.page.getByRole('textbox', { name: 'Title' }).fill('Night shift');
   await ann.page.keyboard.press('Enter');
-  await messagesIn(ann, 'Night shift').getByText('You created the group with ben').waitFor();
+  await messagesIn(ann, 'Night shift').getByText('You created the channel with ben').waitFor();
 
   // Whoever gets a link makes an account first, and is asked then.
   await openDetails(ann);
@@ -224,7 +224,7 @@ itLong('keeps a group that is half made until one returns to it', async () => {
   await page.getByRole('button', { name: 'Remove gus' }).waitFor();
   expect(await page.getByRole('textbox', { name: 'Title' }).inputValue()).toBe('Half made');
   await page.getByRole('button', { name: 'Create' }).tap();
-  await messagesIn(maker, 'Half made').getByText('You created the group with gus').waitFor();
+  await messagesIn(maker, 'Half made').getByText('You created the channel with gus').waitFor();
   await page.goto(`${server().webAddress}/#/new`);
   await expect.poll(() => page.getByRole('textbox', { name: 'Title' }).inputValue()).toBe('');
   expect(await page.getByRole('button', { name: 'Remove gus' }).count()).toBe(0);

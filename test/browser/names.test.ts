@@ -45,7 +45,7 @@ it('shows people by their names, and tells two of one name apart', async () => {
   await messages.sendMessage({ ...send, clientMessageId: '1' }, other);
   await list.getByRole('link', { name: /Both.*Ann Baker \(@annb\): Which one/ }).click();
   const said = page.getByRole('list', { name: 'Messages in Both' });
-  await said.getByText('Ann Baker (@ann) created the group with you and Ann Baker (@annb)').waitFor();
+  await said.getByText('Ann Baker (@ann) created the channel with you and Ann Baker (@annb)').waitFor();
   await said.getByRole('link', { name: 'Ann Baker (@annb)' }).waitFor();
 
   const field = ben.field('Both');

@@ -231,7 +231,7 @@ itLong('says what others have read who have looked, and in a group who they are'
   const groups = (of: Page) =>
     of.getByRole('navigation', { name: 'Conversations' }).getByRole('link', { name: /Ops/ });
   await groups(gus.page).click();
-  await gus.page.getByText('members see who has read each message').waitFor();
+  await gus.page.getByText('can see who has read each message').waitFor();
   await groups(page).click();
   await fay.say('Ops', 'News');
   await gus.page.getByText('News', { exact: true }).first().waitFor();

@@ -108,6 +108,6 @@ it('says who can sign up, takes an invitation, and lets somebody choose a new pa
   await third.page.getByRole('textbox').fill(typedCode.toLowerCase());
   await third.page.getByRole('button', { name: 'Continue' }).click();
   await third.page.getByRole('button', continues).click();
-  await third.page.getByText('That is done.').waitFor();
+  await third.page.getByText("You're all set.").waitFor();
   expect(await call('FinishSignIn', { ticket })).toMatchObject({ state: 'STATE_DONE' });
 });

@@ -41,7 +41,7 @@ it('an owner creates a team, mentions it, adds it to a group and deletes it', as
   await shell.run(['group', 'create', 'Ops', '@oncall']);
   await shell.run(['team', 'add', 'oncall', 'ben', 'cat', '--config', config]);
   expect((await shell.run(['send', '#"Ops"', 'Pump 3 is down, @oncall'])).err).toContain(
-    'not notified: cat.',
+    "aren't in this channel: cat.",
   );
   const administration = page.url();
   await page.goto(webAddress);

@@ -139,8 +139,8 @@ it('has answers beside the conversation: written, followed, moved, found and del
   expect(await thread.getByRole('checkbox').isChecked()).toBe(false);
 
   await group.as('ben').signalTyping(conversationId, { threadSeq });
-  await thread.getByText('ben is writing').waitFor();
-  expect(await page.getByText('ben is writing').count()).toBe(1);
+  await thread.getByText('ben is typing').waitFor();
+  expect(await page.getByText('ben is typing').count()).toBe(1);
 
   // Keys and pasted files go to the pane that was used last.
   await main.first().getByText('Which route?').click();

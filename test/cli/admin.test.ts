@@ -71,7 +71,7 @@ describe('holdfast admin', () => {
     const { status, out } = await shell.run(['status', '--config', config]);
     expect([status, out]).toEqual([
       0,
-      expect.stringContaining('A single server, which tolerates no failure.'),
+      expect.stringContaining('This is a single server, so it has no fault tolerance.'),
     ]);
     expect((await shell.run(['status'])).err).toContain('nobody is logged in here');
     expect((await shell.run(['--as', 'ann', 'status'])).err).toContain('ann is not logged in here');

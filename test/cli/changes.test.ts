@@ -61,7 +61,7 @@ it('two people edit, answer, react, pin and forward, from the shell', async () =
   expect(objects((await cleo.run(['--json', 'read', 'ben'])).out)).toMatchObject([{ forwarded_from: 'ana' }]);
   expect((await ana.run(['readers', 'ben', '1'])).out).toBe('ben\n');
   expect((await ben.run(['account', 'privacy', '--hide', 'reading'])).out).toMatch(/have read +hidden/);
-  expect((await ana.run(['readers', 'ben', '1'])).out).toBe('Nobody yet, as far as it is shown.\n');
+  expect((await ana.run(['readers', 'ben', '1'])).out).toBe('No read receipts yet.\n');
   const own = await ben.run(['--json', 'readers', 'ana', '2']);
   expect(objects(own.out)).toMatchObject([{ people: [], count: 0, withheld: true }]);
   expect(await ben.run(['account', 'privacy', '--show', 'everything'])).toMatchObject({ status: 2 });
@@ -70,7 +70,7 @@ it('two people edit, answer, react, pin and forward, from the shell', async () =
   const required = await ana.run(['group', 'set', '#ops', '--read-receipts', 'required']);
   expect(required.out).toMatch(/see who has read +everyone, without exception/);
   await ana.run(['send', '#ops', 'News']);
-  expect((await ben.run(['read', '#ops'])).err).toContain('members see who has read each message');
+  expect((await ben.run(['read', '#ops'])).err).toContain('can see who has read each message');
   expect((await ana.run(['readers', '#ops', '3'])).out).toBe('ben\n');
   expect(await ben.run(['edit', 'ana', '1', 'x'])).toMatchObject({
     status: 1,

@@ -258,7 +258,7 @@ describe('what is asked of a person', () => {
     await writeFile(join(home, 'file'), '');
     const nowhere = new CommandLine(join(home, 'file', 'home'), server.address);
     const refused = await nowhere.run(create, password);
-    expect([refused.status, refused.err]).toEqual([1, expect.stringContaining('nothing was done')]);
+    expect([refused.status, refused.err]).toEqual([1, expect.stringContaining('nothing was changed')]);
     // What no look ahead finds.
     await mkdir(join(home, 'sessions', 'ann.json', 'full'), { recursive: true });
     const made = await shell.run(create, password);
@@ -344,6 +344,6 @@ describe('mistakes', () => {
     await writeFile(join(home, 'sessions', 'ann.json'), 'not json');
     const damaged = await shell.run(['--as', 'ann', 'read', 'ben']);
     expect(damaged.status).toBe(1);
-    expect(damaged.err).toContain('is damaged: remove it and log in again');
+    expect(damaged.err).toContain('is damaged. Delete it and sign in again');
   });
 });

@@ -234,8 +234,8 @@ it('what is mistyped or missing gets an answer that helps', async () => {
   // Groups of the same name can be told apart.
   const other = await ben.client.groups.create({ title: 'Family', usernames: ['ana'] });
   const refused = await ana.run(['send', '#"Family"', 'private']);
-  expect(refused.err).toContain(`id:${family.id} (1 member, last: ana created the group)`);
-  expect(refused.err).toContain(`id:${other.id} (2 members, last: ben created the group with ana)`);
+  expect(refused.err).toContain(`id:${family.id} (1 member, last: ana created the channel)`);
+  expect(refused.err).toContain(`id:${other.id} (2 members, last: ben created the channel with ana)`);
   const groups = (await ana.run(['group', 'list'])).out;
   expect(groups).toContain("'#ops'  (1 member, you are an owner)");
   expect(groups).toContain(`'#"Family"'  id:${other.id}  (2 members, you are a member)`);

@@ -9,7 +9,7 @@ it('sends, lists, acknowledges and cancels urgent messages', async () => {
     expect((await ana.run(['send', 'ben', ...options, 'Fire'])).status).toBe(2);
   const sent = await ana.run(['send', 'ben', '--urgent', 'Fire']);
   expect(sent.out).toBe('Sent, number 1.\n');
-  expect(sent.err).toContain('Cannot be reached now: ben (no device).');
+  expect(sent.err).toContain("Can't be reached right now: ben (no device).");
   await expect
     .poll(async () => (await ana.run(['urgent', 'show', 'ben', '1'])).out)
     .toMatch(/send +ben, push: no device\n.*send +reached nobody\n.*a notice was sent to the sender/);

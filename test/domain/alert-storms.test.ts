@@ -99,7 +99,7 @@ it('the group learns that a storm cannot page, and a later repeat pages', async 
   await chat.escalationPolicies.set(ann, id, { senders: 'nobody', repeatSeconds: 120, steps: [] });
   await fire('a');
   expect(await after(0)).toEqual([]);
-  expect((await texts()).at(-1)).toMatch(/do not ring.*doesn't allow urgent/);
+  expect((await texts()).at(-1)).toMatch(/won't ring.*doesn't allow urgent/);
   await chat.escalationPolicies.set(ann, id, { senders: 'admins', repeatSeconds: 120, steps: [] });
   await after(20 * minute);
   await fire('a', chat, 'a repeat');
@@ -121,7 +121,7 @@ it('a storm waits, and says so, while the group has too many open urgent message
   expect(await after(0)).toEqual([]);
   await chat.urgent.acknowledge(ann, last ?? expect.fail());
   expect(await after(0)).toEqual(['open: 1 alert']);
-  expect((await texts()).filter((text) => text.includes('as soon as there is room'))).toHaveLength(1);
+  expect((await texts()).filter((text) => text.includes('as soon as the limit'))).toHaveLength(1);
 });
 
 it('a merged alert pages once, wherever a node dies', async () => {

@@ -68,7 +68,7 @@ it('an event is tried for a day; then the group is told, and an owner resumes wi
   expect(new Set(await receiver.lines())).toEqual(new Set(['1 message.created one']));
   expect(new Set(receiver.received.map(({ body }) => body.id)).size).toBe(1);
   expect((await texts()).slice(2)).toEqual([
-    expect.stringMatching(/has stopped: the receiver answers with status 500/),
+    expect.stringMatching(/has stopped: the receiver responded with status 500/),
   ]);
   receiver.received.length = 0;
   receiver.reply = () => ({ status: 204 });
@@ -115,7 +115,7 @@ it('after a rewind, a pending command is not carried out again, and the group is
   await write(next, ben, id, '/deploy new');
   expect((await receiver.lines(2))[1]).toContain('new');
   const later = await next.changes.get(ben, { conversationId: id, seqs: [seq + 1, seq + 2] });
-  expect(later.map(({ text }) => text).join()).toContain('/deploy is not sent again');
+  expect(later.map(({ text }) => text).join()).toContain("/deploy wasn't sent again");
 });
 
 it('a command is done once its receiver has taken it, even if the group was archived meanwhile', async () => {
@@ -187,7 +187,7 @@ it('a slash command calls its address, and the answer is one reply, also with tw
   await eventually('it is refused', async () => (await state())?.lastNumber === 2);
   expect((await texts()).slice(5)).toEqual([
     ...[expect.stringMatching(/^web now \(\d\)$/) as unknown, '/deploy no'],
-    '/deploy was refused: the receiver answers with status 403.',
+    '/deploy was rejected: the receiver responded with status 403.',
   ]);
   const [answer] = await chat.changes.get(ann, { conversationId: id, seqs: [seq + 1] });
   expect(answer).toMatchObject({ sender: 'relay[bot]', replyTo: seq });
@@ -201,7 +201,10 @@ it('a command is given up after two minutes, and says so', async () => {
   await say('/deploy');
   await eventually('it has failed', async () => (await state())?.problem !== '');
   await pass(minute, async () => (await state())?.lastNumber === 1);
-  expect(await texts()).toEqual(['/deploy', '/deploy got no answer: the receiver answers with status 502.']);
+  expect(await texts()).toEqual([
+    '/deploy',
+    '/deploy got no response: the receiver responded with status 502.',
+  ]);
 });
 
 it('a loop through a hook that hears bots and the webhook of another bot ends', async () => {
@@ -222,7 +225,7 @@ it('calls no address inside that the operator has not allowed, neither by a name
   const call = async (rules: readonly string[], url: string, patience?: number) =>
     new HookPost(rules, patience).call({ url, headers: {}, body: '{}' }, new AbortController().signal);
   const byName = inside.url.replace('127.0.0.1', 'localhost');
-  const forbidden = { status: 0, problem: 'the receiver has no address that this server may call' };
+  const forbidden = { status: 0, problem: "the receiver's address is unknown or not allowed" };
   expect(await call([], inside.url)).toMatchObject(forbidden);
   expect(await call([], byName.replace('http:', 'https:'))).toMatchObject(forbidden);
   expect(await call(['127.0.0.2'], byName)).toMatchObject(forbidden);
@@ -231,7 +234,7 @@ it('calls no address inside that the operator has not allowed, neither by a name
   expect(inside.received).toEqual([]);
   allowed.reply = () => undefined;
   expect(await call(['127.0.0.1'], allowed.url, 20)).toMatchObject({
-    problem: 'the receiver does not answer',
+    problem: 'the receiver did not respond',
   });
 
   const { chat, ann, addBot } = await startBotWorld({ hooks: { caller: new HookPost([]) } });

@@ -289,5 +289,5 @@ it('stores no interactions beside a node of 0.3, and withholds an ephemeral answ
   await chat.bots.createHook(ann, { ...hook, events: [], command: 'status' });
   await write(chat, ben, id, '/status');
   await eventually('the bot has answered', async () => (await texts()).length === 2);
-  expect((await texts())[1]).toContain('The answer is not shown');
+  expect((await texts())[1]).toContain('The response is hidden');
 });

@@ -57,7 +57,8 @@ async function world(more: ChatOptions = {}) {
   const { chat, clock } = node;
   const [ann, ben] = [await node.join('ann'), await node.join('ben')];
   await chat.mail.set(ann, { address: 'ann@Example.org', withText: true, language: 'en' });
-  const [, code = ''] = /your code is (\d+)/.exec((await server.received(1))[0]?.text ?? '') ?? [];
+  const [, code = ''] =
+    /Your verification code is (\d+)/.exec((await server.received(1))[0]?.text ?? '') ?? [];
   await chat.mail.confirm(ann, code);
   server.letters.length = 0;
   server.ids.length = 0;
@@ -174,7 +175,7 @@ it('tells somebody who is away, once, and again after the next absence', async (
     },
   });
   expect(letter?.text).toContain('ben: 1 unread\n    the pumps have stopped . To: eve@example.org\n');
-  expect(letter?.text).toContain('If this page does not open:\nhttps://b.example\n');
+  expect(letter?.text).toContain("If that link doesn't work, try:\nhttps://b.example\n");
   await say(chat, ben, 'ann', 'and the lights');
   await pass(48 * hour);
   // Ann comes, reads nothing, and goes.

@@ -22,24 +22,34 @@ function statusOf(layout: string) {
 }
 
 it.each([
-  ['a a b b c', true, true, /^The loss of any one site is survived\.$/],
-  ['a a b b c-', true, false, /are up\. Right now, the loss of site a or b would .* Bring back n5\.$/],
-  ['a- a b b c', true, false, /the loss of site b would/],
-  ['a b c d e-', true, true, /survived\.$/],
-  ['a- b- c-', true, false, /when all nodes are up\.$/],
+  ['a a b b c', true, true, /^The cluster can survive the loss of any one site\.$/],
+  [
+    'a a b b c-',
+    true,
+    false,
+    /are up, .* one site\. Right now, losing site a or b would .* Bring n5 back online\.$/,
+  ],
+  ['a- a b b c', true, false, /losing site b would/],
+  ['a b c d e-', true, true, /can survive the loss of any one site\.$/],
+  ['a- b- c-', true, false, /^When all nodes are up, .* any one site\.$/],
   [
     'a a a b c',
     false,
     false,
-    /^The loss of site a is not survived.* its 3 nodes\. Spread .* at most 2 in each\.$/,
+    /^The cluster can't survive the loss of site a: .* its 3 nodes, .* Spread .* at most 2 in each\.$/,
   ],
-  ['a a b b', false, false, /site a is not.*site b is not.*at most 1 in each\.$/],
-  ['a A b', false, false, /site a is not/],
-  ['a a+ b c', true, true, /survived\.$/],
-  ['a b c+', false, false, /site a is not/],
-  ['a a b b ?', undefined, undefined, /^It is unknown .* configuration of n5\.$/],
-  ['a b c d ?', true, true, /survived\. Set "site"/],
-  ['a a ?', false, false, /site a is not/],
+  [
+    'a a b b',
+    false,
+    false,
+    /can't survive the loss of site a:.*can't survive the loss of site b:.*at most 1 in each\.$/,
+  ],
+  ['a A b', false, false, /can't survive the loss of site a:/],
+  ['a a+ b c', true, true, /can survive the loss of any one site\.$/],
+  ['a b c+', false, false, /can't survive the loss of site a:/],
+  ['a a b b ?', undefined, undefined, /^It isn't known .* configuration of n5\.$/],
+  ['a b c d ?', true, true, /can survive the loss of any one site\. Set "site"/],
+  ['a a ?', false, false, /can't survive the loss of site a:/],
   ['? ? ?', undefined, undefined, /^$/],
 ])('the layout %s survives the loss of a site: %s, now: %s', (layout, whenUp, now, text) => {
   const status = statusOf(layout);

@@ -90,7 +90,7 @@ it('the group learns of a refused urgency, and a later repeat rings', async () =
   await post(alerts('a'));
   expect(await texts()).toEqual([
     expect.stringContaining('FIRING'),
-    expect.stringMatching(/does not ring.*doesn't allow urgent/),
+    expect.stringMatching(/won't ring.*doesn't allow urgent/),
   ]);
   await chat.escalationPolicies.set(ann, id, { senders: 'admins', repeatSeconds: 120, steps: [] });
   clock.now += hour;

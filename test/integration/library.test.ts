@@ -117,7 +117,7 @@ it('refuses bad arguments, and ends a session of its own', async () => {
   await expect(open('wrong')).rejects.toThrow(ClientError);
   const person = await connect({ servers, username: 'input', password });
   for (const cursor of ['{', 'null', '{}', '{"resumeToken":"","delivered":{"a":0.5}}'])
-    await expect(first(person, { cursor })).rejects.toThrow('cursor is damaged');
+    await expect(first(person, { cursor })).rejects.toThrow('cursor is invalid');
   await expect(person.upload('a', Buffer.from('a') as never)).rejects.toThrow('needs a Blob');
   expect(await owner.listSessions()).toHaveLength(2);
   await person.close();

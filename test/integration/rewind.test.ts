@@ -162,13 +162,13 @@ itLong('the command line and the terminal client offer lost messages, and a logo
   await service.serve('restored');
 
   await screen.answer(
-    ['has lost 1 of your messages', '\u000f'],
+    ['1 of your messages was lost', '\u000f'],
     ['lost messages', 'r'],
     ['from the terminal', 's'],
   );
   await screen.shows('Done.');
   expect((await shell.run(['delete', 'ben', '2'])).err).toMatch(/numbers may have changed.*MESSAGE_REWOUND/s);
-  expect((await shell.run(['read', 'ben'])).err).toContain('has lost 1 of your messages');
+  expect((await shell.run(['read', 'ben'])).err).toContain('1 of your messages was lost');
   expect((await shell.run(['outbox', '--lost'])).out).toContain('ben: from the shell');
   expect(await shell.run(['outbox', '--lost', '--send'])).toMatchObject({ status: 0 });
   expect(texts(await read(ben.client))).toEqual(['kept', 'from the terminal', 'from the shell']);

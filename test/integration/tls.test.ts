@@ -128,7 +128,7 @@ it('speaks gRPC, and HTTPS over HTTP/2 and HTTP/1.1, and nothing in plain text',
   }
   await expect(clientOf([address], 0).as('token').listSessions()).rejects.toMatchObject({
     reason: 'TLS_FAILED',
-    message: `${address} speaks TLS only: name it as https://${address}`,
+    message: `${address} requires TLS. Use https://${address}`,
   });
 
   // The command line is told once how to speak to the server.
@@ -292,13 +292,13 @@ it.each([
     'is not valid yet',
     { from: new Date(Date.now() + 10 * day), days: 5 },
     'localhost',
-    'The certificate of SERVER is not valid yet: one of the two clocks is wrong.',
+    "The certificate of SERVER isn't valid yet. Check the clocks on this machine and the server.",
   ],
   [
     'is of another name',
     { from: new Date(), days: 5 },
     'other.test',
-    'The certificate of SERVER is for other names.',
+    'The certificate of SERVER was issued for a different host name.',
   ],
 ])('says of a certificate that it %s', async (_case, lifetime, name, sentence) => {
   const files = await makeCertificate();
@@ -316,11 +316,11 @@ it('says that an authority is unknown, and that a server does not speak TLS', as
   const { ca } = await readCertificate(await makeCertificate());
   const server = await listen(createServer({ cert, key, ALPNProtocols: ['h2'] }));
   expect(await failureOf(server, ca)).toBe(
-    `The certificate of ${server} is signed by an authority that is not trusted here: use --ca FILE to trust one.`,
+    `The certificate of ${server} is signed by an untrusted certificate authority (CA). To trust the CA, use --ca FILE.`,
   );
   const plain = await listen(createTcpServer((socket) => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n')));
   expect(await failureOf(plain, ca)).toBe(
-    `${plain} does not speak TLS: http://${plain} speaks to it in plain text.`,
+    `${plain} doesn't use TLS. To connect without encryption, use http://${plain}`,
   );
 });
 

@@ -33,7 +33,8 @@ it.each<{ name: string; trouble: MailTrouble }>([
     const way = { token: ann.headers.authorization.replace('Bearer ', ''), deadline: 20_000 };
     const wish = { address: 'ann@example.org', withText: true };
     await connection.call(MailService.method.setMail, wish, way);
-    const [, code = ''] = /your code is (\d+)/.exec((await server.received(1))[0]?.text ?? '') ?? [];
+    const [, code = ''] =
+      /Your verification code is (\d+)/.exec((await server.received(1))[0]?.text ?? '') ?? [];
     await connection.call(MailService.method.confirmMail, { code }, way);
     connection.close();
     const before = { connections: server.connections, ids: server.ids.length };

@@ -272,7 +272,7 @@ it('the terminal client goes on through another node when its own dies in the mi
     screen.type('This is being typed');
   }
   screen.type('\u000fc');
-  await screen.shows('Any 2 nodes may fail when all are up; now no more may.');
+  await screen.shows('No fault tolerance: the next node failure stops the cluster.');
   const { items } = await tom.client.listMessages({ target: { username: 'tia' } });
   expect(items.map(({ seq, text }) => [seq, text])).toEqual([
     [5, 'after the second'],

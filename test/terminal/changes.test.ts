@@ -39,7 +39,7 @@ it('replies, reacts to, edits and pins messages, and shows what others do', asyn
   await ben.client.changes.react({ conversationId, seq: seq + 1, emoji: '🎉', remove: false });
   await screen.shows('🎉 1');
   await ben.client.signalTyping(conversationId);
-  await screen.shows('ben is writing …');
+  await screen.shows('ben is typing…');
   await screen.answer(['to ben', escape], ['reply', up], ['reply', '+'], ['React', '1']);
   await eventually('the reaction is there', async () => {
     const [message] = await ben.client.changes.get({ conversationId, seqs: [seq] });

@@ -23,7 +23,7 @@ it('makes a group that is called like a person, talks in it, manages it, and los
   // Nothing is lost by a wrong name.
   await screen.answer([' cat?', '\u007f\u007fat\r\r'], ['to # ben', ''], [loaded, 'Hello @be\t']);
   await screen.answer(['Hello @ben', 'and all\r']);
-  await screen.shows('ann created the group with ben and cat', 'ann: Hello @ben and all');
+  await screen.shows('ann created the channel with ben and cat', 'ann: Hello @ben and all');
   await screen.until('it is sent', () => !/send…|wait…/.test(screen.text));
   const [group] = (await ben.client.listConversations({ kinds: ['group'] })).items;
   const conversationId = group?.id ?? '';

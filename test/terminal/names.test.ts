@@ -32,7 +32,7 @@ it('shows people by their names, beside the usernames where one writes to them',
   await ben.client.sendMessage({ target: { conversationId }, text: 'Who is on?', clientMessageId: 'g' });
   await screen.until('it is in the list', () => screen.text.includes('#night · Ben Mil'));
   screen.type('\u001b[1;3A');
-  await screen.shows('to #night', 'Ben Miller created the group with Ann Baker', 'Ben Miller: Who is on?');
+  await screen.shows('to #night', 'Ben Miller created the channel with Ann Baker', 'Ben Miller: Who is on?');
   await screen.answer(['to #night', '@mil\t'], ['▌ @ben', ctrlG], ['your role', 'm']);
   await screen.shows('Ben Miller (@ben) · owner', 'Ann Baker (@ann)');
   expect(screen.text).not.toContain('undefined');

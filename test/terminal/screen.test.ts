@@ -131,7 +131,7 @@ itLong('uses no colour with NO_COLOR, and is as clear without', async () => {
   expect(colored.raw).toMatch(color);
   const plain = ann.chat({ env: { NO_COLOR: '1' } });
   await plain.answer(['ben', '\r'], ['ann: hi', '\u000fc']);
-  await plain.shows('A single server', 'up');
+  await plain.shows('a single server', 'up');
   expect(plain.raw).not.toMatch(color);
 });
 

@@ -13,7 +13,7 @@ it('sends an urgent message, which rings in a terminal that starts later and is 
   await ann.say('ben', 'Hello');
   const sender = ann.chat();
   await sender.answer(['ben', '\r'], ['to ben', 'Fire'], ['Fire', `${escape}u`], ['Send as urgent?', 'y']);
-  await sender.shows('Cannot be reached now: ben');
+  await sender.shows("Can't be reached right now: ben");
 
   const recipient = ben.chat();
   await recipient.answer(['Alt-A', `${escape}a`], ['ben: not acknowledged', 'a']);

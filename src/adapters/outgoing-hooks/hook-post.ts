@@ -79,8 +79,8 @@ async function read(answer: IncomingMessage, now: number): Promise<HookResponse>
 function problemOf(error: unknown): string {
   const { code = '' } = error as NodeJS.ErrnoException;
   if (error instanceof ForbiddenAddress || code === 'ENOTFOUND' || code === 'EAI_AGAIN')
-    return 'the receiver has no address that this server may call';
+    return "the receiver's address is unknown or not allowed";
   return code === 'ETIMEDOUT'
-    ? 'the receiver does not answer'
-    : `the connection fails${code && ` (${code})`}`;
+    ? 'the receiver did not respond'
+    : `the connection failed${code && ` (${code})`}`;
 }

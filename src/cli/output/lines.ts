@@ -5,7 +5,7 @@ import { textWith } from '../../model/content/fallback.js';
 import { pollLines } from './poll-lines.js';
 import { callHint } from '../../client/display-text/call-hint.js';
 import { filesText } from '../../client/display-text/files-text.js';
-import { groupEventText } from '../../client/display-text/group-event-text.js';
+import { eventText } from './event-text.js';
 import { printableLines } from '../../client/display-text/printable-lines.js';
 import { printable } from '../../client/display-text/printable.js';
 import type { Message, ReportedMessage, Time } from '../../client/types.js';
@@ -25,7 +25,7 @@ export function messageLine(message: Message, group?: string): string {
   const number = String(message.seq).padStart(5);
   const place = group === undefined ? '' : `${printable(group)} `;
   const head = `${number}  ${localTime(message.createTime)}  ${place}`;
-  if (message.event) return `${head}${printable(groupEventText(message, message.event))}`;
+  if (message.event) return `${head}${printable(eventText(message, message.event))}`;
   const sender = message.senderDeleted ? '(deleted account)' : printable(message.sender);
   const [first = '', ...rest] = message.deleted ? ['(deleted)'] : partsOf(message);
   const { content } = message;

@@ -3,11 +3,11 @@ import type { ClusterStatus } from '../types.js';
 import { faultTolerance } from './fault-tolerance.js';
 
 it.each([
-  [1, 1, 'A single server, which tolerates no failure.'],
-  [3, 3, 'Any 1 node may fail when all are up; now 1 more may.'],
-  [5, 5, 'Any 2 nodes may fail when all are up; now 2 more may.'],
-  [3, 5, 'Any 2 nodes may fail when all are up; now no more may.'],
-  [2, 5, 'This node reaches no majority: until it does, nothing can be written or read through it.'],
+  [1, 1, 'This is a single server, so it has no fault tolerance.'],
+  [3, 3, 'The cluster can survive 1 node failure.'],
+  [5, 5, 'The cluster can survive 2 node failures.'],
+  [3, 5, 'No fault tolerance: the next node failure stops the cluster.'],
+  [2, 5, "This node can't reach a majority of the cluster, so it can't handle reads or writes."],
 ])('tells of %i running nodes among %i', (up, all, sentence) => {
   const majority = Math.floor(all / 2) + 1;
   const health = up >= majority ? 'healthy' : 'no-quorum';

@@ -5,8 +5,8 @@ import { groupEventText } from './group-event-text.js';
 const member = (username: string) => ({ accountId: username, username, deleted: username === '' });
 
 it.each([
-  ['created', [], {}, 'ana created the group'],
-  ['created', ['ben'], {}, 'ana created the group with ben'],
+  ['created', [], {}, 'ana created the channel'],
+  ['created', ['ben'], {}, 'ana created the channel with ben'],
   ['joined', [], {}, 'ana joined'],
   ['left', [], {}, 'ana left'],
   ['added', ['ben', 'cleo', 'dan'], {}, 'ana added ben, cleo and dan'],
@@ -14,7 +14,7 @@ it.each([
   ['title', [], { text: 'Night shift' }, 'ana changed the title to "Night shift"'],
   ['topic', [], { text: 'who is up' }, 'ana changed the description to "who is up"'],
   ['topic', [], {}, 'ana removed the description'],
-  ['settings', [], {}, 'ana changed the settings of the group'],
+  ['settings', [], {}, 'ana changed the channel settings'],
   ['role', ['ben'], { role: 'owner' }, 'ana made ben an owner'],
 ] as const)('%s %j %j', (kind, names, more, text) => {
   const event: GroupEvent = { kind, members: names.map(member), text: '', ...more };
@@ -28,5 +28,5 @@ it('counts the names that are too many', () => {
     members,
     text: '',
   });
-  expect(text).toBe('a deleted account added p0, p1, p2, p3, p4, p5, p6, p7, p8 and 91 others');
+  expect(text).toBe('A deleted account added p0, p1, p2, p3, p4, p5, p6, p7, p8 and 91 others');
 });

@@ -12,9 +12,8 @@ export function readersText(
   { members, count, withheld }: Readers,
   nameOf: (username: string) => string = (username) => username,
 ): string {
-  if (withheld)
-    return 'Not available: the group shows no readers of this message, or you hide what you read.';
-  if (count === 0) return 'Nobody yet, as far as it is shown.';
+  if (withheld) return "Read receipts aren't available for this message, or you've turned yours off.";
+  if (count === 0) return 'No read receipts yet.';
   const names = members.map(({ username }) => printable(nameOf(username)));
   const more = count - members.length;
   return [...names, ...(more > 0 ? [`and ${more} more`] : [])].join(', ');

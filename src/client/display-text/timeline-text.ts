@@ -6,7 +6,7 @@ import type {
   UrgentEventKind,
 } from '../../model/content/urgent-timeline.js';
 
-export const withheldNote = "Only the sender and the channel's owners see the deliveries to other people.";
+export const withheldNote = "Only the sender and the channel's owners can see deliveries to other people.";
 
 const methods: Readonly<Record<DeliveryMethod, string>> = {
   app: 'open app',

@@ -36,7 +36,7 @@ export class StreamBuffer implements CallReceiver {
     return decodeError({
       code: Code.ResourceExhausted,
       reason: 'SUBSCRIBER_SLOW',
-      message: 'Events arrive faster than they are read.',
+      message: 'Events are arriving faster than the client can read them.',
       metadata: {},
       retryDelayMs: 0,
     });

@@ -31,13 +31,14 @@ export class NoteStickers {
     if (notes.some(({ file }) => file.id === fileId)) return false;
     const { kind } = await this.files.get(place, options);
     if (kind?.type !== 'sticker')
-      throw new ClientError(Code.InvalidArgument, 'FILE_KIND_INVALID', 'This file is not a sticker.');
+      throw new ClientError(Code.InvalidArgument, 'FILE_KIND_INVALID', "This file isn't a sticker.");
     if (notes.some((note) => note.kind.id === kind.id)) return false;
     if (conversationId && seq) {
       const [message] = await client.changes.get({ conversationId, seqs: [seq] }, options);
       // The forward would have the text and the other files too, and so be no sticker.
       if (message && !soleKind(message)) {
-        const problem = 'Until all servers are upgraded, only a sticker that was sent alone can be added.';
+        const problem =
+          'Until all servers are upgraded, you can only add stickers that were sent on their own.';
         throw new ClientError(Code.FailedPrecondition, 'UPGRADE_UNFINISHED', problem);
       }
     }

@@ -22,8 +22,8 @@ export class NameTaken extends Error {
   override readonly name = 'NameTaken';
 
   constructor(readonly username: string) {
-    const why = username === '' ? '' : `, and the username ${username} is taken`;
-    super(`you are new here${why}: choose one`);
+    const why = username === '' ? '' : ` The username ${username} is already taken.`;
+    super(`Choose a username for your new account.${why}`);
   }
 }
 

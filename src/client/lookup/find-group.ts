@@ -25,12 +25,12 @@ export async function findGroup(
   const found = own.filter((one) => isSameName(one.title.trim(), title));
   const [group] = found;
   if (!group) {
-    const message = 'None of your groups has this title: check the spelling.';
+    const message = 'None of your channels has this title. Check the spelling.';
     throw new ClientError(Code.NotFound, 'GROUP_NOT_FOUND', message);
   }
   if (found.length === 1) return group;
   const choices = found.map(described).join('; ');
-  const message = `Several of your groups have this title. Choose one by its id: ${choices}.`;
+  const message = `Several of your channels have this title. Choose one by its ID: ${choices}.`;
   throw new ClientError(Code.FailedPrecondition, 'GROUP_AMBIGUOUS', message);
 }
 

@@ -32,11 +32,11 @@ export async function findManagedGroup(admin: Calls, name: string): Promise<Grou
     throw new ClientError(
       Code.NotFound,
       'GROUP_NOT_FOUND',
-      `No group is called “${title}”: check the spelling.`,
+      `There is no channel called “${title}”. Check the spelling.`,
     );
   }
   if (found.length === 1) return { conversationId: group.id };
   const choices = found.map(({ id, memberCount }) => `id:${id} (${membersText(memberCount)})`).join('; ');
-  const message = `Several groups are called “${title}”. Choose one by its id: ${choices}.`;
+  const message = `Several channels are called “${title}”. Choose one by its ID: ${choices}.`;
   throw new ClientError(Code.FailedPrecondition, 'GROUP_AMBIGUOUS', message);
 }

@@ -406,7 +406,7 @@ function isEditedElsewhere(message: Message, { text, earlier = [] }: OutboxRecor
 function problemOf(cause: unknown): ClientError {
   if (cause instanceof ClientError) return cause;
   const detail = cause instanceof Error ? cause.message : String(cause);
-  return new ClientError(Code.Internal, 'OUTBOX_FAILED', `The outbox cannot be written: ${detail}`, {
+  return new ClientError(Code.Internal, 'OUTBOX_FAILED', `Can't save to the outbox: ${detail}`, {
     cause,
   });
 }

@@ -54,7 +54,7 @@ export class PersistedFiles<Content extends { readonly size: number }> implement
     if (stickerFileId !== undefined && (await this.isStored(stickerFileId, signal))) return stickerFileId;
     const content = await this.contents.get(file.clientFileId);
     if (content?.size !== size) {
-      const message = `${file.name} is no longer kept on this machine: add it again.`;
+      const message = `${file.name} is no longer stored on this device. Add it again.`;
       throw new ClientError(Code.FailedPrecondition, 'FILE_UNUSABLE', message);
     }
     let told = -1;

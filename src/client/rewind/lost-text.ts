@@ -1,16 +1,16 @@
 import type { LostMessage } from './find-lost.js';
 
 const lackTexts = {
-  conversation: 'Its conversation is lost too.',
-  original: 'The forwarded message is lost too.',
-  thread: 'Its thread is lost, so it goes to the conversation.',
-  quote: 'The message that it replied to is lost.',
-  files: 'Add its files again yourself:',
-  urgency: 'It is over an hour old, so it will not be urgent again.',
+  conversation: 'Its conversation was also lost.',
+  original: 'The message you forwarded was also lost.',
+  thread: 'Its thread was lost, so it will be sent to the main conversation.',
+  quote: 'The message it replied to was lost.',
+  files: "You'll need to attach these files again:",
+  urgency: "It's more than an hour old, so it won't be sent as urgent.",
 };
 
 export function lostSummary(count: number): string {
-  return `The service was restored and has lost ${count} of your messages.`;
+  return `${count} of your messages ${count === 1 ? 'was' : 'were'} lost when the workspace was restored.`;
 }
 
 /** What keeps a message from being sent again as it was, in English. Empty if nothing does. */

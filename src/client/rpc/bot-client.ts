@@ -98,7 +98,7 @@ export class BotClient extends ServiceClient {
       throw new ClientError(
         Code.FailedPrecondition,
         'UPGRADE_UNFINISHED',
-        `This server has no urgent ${urgent ? 'webhooks' : 'alerts'}: upgrade all servers first.`,
+        `This server doesn't support urgent ${urgent ? 'webhooks' : 'alerts'}. Upgrade all servers first.`,
       );
     }
     if (options.reach === 'all' && info && reachNames.nameOf(info.reach) === undefined) {
@@ -106,7 +106,7 @@ export class BotClient extends ServiceClient {
       throw new ClientError(
         Code.FailedPrecondition,
         'UPGRADE_UNFINISHED',
-        'This server keeps each bot in one group: upgrade all servers first.',
+        "This server doesn't support bots in more than one channel. Upgrade all servers first.",
       );
     }
     return { ...decodeToken(info), token, webhookUrls };

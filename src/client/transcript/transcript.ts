@@ -70,7 +70,7 @@ export async function* transcript(
       if (!(error instanceof ClientError && error.final)) throw error;
       const [now] = await read(() => client.changes.get({ conversationId, seqs: [seq] }, options));
       if (now && !now.deleted) throw error;
-      fields.push({ label: 'This message was deleted while the transcript was made.' });
+      fields.push({ label: 'This message was deleted while the transcript was being created.' });
     }
     const heading = { label: `${seq} · ${at(createTime)} ·`, value: senderText(message) };
     return writer.entry({
@@ -86,7 +86,7 @@ export async function* transcript(
     fields: [
       { label: `From ${at(since)} until ${at(until)}, time zone`, value: timeZone },
       { label: `As visible on ${at(clock.time())} to`, value: request.reader },
-      { label: 'The transcript is complete only if its last line counts the messages.' },
+      { label: 'A complete transcript ends with a count of its messages.' },
     ],
   });
   const messages = messagesIn(
@@ -103,7 +103,10 @@ export async function* transcript(
     if (threadSeq && threadSeq < firstSeq && !olderRoots.has(threadSeq)) {
       olderRoots.add(threadSeq);
       const [root] = await read(() => client.changes.get({ conversationId, seqs: [threadSeq] }, options));
-      if (root) yield await entryOf(root, [{ label: 'From before the period: its thread continues below.' }]);
+      if (root)
+        yield await entryOf(root, [
+          { label: 'This message is from before the period. Its thread continues below.' },
+        ]);
     }
     yield await entryOf(message);
     count += 1;

@@ -13,10 +13,10 @@ const rows = (healthy: number) =>
   }));
 
 it.each([
-  [5, 'Any 2 nodes may fail when all are up; now 2 more may.'],
-  [4, 'Any 2 nodes may fail when all are up; now 1 more may.'],
-  [3, 'Any 2 nodes may fail when all are up; now no more may.'],
-  [2, 'No majority is up: nothing can be written or read until one is.'],
+  [5, 'The cluster can survive 2 node failures.'],
+  [4, 'The cluster can survive 1 more node failure (2 when all nodes are up).'],
+  [3, 'No fault tolerance: the next node failure stops the cluster.'],
+  [2, 'Too many nodes are down. The cluster needs a majority for reads and writes.'],
 ])('tells what may fail with %d of five up', (healthy, expected) => {
   expect(faultsLine(countFaults(rows(healthy)))).toBe(expected);
 });

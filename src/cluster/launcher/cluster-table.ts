@@ -24,9 +24,11 @@ export function countFaults(rows: readonly NodeRow[]): Faults {
 }
 
 export function faultsLine({ now, max, majority }: Faults): string {
-  if (!majority) return 'No majority is up: nothing can be written or read until one is.';
-  const nodes = (count: number) => `${count} ${count === 1 ? 'node' : 'nodes'}`;
-  return `Any ${nodes(max)} may fail when all are up; now ${now === 0 ? 'no more' : `${now} more`} may.`;
+  if (!majority) return 'Too many nodes are down. The cluster needs a majority for reads and writes.';
+  if (now === 0) return 'No fault tolerance: the next node failure stops the cluster.';
+  const failures = now === 1 ? 'node failure' : 'node failures';
+  if (now === max) return `The cluster can survive ${now} ${failures}.`;
+  return `The cluster can survive ${now} more ${failures} (${max} when all nodes are up).`;
 }
 
 /**

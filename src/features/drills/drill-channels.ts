@@ -19,7 +19,7 @@ import { drillTables } from './tables.js';
 const maxWrites = 16;
 
 /** Workers of 0.3 show this. */
-const fallback = { sender: 'Holdfast', text: 'This is a drill. Please answer.' };
+const fallback = { sender: 'Holdfast', text: 'This is a drill. Please acknowledge it.' };
 
 const reaches: Partial<Record<DeliveryResult, DrillReach>> = {
   accepted: 'pushed',

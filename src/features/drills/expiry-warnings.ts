@@ -20,7 +20,7 @@ import { drillTables } from './tables.js';
 const leads = [14, 3].map((days) => days * 24 * 3_600_000);
 
 /** Workers of 0.3 show this. */
-const fallback = { sender: 'Holdfast', text: 'Your login expires soon.' };
+const fallback = { sender: 'Holdfast', text: 'Your session expires soon.' };
 
 const { expiryWarning } = drillTables;
 

@@ -21,9 +21,9 @@ it('stops mail on POST alone, because programs that check mail open all links', 
   };
   expect(await call('de/account.secret', 'GET')).toBe('200 Keine Post mehr über ungelesene Nachrichten?');
   expect(stopped).toEqual([]);
-  expect(await call('en/account.secret', 'POST')).toContain('200 You get no more mail.');
+  expect(await call('en/account.secret', 'POST')).toContain("200 You're unsubscribed.");
   expect(await call('en/account.secret?a=b', 'POST')).toContain('200 This link is no longer valid');
   expect(stopped).toEqual(['account.secret', 'account.secret']);
-  expect(await call('en/"><script>', 'GET')).toContain('200 No more mail');
+  expect(await call('en/"><script>', 'GET')).toContain('200 Stop getting emails');
   expect(await call('en/account.secret', 'PUT')).toBe('405 ');
 });

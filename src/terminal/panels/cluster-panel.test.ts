@@ -64,7 +64,7 @@ it('does not tell that nodes are up when it cannot know', async () => {
   works = false;
   await look();
   expect(text().join('\n')).toContain('as they were last seen');
-  expect(text().join('\n')).not.toContain('may fail');
+  expect(text().join('\n')).not.toMatch(/can survive|fault tolerance/);
   expect(text().some((line) => line.includes('node5'))).toBe(true);
   expect(toned()).toHaveLength(0);
 

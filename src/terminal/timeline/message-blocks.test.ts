@@ -186,7 +186,7 @@ it('tells in one line what happened in a group one after the other', () => {
   ];
   const fresh = { from: 2, to: 6 };
   expect(shown({ messages, hasOlder: true }, { columns: 70, fresh })).toEqual([
-    ' 12:00 ann created the group · ben and cat joined · ben left',
+    ' 12:00 ann created the channel · ben and cat joined · ben left',
     `─ new ${'─'.repeat(64)}`,
     ' 12:00 cat: hi',
     ' 12:00 dan joined',

@@ -34,7 +34,7 @@ class Outside {
         close: () => undefined,
         send: async ({ to, text }) => {
           const name = to.split('@')[0] ?? '';
-          this.codes.set(name, /your code is (\d+)/.exec(text)?.[1] ?? '');
+          this.codes.set(name, /Your verification code is (\d+)/.exec(text)?.[1] ?? '');
           const behavior = text.includes('/acknowledge') ? await this.take(`email ${name}`) : 'works';
           return {
             result: ({ works: 'accepted', refuses: 'refused', fails: 'down' } as const)[behavior],

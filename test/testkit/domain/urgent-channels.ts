@@ -63,7 +63,10 @@ export async function startChannels() {
   const addAddress = async (person: Caller, name: string, withText = true) => {
     await chat.mail.set(person, { address: `${name}@example.org`, withText, language: 'en' });
     await mail.received(1);
-    await chat.mail.confirm(person, /your code is (\d+)/.exec(mail.letters.pop()?.text ?? '')?.[1] ?? '');
+    await chat.mail.confirm(
+      person,
+      /Your verification code is (\d+)/.exec(mail.letters.pop()?.text ?? '')?.[1] ?? '',
+    );
     mail.ids.length = 0;
     outbox.begun = 0;
   };

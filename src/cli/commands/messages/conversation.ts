@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { ChatClient } from '../../../client/chat-client.js';
-import { groupEventText } from '../../../client/display-text/group-event-text.js';
+import { eventText } from '../../output/event-text.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { unreadText } from '../../../client/display-text/unread-text.js';
 import { urgencyNote } from '../../../client/display-text/urgency-note.js';
@@ -129,7 +129,7 @@ function choicesOf(one: Conversation): string {
 
 function preview({ lastMessage: last, group }: Conversation): string {
   if (!last) return '';
-  if (last.event) return groupEventText(last, last.event);
+  if (last.event) return eventText(last, last.event);
   const text = last.deleted ? '(deleted)' : last.text;
   const head = `${group && !last.senderDeleted ? last.sender : ''}${urgencyNote(last)}`.trim();
   return head === '' ? text : `${head}: ${text}`;

@@ -21,10 +21,10 @@ export async function slackPost(payload: PayloadPart, userAgent = ''): Promise<I
   const tool = toolNamedBy(userAgent);
   // A refusal would only reach the tool's log.
   const unreadable =
-    tool && `${tool} sent an alert without a text that Holdfast can show. Check ${tool} for details.`;
+    tool && `${tool} sent an alert with no text that Holdfast can display. Check ${tool} for details.`;
   const text = (await slackText(payload)) || unreadable;
   if (text === '') {
-    const problem = 'the payload has no text, attachments or blocks with anything to show';
+    const problem = 'the payload has nothing to display: add text, attachments or blocks';
     throw new PayloadError(problem, 'missing_text_or_fallback_or_attachments');
   }
   const thread = payload.text('thread_ts');
@@ -59,7 +59,7 @@ export async function responseText({
     if (value === null || typeof value === 'string') return fitText(value ?? '');
     return await slackText(payloadOf(value));
   } catch (error) {
-    return `The answer could not be read: ${error instanceof PayloadError ? error.message : 'it is not JSON'}.`;
+    return `The response couldn't be read: ${error instanceof PayloadError ? error.message : 'it is not JSON'}.`;
   }
 }
 

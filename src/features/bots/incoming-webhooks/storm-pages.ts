@@ -97,8 +97,10 @@ export class StormPages {
         return;
       }
       if (!(error instanceof ChatError && isUrgencyRefused(error))) throw error;
-      const outcome = isLimit(error) ? 'will page as soon as there is room' : 'do not ring or escalate';
-      const text = `⚠️ The latest alerts could not be sent as urgent. They ${outcome}.`;
+      const outcome = isLimit(error)
+        ? 'will page as soon as the limit on urgent messages allows'
+        : "won't ring or escalate";
+      const text = `⚠️ The latest alerts couldn't be sent as urgent. They ${outcome}.`;
       await sendWarning(messages, bot, { ...request, text }, error.reason);
       if (!isLimit(error)) await this.close(storm, 'expired');
     }

@@ -18,13 +18,13 @@ type AlertRequest = SendRequest & { readonly target: { readonly conversationId: 
 /** `pages`: the message is urgent, or merged into a storm's page. */
 export type SentAlert = { readonly message: Message; readonly pages: boolean };
 
-const warning = '⚠️ This alert could not be sent as urgent, so it does not ring or escalate.';
+const warning = "⚠️ This alert couldn't be sent as urgent, so it won't ring or escalate.";
 const causes: Partial<Record<string, string>> = {
   URGENT_DENIED: "This channel doesn't allow urgent messages.",
-  URGENT_NO_RECIPIENTS: 'There is nobody to page.',
+  URGENT_NO_RECIPIENTS: 'There is no one to page.',
   URGENT_RECIPIENTS_TOO_MANY: 'It would page too many people. Put fewer people in the first escalation step.',
   URGENT_RATE_EXCEEDED: 'This bot has sent too many urgent messages in the last hour.',
-  URGENT_OPEN_TOO_MANY: 'Too many urgent messages are open here: acknowledge or cancel some.',
+  URGENT_OPEN_TOO_MANY: 'This channel has too many open urgent messages. Acknowledge or cancel some.',
 };
 
 /**

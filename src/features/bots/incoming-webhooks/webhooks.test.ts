@@ -143,7 +143,7 @@ it.each([
   [{ text: ['a'] }, 'text must be text'],
   [{ attachments: 'a' }, 'attachments must be a list'],
   [{ attachments: [{}, { fields: [{ value: {} }] }] }, 'attachments[1].fields[0].value must be text'],
-  [{ text: ' ' }, 'the payload has no text'],
+  [{ text: ' ' }, 'the payload has nothing to display'],
   [{ text: 'a', thread_ts: '1700000000.000100' }, 'thread_ts must be the number of a message'],
   [{ alerts: [], groupKey: 'k' }, 'status must be firing or resolved'],
 ])('a refusal names the place: %j', async (payload, message) => {
@@ -195,7 +195,7 @@ it("the answer to a command is in Slack's form, or plain text", async () => {
   ];
   expect(
     await Promise.all(answers.map(async ([type = '', body = '']) => responseText({ type, body }))),
-  ).toEqual([...['a < b', '', 'The answer could not be read: it is not JSON.', 'done', '']]);
+  ).toEqual([...['a < b', '', "The response couldn't be read: it is not JSON.", 'done', '']]);
 });
 
 it.each([2_000, 20_000])('a block of code of %i lines stays code when it is shortened', async (count) => {

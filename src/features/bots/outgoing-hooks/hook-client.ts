@@ -25,7 +25,13 @@ export interface HookClient {
 export const noHookClient: HookClient = {
   accepts: () => false,
   call: () =>
-    Promise.resolve({ status: 0, problem: 'this server calls nobody', wait: 0, type: '', body: '' }),
+    Promise.resolve({
+      status: 0,
+      problem: 'this server does not send outgoing webhooks',
+      wait: 0,
+      type: '',
+      body: '',
+    }),
 };
 
 export function isTaken({ status }: HookResponse): boolean {
@@ -33,5 +39,5 @@ export function isTaken({ status }: HookResponse): boolean {
 }
 
 export function problemOf({ status, problem }: HookResponse): string {
-  return status === 0 ? problem : `the receiver answers with status ${status}`;
+  return status === 0 ? problem : `the receiver responded with status ${status}`;
 }

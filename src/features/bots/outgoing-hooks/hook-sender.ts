@@ -29,7 +29,8 @@ const longestPause = 10 * minute;
 const together = 100;
 /** Number of bots' messages in a row, each within a minute, after which no more are sent. */
 export const maxHookBotRun = 100;
-const notShown = 'The answer is not shown: it is marked as "ephemeral", and the whole group would see it.';
+const notShown =
+  'The response is hidden because it\'s marked "ephemeral" and everyone in the channel would see it.';
 
 type HookSenderDependencies = Pick<Core, 'context' | 'accesses' | 'messages' | 'changes'> & {
   readonly hookClient: HookClient;
@@ -103,7 +104,7 @@ export class HookSender {
         hook,
         bot,
         `lost-${record.change}`,
-        `${nameOf(record)} was too far behind, and has missed changes.`,
+        `${nameOf(record)} fell too far behind and missed some changes.`,
       );
       await this.save(hook, { change: head.deletions });
     }
@@ -124,7 +125,7 @@ export class HookSender {
       }
       if (botRun <= maxHookBotRun) queue.push(message.seq);
       if (botRun !== maxHookBotRun + 1) continue;
-      const text = `${nameOf(record)} leaves out other bots until they pause or a person writes: this looks like a loop.`;
+      const text = `${nameOf(record)} is skipping messages from other bots because they seem to be in a loop. It will include them again when they pause or a person posts.`;
       await this.tell(hook, bot, `loop-${message.seq}`, text);
     }
     return { queue, botRun, botTime };
@@ -145,14 +146,14 @@ export class HookSender {
     }
     const rewind = await readRewind(context.store);
     if (isCommand && rewind && message.createTime <= rewind.keptUntil) {
-      const text = `/${record.command} is not sent again: the servers were restored, and it may have been carried out before.`;
+      const text = `/${record.command} wasn't sent again because the workspace was restored to an earlier state and the command may already have run.`;
       await this.tell(hook, bot, 'answer', text, message);
       await this.save(hook, done);
       return 0;
     }
     if (isCommand && context.now() - message.createTime > commandPatience) {
       const why = record.problem === '' ? '' : `: ${record.problem}`;
-      await this.tell(hook, bot, 'answer', `/${record.command} got no answer${why}.`, message);
+      await this.tell(hook, bot, 'answer', `/${record.command} got no response${why}.`, message);
       await this.save(hook, done);
       return 0;
     }
@@ -168,7 +169,7 @@ export class HookSender {
       isCommand && answer.status >= 300 && answer.status < 500 && ![408, 429].includes(answer.status);
     if (!wasTaken && !isRefused) return this.fail(hook, bot, answer);
     if (isCommand) {
-      const text = wasTaken ? await responseText(answer) : `/${record.command} was refused: ${problem}.`;
+      const text = wasTaken ? await responseText(answer) : `/${record.command} was rejected: ${problem}.`;
       if (text !== '' && wasTaken && isEphemeralResponse(answer))
         await this.tellSender(hook, bot, text, message);
       else if (text !== '') await this.tell(hook, bot, 'answer', text, message);
@@ -216,7 +217,7 @@ export class HookSender {
     const problem = problemOf(answer);
     const isCommand = record.command !== '';
     if (!isCommand && (answer.status === 410 || now - failTime >= eventPatience)) {
-      const text = `${nameOf(record)} has stopped: ${problem}. An owner of this group can resume it, and no message is lost.`;
+      const text = `${nameOf(record)} has stopped: ${problem}. A channel owner can resume it without losing any messages.`;
       await this.tell(hook, bot, `stop-${hook.revision}`, text);
       await this.save(hook, { failTime, problem, stopped: true });
       return 0;
@@ -271,7 +272,7 @@ export async function saveHook(store: Store, hook: HookRow, change: Partial<Hook
 
 /** Without the path, which can be a secret. */
 function nameOf({ url }: HookRecord): string {
-  return `The hook to \`${new URL(url).host}\``;
+  return `The outgoing webhook to \`${new URL(url).host}\``;
 }
 
 /** The scope marks the caller as a bot, which gets no preview after its removal. */

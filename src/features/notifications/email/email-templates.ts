@@ -115,8 +115,8 @@ export function drillEmail(to: Recipient, acknowledgeLinks: readonly string[]): 
 }
 
 export function testEmail(to: string): Email {
-  const text = 'This message is a test: the mail settings of Holdfast work.';
-  return { to, subject: 'Holdfast can send mail', text };
+  const text = 'This is a test email from Holdfast. Your email settings are working.';
+  return { to, subject: 'Holdfast test email', text };
 }
 
 /** `pages`: URLs of the page on several servers, the best first; none: unknown. `stopLink`: '': unknown. */

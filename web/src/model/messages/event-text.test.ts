@@ -37,7 +37,7 @@ it('keeps what happened to one person in order', () => {
 });
 
 it('speaks to the reader', () => {
-  expect(texts(event('ann', 'created', 'ben'))).toEqual(['You created the group with ben']);
+  expect(texts(event('ann', 'created', 'ben'))).toEqual(['You created the channel with ben']);
   expect(texts(event('ben', 'added', 'ann', 'cleo'))).toEqual(['ben added you and cleo']);
   expect(texts(event('ben', 'joined'), event('ann', 'joined'))).toEqual(['ben and you joined']);
 });

@@ -1,5 +1,5 @@
 // Joins what is compiled, and the libraries that consist of many small files, into a few files: the program starts in
-// half the time (docs/development/decisions/program.md).
+// half the time (docs/development/design/dependencies.md#the-bundle).
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { rolldown } from 'rolldown';

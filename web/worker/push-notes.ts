@@ -1,4 +1,4 @@
-// Shows what the servers send while no page is open (docs/development/decisions/push.md). The page shows notifications of its own while
+// Shows what the servers send while no page is open (docs/development/design/notifications.md#push-notifications). The page shows notifications of its own while
 // it is open (web/src/notifications/system-notifications.ts), with the same tags, so that there is one for each conversation.
 import { summaryText } from '../../src/model/content/content-summary.js';
 import { isNoticeKind } from '../../src/model/notice.js';

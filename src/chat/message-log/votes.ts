@@ -1,5 +1,5 @@
 // A vote is stored like a reaction, with its option's key in place of the emoji. Clients see it twice: in the poll, and
-// as a reaction with the emoji of the option's current position (docs/development/decisions/polls.md).
+// as a reaction with the emoji of the option's current position (docs/development/design/conversations.md#polls).
 import type { Content, PollTally } from '../../model/content/content.js';
 import { voteEmoji } from '../../model/content/fallback.js';
 import type { Message, Reaction } from '../context/types.js';

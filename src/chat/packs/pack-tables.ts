@@ -8,7 +8,7 @@ import type { Axis } from './pack-keys.js';
 
 const { text, number, flag, bytes, listOf } = kinds;
 
-/** Partition conversation: a file with some of its messages (docs/development/decisions/packs.md). */
+/** Partition conversation: a file with some of its messages (docs/development/design/history.md#packs). */
 export type PackRecord = {
   /** Number of the last message in it. */
   readonly last: number;

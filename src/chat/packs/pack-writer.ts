@@ -1,5 +1,5 @@
 // Writes one pack, or a new version of it, in steps. The work can end after any of them, and several nodes can do it at
-// the same time (docs/development/decisions/packs.md):
+// the same time (docs/development/design/history.md#writing-a-pack):
 //
 // 1. A row says that the new file is loose, so that no node deletes it.
 // 2. The file is stored on a majority of the nodes.

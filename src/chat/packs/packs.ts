@@ -17,7 +17,7 @@ export type PacksOptions = PackingOptions & {
   readonly packerStore?: Store | undefined;
 };
 
-/** Everything that one node does for packs (docs/development/decisions/packs.md). */
+/** Everything that one node does for packs (docs/development/design/history.md#packs). */
 export class Packs {
   /** The store for all other code: packed rows are read from it like any others. */
   readonly store: Store;

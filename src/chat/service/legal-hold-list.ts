@@ -12,7 +12,7 @@ export type IsHeld = (sender: number) => boolean;
 
 const nothing: HoldsRecord = { ids: [], names: [], times: [], ending: [] };
 
-/** The legal holds of the service (docs/development/decisions/retention.md). */
+/** The legal holds of the service (docs/development/design/history.md#legal-holds). */
 export class LegalHoldList {
   constructor(readonly record: HoldsRecord = nothing) {}
 

@@ -7,7 +7,7 @@ import { readRow } from './read-rows.js';
 /**
  * The newest schema that this program supports. The program reads data of all older schemas too. It writes
  * newer record versions only once the store's schema permits it, because then every program that uses the
- * store can read them (docs/development/decisions/schema.md).
+ * store can read them (docs/development/design/schema.md).
  */
 export const newestSchema = 7;
 

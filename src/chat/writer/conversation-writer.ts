@@ -25,7 +25,7 @@ import { WriterUsage } from './writer-usage.js';
 
 /**
  * The proxy through which this node's requests change one conversation. It passes each operation to an executor: in a
- * cluster to the one on the leader's node, otherwise to its own (docs/development/decisions/one-writer.md). `Own`: the
+ * cluster to the one on the leader's node, otherwise to its own (docs/development/design/requests.md#one-writer-for-each-conversation). `Own`: the
  * operations that only this kind of conversation has.
  */
 export class ConversationWriter<State extends LogState = LogState, Own extends Queued = LogOperation> {

@@ -1,5 +1,5 @@
 // etcd accepts a member's messages from any address. That lets a folder move to another machine, and it would also let two
-// copies of a folder vote as one member. These checks run before etcd starts (docs/development/decisions/moving.md).
+// copies of a folder vote as one member. These checks run before etcd starts (docs/development/design/cluster.md#changing-a-nodes-address).
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EngineError } from './engine-error.js';
 import type { EngineLogger } from './engine-logger.js';

@@ -3,7 +3,7 @@ import type { StartPlan } from './formation.js';
 import type { MemberExit } from './member-process.js';
 
 /**
- * Decides whether etcd may run on a node's folder (docs/development/decisions/repair.md). After the failure DAMAGED, the
+ * Decides whether etcd may run on a node's folder (docs/development/design/recovery.md#detecting-damage). After the failure DAMAGED, the
  * verdict is on disk, and the next engine on this folder repairs the node.
  */
 export interface DataGuard {

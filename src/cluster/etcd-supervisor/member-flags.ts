@@ -7,7 +7,7 @@ import type { PeerTls } from './peer-client.js';
 import { formatAddress } from './peers.js';
 import { clientUrl } from './socket-address.js';
 
-/** Settings of a member. docs/development/decisions/engine.md has the measurements behind the defaults. */
+/** Settings of a member. docs/development/design/cluster.md#the-etcd-process has the measurements behind the defaults. */
 export type MemberTuning = {
   /** Milliseconds between the leader's heartbeats. Default: 100. */
   readonly heartbeat?: number;

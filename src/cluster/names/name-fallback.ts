@@ -1,6 +1,6 @@
 // etcd resolves names by itself: to connect to a member, and to compare a caller's address with its certificate. While DNS
 // fails, etcd therefore connects through a proxy that has the last known addresses, and skips that comparison. It reads
-// both settings only at its start, so a change restarts it (docs/development/decisions/peer-links.md).
+// both settings only at its start, so a change restarts it (docs/development/design/network.md#when-dns-fails).
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { Job } from '../../platform/jobs/job.js';

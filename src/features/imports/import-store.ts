@@ -42,7 +42,7 @@ type Dependencies = Pick<
 /** Milliseconds for which one entry of the audit log stands for somebody's import. */
 const loggedFor = 3_600_000;
 
-/** Takes in the history of another chat while the service is in use (docs/development/decisions/importers.md). */
+/** Takes in the history of another chat while the service is in use (docs/development/design/backups.md#importing-from-other-chats). */
 export class ImportStore {
   private readonly people: ImportedPeople;
   private readonly members: ImportedMembers;

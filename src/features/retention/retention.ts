@@ -45,7 +45,7 @@ const day = 86_400_000;
 
 /**
  * Deletes the texts of messages that exceed the limits for age or number, as if their senders had deleted
- * them for everyone. Message numbers stay the same (docs/development/decisions/retention.md). The work can be interrupted
+ * them for everyone. Message numbers stay the same (docs/development/design/history.md#retention). The work can be interrupted
  * at any point.
  */
 export class Retention {

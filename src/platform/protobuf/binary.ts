@@ -1,5 +1,5 @@
 // The results of the library's `toBinary` and `fromBinary`, from code that is compiled for each message type. Whatever is
-// rare or invalid is left to the library (docs/development/decisions/send-path.md).
+// rare or invalid is left to the library (docs/development/design/requests.md#the-cpu-cost-of-a-send).
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
 import type { BinaryReadOptions, DescMessage, MessageInitShape, MessageShape } from '@bufbuild/protobuf';
 import { asBuffer } from '../as-buffer.js';

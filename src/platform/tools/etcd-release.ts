@@ -13,7 +13,7 @@ export type EtcdRelease = {
   readonly checksums: Readonly<Record<string, string>>;
 };
 
-/** docs/development/decisions/engine.md names the source of the checksums. */
+/** docs/development/design/cluster.md#versions-of-etcd names the source of the checksums. */
 export const pinnedRelease: EtcdRelease = {
   version: '3.5.33',
   platform: process.platform,

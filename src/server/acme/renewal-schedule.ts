@@ -1,4 +1,4 @@
-// When to order. The reasons for the numbers are in docs/development/decisions/acme.md.
+// When to order. The reasons for the numbers are in docs/development/design/network.md#public-certificates.
 import type { Time } from '../../chat/context/types.js';
 import { backOffDelay } from '../../platform/retry/back-off.js';
 import type { OrderRecord } from './acme-tables.js';

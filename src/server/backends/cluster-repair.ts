@@ -33,7 +33,7 @@ export type ClusterRepairDependencies = {
   readonly jobObserver: JobObserver;
 };
 
-/** Detects and repairs damaged data, on this node and on the others (docs/development/decisions/repair.md). */
+/** Detects and repairs damaged data, on this node and on the others (docs/development/design/recovery.md#detecting-damage). */
 export class ClusterRepair {
   readonly guard: SelfRepair;
   readonly witnesses: Witnesses;

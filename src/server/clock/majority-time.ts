@@ -23,7 +23,7 @@ export type ClockSample = {
 };
 
 /**
- * The time of a majority of the nodes (docs/development/decisions/clocks.md). It advances with the monotonic clock, so a jump of
+ * The time of a majority of the nodes (docs/development/design/cluster.md#clocks). It advances with the monotonic clock, so a jump of
  * this machine's clock has no effect, even before the next comparison.
  */
 export class MajorityTime {

@@ -15,7 +15,7 @@ const requestRate: Rate = { burst: 100, perMinute: 600 };
 /** Milliseconds. */
 const reconcileInterval = 5_000;
 
-/** The cluster's side of joining, on a managed node (docs/development/decisions/joining.md). */
+/** The cluster's side of joining, on a managed node (docs/development/design/network.md#joining-a-cluster). */
 export class Joining {
   readonly tokens: JoinTokens;
   readonly enrolments: Enrolments;

@@ -1,4 +1,4 @@
-// Each node erases deleted data from the files of its own member (docs/development/decisions/erasure.md):
+// Each node erases deleted data from the files of its own member (docs/development/design/history.md#in-a-cluster):
 // 1. A commit that deletes data also deletes `nothingDeletedKey`. A node that finds the key missing, or written since
 //    its last check, enters a deletion in its ledger. It writes a missing key again.
 // 2. The database: once its file shows a compaction past the deletion, a defragmentation drops the free pages.

@@ -45,7 +45,7 @@ const callOverhead = 4_096;
  */
 type State = 'open' | 'finishing' | 'closed';
 
-/** Dispatches the frames of one client to the routes (docs/development/decisions/exchange.md). */
+/** Dispatches the frames of one client to the routes (docs/development/design/connections.md#the-exchange). */
 export class Exchange implements CallHost, LoginHolder, WriteListener {
   private state: State = 'open';
   private failure: ChatError | undefined;

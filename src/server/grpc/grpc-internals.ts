@@ -1,5 +1,5 @@
 // The only file that uses private parts of grpc-js. Its test checks each of them against the installed version, and
-// docs/development/decisions/grpc-js.md says why no public interface will do.
+// docs/development/design/connections.md#private-apis-of-grpc-js-and-nodejs says why no public interface will do.
 import type { IncomingHttpHeaders, ServerHttp2Stream, Settings } from 'node:http2';
 import { Server, status } from '@grpc/grpc-js';
 import type {

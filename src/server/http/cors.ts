@@ -6,7 +6,7 @@ const maxAge = 7_200;
 
 /**
  * Allows pages of all origins to make calls and read the answers, in all protocols. The page of one node calls the
- * others when its own node fails; docs/development/decisions/web-serving.md explains why all origins are allowed.
+ * others when its own node fails; docs/development/design/clients.md#serving-the-web-app explains why all origins are allowed.
  */
 export function allowEveryOrigin(response: ServerResponse): void {
   response.setHeader('access-control-allow-origin', '*');

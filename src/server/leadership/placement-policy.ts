@@ -23,7 +23,7 @@ export type Observation = {
 /** The last attempt to move. `age`: in milliseconds. `streak`: its number since the cool-down was reset. */
 export type LastMove = { readonly age: number; readonly streak: number };
 
-/** Decides when leadership should move (docs/development/decisions/leadership.md). `now` is always on a monotonic clock. */
+/** Decides when leadership should move (docs/development/design/cluster.md#choosing-the-leader). `now` is always on a monotonic clock. */
 export class PlacementPolicy {
   private betterSince = new Map<string, number>();
   private lags: readonly number[] = [];

@@ -1,6 +1,6 @@
 // A member sends over streams that the others open to its Raft port. If that port is blocked, etcd goes on writing into the
 // dead streams: the member hears everything, and nobody hears it. A new process has no such streams, and sends over
-// connections that it opens itself. These are too slow for a leader (docs/development/decisions/leadership.md).
+// connections that it opens itself. These are too slow for a leader (docs/development/design/cluster.md#choosing-the-leader).
 import type { Logger } from 'pino';
 
 /** Milliseconds between checks of the port: while reads hang or a leader is blocked, and otherwise. */

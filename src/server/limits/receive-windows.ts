@@ -1,4 +1,4 @@
-// HTTP/2 flow control of all ports (docs/development/decisions/flow-control.md). A connection's window follows its rate. Its streams
+// HTTP/2 flow control of all ports (docs/development/design/connections.md#flow-control). A connection's window follows its rate. Its streams
 // get a small window, and a share of the node's budget during authenticated uploads. Node.js can only set the window of
 // all streams of a connection together, so unread data of every stream counts towards the memory of calls.
 import type { Http2Session, Http2Stream } from 'node:http2';

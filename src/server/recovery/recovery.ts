@@ -1,4 +1,4 @@
-// Makes a new cluster of one node from a survivor (docs/development/decisions/recovery.md).
+// Makes a new cluster of one node from a survivor (docs/development/design/recovery.md#recovering-a-cluster).
 // 1. The survivors are only read, until the operator has agreed.
 // 2. The new folder is built beside the old one. Its report is written last, and says that it is complete.
 // 3. The old folder moves aside. That is the commit point: before it a repeated command begins again, because the old

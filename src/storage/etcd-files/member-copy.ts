@@ -14,7 +14,7 @@ import { ScratchTable } from './scratch-table.js';
 const keyspace = new Keyspace(dataPrefix);
 
 /**
- * Everything that one member has: its database with its whole log applied (docs/development/decisions/survivor.md). Once
+ * Everything that one member has: its database with its whole log applied (docs/development/design/recovery.md#reading-a-survivor). Once
  * open, it does not depend on the member's folder.
  */
 export class MemberCopy implements Moment {

@@ -10,7 +10,7 @@ const maxMilliseconds = 15;
 
 /**
  * Under load, lets a batch wait for the callers that the last one has just answered. Most of a batch's cost does not depend
- * on its size (docs/development/decisions/replicated-store.md).
+ * on its size (docs/development/design/storage.md#batching-commits).
  */
 export class BatchDelay {
   private concurrency = 0;

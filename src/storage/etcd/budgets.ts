@@ -1,4 +1,4 @@
-/** How long things may take, in milliseconds, and how much goes into a batch. docs/development/decisions/replicated-store.md. */
+/** How long things may take, in milliseconds, and how much goes into a batch. docs/development/design/storage.md#etcd-in-a-cluster. */
 export const budgets = {
   /** Total time of a commit. */
   commit: 3_000,

@@ -1,5 +1,5 @@
 // A call's first read is linearizable: its barrier. The later reads ask the node's own replica for at least the
-// barrier's revision. docs/development/decisions/read-barrier.md has the rules for work that calls share.
+// barrier's revision. docs/development/design/requests.md#the-read-barrier has the rules for work that calls share.
 import { PromiseContext } from './promise-context.js';
 import { StoreError } from './store-error.js';
 import type {

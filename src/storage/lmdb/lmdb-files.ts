@@ -39,7 +39,7 @@ function openDatabase(path: string, options: OpenOptions = {}): Databases {
     path,
     noSubdir: true,
     maxDbs: 4,
-    // The promise of a commit resolves after its fdatasync (docs/development/decisions/embedded-store.md).
+    // The promise of a commit resolves after its fdatasync (docs/development/design/storage.md#writing-a-batch).
     overlappingSync: false,
     // The store groups commits itself, so LMDB should write each batch at once.
     eventTurnBatching: false,

@@ -1,6 +1,6 @@
 import type * as Ink from 'ink';
 
-// The bundled program is CommonJS, which cannot require Ink (docs/development/decisions/program.md).
+// The bundled program is CommonJS, which cannot require Ink (docs/development/design/dependencies.md#the-bundle).
 export let Box: typeof Ink.Box;
 export let Text: typeof Ink.Text;
 export let render: typeof Ink.render;

@@ -2603,7 +2603,7 @@ export const AdminService: GenService<{
   },
   /**
    * Begins or ends a legal hold of an account or a group. During a hold, deleted texts are hidden but kept,
-   * and the account can't be deleted (docs/development/decisions/retention.md).
+   * and the account can't be deleted (docs/development/design/history.md#legal-holds).
    *
    * @generated from rpc holdfast.v1.AdminService.SetLegalHold
    */

@@ -42,7 +42,7 @@ export type LoginOrigin = {
 
 /**
  * Slows down password guessing. Wrong passwords are counted in the account's partition, so that all nodes
- * know them. docs/development/decisions/limits.md explains why strangers can't lock out an owner. Passwords for one
+ * know them. docs/development/design/accounts.md#password-guessing explains why strangers can't lock out an owner. Passwords for one
  * account are checked one after the other, so that parallel attempts are all counted.
  */
 export class LoginGuard {

@@ -1,5 +1,5 @@
 // Loaded with the first passkey: it needs 30 packages, and most starts of the program need none of them. A file of our own,
-// because the bundled program can only import() those (docs/development/decisions/program.md).
+// because the bundled program can only import() those (docs/development/design/dependencies.md#the-bundle).
 import { decodeAttestationObject, isoCBOR } from '@simplewebauthn/server/helpers';
 import type { RegistrationResponseJSON } from '@simplewebauthn/server';
 

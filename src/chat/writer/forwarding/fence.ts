@@ -1,5 +1,5 @@
 // A forwarded operation is built on whatever head the writer finds, so the check of the head does not stop a late one
-// from undoing a newer one. Its epoch does: docs/development/decisions/one-writer.md.
+// from undoing a newer one. Its epoch does: docs/development/design/requests.md#when-the-writer-fails.
 import { StoreError } from '../../../storage/kv/store-error.js';
 import { ChatError } from '../../errors/chat-error.js';
 import type { Outcome } from './remote-writer.js';

@@ -17,7 +17,7 @@ const emptyMd5 = 'd41d8cd98f00b204e9800998ecf8427e';
 
 /**
  * Operations on objects, one attempt each. A proxy in front of the store can respond with any status, so each result needs
- * evidence that only the store can give (docs/development/decisions/bucket.md). Without it, methods throw ForeignResponse.
+ * evidence that only the store can give (docs/development/design/files.md#files-in-a-bucket). Without it, methods throw ForeignResponse.
  */
 export class S3Objects {
   constructor(

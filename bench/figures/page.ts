@@ -1,6 +1,7 @@
 // How quickly the page answers somebody with 50 conversations, one of them long.
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
+import { named, t } from '../../test/testkit/browser/texts.js';
 import type { Figure } from '../figure.js';
 import { Row } from '../report/row.js';
 import { median } from '../report/statistics.js';
@@ -17,7 +18,8 @@ const inSight = 8;
 /** Milliseconds of scrolling, and pixels of each turn of the wheel. */
 const scrolling = { time: 4_000, pixels: 600, pause: 30 };
 
-const rowIn = (name: string) => `[aria-label="Messages with ${name}"] [data-row="message"]`;
+const rowIn = (name: string) =>
+  `[aria-label="${t('conversation.messagesWith', { name })}"] [data-row="message"]`;
 
 export const page: Figure = {
   id: 'page',
@@ -97,7 +99,7 @@ class PageRun {
   }
 
   private link(name: string) {
-    return this.opened.page.getByRole('navigation', { name: 'Conversations' }).getByRole('link', { name });
+    return this.opened.page.getByRole('navigation', named('list.conversations')).getByRole('link', { name });
   }
 
   /** Loads the page again while the long conversation is open. */
@@ -140,7 +142,7 @@ class PageRun {
     const { opened, typing, sending } = this;
     const { keyboard } = opened.page;
     await this.link(this.long).click();
-    await opened.page.getByRole('textbox', { name: `Message to ${this.long}` }).click();
+    await opened.page.getByRole('textbox', named('conversation.messageTo', { name: this.long })).click();
     const letters: number[] = [];
     const sends: number[] = [];
     const idle: number[] = [];

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, CDPSession, Page } from 'playwright-core';
 import { launchChromium } from '../../harness/chromium.js';
+import { named } from '../../test/testkit/browser/texts.js';
 import { root } from '../root.js';
 import { password } from './fill.js';
 
@@ -25,10 +26,10 @@ export class MeasuredPage {
       const devtools = await context.newCDPSession(page);
       await devtools.send('Performance.enable', { timeDomain: 'threadTicks' });
       await page.goto(address);
-      await page.getByRole('textbox', { name: 'Username' }).fill(username);
-      await page.getByRole('textbox', { name: 'Password', exact: true }).fill(password);
-      await page.getByRole('button', { name: 'Sign in', exact: true }).click();
-      await page.getByRole('button', { name: `Account ${username}` }).waitFor();
+      await page.getByRole('textbox', named('common.username')).fill(username);
+      await page.getByRole('textbox', named('common.password')).fill(password);
+      await page.getByRole('button', named('common.logIn')).click();
+      await page.getByRole('button', named('list.account', { username })).waitFor();
       return new MeasuredPage(browser, page, devtools);
     } catch (error) {
       await browser.close();

@@ -1,10 +1,13 @@
 import { join } from 'node:path';
 import sharp from 'sharp';
+import { importSource } from '../docs/source.js';
 import { root } from '../setup.js';
 
 /** @import { Browser, Page } from 'playwright-core' */
 /** @import { Cluster } from '../../harness/cluster.js' */
 /** @import { Sample } from './sample-data.js' */
+
+const { named, pattern, t } = await importSource('test/testkit/browser/texts.ts');
 
 const desktop = { width: 1_280, height: 800 };
 const phone = { width: 390, height: 760 };
@@ -28,14 +31,14 @@ export async function captureScenes(browser, cluster, { password, launchId, thre
   };
 
   await open('', phone);
-  await page.getByRole('textbox', { name: 'Username' }).fill('ann');
-  await page.getByRole('textbox', { name: 'Password', exact: true }).fill(password);
-  await page.getByRole('button', { name: 'Sign in', exact: true }).click();
+  await page.getByRole('textbox', named('common.username')).fill('ann');
+  await page.getByRole('textbox', named('common.password')).fill(password);
+  await page.getByRole('button', named('common.logIn')).click();
   await capture(page, 'phone-list', 'Cleo Fischer');
 
   await open(`conversation/${launchId}`, phone);
   await page.locator('img[src^="blob:"]').nth(1).waitFor();
-  await capture(page, 'phone-conversation', '5 votes');
+  await capture(page, 'phone-conversation', t('messages.poll.votes', { count: 5 }));
 
   await open(`conversation/${launchId}/thread/${threadSeq}`, desktop);
   await capture(page, 'conversation', 'Mostly from the podcast');
@@ -45,22 +48,31 @@ export async function captureScenes(browser, cluster, { password, launchId, thre
 
   await open('', { width: 1_000, height: 520 });
   await page.getByRole('searchbox').fill('report');
-  await page.getByRole('navigation', { name: 'Messages' }).getByRole('link', { name: 'quarterly' }).click();
+  await page
+    .getByRole('navigation', named('search.messagesFound'))
+    .getByRole('link', { name: 'quarterly' })
+    .click();
   await capture(page, 'search', 'Which one are you taking?');
-  await page.getByRole('button', { name: 'Close search' }).click();
+  await page.getByRole('button', named('list.stopSearching')).click();
 
   await open('admin', desktop);
-  await capture(page, 'administration', 'New account');
+  await capture(page, 'administration', t('admin.newAccount'));
 
   await Promise.all([cluster.node(3).kill(), cluster.node(4).kill()]);
   await open('cluster', desktop);
-  await capture(page, 'cluster', 'node4 and node5 are down');
+  await capture(
+    page,
+    'cluster',
+    t('cluster.down', { names: t('cluster.and', { names: 'node4', last: 'node5' }), count: 2 }),
+  );
 
   await open('with/ben', phone);
-  await page.getByRole('textbox', { name: 'Message to' }).fill('In a tunnel. I am in coach 4.');
+  await page
+    .getByRole('textbox', { name: pattern('conversation.messageTo') })
+    .fill('In a tunnel. I am in coach 4.');
   await page.context().setOffline(true);
-  await page.getByRole('button', { name: 'Send', exact: true }).click();
-  await capture(page, 'phone-offline', 'Offline.');
+  await page.getByRole('button', named('conversation.send')).click();
+  await capture(page, 'phone-offline', t('list.offline'));
 }
 
 /**

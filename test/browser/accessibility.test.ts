@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { uncovered } from '../testkit/browser/at-rest.js';
 import { TestBrowser, desktop, phone } from '../testkit/browser/browser.js';
 import type { PersonOptions } from '../testkit/browser/browser.js';
+import { errorText, named, regex, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import { itLong } from '../testkit/runner/how-often.js';
@@ -27,11 +28,11 @@ async function visitAll(device: PersonOptions) {
   };
 
   await page.goto(server.webAddress);
-  await page.getByRole('textbox', { name: 'Username' }).fill('ben');
-  await page.getByRole('textbox', { name: 'Password', exact: true }).fill('a wrong one');
-  await page.getByRole('button', { name: 'Log in', exact: true }).click();
+  await page.getByRole('textbox', named('common.username')).fill('ben');
+  await page.getByRole('textbox', named('common.password')).fill('a wrong one');
+  await page.getByRole('button', named('common.logIn')).click();
   await page
-    .getByText(/password/i)
+    .getByText(errorText('CREDENTIALS_WRONG'))
     .and(page.locator('[id$=-note], [role=alert], [role=status]'))
     .first()
     .waitFor();
@@ -47,20 +48,26 @@ async function visitAll(device: PersonOptions) {
   const formatted = `\`code\` *https://example.com* and\n> a quote\n- ~one~\n- two\n\`\`\`sh\n${wide}\n\`\`\``;
   await say(`${formatted}\n| a | b |\n|---|---|\n| ${wide} | ${wide} |`, 'b1');
   await say('new', 'b2');
-  await page.getByRole('link', { name: /ben.*new.*2 unread/ }).waitFor();
+  await page.getByRole('link', { name: regex`ben.*new.*2 ${t('list.unread')}` }).waitFor();
   await look('unread conversations');
-  await page.getByRole('searchbox', { name: 'Find people' }).fill('b*');
-  await page.getByRole('navigation', { name: 'People' }).getByRole('link', { name: 'ben' }).waitFor();
+  await page.getByRole('searchbox', named('list.findAll')).fill('b*');
+  await page
+    .getByRole('navigation', named('finding.peopleAndGroups'))
+    .getByRole('link', { name: 'ben' })
+    .waitFor();
   await look('people');
-  await page.getByRole('navigation', { name: 'People' }).getByRole('link', { name: 'ben' }).click();
+  await page
+    .getByRole('navigation', named('finding.peopleAndGroups'))
+    .getByRole('link', { name: 'ben' })
+    .click();
   await ann.say('ben', 'An answer.');
-  await ann.messages('ben').last().getByText('Sent').waitFor();
+  await ann.messages('ben').last().getByText(t('conversation.sent'), { exact: true }).waitFor();
   await look('a conversation');
   await ann.messages('ben').last().focus();
   await page.keyboard.press('Enter');
-  await page.getByRole('menuitem', { name: 'Select' }).waitFor();
+  await page.getByRole('menuitem', named('messages.select')).waitFor();
   await look("a message's menu");
-  await page.getByRole('menuitem', { name: 'Select' }).click();
+  await page.getByRole('menuitem', named('messages.select')).click();
   await page.getByRole('checkbox').first().waitFor();
   await look('selected messages');
   await page.keyboard.press('Escape');
@@ -73,24 +80,27 @@ async function visitAll(device: PersonOptions) {
   const inGroup = { case: 'conversationId' as const, value: id };
   await client.messages.sendMessage({ target: inGroup, text: '@ann, @all', clientMessageId: 'g2' }, ben);
   await page.goto(`${server.webAddress}/#/conversation/${id}`);
-  await page.getByRole('list', { name: 'Messages in Ops' }).getByText('@ann').waitFor();
+  await page
+    .getByRole('list', named('conversation.messagesIn', { name: 'Ops' }))
+    .getByText('@ann')
+    .waitFor();
   await ann.field('Ops').pressSequentially('@');
   await page.getByRole('option', { name: 'ben' }).waitFor();
   await look('a group, and whom to mention');
   await ann.field('Ops').fill('');
   for (const [path, text] of [
-    [`#/conversation/${id}/details`, 'Leave the group'],
-    [`#/conversation/${id}/add`, 'Who is added'],
-    [`#/conversation/${id}/settings`, 'Who writes'],
-    [`#/conversation/${id}/invitations`, 'Create a link'],
-    ['#/with/ben/details', 'New group with ben'],
-    ['#/new/ben', 'Who can join'],
+    [`#/conversation/${id}/details`, t('details.leaveGroup')],
+    [`#/conversation/${id}/add`, t('details.whoIsAdded')],
+    [`#/conversation/${id}/settings`, t('details.whoWrites')],
+    [`#/conversation/${id}/invitations`, t('details.createLink')],
+    ['#/with/ben/details', t('details.newGroupWith', { name: 'ben' })],
+    ['#/new/ben', t('groups.whoJoins')],
     ['#/groups', '#ops'],
-    ['#/join/ops', 'You are in Ops'],
-    ['#/conversation/gnothing', 'This conversation is not open to you'],
-    ['#/settings', 'Delete account'],
-    ['#/cluster', 'Figures of the nodes'],
-    ['#/with/nobody-there', 'There is nobody called'],
+    ['#/join/ops', t('groups.youAreIn', { title: 'Ops' })],
+    ['#/conversation/gnothing', t('conversation.notOpen')],
+    ['#/settings', t('settings.askToDelete')],
+    ['#/cluster', t('cluster.figures')],
+    ['#/with/nobody-there', t('conversation.nobodyCalled', { name: 'nobody-there' })],
   ] as const) {
     await page.goto(`${server.webAddress}/${path}`);
     await page.getByText(text).first().waitFor();
@@ -103,8 +113,8 @@ async function visitAll(device: PersonOptions) {
   await page.keyboard.press('Escape');
   await uncovered(page);
   await page.goto(`${server.webAddress}/#/`);
-  await page.getByRole('link', { name: /Deleted account/ }).click();
-  await page.getByText('nothing more can be sent').waitFor();
+  await page.getByRole('link', { name: t('common.deletedAccount') }).click();
+  await page.getByText(t('conversation.accountDeleted')).waitFor();
   await look('with a deleted account');
   expect(found).toEqual([]);
 }

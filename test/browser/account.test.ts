@@ -3,6 +3,7 @@ import { pressAtRest, uncovered } from '../testkit/browser/at-rest.js';
 import { addAuthenticator } from '../testkit/browser/authenticator.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import type { Person } from '../testkit/browser/browser.js';
+import { errorText, named, pattern, regex, t, textsIn } from '../testkit/browser/texts.js';
 import { connect, join, password, refusalOf, withToken } from '../testkit/client/api-client.js';
 import { appCode } from '../testkit/external/authenticator-app.js';
 import { MailServer } from '../testkit/external/mail-server.js';
@@ -40,67 +41,67 @@ it('keeps a login, ends sessions, changes the password and deletes the account',
   await third.logIn(server.webAddress, 'ann');
 
   await settings(here, server);
-  const ending = here.page.getByRole('button', { name: /End the session/ });
+  const ending = here.page.getByRole('button', { name: pattern('settings.endSession') });
   await ending.nth(1).waitFor();
   await here.page
-    .getByText(/^127.0.0.1 · since/)
+    .getByText(regex`^127.0.0.1 · ${pattern('settings.sinceUsed')}`)
     .first()
     .waitFor();
   await here.page.goto(`${server.webAddress}/#/`);
   // The latest login comes first. One click ends it.
-  await here.page.getByText(/^Browser on iPhone · 127/).waitFor();
+  await here.page.getByText(regex`^${pattern('app.device', { system: 'iPhone' })} · 127`).waitFor();
   // On a phone, too, the question lies over nothing that can be pressed.
   const size = here.page.viewportSize() ?? { width: 1280, height: 800 };
   await here.page.setViewportSize({ width: 390, height: 844 });
-  await here.page.getByRole('button', { name: 'Account ann' }).click();
-  await here.page.getByRole('menuitem', { name: 'Settings' }).click({ trial: true });
+  await here.page.getByRole('button', named('list.account', { username: 'ann' })).click();
+  await here.page.getByRole('menuitem', named('menus.settings')).click({ trial: true });
   await here.page.keyboard.press('Escape');
   await uncovered(here.page);
   await here.page.setViewportSize(size);
-  await here.page.getByRole('button', { name: "That wasn't me" }).click();
-  await third.page.getByText(/session was ended/).waitFor();
-  await third.page.getByRole('button', { name: 'Log in', exact: true }).waitFor();
+  await here.page.getByRole('button', named('settings.notMe')).click();
+  await third.page.getByText(t('app.sessionEnded')).waitFor();
+  await third.page.getByRole('button', named('common.logIn')).waitFor();
   await expect.poll(() => here.page.url()).toMatch(/#\/settings\/password$/);
   // The section is shown, and the page's head stays in sight.
-  await here.page.getByRole('textbox', { name: 'New password' }).waitFor();
+  await here.page.getByRole('textbox', named('common.newPassword')).waitFor();
   expect(await here.page.evaluate<number>('document.documentElement.scrollTop')).toBe(0);
-  await here.page.getByRole('button', { name: 'That was me' }).click();
-  await here.page.getByRole('button', { name: 'That was me' }).waitFor({ state: 'detached' });
-  await here.page.getByRole('button', { name: 'Rename Chrome' }).first().click();
-  const name = here.page.getByRole('textbox', { name: 'Name of the device' });
+  await here.page.getByRole('button', named('settings.thatWasMe')).click();
+  await here.page.getByRole('button', named('settings.thatWasMe')).waitFor({ state: 'detached' });
+  await here.page
+    .getByRole('button', { name: pattern('settings.renameDevice', { device: /Chrome.*/ }) })
+    .first()
+    .click();
+  const name = here.page.getByRole('textbox', named('settings.deviceName'));
   await name.fill('the old laptop');
   await name.press('Enter');
-  await here.page.getByRole('button', { name: 'End the session the old laptop' }).waitFor();
+  await here.page.getByRole('button', named('settings.endSession', { device: 'the old laptop' })).waitFor();
 
-  const address = here.page.getByRole('textbox', { name: 'Your address' });
+  const address = here.page.getByRole('textbox', named('settings.mailAddress'));
   await address.fill('ann@example.org');
   await address.press('Enter');
-  const code = here.page.getByRole('textbox', { name: 'The code' });
+  const code = here.page.getByRole('textbox', named('settings.mailCode'));
   await code.fill(/\d{6}/.exec((await mail.received(1))[0]?.text ?? '')?.[0] ?? '');
   await code.press('Enter');
   await here.page.getByText('ann@example.org', { exact: true }).waitFor();
-  await here.page.getByRole('button', { name: 'Stop', exact: true }).click();
+  await here.page.getByRole('button', named('settings.mailStop')).click();
   await address.waitFor();
 
-  await here.page.getByRole('textbox', { name: 'Current password' }).fill(password);
-  await here.page.getByRole('textbox', { name: 'New password' }).fill(other);
-  await here.page.getByRole('button', { name: 'Change password' }).click();
-  await elsewhere.page.getByText(/session was ended/).waitFor();
-  await here.page.getByText('Changed. Every other session has ended.').waitFor();
+  await here.page.getByRole('textbox', named('settings.currentPassword')).fill(password);
+  await here.page.getByRole('textbox', named('common.newPassword')).fill(other);
+  await here.page.getByRole('button', named('settings.changePassword')).click();
+  await elsewhere.page.getByText(t('app.sessionEnded')).waitFor();
+  await here.page.getByText(t('settings.passwordChanged')).waitFor();
   await ending.waitFor({ state: 'detached' });
   await sessions.login({ username: 'ann', password: other, deviceName: 'test' });
 
-  await here.page.getByRole('button', { name: 'Delete account…' }).click();
-  const dialog = here.page.getByRole('dialog', { name: 'Delete ann?' });
-  await dialog.getByRole('textbox', { name: 'Your password' }).fill('a wrong one');
-  await dialog.getByRole('button', { name: 'Delete for ever' }).click();
-  await dialog
-    .getByText(/password/i)
-    .nth(1)
-    .waitFor();
-  await dialog.getByRole('textbox', { name: 'Your password' }).fill(other);
-  await dialog.getByRole('button', { name: 'Delete for ever' }).click();
-  await here.page.getByText('The account ann is deleted.').waitFor();
+  await here.page.getByRole('button', named('settings.askToDelete')).click();
+  const dialog = here.page.getByRole('dialog', named('forms.deleteQuestion', { name: 'ann' }));
+  await dialog.getByRole('textbox', named('settings.yourPassword')).fill('a wrong one');
+  await dialog.getByRole('button', named('forms.deleteForEver')).click();
+  await dialog.getByText(errorText('PASSWORD_WRONG')).waitFor();
+  await dialog.getByRole('textbox', named('settings.yourPassword')).fill(other);
+  await dialog.getByRole('button', named('forms.deleteForEver')).click();
+  await here.page.getByText(t('app.accountDeleted', { username: 'ann' })).waitFor();
   expect(await refusalOf(sessions.login({ username: 'ann', password: other }))).toContain('Unauthenticated');
   await accounts.createAccount({ username: 'ann', password });
 });
@@ -114,26 +115,26 @@ it('sets up a second step, asks for it, and lets somebody without a phone in by 
   await ann.signUp(address, 'ann');
   await addAuthenticator(page);
   await page.goto(`${address}/#/settings`);
-  await page.getByRole('button', { name: 'Set up', exact: true }).click();
-  await page.getByText('Or type a key instead').click();
+  await page.getByRole('button', named('security.setUp')).click();
+  await page.getByText(t('security.typeSecret')).click();
   const secret = await page.locator('details code').innerText();
-  const first = page.getByRole('textbox', { name: /code that the app shows/ });
+  const first = page.getByRole('textbox', named('security.firstCode'));
   await first.fill('000000');
   await first.press('Enter');
-  await page.getByText(/Incorrect code/).waitFor();
+  await page.getByText(errorText('CODE_WRONG')).waitFor();
   await first.fill(appCode(secret, Date.now()));
   await first.press('Enter');
   // A key pressed by mistake does not lose them.
-  await page.getByRole('checkbox', { name: 'I have kept them' }).waitFor();
+  await page.getByRole('checkbox', { name: t('security.codesKept') }).waitFor();
   await pressAtRest(page, 'Escape');
-  await page.getByRole('button', { name: 'Show them again' }).click();
-  await page.getByRole('checkbox', { name: 'I have kept them' }).check();
+  await page.getByRole('button', named('security.showCodes')).click();
+  await page.getByRole('checkbox', { name: t('security.codesKept') }).check();
   const codes = await page.getByRole('dialog').locator('li code').allInnerTexts();
   expect(codes).toHaveLength(10);
-  await page.getByRole('button', { name: 'Done' }).click();
-  await page.getByRole('button', { name: 'Add', exact: true }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Add', exact: true }).click();
-  await page.getByRole('button', { name: /Remove the passkey/ }).waitFor();
+  await page.getByRole('button', named('security.done')).click();
+  await page.getByRole('button', named('security.add')).click();
+  await page.getByRole('dialog').getByRole('button', named('security.add')).click();
+  await page.getByRole('button', { name: pattern('security.removePasskey') }).waitFor();
 
   const leave = async () => {
     const { sessions } = connect(server.address);
@@ -143,19 +144,19 @@ it('sets up a second step, asks for it, and lets somebody without a phone in by 
     const caller = withToken(token);
     for (const { id, current } of (await sessions.listSessions({}, caller)).sessions)
       if (!current) await sessions.revokeSession({ sessionId: id }, caller);
-    await page.getByRole('button', { name: 'Log in', exact: true }).waitFor();
+    await page.getByRole('button', named('common.logIn')).waitFor();
   };
   const enter = async () => {
-    await page.getByRole('textbox', { name: 'Username' }).fill('ann');
-    await page.getByRole('textbox', { name: 'Password', exact: true }).fill(password);
-    await page.getByRole('button', { name: 'Log in', exact: true }).click();
+    await page.getByRole('textbox', named('common.username')).fill('ann');
+    await page.getByRole('textbox', named('common.password')).fill(password);
+    await page.getByRole('button', named('common.logIn')).click();
   };
   await leave();
   await enter();
-  await page.getByRole('button', { name: /No phone at hand/ }).click();
-  await page.getByRole('textbox', { name: 'Recovery code' }).fill(codes.shift() ?? '');
-  await page.getByRole('checkbox', { name: /30 days/ }).check();
-  await page.getByRole('button', { name: 'Log in', exact: true }).click();
+  await page.getByRole('button', named('security.useRecoveryCode')).click();
+  await page.getByRole('textbox', named('security.recoveryCode')).fill(codes.shift() ?? '');
+  await page.getByRole('checkbox', { name: t('security.rememberDevice') }).check();
+  await page.getByRole('button', named('common.logIn')).click();
   await ann.loggedInAs('ann');
   await leave();
   // This browser is remembered.
@@ -167,13 +168,13 @@ it('sets up a second step, asks for it, and lets somebody without a phone in by 
     delete navigator.credentials.get;
     throw new DOMException('WebAuthn is not supported on sites with TLS certificate errors.', 'NotAllowedError');
   })`);
-  await page.getByRole('button', { name: 'Log in with a passkey' }).click();
-  await page.getByText('The browser does not trust the certificate').waitFor();
-  await page.getByRole('button', { name: 'Log in with a passkey' }).click();
+  await page.getByRole('button', named('security.logInWithPasskey')).click();
+  await page.getByText(t('security.passkeyCertificate')).waitFor();
+  await page.getByRole('button', named('security.logInWithPasskey')).click();
   await ann.loggedInAs('ann');
   await page.goto(`${address}/#/settings`);
-  await page.getByRole('button', { name: 'Remove password' }).click();
-  await page.getByText('You log in with passkeys only.').waitFor();
+  await page.getByRole('button', named('settings.removePassword')).click();
+  await page.getByText(t('outside.passkeysOnly')).waitFor();
   const { sessions } = connect(server.address);
   expect(await refusalOf(sessions.login({ username: 'ann', password }))).toContain('Unauthenticated');
 });
@@ -185,21 +186,21 @@ itLong('takes the focus to what has to be typed again', async () => {
   ann.nodesFail = true;
   const { page } = ann;
   await page.goto(server.webAddress);
-  await page.getByRole('button', { name: 'Make an account' }).click();
-  const name = page.getByRole('textbox', { name: 'Username' });
-  const secret = page.getByRole('textbox', { name: 'Password', exact: true });
+  await page.getByRole('button', named('welcome.makeAccount')).click();
+  const name = page.getByRole('textbox', named('common.username'));
+  const secret = page.getByRole('textbox', named('common.password'));
   const focused = page.locator(':focus');
   await name.and(focused).waitFor();
   await name.fill('a b');
   await secret.fill('short');
-  await page.getByRole('button', { name: 'Sign up' }).click();
+  await page.getByRole('button', named('welcome.signUp')).click();
   await name.and(focused).waitFor();
   await name.fill('ann');
   await secret.press('Enter');
   await secret.and(focused).waitFor();
-  await page.getByRole('button', { name: 'Log in instead' }).click();
-  await page.getByRole('button', { name: 'Log in', exact: true }).click();
-  await page.getByText('Incorrect username or password.').waitFor();
+  await page.getByRole('button', named('welcome.logInInstead')).click();
+  await page.getByRole('button', named('common.logIn')).click();
+  await page.getByText(errorText('CREDENTIALS_WRONG')).waitFor();
   await secret.and(focused).waitFor();
 });
 
@@ -208,10 +209,10 @@ itLong('goes back from the form of a new account to that of the login, also on a
   const ann = await browser.person();
   const { page } = ann;
   await page.goto(server.webAddress);
-  await page.getByRole('button', { name: 'Make an account' }).click();
-  await page.getByRole('button', { name: 'Sign up' }).waitFor();
+  await page.getByRole('button', named('welcome.makeAccount')).click();
+  await page.getByRole('button', named('welcome.signUp')).waitFor();
   await page.goBack();
-  await page.getByRole('button', { name: 'Log in', exact: true }).waitFor();
+  await page.getByRole('button', named('common.logIn')).waitFor();
   await ann.signUpOnPage(server.webAddress, 'ann');
 });
 
@@ -220,35 +221,43 @@ it('speaks German where the browser does: its own words, those of servers, and p
   const client = connect(server.address);
   await join(client, 'ben');
   const calls = await join(client, 'ann');
+  const de = textsIn('de');
   const ann = await browser.person({ locale: 'de-DE' });
   // A refused password is part of it.
   ann.nodesFail = true;
   const { page } = ann;
   await page.goto(server.webAddress);
-  await page.getByRole('textbox', { name: 'Benutzername' }).fill('ann');
-  const secret = page.getByRole('textbox', { name: 'Passwort', exact: true });
+  await page.getByRole('textbox', de.named('common.username')).fill('ann');
+  const secret = page.getByRole('textbox', de.named('common.password'));
   await secret.fill('a wrong one');
   await secret.press('Enter');
-  await page.getByText('Benutzername oder Passwort ist falsch.').waitFor();
+  await page.getByText(de.errorText('CREDENTIALS_WRONG')).waitFor();
   await secret.fill(password);
-  await page.getByRole('button', { name: 'Anmelden', exact: true }).click();
+  await page.getByRole('button', de.named('common.logIn')).click();
   await page.getByRole('link', { name: /ben/ }).click();
-  await page.getByRole('textbox', { name: 'Nachricht an ben' }).fill('Hallo!');
+  await page.getByRole('textbox', de.named('conversation.messageTo', { name: 'ben' })).fill('Hallo!');
   await page.keyboard.press('Enter');
-  await page.getByRole('link', { name: /ben.*Du: Hallo!/ }).waitFor();
+  await page.getByRole('link', { name: regex`ben.*${de.t('common.you')}: Hallo!` }).waitFor();
   await client.conversations.createGroup({ title: 'Team', clientGroupId: '1', usernames: ['ben'] }, calls);
-  await page.getByRole('link', { name: /Team.*Du hast die Gruppe mit ben erstellt/ }).click();
-  await page.getByText('2 Mitglieder').waitFor();
+  await page
+    .getByRole('link', {
+      name: regex`Team.*${de.pattern('events.created', { actor: 'you', target: 'named', names: 'ben' })}`,
+    })
+    .click();
+  await page.getByText(de.t('common.members', { count: 2 })).waitFor();
   expect(await page.locator('html').getAttribute('lang')).toBe('de');
 
   // Languages that are written from right to left mirror the page.
   await page.evaluate("localStorage.setItem('holdfast/language', 'mirrored')");
   await page.reload();
-  const list = page.getByRole('navigation', { name: 'Conversations' });
+  const list = page.getByRole('navigation', named('list.conversations'));
   await expect.poll(async () => (await list.boundingBox())?.x).toBeGreaterThan(600);
   await page.evaluate("location.hash = '#/settings'");
-  await page.getByRole('combobox', { name: 'Language' }).selectOption('العربية');
-  await page.locator('html[lang=ar][dir=rtl]').getByRole('combobox', { name: 'اللغة' }).waitFor();
+  await page.getByRole('combobox', named('settings.language')).selectOption('العربية');
+  await page
+    .locator('html[lang=ar][dir=rtl]')
+    .getByRole('combobox', textsIn('ar').named('settings.language'))
+    .waitFor();
   await page.evaluate("location.hash = '#/with/ben'");
   await page.locator('#compose').pressSequentially(':قلب');
   await page.getByRole('option', { name: /قلب/ }).first().waitFor();
@@ -283,9 +292,9 @@ const readAllOfReact = `(() => {
 })()`;
 
 async function settings({ page }: Person, { webAddress }: { readonly webAddress: string }): Promise<void> {
-  await page.getByRole('button', { name: 'Account ann' }).click();
-  await page.getByRole('menuitem', { name: 'Settings' }).click();
-  await page.getByRole('heading', { name: 'Settings' }).waitFor();
+  await page.getByRole('button', named('list.account', { username: 'ann' })).click();
+  await page.getByRole('menuitem', named('menus.settings')).click();
+  await page.getByRole('heading', named('settings.settings')).waitFor();
   expect(page.url()).toBe(`${webAddress}/#/settings`);
 }
 

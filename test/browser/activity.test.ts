@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { TestBrowser } from '../testkit/browser/browser.js';
+import { named, regex, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
@@ -19,29 +20,38 @@ it('lists mentions and keyword hits as they come, and opens them by keyboard', a
   await client.messages.sendMessage({ target, text: '@ann look', clientMessageId: 'one' }, ben);
 
   await page.goto(`${server().webAddress}/#/settings/notifications`);
-  await page.getByLabel('New keyword').fill('outage, lunch');
+  await page.getByLabel(t('activity.newKeyword'), { exact: true }).fill('outage, lunch');
   await page.keyboard.press('Enter');
-  await page.getByRole('button', { name: 'Remove lunch' }).click();
-  await expect.poll(() => page.getByRole('list', { name: 'Keywords' }).getByRole('listitem').count()).toBe(1);
+  await page.getByRole('button', named('activity.removeKeyword', { keyword: 'lunch' })).click();
+  await expect
+    .poll(() => page.getByRole('list', named('activity.keywords')).getByRole('listitem').count())
+    .toBe(1);
   expect(await violations(ann)).toEqual([]);
 
-  await page.getByRole('link', { name: 'Activity' }).click();
-  const list = page.getByRole('list', { name: 'Activity' });
-  await list.getByRole('link', { name: /Mention.*Ops.*unread.*look/ }).waitFor();
+  await page.getByRole('link', named('list.activity')).click();
+  const list = page.getByRole('list', named('list.activity'));
+  await list
+    .getByRole('link', { name: regex`${t('activity.mention')}.*Ops.*${t('list.unread')}.*look` })
+    .waitFor();
   const { message } = await client.messages.sendMessage(
     { target, text: 'An outage', clientMessageId: 'two' },
     ben,
   );
-  await list.getByRole('link', { name: /Keyword.*An outage/ }).waitFor();
+  await list
+    .getByRole('link', { name: regex`${t('activity.keyword', { keyword: 'outage' })}.*An outage` })
+    .waitFor();
   expect(await violations(ann)).toEqual([]);
   await page.keyboard.press('ArrowUp');
   expect(await list.locator(':focus').getAttribute('href')).toBe(
     `#/conversation/${target.value}/${String(message?.seq)}`,
   );
   await page.keyboard.press('Enter');
-  await page.getByRole('list', { name: 'Messages in Ops' }).getByText('An outage').waitFor();
+  await page
+    .getByRole('list', named('conversation.messagesIn', { name: 'Ops' }))
+    .getByText('An outage')
+    .waitFor();
   await expect.poll(() => page.title()).not.toMatch(/\(\d+\)/);
-  await page.getByRole('link', { name: 'Activity' }).click();
+  await page.getByRole('link', named('list.activity')).click();
   await list.waitFor();
   await expect.poll(() => list.locator('[data-unread]').count()).toBe(0);
 });

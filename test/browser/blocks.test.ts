@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { uncovered } from '../testkit/browser/at-rest.js';
 import { TestBrowser, phone } from '../testkit/browser/browser.js';
 import type { Person } from '../testkit/browser/browser.js';
+import { named, pattern, t } from '../testkit/browser/texts.js';
 import { connect, join, login } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
 import { itLong } from '../testkit/runner/how-often.js';
@@ -12,7 +13,7 @@ const server = shared(() => startServer());
 
 /** The row of a conversation in the list. */
 const row = ({ page }: Person, text: string | RegExp) =>
-  page.getByRole('navigation', { name: 'Conversations' }).getByRole('link', { name: text });
+  page.getByRole('navigation', named('list.conversations')).getByRole('link', { name: text });
 
 it('folds what a blocked person writes in a group, and lets moderators see what is reported', async () => {
   const ann = await browser.person();
@@ -31,12 +32,12 @@ it('folds what a blocked person writes in a group, and lets moderators see what 
 
   // In a conversation, its head leads to where one blocks.
   await row(ben, /troll.*Buy this/).click();
-  await ben.page.getByRole('link', { name: 'Details', exact: true }).click();
-  await ben.page.getByRole('button', { name: 'Block troll' }).click();
-  await ben.page.getByRole('dialog').getByRole('button', { name: 'Block', exact: true }).click();
-  await ben.page.getByRole('button', { name: 'Unblock troll' }).waitFor();
-  await ben.page.getByRole('link', { name: 'Close', exact: true }).click();
-  await ben.page.getByText('You have blocked troll.').waitFor();
+  await ben.page.getByRole('link', named('app.details')).click();
+  await ben.page.getByRole('button', named('details.blockThis', { name: 'troll' })).click();
+  await ben.page.getByRole('dialog').getByRole('button', named('finding.block')).click();
+  await ben.page.getByRole('button', named('details.unblockThis', { name: 'troll' })).waitFor();
+  await ben.page.getByRole('link', named('common.close')).click();
+  await ben.page.getByText(t('messages.blockedNote', { name: 'troll' })).waitFor();
   expect(await ben.field('troll').count()).toBe(0);
 
   // The group shows that there is something, and what it is to whoever asks.
@@ -53,44 +54,49 @@ it('folds what a blocked person writes in a group, and lets moderators see what 
   await client.messages.sendMessage(answer, await login(client, 'ann'));
   await client.messages.pinMessage({ conversationId: id, seq }, await login(client, 'ann'));
   await ben.page.goto(`${server().webAddress}/#/conversation/${id}`);
-  await ben.page.getByText('2 messages of troll, whom you block').waitFor();
-  const ofBlocked = ben.page.getByText('Message of a blocked person');
+  await ben.page.getByText(t('messages.folded', { count: 2, name: 'troll' })).waitFor();
+  const ofBlocked = ben.page.getByText(t('messages.ofBlocked'));
   await expect.poll(() => ofBlocked.count()).toBe(2);
   expect(await ben.page.getByText('Cheap watches').count()).toBe(0);
-  await ben.page.getByRole('button', { name: 'Show', exact: true }).click();
-  const said = ben.page.getByRole('list', { name: 'Messages in The crew' }).locator('[data-row=message]');
+  await ben.page.getByRole('button', named('messages.show')).click();
+  const said = ben.page
+    .getByRole('list', named('conversation.messagesIn', { name: 'The crew' }))
+    .locator('[data-row=message]');
   await said.first().getByText('Cheap watches').waitFor();
 
   // A report reaches the moderators, one of whom deletes the message.
-  await said.first().getByRole('button', { name: 'What to do with this message' }).click();
-  await ben.page.getByRole('menuitem', { name: 'Report…' }).click();
-  await ben.page.getByRole('textbox', { name: 'What is wrong with it?' }).fill('Only advertising');
-  await ben.page.getByRole('button', { name: 'Report', exact: true }).click();
+  await said.first().getByRole('button', named('conversation.whatToDo')).click();
+  await ben.page.getByRole('menuitem', named('messages.askToReport')).click();
+  await ben.page.getByRole('textbox', named('messages.whatIsWrong')).fill('Only advertising');
+  await ben.page.getByRole('button', named('messages.report')).click();
   await row(ann, /The crew/).click();
-  await ann.page.getByRole('link', { name: '1 message is reported' }).click();
-  const reported = ann.page.getByRole('article', { name: /Reported message/ });
+  await ann.page.getByRole('link', named('messages.reported', { count: 1 })).click();
+  const reported = ann.page.getByRole('article', { name: pattern('details.reportedMessage') });
   await reported.getByText('Only advertising').waitFor();
-  await reported.getByRole('button', { name: 'Delete for everyone' }).click();
-  const question = ann.page.getByRole('dialog', { name: 'Delete the message of troll?' });
-  await question.getByRole('button', { name: 'Delete for everyone' }).click();
-  await ann.page.getByText('No message is reported.').waitFor();
-  await said.first().getByText('Message deleted').waitFor();
+  await reported.getByRole('button', named('common.deleteForEveryone')).click();
+  const question = ann.page.getByRole(
+    'dialog',
+    named('messages.deleteQuestion', { names: 'troll', isYou: false }),
+  );
+  await question.getByRole('button', named('common.deleteForEveryone')).click();
+  await ann.page.getByText(t('forms.messageNotReported')).waitFor();
+  await said.first().getByText(t('conversation.deleted'), { exact: true }).waitFor();
 
   // Where one blocks in a group, one also unblocks.
-  await ben.page.getByRole('link', { name: 'Details', exact: true }).click();
-  const whatToDo = ben.page.getByRole('button', { name: 'What to do with troll' });
+  await ben.page.getByRole('link', named('app.details')).click();
+  const whatToDo = ben.page.getByRole('button', named('forms.whatToDoWith', { name: 'troll' }));
   await whatToDo.click();
-  await ben.page.getByRole('menuitem', { name: 'Unblock' }).click();
+  await ben.page.getByRole('menuitem', named('common.unblock')).click();
   await whatToDo.click();
-  await ben.page.getByRole('menuitem', { name: 'Block…' }).click();
-  await ben.page.getByRole('dialog').getByRole('button', { name: 'Block', exact: true }).click();
+  await ben.page.getByRole('menuitem', named('common.block')).click();
+  await ben.page.getByRole('dialog').getByRole('button', named('finding.block')).click();
   await ben.page.getByRole('dialog').waitFor({ state: 'detached' });
   await uncovered(ben.page);
 
   // The settings list whom one blocks.
   await ben.page.goto(`${server().webAddress}/#/settings`);
-  const blocked = ben.page.getByRole('list', { name: 'Blocked people' });
-  await blocked.getByRole('button', { name: 'Unblock' }).click();
+  const blocked = ben.page.getByRole('list', named('settings.blocked'));
+  await blocked.getByRole('button', named('common.unblock')).click();
   await blocked.waitFor({ state: 'detached' });
   await ben.page.goto(`${server().webAddress}/#/with/troll`);
   await ben.field('troll').waitFor();
@@ -103,8 +109,8 @@ itLong('says of somebody to whom one has never written that one blocks that pers
   await dan.signUp(server().webAddress, 'dan');
   await client.people.block({ username: 'pest' }, await login(client, 'dan'));
   await dan.page.goto(`${server().webAddress}/#/with/pest`);
-  await dan.page.getByText('You have blocked pest.').waitFor();
+  await dan.page.getByText(t('messages.blockedNote', { name: 'pest' })).waitFor();
   expect(await dan.field('pest').count()).toBe(0);
-  await dan.page.getByRole('button', { name: 'Unblock' }).click();
+  await dan.page.getByRole('button', named('common.unblock')).click();
   await dan.field('pest').waitFor();
 });

@@ -2,6 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { TestBrowser } from '../testkit/browser/browser.js';
+import { named, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { connect, login } from '../testkit/client/api-client.js';
@@ -26,36 +27,36 @@ it("an owner names a bot, shares it, writes to it, and revokes its maker's token
   const headers = await login(client, 'ann');
   await client.conversations.createGroup({ title: 'Ops', handle: 'ops' }, headers);
   await page.getByRole('link', { name: /Ops/ }).click();
-  await page.getByRole('link', { name: 'Details', exact: true }).click();
-  await page.getByRole('link', { name: 'Bots and webhooks' }).click();
-  await page.getByRole('button', { name: 'Add bot' }).click();
+  await page.getByRole('link', named('app.details')).click();
+  await page.getByRole('link', named('bots.title')).click();
+  await page.getByRole('button', named('bots.create')).click();
   const dialog = page.getByRole('dialog');
-  const shown = dialog.getByRole('group', { name: 'Webhook address' });
+  const shown = dialog.getByRole('group', named('bots.tokens.post'));
   const webhook = (await shown.locator('code').textContent()) ?? '';
-  await page.getByRole('button', { name: 'Done' }).click();
-  await page.getByRole('button', { name: 'Profile', exact: true }).click();
-  await dialog.getByRole('textbox', { name: 'Name' }).fill(name);
-  await dialog.getByRole('checkbox', { name: /Other groups/ }).check();
+  await page.getByRole('button', named('bots.done')).click();
+  await page.getByRole('button', named('bots.profile')).click();
+  await dialog.getByRole('textbox', named('common.name')).fill(name);
+  await dialog.getByRole('checkbox', { name: t('bots.available') }).check();
   expect(await violations(ann)).toEqual([]);
-  await dialog.getByRole('button', { name: 'Save' }).click();
-  await page.getByRole('list', { name: 'Bots and webhooks' }).getByText('Watchdog').waitFor();
+  await dialog.getByRole('button', named('common.save')).click();
+  await page.getByRole('list', named('bots.title')).getByText('Watchdog').waitFor();
   await fetch(webhook, { method: 'POST', body: '{"text": "Disk is full"}' });
   await page
-    .getByRole('list', { name: 'Messages in Ops' })
+    .getByRole('list', named('conversation.messagesIn', { name: 'Ops' }))
     .getByRole('link', { name: /north \[bot\] ?:$/ })
     .waitFor();
 
   await client.conversations.createGroup({ title: 'Lab', handle: 'lab' }, headers);
   await page.getByRole('link', { name: /Lab/ }).click();
   await ann.field('Lab').waitFor();
-  await page.getByRole('link', { name: 'Details', exact: true }).click();
-  await page.getByRole('link', { name: 'Bots and webhooks' }).click();
-  await page.getByRole('button', { name: 'Bots of other groups' }).click();
-  const add = dialog.getByRole('button', { name: 'Add: ops-alerts[bot]' });
+  await page.getByRole('link', named('app.details')).click();
+  await page.getByRole('link', named('bots.title')).click();
+  await page.getByRole('button', named('bots.others')).click();
+  const add = dialog.getByRole('button', { name: `${t('bots.addIt')}: ops-alerts[bot]`, exact: true });
   await add.waitFor();
   expect(await violations(ann)).toEqual([]);
   await add.click();
-  await page.getByText('Another group manages this bot').waitFor();
+  await page.getByText(t('bots.external')).waitFor();
 
   await page.keyboard.press('Control+k');
   await page.keyboard.type('watchd');
@@ -69,11 +70,11 @@ it("an owner names a bot, shares it, writes to it, and revokes its maker's token
 
   await page.goto(new URL('#/admin/bots', page.url()).href);
   await page.reload();
-  const end = page.getByRole('button', { name: 'End: Made by: ann' });
+  const end = page.getByRole('button', named('bots.endThis', { what: `${t('bots.maker')}: ann` }));
   await end.waitFor();
   expect(await violations(ann)).toEqual([]);
   await end.click();
-  await dialog.getByRole('button', { name: 'End', exact: true }).click();
+  await dialog.getByRole('button', named('bots.end')).click();
   await dialog.waitFor({ state: 'detached' });
   expect((await fetch(webhook, { method: 'POST', body: '{"text": "hi"}' })).status).toBe(404);
 });

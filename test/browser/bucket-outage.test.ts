@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import { onDevice } from '../testkit/browser/on-device.js';
 import { copied } from '../testkit/browser/runbook.js';
+import { named, pattern, t } from '../testkit/browser/texts.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { connect, join, password, refusalOf } from '../testkit/client/api-client.js';
 import { startMinio } from '../testkit/external/minio.js';
@@ -62,10 +63,10 @@ it('lets people talk in a group with packed mentions, pins and threads while the
   const { page } = ben;
   await ben.logIn(server.webAddress, 'ben');
   await page.getByRole('link', { name: /Ops/ }).click();
-  const messages = page.getByRole('list', { name: 'Messages in Ops' });
+  const messages = page.getByRole('list', named('conversation.messagesIn', { name: 'Ops' }));
   await messages.getByText('the newest').waitFor();
   // The unread messages before them are skipped, not read.
-  await page.getByRole('button', { name: /new messages/ }).waitFor();
+  await page.getByRole('button', { name: pattern('conversation.newMessages', { text: /\d+\+?/ }) }).waitFor();
   await ben.say('Ops', 'I am here');
   await expect.poll(lastText).toBe('I am here');
   await send('good to hear');
@@ -73,12 +74,15 @@ it('lets people talk in a group with packed mentions, pins and threads while the
   const listed = await client.conversations.getConversation({ target }, bensLogin);
   expect(listed.conversation).toMatchObject({ readSeq: 0n, mentionCount: 1, estimated: true });
 
-  const bar = page.getByRole('region', { name: 'Pinned messages' });
-  await bar.getByText('1 older pinned message cannot be loaded now.').waitFor();
+  const bar = page.getByRole('region', named('messages.pinnedMessages'));
+  await bar.getByText(t('messages.pinnedUnreadable', { count: 1 })).waitFor();
   await pin(await send('the bridge is open'));
   await bar.getByText('the bridge is open').waitFor();
-  await page.getByRole('button', { name: 'All pinned messages' }).click();
-  await page.getByRole('dialog').getByText('1 older pinned message cannot be loaded now.').waitFor();
+  await page.getByRole('button', named('messages.allPinned')).click();
+  await page
+    .getByRole('dialog')
+    .getByText(t('messages.pinnedUnreadable', { count: 1 }))
+    .waitFor();
 
   const shell = new CommandLine(await temporaryFolder(), server.address);
   await shell.run(['login', 'ben'], password);
@@ -96,7 +100,7 @@ it('connects a page that has missed packed messages while the bucket is silent, 
   const { page } = ben;
   await ben.logIn(server.webAddress, 'ben');
   await page.getByRole('link', { name: /Ops/ }).click();
-  const messages = page.getByRole('list', { name: 'Messages in Ops' });
+  const messages = page.getByRole('list', named('conversation.messagesIn', { name: 'Ops' }));
   await send('seen');
   await messages.getByText('seen').waitFor();
   await onDevice(page, 'seen');
@@ -132,9 +136,9 @@ it('pages from the web app and the command line while their files wait for a sil
   await ann.field('Ops').fill('The bucket is down');
   await page.locator('input[type=file]').setInputFiles([file]);
   await page.getByText(file.name).waitFor();
-  await page.getByRole('button', { name: 'Urgent', exact: true }).click();
+  await page.getByRole('button', named('urgent.label')).click();
   await ann.field('Ops').press('Enter');
-  const note = page.getByText('Your urgent message was sent without waiting for these files.');
+  const note = page.getByText(t('files.followUrgent'));
   await note.waitFor();
   expect(await pending()).toEqual(['The bucket is down']);
 

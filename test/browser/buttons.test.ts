@@ -2,6 +2,7 @@ import { Code } from '@connectrpc/connect';
 import { expect, it } from 'vitest';
 import { backgroundParts } from '../testkit/browser/background-parts.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
+import { named, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { buttonBot } from '../testkit/client/button-bot.js';
 import { clientOf, password } from '../testkit/client/chat-user.js';
@@ -44,11 +45,11 @@ it('tells the bot of each press once, and follows its edits', async () => {
   await button('Approve').press('Enter');
   await page.getByText('Not now.').first().waitFor();
   await page.keyboard.press('Enter');
-  await page.getByText('Pressed: Approve').waitFor();
+  await page.getByText(t('messages.bot.pressed', { label: 'Approve' })).waitFor();
   await button('<b>Later</b>').dblclick();
-  await page.getByText('Pressed: <b>Later</b>').waitFor();
+  await page.getByText(t('messages.bot.pressed', { label: '<b>Later</b>' })).waitFor();
   await page.getByRole('link', { name: 'Build log' }).click();
-  await page.getByText('Pressed: Build log').waitFor();
+  await page.getByText(t('messages.bot.pressed', { label: 'Build log' })).waitFor();
   expect(await presses()).toEqual(['ann yes', 'ann later', 'ann log']);
 
   await bot.changes.edit({ conversationId, seq, text: 'Shipped', content: { type: 'buttons', buttons: [] } });
@@ -58,11 +59,11 @@ it('tells the bot of each press once, and follows its edits', async () => {
 itLong('suggests commands, and shows ephemeral replies, also to those who may not write', async () => {
   const { person, page, button, field, owner, interactions, conversationId, presses } = await start('ben');
   await button('Approve').click();
-  await page.getByText('Pressed: Approve').waitFor();
+  await page.getByText(t('messages.bot.pressed', { label: 'Approve' })).waitFor();
   const accountId = (await interactions.listPresses())[0]?.accountId ?? '';
   const buttons = [{ id: 'sure', label: 'Go ahead' }];
   await interactions.postEphemeral({ conversationId, accountId, text: 'Sure?', buttons, clientReplyId: 'r' });
-  const reply = page.getByRole('group', { name: 'Only you see this' });
+  const reply = page.getByRole('group', named('messages.bot.onlyYou'));
   await reply.getByText('Sure?').waitFor();
   await field.fill('/de');
   await page.getByRole('option', { name: '/deploy Ships a version' }).waitFor();
@@ -75,7 +76,7 @@ itLong('suggests commands, and shows ephemeral replies, also to those who may no
   await field.waitFor({ state: 'detached' });
   await button('Go ahead').click();
   await expect.poll(presses).toEqual(['ben yes', 'ben sure']);
-  await reply.getByRole('button', { name: 'Dismiss' }).click();
+  await reply.getByRole('button', named('calls.close')).click();
   await reply.waitFor({ state: 'detached' });
 });
 

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { backgroundParts } from '../testkit/browser/background-parts.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
+import { named, regex, t } from '../testkit/browser/texts.js';
 import { PushService } from '../testkit/external/push-service.js';
 import { startServer } from '../testkit/server/running-server.js';
 
@@ -54,26 +55,26 @@ it('a call rings a closed page and a hidden one, and can be answered where its n
   };
   const notes = () => expect.poll(async () => ben.context.serviceWorkers()[0]?.evaluate<unknown>(shown));
 
-  await press('Voice call');
+  await press(t('calls.voiceCall'));
   await deliver(0);
-  await notes().toEqual([['Incoming call', true, hash]]);
-  await press('Hang up');
+  await notes().toEqual([[t('push.incomingCall'), true, hash]]);
+  await press(t('calls.hangUp'));
   await deliver(1);
-  await notes().toEqual([['Missed call', false, hash]]);
+  await notes().toEqual([[t('push.missedCall'), false, hash]]);
 
-  await press('Voice call');
+  await press(t('calls.voiceCall'));
   await deliver(2);
-  await notes().toEqual([['Incoming call', true, hash]]);
+  await notes().toEqual([[t('push.incomingCall'), true, hash]]);
   await ben.page.goto(`${origin}/${hash}`);
-  await press('Accept', ben);
+  await press(t('calls.accept'), ben);
   await ann.page
-    .getByRole('region', { name: 'Call', exact: true })
+    .getByRole('region', named('calls.call'))
     .getByText(/\d:\d\d/)
     .waitFor();
-  await press('Hang up');
+  await press(t('calls.hangUp'));
   await ben.page
     .getByRole('link')
-    .getByText(/Voice call · 0:\d\d/)
+    .getByText(regex`${t('calls.voiceCall')} · 0:\d\d`)
     .waitFor();
   await notes().toEqual([]);
 
@@ -83,8 +84,8 @@ it('a call rings a closed page and a hidden one, and can be answered where its n
     `location.hash = '#/'; document.hasFocus = () => false; dispatchEvent(new Event('blur'))`,
   );
   await ben.field('ann').waitFor({ state: 'detached' });
-  await press('Voice call');
-  await notes().toEqual([['Incoming call', true, expect.any(String)]]);
-  await press('Hang up');
-  await notes().toEqual([['Missed call', false, expect.any(String)]]);
+  await press(t('calls.voiceCall'));
+  await notes().toEqual([[t('calls.incoming'), true, expect.any(String)]]);
+  await press(t('calls.hangUp'));
+  await notes().toEqual([[t('calls.missed'), false, expect.any(String)]]);
 });

@@ -4,6 +4,7 @@ import { GroupPermission, NotificationLevel } from '../../src/api/holdfast/v1/co
 import { atRest, uncovered } from '../testkit/browser/at-rest.js';
 import { TestBrowser, phone } from '../testkit/browser/browser.js';
 import type { Person } from '../testkit/browser/browser.js';
+import { named, regex, t } from '../testkit/browser/texts.js';
 import { titleCount } from '../testkit/browser/title-count.js';
 import { violations } from '../testkit/browser/violations.js';
 import { connect, login } from '../testkit/client/api-client.js';
@@ -51,7 +52,7 @@ const watching = `{
 const patiently = { timeout: 30_000 };
 
 const button = ({ page }: Person, name: string) => page.getByRole('button', { name, exact: true });
-const tiles = ({ page }: Person) => page.getByRole('list', { name: 'In the call' }).getByRole('listitem');
+const tiles = ({ page }: Person) => page.getByRole('list', named('calls.people')).getByRole('listitem');
 const liveTracks = async ({ page }: Person) =>
   page.evaluate<number>(`tracks.filter((one) => one.readyState === 'live').length`);
 
@@ -78,36 +79,50 @@ it('calls a person and a group, also while the server dies', async () => {
   // Without a microphone, nobody is called.
   await ann.talkTo('ben');
   await ann.page.evaluate('window.refuses = true');
-  await button(ann, 'Voice call').click();
-  await ann.page.getByText('This page may not use the microphone.').waitFor();
+  await button(ann, t('calls.voiceCall')).click();
+  await ann.page.getByText(t('calls.microphoneRefused')).waitFor();
   await ann.page.evaluate('window.refuses = false');
 
   // The first call creates the conversation. It rings within an open dialog, which stays.
-  await button(ben, 'Account ben').click();
-  await ben.page.getByRole('menuitem', { name: 'Saved messages' }).click();
-  const dialog = ben.page.getByRole('dialog', { name: 'Saved messages' });
+  await button(ben, t('list.account', { username: 'ben' })).click();
+  await ben.page.getByRole('menuitem', named('menus.savedMessages')).click();
+  const dialog = ben.page.getByRole('dialog', named('menus.savedMessages'));
   await dialog.waitFor();
-  await button(ann, 'Voice call').click();
-  await ben.page.getByRole('alert').getByText('ann is calling').waitFor();
+  await button(ann, t('calls.voiceCall')).click();
+  await ben.page
+    .getByRole('alert')
+    .getByText(t('calls.calling', { name: 'ann' }))
+    .waitFor();
   expect(await violations(ben)).toEqual([]);
-  await button(ben, 'Accept').press('Tab');
-  expect(await dialog.locator(':focus').getAttribute('aria-label')).toBe('Close');
-  await button(ben, 'Decline').click();
-  await ann.page.getByText('ben has declined the call.').waitFor();
-  await ann.messages('ben').getByText('Declined').waitFor();
-  expect(await ann.messages('ben').allInnerTexts()).toEqual([expect.not.stringContaining('edited')]);
-  await ann.page.getByRole('link').getByText('Voice call · Declined').waitFor();
+  await button(ben, t('calls.accept')).press('Tab');
+  expect(await dialog.locator(':focus').getAttribute('aria-label')).toBe(t('common.close'));
+  await button(ben, t('calls.decline')).click();
+  await ann.page.getByText(t('calls.declined', { name: 'ben' })).waitFor();
+  await ann.messages('ben').getByText(t('calls.wasDeclined')).waitFor();
+  expect(await ann.messages('ben').allInnerTexts()).toEqual([
+    expect.not.stringContaining(t('conversation.edited')),
+  ]);
+  await ann.page
+    .getByRole('link')
+    .getByText(`${t('calls.voiceCall')} · ${t('calls.wasDeclined')}`)
+    .waitFor();
   expect([await liveTracks(ann), await ben.page.evaluate('peers.length')]).toEqual([0, 0]);
 
-  await button(ann, 'Video call').dblclick({ delay: 50 });
-  await dialog.getByText('ann is calling Video call').waitFor();
+  await button(ann, t('calls.videoCall')).dblclick({ delay: 50 });
+  await dialog.getByText(`${t('calls.calling', { name: 'ann' })} ${t('calls.videoCall')}`).waitFor();
   expect(ann.page.url()).not.toContain('details');
-  await button(ben, 'Close').click();
+  await button(ben, t('common.close')).click();
   await uncovered(ben.page);
   // The last button is the green one.
-  const answers = ben.page.getByRole('region', { name: 'Incoming call' }).getByRole('button');
-  await answers.nth(1).and(button(ben, 'Accept without video')).waitFor();
-  await answers.last().and(button(ben, 'Accept with video')).click();
+  const answers = ben.page.getByRole('region', named('calls.incoming')).getByRole('button');
+  await answers
+    .nth(1)
+    .and(button(ben, t('calls.acceptVoice')))
+    .waitFor();
+  await answers
+    .last()
+    .and(button(ben, t('calls.acceptVideo')))
+    .click();
   for (const person of [ann, ben])
     for (const kind of ['audio', 'video'] as const) await receives(person, kind);
   // Each side sends its sound and its picture as one stream, which keeps the lips in step.
@@ -118,30 +133,30 @@ it('calls a person and a group, also while the server dies', async () => {
   }
   await tiles(ann).filter({ hasText: 'ben' }).and(ann.page.locator('[data-speaks]')).waitFor();
   // On a phone it fills the screen, until the user asks for the messages or one arrives.
-  const stage = ben.page.getByRole('region', { name: 'Call', exact: true });
+  const stage = ben.page.getByRole('region', named('calls.call'));
   await ben.field('ann').waitFor({ state: 'hidden' });
   expect(await stage.boundingBox()).toEqual({ x: 0, y: 0, ...phone });
-  await button(ben, 'Show messages').click();
-  await ben.messages('ann').getByText('Declined').waitFor();
-  expect(await button(ben, 'Call back').count()).toBe(0);
-  await button(ben, 'Full screen').click();
+  await button(ben, t('calls.showMessages')).click();
+  await ben.messages('ann').getByText(t('calls.wasDeclined')).waitFor();
+  expect(await button(ben, t('calls.callBack')).count()).toBe(0);
+  await button(ben, t('calls.fullScreen')).click();
   await ben.field('ann').waitFor({ state: 'hidden' });
   await ann.say('ben', 'Look at this');
   await ben.messages('ann').getByText('Look at this').waitFor();
-  await ben.page.getByRole('link', { name: 'Back to conversations' }).click();
+  await ben.page.getByRole('link', named('common.backToConversations')).click();
   await ann.say('ben', 'And at this');
   await ben.page.getByRole('link').getByText('And at this').click();
-  await button(ben, 'Full screen').waitFor();
+  await button(ben, t('calls.fullScreen')).waitFor();
   await ben.messages('ann').getByText('And at this').waitFor();
   await ben.page.setViewportSize({ width: 320, height: 568 });
   const topOf = async (name: string) => (await button(ben, name).boundingBox())?.y;
-  expect(await topOf('Hang up')).toBe(await topOf('Turn microphone off'));
+  expect(await topOf(t('calls.hangUp'))).toBe(await topOf(t('calls.mute')));
   await ben.page.setViewportSize(phone);
-  await button(ben, 'Turn camera off').click();
+  await button(ben, t('calls.cameraOff')).click();
   await tiles(ann).filter({ hasText: 'ben' }).locator('video').waitFor({ state: 'detached' });
-  await button(ann, 'Turn camera off').click();
-  await button(ann, 'Choose devices').click();
-  await ann.page.getByRole('combobox', { name: 'Microphone' }).selectOption({ index: 1 });
+  await button(ann, t('calls.cameraOff')).click();
+  await button(ann, t('calls.devices')).click();
+  await ann.page.getByRole('combobox', named('calls.microphone')).selectOption({ index: 1 });
   await expect
     .poll(async () => ann.page.evaluate('tracks.at(-1).label'), patiently)
     .toBe('Fake Audio Input 1');
@@ -153,37 +168,37 @@ it('calls a person and a group, also while the server dies', async () => {
   const opened = await ann.page.evaluate('tracks.length');
   const locks = () => expect.poll(async () => ann.page.evaluate('awake.size'));
   await locks().toBe(1);
-  await button(ann, 'Turn microphone off').click();
-  await button(ann, 'Record a voice message').click();
+  await button(ann, t('calls.mute')).click();
+  await button(ann, t('files.record')).click();
   await locks().toBe(2);
   const recorded = '[tracks.length, recorded.label, recorded.enabled, tracks.at(-1).enabled]';
   expect(await ann.page.evaluate(recorded)).toEqual([opened, 'Fake Audio Input 1', true, false]);
   await ann.page.evaluate(`recorded.dispatchEvent(new Event('mute'))`);
-  await button(ann, 'Go on recording').waitFor();
-  await button(ann, 'Discard the recording').click();
+  await button(ann, t('files.resumeRecording')).waitFor();
+  await button(ann, t('files.discardRecording')).click();
   await locks().toBe(1);
   expect(await ann.page.evaluate('[recorded.readyState, tracks.at(-1).readyState]')).toEqual([
     'ended',
     'live',
   ]);
-  await button(ann, 'Turn microphone on').click();
+  await button(ann, t('calls.unmute')).click();
   const heard = `[tracks.at(-1).label, document.querySelector('audio[autoplay]').paused]`;
   expect(await ann.page.evaluate(heard)).toEqual(['Fake Audio Input 1', false]);
 
   // Elsewhere it is a bar, and there is nobody to call in one's notes.
   await ann.page.goto(`${server.webAddress}/#/with/ann`);
-  await ann.page.getByRole('region', { name: 'Call' }).getByRole('link', { name: 'ben' }).waitFor();
-  await ann.page.getByRole('heading', { name: 'Notes' }).waitFor();
-  expect(await button(ann, 'Voice call').count()).toBe(0);
+  await ann.page.getByRole('region', named('calls.call')).getByRole('link', { name: 'ben' }).waitFor();
+  await ann.page.getByRole('heading', { name: t('common.notes') }).waitFor();
+  expect(await button(ann, t('calls.voiceCall')).count()).toBe(0);
   const plays = async () => ann.page.evaluate(`document.querySelector('audio[autoplay]').currentTime`);
   await expect.poll(plays, patiently).toBeGreaterThan(Number(await plays()));
-  await button(ann, 'Hang up').click();
-  await ben.page.getByText('The call has ended.').waitFor();
+  await button(ann, t('calls.hangUp')).click();
+  await ben.page.getByText(t('calls.over')).waitFor();
   expect([await liveTracks(ann), await liveTracks(ben)]).toEqual([0, 0]);
   await locks().toBe(0);
   await ben
     .messages('ann')
-    .getByText(/^Video call \d+:\d\d$/)
+    .getByText(regex`^${t('calls.videoCall')} \d+:\d\d$`)
     .waitFor();
 
   // A muted conversation does not ring.
@@ -191,34 +206,34 @@ it('calls a person and a group, also while the server dies', async () => {
   const asBen = await login(client, 'ben');
   await client.conversations.setNotifications({ username: 'ann', level: NotificationLevel.NONE }, asBen);
   await ann.talkTo('ben');
-  await button(ann, 'Voice call').click();
-  await button(ben, 'Join').waitFor();
-  expect(await button(ben, 'Accept').count()).toBe(0);
-  await button(ann, 'Hang up').click();
-  const missed = ben.messages('ann').filter({ hasText: 'Missed call' });
+  await button(ann, t('calls.voiceCall')).click();
+  await button(ben, t('calls.join')).waitFor();
+  expect(await button(ben, t('calls.accept')).count()).toBe(0);
+  await button(ann, t('calls.hangUp')).click();
+  const missed = ben.messages('ann').filter({ hasText: t('calls.missed') });
   await missed.waitFor();
   expect(await violations(ben)).toEqual([]);
-  await missed.getByRole('button', { name: 'Call back' }).click();
-  await button(ann, 'Accept').waitFor();
-  expect(await button(ann, 'Join').count()).toBe(0);
-  await button(ann, 'Decline').click();
+  await missed.getByRole('button', named('calls.callBack')).click();
+  await button(ann, t('calls.accept')).waitFor();
+  expect(await button(ann, t('calls.join')).count()).toBe(0);
+  await button(ann, t('calls.decline')).click();
 
   // Neither do quiet hours.
   const asCleo = await login(client, 'cleo');
   await client.quiet.updateQuietHours({ quietUntil: timestampFromMs(Date.now() + 3_600_000) }, asCleo);
   await cleo.talkTo('ann');
   await ann.talkTo('cleo');
-  await button(ann, 'Voice call').click();
-  await button(cleo, 'Join').waitFor();
-  expect(await button(cleo, 'Accept').count()).toBe(0);
-  await button(ann, 'Hang up').click();
+  await button(ann, t('calls.voiceCall')).click();
+  await button(cleo, t('calls.join')).waitFor();
+  expect(await button(cleo, t('calls.accept')).count()).toBe(0);
+  await button(ann, t('calls.hangUp')).click();
 
   // Somebody who is blocked cannot be called.
-  await button(cleo, 'Voice call').waitFor();
+  await button(cleo, t('calls.voiceCall')).waitFor();
   await client.people.block({ username: 'ann' }, asCleo);
-  await button(cleo, 'Voice call').waitFor({ state: 'detached' });
+  await button(cleo, t('calls.voiceCall')).waitFor({ state: 'detached' });
   await client.people.unblock({ username: 'ann' }, asCleo);
-  await button(cleo, 'Voice call').waitFor();
+  await button(cleo, t('calls.voiceCall')).waitFor();
 
   // A group has a bar instead of the ringing.
   const asAnn = await login(client, 'ann');
@@ -226,37 +241,37 @@ it('calls a person and a group, also while the server dies', async () => {
   const conversationId = (await client.conversations.createGroup(group, asAnn)).conversation?.id ?? '';
   for (const { page } of [ann, ben, cleo])
     await page.goto(`${server.webAddress}/#/conversation/${conversationId}`);
-  await button(ann, 'Voice call').click();
-  await button(cleo, 'Join').waitFor();
+  await button(ann, t('calls.voiceCall')).click();
+  await button(cleo, t('calls.join')).waitFor();
   // Only those who may write can call or join.
   await client.conversations.updateGroup({ conversationId, posting: GroupPermission.MODERATORS }, asAnn);
-  await button(cleo, 'Join').waitFor({ state: 'detached' });
-  expect(await button(cleo, 'Voice call').count()).toBe(0);
+  await button(cleo, t('calls.join')).waitFor({ state: 'detached' });
+  expect(await button(cleo, t('calls.voiceCall')).count()).toBe(0);
   await client.conversations.updateGroup({ conversationId, posting: GroupPermission.ALL }, asAnn);
   // Somebody without a microphone listens, and can speak once it works.
   await ben.page.evaluate('window.refuses = true');
-  await button(ben, 'Join').click();
-  const unheard = ben.page.getByText('The others cannot hear you. This page may not use the microphone.');
+  await button(ben, t('calls.join')).click();
+  const unheard = ben.page.getByText(`${t('calls.unheard')} ${t('calls.microphoneRefused')}`);
   await unheard.waitFor();
-  await tiles(ann).filter({ hasText: 'ben' }).getByText('Microphone off').waitFor();
+  await tiles(ann).filter({ hasText: 'ben' }).getByText(t('calls.muted'), { exact: true }).waitFor();
   await receives(ben, 'audio');
   // A sound that the browser has not started begins with the next click.
   await ben.page.evaluate(`window.refuses = false; document.querySelector('audio[autoplay]').pause()`);
-  await button(ben, 'Turn microphone on').click();
+  await button(ben, t('calls.unmute')).click();
   await unheard.waitFor({ state: 'detached' });
   expect(await ben.page.evaluate(`document.querySelector('audio[autoplay]').paused`)).toBe(false);
-  await cleo.page.getByText('2 people are in a call').waitFor();
+  await cleo.page.getByText(t('calls.inCall', { count: 2 })).waitFor();
   // Somebody who reads elsewhere learns who joins.
   await ann.page.goto(`${server.webAddress}/#/with/ann`);
-  await ann.page.getByText('With 1 person').waitFor();
+  await ann.page.getByText(t('calls.withOthers', { count: 1 })).waitFor();
   const tones = await ann.page.evaluate<number>('tones');
-  const joined = ann.page.getByRole('status').getByText('cleo has joined the call.');
-  await Promise.all([joined.waitFor(), button(cleo, 'Join').click()]);
-  await ann.page.getByText('With 2 people').waitFor();
+  const joined = ann.page.getByRole('status').getByText(t('calls.joined', { name: 'cleo' }));
+  await Promise.all([joined.waitFor(), button(cleo, t('calls.join')).click()]);
+  await ann.page.getByText(t('calls.withOthers', { count: 2 })).waitFor();
   expect(await ann.page.evaluate('tones')).toBeGreaterThan(tones);
-  await ann.page.getByRole('region', { name: 'Call' }).getByRole('link').click();
+  await ann.page.getByRole('region', named('calls.call')).getByRole('link').click();
   for (const person of [ann, ben, cleo]) await receives(person, 'audio', 2);
-  await button(cleo, 'Share screen').click();
+  await button(cleo, t('calls.share')).click();
   await tiles(ann).filter({ hasText: 'cleo' }).locator('video').waitFor();
   await receives(ann, 'video');
   cleo.nodesFail = true;
@@ -268,24 +283,24 @@ it('calls a person and a group, also while the server dies', async () => {
   // Where calls are off, the settings are empty and there are no buttons.
   await cleo.intercept('GetCallSettings', { atResponse: true, outcome: 'empty' });
   await cleo.page.goto(`${server.webAddress}/#/with/ann`);
-  await button(cleo, 'Voice call').waitFor();
+  await button(cleo, t('calls.voiceCall')).waitFor();
   await Promise.all([cleo.calls.response('GetCallSettings'), cleo.page.reload()]);
   await cleo.say('ann', 'No calls here');
   await ann.page.getByRole('link').getByText('No calls here').waitFor();
-  expect(await button(cleo, 'Voice call').count()).toBe(0);
+  expect(await button(cleo, t('calls.voiceCall')).count()).toBe(0);
 
   ann.nodesFail = ben.nodesFail = true;
   await server.kill();
   for (const person of [ann, ben]) await receives(person, 'audio');
-  await button(ben, 'Turn camera on').click();
+  await button(ben, t('calls.cameraOn')).click();
   await receives(ann, 'video');
-  await button(ben, 'Turn microphone off').click();
-  await tiles(ann).getByText('Microphone off').waitFor();
-  await button(ben, 'Hang up').click();
-  await ann.page.getByText('Waiting for others…').waitFor();
+  await button(ben, t('calls.mute')).click();
+  await tiles(ann).getByText(t('calls.muted'), { exact: true }).waitFor();
+  await button(ben, t('calls.hangUp')).click();
+  await ann.page.getByText(t('calls.alone')).waitFor();
 
-  await button(ann, 'Account ann').click();
-  await ann.page.getByRole('menuitem', { name: 'Log out' }).click();
+  await button(ann, t('list.account', { username: 'ann' })).click();
+  await ann.page.getByRole('menuitem', named('common.logOut')).click();
   await expect.poll(async () => liveTracks(ann), patiently).toBe(0);
 }, 600_000);
 
@@ -296,29 +311,29 @@ itLong('leaves unread the messages that an answered video call covers', async ()
   for (const [name, person] of Object.entries({ ann, ben })) await person.signUp(server.webAddress, name);
   await ann.talkTo('ben');
   await ann.say('ben', 'Read this first');
-  await button(ann, 'Video call').click();
+  await button(ann, t('calls.videoCall')).click();
   await expect.poll(() => ben.page.title()).toContain('(2)');
-  await button(ben, 'Accept without video').click();
-  await button(ben, 'Show messages').waitFor();
+  await button(ben, t('calls.acceptVoice')).click();
+  await button(ben, t('calls.showMessages')).waitFor();
   await ben.page.locator('[data-said]').getByText('Read this first').waitFor({ state: 'attached' });
   await ben.page.evaluate('new Promise(requestAnimationFrame)');
   await atRest(ben.page);
   expect(await ben.page.title()).toContain('(2)');
-  await button(ben, 'Show messages').click();
+  await button(ben, t('calls.showMessages')).click();
   await expect.poll(() => titleCount(ben.page)).toBe(0);
 
-  await button(ann, 'Hang up').click();
-  await button(ben, 'Hang up').waitFor({ state: 'detached' });
-  await button(ann, 'Video call').click();
-  await button(ben, 'Accept without video').click();
-  await button(ben, 'Show messages').waitFor();
+  await button(ann, t('calls.hangUp')).click();
+  await button(ben, t('calls.hangUp')).waitFor({ state: 'detached' });
+  await button(ann, t('calls.videoCall')).click();
+  await button(ben, t('calls.acceptVoice')).click();
+  await button(ben, t('calls.showMessages')).waitFor();
   const client = connect(server.address);
   const asAnn = await login(client, 'ann');
   const target = { case: 'username', value: 'ben' } as const;
   for (const text of ['Meanwhile', 'a\n'.repeat(15), 'b\n'.repeat(15), 'c\n'.repeat(15), 'The end'])
     await client.messages.sendMessage({ target, text, clientMessageId: crypto.randomUUID() }, asAnn);
   await ben.page.locator('[data-said]').getByText('The end').waitFor({ state: 'attached' });
-  await button(ben, 'Hang up').click();
+  await button(ben, t('calls.hangUp')).click();
   // The line has moved on from where it was before the call.
   const belowLine = () => ben.page.locator('[data-row=new] ~ [data-row=message]').allTextContents();
   await expect.poll(async () => (await belowLine()).join()).toMatch(/^(?!.*Read this first).*Meanwhile/s);
@@ -330,9 +345,9 @@ itLong('reads messages after hanging up while the browser asks for the microphon
   for (const [name, person] of Object.entries({ ann, ben })) await person.signUp(server.webAddress, name);
   await ben.page.evaluate('void (navigator.mediaDevices.getUserMedia = () => new Promise(() => {}))');
   await ann.talkTo('ben');
-  await button(ann, 'Video call').click();
+  await button(ann, t('calls.videoCall')).click();
   await expect.poll(() => ben.page.title()).toContain('(1)');
-  await button(ben, 'Accept without video').click();
-  await button(ben, 'Hang up').click();
+  await button(ben, t('calls.acceptVoice')).click();
+  await button(ben, t('calls.hangUp')).click();
   await expect.poll(() => ben.page.title()).not.toContain('(1)');
 });

@@ -3,6 +3,7 @@ import { eventually } from '../../harness/deadline.js';
 import { pressAtRest } from '../testkit/browser/at-rest.js';
 import { TestBrowser, phone } from '../testkit/browser/browser.js';
 import type { Person } from '../testkit/browser/browser.js';
+import { named, regex, t } from '../testkit/browser/texts.js';
 import { connect, join, login } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
 import { itLong } from '../testkit/runner/how-often.js';
@@ -13,10 +14,10 @@ const server = shared(() => startServer());
 const onPhone = { viewport: phone, isMobile: true, hasTouch: true };
 
 /** Opens the menu of a message and chooses from it. */
-async function choose({ page }: Person, message: ReturnType<Person['messages']>, item: string | RegExp) {
+async function choose({ page }: Person, message: ReturnType<Person['messages']>, item: string) {
   await message.hover();
-  await message.getByRole('button', { name: 'What to do with this message' }).click();
-  await page.getByRole('menuitem', { name: item }).click();
+  await message.getByRole('button', named('conversation.whatToDo')).click();
+  await page.getByRole('menuitem', { name: item, exact: true }).click();
 }
 
 it('two people answer, edit, react to, pin and forward messages, and both see the same', async () => {
@@ -27,73 +28,91 @@ it('two people answer, edit, react to, pin and forward messages, and both see th
   for (const text of ['Shall we meet at siix?', 'By the old mill']) await ann.say('ben', text);
   const { keyboard } = ann.page;
   const [first, second] = [ann.messages('ben').nth(0), ann.messages('ben').nth(1)];
-  await second.getByText('Sent').waitFor();
+  await second.getByText(t('conversation.sent'), { exact: true }).waitFor();
   await ben.page
-    .getByRole('navigation', { name: 'Conversations' })
-    .getByRole('link', { name: /ann/ })
+    .getByRole('navigation', named('list.conversations'))
+    .getByRole('link', { name: /^ann/ })
     .click();
   const seen = ben.messages('ann');
   // An edit or a reply begins only after the menu has closed.
-  const editing = ann.page.getByRole('group', { name: 'Edit message' });
+  const editing = ann.page.getByRole('group', named('messages.editMessage'));
 
   // An edit takes the place of the text, and its versions can be looked at.
-  await choose(ann, first, 'Edit');
+  await choose(ann, first, t('messages.edit'));
   await editing.waitFor();
   await ann.field('ben').fill('Shall we meet at six?');
   await keyboard.press('Enter');
   await seen.first().getByText('Shall we meet at six?').waitFor();
-  await seen.first().getByRole('button', { name: 'edited' }).click();
+  await seen.first().getByRole('button', named('conversation.edited')).click();
   await ben.page.getByRole('dialog').getByText('siix').waitFor();
   await pressAtRest(ben.page, 'Escape');
 
   // A finger that stays on a message opens what can be done with it.
-  await seen.first().getByRole('button', { name: 'What to do with this message' }).click();
-  await ben.page.getByRole('menuitem', { name: 'React with 👍' }).click();
+  await seen.first().getByRole('button', named('conversation.whatToDo')).click();
+  await ben.page.getByRole('menuitem', named('messages.reactWith', { emoji: '👍' })).click();
   await first.getByRole('button', { name: '👍 1' }).click();
-  await seen.first().getByRole('button', { name: '👍 2, also yours' }).waitFor();
+  await seen
+    .first()
+    .getByRole('button', { name: `👍 2${t('messages.alsoYours')}`, exact: true })
+    .waitFor();
 
   // An answer shows what it answers, also after that is edited, and a click leads there.
-  await choose(ben, seen.nth(1), 'Reply');
-  await ben.page.getByRole('group', { name: 'Reply to ann' }).waitFor();
+  await choose(ben, seen.nth(1), t('messages.reply'));
+  await ben.page.getByRole('group', named('messages.replyTo', { name: 'ann' })).waitFor();
   await ben.say('ann', 'See you there');
   const answer = ann.messages('ben').nth(2);
-  const quote = answer.getByRole('button', { name: /Replies to You ?: By the old mill/ });
+  const quote = answer.getByRole('button', {
+    name: regex`${t('messages.repliesToThis')} ${t('common.you')} ?: By the old mill`,
+  });
   await quote.waitFor();
-  await choose(ann, second, 'Edit');
+  await choose(ann, second, t('messages.edit'));
   await editing.waitFor();
   await ann.field('ben').fill('By the new mill');
   await keyboard.press('Enter');
-  await answer.getByRole('button', { name: /Replies to You ?: By the new mill/ }).click();
+  await answer
+    .getByRole('button', {
+      name: regex`${t('messages.repliesToThis')} ${t('common.you')} ?: By the new mill`,
+    })
+    .click();
 
   // What is pinned stands above the conversation for both.
-  await choose(ann, first, 'Pin');
-  const pinned = ben.page.getByRole('region', { name: 'Pinned messages' });
+  await choose(ann, first, t('messages.pin'));
+  const pinned = ben.page.getByRole('region', named('messages.pinnedMessages'));
   await pinned.getByText('Shall we meet at six?').waitFor();
-  await choose(ann, first, 'Unpin');
+  await choose(ann, first, t('messages.unpin'));
   await pinned.waitFor({ state: 'detached' });
 
   // A forwarded message says who wrote it.
-  await choose(ann, answer, 'Forward…');
-  const dialog = ann.page.getByRole('dialog', { name: 'Forward message' });
+  await choose(ann, answer, t('messages.askToForward'));
+  const dialog = ann.page.getByRole('dialog', named('messages.forwardMessages', { count: 1 }));
   await dialog.getByRole('searchbox').fill('ann');
-  await dialog.getByRole('checkbox', { name: 'Notes to yourself' }).check();
-  await dialog.getByRole('button', { name: 'Forward' }).click();
-  await ann.messages('ann').getByText('Forwarded from ben').waitFor();
+  await dialog.getByRole('checkbox', { name: t('common.notes') }).check();
+  await dialog.getByRole('button', named('messages.forward')).click();
+  await ann
+    .messages('ann')
+    .getByText(`${t('messages.forwardedFrom')} ben`)
+    .waitFor();
 
   // Who writes is shown, and gone once the message is there.
   // Keys right after a message do not count, so he goes on typing.
   await eventually('ben is shown as writing', async () => {
     await ben.field('ann').press('m');
-    return ann.page.getByRole('navigation').getByText('ben is typing').isVisible();
+    return ann.page
+      .getByRole('navigation')
+      .getByText(t('writing.isWriting', { who: 'ben' }))
+      .isVisible();
   });
   await ann.talkTo('ben');
   await eventually('ben is shown as writing in the conversation', async () => {
     await ben.field('ann').press('m');
-    return ann.page.getByText('ben is typing').first().isVisible();
+    return ann.page
+      .getByText(t('writing.isWriting', { who: 'ben' }))
+      .first()
+      .isVisible();
   });
   await ben.say('ann', 'I am late');
   await ann.messages('ben').getByText('I am late').waitFor();
-  await expect.poll(() => ann.page.getByText('ben is typing').count()).toBe(0);
+  await expect.poll(() => ann.page.getByText(t('writing.isWriting', { who: 'ben' })).count()).toBe(0);
 
   const client = connect(server().address);
   const target = { case: 'username' as const, value: 'ben' };
@@ -121,8 +140,12 @@ itLong('names who has reacted now, also if there are as many people as before', 
   await eve.field('dan').hover();
   await client.messages.react(place, await login(client, 'eve'));
   await client.messages.react({ ...place, remove: true }, dan);
-  await eve.messages('dan').nth(0).getByRole('button', { name: '👍 1, also yours' }).hover();
-  await expect.poll(() => reaction.getAttribute('title')).toBe('you');
+  await eve
+    .messages('dan')
+    .nth(0)
+    .getByRole('button', { name: `👍 1${t('messages.alsoYours')}`, exact: true })
+    .hover();
+  await expect.poll(() => reaction.getAttribute('title')).toBe(t('messages.youToo'));
 });
 
 itLong('forwards to a group that is found without the accents of its title', async () => {
@@ -133,10 +156,10 @@ itLong('forwards to a group that is found without the accents of its title', asy
   const target = { case: 'username' as const, value: 'fay' };
   await client.messages.sendMessage({ target, text: 'Lights out', clientMessageId: 'l' }, gus);
   await fay.talkTo('gus');
-  await choose(fay, fay.messages('gus').nth(0), 'Forward…');
-  const dialog = fay.page.getByRole('dialog', { name: 'Forward message' });
+  await choose(fay, fay.messages('gus').nth(0), t('messages.askToForward'));
+  const dialog = fay.page.getByRole('dialog', named('messages.forwardMessages', { count: 1 }));
   await dialog.getByRole('searchbox').fill('equipe');
   await dialog.getByRole('checkbox', { name: 'Équipe de nuit' }).check();
-  await dialog.getByRole('button', { name: 'Forward' }).click();
-  await fay.page.getByText('Forwarded from gus').waitFor();
+  await dialog.getByRole('button', named('messages.forward')).click();
+  await fay.page.getByText(`${t('messages.forwardedFrom')} gus`).waitFor();
 });

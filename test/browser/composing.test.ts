@@ -3,6 +3,7 @@ import { emojiButton } from '../testkit/browser/background-parts.js';
 import { TestBrowser, phone } from '../testkit/browser/browser.js';
 import type { PersonOptions } from '../testkit/browser/browser.js';
 import { recordedFor } from '../testkit/browser/recorded-for.js';
+import { named, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
@@ -60,13 +61,13 @@ it('formats a selection, and completes emoji in the chosen skin tone', async () 
   const { person, page, field, other, received, button } = await talking('stylist');
   const { keyboard } = page;
   const holds = async (text: string) => expect.poll(() => field.inputValue()).toBe(text);
-  const bar = page.getByRole('toolbar', { name: 'Formatting' });
+  const bar = page.getByRole('toolbar', named('messages.formatting'));
   await field.fill('one\ntwo');
   expect(await bar.count()).toBe(0);
   await keyboard.press('Control+a');
-  await button('Bold').click();
+  await button(t('messages.formats.bold')).click();
   await holds('*one*\n*two*');
-  await bar.getByRole('button', { name: 'Bold', pressed: true }).waitFor();
+  await bar.getByRole('button', { name: t('messages.formats.bold'), exact: true, pressed: true }).waitFor();
   expect(await violations(person)).toEqual([]);
   await keyboard.press('Control+z');
   await holds('one\ntwo');
@@ -77,12 +78,12 @@ it('formats a selection, and completes emoji in the chosen skin tone', async () 
   await keyboard.press('Space');
   await holds('one\ntwo');
   await keyboard.press('Escape');
-  await button('Block of code').click();
+  await button(t('messages.formats.block')).click();
   await keyboard.press('Enter');
   await holds('');
   await bar.waitFor({ state: 'detached' });
 
-  const menu = page.getByRole('listbox', { name: 'Emoji to insert' });
+  const menu = page.getByRole('listbox', named('messages.emojiToInsert'));
   await keyboard.type(':ta');
   await menu.getByRole('option', { name: '🎉 :tada:' }).waitFor();
   expect(await violations(person)).toEqual([]);
@@ -103,9 +104,9 @@ it('formats a selection, and completes emoji in the chosen skin tone', async () 
     .toEqual(['`:tada:` at 10:100: :ta', '```\none\ntwo\n```']);
 
   await emojiButton(page).click();
-  await button('Skin tone: Yellow').click();
-  await button('Medium dark').waitFor();
-  await button('Medium dark').click();
+  await button(`${t('messages.skinTone')}: ${t('messages.skinTones.yellow')}`).click();
+  await button(t('messages.skinTones.mediumDark')).waitFor();
+  await button(t('messages.skinTones.mediumDark')).click();
   await button('✌🏾').click();
   await holds('✌🏾');
   await page.reload();
@@ -116,7 +117,7 @@ it('formats a selection, and completes emoji in the chosen skin tone', async () 
   await keyboard.type('e:');
   await holds('✌🏾 👋🏾');
   await person.messages(other).filter({ hasText: 'at 10:100' }).hover();
-  await button('React with 👍🏾').click();
+  await button(t('messages.reactWith', { emoji: '👍🏾' })).click();
   await expect.poll(async () => (await received())[0]?.reactions.map(({ emoji }) => emoji)).toEqual(['👍🏾']);
 });
 
@@ -129,8 +130,8 @@ itLong('leaves the caret where it is when the first message makes the conversati
   await page.keyboard.type('ac');
   await page.keyboard.press('ArrowLeft');
   release();
-  await button('Find in this conversation').waitFor();
-  await person.messages(other).getByText('Sent').waitFor();
+  await button(t('conversation.find')).waitFor();
+  await person.messages(other).getByText(t('conversation.sent'), { exact: true }).waitFor();
   await page.keyboard.type('b');
   expect(await field.inputValue()).toBe('abc');
 });
@@ -140,26 +141,26 @@ itLong('records voice messages, keeps what was not sent, and plays one at a time
     await talking('speaker');
   await join(client, 'elsewhere');
   const record = async (seconds: number) => {
-    await button('Record a voice message').click();
+    await button(t('files.record')).click();
     await recordedFor(page, seconds);
   };
   await record(2);
-  await button('Pause the recording').click();
+  await button(t('files.pauseRecording')).click();
   expect(await violations(person)).toEqual([]);
-  await button('Go on recording').click();
-  const notice = page.getByText('Your recording was not sent.').first();
+  await button(t('files.resumeRecording')).click();
+  const notice = page.getByText(t('files.recordingKept')).first();
   await Promise.all([notice.waitFor(), person.talkTo('elsewhere')]);
   expect(await microphones()).toEqual(['ended']);
   // The conversation gets its id meanwhile.
   await client.messages.sendMessage({ target, text: 'Hello?', clientMessageId: 'first' }, others);
   await page.getByRole('navigation').getByRole('link').filter({ hasText: 'Hello?' }).click();
-  const chosen = page.getByRole('group', { name: 'Files to send' });
+  const chosen = page.getByRole('group', named('files.filesToSend'));
   // A recording that repeats itself is still playing on a slow machine.
   const repeat = async () =>
     page.evaluate(`document.querySelectorAll('audio').forEach((one) => (one.loop = true))`);
   await page.locator('audio').waitFor({ state: 'attached' });
   await repeat();
-  await chosen.getByRole('button', { name: 'Play' }).click();
+  await chosen.getByRole('button', named('files.play')).click();
   await chosen.getByText(/^0:00 \/ 0:\d\d$/).waitFor();
   const stored = async () =>
     page.evaluate<number>(`new Promise((resolve) => {
@@ -171,19 +172,19 @@ itLong('records voice messages, keeps what was not sent, and plays one at a time
   await expect.poll(stored).toBe(1);
   const asked = page.waitForEvent('dialog').then(async (dialog) => dialog.accept());
   await Promise.all([page.reload(), asked]);
-  await chosen.getByRole('group', { name: 'Voice message' }).waitFor();
-  await button('Send').click();
-  await person.messages(other).getByText('Sent').waitFor();
+  await chosen.getByRole('group', named('conversation.voiceMessage')).waitFor();
+  await button(t('conversation.send')).click();
+  await person.messages(other).getByText(t('conversation.sent'), { exact: true }).waitFor();
 
   await record(0);
-  await button('Discard the recording').click();
+  await button(t('files.discardRecording')).click();
   person.nodesFail = true;
   await person.context.setOffline(true);
   await record(1);
-  await button('Send the recording').click();
-  await person.unsent(other).getByRole('group', { name: 'Voice message' }).waitFor();
+  await button(t('files.sendRecording')).click();
+  await person.unsent(other).getByRole('group', named('conversation.voiceMessage')).waitFor();
   expect(await microphones()).toEqual(['ended', 'ended']);
-  await person.unsent(other).getByRole('button', { name: 'What to do with this message' }).waitFor();
+  await person.unsent(other).getByRole('button', named('conversation.whatToDo')).waitFor();
   await person.context.setOffline(false);
   await expect.poll(() => person.unsent(other).count()).toBe(0);
   const files = (await received()).flatMap((message) => message.files);
@@ -195,7 +196,10 @@ itLong('records voice messages, keeps what was not sent, and plays one at a time
 
   // From here on, the recordings come from the server.
   await page.reload();
-  await page.getByRole('navigation').getByText('You: Voice message').waitFor();
+  await page
+    .getByRole('navigation')
+    .getByText(`${t('common.you')}: ${t('conversation.voiceMessage')}`)
+    .waitFor();
   const [first, second] = [person.messages(other).nth(1), person.messages(other).last()];
   const played = async () =>
     page.evaluate<unknown[]>(
@@ -205,14 +209,14 @@ itLong('records voice messages, keeps what was not sent, and plays one at a time
   await expect.poll(played).toEqual([false, false]);
   await repeat();
   await first.getByRole('slider').fill('1.5');
-  await first.getByRole('button', { name: 'Speed: 1×' }).click();
+  await first.getByRole('button', named('files.speed', { speed: '1×' })).click();
   const begins = page.evaluate<number>(
     `new Promise((resolve) => (document.querySelector('audio').onseeked = ({ target }) => resolve(target.currentTime)))`,
   );
-  await first.getByRole('button', { name: 'Play' }).click();
+  await first.getByRole('button', named('files.play')).click();
   expect(await begins).toBeGreaterThanOrEqual(1.5);
   await expect.poll(played).toEqual([1.5, false]);
-  await second.getByRole('button', { name: 'Play' }).click();
+  await second.getByRole('button', named('files.play')).click();
   await expect.poll(played).toEqual([false, 1.5]);
   expect(await violations(person)).toEqual([]);
 
@@ -223,9 +227,9 @@ itLong('records voice messages, keeps what was not sent, and plays one at a time
   await expect.poll(stored).toBe(1);
   expect(await page.evaluate(isGuarded)).toBe(true);
   await record(1);
-  await button('Account speaker').click();
-  await page.getByRole('menuitem', { name: 'Log out' }).click();
-  await button('Log in').waitFor();
+  await button(t('list.account', { username: 'speaker' })).click();
+  await page.getByRole('menuitem', named('common.logOut')).click();
+  await button(t('common.logIn')).waitFor();
   await expect.poll(microphones).toEqual(['ended', 'ended']);
   await expect.poll(stored).toBe(0);
   expect(await page.evaluate(isGuarded)).toBe(false);
@@ -238,40 +242,46 @@ itLong(
     const options = { viewport: phone, hasTouch: true, isMobile: true };
     const { page, field, button, microphones } = await talking('thumb', options);
     for (const [cause, sentence] of [
-      [`microphoneError = 'NotAllowedError'`, 'may not use the microphone'],
-      [`microphoneError = 'NotFoundError'`, 'No microphone was found'],
+      [`microphoneError = 'NotAllowedError'`, t('calls.microphoneRefused')],
+      [`microphoneError = 'NotFoundError'`, t('calls.microphoneMissing')],
       [
         `Object.defineProperty(window, 'isSecureContext', { value: false, configurable: true }), 0`,
-        'with HTTPS',
+        t('files.microphoneProblems.insecure'),
       ],
     ] as const) {
       await page.evaluate(cause);
-      await button('Record a voice message').press('Enter');
+      await button(t('files.record')).press('Enter');
       await page.getByRole('alert').filter({ hasText: sentence }).waitFor();
     }
     await page.evaluate(
       `microphoneError = '', Object.defineProperty(window, 'isSecureContext', { value: true }), 0`,
     );
-    await button('Record a voice message').tap();
+    await button(t('files.record')).tap();
     await recordedFor(page, 1);
     await page.evaluate(
       `{ const now = performance.now.bind(performance); performance.now = () => now() + 900_000; 0 }`,
     );
-    await page.getByRole('alert').filter({ hasText: 'at most 15 minutes' }).waitFor();
+    await page
+      .getByRole('alert')
+      .filter({ hasText: t('files.recordingFull', { minutes: 15 }) })
+      .waitFor();
     expect(await microphones()).toEqual(['ended']);
-    await button('Discard the recording').tap();
+    await button(t('files.discardRecording')).tap();
 
     // The details cover the conversation.
-    await button('Record a voice message').tap();
+    await button(t('files.record')).tap();
     await recordedFor(page, 1);
     await page.evaluate(`location.hash += '/details'`);
     await expect.poll(microphones).toEqual(['ended', 'ended']);
     await page.goBack();
-    await page.getByRole('group', { name: 'Files to send' }).getByRole('button', { name: 'Discard' }).tap();
+    await page
+      .getByRole('group', named('files.filesToSend'))
+      .getByRole('button', named('files.discardRecording'))
+      .tap();
 
     await field.fill('soon');
     await field.selectText();
-    await button('Italic').tap();
+    await button(t('messages.formats.italic')).tap();
     await expect.poll(() => field.inputValue()).toBe('_soon_');
   },
 );

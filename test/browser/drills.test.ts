@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { UrgentMode } from '../../src/api/holdfast/v1/content_pb.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
+import { named, pattern, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { connect, login } from '../testkit/client/api-client.js';
@@ -34,21 +35,23 @@ it('an owner sends a drill, which is answered in the page and from a notificatio
   await shell.run(['admin', 'role', 'ann', 'owner', '--config', config]);
   const { page } = ann;
   await page.reload();
-  await page.getByRole('button', { name: /^Account/ }).click();
-  await page.getByRole('menuitem', { name: 'Administration' }).click();
-  await page.getByRole('link', { name: 'Drills' }).click();
-  await page.getByLabel('Also send email').check();
-  await page.getByRole('button', { name: 'Send drill now' }).click();
-  await page.getByText('Answered: 0/2').waitFor();
-  const banner = page.getByRole('region', { name: 'Urgent messages' });
-  await banner.getByText('This is a drill').waitFor();
+  await page.getByRole('button', { name: pattern('list.account') }).click();
+  await page.getByRole('menuitem', { name: t('common.administration') }).click();
+  await page.getByRole('link', named('admin.parts.drills')).click();
+  await page.getByLabel(t('urgent.email'), { exact: true }).check();
+  await page.getByRole('button', named('drills.send')).click();
+  await page.getByText(`${t('drills.answered')}: 0/2`).waitFor();
+  const banner = page.getByRole('region', named('urgent.title'));
+  await banner.getByText(t('drills.label')).waitFor();
   const alarms = `navigator.locks.query().then(({ held }) => held.filter(({ name }) => name === 'holdfast-urgent').length)`;
   await expect.poll(async () => page.evaluate(alarms)).toBe(1);
-  expect(await page.title()).toContain('This is a drill');
-  await page.getByLabel('Next drill').fill(new Date(Date.now() + 2 * 86_400_000).toISOString().slice(0, 16));
-  await page.getByLabel('Days between drills').fill('28');
-  await page.getByRole('button', { name: 'Schedule drill' }).click();
-  await page.getByText('Days between drills: 28').waitFor();
+  expect(await page.title()).toContain(t('drills.label'));
+  await page
+    .getByLabel(t('drills.next'), { exact: true })
+    .fill(new Date(Date.now() + 2 * 86_400_000).toISOString().slice(0, 16));
+  await page.getByLabel(t('drills.interval'), { exact: true }).fill('28');
+  await page.getByRole('button', named('drills.schedule')).click();
+  await page.getByText(`${t('drills.interval')}: 28`).waitFor();
   expect(await violations(ann)).toEqual([]);
 
   const client = connect(address);
@@ -58,17 +61,17 @@ it('an owner sends a drill, which is answered in the page and from a notificatio
     await login(client, 'ben'),
   );
   await banner.getByRole('listitem').first().getByText('Fire').waitFor();
-  await expect.poll(async () => page.title()).toContain('Urgent');
+  await expect.poll(async () => page.title()).toContain(t('urgent.label'));
   await page.keyboard.press('Control+/');
   await page.setViewportSize({ width: 390, height: 844 });
   const dialog = page.getByRole('dialog');
-  await dialog.getByRole('button', { name: 'Close' }).click({ trial: true });
-  await dialog.getByRole('button', { name: 'Acknowledge' }).last().click();
-  await banner.getByText('This is a drill').waitFor({ state: 'detached' });
+  await dialog.getByRole('button', named('common.close')).click({ trial: true });
+  await dialog.getByRole('button', named('urgent.acknowledge')).last().click();
+  await banner.getByText(t('drills.label')).waitFor({ state: 'detached' });
   expect(await page.evaluate(alarms)).toBe(1);
-  await dialog.getByRole('button', { name: 'Acknowledge' }).click();
+  await dialog.getByRole('button', named('urgent.acknowledge')).click();
   await banner.waitFor({ state: 'detached' });
-  await dialog.getByRole('button', { name: 'Close' }).click();
+  await dialog.getByRole('button', named('common.close')).click();
 
   const devTools = await ben.context.newCDPSession(ben.page);
   const registered = new Promise<string>((resolve) => {
@@ -91,18 +94,21 @@ it('an owner sends a drill, which is answered in the page and from a notificatio
     .poll(async () =>
       withEach('[notification.title, notification.requireInteraction, notification.actions[0].title]'),
     )
-    .toEqual([['Urgent · This is a drill', true, 'Acknowledge']]);
+    .toEqual([[`${t('push.urgent')} · ${t('push.drill')}`, true, t('push.acknowledge')]]);
   await withEach(
     `dispatchEvent(Object.assign(new Event('notificationclick'), { notification, action: 'acknowledge', waitUntil() {} }))`,
   );
-  await page.getByText('Answered: 2/2').waitFor();
+  await page.getByText(`${t('drills.answered')}: 2/2`).waitFor();
   await page
     .getByRole('listitem')
     .filter({ hasText: 'ben' })
-    .getByText('Push notification · Accepted')
+    .getByText(`${t('urgent.story.method.push')} · ${t('urgent.story.result.accepted')}`)
     .waitFor();
-  await page.getByText('Email · No mail server').first().waitFor();
-  await page.getByText('App was open').first().waitFor();
+  await page
+    .getByText(`${t('urgent.story.method.email')} · ${t('urgent.story.result.noMailServer')}`)
+    .first()
+    .waitFor();
+  await page.getByText(t('urgent.story.method.app')).first().waitFor();
   // The link in an email has the same kind of token.
   const link = `${webAddress}/acknowledge/${pushed()?.check?.token ?? ''}`;
   expect((await fetch(link, { method: 'POST' })).status).toBe(200);

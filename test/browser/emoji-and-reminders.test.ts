@@ -2,6 +2,7 @@ import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { expect, it } from 'vitest';
 import { backgroundParts } from '../testkit/browser/background-parts.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
+import { named, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { connect, join, login } from '../testkit/client/api-client.js';
 import { picture } from '../testkit/data/media.js';
@@ -19,12 +20,12 @@ it('adds an emoji, shows it in texts and reactions, and reminds of the message',
   await ann.talkTo('ben');
   await backgroundParts(page);
   const dialog = page.getByRole('dialog');
-  await page.getByRole('button', { name: 'Account ann' }).click();
-  await page.getByRole('menuitem', { name: 'Custom emoji' }).click();
+  await page.getByRole('button', named('list.account', { username: 'ann' })).click();
+  await page.getByRole('menuitem', named('customEmoji.title')).click();
   await dialog
-    .getByLabel('Picture')
+    .getByLabel(t('customEmoji.picture'))
     .setInputFiles({ name: 'Logo.png', mimeType: 'image/png', buffer: await picture().png().toBuffer() });
-  await dialog.getByRole('button', { name: 'Add emoji' }).click();
+  await dialog.getByRole('button', named('customEmoji.add')).click();
   await dialog.getByRole('img', { name: ':logo:' }).waitFor();
   expect(await violations(ann)).toEqual([]);
   await page.keyboard.press('Escape');
@@ -35,31 +36,31 @@ it('adds an emoji, shows it in texts and reactions, and reminds of the message',
   const row = page.locator('[data-row="message"][data-seq="1"]');
   await row.getByRole('img', { name: ':logo:' }).locator('img').waitFor();
   expect(await row.locator('code').innerText()).toBe(':logo:');
-  await page.getByRole('button', { name: 'Emoji', exact: true }).click();
+  await page.getByRole('button', named('conversation.emoji')).click();
   await dialog.getByRole('button', { name: ':logo:' }).waitFor();
   await page.keyboard.press('Escape');
   await row.hover();
-  await page.getByRole('button', { name: 'What to do with this message' }).click();
-  await page.getByRole('menuitem', { name: 'Remind me' }).click();
+  await page.getByRole('button', named('conversation.whatToDo')).click();
+  await page.getByRole('menuitem', named('reminders.ask')).click();
   await dialog.waitFor();
   expect(await violations(ann)).toEqual([]);
-  await dialog.getByRole('button', { name: 'In 20 minutes' }).click();
+  await dialog.getByRole('button', { name: t('reminders.soon') }).click();
   await dialog.waitFor({ state: 'detached' });
 
   const asAnn = await login(client, 'ann');
   const { reminders } = await client.reminders.listReminders({}, asAnn);
   const message = { conversationId: reminders[0]?.conversationId ?? '', seq: 1n };
   await client.messages.react({ ...message, customEmoji: 'logo' }, asAnn);
-  await row.getByRole('group', { name: 'Reactions' }).locator('img').waitFor();
+  await row.getByRole('group', named('messages.reactions')).locator('img').waitFor();
   // A slow machine can miss the time.
   await expect
     .poll(async () =>
       client.reminders.setReminder({ ...message, remindTime: timestampFromMs(Date.now() + 1_000) }, asAnn),
     )
     .toBeDefined();
-  await page.getByRole('button', { name: 'A reminder is due' }).click();
+  await page.getByRole('button', named('reminders.dueCount', { count: 1 })).click();
   await dialog.getByRole('link').waitFor();
   expect(await violations(ann)).toEqual([]);
-  await dialog.getByRole('button', { name: 'Done' }).click();
-  await dialog.getByText('No reminders.').waitFor();
+  await dialog.getByRole('button', named('reminders.done')).click();
+  await dialog.getByText(t('reminders.none')).waitFor();
 });

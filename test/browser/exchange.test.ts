@@ -4,6 +4,7 @@ import { freePorts } from '../../harness/free-port.js';
 import { backgroundParts } from '../testkit/browser/background-parts.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import type { Person } from '../testkit/browser/browser.js';
+import { t } from '../testkit/browser/texts.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import { startNginx } from '../testkit/external/nginx.js';
 import { TcpProxy } from '../testkit/network/tcp-proxy.js';
@@ -31,7 +32,7 @@ async function converse(
     await ann
       .messages('ben')
       .filter({ hasText: `question ${count}` })
-      .getByText('Sent')
+      .getByText(t('conversation.sent'), { exact: true })
       .waitFor();
     const text = `reply ${count}`;
     await client.messages.sendMessage(

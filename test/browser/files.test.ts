@@ -7,6 +7,7 @@ import { pressAtRest } from '../testkit/browser/at-rest.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import type { Person } from '../testkit/browser/browser.js';
 import { inOutbox } from '../testkit/browser/on-device.js';
+import { named, pattern, regex, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { connect, login } from '../testkit/client/api-client.js';
 import { picture } from '../testkit/data/media.js';
@@ -28,7 +29,7 @@ async function talking(one: string, other: string): Promise<readonly [Person, Pe
 }
 
 function chosen({ page }: Person) {
-  return page.getByRole('group', { name: 'Files to send' });
+  return page.getByRole('group', named('files.filesToSend'));
 }
 
 /** Drops or pastes a text file onto the page. */
@@ -50,17 +51,21 @@ it('sends what is chosen, dropped and pasted with one text, and others save it',
   await bring(ann, 'drop', 'dropped.txt', 'dropped');
   await bring(ann, 'paste', 'pasted.txt', 'pasted');
   await chosen(ann).getByText('pasted').waitFor();
-  await chosen(ann).getByRole('button', { name: 'Remove dropped.txt' }).click();
+  await chosen(ann)
+    .getByRole('button', named('files.remove', { name: 'dropped.txt' }))
+    .click();
   await expect.poll(() => chosen(ann).getByRole('listitem').count()).toBe(2);
   await ann.say('ben', 'both of them');
   await chosen(ann).waitFor({ state: 'detached' });
-  await ann.messages('ben').getByText('Sent').waitFor();
+  await ann.messages('ben').getByText(t('conversation.sent'), { exact: true }).waitFor();
 
   const message = ben.messages('ann').filter({ hasText: 'both of them' });
   await message.getByText('pasted').waitFor();
   expect(await violations(ben)).toEqual([]);
   const download = ben.page.waitForEvent('download');
-  await message.getByRole('button', { name: 'Download report.bin' }).click();
+  await message
+    .getByRole('button', { name: pattern('files.downloadThis', { name: /report\.bin.*/ }) })
+    .click();
   const saved = await download;
   expect(saved.suggestedFilename()).toBe('report.bin');
   expect(await readFile(await saved.path())).toEqual(content);
@@ -74,7 +79,7 @@ itLong('keeps a message with files that waits, through a reload, and goes on', a
   const content = randomBytes(200_000);
   const file = { name: 'waits.bin', mimeType: 'application/octet-stream', buffer: content };
   await page.locator('input[type=file]').setInputFiles([file]);
-  await page.getByRole('button', { name: 'Send', exact: true }).click();
+  await page.getByRole('button', named('conversation.send')).click();
   await cleo.unsent('dan').getByText('waits').first().waitFor();
   await cleo.say('dan', 'and this after it');
   await inOutbox(page, 'and this after it');
@@ -98,13 +103,16 @@ itLong('shows pictures in full size and texts as they are, until they are delete
   ]);
   await chosen(eve).getByRole('img', { name: 'first.png' }).waitFor();
   expect(await violations(eve)).toEqual([]);
-  await eve.page.getByRole('button', { name: 'Send', exact: true }).click();
+  await eve.page.getByRole('button', named('conversation.send')).click();
 
-  const tile = page.getByRole('button', { name: 'Picture 1 of 2: first.png' });
+  const tile = page.getByRole('button', {
+    name: `${t('files.oneOf', { what: t('files.picture'), place: 1, count: 2 })}: first.png`,
+    exact: true,
+  });
   await tile.locator('img').waitFor();
   const { width = 0, height = 1 } = (await tile.boundingBox()) ?? {};
   expect(width / height).toBeCloseTo(2, 1);
-  await page.getByRole('button', { name: 'Open notes.html' }).click();
+  await page.getByRole('button', { name: pattern('files.open', { name: /notes\.html.*/ }) }).click();
   const viewer = page.getByRole('dialog');
   await viewer.getByText('<h1>A heading</h1>').waitFor();
   expect(await page.title()).not.toBe('taken over');
@@ -116,7 +124,7 @@ itLong('shows pictures in full size and texts as they are, until they are delete
   await pressAtRest(page, 'ArrowRight');
   const second = viewer.getByRole('img', { name: 'second.png' });
   await second.waitFor();
-  await viewer.getByText(/^2 of 2 · eve, /).waitFor();
+  await viewer.getByText(regex`^${t('files.place', { place: 2, count: 2 })} · eve, `).waitFor();
   const before = await second.boundingBox();
   await pressAtRest(page, '+');
   await expect.poll(async () => (await second.boundingBox())?.width).toBeGreaterThan(before?.width ?? 0);
@@ -124,8 +132,10 @@ itLong('shows pictures in full size and texts as they are, until they are delete
   await page.keyboard.press('Escape');
 
   await page.evaluate("location.hash = '#/with/eve/details'");
-  await page.getByRole('link', { name: 'Files', exact: true }).click();
-  const listed = page.getByRole('region', { name: 'Files' }).getByRole('button', { name: /^first.png/ });
+  await page.getByRole('link', named('details.files')).click();
+  const listed = page
+    .getByRole('region', named('details.files'))
+    .getByRole('button', { name: pattern('details.pictureFrom', { file: 'first.png' }) });
   await listed.click();
   await viewer.getByRole('img', { name: 'first.png' }).waitFor();
   // Pictures may still be on their way when they are deleted.
@@ -136,9 +146,9 @@ itLong('shows pictures in full size and texts as they are, until they are delete
   const { messages } = await client.messages.listMessages({ target }, caller);
   for (const { conversationId, seq } of messages)
     await client.messages.deleteMessages({ conversationId, seqs: [seq], forEveryone: true }, caller);
-  await viewer.getByText('No longer available').waitFor();
+  await viewer.getByText(t('files.gone')).waitFor();
   await page.keyboard.press('Escape');
-  await page.getByText('No pictures or videos yet.').waitFor();
+  await page.getByText(t('details.noPictures')).waitFor();
 });
 
 itLong('says that the server cannot read a picture, not that no server can be reached', async () => {
@@ -155,12 +165,12 @@ itLong('says that the server cannot read a picture, not that no server can be re
     .or(chosen(gus).getByRole('img', { name: 'bad.png' }))
     .first()
     .waitFor();
-  await gus.page.getByRole('button', { name: 'Send', exact: true }).click();
+  await gus.page.getByRole('button', named('conversation.send')).click();
   await hal.page
     .getByRole('button', { name: /bad\.png/ })
-    .getByText('Can’t be shown')
+    .getByText(t('files.broken'))
     .click();
-  await hal.page.getByRole('dialog').getByText('The server can’t read this picture.').waitFor();
+  await hal.page.getByRole('dialog').getByText(t('files.pictureProblems.unreadable')).waitFor();
 
   // A server that can make no previews at all.
   const info = create(ErrorInfoSchema, { domain: 'holdfast', reason: 'PREVIEW_NOT_FOUND' });
@@ -178,7 +188,7 @@ itLong('says that the server cannot read a picture, not that no server can be re
   await chosen(gus).getByRole('img', { name: 'good.png' }).waitFor();
   await hal.page.keyboard.press('Escape');
   const refused = hal.page.waitForResponse(/\/files\/.*preview/);
-  await gus.page.getByRole('button', { name: 'Send', exact: true }).click();
+  await gus.page.getByRole('button', named('conversation.send')).click();
   await refused;
   await hal.page
     .getByRole('button', { name: /good\.png/ })

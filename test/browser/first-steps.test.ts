@@ -2,6 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { TestBrowser } from '../testkit/browser/browser.js';
+import { named, pattern, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { password } from '../testkit/client/api-client.js';
@@ -24,23 +25,29 @@ it('an owner sets the service up and invites somebody, who lands in its first gr
   await admin('role', 'ann', 'owner');
   await page.reload();
 
-  await page.getByRole('textbox', { name: 'Name of the service' }).fill('Acme');
+  await page.getByRole('textbox', named('admin.setup.name')).fill('Acme');
   expect(await violations(ann)).toEqual([]);
-  await page.getByRole('button', { name: 'Get started' }).click();
-  await page.getByRole('textbox', { name: 'Message to General' }).waitFor();
+  await page.getByRole('button', named('admin.setup.start')).click();
+  await page
+    .getByRole('textbox', named('conversation.messageTo', { name: t('admin.setup.general') }))
+    .waitFor();
   await page.getByRole('heading', { name: 'Acme' }).waitFor();
   expect(await admin('service')).toContain('layout is team');
-  expect(await admin('default-groups')).toContain('#general');
-  expect(await admin('default-groups', 'general', '#general')).toContain('#general');
+  const handle = t('admin.setup.general').toLowerCase();
+  expect(await admin('default-groups')).toContain(`#${handle}`);
+  expect(await admin('default-groups', handle, `#${handle}`)).toContain(`#${handle}`);
 
-  const invite = page.getByRole('button', { name: 'Invite', exact: true });
+  const invite = page.getByRole('button', named('menus.invite'));
   await invite.press('Enter');
-  await page.getByRole('dialog').getByText('30 days').click();
-  await page.getByRole('checkbox', { name: 'General' }).check();
+  await page
+    .getByRole('dialog')
+    .getByText(t('times.days', { count: 30 }), { exact: true })
+    .click();
+  await page.getByRole('checkbox', { name: t('admin.setup.general') }).check();
   expect(await violations(ann)).toEqual([]);
-  await page.getByRole('button', { name: 'Create an invitation' }).click();
-  const link = await page.getByRole('textbox', { name: 'Link' }).inputValue();
-  await page.getByRole('button', { name: 'Done' }).press('Enter');
+  await page.getByRole('button', named('admin.createInvitation')).click();
+  const link = await page.getByRole('textbox', named('admin.link')).inputValue();
+  await page.getByRole('button', named('common.done')).press('Enter');
   await invite.and(page.locator(':focus')).waitFor();
   const made = JSON.parse(await admin('invitations', '--json')) as {
     create_time: string;
@@ -53,21 +60,23 @@ it('an owner sets the service up and invites somebody, who lands in its first gr
   const ben = await browser.person();
   await ben.page.goto(link);
   await ben.page.getByText('Acme').waitFor();
-  await ben.page.getByRole('textbox', { name: 'Username' }).fill('ben');
-  await ben.page.getByRole('textbox', { name: 'Password', exact: true }).fill(password);
-  await ben.page.getByRole('button', { name: 'Sign up' }).click();
-  await ben.page.getByRole('textbox', { name: 'Message to General' }).waitFor();
-  await ben.page.getByRole('textbox', { name: 'What is your name?' }).waitFor();
-  expect(await ben.page.getByRole('button', { name: 'Invite', exact: true }).count()).toBe(0);
+  await ben.page.getByRole('textbox', named('common.username')).fill('ben');
+  await ben.page.getByRole('textbox', named('common.password')).fill(password);
+  await ben.page.getByRole('button', named('welcome.signUp')).click();
+  await ben.page
+    .getByRole('textbox', named('conversation.messageTo', { name: t('admin.setup.general') }))
+    .waitFor();
+  await ben.page.getByRole('textbox', named('settings.yourName')).waitFor();
+  expect(await ben.page.getByRole('button', named('menus.invite')).count()).toBe(0);
 
-  await page.getByRole('button', { name: /^Account/ }).click();
-  await page.getByRole('menuitem', { name: 'Administration' }).click();
-  await page.getByRole('link', { name: 'Sign-up' }).click();
-  await page.getByRole('group', { name: 'Default groups' }).getByRole('checkbox').uncheck();
+  await page.getByRole('button', { name: pattern('list.account') }).click();
+  await page.getByRole('menuitem', { name: t('common.administration') }).click();
+  await page.getByRole('link', named('admin.parts.access')).click();
+  await page.getByRole('group', named('admin.setup.groups')).getByRole('checkbox').uncheck();
   await page
-    .getByRole('region', { name: 'Administration' })
-    .getByRole('button', { name: 'Save', exact: true })
+    .getByRole('region', named('common.administration'))
+    .getByRole('button', named('common.save'))
     .click();
-  await page.getByText('Saved.').waitFor();
-  expect(await admin('default-groups')).not.toContain('#general');
+  await page.getByText(t('admin.setup.saved')).waitFor();
+  expect(await admin('default-groups')).not.toContain(`#${handle}`);
 });

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { TestBrowser } from '../testkit/browser/browser.js';
+import { named } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
@@ -25,11 +26,11 @@ async function start(name: string) {
 
 it('moves a group into a folder by keyboard, and shows its mention although the folder is collapsed', async () => {
   const { person, page, say } = await start('ann');
-  const list = page.getByRole('navigation', { name: 'Conversations' });
+  const list = page.getByRole('navigation', named('list.conversations'));
   const row = list.getByRole('link', { name: 'Hill' });
   await row.press('Shift+F10');
-  await page.getByRole('menuitem', { name: 'Move to a folder…' }).press('Enter');
-  await page.getByRole('textbox', { name: 'Folder name' }).fill('Work');
+  await page.getByRole('menuitem', named('folders.move')).press('Enter');
+  await page.getByRole('textbox', named('folders.name')).fill('Work');
   await page.keyboard.press('Enter');
   await page.getByRole('dialog').waitFor({ state: 'detached' });
   await list.getByRole('button', { name: /^Work/, expanded: true }).click();
@@ -39,9 +40,9 @@ it('moves a group into a folder by keyboard, and shows its mention although the 
   expect(await violations(person)).toEqual([]);
   await page.reload();
   await list.getByRole('button', { name: /^Work/, expanded: false }).waitFor();
-  await list.getByRole('button', { name: 'Options for the folder Work' }).click();
-  await page.getByRole('menuitem', { name: 'Delete the folder…' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
+  await list.getByRole('button', named('folders.menu', { name: 'Work' })).click();
+  await page.getByRole('menuitem', named('folders.delete')).click();
+  await page.getByRole('dialog').getByRole('button', named('common.delete')).click();
   await list.getByRole('button', { name: /^Work/ }).waitFor({ state: 'detached' });
   await row.and(page.locator(':focus')).waitFor();
 });
@@ -50,10 +51,10 @@ it('shows results between their neighbours, and returns to the opened one on a l
   const { person, page, say } = await start('ben');
   await say('Good wind today');
   for (let i = 0; i < 21; i += 1) await say(`kite ${i}`);
-  await page.getByRole('searchbox', { name: 'Find people' }).fill('kite');
-  await page.getByRole('button', { name: 'Results with context' }).click();
-  const results = page.getByRole('region', { name: 'Search results' });
-  await results.getByRole('button', { name: 'More results' }).click();
+  await page.getByRole('searchbox', named('list.findAll')).fill('kite');
+  await page.getByRole('button', named('search.showAll')).click();
+  const results = page.getByRole('region', named('app.search'));
+  await results.getByRole('button', named('search.more')).click();
   const focused = results.locator('a:focus');
   await focused.getByText('Good wind today').waitFor();
   expect(await focused.locator('mark').allInnerTexts()).toEqual(['kite']);

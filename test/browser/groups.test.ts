@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { GroupJoin, NotificationLevel } from '../../src/api/holdfast/v1/conversation_pb.js';
 import { TestBrowser, phone, refusedCall } from '../testkit/browser/browser.js';
 import type { Person } from '../testkit/browser/browser.js';
+import { named, pattern, regex, t, you } from '../testkit/browser/texts.js';
 import { titleCount } from '../testkit/browser/title-count.js';
 import { connect, join, login, password } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
@@ -15,14 +16,14 @@ const server = shared(() => startServer());
 const onPhone = { viewport: phone, isMobile: true, hasTouch: true };
 
 const messagesIn = ({ page }: Person, group: string) =>
-  page.getByRole('list', { name: `Messages in ${group}` });
+  page.getByRole('list', named('conversation.messagesIn', { name: group }));
 /** The row of a conversation in the list. */
 const row = ({ page }: Person, text: string | RegExp) =>
-  page.getByRole('navigation', { name: 'Conversations' }).getByRole('link', { name: text });
+  page.getByRole('navigation', named('list.conversations')).getByRole('link', { name: text });
 
 async function openDetails({ page }: Person): Promise<void> {
-  await page.getByRole('link', { name: 'Details', exact: true }).click();
-  await page.getByRole('heading', { name: 'Details' }).waitFor();
+  await page.getByRole('link', named('app.details')).click();
+  await page.getByRole('heading', named('details.details')).waitFor();
 }
 
 it('carries three people through the life of a group', async () => {
@@ -31,46 +32,58 @@ it('carries three people through the life of a group', async () => {
   await ben.signUp(server().webAddress, 'ben');
 
   // A few clicks make a group.
-  await ann.page.getByRole('button', { name: 'New conversation or group' }).click();
-  await ann.page.getByRole('link', { name: 'New group' }).click();
-  const suggested = () => ann.page.getByRole('textbox', { name: 'Title' }).getAttribute('placeholder');
+  await ann.page.getByRole('button', named('list.newOne')).click();
+  await ann.page.getByRole('link', { name: t('common.newGroup') }).click();
+  const suggested = () => ann.page.getByRole('textbox', named('groups.title')).getAttribute('placeholder');
   expect(await suggested()).toBe('');
-  await ann.page.getByRole('textbox', { name: 'Add people' }).fill('ben');
+  await ann.page.getByRole('textbox', named('groups.addPeople')).fill('ben');
   await ann.page.getByRole('checkbox', { name: 'ben' }).waitFor();
   await ann.page.keyboard.press('Enter');
-  await ann.page.getByRole('button', { name: 'Remove ben' }).waitFor();
+  await ann.page.getByRole('button', { name: `${t('finding.remove')} ben`, exact: true }).waitFor();
   expect(await suggested()).toBe('ann, ben');
-  await ann.page.getByRole('textbox', { name: 'Title' }).fill('Night shift');
+  await ann.page.getByRole('textbox', named('groups.title')).fill('Night shift');
   await ann.page.keyboard.press('Enter');
-  await messagesIn(ann, 'Night shift').getByText('You created the channel with ben').waitFor();
+  await messagesIn(ann, 'Night shift')
+    .getByText(pattern('events.created', { who: you, target: 'named', names: 'ben' }))
+    .waitFor();
 
   // Whoever gets a link makes an account first, and is asked then.
   await openDetails(ann);
-  await ann.page.getByRole('link', { name: 'Invite link' }).click();
-  await ann.page.getByRole('button', { name: 'Create a link' }).click();
-  const link = await ann.page.getByRole('list', { name: 'Links that work' }).getByText('#/join/').innerText();
+  await ann.page.getByRole('link', named('details.inviteLink')).click();
+  await ann.page.getByRole('button', named('details.createLink')).click();
+  const link = await ann.page
+    .getByRole('list', named('details.linksThatWork'))
+    .getByText('#/join/')
+    .innerText();
   await cleo.page.goto(link);
-  await cleo.page.getByRole('textbox', { name: 'Username' }).fill('cleo');
-  await cleo.page.getByRole('textbox', { name: 'Password', exact: true }).fill(password);
-  await cleo.page.getByRole('button', { name: 'Sign up' }).click();
-  await cleo.page.getByRole('heading', { name: 'Join Night shift?' }).waitFor();
-  await cleo.page.getByText('ann invites you').waitFor();
+  await cleo.page.getByRole('textbox', named('common.username')).fill('cleo');
+  await cleo.page.getByRole('textbox', named('common.password')).fill(password);
+  await cleo.page.getByRole('button', named('welcome.signUp')).click();
+  await cleo.page.getByRole('heading', named('groups.joinQuestion', { title: 'Night shift' })).waitFor();
+  await cleo.page.getByText(pattern('groups.invitesYou', { name: 'ann' })).waitFor();
   // Only somebody without conversations is asked. This card is the other note further down.
-  await cleo.page.getByLabel('What is your name?').waitFor({ state: 'attached' });
-  await cleo.page.getByRole('button', { name: 'Join the group' }).click();
-  await messagesIn(cleo, 'Night shift').getByText('You joined').waitFor();
-  await messagesIn(ann, 'Night shift').getByText('cleo joined').waitFor();
+  await cleo.page.getByLabel(t('settings.yourName'), { exact: true }).waitFor({ state: 'attached' });
+  await cleo.page.getByRole('button', named('groups.joinGroup')).click();
+  await messagesIn(cleo, 'Night shift')
+    .getByText(pattern('events.joined', { who: you }))
+    .waitFor();
+  await messagesIn(ann, 'Night shift')
+    .getByText(pattern('events.joined', { who: 'cleo' }))
+    .waitFor();
 
   // A mention is chosen with keys, and seen in the list and in the message.
-  await ann.page.getByRole('link', { name: 'Back', exact: true }).click();
-  await ann.page.getByRole('link', { name: 'Close', exact: true }).click();
+  await ann.page.getByRole('link', named('details.back')).click();
+  await ann.page.getByRole('link', named('common.close')).click();
   const field = ann.field('Night shift');
   await field.pressSequentially('Hello @b');
   await ann.page.getByRole('option', { name: 'ben' }).waitFor();
   await field.press('Enter');
   await field.pressSequentially('and cleo');
   await field.press('Enter');
-  await row(ben, /Night shift.*ann: Hello @ben and cleo.*mentioned.*1 unread/).click();
+  await row(
+    ben,
+    regex`Night shift.*ann: Hello @ben and cleo.*${t('list.mentioned')}.*1 ${t('list.unread')}`,
+  ).click();
   const mark = messagesIn(ben, 'Night shift').locator('mark');
   await expect.poll(() => mark.innerText()).toBe('@ben');
   await messagesIn(ann, 'Night shift').getByRole('link', { name: '@ben' }).waitFor();
@@ -86,36 +99,39 @@ it('carries three people through the life of a group', async () => {
   await field.press('Enter');
   await field.press('Enter');
   await messagesIn(ben, 'Night shift').getByRole('link', { name: '#field' }).click();
-  await ben.page.getByRole('button', { name: 'Join The field' }).waitFor();
+  await ben.page.getByRole('button', named('groups.joinThis', { title: 'The field' })).waitFor();
   await ben.page.goBack();
 
   // What is muted counts nowhere but in the list.
-  await cleo.page.getByRole('link', { name: 'Holdfast, home' }).click();
+  await cleo.page.getByRole('link', named('list.home')).click();
   await ann.say('Night shift', 'one');
   await expect.poll(() => cleo.page.title()).toMatch(/^\(\d\) Holdfast$/);
   await row(cleo, /Night shift/).click();
   await expect.poll(() => titleCount(cleo.page)).toBe(0);
   await openDetails(cleo);
-  await cleo.page.getByText('Nothing', { exact: true }).click();
-  await cleo.page.getByText('8 hours').click();
-  await cleo.page.getByText(/^Until /).waitFor();
-  await cleo.page.getByRole('link', { name: 'Holdfast, home' }).click();
+  await cleo.page.getByText(t('details.levels.none'), { exact: true }).click();
+  await cleo.page.getByText(t('muting.hours'), { exact: true }).click();
+  await cleo.page.getByText(regex`^${pattern('details.until')}`).waitFor();
+  await cleo.page.getByRole('link', named('list.home')).click();
   await ann.say('Night shift', 'two');
-  await row(cleo, /Night shift.*muted.*1 unread/).waitFor();
+  await row(cleo, regex`Night shift.*${t('list.muted')}.*1 ${t('list.unread')}`).waitFor();
   expect(await cleo.page.title()).toBe('Holdfast');
 
   // A group that is called like a person is not that person.
   await ann.talkTo('ben');
   await ann.field('ben').fill('only for you');
   await ann.page.goto(`${server().webAddress}/#/new/cleo`);
-  await ann.page.getByRole('textbox', { name: 'Title' }).fill('ben');
-  await ann.page.getByRole('button', { name: 'Create' }).click();
+  await ann.page.getByRole('textbox', named('groups.title')).fill('ben');
+  await ann.page.getByRole('button', named('common.create')).click();
   await messagesIn(ann, 'ben').waitFor();
   await expect.poll(() => ann.field('ben').inputValue()).toBe('');
   await ann.say('ben', 'to the group');
-  await row(cleo, /Group ben.*to the group/).waitFor();
-  await ann.page.getByRole('searchbox', { name: 'Find people' }).fill('ben');
-  await ann.page.getByRole('navigation', { name: 'People' }).getByRole('link', { name: /^ben/ }).click();
+  await row(cleo, regex`${t('common.group')} ben.*to the group`).waitFor();
+  await ann.page.getByRole('searchbox', named('list.findAll')).fill('ben');
+  await ann.page
+    .getByRole('navigation', named('finding.peopleAndGroups'))
+    .getByRole('link', { name: /^ben/ })
+    .click();
   await expect.poll(() => ann.field('ben').inputValue()).toBe('only for you');
 
   // Whoever is removed while looking is told so, and sees no more of it.
@@ -132,16 +148,16 @@ it('carries three people through the life of a group', async () => {
   await cleo.page.getByText('plan.bin').first().waitFor();
   await cleo.field('Night shift').fill('Too late');
   await cleo.field('Night shift').press('Enter');
-  await ann.page.getByRole('button', { name: 'What to do with cleo' }).click();
-  await ann.page.getByRole('menuitem', { name: 'Remove…' }).click();
-  await ann.page.getByRole('button', { name: 'Remove', exact: true }).click();
-  await cleo.page.getByText('You are not in this group').waitFor();
+  await ann.page.getByRole('button', named('forms.whatToDoWith', { name: 'cleo' })).click();
+  await ann.page.getByRole('menuitem', named('details.remove')).click();
+  await ann.page.getByRole('button', named('details.removeThem')).click();
+  await cleo.page.getByText(t('conversation.notInGroup')).waitFor();
   expect(await cleo.page.getByText('Night shift').count()).toBe(0);
 
   // A line below the list leads to what was still on its way, and its file can be saved.
-  await cleo.page.getByRole('button', { name: 'Back to conversations' }).click();
+  await cleo.page.getByRole('button', named('common.backToConversations')).click();
   release();
-  const unsent = cleo.page.getByRole('link', { name: '1 message was not sent' });
+  const unsent = cleo.page.getByRole('link', named('list.unsentElsewhere', { count: 1 }));
   await unsent.waitFor();
   // In a low window, other notes wait behind it.
   const size = cleo.page.viewportSize() ?? phone;
@@ -157,7 +173,7 @@ it('carries three people through the life of a group', async () => {
   await unsent.click();
   const [saved] = await Promise.all([
     cleo.page.waitForEvent('download'),
-    cleo.page.getByRole('link', { name: 'Download plan.bin' }).click(),
+    cleo.page.getByRole('link', named('files.downloadThis', { name: 'plan.bin' })).click(),
   ]);
   expect(await readFile(await saved.path(), 'utf8')).toBe('plan');
   await cleo.page.getByRole('listitem').filter({ hasText: 'Too late' }).getByRole('button').last().click();
@@ -165,11 +181,13 @@ it('carries three people through the life of a group', async () => {
 
   // On a phone one leaves as well.
   await openDetails(ben);
-  await ben.page.getByRole('button', { name: 'Leave the group' }).click();
-  await ben.page.getByRole('button', { name: 'Leave', exact: true }).click();
-  await ben.page.getByRole('link', { name: 'Holdfast, home' }).waitFor();
+  await ben.page.getByRole('button', named('details.leaveGroup')).click();
+  await ben.page.getByRole('button', named('details.leave')).click();
+  await ben.page.getByRole('link', named('list.home')).waitFor();
   await row(ben, /Night shift/).waitFor({ state: 'detached' });
-  await messagesIn(ann, 'Night shift').getByText('ben left').waitFor();
+  await messagesIn(ann, 'Night shift')
+    .getByText(pattern('events.left', { who: 'ben' }))
+    .waitFor();
 });
 
 itLong('finds an open group by a word of its title, and says who is banned once somebody is', async () => {
@@ -182,27 +200,27 @@ itLong('finds an open group by a word of its title, and says who is banned once 
     { title: 'Night Öffice', handle: 'x-17', join: GroupJoin.OPEN },
     lou,
   );
-  await page.getByRole('searchbox', { name: 'Find people' }).fill('office');
+  await page.getByRole('searchbox', named('list.findAll')).fill('office');
   await page
-    .getByRole('navigation', { name: 'People' })
+    .getByRole('navigation', named('finding.peopleAndGroups'))
     .getByRole('link', { name: /Night Öffice/ })
     .waitFor();
   const own = { title: 'Ours', usernames: ['lou'] };
   const { conversation } = await client.conversations.createGroup(own, await login(client, 'gil'));
   await page.goto(`${server().webAddress}/#/conversation/${conversation?.id}`);
-  await page.getByText('This is where Ours begins.', { exact: true }).waitFor();
+  await page.getByText(t('conversation.groupBegins', { name: 'Ours' }), { exact: true }).waitFor();
   await gil.field('Ours').pressSequentially('See #off');
   await page.getByRole('option', { name: '#x-17' }).waitFor();
 
   await openDetails(gil);
-  await page.getByRole('button', { name: 'What to do with lou' }).click();
-  const banned = page.getByRole('button', { name: 'Show who is banned' });
+  await page.getByRole('button', named('forms.whatToDoWith', { name: 'lou' })).click();
+  const banned = page.getByRole('button', named('details.showBanned'));
   expect(await banned.count()).toBe(0);
-  await page.getByRole('menuitem', { name: 'Remove…' }).click();
+  await page.getByRole('menuitem', named('details.remove')).click();
   await page.getByRole('checkbox').check();
-  await page.getByRole('button', { name: 'Remove and ban' }).click();
+  await page.getByRole('button', named('details.removeAndBan')).click();
   await banned.click();
-  await page.getByRole('button', { name: 'What to do with lou' }).waitFor();
+  await page.getByRole('button', named('forms.whatToDoWith', { name: 'lou' })).waitFor();
 });
 
 itLong('keeps a group that is half made until one returns to it', async () => {
@@ -211,23 +229,25 @@ itLong('keeps a group that is half made until one returns to it', async () => {
   const { page } = maker;
   await maker.signUp(server().webAddress, 'maker');
   await page.goto(`${server().webAddress}/#/new`);
-  await page.getByRole('textbox', { name: 'Add people' }).fill('gus');
-  const making = page.getByRole('region', { name: 'New group' });
+  await page.getByRole('textbox', named('groups.addPeople')).fill('gus');
+  const making = page.getByRole('region', named('common.newGroup'));
   await making.getByText('gus', { exact: true }).tap();
-  await page.getByRole('textbox', { name: 'Title' }).fill('Half made');
-  await page.getByRole('link', { name: 'Back to conversations' }).tap();
-  await page.getByRole('button', { name: 'New conversation or group' }).waitFor();
+  await page.getByRole('textbox', named('groups.title')).fill('Half made');
+  await page.getByRole('link', named('common.backToConversations')).tap();
+  await page.getByRole('button', named('list.newOne')).waitFor();
   // A phone forgets pages that nobody looks at.
   await page.reload();
-  await page.getByRole('button', { name: 'New conversation or group' }).tap();
-  await page.getByRole('link', { name: 'New group' }).tap();
-  await page.getByRole('button', { name: 'Remove gus' }).waitFor();
-  expect(await page.getByRole('textbox', { name: 'Title' }).inputValue()).toBe('Half made');
-  await page.getByRole('button', { name: 'Create' }).tap();
-  await messagesIn(maker, 'Half made').getByText('You created the channel with gus').waitFor();
+  await page.getByRole('button', named('list.newOne')).tap();
+  await page.getByRole('link', { name: t('common.newGroup') }).tap();
+  await page.getByRole('button', { name: `${t('finding.remove')} gus`, exact: true }).waitFor();
+  expect(await page.getByRole('textbox', named('groups.title')).inputValue()).toBe('Half made');
+  await page.getByRole('button', named('common.create')).tap();
+  await messagesIn(maker, 'Half made')
+    .getByText(pattern('events.created', { who: you, target: 'named', names: 'gus' }))
+    .waitFor();
   await page.goto(`${server().webAddress}/#/new`);
-  await expect.poll(() => page.getByRole('textbox', { name: 'Title' }).inputValue()).toBe('');
-  expect(await page.getByRole('button', { name: 'Remove gus' }).count()).toBe(0);
+  await expect.poll(() => page.getByRole('textbox', named('groups.title')).inputValue()).toBe('');
+  expect(await page.getByRole('button', { name: `${t('finding.remove')} gus`, exact: true }).count()).toBe(0);
 });
 
 itLong('keeps the list in its place while a finger chooses people', async () => {
@@ -237,18 +257,19 @@ itLong('keeps the list in its place while a finger chooses people', async () => 
   const { page } = chooser;
   await chooser.signUp(server().webAddress, 'chooser');
   await page.goto(`${server().webAddress}/#/new`);
-  const choices = page.getByRole('list', { name: 'People to choose' });
+  const choices = page.getByRole('list', named('finding.toChoose'));
   const last = choices.getByText('aaron', { exact: true });
   await last.waitFor();
   const { y } = (await last.boundingBox()) ?? {};
   for (const name of names) {
     await choices.getByText(name, { exact: true }).tap();
-    await page.getByRole('button', { name: `Remove ${name}`, exact: true }).waitFor();
+    await page.getByRole('button', { name: `${t('finding.remove')} ${name}`, exact: true }).waitFor();
     expect((await last.boundingBox())?.y).toBe(y);
   }
   // The newest one is in sight.
   const { x = 0, width = 0 } =
-    (await page.getByRole('button', { name: 'Remove aaron', exact: true }).boundingBox()) ?? {};
+    (await page.getByRole('button', { name: `${t('finding.remove')} aaron`, exact: true }).boundingBox()) ??
+    {};
   expect(x + width).toBeLessThan(phone.width);
 });
 
@@ -273,21 +294,21 @@ itLong('leads from mention to mention, and asks before it calls many', async () 
   }
   const { page } = reader;
   await row(reader, /Many.*line 89/).click();
-  await page.getByRole('button', { name: 'To the first of 2 mentions' }).click();
+  await page.getByRole('button', named('messages.mentions', { count: 2 })).click();
   const mention = (at: number) => messagesIn(reader, 'Many').getByText(`@reader at ${at}`);
   const inSight = async (at: number) => ((await mention(at).boundingBox())?.y ?? 0) > 60;
   await expect.poll(() => inSight(20)).toBe(true);
-  await page.getByRole('button', { name: 'To the message that mentions you' }).click();
+  await page.getByRole('button', named('messages.mentionsYou')).click();
   await expect.poll(() => inSight(60)).toBe(true);
 
   const field = reader.field('Many');
   await field.fill('@all lunch?');
   await field.press('Enter');
-  await page.getByRole('dialog', { name: 'Notify 11 people?' }).waitFor();
-  await page.getByRole('button', { name: 'Go on writing' }).click();
+  await page.getByRole('dialog', named('messages.callAllQuestion', { count: 11 })).waitFor();
+  await page.getByRole('button', named('messages.goOnWriting')).click();
   await expect.poll(() => field.inputValue()).toBe('@all lunch?');
   await field.press('Enter');
-  await page.getByRole('button', { name: 'Notify all 11' }).click();
+  await page.getByRole('button', named('messages.callAll', { count: 11 })).click();
   // Whoever calls the others is not called.
   await messagesIn(reader, 'Many')
     .locator('span', { hasText: /^@all$/ })
@@ -296,20 +317,22 @@ itLong('leads from mention to mention, and asks before it calls many', async () 
   // Somebody who is not there can be added at once.
   await join(client, 'outsider');
   await reader.say('Many', 'What does @outsider think, or @nobody?');
-  await page.getByRole('button', { name: 'Add outsider' }).click();
-  await messagesIn(reader, 'Many').getByText('You added outsider').waitFor();
+  await page.getByRole('button', named('messages.addThis', { name: 'outsider' })).click();
+  await messagesIn(reader, 'Many')
+    .getByText(pattern('events.added', { who: you, names: 'outsider' }))
+    .waitFor();
   const target = { case: 'conversationId' as const, value };
   const seen = await client.conversations.getConversation({ target }, await login(client, 'outsider'));
   expect(seen.conversation?.memberCount).toBe(13);
 
   // Letters look for people to add, also while one of them has the focus, and are no message.
   await openDetails(reader);
-  await page.getByRole('link', { name: 'Add people' }).click();
+  await page.getByRole('link', named('details.addPeople')).click();
   await join(client, 'passerby');
-  await page.getByRole('textbox', { name: 'Who is added' }).fill('passer');
+  await page.getByRole('textbox', named('details.whoIsAdded')).fill('passer');
   await page.getByText('passerby', { exact: true }).click();
   await page.keyboard.type('outs');
-  await expect.poll(() => page.getByRole('textbox', { name: 'Who is added' }).inputValue()).toBe('outs');
+  await expect.poll(() => page.getByRole('textbox', named('details.whoIsAdded')).inputValue()).toBe('outs');
   expect(await field.inputValue()).toBe('');
 });
 
@@ -332,30 +355,33 @@ itLong('asks before messages of others are deleted for everyone, and not before 
   const choose = async (text: string, item: string) => {
     const message = messages.locator('[data-row=message]').filter({ hasText: text });
     await message.hover();
-    await message.getByRole('button', { name: 'What to do with this message' }).click();
+    await message.getByRole('button', named('conversation.whatToDo')).click();
     await page.getByRole('menuitem', { name: item, exact: true }).click();
   };
-  const gone = messages.getByText('Message deleted');
-  await messages.getByText('Sent').waitFor();
-  await choose('mine', 'Delete for everyone');
+  const gone = messages.getByText(t('conversation.deleted'), { exact: true });
+  await messages.getByText(t('conversation.sent'), { exact: true }).waitFor();
+  await choose('mine', t('common.deleteForEveryone'));
   await expect.poll(() => gone.count()).toBe(1);
 
-  const question = page.getByRole('dialog', { name: 'Delete the message of writer?' });
-  await choose('first', 'Delete for everyone…');
-  await question.getByRole('button', { name: 'Cancel' }).click();
+  const question = page.getByRole(
+    'dialog',
+    named('messages.deleteQuestion', { names: 'writer', isYou: false }),
+  );
+  await choose('first', t('messages.askToDelete'));
+  await question.getByRole('button', named('common.cancel')).click();
   await question.waitFor({ state: 'detached' });
-  await choose('first', 'Delete for everyone…');
-  await question.getByRole('button', { name: 'Delete for everyone' }).click();
+  await choose('first', t('messages.askToDelete'));
+  await question.getByRole('button', named('common.deleteForEveryone')).click();
   await expect.poll(() => gone.count()).toBe(2);
 
-  await choose('second', 'Select');
-  await page.getByRole('button', { name: 'Delete for everyone' }).click();
-  await question.getByRole('button', { name: 'Cancel' }).click();
-  await page.getByText('1 selected').waitFor();
-  await page.getByRole('button', { name: 'Delete for everyone' }).click();
-  await question.getByRole('button', { name: 'Delete for everyone' }).click();
-  await messages.getByText('3 messages were deleted').waitFor();
-  await messages.getByRole('button', { name: 'Show', exact: true }).click();
+  await choose('second', t('messages.select'));
+  await page.getByRole('button', named('common.deleteForEveryone')).click();
+  await question.getByRole('button', named('common.cancel')).click();
+  await page.getByText(t('messages.countSelected', { count: 1 })).waitFor();
+  await page.getByRole('button', named('common.deleteForEveryone')).click();
+  await question.getByRole('button', named('common.deleteForEveryone')).click();
+  await messages.getByText(t('common.deletedMessages', { count: 3 })).waitFor();
+  await messages.getByRole('button', named('messages.show')).click();
   await expect.poll(() => gone.count()).toBe(3);
 });
 
@@ -375,9 +401,9 @@ itLong('shows a large group as muted for as long as that was chosen', async () =
     { conversationId, level: NotificationLevel.NONE, until },
     caller,
   );
-  await row(sleeper, /Crowd.*muted/).waitFor();
+  await row(sleeper, regex`Crowd.*${t('list.muted')}`).waitFor();
   await page.clock.fastForward(60_000);
-  await row(sleeper, /muted/).waitFor({ state: 'detached' });
+  await row(sleeper, pattern('list.muted')).waitFor({ state: 'detached' });
   await row(sleeper, /Crowd/).waitFor();
 });
 
@@ -408,7 +434,7 @@ itLong('leads to mentions that are there now, whatever was read, deleted or bloc
   await client.messages.sendMessage({ target, text: '@hal spam', clientMessageId: 'spam' }, jay);
   const { page } = hal;
   await row(hal, /Choir/).click();
-  const button = page.getByRole('button', { name: 'To the message that mentions you' });
+  const button = page.getByRole('button', named('messages.mentionsYou'));
   await button.waitFor();
   hal.nodesFail = true;
   await hal.context.setOffline(true);
@@ -445,7 +471,7 @@ itLong(
     // Until servers have heard of reading, their number of mentions does not fit.
     const isRead = kay.calls.response('MarkRead');
     await row(kay, /Alarms.*alarm 101/).click();
-    await page.getByRole('button', { name: /^To the first of \d+ mentions$/ }).waitFor();
+    await page.getByRole('button', { name: pattern('messages.mentions', { count: /\d+/ }) }).waitFor();
     await isRead;
     const loads = kay.calls.record('ListMessages');
     for (const text of ['one', 'two', 'three']) {

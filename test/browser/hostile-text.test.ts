@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { TestBrowser, desktop, phone } from '../testkit/browser/browser.js';
 import type { Person } from '../testkit/browser/browser.js';
+import { named, t } from '../testkit/browser/texts.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import { startServer } from '../testkit/server/running-server.js';
 
@@ -50,7 +51,7 @@ it('shows hostile text as text, in both directions and at every width', async ()
   await eventually('all are there', async () => (await rows.count()) === texts.length);
   await showsOnlyText(ann);
   // Long ones show their beginning until they are asked for.
-  const more = rows.getByRole('button', { name: 'Show all' });
+  const more = rows.getByRole('button', named('messages.showAll'));
   await eventually('all is shown', async () => {
     if ((await more.count()) > 0) await more.first().click();
     // The button comes with the part of the page that formats texts.
@@ -83,7 +84,7 @@ it('shows hostile text as text, in both directions and at every width', async ()
     const before = await rows.count();
     await ann.say('ben', text);
     await eventually('it has a row of its own', async () => (await rows.count()) > before);
-    await rows.last().getByText('Sent').waitFor();
+    await rows.last().getByText(t('conversation.sent'), { exact: true }).waitFor();
     expect(await rows.last().textContent()).toContain(text);
   }
   await showsOnlyText(ann);

@@ -5,6 +5,7 @@ import { atRest, pressAtRest } from '../testkit/browser/at-rest.js';
 import { emojiButton } from '../testkit/browser/background-parts.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import type { Person } from '../testkit/browser/browser.js';
+import { named, pattern, t } from '../testkit/browser/texts.js';
 import { connect, join, password } from '../testkit/client/api-client.js';
 import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
@@ -19,18 +20,21 @@ it('takes a person from signing up to a first message, and on, with the keyboard
   const { page } = ann;
   const { keyboard } = page;
   await page.goto(server.webAddress);
-  await tabTo(ann, page.getByRole('button', { name: 'Make an account' }));
+  await tabTo(ann, page.getByRole('button', named('welcome.makeAccount')));
   await keyboard.press('Enter');
-  await tabTo(ann, page.getByRole('textbox', { name: 'Username' }));
+  await tabTo(ann, page.getByRole('textbox', named('common.username')));
   await keyboard.type('ann');
-  await tabTo(ann, page.getByRole('textbox', { name: 'Password', exact: true }));
+  await tabTo(ann, page.getByRole('textbox', named('common.password')));
   await keyboard.type(password);
   await keyboard.press('Enter');
   await ann.loggedInAs('ann');
 
   await keyboard.press('Control+k');
   await keyboard.type('be');
-  await page.getByRole('navigation', { name: 'People' }).getByRole('link', { name: 'ben' }).waitFor();
+  await page
+    .getByRole('navigation', named('finding.peopleAndGroups'))
+    .getByRole('link', { name: 'ben' })
+    .waitFor();
   await keyboard.press('ArrowDown');
   await keyboard.press('Enter');
   await isFocused(ann.field('ben'));
@@ -38,7 +42,7 @@ it('takes a person from signing up to a first message, and on, with the keyboard
   await keyboard.press('Shift+Enter');
   await keyboard.type('and another');
   await keyboard.press('Enter');
-  await ann.messages('ben').getByText('Sent').waitFor();
+  await ann.messages('ben').getByText(t('conversation.sent'), { exact: true }).waitFor();
   const target = { case: 'username' as const, value: 'ann' };
   const { messages } = await client.messages.listMessages({ target }, ben);
   expect(messages.map(({ text }) => text)).toEqual(['a line\nand another']);
@@ -47,7 +51,7 @@ it('takes a person from signing up to a first message, and on, with the keyboard
   await isFocused(ann.field('ben'));
   // First to change what was written last, then on.
   await keyboard.press('ArrowUp');
-  await page.getByText('Edit message').waitFor();
+  await page.getByText(t('messages.editMessage'), { exact: true }).waitFor();
   await isFocused(ann.field('ben'));
   // Through its lines.
   await eventually('the message has the focus', async () => {
@@ -59,19 +63,19 @@ it('takes a person from signing up to a first message, and on, with the keyboard
   await pressAtRest(page, 'Home');
   await isFocused(page.getByRole('menuitem').first());
   await pressAtRest(page, 'ArrowDown');
-  await isFocused(page.getByRole('menuitem', { name: 'Reply', exact: true }));
+  await isFocused(page.getByRole('menuitem', named('messages.reply')));
   await pressAtRest(page, 'End');
   // A menu moves its focus a moment after the key.
-  await isFocused(page.getByRole('menuitem', { name: 'Delete for everyone' }));
+  await isFocused(page.getByRole('menuitem', named('common.deleteForEveryone')));
   await keyboard.press('ArrowUp');
-  await isFocused(page.getByRole('menuitem', { name: 'Delete for me' }));
+  await isFocused(page.getByRole('menuitem', named('messages.deleteForMe')));
   await keyboard.press('Enter');
   await ann.messages('ben').waitFor({ state: 'detached' });
   await keyboard.press('Control+z');
   await ann.messages('ben').getByText('a line').waitFor();
-  const account = page.getByRole('button', { name: 'Account ann' });
+  const account = page.getByRole('button', named('list.account', { username: 'ann' }));
   await account.press('Control+/');
-  await page.getByRole('dialog', { name: 'Keyboard shortcuts' }).waitFor();
+  await page.getByRole('dialog', named('shortcuts.title')).waitFor();
   await pressAtRest(page, 'Escape');
   await page.getByRole('dialog').waitFor({ state: 'detached' });
   await isFocused(account);
@@ -94,7 +98,7 @@ itLong('takes a key that is pressed as soon as something was chosen from a menu'
   await ann.signUp(server.webAddress, 'ann');
   await ann.talkTo('ben');
   await ann.say('ben', 'a line');
-  await ann.messages('ben').getByText('Sent').waitFor();
+  await ann.messages('ben').getByText(t('conversation.sent'), { exact: true }).waitFor();
   await ann.messages('ben').last().focus();
   // Within the page, as no hand is quicker than a menu that grows.
   const chosen = page.evaluate<number>(chooseAndUndo);
@@ -132,7 +136,7 @@ itLong('opens who is found first when Enter is pressed before the answer is ther
   // What was found before is still shown while the rest is typed.
   await page.keyboard.press('Control+k');
   await page.keyboard.type('h');
-  const people = page.getByRole('navigation', { name: 'People' });
+  const people = page.getByRole('navigation', named('finding.peopleAndGroups'));
   await people.getByRole('link', { name: 'hans' }).waitFor();
   await page.keyboard.type('iro');
   await page.keyboard.press('Enter');
@@ -144,7 +148,7 @@ itLong('opens who is found first when Enter is pressed before the answer is ther
   await page.keyboard.press('Control+k');
   await page.keyboard.type('nobody at all');
   await page.keyboard.press('Enter');
-  await people.getByText('Nothing found').waitFor();
+  await people.getByText(t('search.nothingFound')).waitFor();
   expect(page.url()).toContain('/with/hans');
 });
 
@@ -154,15 +158,15 @@ itLong('chooses nobody with the arrow keys who no longer matches what was typed'
   const ann = await browser.person();
   const { page } = ann;
   await ann.signUp(server.webAddress, 'ann');
-  await page.getByRole('searchbox', { name: 'Find people' }).click();
-  const people = page.getByRole('navigation', { name: 'People and groups' });
+  await page.getByRole('searchbox', named('list.findAll')).click();
+  const people = page.getByRole('navigation', named('finding.peopleAndGroups'));
   await people.getByRole('link', { name: 'ben' }).waitFor();
-  await people.getByRole('link', { name: 'New group' }).waitFor();
+  await people.getByRole('link', { name: t('common.newGroup') }).waitFor();
   // From now on, there is no answer: the earlier results are still shown.
   await ann.hold('FindPeople');
   await page.keyboard.type('be');
   // Only the list without a text has this link.
-  await people.getByRole('link', { name: 'New group' }).waitFor({ state: 'detached' });
+  await people.getByRole('link', { name: t('common.newGroup') }).waitFor({ state: 'detached' });
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
   await isFocused(ann.field('ben'));
@@ -183,7 +187,7 @@ itLong(
       await client.messages.sendMessage({ target, text, clientMessageId: name }, await join(client, name));
     }
     const row = (name: string) =>
-      page.getByRole('navigation', { name: 'Conversations' }).getByRole('link', { name });
+      page.getByRole('navigation', named('list.conversations')).getByRole('link', { name });
     await row('p13').click();
     await isFocused(ann.field('p13'));
     for (let i = 12; i >= 0; i -= 1) {
@@ -191,7 +195,7 @@ itLong(
       await isFocused(ann.field(`p${i}`));
     }
     await inSight(row('p0'));
-    await row('p0').getByText('unread').waitFor({ state: 'detached' });
+    await row('p0').getByText(t('list.unread'), { exact: true }).waitFor({ state: 'detached' });
     await page.keyboard.press('Alt+ArrowUp');
     await isFocused(ann.field('p1'));
 
@@ -201,7 +205,7 @@ itLong(
       await join(client, 'quin'),
     );
     await page.locator('[aria-posinset="15"]').waitFor();
-    await page.getByRole('button', { name: /unread above/ }).waitFor();
+    await page.getByRole('button', { name: pattern('menus.unreadAbove') }).waitFor();
     await page.keyboard.press('Alt+Shift+ArrowDown');
     await isFocused(ann.field('quin'));
   },
@@ -218,19 +222,19 @@ itLong(
     await ann.signUp(server.webAddress, 'ann');
     await ann.talkTo('ben');
     for (const text of ['one', 'two', 'three']) await ann.say('ben', text);
-    await ann.messages('ben').nth(2).getByText('Sent').waitFor();
+    await ann.messages('ben').nth(2).getByText(t('conversation.sent'), { exact: true }).waitFor();
     const message = (text: string) => ann.messages('ben').filter({ hasText: text });
 
     await message('two').focus();
     await keyboard.press('Enter');
     await page.getByRole('menu').waitFor();
     await atRest(page);
-    await page.getByRole('menuitem', { name: 'Delete for me' }).focus();
+    await page.getByRole('menuitem', named('messages.deleteForMe')).focus();
     await keyboard.press('Enter');
     await isFocused(message('three'));
     await keyboard.press('ArrowUp');
     await isFocused(message('one'));
-    await page.getByRole('button', { name: 'Undo' }).focus();
+    await page.getByRole('button', named('messages.undo')).focus();
     await keyboard.press('Enter');
     await message('two').waitFor();
     await isFocused(ann.field('ben'));
@@ -238,17 +242,17 @@ itLong(
     // What is selected goes with the bar above it.
     await message('three').focus();
     await keyboard.press('Space');
-    await page.getByRole('button', { name: 'Delete for me' }).focus();
+    await page.getByRole('button', named('messages.deleteForMe')).focus();
     await keyboard.press('Enter');
     await isFocused(message('two'));
     await keyboard.press('Space');
-    await page.getByRole('button', { name: 'Stop selecting' }).focus();
+    await page.getByRole('button', named('messages.stopSelecting')).focus();
     await keyboard.press('Enter');
     await isFocused(ann.field('ben'));
     await emojiButton(page).click();
-    await page.getByRole('dialog', { name: 'Emoji' }).waitFor();
+    await page.getByRole('dialog', named('messages.emoji')).waitFor();
     await pressAtRest(page, 'Escape');
-    await isFocused(page.getByRole('button', { name: 'Emoji' }));
+    await isFocused(page.getByRole('button', named('conversation.emoji')));
   },
 );
 
@@ -260,7 +264,7 @@ itLong('finds people from within a conversation where the list makes room for it
   await ann.signUp(server.webAddress, 'ann');
   await ann.talkTo('ben');
   await ann.page.keyboard.press('Control+k');
-  await isFocused(ann.page.getByRole('searchbox', { name: 'Find people' }));
+  await isFocused(ann.page.getByRole('searchbox', named('list.findAll')));
 });
 
 /** Forward through the page until it has the focus, as anyone can see. */
@@ -277,7 +281,7 @@ async function isFocused(wanted: Locator): Promise<void> {
 
 /** Of the list that it is in. */
 async function inSight(wanted: Locator): Promise<void> {
-  const list = wanted.page().getByRole('navigation', { name: 'Conversations' });
+  const list = wanted.page().getByRole('navigation', named('list.conversations'));
   await eventually('it is in sight', async () => {
     const [row, frame] = [await wanted.boundingBox(), await list.boundingBox()];
     return row !== null && frame !== null && row.y >= frame.y && row.y + row.height <= frame.y + frame.height;

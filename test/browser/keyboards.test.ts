@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { backgroundParts } from '../testkit/browser/background-parts.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
+import { named, t } from '../testkit/browser/texts.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
 import { startServer } from '../testkit/server/running-server.js';
@@ -42,11 +43,11 @@ it('knows its shortcuts on a Russian keyboard, and letters of an Arabic one wher
   await press('и', 'KeyB', { modifiers: ctrl, keyCode: 66 });
   expect(await field.inputValue()).toBe('*жирный*');
   await press('л', 'KeyK', { modifiers: ctrl, keyCode: 75 });
-  await page.getByRole('searchbox', { name: 'Find people' }).and(page.locator(':focus')).waitFor();
+  await page.getByRole('searchbox', named('list.findAll')).and(page.locator(':focus')).waitFor();
   await field.fill('');
   await person.say(other, 'a line');
   const message = person.messages(other).first();
-  await message.getByText('Sent').waitFor();
+  await message.getByText(t('conversation.sent'), { exact: true }).waitFor();
   await message.click();
   // One key that writes two letters.
   const lamAlef = `new KeyboardEvent('keydown', { key: 'لا', bubbles: true })`;
@@ -76,10 +77,10 @@ it('sends what is still being composed when the button is clicked, once', async 
   const { page, field, compose, said } = await writing('clicker');
   await field.click();
   await compose('안녕');
-  await page.getByRole('button', { name: 'Send', exact: true }).click();
+  await page.getByRole('button', named('conversation.send')).click();
   await expect.poll(said).toEqual(['안녕']);
   expect(await field.inputValue()).toBe('');
   await compose('네');
-  await page.getByRole('button', { name: 'Send', exact: true }).click();
+  await page.getByRole('button', named('conversation.send')).click();
   await expect.poll(said).toEqual(['안녕', '네']);
 });

@@ -5,6 +5,7 @@ import type { Message } from '../../src/client/types.js';
 import { fetchedParts } from '../testkit/browser/background-parts.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import type { Person } from '../testkit/browser/browser.js';
+import { named, t } from '../testkit/browser/texts.js';
 import { TerminalPerson } from '../testkit/cli/terminal-person.js';
 import { connect, login } from '../testkit/client/api-client.js';
 import { clientOf, password } from '../testkit/client/chat-user.js';
@@ -90,9 +91,12 @@ it(
     });
 
     // What the page had not shown yet does not come from its node any more.
-    await eva.page.getByRole('button', { name: 'Account eva' }).click();
-    await eva.page.getByRole('menuitem', { name: 'Cluster' }).click();
-    await eva.page.getByText('node1 and node2 are down').first().waitFor();
+    await eva.page.getByRole('button', named('list.account', { username: 'eva' })).click();
+    await eva.page.getByRole('menuitem', named('menus.cluster')).click();
+    await eva.page
+      .getByText(t('cluster.down', { names: t('cluster.and', { names: 'node1', last: 'node2' }), count: 2 }))
+      .first()
+      .waitFor();
     await eva.page.keyboard.press('Control+/');
     await eva.page.getByRole('dialog').waitFor();
   },
@@ -114,13 +118,13 @@ itLong(
     const [ann] = people;
     if (!ann) throw new Error('there is nobody');
     await ann.page.goto(`${cluster.node(0).webAddress}/#/new/ben`);
-    await ann.page.getByRole('textbox', { name: 'Title' }).fill(group);
+    await ann.page.getByRole('textbox', named('groups.title')).fill(group);
     // The empty list of conversations suggests her, too.
-    await ann.page.getByRole('region', { name: 'New group' }).getByText('cleo', { exact: true }).click();
-    await ann.page.getByRole('button', { name: 'Create' }).click();
+    await ann.page.getByRole('region', named('common.newGroup')).getByText('cleo', { exact: true }).click();
+    await ann.page.getByRole('button', named('common.create')).click();
     for (const { page } of people) {
       await page
-        .getByRole('navigation', { name: 'Conversations' })
+        .getByRole('navigation', named('list.conversations'))
         .getByRole('link', { name: group })
         .click();
     }
@@ -173,7 +177,7 @@ itLong(
       // Everybody's own mentions stand out, and all of them are there.
       const own = shown.filter((text) => text.endsWith(`@${names[i]}`));
       await expect.poll(() => linesOf(person).locator('mark').count()).toBe(own.length);
-      await person.page.getByText('3 members').waitFor();
+      await person.page.getByText(t('common.members', { count: 3 })).waitFor();
     }
 
     await asAnn.changes.edit({ ...second, text: 'By the old mill', clientEditId: 'e1' });
@@ -197,10 +201,12 @@ itLong(
       expect(texts.map(lineOf)).toEqual(talk);
     }
     await ann.page
-      .getByRole('navigation', { name: 'Conversations' })
+      .getByRole('navigation', named('list.conversations'))
       .getByRole('link', { name: /dan/ })
       .click();
-    await expect.poll(async () => (await ann.messages('dan').allInnerTexts()).map(lineOf)).toEqual(talk);
+    const onPage = (text: string) =>
+      lineOf(text.replace(t('conversation.edited'), 'edited').replace(t('conversation.pinned'), 'pinned'));
+    await expect.poll(async () => (await ann.messages('dan').allInnerTexts()).map(onPage)).toEqual(talk);
     // Each message begins with its time.
     const onScreen = () => screen.text.split(/^ *\d\d:\d\d /m).slice(1);
     await expect.poll(() => onScreen().map(lineOf)).toEqual(talk);
@@ -230,7 +236,7 @@ function lineOf(shown: string): string {
 }
 
 function linesOf({ page }: Person) {
-  return page.getByRole('list', { name: `Messages in ${group}` });
+  return page.getByRole('list', named('conversation.messagesIn', { name: group }));
 }
 
 /** What was written amid it, in the order in which it is shown. */

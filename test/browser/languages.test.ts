@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest';
-import russian from '../../locales/page/ru.json' with { type: 'json' };
 import { TestBrowser } from '../testkit/browser/browser.js';
+import { textsIn } from '../testkit/browser/texts.js';
 import { ServerProcess } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
 const browser = TestBrowser.use({ whole: true });
+const russian = textsIn('ru');
 
 it('caches only its own language, and speaks it without a server, also in notifications', async () => {
   const server = await ServerProcess.start(await temporaryFolder());
@@ -27,7 +28,7 @@ it('caches only its own language, and speaks it without a server, also in notifi
   ann.nodesFail = true;
   await server.stop();
   await page.reload();
-  await page.getByRole('textbox', { name: russian['common.username'] }).waitFor();
+  await page.getByRole('textbox', russian.named('common.username')).waitFor();
 
   const registered = new Promise<string>((resolve) => {
     devTools.on('ServiceWorker.workerRegistrationUpdated', ({ registrations: [one] }) => {
@@ -45,5 +46,7 @@ it('caches only its own language, and speaks it without a server, also in notifi
     data,
   });
   const shown = `navigator.locks.request('holdfast-notes', () => registration.getNotifications()).then((all) => all.map(({ body }) => body))`;
-  await expect.poll(async () => context.serviceWorkers()[0]?.evaluate(shown)).toEqual(['Файлы: 21']);
+  await expect
+    .poll(async () => context.serviceWorkers()[0]?.evaluate(shown))
+    .toEqual([russian.t('push.file', { count: 21 })]);
 });

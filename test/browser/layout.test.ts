@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { uncovered } from '../testkit/browser/at-rest.js';
 import { TestBrowser, phone } from '../testkit/browser/browser.js';
+import { named, t } from '../testkit/browser/texts.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import { startServer } from '../testkit/server/running-server.js';
 
@@ -73,12 +74,12 @@ it('wastes no room: times beside short messages, names beside long usernames, on
   expect.soft(await page.evaluate(timesAlone)).toEqual([]);
   expect.soft(Math.min(...(await page.evaluate<number[]>(gapsBeforeTimes)))).toBeGreaterThan(8);
 
-  await message.getByRole('button', { name: 'What to do with this message' }).click();
-  await page.getByRole('menuitem', { name: 'Select' }).click();
-  const forMe = await boxOf(page.getByRole('button', { name: 'Delete for me' }));
-  const forAll = await boxOf(page.getByRole('button', { name: 'Delete for everyone' }));
+  await message.getByRole('button', named('conversation.whatToDo')).click();
+  await page.getByRole('menuitem', named('messages.select')).click();
+  const forMe = await boxOf(page.getByRole('button', named('messages.deleteForMe')));
+  const forAll = await boxOf(page.getByRole('button', named('common.deleteForEveryone')));
   expect.soft(forAll.y).toBe(forMe.y);
-  await page.getByRole('button', { name: 'Stop selecting' }).click();
+  await page.getByRole('button', named('messages.stopSelecting')).click();
 
   await uncovered(page);
   const { conversation } = await client.conversations.createGroup({ title: 'Ops', usernames: ['ann'] }, ben);
@@ -90,17 +91,22 @@ it('wastes no room: times beside short messages, names beside long usernames, on
   expect.soft(name.width).toBeGreaterThan(username.width * 0.7);
 
   // Who is in the group can't be added again, and is found all the same.
-  const choices = page.getByRole('list', { name: 'People to choose' });
+  const choices = page.getByRole('list', named('finding.toChoose'));
   // The members may come after the people.
   await choices.getByText('ben', { exact: true }).waitFor({ state: 'detached' });
-  await page.getByRole('textbox', { name: 'Who is added' }).fill('ben');
+  await page.getByRole('textbox', named('details.whoIsAdded')).fill('ben');
   await choices.getByText('ben', { exact: true }).waitFor();
-  expect.soft(await choices.getByText('in the group').count()).toBe(1);
+  expect.soft(await choices.getByText(t('finding.inGroup'), { exact: true }).count()).toBe(1);
   expect.soft(await choices.getByRole('checkbox', { name: 'ben' }).count()).toBe(0);
 
   // What is chosen for this device is shown at once, and again after a reload.
   await page.goto(`${webAddress}/#/settings`);
-  for (const choice of ['Dark', 'Violet', 'Very large', 'Compact'])
+  for (const choice of [
+    t('settings.dark'),
+    t('settings.accents.violet'),
+    t('settings.huge'),
+    t('settings.compact'),
+  ])
     await page.getByText(choice, { exact: true }).click();
   const look = async () => page.evaluate(shownLook);
   const chosen = await look();
@@ -108,15 +114,16 @@ it('wastes no room: times beside short messages, names beside long usernames, on
     .soft(chosen)
     .toMatchObject({ theme: 'dark', accent: 'violet', text: 'huge', rows: 'compact', fontSize: '19.6875px' });
   await page.reload();
-  await page.getByText('Compact', { exact: true }).waitFor();
+  await page.getByText(t('settings.compact'), { exact: true }).waitFor();
   expect.soft(await look()).toEqual(chosen);
 
   // The links above the settings tell where the reader is.
-  const part = (name: string) => page.getByRole('link', { name }).and(page.locator('[aria-current]'));
-  await page.getByRole('link', { name: 'Privacy' }).click();
-  await part('Privacy').waitFor();
-  await page.getByRole('button', { name: 'Delete account…' }).focus();
-  await part('Your data').waitFor();
+  const part = (name: string) =>
+    page.getByRole('link', { name, exact: true }).and(page.locator('[aria-current]'));
+  await page.getByRole('link', named('settings.privacy')).click();
+  await part(t('settings.privacy')).waitFor();
+  await page.getByRole('button', named('settings.askToDelete')).focus();
+  await part(t('settings.data')).waitFor();
 
   // Nothing is cut off at 400 % zoom, even with the largest letters.
   await page.setViewportSize({ width: 320, height: 256 });

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { pressAtRest } from '../testkit/browser/at-rest.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
+import { named, t } from '../testkit/browser/texts.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import { startServer } from '../testkit/server/running-server.js';
 
@@ -20,32 +21,32 @@ it('gets parts of the page that could not be fetched as soon as they can be, wit
     return route.abort();
   });
   await ann.signUp(server.webAddress, 'ann');
-  const people = page.getByRole('navigation', { name: 'People' });
+  const people = page.getByRole('navigation', named('finding.peopleAndGroups'));
   await page.goto(`${server.webAddress}/#/with/ben`);
   await ann.say('ben', 'Talking needs *none* of them.');
   const said = ann.messages('ben').first();
-  await said.getByText('Sent').waitFor();
+  await said.getByText(t('conversation.sent'), { exact: true }).waitFor();
   await said.getByText('Talking needs *none* of them.').waitFor();
   await page.goto(`${server.webAddress}/#/cluster`);
-  await page.getByText('could not be loaded').waitFor();
-  const menu = page.getByRole('button', { name: 'Account ann', exact: true });
+  await page.getByText(t('app.retried')).waitFor();
+  const menu = page.getByRole('button', named('list.account', { username: 'ann' }));
   await menu.click();
   await page.keyboard.press('Control+/');
   // Otherwise the menu may still come, and open by itself.
   await expect.poll(() => refused.join()).toContain('/account-items-');
 
   await context.unroute('**/assets/*.js');
-  await page.getByText('Figures of the nodes').first().waitFor();
-  await page.getByRole('dialog', { name: 'Keyboard shortcuts' }).waitFor();
+  await page.getByText(t('cluster.figures'), { exact: true }).first().waitFor();
+  await page.getByRole('dialog', named('shortcuts.title')).waitFor();
   await pressAtRest(page, 'Escape');
   await menu.click();
-  await page.getByRole('menuitem', { name: 'Settings' }).waitFor();
+  await page.getByRole('menuitem', named('menus.settings')).waitFor();
   await pressAtRest(page, 'Escape');
   await page.goBack();
   await said.locator('strong').getByText('none').waitFor();
-  await page.getByRole('button', { name: 'Emoji' }).click();
+  await page.getByRole('button', named('conversation.emoji')).click();
   await page.getByRole('button', { name: '🎉' }).click();
   await expect.poll(() => ann.field('ben').inputValue()).toBe('🎉');
-  await page.getByRole('searchbox', { name: 'Find people' }).fill('ben');
+  await page.getByRole('searchbox', named('list.findAll')).fill('ben');
   await people.getByRole('link', { name: 'ben' }).waitFor();
 });

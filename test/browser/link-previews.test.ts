@@ -7,6 +7,7 @@ import sharp from 'sharp';
 import { expect, it } from 'vitest';
 import { TestBrowser, phone } from '../testkit/browser/browser.js';
 import type { Person } from '../testkit/browser/browser.js';
+import { named, pattern, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { connect, join, login } from '../testkit/client/api-client.js';
@@ -67,7 +68,7 @@ async function withMessages(username: string, texts: readonly string[]) {
   // Until the page knows that, it would open the conversation at its first message.
   await person.page
     .getByRole('link', { name })
-    .filter({ hasText: texts.at(-1) ?? '', hasNotText: 'unread' })
+    .filter({ hasText: texts.at(-1) ?? '', hasNotText: t('list.unread') })
     .waitFor();
   const go = async (hash: string) => person.page.evaluate(`location.hash = '#/${hash}'`);
   const open = async (at = '') => go(`conversation/${conversationId}${at}`);
@@ -115,7 +116,7 @@ it('shows a card for links near the screen, and keeps the reader in place', asyn
   await page.evaluate(
     `${scroller}.scrollTop += document.querySelector('[data-seq="52"]').getBoundingClientRect().top - ${scroller}.getBoundingClientRect().top + 10`,
   );
-  await page.getByRole('button', { name: 'Newest messages' }).waitFor();
+  await page.getByRole('button', named('conversation.newest')).waitFor();
   const top = await topOf(row(55));
   late();
   await card(52).waitFor({ state: 'attached' });
@@ -123,7 +124,7 @@ it('shows a card for links near the screen, and keeps the reader in place', asyn
   expect(asked.toSorted()).toEqual(['/last', '/late']);
   expect(await card(78).count()).toBe(0);
 
-  await page.getByRole('button', { name: 'Newest messages' }).click();
+  await page.getByRole('button', named('conversation.newest')).click();
   const copied = await page.evaluate(`{
     const row = document.querySelector('[data-seq="79"]');
     getSelection().selectAllChildren(row);
@@ -149,7 +150,7 @@ it('shows a card for links near the screen, and keeps the reader in place', asyn
   expect(await page.evaluate(below)).toBeLessThan(2);
 
   await go('settings/appearance');
-  const choice = page.getByRole('checkbox', { name: 'Show previews of links' });
+  const choice = page.getByRole('checkbox', { name: t('settings.previews') });
   await choice.uncheck();
   await open();
   await row(79)
@@ -170,12 +171,12 @@ it('folds deleted messages, leads to one of them, and keeps the others in sight'
   const { person, page, write, remove, go, open } = await withMessages('bea', fill(14));
   await remove(2, 13);
   await open();
-  await page.getByText('12 messages were deleted').waitFor();
-  expect(await page.getByText('Message deleted').count()).toBe(0);
+  await page.getByText(t('common.deletedMessages', { count: 12 })).waitFor();
+  expect(await page.getByText(t('conversation.deleted'), { exact: true }).count()).toBe(0);
   expect(await violations(person)).toEqual([]);
   await open('/6');
-  await page.locator('[data-seq="6"]:focus').getByText('Message deleted').waitFor();
-  await page.getByText('7 messages were deleted').waitFor();
+  await page.locator('[data-seq="6"]:focus').getByText(t('conversation.deleted'), { exact: true }).waitFor();
+  await page.getByText(t('common.deletedMessages', { count: 7 })).waitFor();
 
   // More than a timeline holds.
   await go('settings');
@@ -188,11 +189,11 @@ it('folds deleted messages, leads to one of them, and keeps the others in sight'
   );
   await page.reload();
   await open('/465');
-  await page.getByText(/^3\d\d messages were deleted/).waitFor();
+  await page.getByText(pattern('common.deletedMessages', { count: /\b3\d\d\b/ })).waitFor();
   await expect.poll(() => page.locator('[class*=spinner]:visible').count()).toBe(0);
   expect(await page.locator('[data-seq="465"]').isVisible()).toBe(true);
-  await page.getByRole('button', { name: 'Show', exact: true }).click();
-  await page.locator('[data-seq="464"]').getByText('Message deleted').waitFor();
+  await page.getByRole('button', named('messages.show')).click();
+  await page.locator('[data-seq="464"]').getByText(t('conversation.deleted'), { exact: true }).waitFor();
 });
 
 it('finds archived conversations beyond the first page, and takes a description of several lines', async () => {
@@ -206,7 +207,7 @@ it('finds archived conversations beyond the first page, and takes a description 
   await person.logIn(webAddress, 'cleo');
   await page.getByRole('link', { name: /Oldest/ }).click({ button: 'right' });
   const stored = person.calls.response('SetSection');
-  await page.getByRole('menuitem', { name: 'Archive' }).click();
+  await page.getByRole('menuitem', named('menus.archive')).click();
   await stored;
   await person.closeTab();
   for (const title of fill(102)) await create(title);
@@ -214,15 +215,18 @@ it('finds archived conversations beyond the first page, and takes a description 
   const other = await browser.person();
   await other.logIn(webAddress, 'cleo');
   page = other.page;
-  await page.getByRole('button', { name: 'Archived' }).click();
+  await page.getByRole('button', { name: t('menus.archived') }).click();
   await page.getByRole('link', { name: /Oldest/ }).click();
   await page.evaluate(`location.hash = '#/conversation/${conversationId}/settings'`);
-  const field = page.getByRole('textbox', { name: 'Description' });
-  await page.getByRole('heading', { name: 'Settings of the group' }).and(page.locator(':focus')).waitFor();
+  const field = page.getByRole('textbox', named('details.topic'));
+  await page.getByRole('heading', named('details.groupSettings')).and(page.locator(':focus')).waitFor();
   await field.pressSequentially('Ferries\nTimes');
-  await page.getByRole('button', { name: 'Save', exact: true }).click();
+  await page.getByRole('button', named('common.save')).click();
   await field.waitFor({ state: 'detached' });
-  await page.getByRole('region', { name: 'Details' }).getByText('Ferries Times', { exact: true }).waitFor();
+  await page
+    .getByRole('region', named('details.details'))
+    .getByText('Ferries Times', { exact: true })
+    .waitFor();
 });
 
 it('asks once where previews are off, and shows all parts of the administration on a phone', async () => {
@@ -252,7 +256,7 @@ it('asks once where previews are off, and shows all parts of the administration 
   await page.evaluate(`location.hash = '#/admin'`);
   await page.reload();
   const last = await page
-    .getByRole('navigation', { name: 'Administration' })
+    .getByRole('navigation', named('common.administration'))
     .getByRole('link')
     .last()
     .boundingBox();

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { TestBrowser } from '../testkit/browser/browser.js';
+import { named, pattern, regex, t } from '../testkit/browser/texts.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import { startServer } from '../testkit/server/running-server.js';
 
@@ -25,9 +26,12 @@ it('copies a link that opens a message for those who may read it, and tells othe
   await page.goto(`${server.webAddress}/#/conversation/${conversationId}`);
   const message = page.locator('[data-row=message]').getByText('The sample is blue');
   await message.hover();
-  await page.locator('[data-seq="2"]').getByRole('button', { name: 'What to do with this message' }).click();
-  await page.getByRole('menuitem', { name: 'Copy link' }).click();
-  await page.getByRole('status').filter({ hasText: 'Copied' }).waitFor();
+  await page.locator('[data-seq="2"]').getByRole('button', named('conversation.whatToDo')).click();
+  await page.getByRole('menuitem', named('messages.copyLink')).click();
+  await page
+    .getByRole('status')
+    .filter({ hasText: t('app.copied') })
+    .waitFor();
   const link = await page.evaluate<string>('navigator.clipboard.readText()');
 
   // However far back, and also for a member who has to log in first.
@@ -41,15 +45,19 @@ it('copies a link that opens a message for those who may read it, and tells othe
   // The page hears it from the server.
   stranger.nodesFail = true;
   await stranger.signUpOnPage(link, 'stranger');
-  await stranger.page.getByRole('heading', { name: 'This conversation is not open to you' }).waitFor();
-  const shown = await stranger.page.getByRole('region', { name: 'Conversation' }).innerText();
-  expect(shown).not.toMatch(/Laboratory|sample|ben|ann/);
+  await stranger.page.getByRole('heading', named('conversation.notOpen')).waitFor();
+  const shown = await stranger.page.getByRole('region', named('app.conversation')).innerText();
+  expect(shown).not.toMatch(/Laboratory|sample|ben|\bann/);
 
   // Whoever came later reads the group, and not what was said before.
   await client.conversations.addMembers({ conversationId, usernames: ['late'] }, ben);
   const late = await browser.person();
   // A notice waits for the part that shows it, however long that takes to load.
-  const added = late.page.getByText('ben added you').first();
+  const added = late.page
+    .getByText(
+      regex`${pattern('list.addedYou', { name: 'ben', isSomebody: false })}|${pattern('events.added', { who: 'ben' })}`,
+    )
+    .first();
   let release = () => undefined as unknown;
   const held = new Promise<void>((resolve) => (release = resolve));
   await late.page.route('**/assets/reauthentication-dialog-*', async (route) =>
@@ -60,6 +68,6 @@ it('copies a link that opens a message for those who may read it, and tells othe
   await added.waitFor();
   await late.page.clock.fastForward(5_000);
   release();
-  await late.page.getByText('This message is not available to you').waitFor();
+  await late.page.getByText(t('conversation.notAvailable')).waitFor();
   expect(await late.page.locator('body').innerText()).not.toMatch(/sample|line \d/);
 });

@@ -3,6 +3,7 @@ import { atRest, pressAtRest } from '../testkit/browser/at-rest.js';
 import { fetchedParts } from '../testkit/browser/background-parts.js';
 import { TestBrowser, phone, refusedCall } from '../testkit/browser/browser.js';
 import type { Person } from '../testkit/browser/browser.js';
+import { named, pattern, regex, t } from '../testkit/browser/texts.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
 import { startServer } from '../testkit/server/running-server.js';
@@ -12,7 +13,7 @@ const server = shared(() => startServer());
 
 /** The row of a conversation in the list. */
 const row = ({ page }: Person, text: string | RegExp) =>
-  page.getByRole('navigation', { name: 'Conversations' }).getByRole('link', { name: text });
+  page.getByRole('navigation', named('list.conversations')).getByRole('link', { name: text });
 
 it('offers what can be done with a conversation where it is listed', async () => {
   const client = connect(server().address);
@@ -25,38 +26,38 @@ it('offers what can be done with a conversation where it is listed', async () =>
   await client.messages.sendMessage({ target, text: 'Hello', clientMessageId: 'one' }, ben);
 
   // The menu may still be loading.
-  await row(ann, /ben.*1 unread/).click({ button: 'right' });
-  await choose('Mark as read');
+  await row(ann, regex`ben.*1 ${t('list.unread')}`).click({ button: 'right' });
+  await choose(t('menus.markRead'));
   await row(ann, /Hello$/).click({ button: 'right' });
-  await choose('Mark as unread');
-  await row(ann, /ben.*unread/).waitFor();
+  await choose(t('common.markUnread'));
+  await row(ann, regex`ben.*${t('list.unread')}`).waitFor();
 
   // With keys as well, which go on from the row afterwards.
   await row(ann, /ben/).focus();
   await page.keyboard.press('Shift+F10');
-  await page.getByRole('menuitem', { name: 'Mute…' }).waitFor();
+  await page.getByRole('menuitem', named('common.mute')).waitFor();
   await pressAtRest(page, 'Escape');
   await row(ann, /ben/).and(page.locator(':focus')).waitFor();
   await page.keyboard.press('Shift+F10');
-  for (const name of ['Mute…', '8 hours']) {
-    await page.getByRole('menuitem', { name }).waitFor();
+  for (const name of [t('common.mute'), t('muting.hours')]) {
+    await page.getByRole('menuitem', { name, exact: true }).waitFor();
     // A menu takes the focus a moment after it is shown.
     await atRest(page);
-    await page.getByRole('menuitem', { name }).press('Enter');
+    await page.getByRole('menuitem', { name, exact: true }).press('Enter');
   }
-  await page.getByText('Muted for 8 hours').waitFor();
-  await row(ann, /ben.*muted/).waitFor();
+  await page.getByText(t('menus.mutedFor', { time: t('muting.hours') })).waitFor();
+  await row(ann, regex`ben.*${t('list.muted')}`).waitFor();
   await row(ann, /ben/).click({ button: 'right' });
-  await choose('Unmute');
-  await row(ann, /muted/).waitFor({ state: 'detached' });
+  await choose(t('menus.unmute'));
+  await row(ann, pattern('list.muted')).waitFor({ state: 'detached' });
 
   await row(ann, /ben/).click({ button: 'right' });
-  await choose('Block…');
-  await page.getByRole('dialog').getByRole('button', { name: 'Block', exact: true }).click();
+  await choose(t('common.block'));
+  await page.getByRole('dialog').getByRole('button', named('finding.block')).click();
   await page.getByRole('dialog').waitFor({ state: 'detached' });
   await row(ann, /ben/).click({ button: 'right' });
-  await choose('Unblock');
-  await page.getByText('No longer blocked').waitFor();
+  await choose(t('common.unblock'));
+  await page.getByText(t('menus.notBlocked')).waitFor();
 });
 
 it('marks the group that somebody was put into, and lets a long press leave it', async () => {
@@ -71,27 +72,37 @@ it('marks the group that somebody was put into, and lets a long press leave it',
     owner,
   );
   const conversationId = conversation?.id ?? '';
-  await row(cleo, /Hikers.*owner added you.*unread/).waitFor();
+  await row(
+    cleo,
+    regex`Hikers.*${t('list.addedYou', { name: 'owner', isSomebody: false })}.*${t('list.unread')}`,
+  ).waitFor();
   // Nothing waits for the menu after a long press.
   await fetchedParts(page, 'row-menu');
   // What happens afterwards does not hide that.
   await client.conversations.addMembers({ conversationId, usernames: ['late'] }, owner);
-  await row(cleo, /Hikers.*owner added you.*unread/).click();
+  await row(
+    cleo,
+    regex`Hikers.*${t('list.addedYou', { name: 'owner', isSomebody: false })}.*${t('list.unread')}`,
+  ).click();
   // Only what was shown is read.
-  await page.getByRole('list', { name: 'Messages in Hikers' }).getByText('late').first().waitFor();
-  await page.getByRole('link', { name: 'Back to conversations' }).click();
-  await row(cleo, /Hikers.*owner added late$/).waitFor();
+  await page
+    .getByRole('list', named('conversation.messagesIn', { name: 'Hikers' }))
+    .getByText('late')
+    .first()
+    .waitFor();
+  await page.getByRole('link', named('common.backToConversations')).click();
+  await row(cleo, regex`Hikers.*${pattern('events.added', { who: 'owner', names: 'late' })}$`).waitFor();
 
   const box = await row(cleo, /Hikers/).boundingBox();
   const touch = { x: (box?.x ?? 0) + 100, y: (box?.y ?? 0) + 30 };
   const devtools = await cleo.context.newCDPSession(page);
   await devtools.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [touch] });
-  await page.getByRole('menuitem', { name: 'Leave the group…' }).waitFor();
+  await page.getByRole('menuitem', named('menus.leaveGroup')).waitFor();
   await devtools.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
-  await page.getByRole('menuitem', { name: 'Leave the group…' }).tap();
+  await page.getByRole('menuitem', named('menus.leaveGroup')).tap();
   // How far she has read is told seconds later, and is refused if she has left by then.
   cleo.foreseen = refusedCall;
-  await page.getByRole('button', { name: 'Leave', exact: true }).tap();
+  await page.getByRole('button', named('details.leave')).tap();
   await row(cleo, /Hikers/).waitFor({ state: 'detached' });
   expect(new URL(page.url()).hash).toBe('#/');
 });

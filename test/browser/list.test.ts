@@ -4,6 +4,7 @@ import { PresenceState } from '../../src/api/holdfast/v1/people_pb.js';
 import { pressAtRest } from '../testkit/browser/at-rest.js';
 import { TestBrowser, phone } from '../testkit/browser/browser.js';
 import type { Person } from '../testkit/browser/browser.js';
+import { named, regex, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import { lifetime, shared } from '../testkit/lifetime.js';
@@ -48,9 +49,9 @@ async function withSix(username: string): Promise<Person> {
   return person;
 }
 
-const list = ({ page }: Person) => page.getByRole('navigation', { name: 'Conversations' });
+const list = ({ page }: Person) => page.getByRole('navigation', named('list.conversations'));
 const row = (person: Person, name: string) =>
-  list(person).getByRole('link', { name: new RegExp(`^(Group )?${name}`) });
+  list(person).getByRole('link', { name: regex`^(${t('common.group')} )?${name}` });
 const mark = (person: Person, name: string, what: string) =>
   row(person, name).getByRole('img', { name: what, exact: true });
 
@@ -67,21 +68,21 @@ async function choose(person: Person, name: string, item: string): Promise<void>
 itLong('filters the list, keeps what is read under "Unread", and has keys follow what is shown', async () => {
   const gus = await withSix('gus');
   const { page } = gus;
-  const filter = async (name: string) => page.getByRole('radio', { name }).click();
-  await choose(gus, 'eve', 'Mark as read');
-  await filter('Groups');
+  const filter = async (name: string) => page.getByRole('radio', { name, exact: true }).click();
+  await choose(gus, 'eve', t('menus.markRead'));
+  await filter(t('menus.filters.groups'));
   await expect.poll(() => names(gus)).toBe('Hikers');
   await page.keyboard.press('ArrowLeft');
   await expect.poll(() => names(gus)).toBe('finn eve dan cleo ben');
-  await filter('Unread');
+  await filter(t('menus.filters.unread'));
   await expect.poll(() => names(gus)).toBe('Hikers finn dan cleo ben');
   await row(gus, 'finn').click();
-  await row(gus, 'finn').getByText('unread').waitFor({ state: 'detached' });
+  await row(gus, 'finn').getByText(t('list.unread'), { exact: true }).waitFor({ state: 'detached' });
   expect(await names(gus)).toBe('Hikers finn dan cleo ben');
   await page.keyboard.press('Alt+ArrowDown');
   await gus.field('dan').waitFor();
-  await row(gus, 'dan').getByText('unread').waitFor({ state: 'detached' });
-  await filter('Unread');
+  await row(gus, 'dan').getByText(t('list.unread'), { exact: true }).waitFor({ state: 'detached' });
+  await filter(t('menus.filters.unread'));
   await expect.poll(() => names(gus)).toBe('Hikers cleo ben');
 });
 
@@ -90,59 +91,63 @@ it('pins and archives conversations at once and on all devices, and says when th
   const { page } = hal;
   const mobile = await browser.person({ viewport: phone, isMobile: true, hasTouch: true });
   await mobile.logIn(server().webAddress, 'hal');
-  await choose(hal, 'cleo', 'Pin to the top');
-  await mark(hal, 'cleo', 'pinned').waitFor();
-  await choose(hal, 'ben', 'Pin to the top');
+  await choose(hal, 'cleo', t('menus.pin'));
+  await mark(hal, 'cleo', t('list.pinned')).waitFor();
+  await choose(hal, 'ben', t('menus.pin'));
   await expect.poll(() => names(mobile)).toBe('cleo ben Hikers finn eve dan');
 
   // Undoing restores the pin.
-  await choose(hal, 'ben', 'Archive');
+  await choose(hal, 'ben', t('menus.archive'));
   // The offer stays while the pointer is on it.
-  await page.getByRole('button', { name: 'Undo' }).hover();
+  await page.getByRole('button', named('menus.undo')).hover();
   await expect.poll(() => names(mobile)).toBe('cleo Hikers finn eve dan');
-  await page.getByRole('button', { name: 'Undo' }).click();
+  await page.getByRole('button', named('menus.undo')).click();
   await row(hal, 'ben').and(page.locator(':focus')).waitFor();
-  await mark(mobile, 'ben', 'pinned').waitFor();
+  await mark(mobile, 'ben', t('list.pinned')).waitFor();
 
   // With keys, which go on from the next row.
   await row(hal, 'eve').focus();
   await page.keyboard.press('Shift+F10');
-  await page.getByRole('menuitem', { name: 'Archive' }).focus();
+  await page.getByRole('menuitem', named('menus.archive')).focus();
   await pressAtRest(page, 'Enter');
   await row(hal, 'dan').and(page.locator(':focus')).waitFor();
   await write('eve', 'hal', 'Hello?');
-  await list(hal).getByRole('button', { name: 'Archived 2 unread' }).waitFor();
+  await list(hal)
+    .getByRole('button', { name: `${t('menus.archived')} 2 ${t('list.unread')}`, exact: true })
+    .waitFor();
   expect(await names(hal)).toBe('cleo ben Hikers finn dan');
   expect(await violations(hal)).toEqual([]);
   await hal.talkTo('eve');
   await hal.messages('eve').getByText('Hello?').waitFor();
 
-  await list(mobile).getByRole('button', { name: 'Archived' }).click();
+  await list(mobile)
+    .getByRole('button', { name: t('menus.archived') })
+    .click();
   await expect.poll(() => names(mobile)).toBe('eve');
   await row(mobile, 'eve').click();
-  await mobile.page.getByRole('link', { name: 'Back to conversations' }).click();
+  await mobile.page.getByRole('link', named('common.backToConversations')).click();
   await expect.poll(() => names(mobile)).toBe('eve');
-  await page.getByRole('link', { name: 'Details', exact: true }).click();
-  await page.getByRole('button', { name: 'Unarchive' }).click();
-  await mobile.page.getByText('Nothing is archived.').waitFor();
+  await page.getByRole('link', named('app.details')).click();
+  await page.getByRole('button', named('menus.unarchive')).click();
+  await mobile.page.getByText(t('menus.nothingListed.archive')).waitFor();
   await mobile.page.goBack();
   await expect.poll(() => names(mobile)).toBe('cleo ben eve Hikers finn dan');
 
   hal.nodesFail = true;
   const release = await hal.hold('SetSection', { outcome: { code: Code.Unimplemented } });
-  await choose(hal, 'dan', 'Archive');
+  await choose(hal, 'dan', t('menus.archive'));
   await row(hal, 'dan').waitFor({ state: 'detached' });
   release();
-  await page.getByText('The conversation is not archived.').waitFor();
+  await page.getByText(t('menus.notArchived', { why: '' })).waitFor();
   await row(hal, 'dan').waitFor();
-  expect(await page.getByRole('button', { name: 'Undo' }).count()).toBe(0);
+  expect(await page.getByRole('button', named('menus.undo')).count()).toBe(0);
 
   // Offline it says so at once, without trying.
   await hal.context.setOffline(true);
-  await page.getByRole('status').getByText('offline').first().waitFor({ state: 'attached' });
+  await page.getByRole('status').getByText(t('list.offline')).first().waitFor({ state: 'attached' });
   const tried = hal.calls.record('SetSection');
-  await choose(hal, 'dan', 'Pin to the top');
-  await page.getByText('The conversation is not pinned.').waitFor();
+  await choose(hal, 'dan', t('menus.pin'));
+  await page.getByText(t('menus.notPinned', { why: '' })).waitFor();
   expect(tried()).toEqual([]);
   await hal.context.setOffline(false);
 });
@@ -157,22 +162,22 @@ itLong(
     await expect.poll(statesOfBen).toEqual([PresenceState.ACTIVE]);
     const ann = await withSix('ann');
     const { page } = ann;
-    await mark(ann, 'finn', 'online').waitFor();
-    await mark(ann, 'ben', 'online').waitFor();
+    await mark(ann, 'finn', t('menus.online')).waitFor();
+    await mark(ann, 'ben', t('menus.online')).waitFor();
     expect(await list(ann).getByRole('img').count()).toBe(2);
 
     const release = await ann.hold('SendMessage');
     const toBen = await write('ben', 'ann', 'Well?');
     await row(ann, 'ben').click();
     await ann.say('ben', 'On my way');
-    await mark(ann, 'ben', 'waiting').waitFor();
+    await mark(ann, 'ben', t('menus.ticks.waiting')).waitFor();
     release();
-    await mark(ann, 'ben', 'sent').waitFor();
+    await mark(ann, 'ben', t('menus.ticks.sent')).waitFor();
     await row(ann, 'dan').click();
     await ann.say('dan', 'Not today');
-    await mark(ann, 'dan', 'sent').waitFor();
+    await mark(ann, 'dan', t('menus.ticks.sent')).waitFor();
     await client.conversations.markRead({ ...toBen, seq: toBen.seq + 1n }, friends.ben);
-    await mark(ann, 'ben', 'read').waitFor();
+    await mark(ann, 'ben', t('menus.ticks.read')).waitFor();
     expect(await violations(ann)).toEqual([]);
 
     // Five rows fit into this window: that of dan is the last of them, and that of ben comes next.
@@ -190,18 +195,18 @@ itLong(
     // The list that the browser has kept may still have ben near the top.
     await page.addInitScript(`indexedDB.deleteDatabase('holdfast-kept')`);
     await page.reload();
-    await mark(ann, 'finn', 'online').waitFor();
-    await mark(ann, 'ben', 'sent').waitFor();
+    await mark(ann, 'finn', t('menus.online')).waitFor();
+    await mark(ann, 'ben', t('menus.ticks.sent')).waitFor();
     await expect.poll(() => asked().length).toBeGreaterThan(0);
     expect(
       asked()
         .map(({ body }) => body)
         .join(),
     ).not.toContain(toBen.conversationId);
-    expect(await mark(ann, 'ben', 'online').count()).toBe(0);
+    expect(await mark(ann, 'ben', t('menus.online')).count()).toBe(0);
     await row(ann, 'Hikers').scrollIntoViewIfNeeded();
-    await mark(ann, 'ben', 'read').waitFor();
-    await mark(ann, 'ben', 'online').waitFor();
+    await mark(ann, 'ben', t('menus.ticks.read')).waitFor();
+    await mark(ann, 'ben', t('menus.online')).waitFor();
     expect(asked()).toHaveLength(2);
   },
 );

@@ -8,6 +8,7 @@ import { eventually } from '../../harness/deadline.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import type { Person } from '../testkit/browser/browser.js';
 import { keptOnDevice, onDevice } from '../testkit/browser/on-device.js';
+import { pattern, t } from '../testkit/browser/texts.js';
 import { connect, login, password } from '../testkit/client/api-client.js';
 import { writeBigExport } from '../testkit/data/big-export.js';
 import { ServerProcess, program } from '../testkit/server/server-process.js';
@@ -37,7 +38,9 @@ it(
     // Some messages before the place where she was reading.
     const [first = 0] = await shown(ann);
     expect([first > 700, first < 2_000]).toEqual([true, true]);
-    await ann.page.getByRole('button', { name: /^9,\d+ new messages/ }).click();
+    await ann.page
+      .getByRole('button', { name: pattern('conversation.newMessages', { text: /\b9,\d+/ }) })
+      .click();
     await eventually('the newest is in sight', () => isInSight(ann, length));
 
     // Scrolling up and up; what is looked at stays where it is while more is put above it.
@@ -45,7 +48,7 @@ it(
     await scroll(ann, -1, async () => ((await shown(ann))[0] ?? length) < length - 1_500);
     await ann.field('ben').press('ArrowUp');
     await ann.page.keyboard.press('Home');
-    await ann.page.getByText('This is where your conversation with ben begins.').waitFor();
+    await ann.page.getByText(t('conversation.begins', { name: 'ben' })).waitFor();
     expect((await shown(ann))[0]).toBe(1);
     await eventually('the first one is in sight', () => isInSight(ann, 1));
 
@@ -67,7 +70,7 @@ async function openByAddress(page: Page, address: string): Promise<void> {
   // Another address of the page that is open would not load it.
   await page.goto('about:blank');
   await page.goto(address);
-  await page.getByText('New messages', { exact: true }).waitFor();
+  await page.getByText(t('conversation.newOnes'), { exact: true }).waitFor();
 }
 
 /** Fewer new messages than are loaded at once, and more than fit on the screen. */
@@ -81,7 +84,7 @@ async function countsAsReadWhatWasShown({ page }: Person, server: ServerProcess)
     (await conversations.listConversations({}, caller)).conversations[0]?.unreadCount;
   await eventually('all is read', async () => (await unread()) === 0n);
   await page.goto(`${server.webAddress}/#/`);
-  await page.getByText('Pick a conversation').waitFor();
+  await page.getByText(t('menus.pick')).waitFor();
   const target = { case: 'username' as const, value: 'ann' };
   for (let i = 0; i < 60; i += 1) {
     await messages.sendMessage({ target, text: `new ${i}`, clientMessageId: `new-${i}` }, ben);
@@ -93,7 +96,7 @@ async function countsAsReadWhatWasShown({ page }: Person, server: ServerProcess)
   expect(await isInSight({ page }, length + 1)).toBe(true);
   expect(await isInSight({ page }, length + 60)).toBe(false);
   expect(await unread()).toBeGreaterThan(30n);
-  await page.getByRole('button', { name: /^\d+ new messages/ }).click();
+  await page.getByRole('button', { name: pattern('conversation.newMessages', { text: /\d+/ }) }).click();
   await eventually('all is read', async () => (await unread()) === 0n);
   expect(await isInSight({ page }, length + 60)).toBe(true);
 }

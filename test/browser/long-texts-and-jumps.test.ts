@@ -7,6 +7,7 @@ import { GroupJoin } from '../../src/api/holdfast/v1/conversation_pb.js';
 import { atRest, pressAtRest } from '../testkit/browser/at-rest.js';
 import { TestBrowser, refusedCall } from '../testkit/browser/browser.js';
 import type { Person } from '../testkit/browser/browser.js';
+import { named, pattern, t } from '../testkit/browser/texts.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
 import { startServer } from '../testkit/server/running-server.js';
@@ -32,9 +33,9 @@ async function team(name: string) {
     };
     return { id, say, link: `${webAddress}/#/conversation/${id}` };
   };
-  const button = (label: string | RegExp) => page.getByRole('button', { name: label });
+  const button = (label: string | RegExp) => page.getByRole('button', { name: label, exact: true });
   const row = (title: string) =>
-    page.getByRole('navigation', { name: 'Conversations' }).getByRole('link', { name: title });
+    page.getByRole('navigation', named('list.conversations')).getByRole('link', { name: title });
   const focused = (text: string) => page.locator('[data-row=message]:focus', { hasText: text });
   return { person, page, group, button, row, focused };
 }
@@ -66,24 +67,24 @@ it('copies, finds and forwards the whole of a folded message', async () => {
   await logs.say(text);
   await page.goto(logs.link);
   const copied = () => expect.poll(async () => page.evaluate('navigator.clipboard.readText()'));
-  await button('Copy the code').click();
+  await button(t('messages.copyCode')).click();
   await copied().toBe(log(100));
   await page.evaluate(`getSelection().selectAllChildren(document.querySelector('[data-said]'))`);
   await page.keyboard.press('Control+c');
   await copied().toBe(text);
-  await button('Show all').waitFor();
+  await button(t('messages.showAll')).waitFor();
   expect(await page.locator('[data-said]').innerText()).not.toContain('request80x');
 
-  await button('What to do with this message').click();
-  await page.getByRole('menuitem', { name: 'Forward' }).click();
+  await button(t('conversation.whatToDo')).click();
+  await page.getByRole('menuitem', named('messages.askToForward')).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByText('elsewhere', { exact: true }).click();
-  await dialog.getByRole('button', { name: /^Forward/ }).click();
+  await dialog.getByRole('button', named('messages.forward')).click();
   await dialog.waitFor({ state: 'detached' });
   await page
-    .getByRole('list', { name: 'Messages in elsewhere' })
+    .getByRole('list', named('conversation.messagesIn', { name: 'elsewhere' }))
     .locator('[data-seq]')
-    .getByText('Show all')
+    .getByText(t('messages.showAll'), { exact: true })
     .waitFor();
 
   await pressAtRest(page, 'Control+f');
@@ -91,12 +92,12 @@ it('copies, finds and forwards the whole of a folded message', async () => {
     await page.locator('[role=search] input').fill(word);
     await expect.poll(() => matchInSight(page)).toBe(word);
   }
-  await page.getByRole('searchbox', { name: 'Find people' }).fill('request60x');
+  await page.getByRole('searchbox', named('list.findAll')).fill('request60x');
   await page.locator(`a[href*="${logs.id}/"]`).click();
   await expect.poll(() => matchInSight(page)).toBe('request60x');
-  await page.getByRole('searchbox', { name: 'Find people' }).press('Enter');
-  await page.getByRole('region', { name: 'Search results' }).locator('a:focus').press('Enter');
-  await page.getByRole('list', { name: 'Messages in elsewhere' }).waitFor();
+  await page.getByRole('searchbox', named('list.findAll')).press('Enter');
+  await page.getByRole('region', named('app.search')).locator('a:focus').press('Enter');
+  await page.getByRole('list', named('conversation.messagesIn', { name: 'elsewhere' })).waitFor();
   await expect.poll(() => matchInSight(page)).toBe('request60x');
 });
 
@@ -114,23 +115,23 @@ it('offers a text that is too long as a file, and loses nothing', async () => {
     buffer: Buffer.of(i),
   }));
   await page.locator('input[type=file]').setInputFiles(files);
-  await button('Attach as a file').click();
-  await page.getByText('at most 10 files').waitFor();
+  await button(t('files.attachText')).click();
+  await page.getByText(t('files.tooMany', { max: 10 })).waitFor();
   expect(await field.inputValue()).toBe(text);
-  for (const { name } of files) await button(name).click();
+  for (const { name } of files) await button(t('files.remove', { name })).click();
 
-  await button('Attach as a file').click();
+  await button(t('files.attachText')).click();
   await expect.poll(() => field.inputValue()).toBe('');
   await field.press('Control+z');
   await expect.poll(() => field.inputValue()).toBe(text);
-  await button('message.txt').click();
+  await button(t('files.remove', { name: 'message.txt' })).click();
   await field.fill('The ');
   await field.press('Control+v');
   await field.pressSequentially('log');
-  await button('Attach as a file').click();
+  await button(t('files.attachText')).click();
   await expect.poll(() => field.inputValue()).toBe('The log');
   await page.reload();
-  await button('message.txt').waitFor();
+  await button(t('files.remove', { name: 'message.txt' })).waitFor();
   await atRest(page);
   await refuseOnce(person, 'SendMessage');
   await field.press('Enter');
@@ -139,10 +140,14 @@ it('offers a text that is too long as a file, and loses nothing', async () => {
     return readText(await download.createReadStream());
   };
   const refused = page.locator('[data-pending=refused]');
-  expect(await saved(refused.getByRole('link', { name: 'Download message.txt' }))).toBe(text);
-  await button('Try again').click();
+  expect(await saved(refused.getByRole('link', named('files.downloadThis', { name: 'message.txt' })))).toBe(
+    text,
+  );
+  await button(t('common.tryAgain')).click();
   const sent = page.locator('[data-row=message]:not([data-pending])', { hasText: 'The log' });
-  expect(await saved(sent.getByLabel(/^Download.*message\.txt/))).toBe(text);
+  expect(await saved(sent.getByLabel(pattern('files.downloadThis', { name: /.*message\.txt.*/ })))).toBe(
+    text,
+  );
 });
 
 it('switches by keys without a line break, calls no blank text a draft, and keeps the open row free', async () => {
@@ -152,7 +157,7 @@ it('switches by keys without a line break, calls no blank text a draft, and keep
   await page.keyboard.press('Control+k');
   await page.keyboard.type('room2x');
   await page
-    .locator('nav:not([aria-busy=true])[aria-label="People and groups"]')
+    .locator(`nav:not([aria-busy=true])[aria-label="${t('finding.peopleAndGroups')}"]`)
     .getByRole('link', { name: 'room2x' })
     .first()
     .waitFor();
@@ -160,7 +165,10 @@ it('switches by keys without a line break, calls no blank text a draft, and keep
   expect(await person.field('room2x').inputValue()).toBe('');
 
   const isFree = async () => {
-    const [pill, open] = [await button('unread below').boundingBox(), await row('room2x').boundingBox()];
+    const [pill, open] = [
+      await button(pattern('menus.unreadBelow')).boundingBox(),
+      await row('room2x').boundingBox(),
+    ];
     return pill && open && (pill.y + pill.height <= open.y || pill.y >= open.y + open.height);
   };
   await expect.poll(isFree).toBe(true);
@@ -168,7 +176,7 @@ it('switches by keys without a line break, calls no blank text a draft, and keep
   await person.field('room2x').fill(' \n');
   await row('room5x').click();
   await person.field('room5x').waitFor();
-  expect(await row('room2x').innerText()).not.toContain('Draft');
+  expect(await row('room2x').innerText()).not.toContain(t('list.draft'));
 });
 
 it('offers to join the open group of a link, and then shows the message', async () => {
@@ -178,19 +186,19 @@ it('offers to join the open group of a link, and then shows the message', async 
   const seq = await plans.say('The decision');
   for (let i = 0; i < 110; i += 1) await plans.say(`line ${i}`);
   await page.goto(`${plans.link}/${seq}`);
-  await page.getByRole('heading', { name: /Join .?plans/ }).waitFor();
+  await page.getByRole('heading', { name: pattern('groups.joinQuestion', { title: /.?plans.?/ }) }).waitFor();
   await refuseOnce(person, 'ListGroups');
   await page.reload();
-  await page.getByRole('heading', { name: 'could not be loaded' }).waitFor();
-  await button('Try again').click();
-  await button('Join the group').click();
+  await page.getByRole('heading', named('conversation.notLoaded', { why: '' })).waitFor();
+  await button(t('common.tryAgain')).click();
+  await button(t('groups.joinGroup')).click();
   await expect.poll(async () => (await focused('The decision').boundingBox())?.y).toBeGreaterThan(0);
 
   for (const place of ['conversation', 'threads']) {
     const { id, say } = await group(`in-${place}`, []);
     const root = await say('A question');
     await page.goto(`${server().webAddress}/#/${place}/${id}/thread/${root}/${await say('The reply', root)}`);
-    await button('Join the group').click();
+    await button(t('groups.joinGroup')).click();
     await focused('The reply').waitFor();
   }
 });
@@ -203,10 +211,10 @@ it('leaves unread what a jump passes over, also after coming back', async () => 
   for (let i = 0; i < 170; i += 1) last = await busy.say(i === 50 ? '@eve look' : `line ${i}`);
   await row('busy').getByText('line 169').click();
   const leadsBack = async () => {
-    await button('newest').waitFor();
-    await button(/^\d+\+? new messages$/).waitFor();
+    await button(t('conversation.newest')).waitFor();
+    await button(pattern('conversation.newMessages', { text: /\d+\+?/ })).waitFor();
   };
-  await button('To the message that mentions you').click();
+  await button(t('messages.mentionsYou')).click();
   await focused('look').waitFor();
   await leadsBack();
 
@@ -223,15 +231,19 @@ it('leaves unread what a jump passes over, also after coming back', async () => 
   const other = await browser.person();
   await other.logIn(`${busy.link}/${last}`, 'eve');
   await other.page.locator('[data-row=message]:focus', { hasText: 'line 169' }).waitFor();
-  await other.page.getByRole('button', { name: /^\d+\+? new messages$/ }).click();
+  await other.page
+    .getByRole('button', { name: pattern('conversation.newMessages', { text: /\d+\+?/ }) })
+    .click();
   const firstUnread = other.page.locator('[data-row=new] + [data-row=message]');
   expect(Number(await firstUnread.getAttribute('data-seq'))).toBeLessThan(40);
   const staysUnread = async (reader: Page) => {
     // The count has moved from the button that leads up to the one that leads down.
-    await reader.getByRole('button', { name: 'newest' }).waitFor({ state: 'detached' });
+    await reader.getByRole('button', named('conversation.newest')).waitFor({ state: 'detached' });
     await atRest(reader);
-    const count = await reader.getByRole('button', { name: /^\d+\+? new messages$/ }).innerText();
-    expect(Number.parseInt(count, 10)).toBeGreaterThanOrEqual(99);
+    const count = await reader
+      .getByRole('button', { name: pattern('conversation.newMessages', { text: /\d+\+?/ }) })
+      .innerText();
+    expect(Number(/\d+/.exec(count))).toBeGreaterThanOrEqual(99);
   };
   await expect.poll(async () => (await firstUnread.boundingBox())?.y).toBeGreaterThan(0);
   await staysUnread(other.page);

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { pressAtRest } from '../testkit/browser/at-rest.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import type { PersonOptions } from '../testkit/browser/browser.js';
+import { named, pattern, t } from '../testkit/browser/texts.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
 import { itLong } from '../testkit/runner/how-often.js';
@@ -26,7 +27,7 @@ async function reader(name: string, text: string, options: PersonOptions = {}) {
   await page.goto(`${server().webAddress}/#/conversation/${conversationId}`);
   const stored = async () =>
     (await client.messages.listMessages({ target }, colleague)).messages.map((one) => one.text);
-  const button = (label: string) => page.getByRole('button', { name: label });
+  const button = (label: string | RegExp) => page.getByRole('button', { name: label, exact: true });
   const copied = () => expect.poll(async () => page.evaluate('navigator.clipboard.readText()'));
   return { person, page, other, row: person.messages(other).last(), say, stored, button, copied };
 }
@@ -41,7 +42,7 @@ itLong('colours, copies, finds and wraps folded code in a list, and colours file
   expect(new Set(await row.locator('[data-scope=keyword]').allTextContents())).toEqual(new Set(['if']));
   expect(await row.innerText()).toMatch(/Q&A\s*1\.\s*First\s*2\.\s*Run/);
   expect(await row.getByRole('heading').count()).toBe(0);
-  await button('Copy the code').click();
+  await button(t('messages.copyCode')).click();
   await copied().toBe(lines.join('\n'));
   await page.evaluate(`getSelection().selectAllChildren(document.querySelector('[data-said]'))`);
   await page.keyboard.press('Control+c');
@@ -56,15 +57,15 @@ itLong('colours, copies, finds and wraps folded code in a list, and colours file
   const width = async (selector: string) => (await row.locator(selector).boundingBox())?.width ?? 0;
   expect(await width('[data-wide]')).toBeGreaterThan(1_000);
   expect(await width('pre')).toBeGreaterThan(await width('[data-wide]'));
-  await button('Wrap long lines').click();
+  await button(t('messages.wrapCode')).click();
   await page.reload();
   await expect.poll(async () => (await width('pre')) / (await width('[data-wide]'))).toBe(1);
 
   await page
     .locator('input[type=file]')
     .setInputFiles([{ name: 'fix.patch', mimeType: 'text/plain', buffer: Buffer.from('-old\n+new\n') }]);
-  await page.getByRole('button', { name: 'Send', exact: true }).click();
-  await page.getByRole('button', { name: /^Open .*fix\.patch/ }).click();
+  await page.getByRole('button', named('conversation.send')).click();
+  await page.getByRole('button', { name: pattern('files.open', { name: /.*fix\.patch.*/ }) }).click();
   expect(await page.getByRole('dialog').locator('[data-scope=addition]').textContent()).toBe('+new');
 });
 
@@ -86,16 +87,16 @@ it('shows where a link leads, and asks before opening a misleading one', async (
     hasTouch: true,
   });
   const link = row.getByRole('link', { name: 'the plan' });
-  await button('leads to 127.0.0.1').press('Shift+Tab');
+  await button(pattern('messages.link.leadsTo', { host: /127\.0\.0\.1.*/ })).press('Shift+Tab');
   await page.getByRole('tooltip').getByText(href).waitFor();
   await link.tap();
   await page.getByRole('dialog').getByText(href).waitFor();
-  await button('Cancel').click();
-  await button('leads to 127.0.0.1').click();
-  await page.getByRole('dialog').getByText('leads to another').waitFor();
+  await button(t('common.cancel')).click();
+  await button(pattern('messages.link.leadsTo', { host: /127\.0\.0\.1.*/ })).click();
+  await page.getByRole('dialog').getByText(t('messages.link.misleading')).waitFor();
   expect(page.context().pages()).toHaveLength(1);
   await page.evaluate('void (window.open = (url) => { window.opened = url; })');
-  await button('Open link').click();
+  await button(t('messages.link.open')).click();
   expect(await page.evaluate('window.opened')).toBe(href);
 });
 
@@ -127,7 +128,7 @@ itLong(
     await box('ship', device.page).click();
     await expect.poll(stored).toContain('- [x] build\n- [x] test\n- [ ] ship');
     release();
-    await button('Keep the current text').waitFor();
+    await button(t('changes.keepCurrent')).waitFor();
     expect(await stored()).toContain('- [x] build\n- [x] test\n- [ ] ship');
   },
 );

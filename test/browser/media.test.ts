@@ -4,6 +4,7 @@ import { emojiButton } from '../testkit/browser/background-parts.js';
 import { TestBrowser, phone } from '../testkit/browser/browser.js';
 import type { PersonOptions } from '../testkit/browser/browser.js';
 import { recordedFor } from '../testkit/browser/recorded-for.js';
+import { named, pattern, regex, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { connect, join, login } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
@@ -63,13 +64,13 @@ it('crops and rotates chosen pictures, and sends a sticker of the page without a
     file('broken.png', Buffer.from('no picture')),
   ]);
   const size = page.getByRole('dialog').getByRole('status');
-  await button('Crop or rotate harbour.jpeg').click();
+  await button(t('files.crop.open', { name: 'harbour.jpeg' })).click();
   await size.getByText('1000 × 2000').waitFor();
   expect(await violations(person)).toEqual([]);
-  await button('Rotate to the right').click();
+  await button(t('files.crop.rotate')).click();
   await size.getByText('2000 × 1000').waitFor();
-  await button('Reset').click();
-  const box = await page.getByRole('group', { name: /^The part to keep/ }).boundingBox();
+  await button(t('files.crop.reset')).click();
+  const box = await page.getByRole('group', named('files.crop.frame')).boundingBox();
   if (!box) throw new Error('there is no frame');
   const fingers = await person.context.newCDPSession(page);
   const touch = async (type: 'touchStart' | 'touchMove', y: number) =>
@@ -78,8 +79,8 @@ it('crops and rotates chosen pictures, and sends a sticker of the page without a
   await touch('touchMove', box.y + box.height * 0.6);
   await fingers.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
   await size.getByText('1000 × 800').waitFor();
-  await page.getByRole('slider', { name: 'Right edge' }).press('Shift+ArrowLeft');
-  await button('Rotate to the right').click();
+  await page.getByRole('slider', named('files.crop.edges.right')).press('Shift+ArrowLeft');
+  await button(t('files.crop.rotate')).click();
   // A browser that returns stripes for what was drawn makes no picture. A faint noise does no harm.
   await page.evaluate(`{
     const { getImageData } = CanvasRenderingContext2D.prototype;
@@ -91,37 +92,40 @@ it('crops and rotates chosen pictures, and sends a sticker of the page without a
     };
     undefined;
   }`);
-  await button('Done').click();
-  await page.getByRole('dialog').getByText('This browser does not let the page make pictures.').waitFor();
+  await button(t('common.done')).click();
+  await page.getByRole('dialog').getByText(t('files.canvasRefused')).waitFor();
   await page.evaluate('window.noise = 1');
-  await button('Done').click();
+  await button(t('common.done')).click();
   await expect.poll(() => page.evaluate(chosenLook('harbour.jpeg'))).toEqual([800, 900, '0011']);
 
-  await button('Crop or rotate clear.png').click();
+  await button(t('files.crop.open', { name: 'clear.png' })).click();
   // A click on an edge and one on the picture do what dragging does.
-  await page.getByRole('slider', { name: 'Bottom edge' }).click();
-  await page.getByRole('group', { name: /^The part to keep/ }).click();
+  await page.getByRole('slider', named('files.crop.edges.bottom')).click();
+  await page.getByRole('group', named('files.crop.frame')).click();
   await size.getByText(/^2000 × (49|50)\d$/).waitFor();
-  await button('Reset').click();
-  await button('Rotate to the right').click();
-  await button('Done').click();
+  await button(t('files.crop.reset')).click();
+  await button(t('files.crop.rotate')).click();
+  await button(t('common.done')).click();
   await expect.poll(() => page.evaluate(chosenLook('clear.png'))).toEqual([1000, 2000, '0000']);
-  await expect.poll(() => page.getByRole('button', { name: /^Crop or rotate/ }).count()).toBe(2);
-  await button('Remove broken.png').click();
-  await button('Send').click();
-  await person.messages(other).getByText('Sent').waitFor();
+  await expect.poll(() => page.getByRole('button', { name: pattern('files.crop.open') }).count()).toBe(2);
+  await button(t('files.remove', { name: 'broken.png' })).click();
+  await button(t('conversation.send')).click();
+  await person.messages(other).getByText(t('conversation.sent'), { exact: true }).waitFor();
 
-  await button('Emoji').click();
-  await page.getByRole('tab', { name: 'Stickers' }).click();
-  await page.getByText('Make a sticker from any picture').waitFor();
+  await button(t('conversation.emoji')).click();
+  await page.getByRole('tab', named('messages.stickers.title')).click();
+  await page.getByText(t('messages.stickers.none')).waitFor();
   expect(await violations(person)).toEqual([]);
   person.nodesFail = true;
   await person.context.setOffline(true);
-  await button('Send sticker: Party').click();
+  await button(t('files.sendSticker', { name: t('files.pack.party') })).click();
   await person.unsent(other).waitFor();
   await person.context.setOffline(false);
   await expect.poll(() => person.unsent(other).count()).toBe(0);
-  await person.messages(other).getByRole('img', { name: 'Sticker: Party' }).waitFor();
+  await person
+    .messages(other)
+    .getByRole('img', { name: `${t('conversation.sticker')}: ${t('files.pack.party')}`, exact: true })
+    .waitFor();
   const files = (await received()).flatMap((message) => message.files);
   expect(files.map(({ name, width, height }) => `${name} ${width} ${height}`).sort()).toEqual([
     'Sticker 0c700008.webp 512 512',
@@ -135,49 +139,57 @@ it('plays a voice message on in other conversations, until it is closed or delet
   const { person, page, other, received, button } = await talking('listener');
   // The clock of the recording stands still, so that it is too short on a slow machine too.
   await page.evaluate('performance.now = () => 1');
-  await button('Record a voice message').click();
-  await button('Stop, to listen before sending').click();
-  await page.getByText('The recording was too short to keep.').waitFor();
+  await button(t('files.record')).click();
+  await button(t('files.stopRecording')).click();
+  await page.getByText(t('files.recordingTooShort')).waitFor();
   await page.evaluate('delete performance.now');
-  await button('Record a voice message').click();
+  await button(t('files.record')).click();
   await recordedFor(page, 1);
-  await button('Send the recording').click();
-  await person.messages(other).getByText('Sent').waitFor();
+  await button(t('files.sendRecording')).click();
+  await person.messages(other).getByText(t('conversation.sent'), { exact: true }).waitFor();
   expect(await received()).toHaveLength(1);
 
-  const bar = page.getByRole('region', { name: 'Voice message' });
+  const bar = page.getByRole('region', named('conversation.voiceMessage'));
   const playing = async () =>
     page.evaluate(`[...document.querySelectorAll('audio')].filter((one) => !one.paused).length`);
   const playAndLeave = async () => {
-    await person.messages(other).getByRole('button', { name: 'Play' }).waitFor();
+    await person.messages(other).getByRole('button', named('files.play')).waitFor();
     // A recording that repeats itself is still playing on a slow machine.
     await page.evaluate(`document.querySelectorAll('audio').forEach((one) => (one.loop = true))`);
-    await button('Play').click();
+    await button(t('files.play')).click();
     await expect.poll(playing).toBe(1);
     await page.evaluate(`location.hash = '#/with/listener'`);
-    await bar.getByRole('button', { name: 'Pause' }).waitFor();
+    await bar.getByRole('button', named('files.pause')).waitFor();
     expect(await playing()).toBe(1);
   };
   await playAndLeave();
   expect(await violations(person)).toEqual([]);
-  await bar.getByRole('link', { name: 'You Voice message' }).click();
-  await person.messages(other).getByRole('button', { name: 'Pause' }).waitFor();
+  await bar
+    .getByRole('link', { name: `${t('common.you')} ${t('conversation.voiceMessage')}`, exact: true })
+    .click();
+  await person.messages(other).getByRole('button', named('files.pause')).waitFor();
   expect([await bar.count(), await playing()]).toEqual([0, 1]);
   await page.evaluate(`location.hash = '#/'`);
-  await bar.getByRole('button', { name: 'Pause' }).click();
+  await bar.getByRole('button', named('files.pause')).click();
   await expect.poll(playing).toBe(0);
-  await button('Play').click();
+  await button(t('files.play')).click();
   await expect.poll(playing).toBe(1);
-  await button('Stop playing').click();
+  await button(t('files.stopPlaying')).click();
   expect([await bar.count(), await page.locator('audio').count()]).toEqual([0, 0]);
 
-  const search = page.getByPlaceholder('Find people and messages');
+  const search = page.getByPlaceholder(t('list.find'), { exact: true });
   await search.fill('has:file');
-  await page.getByRole('link', { name: /You: Voice message, 0:\d\d$/ }).waitFor();
+  await page
+    .getByRole('link', { name: regex`${t('common.you')}: ${t('conversation.voiceMessage')}, 0:\d\d$` })
+    .waitFor();
   await page.keyboard.press('Escape');
   await page.evaluate(`location.hash = '#/with/${other}/files'`);
-  await page.getByRole('radio', { name: 'Files' }).check({ force: true });
-  await page.getByRole('button', { name: /^Open Voice message, 0:\d\d, / }).waitFor();
+  await page.getByRole('radio', named('details.files')).check({ force: true });
+  await page
+    .getByRole('button', {
+      name: pattern('files.open', { name: regex`${t('conversation.voiceMessage')}, 0:\d\d, .*` }),
+    })
+    .waitFor();
   await page.evaluate(`location.hash = '#/with/${other}'`);
   await playAndLeave();
   const client = connect(server().address);
@@ -189,15 +201,15 @@ it('plays a voice message on in other conversations, until it is closed or delet
 
   await page.evaluate(`location.hash = '#/with/${other}'`);
   await person.field(other).waitFor();
-  await button('Record a voice message').click();
+  await button(t('files.record')).click();
   await recordedFor(page, 1);
-  await button('Send the recording').click();
+  await button(t('files.sendRecording')).click();
   await expect.poll(() => person.unsent(other).count()).toBe(0);
-  await person.messages(other).getByText('Sent').waitFor();
+  await person.messages(other).getByText(t('conversation.sent'), { exact: true }).waitFor();
   await playAndLeave();
   // A call may be under way when the session ends.
   person.foreseen = / 401 .*\/holdfast\.v1\./;
-  await button('Account listener').click();
-  await page.getByRole('menuitem', { name: 'Log out' }).click();
+  await button(t('list.account', { username: 'listener' })).click();
+  await page.getByRole('menuitem', named('common.logOut')).click();
   await expect.poll(() => page.locator('audio').count()).toBe(0);
 });

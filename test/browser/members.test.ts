@@ -2,6 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join as joinPath } from 'node:path';
 import { expect, it } from 'vitest';
 import { TestBrowser, phone } from '../testkit/browser/browser.js';
+import { named, pattern, regex, t } from '../testkit/browser/texts.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { connect, join, login } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
@@ -26,30 +27,30 @@ async function inGroup(name: string) {
   await client.messages.sendMessage({ target, text: 'Hello', clientMessageId: 'one' }, friend);
   const { page } = person;
   await page.getByRole('link', { name: new RegExp(title) }).tap();
-  const messages = page.getByRole('list', { name: `Messages in ${title}` });
+  const messages = page.getByRole('list', named('conversation.messagesIn', { name: title }));
   await messages.getByText('Hello', { exact: true }).waitFor();
   return { client, person, page, other, friend, conversationId, messages };
 }
 
 it('mutes a member who has never written to one, and shows it where the conversation will be', async () => {
   const { client, page, person, other, friend } = await inGroup('ann');
-  await page.getByRole('link', { name: 'Details', exact: true }).tap();
-  const menu = page.getByRole('button', { name: `What to do with ${other}` });
+  await page.getByRole('link', named('app.details')).tap();
+  const menu = page.getByRole('button', named('forms.whatToDoWith', { name: other }));
   await menu.tap();
-  await page.getByRole('menuitem', { name: 'Mute…' }).tap();
-  await page.getByRole('button', { name: 'For 1 week' }).tap();
-  await page.getByText(`${other} is muted for 1 week`).waitFor();
+  await page.getByRole('menuitem', named('common.mute')).tap();
+  await page.getByRole('button', named('finding.forTime', { time: t('muting.week') })).tap();
+  await page.getByText(t('finding.mutedFor', { name: other, time: t('muting.week') })).waitFor();
   await menu.tap();
-  await page.getByRole('menuitem', { name: `Write to ${other}` }).tap();
+  await page.getByRole('menuitem', named('details.writeTo', { name: other })).tap();
   await person.field(other).waitFor();
   // The header of an empty conversation leads to its details, too.
-  await page.getByRole('link', { name: 'Details', exact: true }).tap();
-  const nothing = page.getByRole('radio', { name: 'Nothing' });
+  await page.getByRole('link', named('app.details')).tap();
+  const nothing = page.getByRole('radio', named('details.levels.none'));
   await expect.poll(() => nothing.isChecked()).toBe(true);
-  await page.getByRole('radio', { name: /^Until / }).waitFor();
+  await page.getByRole('radio', { name: regex`^${pattern('details.until')}` }).waitFor();
   const target = { case: 'username' as const, value: 'ann' };
   await client.messages.sendMessage({ target, text: 'Psst', clientMessageId: 'two' }, friend);
-  await page.getByRole('button', { name: 'Mark as unread' }).waitFor();
+  await page.getByRole('button', named('common.markUnread')).waitFor();
   expect(await nothing.isChecked()).toBe(true);
 });
 
@@ -63,23 +64,23 @@ it('finds an emoji by a word, and forgets the reactions of somebody who is block
   );
   await client.messages.react({ conversationId, seq: message?.seq ?? 0n, emoji: '👀' }, friend);
   const reaction = (name: string) =>
-    page.getByRole('group', { name: 'Reactions' }).getByRole('button', { name });
+    page.getByRole('group', named('messages.reactions')).getByRole('button', { name });
   await reaction('👀 1').waitFor();
   await messages.getByText('Off we go').tap();
-  await page.getByRole('menuitem', { name: 'React with another emoji' }).tap();
-  const picker = page.getByRole('dialog', { name: 'Emoji' });
-  await picker.getByRole('button', { name: 'Food and drink' }).tap();
+  await page.getByRole('menuitem', named('messages.otherEmoji')).tap();
+  const picker = page.getByRole('dialog', named('messages.emoji'));
+  await picker.getByRole('button', named('messages.emojiKinds.food')).tap();
   const fromTop = async () =>
-    ((await picker.getByRole('heading', { name: 'Food and drink' }).boundingBox())?.y ?? NaN) -
+    ((await picker.getByRole('heading', named('messages.emojiKinds.food')).boundingBox())?.y ?? NaN) -
     ((await picker.boundingBox())?.y ?? NaN);
   await expect.poll(async () => Math.abs((await fromTop()) - 55)).toBeLessThan(20);
-  await picker.getByRole('region', { name: 'Food and drink' }).locator('button:focus').waitFor();
-  await page.getByRole('searchbox', { name: 'Find an emoji' }).fill('locomo');
-  await page.getByRole('dialog', { name: 'Emoji' }).getByRole('button', { name: '🚂' }).tap();
-  await reaction('🚂 1, also yours').waitFor();
+  await picker.getByRole('region', named('messages.emojiKinds.food')).locator('button:focus').waitFor();
+  await page.getByRole('searchbox', named('messages.findEmoji')).fill('locomo');
+  await page.getByRole('dialog', named('messages.emoji')).getByRole('button', { name: '🚂' }).tap();
+  await reaction(`🚂 1${t('messages.alsoYours')}`).waitFor();
   await client.people.block({ username: other }, caller);
   await reaction('👀 1').waitFor({ state: 'detached' });
-  await reaction('🚂 1, also yours').waitFor();
+  await reaction(`🚂 1${t('messages.alsoYours')}`).waitFor();
 });
 
 it('suggests nobody after @ whose account is disabled', async () => {

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import { onDevice } from '../testkit/browser/on-device.js';
+import { t } from '../testkit/browser/texts.js';
 import { connect, join, login } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
 import { startServer } from '../testkit/server/running-server.js';
@@ -40,7 +41,7 @@ it('leaves unread what came during an outage, also if the answer to an own messa
   pass();
 
   await expect.poll(left).toBeLessThan(55);
-  await page.getByText('New messages', { exact: true }).waitFor();
+  await page.getByText(t('conversation.newOnes'), { exact: true }).waitFor();
   expect((await ann.messages('ben').getByText('first', { exact: true }).boundingBox())?.y).toBeGreaterThan(0);
   expect(await left()).toBeGreaterThan(30);
 });

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { freePorts } from '../../harness/free-port.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
+import { named, t } from '../testkit/browser/texts.js';
 import { ServerProcess } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
@@ -29,11 +30,11 @@ it('offers to load the page again when there is a node that its policy does not 
     await route.fulfill({ response, headers });
   });
   await ann.signUp(server.webAddress, 'ann');
-  await page.getByText('A server was added.').waitFor();
+  await page.getByText(t('menus.serverAdded')).waitFor();
   // From here on it may be called.
   ann.nodesFail = true;
-  await page.getByRole('button', { name: 'Load again to use it' }).click();
-  await page.getByText('A server was added.').waitFor({ state: 'detached' });
+  await page.getByRole('button', named('menus.useServer')).click();
+  await page.getByText(t('menus.serverAdded')).waitFor({ state: 'detached' });
   await ann.loggedInAs('ann');
   await page.evaluate(`fetch('${other}').catch(() => undefined)`);
   expect(before).toBeLessThan(0);

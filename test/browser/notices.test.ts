@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { TestBrowser, phone } from '../testkit/browser/browser.js';
+import { named, regex, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { connect, join, login } from '../testkit/client/api-client.js';
 import { startServer } from '../testkit/server/running-server.js';
@@ -19,28 +20,28 @@ it('shows whom a step reaches, and warns on a phone until the warning is dismiss
   );
   const address = `${server.webAddress}/#/conversation/${conversation?.id ?? ''}`;
   await page.goto(`${address}/details`);
-  await page.getByRole('button', { name: 'Escalation' }).click();
-  await page.getByRole('button', { name: 'Add a step' }).click();
-  await page.getByText("Won't work until an admin sets up a mail server.").waitFor();
-  await page.getByLabel('Usernames').fill('ben, cat');
-  const reach = page.getByRole('group', { name: 'Step 1' }).getByRole('status');
+  await page.getByRole('button', named('urgent.escalation')).click();
+  await page.getByRole('button', named('urgent.addStep')).click();
+  await page.getByText(t('reach.needsMailServer')).waitFor();
+  await page.getByLabel(t('urgent.usernames'), { exact: true }).fill('ben, cat');
+  const reach = page.getByRole('group', named('urgent.step', { count: 1 })).getByRole('status');
   await expect
     .poll(async () => reach.innerText())
-    .toMatch(/reaches nobody\s+No device with notifications\W+ben\W+Not in this channel\W+cat/);
+    .toMatch(regex`${t('reach.nobody')}\s+${t('reach.noDevice')}\W+ben\W+${t('reach.absent')}\W+cat`);
   expect(await violations(ann)).toEqual([]);
-  await page.getByLabel('Usernames').fill('ben');
-  await page.getByRole('button', { name: 'Save' }).click();
+  await page.getByLabel(t('urgent.usernames'), { exact: true }).fill('ben');
+  await page.getByRole('button', named('common.save')).click();
 
-  const banner = page.getByRole('region', { name: 'Notices' });
-  await banner.getByText('An escalation step reaches nobody').waitFor();
+  const banner = page.getByRole('region', named('notices.title'));
+  await banner.getByText(t('notices.step-emptied', { count: 1 })).waitFor();
   await page.goto(address);
   await page.reload();
   await ann.field('Ops').waitFor();
-  await banner.getByText(/Ops.* · Step 1/).waitFor();
+  await banner.getByText(regex`Ops.* · ${t('urgent.step', { count: 1 })}`).waitFor();
   expect(await violations(ann)).toEqual([]);
-  await banner.getByRole('button', { name: 'Review steps' }).click();
-  await reach.getByText('This step reaches nobody').waitFor();
-  await page.getByRole('button', { name: 'Cancel' }).click();
-  await banner.getByRole('button', { name: 'Dismiss' }).click();
+  await banner.getByRole('button', named('notices.review')).click();
+  await reach.getByText(t('reach.nobody')).waitFor();
+  await page.getByRole('button', named('common.cancel')).click();
+  await banner.getByRole('button', named('notices.dismiss')).click();
   await banner.waitFor({ state: 'detached' });
 });

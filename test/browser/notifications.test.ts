@@ -2,6 +2,7 @@ import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { expect, it } from 'vitest';
 import { backgroundParts } from '../testkit/browser/background-parts.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
+import { named, pattern, regex, t } from '../testkit/browser/texts.js';
 import { connect, join, login } from '../testkit/client/api-client.js';
 import { PushService } from '../testkit/external/push-service.js';
 import { shared } from '../testkit/lifetime.js';
@@ -40,7 +41,7 @@ it('notifies of each message with a sound, and takes back what was deleted or re
   await ann.signUp(server().webAddress.replace('127.0.0.1', 'localhost'), 'ann');
   await page.evaluate('navigator.serviceWorker.ready.then(() => undefined)');
   // What is there when the list is loaded is no news.
-  await page.getByText('No conversations', { exact: true }).waitFor();
+  await page.getByText(t('menus.noConversations'), { exact: true }).waitFor();
   await backgroundParts(page);
   const target = { case: 'username' as const, value: 'ann' };
   const send = async (text: string) => {
@@ -63,7 +64,7 @@ it('notifies of each message with a sound, and takes back what was deleted or re
   await notes().toEqual([]);
   const group = { title: 'Hikers', usernames: ['ann'] };
   const { conversation } = await client.conversations.createGroup(group, ben);
-  await notes().toEqual(['Hikers: ben added you !']);
+  await notes().toEqual([`Hikers: ${t('list.addedYou', { name: 'ben', isSomebody: false })} !`]);
   const added = { conversationId: conversation?.id ?? '', seq: 1n };
   await client.conversations.markRead(added, await login(client, 'ann'));
   await notes().toEqual([]);
@@ -73,7 +74,7 @@ it('notifies of each message with a sound, and takes back what was deleted or re
   const elsewhere = await login(client, 'ann');
   await client.messages.sendMessage({ ...inGroup, text: 'Route?', clientMessageId: 'r' }, elsewhere);
   await client.messages.sendMessage({ ...inGroup, text: 'North', threadSeq: 2n, clientMessageId: 'n' }, ben);
-  await notes().toEqual(['Thread in Hikers: ben: North !']);
+  await notes().toEqual([`${t('threads.threadIn', { group: 'Hikers' })}: ben: North !`]);
   expect(await page.evaluate(leads)).toEqual([`#/conversation/${added.conversationId}/thread/2`]);
   await client.conversations.markRead({ ...added, seq: 3n }, elsewhere);
   await notes().toEqual([]);
@@ -105,7 +106,7 @@ itLong(
     const address = server().webAddress.replace('127.0.0.1', 'localhost');
     await cat.signUp(address, 'cat');
     await page.evaluate('navigator.serviceWorker.ready.then(() => undefined)');
-    await page.getByText('No conversations', { exact: true }).waitFor();
+    await page.getByText(t('menus.noConversations'), { exact: true }).waitFor();
     await backgroundParts(page);
     const leave = `away = true; dispatchEvent(new Event('blur'))`;
     const told = async (tab = page) => tab.evaluate<string[]>('told');
@@ -136,14 +137,14 @@ itLong(
     const phone = await login(client, 'cat');
     const quietUntil = timestampFromMs(Date.now() + 3_600_000);
     await client.quiet.updateQuietHours({ quietUntil, addWords: ['pumps'] }, phone);
-    const wake = tab.getByRole('button', { name: 'Notify me again' });
+    const wake = tab.getByRole('button', named('quiet.wake'));
     await wake.waitFor();
-    await page.getByText(/^Quiet until/).waitFor();
+    await page.getByText(regex`^${pattern('quiet.isQuiet')}`).waitFor();
     await send('asleep');
     await send('pumps');
     await expect.poll(all).toEqual(['missed', 'missed-too', 'pumps']);
     await wake.click();
-    await page.getByText(/^Quiet until/).waitFor({ state: 'detached' });
+    await page.getByText(regex`^${pattern('quiet.isQuiet')}`).waitFor({ state: 'detached' });
     await send('awake');
     await expect.poll(all).toEqual(['awake', 'missed', 'missed-too', 'pumps']);
   },
@@ -226,7 +227,7 @@ itLong(
     expect(await inWorkerNow(inWorker)).not.toContain('eve: closed !');
     expect(await inWorkerNow(inWorker)).toContain('eve: pumps !');
     await push({ id: 'group', seq: 9, group: 'Ops', thread: 4, sender: 'eve', text: 'fixed' });
-    await notes().toContain('Thread in Ops: eve: fixed !');
+    await notes().toContain(`${t('push.thread', { group: 'Ops' })}: eve: fixed !`);
     const hashes = leads.replace('navigator.serviceWorker.ready', 'Promise.resolve(registration)');
     expect(await inWorkerNow(hashes)).toContain('#/conversation/group/thread/4');
 
@@ -270,6 +271,6 @@ itLong(
     await fay.page.getByRole('button', { name: 'Share' }).click();
     await fay.page.getByRole('button', { name: 'eve', exact: true }).click();
     await expect.poll(async () => fay.field('eve').inputValue()).toBe('look at this');
-    await fay.page.getByRole('group', { name: 'Files to send' }).getByText('plan').waitFor();
+    await fay.page.getByRole('group', named('files.filesToSend')).getByText('plan').waitFor();
   },
 );

@@ -4,6 +4,7 @@ import { freePorts } from '../../harness/free-port.js';
 import { desktop, phone, TestBrowser } from '../testkit/browser/browser.js';
 import { inOutbox, offlineCopy } from '../testkit/browser/on-device.js';
 import { copied, openOperations, prepare, readsCopy } from '../testkit/browser/runbook.js';
+import { named, pattern, regex, t } from '../testkit/browser/texts.js';
 import { connect } from '../testkit/client/api-client.js';
 import { itLong } from '../testkit/runner/how-often.js';
 import { ServerProcess } from '../testkit/server/server-process.js';
@@ -37,28 +38,30 @@ it('shows the pins and newest messages of a group that was never opened while al
   await open();
   await openOperations(page);
   await readsCopy(page, 'update 59.');
-  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+  await page.getByRole('dialog').getByRole('button', named('common.close')).click();
   await page
-    .getByRole('group', { name: 'Urgent' })
-    .getByText(/Not acknowledged|Reached nobody/)
+    .getByRole('group', named('urgent.label'))
+    .getByText(regex`${t('urgent.state.open')}|${t('urgent.state.nobody')}`)
     .waitFor();
   await page
-    .getByRole('list', { name: 'Messages in Operations' })
+    .getByRole('list', named('conversation.messagesIn', { name: 'Operations' }))
     .getByText('update 60.')
     .scrollIntoViewIfNeeded();
 
   // The copy lacks the first unread messages, so reading begins there.
   const again = await ServerProcess.start(folder, { config });
   await page.getByText('an old checklist').waitFor();
-  expect(await page.getByText(/^Saved copy/).count()).toBe(0);
+  expect(
+    await page.getByText(regex`${t('messages.savedCopy')}|${pattern('messages.savedCopyFrom')}`).count(),
+  ).toBe(0);
   const { conversation } = await connect(again.address).conversations.getConversation(
     { target: operations.target },
     asAnn,
   );
   expect(conversation?.readSeq).toBeLessThan(30n);
   await page.setViewportSize(desktop);
-  await page.getByRole('button', { name: /^Account/ }).click();
-  await page.getByRole('menuitem', { name: 'Log out' }).click();
+  await page.getByRole('button', { name: pattern('list.account') }).click();
+  await page.getByRole('menuitem', named('common.logOut')).click();
   await eventually('the copy is erased', async () => (await offlineCopy(page)) === '');
 });
 
@@ -117,7 +120,7 @@ itLong('can be switched off, and gives its space to the outbox', async () => {
   await open();
   await copied(page, ['call the owner']);
   await page.goto(`${server.webAddress}/#/settings/data`);
-  const choice = page.getByRole('checkbox', { name: 'Keep such a copy here' });
+  const choice = page.getByRole('checkbox', { name: t('settings.offlineCopy') });
   await choice.uncheck();
   await eventually('the copy is erased', async () => (await offlineCopy(page)) === '');
   await choice.check();

@@ -96,6 +96,6 @@ it('tells the user of a still older browser what is needed', async () => {
     route.fulfill({ contentType: 'text/javascript', body: '' }),
   );
   await person.page.goto(server().webAddress);
-  expect(await person.page.locator('body').innerText()).toMatch(/^This browser is too old .* Chrome 120\.$/);
+  expect(await person.page.locator('body').innerText()).toMatch(/^.*Safari 16\.4.*Chrome 120.*$/);
   expect(await violations(person)).toEqual([]);
 });

@@ -3,6 +3,7 @@ import { eventually } from '../../harness/deadline.js';
 import { freePorts } from '../../harness/free-port.js';
 import { TestBrowser, phone } from '../testkit/browser/browser.js';
 import { inOutbox } from '../testkit/browser/on-device.js';
+import { named, t } from '../testkit/browser/texts.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import type { ApiClient } from '../testkit/client/api-client.js';
 import { itLong } from '../testkit/runner/how-often.js';
@@ -27,7 +28,7 @@ it('sends once what was on its way when the server was killed and the tab closed
     await ann.say('ben', text);
     if (i === 10) await server.kill();
   }
-  await ann.unsent('ben').filter({ hasText: 'number 19' }).getByText('Waiting').waitFor();
+  await ann.unsent('ben').filter({ hasText: 'number 19' }).getByText(t('conversation.waiting')).waitFor();
   await inOutbox(ann.page, 'number 19');
   await ann.closeTab();
 
@@ -48,7 +49,7 @@ itLong('says so where the browser keeps nothing, and asks before it forgets what
   const { page } = ann;
   await page.addInitScript('IDBFactory.prototype.open = () => { throw new Error("refused"); }');
   await ann.signUpOnPage(server.webAddress, 'ann');
-  await page.getByText('lasts only while this tab is open').waitFor();
+  await page.getByText(t('menus.notKept')).waitFor();
   await ann.talkTo('ben');
   let asked = 0;
   page.on('dialog', (dialog) => {
@@ -58,15 +59,21 @@ itLong('says so where the browser keeps nothing, and asks before it forgets what
   ann.nodesFail = true;
   await ann.context.setOffline(true);
   await ann.say('ben', 'waits here');
-  await ann.unsent('ben').getByText('Waiting, in this tab only').waitFor();
+  await ann
+    .unsent('ben')
+    .getByText(t('conversation.waiting') + t('conversation.inTabOnly'))
+    .waitFor();
   // On a phone the list, which says so, is not beside it.
   await page.setViewportSize(phone);
-  await page.getByRole('region', { name: 'Conversation' }).getByText('1 message waits').waitFor();
+  await page
+    .getByRole('region', named('app.conversation'))
+    .getByText(t('list.messagesWait', { count: 1 }))
+    .waitFor();
   // It is left where it is: nothing comes of the reload.
   await page.evaluate('location.reload()');
   await eventually('the browser has asked', () => asked === 1);
   await ann.context.setOffline(false);
-  await ann.messages('ben').getByText('Sent').waitFor();
+  await ann.messages('ben').getByText(t('conversation.sent'), { exact: true }).waitFor();
   expect(await texts(connect(server.address), ben, 'ann')).toEqual(['waits here']);
 });
 
@@ -90,12 +97,12 @@ itLong('keeps what it can as soon as the browser has opened its storage, however
   const { page } = ann;
   await page.addInitScript(opensLate);
   await ann.signUpOnPage(server.webAddress, 'ann');
-  const line = page.getByText('lasts only while this tab is open');
+  const line = page.getByText(t('menus.notKept'));
   await line.waitFor();
   await page.evaluate('openLate()');
   await line.waitFor({ state: 'detached' });
   await page.reload();
-  await page.getByRole('button', { name: 'Log in', exact: true }).waitFor();
+  await page.getByRole('button', named('common.logIn')).waitFor();
   await page.evaluate('openLate()');
   await ann.loggedInAs('ann');
   expect(await line.count()).toBe(0);

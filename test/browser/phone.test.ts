@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { atRest, pressAtRest } from '../testkit/browser/at-rest.js';
 import { emojiButton } from '../testkit/browser/background-parts.js';
 import { TestBrowser, phone } from '../testkit/browser/browser.js';
+import { named, pattern, regex, t } from '../testkit/browser/texts.js';
 import { connect, join, login } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
 import { itLong } from '../testkit/runner/how-often.js';
@@ -23,7 +24,7 @@ async function holder(name: string, count: number) {
     await client.messages.sendMessage({ target, text, clientMessageId: text.replace(' ', '-') }, caller);
   };
   for (let i = 1; i <= count; i += 1) await send(`news ${i}`);
-  const row = page.getByRole('navigation', { name: 'Conversations' }).getByRole('link', { name: friend });
+  const row = page.getByRole('navigation', named('list.conversations')).getByRole('link', { name: friend });
   // What arrives in an open conversation is not new, and moves the messages.
   if (count > 0) await row.filter({ hasText: `news ${count}` }).waitFor();
   const field = person.field(friend);
@@ -54,27 +55,27 @@ it('closes what lies over the page by the way back, and leaves a conversation fo
   };
   await row.tap();
   await said('news 3').tap();
-  await page.getByRole('menuitem', { name: 'Copy text' }).waitFor();
+  await page.getByRole('menuitem', named('messages.copyText')).waitFor();
   await back();
   await page.getByRole('menu').waitFor({ state: 'detached' });
   await emojiButton(page).tap();
-  await page.getByRole('dialog', { name: 'Emoji' }).waitFor();
+  await page.getByRole('dialog', named('messages.emoji')).waitFor();
   await back();
   await page.getByRole('dialog').waitFor({ state: 'detached' });
   expect(await field.isVisible()).toBe(true);
   // From a menu to a dialog; what was closed otherwise is no step to go back from.
   await said('news 3').tap();
-  await page.getByRole('menuitem', { name: 'Forward…' }).tap();
+  await page.getByRole('menuitem', named('messages.askToForward')).tap();
   await page.getByRole('dialog').waitFor();
   await back();
   await page.getByRole('dialog').waitFor({ state: 'detached' });
   await said('news 2').tap();
-  await page.getByRole('menuitem', { name: 'Copy text' }).tap();
+  await page.getByRole('menuitem', named('messages.copyText')).tap();
   await page.getByRole('menu').waitFor({ state: 'detached' });
   await expect.poll(() => page.evaluate('history.state.over')).toBeUndefined();
   expect(await field.isVisible()).toBe(true);
 
-  await page.getByRole('link', { name: 'Back to conversations' }).tap();
+  await page.getByRole('link', named('common.backToConversations')).tap();
   await expect.poll(hash).toBe('#/');
   await row.tap();
   await field.waitFor();
@@ -88,14 +89,14 @@ it('closes what lies over the page by the way back, and leaves a conversation fo
   await page.goto('about:blank');
   await page.goto(address);
   await field.waitFor();
-  await page.getByRole('link', { name: 'Back to conversations' }).tap();
+  await page.getByRole('link', named('common.backToConversations')).tap();
   await row.waitFor();
-  await page.getByRole('button', { name: /^Account/ }).tap();
-  await page.getByRole('menuitem', { name: 'Log out' }).waitFor();
+  await page.getByRole('button', { name: pattern('list.account') }).tap();
+  await page.getByRole('menuitem', named('common.logOut')).waitFor();
   // There are no keys for them.
-  expect(await page.getByRole('menuitem', { name: 'Keyboard shortcuts' }).count()).toBe(0);
-  await page.getByRole('menuitem', { name: 'Saved messages' }).tap();
-  await page.getByRole('dialog', { name: 'Saved messages' }).waitFor();
+  expect(await page.getByRole('menuitem', named('menus.shortcuts')).count()).toBe(0);
+  await page.getByRole('menuitem', named('menus.savedMessages')).tap();
+  await page.getByRole('dialog', named('menus.savedMessages')).waitFor();
   await back();
   await page.getByRole('dialog').waitFor({ state: 'detached' });
   expect(await row.isVisible()).toBe(true);
@@ -106,7 +107,7 @@ itLong('stays on a page that is opened while a dialog is still closing', async (
   await row.tap();
   await field.waitFor();
   await emojiButton(page).tap();
-  await page.getByRole('dialog', { name: 'Emoji' }).waitFor();
+  await page.getByRole('dialog', named('messages.emoji')).waitFor();
   await atRest(page);
   // The browser goes back a moment later, and another page has been opened by then.
   await page.evaluate(`(() => {
@@ -120,7 +121,7 @@ itLong('stays on a page that is opened while a dialog is still closing', async (
   })()`);
   await page.keyboard.press('Escape');
   await expect.poll(() => page.evaluate('window.wentBack')).toBe(true);
-  await page.getByRole('heading', { name: 'Settings' }).waitFor();
+  await page.getByRole('heading', named('settings.settings')).waitFor();
   await expect.poll(() => new URL(page.url()).hash).toBe('#/settings');
   await page.evaluate('history.back()');
   await field.waitFor();
@@ -130,9 +131,11 @@ itLong('goes on showing the newest message above a text that grows', async () =>
   const { page, row, field, said } = await holder('ben', 30);
   await row.tap();
   const newest = said('news 30');
-  const toNewest = page.getByRole('button', { name: 'Newest messages' });
-  await page.getByText('New messages', { exact: true }).waitFor();
-  const down = page.getByRole('button', { name: /^\d+ new messages?$|^Newest messages$/ });
+  const toNewest = page.getByRole('button', named('conversation.newest'));
+  await page.getByText(t('conversation.newOnes'), { exact: true }).waitFor();
+  const down = page.getByRole('button', {
+    name: regex`^${pattern('conversation.newMessages', { text: /\d+\+?/ })}$|^${t('conversation.newest')}$`,
+  });
   /** Pixels between the newest message and where one writes. */
   const gap = async () => {
     const [above, below] = [await newest.boundingBox(), await field.boundingBox()];
@@ -162,14 +165,14 @@ itLong('calls nothing new in a conversation that begins before the eyes of the r
   await person.talkTo('first');
   // What comes with the first loading is new.
   await page
-    .getByRole('region', { name: 'Conversation', exact: true })
-    .getByText('Say hello to first.')
+    .getByRole('region', named('app.conversation'))
+    .getByText(t('conversation.sayHello', { name: 'first' }))
     .waitFor();
   const target = { case: 'username' as const, value: 'eve' };
   for (let i = 1; i <= 14; i += 1)
     await client.messages.sendMessage({ target, text: `quick ${i}`, clientMessageId: `${i}` }, caller);
   await person.messages('first').getByText('quick 14').waitFor();
-  expect(await page.getByText('New messages', { exact: true }).count()).toBe(0);
+  expect(await page.getByText(t('conversation.newOnes'), { exact: true }).count()).toBe(0);
 });
 
 itLong('shows the whole menu of a message, below the name of the conversation', async () => {
@@ -179,7 +182,7 @@ itLong('shows the whole menu of a message, below the name of the conversation', 
   for (const text of ['news 5', 'news 6', 'news 7', 'news 12']) {
     await said(text).tap();
     const menu = page.getByRole('menu');
-    await menu.getByRole('menuitem', { name: 'Delete for me' }).waitFor();
+    await menu.getByRole('menuitem', named('messages.deleteForMe')).waitFor();
     const hidden = `(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)(document.querySelector('[role=menu]'))`;
     await expect.poll(() => page.evaluate(hidden)).toBe(0);
     const head = await page.getByRole('heading', { level: 1 }).boundingBox();
@@ -208,7 +211,9 @@ itLong('opens the menu of a message by a long press on a name in it, too', async
     friend,
   );
   await page.goto(`${server().webAddress}/#/conversation/${id}`);
-  const message = page.getByRole('list', { name: 'Messages in Trip' }).locator('[data-row=message]');
+  const message = page
+    .getByRole('list', named('conversation.messagesIn', { name: 'Trip' }))
+    .locator('[data-row=message]');
   const touch = await fay.context.newCDPSession(page);
   await message.getByRole('link', { name: '@fay-other' }).waitFor();
   // The sender's name and the mention.
@@ -216,9 +221,9 @@ itLong('opens the menu of a message by a long press on a name in it, too', async
     const { x, y } = (await link.boundingBox()) ?? { x: 0, y: 0 };
     const touchPoints = [{ x: x + 10, y: y + 8 }];
     await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints });
-    await page.getByRole('menuitem', { name: 'Copy text' }).waitFor();
+    await page.getByRole('menuitem', named('messages.copyText')).waitFor();
     await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
-    await page.getByRole('menuitem', { name: 'Copy text' }).tap();
+    await page.getByRole('menuitem', named('messages.copyText')).tap();
     await page.getByRole('menu').waitFor({ state: 'detached' });
     expect(new URL(page.url()).hash).toBe(`#/conversation/${id}`);
   }
@@ -226,10 +231,10 @@ itLong('opens the menu of a message by a long press on a name in it, too', async
   // The picture leads to the person, as the name does, but not while messages are selected.
   const picture = message.locator('a[aria-hidden]');
   await message.getByText('I am').tap();
-  await page.getByRole('menuitem', { name: 'Select' }).tap();
+  await page.getByRole('menuitem', named('messages.select')).tap();
   await picture.tap({ force: true });
-  await page.getByText('0 selected').waitFor();
-  await page.getByRole('button', { name: 'Stop selecting' }).tap();
+  await page.getByText(t('messages.countSelected', { count: 0 })).waitFor();
+  await page.getByRole('button', named('messages.stopSelecting')).tap();
   await picture.tap();
   await fay.field('fay-friend').waitFor();
 });
@@ -238,8 +243,8 @@ itLong('shows what was done where it does not cover the newest message', async (
   const { page, row, said } = await holder('gil', 12);
   await row.tap();
   await said('news 12').tap();
-  await page.getByRole('menuitem', { name: 'Save message' }).tap();
-  const notice = page.getByText('Saved', { exact: true }).locator('..');
+  await page.getByRole('menuitem', named('messages.save')).tap();
+  const notice = page.getByText(t('messages.saved'), { exact: true }).locator('..');
   const { y = 0, height = 0 } = (await notice.boundingBox()) ?? {};
   expect(height).toBeGreaterThan(0);
   const topOf = async (what: typeof notice) => (await what.boundingBox())?.y ?? 0;

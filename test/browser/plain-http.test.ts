@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { TestBrowser } from '../testkit/browser/browser.js';
+import { named, t } from '../testkit/browser/texts.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import { startServer } from '../testkit/server/running-server.js';
 
@@ -15,18 +16,21 @@ it('works under a name over plain HTTP, where a browser gives a page less', asyn
   await ann.talkTo('ben');
   await ann.say('ben', 'over plain HTTP');
   const message = ann.messages('ben').filter({ hasText: 'over plain HTTP' });
-  await message.getByText('Sent').waitFor();
+  await message.getByText(t('conversation.sent'), { exact: true }).waitFor();
   await message.focus();
   await ann.page.keyboard.press('Enter');
-  await ann.page.getByRole('menuitem', { name: 'Copy text' }).click();
-  await ann.page.getByRole('status').filter({ hasText: 'Copied' }).waitFor();
+  await ann.page.getByRole('menuitem', named('messages.copyText')).click();
+  await ann.page
+    .getByRole('status')
+    .filter({ hasText: t('app.copied') })
+    .waitFor();
   await ann.field('ben').press('Control+v');
   await expect.poll(() => ann.field('ben').inputValue()).toBe('over plain HTTP');
   await ann.page.reload();
   await ann.loggedInAs('ann');
   await ann.messages('ben').filter({ hasText: 'over plain HTTP' }).waitFor();
   await ann.page.goto(`${server.webAddress.replace('127.0.0.1', host)}/#/settings`);
-  await ann.page.getByRole('heading', { name: 'Settings' }).waitFor();
+  await ann.page.getByRole('heading', named('settings.settings')).waitFor();
   const target = { case: 'username' as const, value: 'ann' };
   const { messages } = await connect(server.address).messages.listMessages({ target }, ben);
   expect(messages).toHaveLength(1);

@@ -2,12 +2,14 @@ import { Code } from '@connectrpc/connect';
 import { expect, it } from 'vitest';
 import { backgroundParts } from '../testkit/browser/background-parts.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
+import { named, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { connect, join, login } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 const browser = TestBrowser.use({ intercepts: true });
+const votesText = (count: number) => t('messages.poll.votes', { count });
 const world = shared(async () => {
   const { address, webAddress } = await startServer();
   return { webAddress, client: connect(address) };
@@ -55,64 +57,70 @@ it('keeps votes with their options through an edit in the form, and warns of tho
     'author',
   );
   await openMenu();
-  await item('Edit').click();
-  await page.getByLabel('Option 1').fill('');
-  await page.getByLabel('Option 2').fill('Wednesday noon');
-  await page.getByLabel('Option 4').fill('Never');
+  await item(t('messages.edit')).click();
+  await page.getByLabel(t('messages.poll.option', { number: 1 }), { exact: true }).fill('');
+  await page.getByLabel(t('messages.poll.option', { number: 2 }), { exact: true }).fill('Wednesday noon');
+  await page.getByLabel(t('messages.poll.option', { number: 4 }), { exact: true }).fill('Never');
   await client.messages.vote({ ...place, optionId: 1 }, own);
-  await page.getByText('Removing “Monday” deletes 1 vote.').waitFor();
-  await page.getByText('“Wednesday” keeps 1 vote').waitFor();
+  await page.getByText(t('messages.poll.losesVotes', { option: 'Monday', count: 1 })).waitFor();
+  await page.getByText(t('messages.poll.keepsVotes', { option: 'Wednesday', count: 1 })).waitFor();
   expect(await violations(person)).toEqual([]);
   person.nodesFail = true;
   const pass = await person.intercept('EditMessage', { outcome: 'lost' });
-  await button('Save the poll').click();
-  await option('Wednesday noon 1 vote').waitFor();
-  expect(await option('Never 0 votes').isDisabled()).toBe(true);
-  await option('Friday 0 votes').click();
-  await option('Friday 1 vote', true).waitFor();
+  await button(t('messages.poll.save')).click();
+  await option(`Wednesday noon ${votesText(1)}`).waitFor();
+  expect(await option(`Never ${votesText(0)}`).isDisabled()).toBe(true);
+  await option(`Friday ${votesText(0)}`).click();
+  await option(`Friday ${votesText(1)}`, true).waitFor();
   pass();
   await expect.poll(stored).toEqual(['2 Wednesday noon 1', '3 Friday 1', '4 Never 0']);
 
   await client.messages.vote({ ...place, optionId: 4 }, own);
-  await option('Never 1 vote', true).waitFor();
-  await option('Friday 0 votes').waitFor();
-  expect(await page.getByRole('group', { name: 'Reactions' }).count()).toBe(0);
+  await option(`Never ${votesText(1)}`, true).waitFor();
+  await option(`Friday ${votesText(0)}`).waitFor();
+  expect(await page.getByRole('group', named('messages.reactions')).count()).toBe(0);
 });
 
 it('lets the author choose after another device has edited the poll', async () => {
   const { person, page, client, own, place, openMenu, item, button, stored } = await atPoll('ben', 'author');
   await openMenu();
-  await item('Edit').click();
-  await page.getByLabel('Option 2').fill('Midweek');
+  await item(t('messages.edit')).click();
+  await page.getByLabel(t('messages.poll.option', { number: 2 }), { exact: true }).fill('Midweek');
   person.nodesFail = true;
   const release = await person.hold('EditMessage');
-  await button('Save the poll').click();
+  await button(t('messages.poll.save')).click();
   const text = '🔘 Release day?\n1️⃣ Wednesday\n2️⃣ Friday';
   await client.messages.editMessage({ ...place, text, clientEditId: 'other' }, own);
   release();
   await page.getByRole('alert').getByText('1️⃣ Wednesday').waitFor();
   expect(await stored()).toEqual(['2 Wednesday 1', '3 Friday 0']);
-  await button('Use my text').click();
+  await button(t('changes.useMine')).click();
   await expect.poll(stored).toEqual(['4 Monday 0', '2 Midweek 1', '3 Friday 0']);
 });
 
 it.each(['author', 'moderator'] as const)('lets the %s close a poll', async (role) => {
   const { person, page, poll, openMenu, item, button, option, stored } = await atPoll(`the_${role}`, role);
-  await option('Wednesday 1 vote').click();
+  await option(`Wednesday ${votesText(1)}`).click();
   await expect.poll(stored).toContain('2 Wednesday 2');
   await openMenu();
-  await item('Close the poll…').click();
-  await button('Close the poll').click();
-  await poll.getByText('Closed poll').waitFor();
-  expect(await option('Wednesday 2 votes', true).isDisabled()).toBe(true);
+  await item(t('messages.poll.askToClose')).click();
+  await button(t('messages.poll.close')).click();
+  await poll.getByText(t('messages.poll.closedKind')).waitFor();
+  expect(await option(`Wednesday ${votesText(2)}`, true).isDisabled()).toBe(true);
   expect(await violations(person)).toEqual([]);
-  await button('2 votes · Who voted').click();
+  await button(`${votesText(2)} · ${t('messages.poll.whoVoted')}`).click();
   await page.getByRole('list', { name: 'Wednesday' }).getByText('s_friend').waitFor();
   expect(await violations(person)).toEqual([]);
   await page.keyboard.press('Escape');
-  await button('2 votes · Who voted').and(page.locator(':focus')).waitFor();
+  await button(`${votesText(2)} · ${t('messages.poll.whoVoted')}`)
+    .and(page.locator(':focus'))
+    .waitFor();
   await openMenu();
-  expect(await item('Edit').or(item('Close the poll…')).count()).toBe(0);
+  expect(
+    await item(t('messages.edit'))
+      .or(item(t('messages.poll.askToClose')))
+      .count(),
+  ).toBe(0);
 });
 
 it('lets a member vote through a node without the methods for polls, but not close the poll', async () => {
@@ -120,12 +128,18 @@ it('lets a member vote through a node without the methods for polls, but not clo
   person.nodesFail = true;
   for (const method of ['Vote', 'ListVoters'] as const)
     await person.intercept(method, { outcome: { code: Code.Unimplemented, reason: 'METHOD_UNKNOWN' } });
-  await option('Monday 0 votes').click();
+  await option(`Monday ${votesText(0)}`).click();
   await expect.poll(stored).toContain('1 Monday 1');
-  await button('2 votes · Who voted').click();
+  await button(`${votesText(2)} · ${t('messages.poll.whoVoted')}`).click();
   await page.getByRole('list', { name: 'Monday' }).getByText('cleo').waitFor();
   await page.keyboard.press('Escape');
-  await button('2 votes · Who voted').and(page.locator(':focus')).waitFor();
+  await button(`${votesText(2)} · ${t('messages.poll.whoVoted')}`)
+    .and(page.locator(':focus'))
+    .waitFor();
   await openMenu();
-  expect(await item('Close the poll…').or(item('Who reacted')).count()).toBe(0);
+  expect(
+    await item(t('messages.poll.askToClose'))
+      .or(item(t('messages.whoReacted')))
+      .count(),
+  ).toBe(0);
 });

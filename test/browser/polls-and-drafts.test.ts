@@ -10,6 +10,7 @@ import { atRest, uncovered } from '../testkit/browser/at-rest.js';
 import { backgroundParts, emojiButton } from '../testkit/browser/background-parts.js';
 import { TestBrowser, phone, refusedCall } from '../testkit/browser/browser.js';
 import type { PersonOptions } from '../testkit/browser/browser.js';
+import { named, regex, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { connect, join, login } from '../testkit/client/api-client.js';
 import { lifetime, shared } from '../testkit/lifetime.js';
@@ -17,6 +18,7 @@ import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 const browser = TestBrowser.use({ intercepts: true });
+const votesText = (count: number) => t('messages.poll.votes', { count });
 const world = shared(async () => {
   const site = createServer(({ url = '' }, response) => {
     response.writeHead(200, { 'content-type': 'text/html' }).end(`<title>The page ${url.slice(1)}</title>`);
@@ -63,74 +65,81 @@ it('sends a poll with a text for older clients, and counts their reactions as vo
     isMobile: true,
     hasTouch: true,
   });
-  await button('Create a poll').click();
-  await page.getByLabel('Question').and(page.locator(':focus')).waitFor();
+  await button(t('messages.poll.create')).click();
+  await page.getByLabel(t('messages.poll.question'), { exact: true }).and(page.locator(':focus')).waitFor();
   await page.keyboard.type('Lunch?\nPizza\nPizza');
-  await page.getByText('This option is there already.').waitFor();
-  expect(await button('Send the poll').isDisabled()).toBe(true);
-  await page.getByLabel('Option 3').fill('*Soup*');
-  await page.getByLabel('Option 2').fill('');
+  await page.getByText(t('messages.poll.repeated')).waitFor();
+  expect(await button(t('messages.poll.send')).isDisabled()).toBe(true);
+  await page.getByLabel(t('messages.poll.option', { number: 3 }), { exact: true }).fill('*Soup*');
+  await page.getByLabel(t('messages.poll.option', { number: 2 }), { exact: true }).fill('');
   await page.goBack();
-  await page.getByLabel('Question').waitFor({ state: 'detached' });
-  await button('Create a poll').click();
-  expect(await page.getByLabel('Option 3').inputValue()).toBe('*Soup*');
+  await page.getByLabel(t('messages.poll.question'), { exact: true }).waitFor({ state: 'detached' });
+  await button(t('messages.poll.create')).click();
+  expect(await page.getByLabel(t('messages.poll.option', { number: 3 }), { exact: true }).inputValue()).toBe(
+    '*Soup*',
+  );
   expect(await violations(person)).toEqual([]);
-  await button('Send the poll').click();
+  await button(t('messages.poll.send')).click();
   const poll = page.getByRole('group', { name: 'Lunch?' });
-  await poll.getByText('No votes yet').waitFor();
+  await poll.getByText(t('messages.poll.noVotes')).waitFor();
   const { text, seq = 0n } = (await last()) ?? {};
   expect(text).toBe('📊 Lunch?\n1️⃣ Pizza\n2️⃣ *Soup*');
 
   for (const emoji of ['2️⃣', '👍']) await client.messages.react({ conversationId, seq, emoji }, friend);
   const option = (name: string, checked: boolean) => poll.getByRole('checkbox', { name, checked });
-  await option('Soup 1 vote', false).tap();
-  await option('Soup 2 votes', true).waitFor();
+  await option(`Soup ${votesText(1)}`, false).tap();
+  await option(`Soup ${votesText(2)}`, true).waitFor();
   expect(await page.getByRole('menu').count()).toBe(0);
-  await option('Pizza 0 votes', false).press('Space');
-  await option('Pizza 1 vote', true).waitFor();
+  await option(`Pizza ${votesText(0)}`, false).press('Space');
+  await option(`Pizza ${votesText(1)}`, true).waitFor();
   const counts = async () =>
     Object.fromEntries((await last())?.reactions.map(({ emoji, count }) => [emoji, count]) ?? []);
   await expect.poll(counts).toEqual({ '1️⃣': 1, '2️⃣': 2, '👍': 1 });
   await button('👍 1').waitFor();
   const bars = `[...document.querySelectorAll('[data-row] label [style]')].map((bar) => bar.style.width)`;
   expect(await page.evaluate(bars)).toEqual(['50%', '100%']);
-  expect(await page.getByRole('group', { name: 'Reactions' }).getByRole('button').count()).toBe(1);
+  expect(await page.getByRole('group', named('messages.reactions')).getByRole('button').count()).toBe(1);
   expect(await violations(person)).toEqual([]);
-  await option('Pizza 1 vote', true).click();
+  await option(`Pizza ${votesText(1)}`, true).click();
   await expect.poll(counts).toEqual({ '2️⃣': 2, '👍': 1 });
-  await button('2 votes · Who voted').click();
+  await button(`${votesText(2)} · ${t('messages.poll.whoVoted')}`).click();
   await page.getByRole('dialog').getByText('anns_friend').waitFor();
-  await page.getByRole('dialog').getByRole('button', { name: 'Soup 2 votes', pressed: true }).waitFor();
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: `Soup ${votesText(2)}`, pressed: true })
+    .waitFor();
   await page.keyboard.press('Escape');
-  await button('2 votes · Who voted').and(page.locator(':focus')).waitFor();
+  await button(`${votesText(2)} · ${t('messages.poll.whoVoted')}`)
+    .and(page.locator(':focus'))
+    .waitFor();
 
   person.nodesFail = true;
   const accept = await person.intercept('Vote', {
     outcome: { code: Code.FailedPrecondition, reason: 'POLL_CLOSED' },
   });
-  await option('Pizza 0 votes', false).click();
-  await page.getByText('Your vote was not saved.').first().waitFor();
-  await option('Pizza 0 votes', false).waitFor();
-  await button('Drop').click();
+  await option(`Pizza ${votesText(0)}`, false).click();
+  await page.getByText(t('messages.poll.notSaved')).first().waitFor();
+  await option(`Pizza ${votesText(0)}`, false).waitFor();
+  await button(t('messages.drop')).click();
 
   // A vote waits for a server, also across a reload.
   accept();
   const pass = await person.intercept('Vote', { outcome: 'lost' });
-  await option('Pizza 0 votes', false).click();
-  await poll.getByRole('status').getByText('Waiting').waitFor();
+  await option(`Pizza ${votesText(0)}`, false).click();
+  await poll.getByRole('status').getByText(t('conversation.waiting')).waitFor();
   await page.evaluate(`location.hash = '#/'`);
   await poll.waitFor({ state: 'detached' });
-  await page.getByRole('button', { name: /account/i }).tap();
-  await page.getByRole('menuitem', { name: 'Log out' }).tap();
-  await page.getByText('Edits, deletions or reactions wait to be sent.').waitFor();
-  await button('Stay').tap();
+  await page.getByRole('button', named('list.account', { username: 'ann' })).tap();
+  await page.getByRole('menuitem', named('common.logOut')).tap();
+  await page.getByText(t('changes.waitInBrowser', { count: 0 })).waitFor();
+  await button(t('menus.stay')).tap();
   await page.getByRole('link', { name: /Crew/ }).tap();
-  await option('Pizza 1 vote', true).waitFor();
+  await option(`Pizza ${votesText(1)}`, true).waitFor();
   await page.reload();
-  await option('Pizza 1 vote', true).waitFor();
-  await poll.getByRole('status').getByText('Waiting').waitFor();
+  await option(`Pizza ${votesText(1)}`, true).waitFor();
+  await poll.getByRole('status').getByText(t('conversation.waiting')).waitFor();
   pass();
-  await poll.getByText('Waiting').waitFor({ state: 'detached' });
+  await poll.getByText(t('conversation.waiting')).waitFor({ state: 'detached' });
   await expect.poll(counts).toEqual({ '1️⃣': 1, '2️⃣': 2, '👍': 1 });
 });
 
@@ -145,7 +154,7 @@ itLong('only closes a menu with a tap on a poll or a reaction', async () => {
   await client.messages.react({ conversationId, seq, emoji: '👍' }, friend);
   for (const number of [1, 2, 3]) await send('line\n'.repeat(9), `long-${number}`);
   await send('the last one', 'last');
-  for (const part of [page.getByRole('checkbox', { name: 'Pizza 0 votes' }), button('👍 1')]) {
+  for (const part of [page.getByRole('checkbox', { name: `Pizza ${votesText(0)}` }), button('👍 1')]) {
     await page.locator('[data-bubble]').getByText('the last one').tap();
     await page.getByRole('menu').waitFor();
     await atRest(page);
@@ -153,7 +162,7 @@ itLong('only closes a menu with a tap on a poll or a reaction', async () => {
     await page.getByRole('menu').waitFor({ state: 'detached' });
     await uncovered(page);
   }
-  await page.getByRole('checkbox', { name: 'Soup 0 votes' }).tap();
+  await page.getByRole('checkbox', { name: `Soup ${votesText(0)}` }).tap();
   const counts = async () =>
     (await client.messages.listMessages({ target }, friend)).messages
       .flatMap(({ reactions }) => reactions.map(({ emoji, count }) => `${emoji} ${count}`))
@@ -166,48 +175,50 @@ itLong(
   async () => {
     const { person, page, client, friend, conversationId, last, button } = await inGroup('eve');
     await client.conversations.updateGroup({ conversationId, readReceipts: ReadReceipts.OPTIONAL }, friend);
-    await button('Create a poll').click();
-    await page.getByLabel('Question').and(page.locator(':focus')).waitFor();
+    await button(t('messages.poll.create')).click();
+    await page.getByLabel(t('messages.poll.question'), { exact: true }).and(page.locator(':focus')).waitFor();
     await page.keyboard.type('Lunch?\nPizza\nSoup');
-    await page.getByRole('checkbox', { name: 'Allow several answers', checked: true }).click();
+    await page.getByRole('checkbox', { name: t('messages.poll.several'), checked: true }).click();
     // The first question about readers waits until there is one.
     const release = await person.hold('ListReaders');
-    await button('Send the poll').click();
+    await button(t('messages.poll.send')).click();
     const option = (name: string, checked: boolean) => page.getByRole('radio', { name, checked });
     const votes = async () => (await last())?.reactions.map(({ emoji }) => emoji);
     // The first clicks only close the menu and the emoji. If they voted, the next one would not find the option.
-    await option('Pizza 0 votes', false).and(page.locator(':enabled')).waitFor();
-    await button('Account eve').click();
+    await option(`Pizza ${votesText(0)}`, false)
+      .and(page.locator(':enabled'))
+      .waitFor();
+    await button(t('list.account', { username: 'eve' })).click();
     await page.getByRole('menu').waitFor();
     await page.getByRole('menuitem').first().hover();
-    await option('Pizza 0 votes', false).click();
+    await option(`Pizza ${votesText(0)}`, false).click();
     await page.getByRole('menu').waitFor({ state: 'detached' });
     await emojiButton(page).click();
     await page.getByRole('dialog').getByRole('searchbox').hover();
-    await option('Pizza 0 votes', false).click();
+    await option(`Pizza ${votesText(0)}`, false).click();
     await page.getByRole('dialog').waitFor({ state: 'detached' });
-    await option('Pizza 0 votes', false).click();
+    await option(`Pizza ${votesText(0)}`, false).click();
     await expect.poll(votes).toEqual(['1️⃣']);
-    await option('Soup 0 votes', false).press('Space');
+    await option(`Soup ${votesText(0)}`, false).press('Space');
     await expect.poll(votes).toEqual(['2️⃣']);
-    await option('Pizza 0 votes', false).waitFor();
+    await option(`Pizza ${votesText(0)}`, false).waitFor();
     const { text, seq = 0n } = (await last()) ?? {};
     expect(text).toBe('🔘 Lunch?\n1️⃣ Pizza\n2️⃣ Soup');
     await client.conversations.markRead({ conversationId, seq }, friend);
     release();
-    await page.locator('[data-row="message"]').getByText('Read', { exact: true }).waitFor();
-    const row = page.getByRole('link', { name: /Crew.*You: 📊 Lunch\?$/ });
-    await row.getByRole('img', { name: 'read', exact: true }).waitFor();
+    await page.locator('[data-row="message"]').getByText(t('messages.read'), { exact: true }).waitFor();
+    const row = page.getByRole('link', { name: regex`Crew.*${t('common.you')}: 📊 Lunch\?$` });
+    await row.getByRole('img', named('menus.ticks.read')).waitFor();
     expect(await violations(person)).toEqual([]);
-    await option('Soup 1 vote', true).press('Space');
+    await option(`Soup ${votesText(1)}`, true).press('Space');
     await expect.poll(votes).toEqual([]);
-    await option('Soup 0 votes', false).waitFor();
+    await option(`Soup ${votesText(0)}`, false).waitFor();
 
     // The list finds it out by itself, too.
     await page.evaluate(`location.hash = '#/'`);
     await page.locator('#compose').waitFor({ state: 'detached' });
     await page.reload();
-    await row.getByRole('img', { name: 'read', exact: true }).waitFor();
+    await row.getByRole('img', named('menus.ticks.read')).waitFor();
   },
 );
 
@@ -243,12 +254,12 @@ itLong(
     // Straight on to another message, beside the open menu.
     await second.click({ button: 'right', position: { x: 2, y: 8 } });
     await page.locator('[data-asked]').getByText('Second').waitFor();
-    await page.getByRole('menuitem', { name: 'Reply', exact: true }).click();
+    await page.getByRole('menuitem', named('messages.reply')).click();
     await field.and(page.locator(':focus')).waitFor();
 
     await page.setViewportSize({ width: 1_280, height: 420 });
     for (const title of 'ABCDEFG') await client.conversations.createGroup({ title }, own);
-    const list = page.getByRole('navigation', { name: 'Conversations' });
+    const list = page.getByRole('navigation', named('list.conversations'));
     await list.locator('[aria-posinset="8"]').filter({ hasText: 'Crew' }).scrollIntoViewIfNeeded();
     await field.fill('Here');
     await field.press('Enter');
@@ -262,33 +273,33 @@ itLong(
 itLong('asks again for the settings of calls', async () => {
   const { person, page, button } = await inGroup('fay');
   person.nodesFail = true;
-  await button('Voice call').waitFor();
+  await button(t('calls.voiceCall')).waitFor();
   // Unlike a lost answer, this error leaves the connection as it is.
   await person.intercept('GetCallSettings', {
     once: true,
     outcome: { code: Code.Internal, reason: 'INTERNAL' },
   });
   await page.reload();
-  await button('Voice call').waitFor();
+  await button(t('calls.voiceCall')).waitFor();
 });
 
 itLong('shows a draft as it will look, and gives it the width of a phone', async () => {
   const { site } = world();
   const small = { viewport: { width: 320, height: 568 }, isMobile: true, hasTouch: true };
   const { person, page, field, last, button } = await inGroup('bea', small);
-  const preview = page.getByRole('group', { name: 'Preview' });
+  const preview = page.getByRole('group', named('links.draftPreview'));
   const width = async () => (await field.boundingBox())?.width;
   await field.fill(`Book the lodge: ${site}/lodge`);
   await page.getByText('The page lodge').waitFor();
   expect(await preview.count()).toBe(0);
   await expect.poll(width).toBeGreaterThan(280);
-  await button('Schedule for later').waitFor();
+  await button(t('messages.scheduled.schedule')).waitFor();
   await field.fill(`Book *the lodge*: ${site}/lodge today`);
   await preview.locator('strong').getByText('the lodge').waitFor();
   expect(await violations(person)).toEqual([]);
-  await button('Send the link without a preview').click();
+  await button(t('links.removePreview')).click();
   await page.getByText('The page lodge').waitFor({ state: 'detached' });
-  await button('Send').click();
+  await button(t('conversation.send')).click();
   await expect.poll(async () => (await last())?.text).toBe(`Book *the lodge*: <${site}/lodge> today`);
   const said = page.locator('[data-row="message"] [data-said]');
   await said.getByRole('link').waitFor();
@@ -305,28 +316,30 @@ itLong('keeps the edit of a scheduled message that is sent meanwhile', async () 
   const sendTime = timestampFromMs(Date.now() + 3_600_000);
   await client.scheduled.scheduleMessage({ id: 'soon', target, text: '*Soon*', sendTime }, own);
   await client.scheduled.scheduleMessage({ id: 'later', target, text: 'Later', sendTime }, own);
-  await button('2 scheduled messages').click();
+  await button(t('messages.scheduled.count', { count: 2 })).click();
   const soon = dialog.getByRole('listitem').filter({ hasText: 'Soon' });
-  await soon.getByRole('button', { name: 'Edit' }).click();
+  await soon.getByRole('button', named('conversation.edit')).click();
   await page.keyboard.press('Escape');
   await soon.locator('strong').waitFor();
-  await soon.getByRole('button', { name: 'Edit' }).click();
+  await soon.getByRole('button', named('conversation.edit')).click();
   await dialog.getByRole('textbox').fill('Sooner');
 
   await client.scheduled.updateScheduled({ id: 'soon', now: true }, own);
-  await dialog.getByText('Your text is still here.').waitFor();
+  await dialog
+    .getByText(regex`${t('messages.scheduled.sentMeanwhile')}|${t('messages.scheduled.goneMeanwhile')}`)
+    .waitFor();
   expect(await dialog.getByRole('textbox').inputValue()).toBe('Sooner');
-  await button('Discard').click();
+  await button(t('messages.scheduled.discard')).click();
   await expect.poll(async () => dialog.getByRole('listitem').count()).toBe(1);
   await page.keyboard.press('Escape');
   await dialog.waitFor({ state: 'detached' });
 
   person.foreseen = refusedCall;
   await client.conversations.leaveGroup({ conversationId }, own);
-  await button('Account cleo').click();
-  await page.getByRole('menuitem', { name: 'Scheduled messages' }).click();
+  await button(t('list.account', { username: 'cleo' })).click();
+  await page.getByRole('menuitem', { name: t('messages.scheduled.title') }).click();
   await dialog.getByText('Later', { exact: true }).waitFor();
-  await expect.poll(async () => button('Send now').count()).toBe(0);
+  await expect.poll(async () => button(t('messages.scheduled.sendNow')).count()).toBe(0);
 });
 
 itLong('names each suggested emoji in German and by its code', async () => {
@@ -343,22 +356,22 @@ itLong('names each suggested emoji in German and by its code', async () => {
 
 itLong('keeps a begun poll until it is cancelled, and lets no name or code turn a line', async () => {
   const { page, client, friend, conversationId, button } = await inGroup('rina');
-  const question = page.getByLabel('Question');
+  const question = page.getByLabel(t('messages.poll.question'), { exact: true });
   const open = async () => {
     await question.waitFor({ state: 'detached' });
-    await button('Create a poll').click();
+    await button(t('messages.poll.create')).click();
   };
   await open();
   await question.fill('Lunch?');
   await page.mouse.click(5, 5);
-  await page.getByLabel('Option 1').fill('Pizza');
+  await page.getByLabel(t('messages.poll.option', { number: 1 }), { exact: true }).fill('Pizza');
   await page.keyboard.press('Escape');
   await open();
   expect(await question.inputValue()).toBe('Lunch?');
-  await button('Cancel').click();
+  await button(t('common.cancel')).click();
   await open();
   expect(await question.inputValue()).toBe('');
-  await button('Cancel').click();
+  await button(t('common.cancel')).click();
 
   const lines = ['@rina', '@here', '`ls`', '#crew', '- @rina', '- `ls`'];
   const text = lines.map((begin) => `${begin} *שלום*`).join('\n');
@@ -383,7 +396,7 @@ itLong('keeps Latin texts whole in a mirrored page, and has members and links in
   await client.messages.sendMessage({ target, text, clientMessageId: 'links' }, friend);
   await page.getByRole('main').getByText(topic).first().waitFor();
   await field.fill('A text needs the room');
-  await button('Create a poll').waitFor({ state: 'detached' });
+  await button(t('messages.poll.create')).waitFor({ state: 'detached' });
 
   await page.evaluate("localStorage.setItem('holdfast/language', 'mirrored')");
   await page.reload();
@@ -398,15 +411,15 @@ itLong('keeps Latin texts whole in a mirrored page, and has members and links in
   }`);
   expect(beginsInSight).toBe(true);
 
-  await page.getByRole('link', { name: 'Details', exact: true }).click();
-  await page.getByText(/Members.*Bots and webhooks/).waitFor();
-  await page.getByRole('link', { name: 'Files', exact: true }).click();
-  await page.getByRole('radio', { name: 'Links' }).check({ force: true });
-  const links = page.getByRole('region', { name: 'Files' }).getByRole('listitem');
+  await page.getByRole('link', named('app.details')).click();
+  await page.getByText(regex`${t('details.members')}.*${t('bots.title')}`).waitFor();
+  await page.getByRole('link', named('details.files')).click();
+  await page.getByRole('radio', named('search.links')).check({ force: true });
+  const links = page.getByRole('region', named('details.files')).getByRole('listitem');
   await links.getByText('linas_friend').waitFor();
   expect(await links.getByRole('link', { name: /^127/ }).getAttribute('href')).toBe(plan);
   expect(await violations(person)).toEqual([]);
-  await links.getByRole('link', { name: 'Show in the conversation' }).click();
+  await links.getByRole('link', named('files.showInConversation')).click();
   await field.waitFor();
 
   // The test has logged in as her, too.

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { freePorts } from '../../harness/free-port.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
+import { named, pattern } from '../testkit/browser/texts.js';
 import { IdentityProvider } from '../testkit/external/identity-provider.js';
 import { startServer } from '../testkit/server/running-server.js';
 
@@ -17,11 +18,11 @@ it("uses the public URL from a node's own address, and offers the passkeys of a 
   const { page } = ann;
   identity.next = 'ann';
   await page.goto(own);
-  await page.getByRole('button', { name: 'Continue with Example' }).click();
+  await page.getByRole('button', named('outside.with', { provider: 'Example' })).click();
   await ann.loggedInAs('ann');
   expect(new URL(page.url()).origin).toBe(own);
-  await page.getByRole('searchbox', { name: 'Find people' }).fill('nobody');
-  await page.getByRole('button', { name: /^Copy/ }).first().click();
+  await page.getByRole('searchbox', named('list.findAll')).fill('nobody');
+  await page.getByRole('button', named('finding.copyAddress')).first().click();
   expect(await page.evaluate('navigator.clipboard.readText()')).toBe(url);
 
   await page.goto(url);
@@ -29,8 +30,10 @@ it("uses the public URL from a node's own address, and offers the passkeys of a 
     asked.push(publicKey.rpId);
     throw new DOMException('none was chosen', 'NotAllowedError');
   })`);
-  await page.getByRole('button', { name: 'Log in with a passkey' }).click();
-  await page.getByRole('button', { name: /Use a passkey for .?team\.localhost/ }).click();
+  await page.getByRole('button', named('security.logInWithPasskey')).click();
+  await page
+    .getByRole('button', { name: pattern('security.logInWithPasskeyOf', { domain: /.?team\.localhost.?/ }) })
+    .click();
   await page.waitForFunction(
     () => 'asked' in globalThis && String(Reflect.get(globalThis, 'asked')).includes(','),
   );

@@ -3,6 +3,7 @@ import { atRest } from '../testkit/browser/at-rest.js';
 import { emojiButton } from '../testkit/browser/background-parts.js';
 import { TestBrowser, phone } from '../testkit/browser/browser.js';
 import type { PersonOptions } from '../testkit/browser/browser.js';
+import { named, pattern, t } from '../testkit/browser/texts.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
 import { itLong } from '../testkit/runner/how-often.js';
@@ -53,7 +54,7 @@ it('copies exactly what was said, whole, in part and over several messages', asy
   expect(await copied()).toBe('the');
   await messages.locator('strong').dblclick();
   expect(await copied()).toBe('two');
-  await messages.getByRole('button', { name: 'Copy the code' }).click();
+  await messages.getByRole('button', named('messages.copyCode')).click();
   await expect.poll(() => page.evaluate('navigator.clipboard.readText()')).toBe('ls -l');
 
   const [from, to] = [await line('rm -i notes').boundingBox(), await line('the last one').boundingBox()];
@@ -109,37 +110,37 @@ itLong('opens the menu of a message that a finger stays on', async () => {
   const touch = await person.context.newCDPSession(page);
   const touchPoints = [{ x: box.x + 10, y: box.y + 10 }];
   await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints });
-  await page.getByRole('menuitem', { name: 'Copy text' }).waitFor();
+  await page.getByRole('menuitem', named('messages.copyText')).waitFor();
   await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
-  await page.getByRole('menuitem', { name: 'Copy text' }).tap();
+  await page.getByRole('menuitem', named('messages.copyText')).tap();
   await page.getByRole('menu').waitFor({ state: 'detached' });
 });
 
 itLong('finds everybody without a letter, and notes to oneself', async () => {
-  const { page, person } = await reader('finder', []);
-  const find = page.getByRole('searchbox', { name: 'Find people' });
-  const people = page.getByRole('navigation', { name: 'People' });
+  const { page } = await reader('finder', []);
+  const find = page.getByRole('searchbox', named('list.findAll'));
+  const people = page.getByRole('navigation', named('finding.peopleAndGroups'));
   await find.click();
   await people.getByRole('link', { name: 'finder-other' }).waitFor();
-  await expect.poll(() => people.getByRole('link').nth(2).innerText()).toContain('Notes to yourself');
+  await expect.poll(() => people.getByRole('link').nth(2).innerText()).toContain(t('common.notes'));
   await page.keyboard.press('Escape');
   await people.waitFor({ state: 'detached' });
   await find.fill('@finder-o');
   await people.getByRole('link', { name: 'finder-other' }).waitFor();
   await find.fill('notes');
-  await people.getByRole('link', { name: 'Notes to yourself' }).click();
-  await person.field('yourself').waitFor();
+  await people.getByRole('link', { name: t('common.notes') }).click();
+  await page.getByRole('textbox', named('conversation.messageToYourself')).waitFor();
 });
 
 itLong('closes what lies over a page when another one is shown', async () => {
   const { page } = await reader('walker', []);
   await page.keyboard.press('Control+/');
-  await page.getByRole('dialog', { name: 'Keyboard shortcuts' }).waitFor();
+  await page.getByRole('dialog', named('shortcuts.title')).waitFor();
   await atRest(page);
   await page.goBack();
   await page.getByRole('dialog').waitFor({ state: 'detached' });
-  await page.getByRole('button', { name: /^Account/ }).click();
-  await page.getByRole('menuitem', { name: 'Settings' }).waitFor();
+  await page.getByRole('button', { name: pattern('list.account') }).click();
+  await page.getByRole('menuitem', named('menus.settings')).waitFor();
   await atRest(page);
   await page.goForward();
   await page.getByRole('menu').waitFor({ state: 'detached' });
@@ -148,17 +149,17 @@ itLong('closes what lies over a page when another one is shown', async () => {
 itLong('says no longer what is wrong with a field when it is right', async () => {
   const { page } = await browser.person();
   await page.goto(server().webAddress);
-  await page.getByRole('button', { name: 'Make an account' }).click();
+  await page.getByRole('button', named('welcome.makeAccount')).click();
   const [name, password] = [
-    page.getByRole('textbox', { name: 'Username' }),
-    page.getByRole('textbox', { name: 'Password', exact: true }),
+    page.getByRole('textbox', named('common.username')),
+    page.getByRole('textbox', named('common.password')),
   ];
   await name.fill('a b');
   await password.fill('short');
-  await page.getByRole('button', { name: 'Sign up' }).click();
-  await page.getByText('Only letters a to z').waitFor();
+  await page.getByRole('button', named('welcome.signUp')).click();
+  await page.getByText(pattern('welcome.usernameInvalid')).waitFor();
   await name.fill('ab');
-  await page.getByText('Only letters a to z').waitFor({ state: 'detached' });
+  await page.getByText(pattern('welcome.usernameInvalid')).waitFor({ state: 'detached' });
   expect(await name.getAttribute('aria-invalid')).toBe('false');
   expect(await password.getAttribute('aria-invalid')).toBe('true');
   await name.and(page.locator(':focus')).waitFor();

@@ -4,6 +4,7 @@ import { ReadReceipts } from '../../src/api/holdfast/v1/conversation_pb.js';
 import { backgroundParts } from '../testkit/browser/background-parts.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import { onDevice } from '../testkit/browser/on-device.js';
+import { named, pattern, t } from '../testkit/browser/texts.js';
 import { titleCount } from '../testkit/browser/title-count.js';
 import { connect, join, login } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
@@ -49,8 +50,14 @@ it('leaves unread what an answer has jumped over, and leads back to it', async (
   const left = Number(/\d+/.exec(title));
   expect(left).toBeGreaterThan(30);
   await person.say('ben', 'on my way');
-  await person.messages('ben').filter({ hasText: 'on my way' }).getByText('Sent').waitFor();
-  const back = page.getByRole('button', { name: `${left} new messages` });
+  await person
+    .messages('ben')
+    .filter({ hasText: 'on my way' })
+    .getByText(t('conversation.sent'), { exact: true })
+    .waitFor();
+  const back = page.getByRole('button', {
+    name: pattern('conversation.newMessages', { count: left, text: String(left) }),
+  });
   await back.waitFor();
   expect(await page.title()).toBe(title);
 
@@ -60,7 +67,7 @@ it('leaves unread what an answer has jumped over, and leads back to it', async (
   const first = person.messages('ben').getByText(`news ${61 - left}`, { exact: true });
   expect((await first.boundingBox())?.y).toBeGreaterThan(0);
   // Whoever goes on from there to the newest is through with them.
-  await page.getByRole('button', { name: /^\d+ new messages$/ }).click();
+  await page.getByRole('button', { name: pattern('conversation.newMessages', { text: /\d+/ }) }).click();
   await expect.poll(() => titleCount(page)).toBe(0);
 });
 
@@ -125,7 +132,7 @@ itLong('returns to where somebody was reading, and on another device to the firs
   await page.getByRole('link', { name: /^ivy.*hello/ }).waitFor();
   const open = async (name: string) => page.getByRole('link', { name: new RegExp(`^${name}`) }).click();
   await open('hal');
-  await page.getByRole('button', { name: /^\d+ new messages$/ }).click();
+  await page.getByRole('button', { name: pattern('conversation.newMessages', { text: /\d+/ }) }).click();
   await expect.poll(() => titleCount(page)).toBe(1);
   await person.messages('hal').last().hover();
   const place = async () => page.evaluate<[number, number]>(firstInSight);
@@ -152,7 +159,9 @@ itLong('returns to where somebody was reading, and on another device to the firs
   await page.reload();
   await person.messages('hal').first().waitFor();
   await expect.poll(place).toEqual(before);
-  await page.getByRole('button', { name: '40 new messages' }).waitFor();
+  await page
+    .getByRole('button', named('conversation.newMessages', { count: 40, text: '40', isCapped: false }))
+    .waitFor();
   // Also to a part that the device has not kept, and that comes after all that it has is shown.
   const { conversationId } = await hal.send('more news');
   const noted = JSON.stringify({ conversationId, place: { seq: 10, top: -10 } });
@@ -180,14 +189,14 @@ itLong('names days anew after midnight, and leads to what is unread further down
   evening.setUTCHours(23, 50, 0, 0);
   await page.clock.install({ time: evening });
   await person.logIn(server().webAddress, 'eve');
-  const list = page.getByRole('navigation', { name: 'Conversations' });
+  const list = page.getByRole('navigation', named('list.conversations'));
   await list.getByRole('link', { name: /^friend14/ }).click();
   const day = page.locator('[data-row=day]');
-  await day.getByText('Today').waitFor();
+  await day.getByText(t('common.today')).waitFor();
   await page.clock.fastForward('11:00');
-  await day.getByText('Yesterday').waitFor();
+  await day.getByText(t('common.yesterday')).waitFor();
 
-  await list.getByRole('button', { name: /unread below/ }).click();
+  await list.getByRole('button', { name: pattern('menus.unreadBelow') }).click();
   await expect.poll(() => list.getByRole('link', { name: /^friend1(?!\d)/ }).count()).toBe(1);
 });
 
@@ -198,7 +207,10 @@ itLong('says what others have read who have looked, and in a group who they are'
   await gus.signUp(server().webAddress, 'gus');
   await fay.talkTo('gus');
   await fay.say('gus', 'Can you take over?');
-  const read = fay.messages('gus').filter({ hasText: 'take over' }).getByText('Read', { exact: true });
+  const read = fay
+    .messages('gus')
+    .filter({ hasText: 'take over' })
+    .getByText(t('messages.read'), { exact: true });
   await gus.page.getByRole('link', { name: /fay.*take over/ }).click();
   await read.waitFor();
 
@@ -208,18 +220,22 @@ itLong('says what others have read who have looked, and in a group who they are'
   await gus.messages('fay').getByText('Hello?').waitFor();
   await expect.poll(() => titleCount(gus.page)).toBe(1);
   const second = fay.messages('gus').filter({ hasText: 'Hello?' });
-  await second.getByText('Sent').waitFor();
-  expect(await second.getByText('Read', { exact: true }).count()).toBe(0);
+  await second.getByText(t('conversation.sent'), { exact: true }).waitFor();
+  expect(await second.getByText(t('messages.read'), { exact: true }).count()).toBe(0);
   await gus.page.evaluate('document.hasFocus = () => true;');
   await gus.page.mouse.move(300, 300);
-  await second.getByText('Read', { exact: true }).waitFor();
+  await second.getByText(t('messages.read'), { exact: true }).waitFor();
   // An earlier one keeps both ticks, and screen readers hear it once.
   await gus.say('fay', 'Yes');
   await fay.messages('gus').getByText('Yes').waitFor();
   await fay.say('gus', 'Thanks');
-  await fay.messages('gus').filter({ hasText: 'Thanks' }).getByText('Read', { exact: true }).waitFor();
+  await fay
+    .messages('gus')
+    .filter({ hasText: 'Thanks' })
+    .getByText(t('messages.read'), { exact: true })
+    .waitFor();
   expect(await second.locator('[data-bubble] svg').count()).toBe(2);
-  expect(await second.getByText('Read', { exact: true }).count()).toBe(0);
+  expect(await second.getByText(t('messages.read'), { exact: true }).count()).toBe(0);
 
   const owner = await login(client, 'fay');
   const { conversation } = await client.conversations.createGroup(
@@ -229,16 +245,22 @@ itLong('says what others have read who have looked, and in a group who they are'
   const conversationId = conversation?.id ?? '';
   await client.conversations.updateGroup({ conversationId, readReceipts: ReadReceipts.REQUIRED }, owner);
   const groups = (of: Page) =>
-    of.getByRole('navigation', { name: 'Conversations' }).getByRole('link', { name: /Ops/ });
+    of.getByRole('navigation', named('list.conversations')).getByRole('link', { name: /Ops/ });
   await groups(gus.page).click();
-  await gus.page.getByText('can see who has read each message').waitFor();
+  await gus.page.getByText(t('readers.receiptsNote')).waitFor();
   await groups(page).click();
   await fay.say('Ops', 'News');
   await gus.page.getByText('News', { exact: true }).first().waitFor();
-  const news = page.getByRole('list', { name: 'Messages in Ops' }).locator('[data-row=message]').last();
-  await news.getByRole('button', { name: 'What to do with this message' }).click();
-  await page.getByRole('menuitem', { name: 'Who has read it' }).click();
-  await page.getByRole('dialog', { name: 'Read by 1' }).getByText('gus').waitFor();
+  const news = page
+    .getByRole('list', named('conversation.messagesIn', { name: 'Ops' }))
+    .locator('[data-row=message]')
+    .last();
+  await news.getByRole('button', named('conversation.whatToDo')).click();
+  await page.getByRole('menuitem', named('messages.whoRead')).click();
+  await page
+    .getByRole('dialog', named('messages.readBy', { count: 1 }))
+    .getByText('gus')
+    .waitFor();
 });
 
 itLong('shows each line in the direction of its own words', async () => {
@@ -303,10 +325,10 @@ itLong.each([
     await page.goto(address);
     const all = unread + missed;
     await expect.poll(left).toBeLessThan(all - 5);
-    await page.getByText('New messages', { exact: true }).waitFor();
+    await page.getByText(t('conversation.newOnes'), { exact: true }).waitFor();
     expect((await shown('news 1').boundingBox())?.y).toBeGreaterThan(0);
     expect(await left()).toBeGreaterThan(all - 30);
-    await page.getByRole('button', { name: /^\d+ new messages$/ }).click();
+    await page.getByRole('button', { name: pattern('conversation.newMessages', { text: /\d+/ }) }).click();
     await expect.poll(left).toBe(0);
   },
 );

@@ -1,8 +1,10 @@
 import { expect, it } from 'vitest';
+import { ClientError } from '../../src/client/client-error.js';
 import { eventually } from '../../harness/deadline.js';
 import { backgroundParts } from '../testkit/browser/background-parts.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import { onDevice } from '../testkit/browser/on-device.js';
+import { named, t } from '../testkit/browser/texts.js';
 import { clientOf, signUp } from '../testkit/client/chat-user.js';
 import { rewoundService } from '../testkit/server/rewound-service.js';
 
@@ -34,8 +36,8 @@ async function start() {
   await logged(3);
   await onDevice(page, 'north gate');
   await backgroundParts(page);
-  const press = (name: string) => page.getByRole('button', { name }).click();
-  return { service, ann, ben, page, press, logged, offer: page.getByText('It has lost 2 of your messages.') };
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+  return { service, ann, ben, page, press, logged, offer: page.getByText(t('lost.count', { count: 2 })) };
 }
 
 it('an open page offers its lost messages, and uses the old server only when told to', async () => {
@@ -47,16 +49,16 @@ it('an open page offers its lost messages, and uses the old server only when tol
   await ann.messages('ben').getByText('Anybody there?').waitFor();
   expect(await ann.messages('ben').count()).toBe(2);
   await page.reload();
-  await press('Review');
-  await press('Send again');
+  await press(t('lost.review'));
+  await press(t('lost.sendAgain'));
   await offer.waitFor({ state: 'detached' });
   await ann.messages('ben').getByText('north gate').waitFor();
   expect(await ann.messages('ben').count()).toBe(4);
 
   await service.serve('old');
   await page.reload();
-  await page.getByText("This server's data is older").first().waitFor();
-  await Promise.all([page.waitForEvent('load'), press('Use this server anyway')]);
+  await page.getByText(ClientError.ofConnection('SERVER_SUPERSEDED').message).first().waitFor();
+  await Promise.all([page.waitForEvent('load'), press(t('lost.useAnyway'))]);
   await logged(0);
   await ann.logIn(service.webAddress, 'ann');
 });
@@ -65,15 +67,15 @@ it('an open list of saved messages drops what a restore has lost', async () => {
   const { service, ann, page, press } = await start();
   const message = ann.messages('ben').filter({ hasText: 'kept' });
   await message.hover();
-  await message.getByRole('button', { name: 'What to do with this message' }).click();
-  await page.getByRole('menuitem', { name: 'Save message' }).click();
-  await press('Account ann');
-  await page.getByRole('menuitem', { name: 'Saved messages' }).click();
-  const dialog = page.getByRole('dialog', { name: 'Saved messages' });
+  await message.getByRole('button', named('conversation.whatToDo')).click();
+  await page.getByRole('menuitem', named('messages.save')).click();
+  await press(t('list.account', { username: 'ann' }));
+  await page.getByRole('menuitem', named('menus.savedMessages')).click();
+  const dialog = page.getByRole('dialog', named('menus.savedMessages'));
   await dialog.getByRole('link', { name: /kept/ }).waitFor();
   await service.restore();
   await service.serve('restored');
-  await dialog.getByText('Nothing yet.').waitFor();
+  await dialog.getByText(t('menus.nothingSaved')).waitFor();
 });
 
 it('a page that was closed keeps only its lost messages for the next login', async () => {
@@ -83,10 +85,10 @@ it('a page that was closed keeps only its lost messages for the next login', asy
   await service.serve('restored');
   await page.goto(service.webAddress);
   await logged(2);
-  await page.getByLabel('Username').waitFor();
+  await page.getByLabel(t('common.username'), { exact: true }).waitFor();
   await ann.logIn(service.webAddress, 'ann');
   await offer.waitFor();
-  await press('Review');
-  await press('Discard');
+  await press(t('lost.review'));
+  await press(t('lost.discard'));
   await logged(0);
 });

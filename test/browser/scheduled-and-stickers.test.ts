@@ -5,6 +5,7 @@ import { expect, it } from 'vitest';
 import { backgroundParts } from '../testkit/browser/background-parts.js';
 import { TestBrowser, phone } from '../testkit/browser/browser.js';
 import type { Person } from '../testkit/browser/browser.js';
+import { errorText, named, pattern, regex, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { connect, join, login, password } from '../testkit/client/api-client.js';
 import { picture as photo } from '../testkit/data/media.js';
@@ -31,6 +32,9 @@ async function talking(one: string, other: string): Promise<readonly [Person, Pe
   return people;
 }
 
+const tomorrowAt = (time: string) =>
+  t('messages.scheduled.dayAt', { day: t('messages.scheduled.tomorrow'), time });
+
 function button({ page }: Person, name: string | RegExp) {
   return page.getByRole('button', { name, exact: true });
 }
@@ -48,42 +52,42 @@ it('schedules a text once, keeps it until then, and changes, sends and deletes i
     atResponse: true,
     outcome: { code: Code.Unimplemented },
   });
-  await button(ann, 'Schedule for later').click();
-  await button(ann, /^In an hour/).click();
-  await dialog.getByText('This server can’t send messages later yet.').waitFor();
+  await button(ann, t('messages.scheduled.schedule')).click();
+  await button(ann, regex`^${t('messages.scheduled.inAnHour')}`).click();
+  await dialog.getByText(t('messages.scheduled.olderServer')).waitFor();
   expect(await page.locator('#compose').inputValue()).toBe('Happy birthday');
   pass();
-  await dialog.getByLabel('Date').fill('2020-01-01');
-  await button(ann, 'Schedule').click();
-  await dialog.getByText('This time has passed.').waitFor();
+  await dialog.getByLabel(t('messages.scheduled.date'), { exact: true }).fill('2020-01-01');
+  await button(ann, t('messages.scheduled.confirm')).click();
+  await dialog.getByText(t('messages.scheduled.timeProblems.past')).waitFor();
   expect(await violations(ann)).toEqual([]);
-  await button(ann, /^Tomorrow at 09:00/).click();
-  await button(ann, '1 scheduled message').waitFor();
+  await button(ann, regex`^${tomorrowAt('09:00')}`).click();
+  await button(ann, t('messages.scheduled.count', { count: 1 })).waitFor();
   expect(await field.inputValue()).toBe('');
 
   await field.fill('Never mind');
   await field.press('Control+Shift+Enter');
-  await button(ann, /^In an hour/).press('Enter');
-  await button(ann, '2 scheduled messages').click();
+  await button(ann, regex`^${t('messages.scheduled.inAnHour')}`).press('Enter');
+  await button(ann, t('messages.scheduled.count', { count: 2 })).click();
   const [soon, birthday] = [dialog.getByRole('listitem').first(), dialog.getByRole('listitem').last()];
-  await birthday.getByText('Tomorrow at 09:00').waitFor();
+  await birthday.getByText(tomorrowAt('09:00')).waitFor();
   expect(await violations(ann)).toEqual([]);
-  await soon.getByRole('button', { name: 'Delete' }).click();
-  await button(ann, 'Keep it').waitFor();
-  await soon.getByRole('button', { name: 'Delete' }).click();
+  await soon.getByRole('button', named('common.delete')).click();
+  await button(ann, t('messages.scheduled.keep')).waitFor();
+  await soon.getByRole('button', named('common.delete')).click();
   await dialog.getByText('Never mind').waitFor({ state: 'detached' });
-  await button(ann, 'Edit').click();
+  await button(ann, t('conversation.edit')).click();
   await dialog.getByRole('textbox').fill('Happy birthday, Ben');
-  await button(ann, 'Save').click();
-  await button(ann, 'Change the time').click();
-  await dialog.getByLabel('Time', { exact: true }).fill('18:30');
-  await button(ann, 'Schedule').click();
-  await dialog.getByText('Tomorrow at 18:30').waitFor();
+  await button(ann, t('common.save')).click();
+  await button(ann, t('messages.scheduled.changeTime')).click();
+  await dialog.getByLabel(t('messages.scheduled.time'), { exact: true }).fill('18:30');
+  await button(ann, t('messages.scheduled.confirm')).click();
+  await dialog.getByText(tomorrowAt('18:30')).waitFor();
   expect(await ben.messages('ann').count()).toBe(0);
-  await button(ann, 'Send now').click();
+  await button(ann, t('messages.scheduled.sendNow')).click();
   await ben.messages('ann').getByText('Happy birthday, Ben').waitFor();
-  await dialog.getByText('Nothing is scheduled.').waitFor();
-  await button(ann, 'Close').click();
+  await dialog.getByText(t('messages.scheduled.none')).waitFor();
+  await button(ann, t('common.close')).click();
 
   // Another device schedules an answer in a thread, which direct conversations don't have.
   const client = connect(server().address);
@@ -91,36 +95,39 @@ it('schedules a text once, keeps it until then, and changes, sends and deletes i
   const sendTime = { seconds: BigInt(Math.round(Date.now() / 1_000) + 600) };
   const target = { case: 'username', value: 'ben' } as const;
   await client.scheduled.scheduleMessage({ id: 'a', target, text: 'Lost', sendTime, threadSeq: 1n }, asAnn);
-  await button(ann, '1 scheduled message').waitFor();
+  await button(ann, t('messages.scheduled.count', { count: 1 })).waitFor();
   await client.scheduled.updateScheduled({ id: 'a', now: true }, asAnn);
-  await page.getByRole('alert').getByText('A scheduled message was not sent').waitFor();
-  await page.getByRole('button', { name: 'Account ann' }).click();
-  await page.getByRole('menuitem', { name: 'Scheduled messages' }).click();
-  await dialog.getByText(/Not sent.*channel/).waitFor();
+  await page
+    .getByRole('alert')
+    .getByText(t('messages.scheduled.refusedCount', { count: 1 }))
+    .waitFor();
+  await page.getByRole('button', named('list.account', { username: 'ann' })).click();
+  await page.getByRole('menuitem', { name: t('messages.scheduled.title') }).click();
+  await dialog.getByText(`${t('conversation.notSent')} ${errorText('NOT_A_GROUP')}`).waitFor();
   await dialog.getByRole('link', { name: 'ben' }).waitFor();
 
   // The call hangs, and the page is loaded again before its answer.
-  await button(ann, 'Close').click();
+  await button(ann, t('common.close')).click();
   await ann.hold('ScheduleMessage');
   await field.fill('Only once');
-  await button(ann, 'Schedule for later').click();
-  await button(ann, /^In an hour/).click();
-  await button(ann, 'Cancel').click();
+  await button(ann, t('messages.scheduled.schedule')).click();
+  await button(ann, regex`^${t('messages.scheduled.inAnHour')}`).click();
+  await button(ann, t('common.cancel')).click();
   expect(await field.inputValue()).toBe('');
   await page.reload();
   await expect.poll(() => field.inputValue()).toBe('Only once');
   await field.press('Enter');
-  await page.getByText('This text may be scheduled already.').waitFor();
+  await page.getByText(t('conversation.maybeScheduled')).waitFor();
   await field.press('Enter');
   await ben.messages('ann').getByText('Only once').waitFor();
 
   await ben.field('ann').fill('Thanks');
-  await button(ben, 'Send').click({ button: 'right' });
+  await button(ben, t('conversation.send')).click({ button: 'right' });
   ben.nodesFail = true;
   await ben.context.setOffline(true);
-  await button(ben, /^In an hour/).tap();
-  await ben.page.getByText('This needs a connection.').waitFor();
-  await button(ben, 'Cancel').tap();
+  await button(ben, regex`^${t('messages.scheduled.inAnHour')}`).tap();
+  await ben.page.getByText(t('messages.scheduled.offline')).waitFor();
+  await button(ben, t('common.cancel')).tap();
   expect(await ben.field('ann').inputValue()).toBe('Thanks');
 });
 
@@ -131,41 +138,45 @@ itLong('makes, sends, collects and removes a sticker, and removes the text of a 
   const buffer = await sharp(Buffer.from(drawing)).png().toBuffer();
   const picture = { name: 'sun.png', mimeType: 'image/png', buffer };
   const openStickers = async (person: Person) => {
-    await button(person, 'Emoji').click();
-    await person.page.getByRole('tab', { name: 'Stickers' }).click();
+    await button(person, t('conversation.emoji')).click();
+    await person.page.getByRole('tab', named('messages.stickers.title')).click();
   };
 
   await page.locator('input[type=file]').setInputFiles(picture);
-  await page.getByRole('group', { name: 'Files to send' }).waitFor();
+  await page.getByRole('group', named('files.filesToSend')).waitFor();
   await cleo.say('dan', 'a caption');
-  await cleo.messages('dan').getByText('Sent').waitFor();
+  await cleo.messages('dan').getByText(t('conversation.sent'), { exact: true }).waitFor();
   await cleo.field('dan').press('ArrowUp');
   await expect.poll(() => cleo.field('dan').inputValue()).toBe('a caption');
   await dan.messages('cleo').getByText('a caption').waitFor();
   await cleo.field('dan').fill('');
   await cleo.field('dan').press('Enter');
-  await dan.messages('cleo').getByText('edited').waitFor();
+  await dan.messages('cleo').getByText(t('conversation.edited'), { exact: true }).waitFor();
   expect(await dan.messages('cleo').innerText()).not.toMatch(/caption|sun\.png/);
 
   await openStickers(cleo);
-  await page.getByText('Make a sticker from any picture').waitFor();
+  await page.getByText(t('messages.stickers.none')).waitFor();
   const input = page.getByRole('dialog').locator('input[type=file]');
   await input.setInputFiles({ ...picture, buffer: Buffer.from('no picture') });
-  await page.getByText('This browser can’t read that picture.').waitFor();
+  await page.getByText(t('messages.stickers.unreadable')).waitFor();
   // A sticker can be sent as soon as it is shown, even before the server has answered.
   const release = await cleo.hold('AddSticker', { once: true, atResponse: true });
   await input.setInputFiles(picture);
-  await button(cleo, 'Send sticker 1').locator('img').waitFor();
+  await button(cleo, t('messages.stickers.send', { place: 1 }))
+    .locator('img')
+    .waitFor();
   expect(await violations(cleo)).toEqual([]);
-  await button(cleo, 'Send sticker 1').click();
+  await button(cleo, t('messages.stickers.send', { place: 1 })).click();
   release();
-  await page.getByRole('link', { name: /dan.*Sticker/ }).waitFor();
-  const own = cleo.messages('dan').locator('[data-bubble]:has([aria-label=Sticker] img)');
+  await page.getByRole('link', { name: regex`dan.*${t('conversation.sticker')}` }).waitFor();
+  const own = cleo
+    .messages('dan')
+    .locator(`[data-bubble]:has([aria-label="${t('conversation.sticker')}"] img)`);
   // The stored message takes the place of the waiting one, with another picture.
   await cleo.unsent('dan').waitFor({ state: 'detached' });
   await own.waitFor();
   const look = `{
-    const image = document.querySelector('[data-bubble] [aria-label=Sticker] img');
+    const image = document.querySelector('[data-bubble] [aria-label="${t('conversation.sticker')}"] img');
     const context = new OffscreenCanvas(1, 1).getContext('2d');
     image.decode().then(() => {
       context.drawImage(image, 0, 0);
@@ -175,26 +186,28 @@ itLong('makes, sends, collects and removes a sticker, and removes the text of a 
   }`;
   expect(await page.evaluate(look)).toEqual([512, 400, 0, 'rgba(0, 0, 0, 0)']);
 
-  const received = dan.messages('cleo').getByRole('img', { name: 'Sticker' });
+  const received = dan.messages('cleo').getByRole('img', named('conversation.sticker'));
   await received.tap();
-  await dan.page.getByRole('menuitem', { name: 'Add to my stickers' }).tap();
-  await dan.page.getByText('Added to your stickers').first().waitFor();
+  await dan.page.getByRole('menuitem', named('messages.stickers.add')).tap();
+  await dan.page.getByText(t('messages.stickers.added')).first().waitFor();
   await received.tap();
-  await dan.page.getByRole('menuitem', { name: 'Reply', exact: true }).tap();
+  await dan.page.getByRole('menuitem', named('messages.reply')).tap();
   await dan.field('cleo').and(dan.page.locator(':focus')).waitFor();
   await openStickers(dan);
-  await button(dan, 'Send sticker 1').tap();
+  await button(dan, t('messages.stickers.send', { place: 1 })).tap();
   const answer = cleo.messages('dan').nth(2);
-  await answer.getByRole('img', { name: 'Sticker' }).waitFor();
-  await answer.getByRole('button', { name: /Sticker/ }).waitFor();
-  await dan.messages('cleo').nth(2).getByText('Sent').waitFor();
+  await answer.getByRole('img', named('conversation.sticker')).waitFor();
+  await answer.getByRole('button', { name: pattern('conversation.sticker') }).waitFor();
+  await dan.messages('cleo').nth(2).getByText(t('conversation.sent'), { exact: true }).waitFor();
   const bottomOf = async (part: Locator) => part.boundingBox().then((box) => box && box.y + box.height);
   const field = (await dan.field('cleo').boundingBox())?.y ?? 0;
   await expect.poll(() => bottomOf(dan.messages('cleo').nth(2))).toBeLessThan(field);
 
   // Another device removes a sticker while the picker is open.
   await openStickers(dan);
-  await button(dan, 'Send sticker 1').locator('img').waitFor();
+  await button(dan, t('messages.stickers.send', { place: 1 }))
+    .locator('img')
+    .waitFor();
   const client = connect(server().address);
   const elsewhere = await login(client, 'dan');
   const kind = (await client.stickers.listStickers({}, elsewhere)).files[0]?.kind?.type;
@@ -202,12 +215,12 @@ itLong('makes, sends, collects and removes a sticker, and removes the text of a 
     { stickerId: kind?.case === 'sticker' ? kind.value.id : '' },
     elsewhere,
   );
-  await button(dan, 'Send sticker 1').waitFor({ state: 'detached' });
+  await button(dan, t('messages.stickers.send', { place: 1 })).waitFor({ state: 'detached' });
 
   await openStickers(cleo);
-  await button(cleo, 'Remove…').click();
-  await button(cleo, 'Remove sticker 1').click();
-  await page.getByText('Make a sticker from any picture').waitFor();
+  await button(cleo, t('messages.stickers.tidy')).click();
+  await button(cleo, t('messages.stickers.remove', { place: 1 })).click();
+  await page.getByText(t('messages.stickers.none')).waitFor();
   await expect.poll(() => own.count()).toBe(2);
 });
 
@@ -221,7 +234,7 @@ itLong('shows a seen picture without a server, and erases it with its message an
   const buffer = await photo().png().toBuffer();
   for (const name of ['one.png', 'two.png']) {
     await page.locator('input[type=file]').setInputFiles({ name, mimeType: 'image/png', buffer });
-    await page.getByRole('group', { name: 'Files to send' }).waitFor();
+    await page.getByRole('group', named('files.filesToSend')).waitFor();
     await eve.say('finn', name);
   }
   const kept = async () =>
@@ -252,10 +265,10 @@ itLong('shows a seen picture without a server, and erases it with its message an
   pass();
 
   await eve.messages('finn').first().press('Enter');
-  await page.getByRole('menuitem', { name: 'Delete for everyone' }).click();
+  await page.getByRole('menuitem', named('common.deleteForEveryone')).click();
   await expect.poll(kept).toEqual(['sealed']);
-  await page.getByRole('button', { name: 'Account eve' }).click();
-  await page.getByRole('menuitem', { name: 'Log out' }).click();
+  await page.getByRole('button', named('list.account', { username: 'eve' })).click();
+  await page.getByRole('menuitem', named('common.logOut')).click();
   await expect.poll(kept).toEqual([]);
 });
 
@@ -270,31 +283,28 @@ itLong('asks before it schedules @all, schedules answers in threads, and refuses
   await client.conversations.createGroup({ title: 'Many', usernames }, asGus);
   await page.getByRole('link', { name: /Many/ }).click();
   await gus.field('Many').fill('@all lunch?');
-  await button(gus, 'Schedule for later').click();
-  await button(gus, 'Notify all 11').click();
-  await button(gus, /^In an hour/).click();
-  await button(gus, '1 scheduled message').waitFor();
+  await button(gus, t('messages.scheduled.schedule')).click();
+  await button(gus, t('messages.callAll', { count: 11 })).click();
+  await button(gus, regex`^${t('messages.scheduled.inAnHour')}`).click();
+  await button(gus, t('messages.scheduled.count', { count: 1 })).waitFor();
 
   await gus.say('Many', 'Plans');
   await gus.field('Many').fill('With a file');
   await page
     .locator('input[type=file]')
     .setInputFiles({ name: 'a', mimeType: 'text/plain', buffer: Buffer.of(97) });
-  await page.getByRole('group', { name: 'Files to send' }).waitFor();
-  await button(gus, 'Schedule for later').waitFor({ state: 'detached' });
+  await page.getByRole('group', named('files.filesToSend')).waitFor();
+  await button(gus, t('messages.scheduled.schedule')).waitFor({ state: 'detached' });
   await gus.field('Many').press('Control+Shift+Enter');
-  await page.getByText('Only texts can be sent later.').waitFor();
+  await page.getByText(t('messages.scheduled.noFiles')).waitFor();
 
   const root = page.locator('[data-seq]').filter({ hasText: 'Plans' });
   await root.press('Enter');
-  await page
-    .getByRole('menuitem', { name: /thread/i })
-    .first()
-    .click();
+  await page.getByRole('menuitem', named('threads.answerInThread')).first().click();
   await page.locator('#answer').fill('An answer');
   await page.locator('#answer').press('Control+Shift+Enter');
-  await button(gus, /^Tomorrow/).click();
-  await button(gus, '2 scheduled messages').waitFor();
+  await button(gus, regex`^${tomorrowAt('09:00')}`).click();
+  await button(gus, t('messages.scheduled.count', { count: 2 })).waitFor();
   const { messages } = await client.scheduled.listScheduled({}, asGus);
   expect(messages.map(({ threadSeq }) => String(threadSeq))).toEqual([
     '0',

@@ -1,6 +1,7 @@
 import { Code } from '@connectrpc/connect';
 import { expect, it } from 'vitest';
 import { TestBrowser, phone } from '../testkit/browser/browser.js';
+import { named, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import type { ApiClient } from '../testkit/client/api-client.js';
@@ -36,15 +37,15 @@ it('finds messages while typing and by filters, shows one in its place, and find
   const toAnn = { case: 'username' as const, value: 'ann' };
   await client.messages.sendMessage({ target: toAnn, text: 'My kite is red', clientMessageId: 'b' }, ben);
 
-  const find = page.getByRole('searchbox', { name: 'Find people, groups and messages' });
-  const messages = page.getByRole('navigation', { name: 'Messages' });
+  const find = page.getByRole('searchbox', named('list.findAll'));
+  const messages = page.getByRole('navigation', named('search.messagesFound'));
   const hits = messages.getByRole('link');
   // The answer to the first letters comes last.
   const release = await ann.hold('SearchMessages', { when: (body) => !body.includes('kite') });
   await find.click();
   await keyboard.type('kit');
   await page
-    .getByRole('navigation', { name: 'People' })
+    .getByRole('navigation', named('finding.peopleAndGroups'))
     .getByRole('link', { name: 'kitty' })
     .first()
     .waitFor();
@@ -61,7 +62,10 @@ it('finds messages while typing and by filters, shows one in its place, and find
   // After slow keys, the results for `kite fr` may still be there.
   await expect.poll(() => hits.count()).toBe(4);
   await keyboard.press('Enter');
-  const chip = page.getByRole('button', { name: 'Remove the filter: from kitty' });
+  const chip = page.getByRole('button', {
+    name: `${t('search.removeFilter')} ${t('search.kinds.from')} kitty`,
+    exact: true,
+  });
   await chip.waitFor();
   await expect.poll(() => hits.count()).toBe(3);
   await keyboard.press('Home');
@@ -71,13 +75,20 @@ it('finds messages while typing and by filters, shows one in its place, and find
   await find.fill('in:ben kite');
   await expect.poll(() => hits.count()).toBe(1);
   expect(await find.inputValue()).toBe('kite');
-  await page.getByRole('button', { name: 'Remove the filter: in ben' }).click();
+  await page
+    .getByRole('button', { name: `${t('search.removeFilter')} ${t('search.kinds.in')} ben`, exact: true })
+    .click();
   await expect.poll(() => hits.count()).toBe(4);
 
   await keyboard.type(' -from:kit');
   await page.getByRole('option', { name: 'kitty' }).click();
   await expect.poll(() => hits.count()).toBe(1);
-  await page.getByRole('button', { name: 'Remove the filter: not from kitty' }).click();
+  await page
+    .getByRole('button', {
+      name: `${t('search.removeFilter')} ${t('search.negatedKinds.from')} kitty`,
+      exact: true,
+    })
+    .click();
   await find.fill('kite');
   await expect.poll(() => hits.count()).toBe(4);
 
@@ -89,21 +100,24 @@ it('finds messages while typing and by filters, shows one in its place, and find
   expect(await hits.count()).toBe(4);
 
   const said = (text: string) => page.locator('[data-row=message]').getByText(text);
-  const bar = page.getByRole('search', { name: 'Find in this conversation' });
-  const shown = (seq: string) => expect.poll(() => bar.getByRole('status').innerText()).toBe(seq);
+  const bar = page.getByRole('search', named('search.find'));
+  const shown = (place: number) =>
+    expect
+      .poll(() => bar.getByRole('status').innerText())
+      .toBe(t('search.place', { place, count: 3, isMore: false }));
   await keyboard.press('Control+f');
   await bar.getByRole('searchbox').and(page.locator(':focus')).waitFor();
   // At once: the first letters find the same three, and each answer goes to the nearest one again.
   await keyboard.insertText('kite num');
-  await shown('3 of 3');
+  await shown(3);
   await expect.poll(() => page.evaluate(`CSS.highlights.get('found-shown')?.size`)).toBe(2);
   expect(await violations(ann)).toEqual([]);
   await keyboard.press('Shift+Enter');
-  await shown('2 of 3');
+  await shown(2);
   await said('The kite number 55 flies').waitFor();
   await keyboard.press('F3');
   await keyboard.press('F3');
-  await shown('1 of 3');
+  await shown(1);
   await said('The kite number 105 flies').waitFor();
   // The browser's own search is next.
   expect(await page.evaluate(isLeftToBrowser)).toBe(true);
@@ -124,8 +138,8 @@ itLong(
     const { page } = cleo;
     await cleo.signUp(server().webAddress, 'cleo');
     await talk(connect(server().address), 'windy', ['cleo']);
-    const find = page.getByRole('searchbox', { name: 'Find people' });
-    const hits = page.getByRole('navigation', { name: 'Messages' }).getByRole('link');
+    const find = page.getByRole('searchbox', named('list.findAll'));
+    const hits = page.getByRole('navigation', named('search.messagesFound')).getByRole('link');
     await find.fill('wind');
     await hits.first().waitFor();
     // More follow at the end.
@@ -140,7 +154,7 @@ itLong(
     const place = await old.boundingBox();
     await old.tap();
     await page.locator('[data-row=message]').getByText('nothing but wind 0').waitFor();
-    await page.getByRole('link', { name: 'Back to conversations' }).tap();
+    await page.getByRole('link', named('common.backToConversations')).tap();
     await old.waitFor();
     await expect.poll(() => old.boundingBox()).toEqual(place);
 
@@ -148,11 +162,11 @@ itLong(
     await cleo.intercept('SearchMessages', { outcome: { code: Code.Unimplemented } });
     await find.fill('windy');
     await page
-      .getByRole('navigation', { name: 'People' })
+      .getByRole('navigation', named('finding.peopleAndGroups'))
       .getByRole('link', { name: 'windy' })
       .first()
       .waitFor();
-    await page.getByRole('group', { name: 'Search messages only' }).waitFor({ state: 'detached' });
+    await page.getByRole('group', named('search.onlyMessages')).waitFor({ state: 'detached' });
     expect(await hits.count()).toBe(0);
   },
 );

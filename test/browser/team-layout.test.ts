@@ -7,6 +7,7 @@ import { PersonalClient } from '../../src/client/rpc/personal-client.js';
 import { PreferenceClient } from '../../src/client/rpc/preference-client.js';
 import { TestBrowser, desktop, phone } from '../testkit/browser/browser.js';
 import { createLogin, storeLogin } from '../testkit/browser/stored-login.js';
+import { named, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { clientOf } from '../testkit/client/chat-user.js';
@@ -49,14 +50,17 @@ it('fits 20 conversations and 16 messages on a laptop, and follows the choice on
   await client.sendMessage({ target: { conversationId: group.id }, text: 'Hello', clientMessageId: 'a' });
 
   await page.goto(`${webAddress}/#/settings/appearance`);
-  await page.getByRole('group', { name: 'Layout' }).getByText('Team', { exact: true }).click();
+  await page
+    .getByRole('group', named('settings.layout'))
+    .getByText(t('settings.layoutTeam'), { exact: true })
+    .click();
   await page.locator('html[data-layout=team]').waitFor();
   expect(await preferences.get()).toEqual({ layout: 'team' });
-  const list = page.getByRole('navigation', { name: 'Conversations' });
-  await list.getByRole('link', { name: /Private group Crew/ }).click();
-  const messages = page.getByRole('list', { name: 'Messages in Crew' });
+  const list = page.getByRole('navigation', named('list.conversations'));
+  await list.getByRole('link', { name: `${t('list.privateGroup')} Crew` }).click();
+  const messages = page.getByRole('list', named('conversation.messagesIn', { name: 'Crew' }));
   await messages.getByText('Line 19').hover();
-  await page.getByRole('button', { name: 'Invite', exact: true }).waitFor();
+  await page.getByRole('button', named('menus.invite')).waitFor();
   await list.getByText('Folder 1', { exact: true }).waitFor();
   await expect.poll(() => fitting(list.getByRole('link'), list)).toBeGreaterThanOrEqual(20);
   await expect
@@ -69,7 +73,7 @@ it('fits 20 conversations and 16 messages on a laptop, and follows the choice on
   await page.emulateMedia({ colorScheme: 'dark' });
   const threadSeq = await group.say('ben', 'Which day, @ann?');
   await group.say('cleo', 'Friday', { threadSeq });
-  await messages.getByRole('link', { name: /1 reply/ }).waitFor();
+  await messages.getByRole('link', { name: t('threads.answers', { count: 1 }) }).waitFor();
   expect(await violations(ann)).toEqual([]);
 
   await page.goto(`${webAddress}/#/threads`);

@@ -2,6 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { TestBrowser } from '../testkit/browser/browser.js';
+import { named, pattern, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { password } from '../testkit/domain/test-chat.js';
@@ -22,18 +23,18 @@ it('an owner creates a team, mentions it, adds it to a group and deletes it', as
   await shell.run(['admin', 'role', 'ann', 'owner', '--config', config]);
   const { page } = ann;
   await page.reload();
-  await page.getByRole('button', { name: /^Account/ }).click();
-  await page.getByRole('menuitem', { name: 'Administration' }).click();
-  await page.getByRole('link', { name: 'Teams' }).click();
-  await page.getByRole('button', { name: 'New team' }).click();
+  await page.getByRole('button', { name: pattern('list.account') }).click();
+  await page.getByRole('menuitem', { name: t('common.administration') }).click();
+  await page.getByRole('link', named('admin.parts.teams')).click();
+  await page.getByRole('button', named('teams.new')).click();
   const dialog = page.getByRole('dialog');
-  await dialog.getByRole('textbox', { name: 'Name of the team' }).fill('oncall');
-  await dialog.getByRole('textbox', { name: 'Members' }).fill('ann,');
-  await dialog.getByRole('button', { name: /ann/ }).waitFor();
+  await dialog.getByRole('textbox', named('teams.name')).fill('oncall');
+  await dialog.getByRole('textbox', named('teams.members')).fill('ann,');
+  await dialog.getByRole('button', { name: `${t('finding.remove')} ann`, exact: true }).waitFor();
   expect(await violations(ann)).toEqual([]);
-  await dialog.getByRole('button', { name: 'Save' }).click();
-  const teams = page.getByRole('list', { name: 'Teams' });
-  await teams.getByText('1 person').waitFor();
+  await dialog.getByRole('button', named('common.save')).click();
+  const teams = page.getByRole('list', named('teams.title'));
+  await teams.getByText(t('teams.size', { count: 1 })).waitFor();
   expect(await violations(ann)).toEqual([]);
   expect((await shell.run(['team', 'show', '@oncall', '--config', config])).out).toBe('@oncall: ann\n');
 
@@ -50,7 +51,7 @@ it('an owner creates a team, mentions it, adds it to a group and deletes it', as
   await field.pressSequentially('@on');
   await page.getByRole('option', { name: /oncall/ }).click();
   await field.press('Enter');
-  const add = page.getByRole('button', { name: /^Add .*@oncall/ });
+  const add = page.getByRole('button', named('messages.addThis', { name: '@oncall' }));
   await add.waitFor();
   expect(await violations(ann)).toEqual([]);
   await add.click();
@@ -58,7 +59,7 @@ it('an owner creates a team, mentions it, adds it to a group and deletes it', as
   expect((await shell.run(['group', 'members', '#"Ops"'])).out).toContain('cat');
 
   await page.goto(administration);
-  await teams.getByRole('button', { name: /^Delete/ }).click();
-  await dialog.getByRole('button', { name: 'Delete' }).click();
+  await teams.getByRole('button', named('teams.delete', { name: 'oncall' })).click();
+  await dialog.getByRole('button', named('common.delete')).click();
   await teams.waitFor({ state: 'detached' });
 });

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { pressAtRest } from '../testkit/browser/at-rest.js';
 import { TestBrowser, phone, refusedCall } from '../testkit/browser/browser.js';
 import { createLogin, storeLogin } from '../testkit/browser/stored-login.js';
+import { named, pattern, regex, t, textsIn } from '../testkit/browser/texts.js';
 import { titleCount } from '../testkit/browser/title-count.js';
 import { violations } from '../testkit/browser/violations.js';
 import { TalkingGroup } from '../testkit/client/talking-group.js';
@@ -14,13 +15,14 @@ const browser = TestBrowser.use();
 const server = shared(() => startServer());
 
 const rowsOf = (page: Page, list: string | RegExp) =>
-  page.getByRole('list', { name: list }).locator('[data-row=message]');
-const inThread = (page: Page) => rowsOf(page, 'Messages in the thread');
+  page.getByRole('list', { name: list, exact: true }).locator('[data-row=message]');
+const unreadMark = regex`${t('list.unread')}|${pattern('list.threadsWithNews')}`;
+const inThread = (page: Page) => rowsOf(page, t('threads.messages'));
 const isFocused = async (locator: Locator) => locator.and(locator.page().locator(':focus')).waitFor();
 
 async function choose(message: Locator, item: string) {
   await message.hover();
-  await message.getByRole('button', { name: 'What to do with this message' }).click();
+  await message.getByRole('button', named('conversation.whatToDo')).click();
   await message.page().getByRole('menuitem', { name: item, exact: true }).click();
 }
 
@@ -53,7 +55,9 @@ itLong(
     const seq = await group.say(anybody(), 'Good night');
     await group.as('ann').markRead({ conversationId, seq });
     await ann.page.getByRole('link', { name: /Club.*Good night/ }).click();
-    await rowsOf(ann.page, 'Messages in Club').getByRole('link', { name: '4 replies' }).waitFor();
+    await rowsOf(ann.page, t('conversation.messagesIn', { name: 'Club' }))
+      .getByRole('link', { name: t('threads.answers', { count: 4 }) })
+      .waitFor();
     await ann.closeTab();
 
     await group.say(anybody(), 'Money, @ann?', { threadSeq: roots[4] });
@@ -64,19 +68,21 @@ itLong(
     const { page } = ann;
     await page.addInitScript('{ const { now } = Date; Date.now = () => now() + 25 * 3_600_000; }');
     await page.goto(server().webAddress);
-    const row = page.getByRole('navigation', { name: 'Conversations' }).getByRole('link', { name: /Club/ });
-    await row.getByText('5 threads with new replies').waitFor();
+    const row = page.getByRole('navigation', named('list.conversations')).getByRole('link', { name: /Club/ });
+    await row.getByText(`5 ${t('list.threadsWithNews', { count: 5 })}`).waitFor();
     await expect.poll(() => titleCount(page)).toBe(6);
     await row.click();
-    const main = rowsOf(page, 'Messages in Club');
-    await main.getByRole('link', { name: /70 replies.*67 unread/ }).waitFor();
+    const main = rowsOf(page, t('conversation.messagesIn', { name: 'Club' }));
+    await main
+      .getByRole('link', { name: regex`${t('threads.answers', { count: 70 })}.*67 ${t('list.unread')}` })
+      .waitFor();
     await expect.poll(() => main.count()).toBe(7);
 
     await page
-      .getByRole('navigation', { name: 'Threads with new replies' })
+      .getByRole('navigation', named('threads.withNews'))
       .getByRole('link', { name: /Route/ })
       .click();
-    const thread = page.getByRole('region', { name: 'Thread' });
+    const thread = page.getByRole('region', named('threads.thread'));
     for (const name of names) {
       await thread.getByRole('heading', { name }).waitFor();
       const first = thread.locator('[data-row=new] + [data-row=message]');
@@ -85,19 +91,21 @@ itLong(
       expect(box && box.y > 64 && box.y < 600).toBe(true);
       if (name === 'Route') {
         // What is below the screen stays unread.
-        await row.getByText('5 threads with new replies').waitFor();
+        await row.getByText(`5 ${t('list.threadsWithNews', { count: 5 })}`).waitFor();
         await first.focus();
         await page.keyboard.press('End');
         await inThread(page).getByText('Route 69.').waitFor();
         await page.locator('[data-row]:focus').getByText('Route 69.').waitFor();
-        await row.getByText('4 threads with new replies').waitFor();
+        await row.getByText(`4 ${t('list.threadsWithNews', { count: 4 })}`).waitFor();
       }
       if (name === 'Money') break;
-      await thread.getByRole('link', { name: `Next ${names[names.indexOf(name) + 1]}` }).waitFor();
+      await thread
+        .getByRole('link', { name: `${t('threads.next')} ${names[names.indexOf(name) + 1]}` })
+        .waitFor();
       await pressAtRest(page, 'Control+.');
     }
     await expect.poll(() => titleCount(page)).toBe(0);
-    await expect.poll(() => page.getByText(/unread|new replies|mentioned/).count()).toBe(0);
+    await expect.poll(() => page.getByText(regex`${unreadMark}|${t('list.mentioned')}`).count()).toBe(0);
     await expect
       .poll(async () => (await group.as('ann').getConversation({ conversationId })).group?.threadCounts)
       .toEqual({ unreadCount: 0, mentionCount: 0, news: { threadCount: 0, mentionCount: 0 } });
@@ -113,34 +121,40 @@ it('has answers beside the conversation: written, followed, moved, found and del
   const { page } = eve;
   const { keyboard } = page;
   await page.getByRole('link', { name: /Hikers.*Which route/ }).click();
-  const [main, answers] = [rowsOf(page, 'Messages in Hikers'), inThread(page)];
-  const field = page.getByRole('textbox', { name: 'Reply in this thread' });
-  const thread = page.getByRole('region', { name: 'Thread' });
+  const [main, answers] = [rowsOf(page, t('conversation.messagesIn', { name: 'Hikers' })), inThread(page)];
+  const field = page.getByRole('textbox', named('threads.answerHere'));
+  const thread = page.getByRole('region', named('threads.thread'));
 
   // By keyboard: in, answer, out. What was not sent stays with its thread.
   await isFocused(eve.field('Hikers'));
   await main.first().focus();
   await keyboard.press('ArrowRight');
   await isFocused(field);
-  await thread.getByRole('button', { name: 'Follow', exact: true }).waitFor();
+  await thread.getByRole('button', named('threads.follow')).waitFor();
   await keyboard.type('North');
   await keyboard.press('Enter');
-  await main.first().getByRole('link', { name: '1 reply' }).waitFor();
-  await thread.getByRole('button', { name: 'Following' }).waitFor();
+  await main
+    .first()
+    .getByRole('link', { name: t('threads.answers', { count: 1 }) })
+    .waitFor();
+  await thread.getByRole('button', named('threads.following')).waitFor();
   await keyboard.type('At seven');
   await keyboard.press('Escape');
   await isFocused(main.first());
   expect([await main.count(), await eve.field('Hikers').inputValue()]).toEqual([1, '']);
-  await main.first().getByRole('link', { name: 'Draft' }).click();
-  await thread.getByRole('checkbox', { name: 'Also send to the group' }).check();
+  await main
+    .first()
+    .getByRole('link', { name: t('threads.draft') })
+    .click();
+  await thread.getByRole('checkbox', { name: t('threads.alsoToGroup') }).check();
   await field.press('Enter');
-  await answers.last().getByText('Also sent to the group').waitFor();
-  await main.last().getByRole('link', { name: 'Show thread' }).waitFor();
+  await answers.last().getByText(t('conversation.alsoInGroup')).waitFor();
+  await main.last().getByRole('link', named('threads.showThread')).waitFor();
   expect(await thread.getByRole('checkbox').isChecked()).toBe(false);
 
   await group.as('ben').signalTyping(conversationId, { threadSeq });
-  await thread.getByText('ben is typing').waitFor();
-  expect(await page.getByText('ben is typing').count()).toBe(1);
+  await thread.getByText(t('writing.isWriting', { who: 'ben' })).waitFor();
+  expect(await page.getByText(t('writing.isWriting', { who: 'ben' })).count()).toBe(1);
 
   // Keys and pasted files go to the pane that was used last.
   await main.first().getByText('Which route?').click();
@@ -156,48 +170,55 @@ it('has answers beside the conversation: written, followed, moved, found and del
     clipboardData.items.add(new File(['north'], 'map.txt'));
     document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
   }`);
-  await thread.getByRole('group', { name: 'Files to send' }).waitFor();
-  await page.getByRole('button', { name: 'Remove map.txt' }).click();
+  await thread.getByRole('group', named('files.filesToSend')).waitFor();
+  await page.getByRole('button', named('files.remove', { name: 'map.txt' })).click();
 
-  await choose(main.last().filter({ hasText: 'Sent' }), 'Move to a thread…');
+  await choose(main.last().filter({ hasText: t('conversation.sent') }), t('threads.askToMove'));
   await page.getByRole('radio', { name: 'Which route?' }).check();
   expect(await violations(eve)).toEqual([]);
-  await page.getByRole('button', { name: 'Move', exact: true }).click();
+  await page.getByRole('button', named('threads.move')).click();
   await answers.last().getByText('Stray').waitFor();
   await expect.poll(() => main.count()).toBe(2);
   expect(await violations(eve)).toEqual([]);
 
   // Whoever has left a thread sees its answers counted, and no badge.
-  await thread.getByRole('button', { name: 'Following' }).click();
-  await thread.getByRole('button', { name: 'Follow', exact: true }).waitFor();
-  await thread.getByRole('link', { name: 'Close the thread' }).click();
+  await thread.getByRole('button', named('threads.following')).click();
+  await thread.getByRole('button', named('threads.follow')).waitFor();
+  await thread.getByRole('link', named('threads.close')).click();
   await thread.waitFor({ state: 'detached' });
   const seq = await group.say('ben', 'Bring crampons', { threadSeq });
-  await main.first().getByRole('link', { name: '4 replies' }).waitFor();
-  expect(await page.getByText(/unread|new replies/).count()).toBe(0);
+  await main
+    .first()
+    .getByRole('link', { name: t('threads.answers', { count: 4 }) })
+    .waitFor();
+  expect(await page.getByText(unreadMark).count()).toBe(0);
 
   // A link from before a move, or from a pin, names only the message.
   await page.goto(`${server().webAddress}/#/conversation/${conversationId}/${seq}`);
   await isFocused(answers.filter({ hasText: 'crampons' }));
   await keyboard.press('Escape');
   await thread.waitFor({ state: 'detached' });
-  await page.getByRole('searchbox', { name: 'Find people' }).fill('in:thread crampons');
-  await page.getByRole('link', { name: /In a thread.*crampons/ }).click();
+  await page.getByRole('searchbox', named('list.findAll')).fill('in:thread crampons');
+  await page.getByRole('link', { name: regex`${t('list.inThread')}.*crampons` }).click();
   await isFocused(answers.filter({ hasText: 'crampons' }));
 
   await group.as('ben').deleteMessages({ conversationId, seqs: [threadSeq, seq], forEveryone: true });
-  await answers.first().getByText('Message deleted').waitFor();
-  await main.first().getByRole('link', { name: '3 replies' }).waitFor();
+  await answers.first().getByText(t('conversation.deleted'), { exact: true }).waitFor();
+  await main
+    .first()
+    .getByRole('link', { name: t('threads.answers', { count: 3 }) })
+    .waitFor();
   await expect.poll(() => answers.count()).toBe(4);
 
   // How far she has read is told seconds later, and is refused if she is out of the group by then.
   eve.foreseen = refusedCall;
   await group.as('ben').groups.removeMember({ conversationId, username: 'eve' });
-  await page.getByText('You are not in this group').waitFor();
+  await page.getByText(t('conversation.notInGroup')).waitFor();
   expect(await page.getByText('Stray').count()).toBe(0);
 });
 
 itLong('has topics on a phone, where a thread fills the screen and what it covers stays unread', async () => {
+  const de = textsIn('de');
   const ida = await browser.person({ viewport: phone, isMobile: true, hasTouch: true, locale: 'de-DE' });
   const { page } = ida;
   await page.addInitScript(storeLogin(await createLogin(server().webAddress, 'ida')));
@@ -205,21 +226,23 @@ itLong('has topics on a phone, where a thread fills the screen and what it cover
   const conversationId = group.id;
   await group.as('ole').groups.setRole({ conversationId, username: 'ida', role: 'owner' });
   await page.goto(`${server().webAddress}/#/conversation/${conversationId}/settings`);
-  await page.getByText('Beginnen ein Thema').click();
-  await page.getByRole('button', { name: 'Speichern' }).click();
-  await page.getByRole('link', { name: 'Schließen' }).click();
+  await page.getByText(de.t('threads.settings.topics')).click();
+  await page.getByRole('button', de.named('common.save')).click();
+  await page.getByRole('link', de.named('common.close')).click();
 
-  const title = page.getByRole('textbox', { name: 'Titel eines neuen Themas' });
-  const send = page.getByRole('button', { name: 'Senden', exact: true });
+  const title = page.getByRole('textbox', de.named('threads.newTopic'));
+  const send = page.getByRole('button', de.named('conversation.send'));
   await title.waitFor();
-  await page.getByRole('textbox', { name: 'Nachricht an Team' }).fill('Wann passt es?');
+  await page
+    .getByRole('textbox', de.named('conversation.messageTo', { name: 'Team' }))
+    .fill('Wann passt es?');
   await send.click();
-  await page.getByRole('alert').getByText('beginnt jedes Thema mit einem Titel').waitFor();
+  await page.getByRole('alert').getByText(de.t('threads.titleMissing')).waitFor();
   await title.fill('<b>Sommerfest</b>');
   await send.click();
   const topic = rowsOf(page, /Team/).filter({ hasText: '<b>Sommerfest</b>' });
-  await topic.getByRole('link', { name: 'Antworten' }).click();
-  const thread = page.getByRole('region', { name: 'Thread' });
+  await topic.getByRole('link', de.named('threads.answer')).click();
+  const thread = page.getByRole('region', de.named('threads.thread'));
   await thread.getByRole('heading', { name: '<b>Sommerfest</b>' }).waitFor();
   await page.waitForURL(/thread\/\d+/);
   const threadSeq = Number(/thread\/(\d+)/.exec(page.url())?.[1]);
@@ -234,31 +257,37 @@ itLong('has topics on a phone, where a thread fills the screen and what it cover
   expect((await other.getConversation({ conversationId })).group?.threadCounts?.unreadCount).toBe(1);
   await expect.poll(() => titleCount(page)).toBe(1);
   await page.goBack();
-  await topic.getByRole('link', { name: '1 Antwort' }).waitFor();
+  await topic.getByRole('link', { name: de.t('threads.answers', { count: 1 }) }).waitFor();
   expect(await title.inputValue()).toBe('');
   // With all its buttons, the head leaves room for the name.
   const size = page.viewportSize();
   for (const width of [320, 390]) {
     await page.setViewportSize({ width, height: 568 });
     const name = await page.getByRole('heading', { name: 'Team', exact: true }).boundingBox();
-    const call = await page.getByRole('button', { name: 'Sprachanruf' }).boundingBox();
+    const call = await page.getByRole('button', de.named('calls.voiceCall')).boundingBox();
     expect((call?.x ?? 0) - (name?.x ?? Infinity)).toBeGreaterThan(125);
   }
   if (size) await page.setViewportSize(size);
-  await page.getByRole('link', { name: 'Threads dieser Gruppe' }).click();
+  await page.getByRole('link', de.named('conversation.threads')).click();
   await page
-    .getByRole('list', { name: 'Themen' })
-    .getByRole('link', { name: /Essen.*Noch keine Antworten/ })
+    .getByRole('list', de.named('threads.topics'))
+    .getByRole('link', { name: regex`Essen.*${de.t('threads.answers', { count: 0 })}` })
     .waitFor();
 
   // One list has what she follows, and reads all of it at once.
   await page.goto(`${server().webAddress}/#/`);
   await group.say('ole', 'Oder August', { threadSeq });
-  await page.getByRole('link', { name: 'Threads 1 ungelesen' }).click();
-  const followed = page.getByRole('list', { name: 'Threads, denen du folgst' }).getByRole('link');
-  await followed.filter({ hasText: /Sommerfest.*Team.*2 Antworten.*1 ungelesen/ }).waitFor();
+  await page
+    .getByRole('link', { name: `${de.t('list.threads')} 1 ${de.t('list.unread')}`, exact: true })
+    .click();
+  const followed = page.getByRole('list', de.named('threads.followed')).getByRole('link');
+  await followed
+    .filter({
+      hasText: regex`Sommerfest.*Team.*${de.t('threads.answers', { count: 2 })}.*1 ${de.t('list.unread')}`,
+    })
+    .waitFor();
   expect([await followed.count(), await violations(ida)]).toEqual([1, []]);
-  await page.getByRole('button', { name: 'Alle als gelesen markieren' }).click();
+  await page.getByRole('button', de.named('threads.readAll')).click();
   await expect.poll(() => titleCount(page)).toBe(0);
   await expect.poll(async () => (await other.threads.list({ unread: true })).items).toEqual([]);
 });

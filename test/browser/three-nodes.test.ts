@@ -6,6 +6,7 @@ import { TestBrowser } from '../testkit/browser/browser.js';
 import { inOutbox } from '../testkit/browser/on-device.js';
 import { copied, openOperations, prepare, readsCopy } from '../testkit/browser/runbook.js';
 import { createLogin } from '../testkit/browser/stored-login.js';
+import { t } from '../testkit/browser/texts.js';
 import { connect, withToken } from '../testkit/client/api-client.js';
 import { untilAvailable } from '../testkit/client/until-available.js';
 import { sharedCluster } from '../testkit/cluster/shared-cluster.js';
@@ -27,7 +28,11 @@ it('opens the page again while the node that it came from is dead', async () => 
   await cat.signUp(node.webAddress, 'cat');
   await cat.talkTo('dan');
   await cat.say('dan', 'before');
-  await cat.messages('dan').filter({ hasText: 'before' }).getByText('Sent').waitFor();
+  await cat
+    .messages('dan')
+    .filter({ hasText: 'before' })
+    .getByText(t('conversation.sent'), { exact: true })
+    .waitFor();
   // What the browser keeps is complete once the page's worker is at work.
   await cat.page.evaluate('navigator.serviceWorker.ready.then(() => true)');
   await expect.poll(() => cat.page.evaluate('navigator.serviceWorker.controller !== null')).toBe(true);
@@ -43,7 +48,11 @@ it('opens the page again while the node that it came from is dead', async () => 
   ).toBe(1);
   await cat.messages('dan').filter({ hasText: 'before' }).waitFor();
   await cat.say('dan', 'after');
-  await cat.messages('dan').filter({ hasText: 'after' }).getByText('Sent').waitFor();
+  await cat
+    .messages('dan')
+    .filter({ hasText: 'after' })
+    .getByText(t('conversation.sent'), { exact: true })
+    .waitFor();
   const target = { case: 'username' as const, value: 'cat' };
   const { messages } = await untilAvailable(() => client.messages.listMessages({ target }, dan));
   expect(messages.map(({ text }) => text)).toEqual(['after', 'before']);
@@ -102,7 +111,7 @@ it("acknowledges from the notification while no page is open and the page's node
   await deliver();
   await expect.poll(shown).toEqual(['Fire']);
   expect(await withEach('[notification.requireInteraction, notification.actions[0].title]')).toEqual([
-    [true, 'Acknowledge'],
+    [true, t('push.acknowledge')],
   ]);
 
   await cluster.node(0).kill();
@@ -139,10 +148,15 @@ it('keeps what is written without a majority, through reloads, and sends it once
   await gus.signUp(node.webAddress, 'gus');
   await gus.talkTo('hal');
   await gus.say('hal', 'before');
-  await gus.messages('hal').filter({ hasText: 'before' }).getByText('Sent').waitFor();
+  await gus
+    .messages('hal')
+    .filter({ hasText: 'before' })
+    .getByText(t('conversation.sent'), { exact: true })
+    .waitFor();
   await Promise.all([second.kill(), third.kill()]);
   for (const text of ['first', 'second']) await gus.say('hal', text);
-  const waits = (text: string) => gus.unsent('hal').filter({ hasText: text }).getByText('Waiting');
+  const waits = (text: string) =>
+    gus.unsent('hal').filter({ hasText: text }).getByText(t('conversation.waiting'));
   await waits('first').waitFor();
   await inOutbox(gus.page, 'second');
   for (const text of ['third', 'fourth']) {

@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { printable } from '../../src/client/display-text/printable.js';
 import { writers } from '../../src/client/transcript/formats.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
+import { named } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { connect, login } from '../testkit/client/api-client.js';
 import { startServer } from '../testkit/server/running-server.js';
@@ -28,9 +29,9 @@ it('saves the last day with earlier texts', async () => {
     ann,
   );
   await page.evaluate(`location.hash = '#/conversation/${conversationId}'`);
-  await page.getByRole('link', { name: 'Details', exact: true }).click();
-  await page.getByRole('button', { name: 'Transcript' }).click();
-  const save = page.getByRole('dialog', { name: 'Transcript' }).getByRole('button', { name: 'Save' });
+  await page.getByRole('link', named('app.details')).click();
+  await page.getByRole('button', named('transcript.title')).click();
+  const save = page.getByRole('dialog', named('transcript.title')).getByRole('button', named('common.save'));
   await save.waitFor();
   expect(await violations(person)).toEqual([]);
   const [download] = await Promise.all([page.waitForEvent('download'), save.click()]);

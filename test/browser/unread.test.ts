@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { PersonalClient } from '../../src/client/rpc/personal-client.js';
 import { backgroundParts } from '../testkit/browser/background-parts.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
+import { named, pattern, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { TerminalPerson } from '../testkit/cli/terminal-person.js';
@@ -29,7 +30,7 @@ it('stops at mentions deep in a backlog, in a thread, and at one that arrives me
   const threadSeq = await group.say('ben', '@ann deep');
   for (let i = 0; i < 220; i += 1) await group.say('ben', `line ${i}`);
   await group.say('ben', '@ann in a thread', { threadSeq });
-  const pane = page.getByRole('region', { name: 'Unread messages: Club' });
+  const pane = page.getByRole('region', named('unread.messagesIn', { name: 'Club' }));
   const sees = async (text: string) => {
     const row = await pane.locator('[data-mention]', { hasText: text }).boundingBox();
     const box = await pane.boundingBox();
@@ -44,7 +45,7 @@ it('stops at mentions deep in a backlog, in a thread, and at one that arrives me
     await sees(text);
   }
   await page.keyboard.press('Enter');
-  await page.getByText('You are all caught up.').and(page.locator(':focus')).waitFor();
+  await page.getByText(t('unread.done')).and(page.locator(':focus')).waitFor();
   expect(await unread()).toBe(0);
 });
 
@@ -54,23 +55,23 @@ it('goes through mentions, then direct conversations, then groups', async () => 
   await crew.say('cleo', '@ann the oldest');
   await (await TerminalPerson.join([address], 'dan')).say('ann', 'direct');
   await group.say('ben', 'the newest');
-  await page.getByRole('navigation', { name: 'Conversations' }).getByText('the newest').waitFor();
+  await page.getByRole('navigation', named('list.conversations')).getByText('the newest').waitFor();
   await page.keyboard.press('Control+j');
-  const pane = page.getByRole('region', { name: /^Unread messages: / });
+  const pane = page.getByRole('region', { name: pattern('unread.messagesIn') });
   for (const [name, text] of Object.entries({ Crew: 'the oldest', dan: 'direct', Club: 'the newest' })) {
-    await expect.poll(async () => pane.getAttribute('aria-label')).toBe(`Unread messages: ${name}`);
+    await expect.poll(async () => pane.getAttribute('aria-label')).toBe(t('unread.messagesIn', { name }));
     await pane.getByText(text).waitFor();
     await page.keyboard.press('Enter');
   }
-  await page.getByText('You are all caught up.').waitFor();
+  await page.getByText(t('unread.done')).waitFor();
 });
 
 itLong('moves between areas with F6, keeps a mark of another device, and marks all as read', async () => {
   const { page, group, unread } = await start();
   const seq = await group.say('ben', 'one');
-  const row = page.getByRole('navigation', { name: 'Conversations' }).getByRole('link', { name: 'Club' });
+  const row = page.getByRole('navigation', named('list.conversations')).getByRole('link', { name: 'Club' });
   const messages = page.locator('[data-row=message]');
-  const field = page.getByRole('textbox', { name: 'Message to Club' });
+  const field = page.getByRole('textbox', named('conversation.messageTo', { name: 'Club' }));
   await row.click();
   await expect.poll(unread).toBe(0);
   await field.focus();
@@ -82,28 +83,28 @@ itLong('moves between areas with F6, keeps a mark of another device, and marks a
   await PersonalClient.of(group.as('ann')).markUnreadFrom({ conversationId: group.id, seq });
   await group.say('ben', 'two');
   await messages.getByText('two').waitFor();
-  await page.getByRole('link', { name: 'Unread', exact: true }).click();
-  await page.getByText('1 conversation left').waitFor();
+  await page.getByRole('link', named('list.unreadView')).click();
+  await page.getByText(t('unread.remaining', { count: 1 })).waitFor();
   expect(await unread()).toBe(2);
 
-  await page.getByRole('button', { name: 'Mark all as read' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Mark as read' }).click();
-  await page.getByText('You are all caught up.').waitFor();
+  await page.getByRole('button', named('threads.readAll')).click();
+  await page.getByRole('dialog').getByRole('button', named('menus.markRead')).click();
+  await page.getByText(t('unread.done')).waitFor();
   expect(await unread()).toBe(0);
 });
 
 itLong('marks as unread from a message, until the conversation is opened again', async () => {
   const { page, group, unread } = await start();
   for (const text of ['one', 'two', 'three']) await group.say('ben', text);
-  const row = page.getByRole('navigation', { name: 'Conversations' }).getByRole('link', { name: 'Club' });
+  const row = page.getByRole('navigation', named('list.conversations')).getByRole('link', { name: 'Club' });
   await row.click();
   await expect.poll(unread).toBe(0);
   const message = page.locator('[data-row=message]', { hasText: 'two' });
   await message.hover();
-  await message.getByRole('button', { name: 'What to do with this message' }).click();
-  await page.getByRole('menuitem', { name: 'Mark unread from here' }).click();
+  await message.getByRole('button', named('conversation.whatToDo')).click();
+  await page.getByRole('menuitem', named('unread.fromHere')).click();
   await message.waitFor({ state: 'detached' });
-  await row.getByText('2 unread').waitFor();
+  await row.getByText(`2 ${t('list.unread')}`).waitFor();
   expect(await unread()).toBe(2);
   await row.click();
   await expect.poll(unread).toBe(0);
@@ -116,7 +117,7 @@ itLong('shows pictures, and leaves the keys to their viewer', async () => {
   await sharp({ create: { width: 400, height: 200, channels: 3, background: 'teal' } }).toFile(file);
   await new CommandLine(home, address).run(['send', 'ann', '--file', file]);
   await page.keyboard.press('Control+j');
-  const pane = page.getByRole('region', { name: 'Unread messages: cleo' });
+  const pane = page.getByRole('region', named('unread.messagesIn', { name: 'cleo' }));
   await pane.getByRole('button', { name: 'plan.png' }).click();
   await page.getByRole('dialog').press('o');
   await page.keyboard.press('Escape');

@@ -5,6 +5,7 @@ import { UrgentMode } from '../../src/api/holdfast/v1/content_pb.js';
 import { UrgentSenders } from '../../src/api/holdfast/v1/urgent_pb.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import type { Person } from '../testkit/browser/browser.js';
+import { named, pattern, regex, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { connect, join, login } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
@@ -15,9 +16,10 @@ const server = shared(async () => startServer());
 
 const content = { type: { case: 'urgent' as const, value: { mode: UrgentMode.ANY } } };
 
-const bannerIn = (page: Page) => page.getByRole('region', { name: 'Urgent messages' });
+const bannerIn = (page: Page) => page.getByRole('region', named('urgent.title'));
 const button = ({ page }: Person, name: string) => page.getByRole('button', { name, exact: true });
-const status = ({ page }: Person) => page.locator('[data-row]').getByRole('group', { name: 'Urgent' }).last();
+const status = ({ page }: Person) =>
+  page.locator('[data-row]').getByRole('group', named('urgent.label')).last();
 
 async function signedUp(name: string): Promise<Person> {
   const person = await browser.person();
@@ -27,7 +29,7 @@ async function signedUp(name: string): Promise<Person> {
 
 async function sendUrgent(person: Person, to: string, text: string): Promise<void> {
   await person.field(to).fill(text);
-  await button(person, 'Urgent').click();
+  await button(person, t('urgent.label')).click();
   await person.field(to).press('Enter');
 }
 
@@ -39,21 +41,25 @@ it('shows a banner, also after a reload, until the message is acknowledged or st
   await banner.getByText('The database is down').waitFor();
   await ben.page.reload();
   await ben.page.evaluate(`location.hash = '#/unread'`);
-  const unread = ben.page.getByRole('group', { name: 'Urgent' }).filter({ hasText: 'The database is down' });
-  await unread.getByRole('button', { name: 'Acknowledge' }).waitFor();
+  const unread = ben.page
+    .getByRole('group', named('urgent.label'))
+    .filter({ hasText: 'The database is down' });
+  await unread.getByRole('button', named('urgent.acknowledge')).waitFor();
   await banner.getByRole('link').click();
   await status(ben).getByText('The database is down').waitFor();
-  await status(ben).getByRole('button', { name: 'Acknowledge' }).waitFor();
+  await status(ben).getByRole('button', named('urgent.acknowledge')).waitFor();
   expect(await violations(ben)).toEqual([]);
-  await status(ann).getByRole('button', { name: 'Timeline' }).click();
-  const timeline = ann.page.getByRole('dialog', { name: 'Timeline' });
-  await timeline.getByText('No answer').waitFor();
-  await banner.getByRole('button', { name: 'Acknowledge' }).click();
+  await status(ann).getByRole('button', named('urgent.timeline')).click();
+  const timeline = ann.page.getByRole('dialog', named('urgent.timeline'));
+  await timeline.getByText(t('urgent.noAnswer')).waitFor();
+  await banner.getByRole('button', named('urgent.acknowledge')).click();
   await banner.waitFor({ state: 'detached' });
-  await timeline.getByText('Acknowledged by ben').waitFor();
+  await timeline.getByText(t('urgent.endedBy.acknowledged', { name: 'ben' })).waitFor();
   expect(await violations(ann)).toEqual([]);
   await ann.page.keyboard.press('Escape');
-  await status(ann).getByText('Acknowledged by ben').waitFor();
+  await status(ann)
+    .getByText(t('urgent.endedBy.acknowledged', { name: 'ben' }))
+    .waitFor();
 
   ann.foreseen = /\(INTERNAL\) .*\/GetUrgent/;
   await ann.intercept('GetUrgent', {
@@ -61,8 +67,10 @@ it('shows a banner, also after a reload, until the message is acknowledged or st
   });
   await sendUrgent(ann, 'ben', 'Down again');
   await banner.waitFor();
-  await status(ann).getByText("Can't load the recipients. Broken.").waitFor();
-  await button(ann, 'Stop alerting').click();
+  await status(ann)
+    .getByText(`${t('urgent.detailsFailed')} Broken.`)
+    .waitFor();
+  await button(ann, t('urgent.stop')).click();
   await banner.waitFor({ state: 'detached' });
 });
 
@@ -71,19 +79,19 @@ it('keeps the urgency of a draft as long as its text', async () => {
   await join(connect(server().address), 'kim');
   await joe.talkTo('kim');
   await joe.field('kim').fill('The pump stands');
-  await button(joe, 'Urgent').click();
+  await button(joe, t('urgent.label')).click();
   await joe.page.reload();
-  expect(await button(joe, 'Urgent').getAttribute('aria-pressed')).toBe('true');
+  expect(await button(joe, t('urgent.label')).getAttribute('aria-pressed')).toBe('true');
   await joe.field('kim').press('Enter');
-  await button(joe, 'Stop alerting').waitFor();
+  await button(joe, t('urgent.stop')).waitFor();
 
   await joe.field('kim').fill('Never mind');
-  expect(await button(joe, 'Urgent').getAttribute('aria-pressed')).toBe('false');
-  await button(joe, 'Urgent').click();
+  expect(await button(joe, t('urgent.label')).getAttribute('aria-pressed')).toBe('false');
+  await button(joe, t('urgent.label')).click();
   await joe.field('kim').fill('');
   await joe.page.reload();
   await joe.field('kim').fill('Lunch?');
-  expect(await button(joe, 'Urgent').getAttribute('aria-pressed')).toBe('false');
+  expect(await button(joe, t('urgent.label')).getAttribute('aria-pressed')).toBe('false');
 });
 
 it('does not offer to repeat a message that was stored without its urgency', async () => {
@@ -95,9 +103,11 @@ it('does not offer to repeat a message that was stored without its urgency', asy
   await lea.intercept('SendMessage', { outcome: { code: Code.FailedPrecondition, reason: 'URGENCY_LOST' } });
   await sendUrgent(lea, 'max', 'The pump stands');
   const row = lea.page.locator('[data-pending=refused]');
-  await row.getByRole('group', { name: 'Urgent' }).getByRole('alert').waitFor();
-  expect(await lea.page.locator('body').innerText()).not.toMatch(/not sent/i);
-  expect(await row.getByRole('button').allInnerTexts()).toEqual(['Close']);
+  await row.getByRole('group', named('urgent.label')).getByRole('alert').waitFor();
+  expect(await lea.page.locator('body').innerText()).not.toMatch(
+    regex`${t('conversation.notSent')}|${t('messages.unsent')}|${t('list.notSent')}|${t('list.notSentMark')}|${t('urgent.notYet')}|${pattern('list.unsentElsewhere')}`,
+  );
+  expect(await row.getByRole('button').allInnerTexts()).toEqual([t('common.close')]);
   await row.getByRole('button').click();
   await row.waitFor({ state: 'detached' });
 });
@@ -113,28 +123,39 @@ it("addresses a group's first step, and tells the sender who cannot be reached",
     await login(client, 'cat'),
   );
   await page.evaluate(`location.hash = '#/conversation/${conversation?.id ?? ''}/details'`);
-  await button(cat, 'Escalation').click();
-  for (const name of ['Step 1', 'Step 2']) {
-    await button(cat, 'Add a step').click();
-    await page.getByRole('group', { name }).getByLabel('Usernames').fill('@dan');
+  await button(cat, t('urgent.escalation')).click();
+  for (const name of [t('urgent.step', { count: 1 }), t('urgent.step', { count: 2 })]) {
+    await button(cat, t('urgent.addStep')).click();
+    await page
+      .getByRole('group', { name, exact: true })
+      .getByLabel(t('urgent.usernames'), { exact: true })
+      .fill('@dan');
   }
   expect(await violations(cat)).toEqual([]);
-  await button(cat, 'Save').click();
-  await page.getByRole('dialog', { name: 'Escalation' }).waitFor({ state: 'detached' });
+  await button(cat, t('common.save')).click();
+  await page.getByRole('dialog', named('urgent.escalation')).waitFor({ state: 'detached' });
   await cat.field('Crew').fill('@all Help');
-  await button(cat, 'Urgent').click();
-  await page.getByText('Alerts until acknowledged: dan, eli').waitFor();
+  await button(cat, t('urgent.label')).click();
+  await page.getByText(t('urgent.addressed', { names: 'dan, eli' })).waitFor();
   await cat.field('Crew').fill('Logs lost their @timestamp field');
-  await page.getByText(/Alerts until acknowledged: dan$/).waitFor();
+  await page.getByText(regex`${t('urgent.addressed', { names: 'dan' })}$`).waitFor();
   expect(await violations(cat)).toEqual([]);
   await cat.field('Crew').press('Enter');
-  await status(cat).getByText('Cannot be reached: dan').waitFor();
-  await status(cat).getByText('Reached nobody').waitFor();
+  await status(cat)
+    .getByText(t('urgent.unreached', { names: 'dan' }))
+    .waitFor();
+  await status(cat).getByText(t('urgent.state.nobody')).waitFor();
   expect(await violations(cat)).toEqual([]);
-  await button(cat, 'Timeline').click();
-  const chapters = page.getByRole('dialog', { name: 'Timeline' }).getByRole('listitem');
-  await chapters.getByText('Push notification · No device').first().waitFor();
-  await chapters.filter({ hasText: 'Step 2' }).getByText('This attempt reached nobody.').waitFor();
+  await button(cat, t('urgent.timeline')).click();
+  const chapters = page.getByRole('dialog', named('urgent.timeline')).getByRole('listitem');
+  await chapters
+    .getByText(`${t('urgent.story.method.push')} · ${t('urgent.reach.noDevice')}`)
+    .first()
+    .waitFor();
+  await chapters
+    .filter({ hasText: t('urgent.step', { count: 2 }) })
+    .getByText(t('urgent.story.reachedNobody'))
+    .waitFor();
 });
 
 it('rings in one tab when a later step adds the user, also in a thread, and falls silent without a server', async () => {
@@ -158,7 +179,7 @@ it('rings in one tab when a later step adds the user, also in a thread, and fall
   const second = await gus.context.newPage();
   await Promise.all([gus.calls.response('ListPendingUrgent'), second.goto(server().webAddress)]);
   const tabs = [second, gus.page];
-  for (const tab of tabs) await tab.getByRole('searchbox', { name: 'Find people' }).click();
+  for (const tab of tabs) await tab.getByRole('searchbox', named('list.findAll')).click();
   const target = { case: 'conversationId' as const, value: conversationId };
   const { message: root } = await client.messages.sendMessage(
     { target, text: 'Tonight', clientMessageId: 'a' },
@@ -176,7 +197,7 @@ it('rings in one tab when a later step adds the user, also in a thread, and fall
     );
   await expect.poll(alarms).toEqual([1, 1]);
   await bannerIn(gus.page).getByRole('link').click();
-  await status(gus).getByText('Next step').waitFor();
+  await status(gus).getByText(pattern('urgent.nextStep')).waitFor();
 
   const release = await gus.hold('AcknowledgeMessage');
   await bannerIn(gus.page).getByRole('button').click();
@@ -197,5 +218,5 @@ it('rings in one tab when a later step adds the user, also in a thread, and fall
     hal,
   );
   for (const tab of tabs) await bannerIn(tab).waitFor({ state: 'detached' });
-  await button(gus, 'Acknowledge').waitFor({ state: 'detached' });
+  await button(gus, t('urgent.acknowledge')).waitFor({ state: 'detached' });
 });

@@ -5,6 +5,7 @@ import { eventually } from '../../harness/deadline.js';
 import { freePorts } from '../../harness/free-port.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import { inOutbox, onDevice } from '../testkit/browser/on-device.js';
+import { named, pattern, t } from '../testkit/browser/texts.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import { ServerProcess } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
@@ -27,7 +28,7 @@ it('shows what was read after a reload without any server, also what is written 
     await ann
       .messages(name)
       .filter({ hasText: `to ${name}` })
-      .getByText('Sent', { exact: true })
+      .getByText(t('conversation.sent'), { exact: true })
       .waitFor();
   }
   const say = async (who: object, text: string) =>
@@ -42,7 +43,10 @@ it('shows what was read after a reload without any server, also what is written 
     { conversationId: message?.conversationId ?? '', seqs: [message?.seq ?? 0n], forEveryone: true },
     ben,
   );
-  await ann.messages('ben').filter({ hasText: 'deleted' }).waitFor();
+  await ann
+    .messages('ben')
+    .filter({ hasText: t('conversation.deleted') })
+    .waitFor();
   await page.evaluate('navigator.serviceWorker.ready.then(() => true)');
   ann.nodesFail = true;
   await eventually('the browser has kept it', async () => (await kept(page)) === 3);
@@ -51,16 +55,20 @@ it('shows what was read after a reload without any server, also what is written 
   await page.reload();
   await ann.messages('ben').filter({ hasText: 'to ben' }).waitFor();
   expect(await page.getByText('a mistake').count()).toBe(0);
-  await page.getByRole('navigation', { name: 'Conversations' }).getByRole('link', { name: /cara/ }).click();
+  await page.getByRole('navigation', named('list.conversations')).getByRole('link', { name: /cara/ }).click();
   await ann.messages('cara').filter({ hasText: 'seen in the list only' }).waitFor();
   await ann.say('cara', 'after');
   await inOutbox(page, 'after');
   await page.reload();
   await ann.unsent('cara').filter({ hasText: 'after' }).waitFor();
   await ServerProcess.start(folder, { config });
-  await ann.messages('cara').filter({ hasText: 'after' }).getByText('Sent', { exact: true }).waitFor();
-  await page.getByRole('button', { name: /^Account/ }).click();
-  await page.getByRole('menuitem', { name: 'Log out' }).click();
+  await ann
+    .messages('cara')
+    .filter({ hasText: 'after' })
+    .getByText(t('conversation.sent'), { exact: true })
+    .waitFor();
+  await page.getByRole('button', { name: pattern('list.account') }).click();
+  await page.getByRole('menuitem', named('common.logOut')).click();
   await eventually('nothing is kept after logging out', async () => (await kept(page)) === 0);
 });
 
@@ -112,5 +120,5 @@ it('opens the page again while a proxy answers for the dead node', async () => {
   onTestFinished(() => proxy.close().closeAllConnections());
   await new Promise<void>((resolve) => proxy.listen(port, '127.0.0.1', resolve));
   await page.reload();
-  await page.getByRole('button', { name: 'Log in', exact: true }).waitFor();
+  await page.getByRole('button', named('common.logIn')).waitFor();
 });

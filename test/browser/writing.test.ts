@@ -3,6 +3,7 @@ import type { Locator } from 'playwright-core';
 import { atRest, pressAtRest } from '../testkit/browser/at-rest.js';
 import { backgroundParts } from '../testkit/browser/background-parts.js';
 import { TestBrowser, phone } from '../testkit/browser/browser.js';
+import { named, pattern, regex, t } from '../testkit/browser/texts.js';
 import { connect, join, login } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
 import { itLong } from '../testkit/runner/how-often.js';
@@ -49,22 +50,22 @@ itLong('puts everything that is typed into the message, wherever the focus is', 
     await field.fill('');
   };
   await person.say(other, 'a line');
-  await message.getByText('Sent').waitFor();
+  await message.getByText(t('conversation.sent'), { exact: true }).waitFor();
   for (const text of ['Can you come?', 'what?', ' x marks it', '???']) {
     await message.click();
     await typed(text);
   }
 
   // After a menu that a pointer has opened, whatever became of it.
-  const menu = page.getByRole('button', { name: 'What to do with this message' });
+  const menu = page.getByRole('button', named('conversation.whatToDo'));
   await message.hover();
   await menu.click();
-  await page.getByRole('menuitem', { name: 'Copy text' }).waitFor();
+  await page.getByRole('menuitem', named('messages.copyText')).waitFor();
   await pressAtRest(page, 'Escape');
   await focused(field);
   await typed('nice one');
-  await page.getByRole('button', { name: /^Account/ }).click();
-  await page.getByRole('menuitem', { name: 'Settings' }).waitFor();
+  await page.getByRole('button', { name: pattern('list.account') }).click();
+  await page.getByRole('menuitem', named('menus.settings')).waitFor();
   await pressAtRest(page, 'Escape');
   await page.getByRole('menu').waitFor({ state: 'detached' });
   await typed('cheers');
@@ -73,11 +74,15 @@ itLong('puts everything that is typed into the message, wherever the focus is', 
   await keyboard.type('nice onee');
   await message.click();
   await keyboard.press('Backspace');
-  await page.getByRole('button', { name: 'Send' }).click();
+  await page.getByRole('button', named('conversation.send')).click();
   await keyboard.press('Space');
   await keyboard.type('and more');
   await expect.poll(() => field.inputValue()).toBe(' and more');
-  await person.messages(other).filter({ hasText: 'nice one' }).getByText('Sent').waitFor();
+  await person
+    .messages(other)
+    .filter({ hasText: 'nice one' })
+    .getByText(t('conversation.sent'), { exact: true })
+    .waitFor();
   await expect.poll(() => person.messages(other).count()).toBe(2);
 });
 
@@ -86,20 +91,20 @@ itLong('leaves to those who move about with keys what keys do there', async () =
   const { keyboard } = page;
   const message = person.messages(other).first();
   await person.say(other, 'a line');
-  await message.getByText('Sent').waitFor();
+  await message.getByText(t('conversation.sent'), { exact: true }).waitFor();
   await keyboard.press('ArrowUp');
-  await page.getByText('Edit message').waitFor();
+  await page.getByText(t('messages.editMessage'), { exact: true }).waitFor();
   await keyboard.press('ArrowUp');
   await focused(message);
   await keyboard.press('Enter');
-  await page.getByRole('menuitem', { name: 'Copy text' }).waitFor();
+  await page.getByRole('menuitem', named('messages.copyText')).waitFor();
   await pressAtRest(page, 'Escape');
   await focused(message);
   await keyboard.press('Space');
-  await page.getByRole('checkbox', { name: /^Select the message/ }).waitFor();
+  await page.getByRole('checkbox', { name: pattern('conversation.select') }).waitFor();
   await keyboard.press('Escape');
   await keyboard.press('Control+/');
-  await page.getByRole('dialog', { name: 'Keyboard shortcuts' }).waitFor();
+  await page.getByRole('dialog', named('shortcuts.title')).waitFor();
 });
 
 it('sends with Enter, other than one that an input method takes', async () => {
@@ -114,7 +119,7 @@ it('sends with Enter, other than one that an input method takes', async () => {
   }`);
   await field.pressSequentially('と漢字');
   await field.press('Enter');
-  await person.messages(other).getByText('Sent').waitFor();
+  await person.messages(other).getByText(t('conversation.sent'), { exact: true }).waitFor();
   expect(await person.messages(other).allInnerTexts()).toEqual([expect.stringContaining('かなと漢字')]);
 });
 
@@ -127,8 +132,8 @@ itLong('begins a line with Enter on a phone, and sends with the button', async (
   await page.keyboard.type('milk');
   await page.keyboard.press('Enter');
   await page.keyboard.type('bread');
-  await page.getByRole('button', { name: 'Send' }).tap();
-  await person.messages(other).getByText('Sent').waitFor();
+  await page.getByRole('button', named('conversation.send')).tap();
+  await person.messages(other).getByText(t('conversation.sent'), { exact: true }).waitFor();
   // It stays for the next message.
   await focused(field);
   const target = { case: 'username' as const, value: 'thumbs' };
@@ -140,16 +145,16 @@ itLong('says that a message is deleted for everyone once it is', async () => {
   const { person, page, other, others, client } = await talking('hasty');
   await person.say(other, 'a slip');
   const message = person.messages(other).first();
-  await message.getByText('Sent').waitFor();
+  await message.getByText(t('conversation.sent'), { exact: true }).waitFor();
   // What the other one can read at the moment in which it is said.
   const target = { case: 'username' as const, value: 'hasty' };
   await message.hover();
-  await page.getByRole('button', { name: 'What to do with this message' }).click();
-  await page.getByRole('menuitem', { name: 'Delete for everyone' }).click();
-  await message.getByText('Message deleted').waitFor();
+  await page.getByRole('button', named('conversation.whatToDo')).click();
+  await page.getByRole('menuitem', named('common.deleteForEveryone')).click();
+  await message.getByText(t('conversation.deleted'), { exact: true }).waitFor();
   const { messages } = await client.messages.listMessages({ target }, others);
   expect(messages.map(({ text, deleted }) => ({ text, deleted }))).toEqual([{ text: '', deleted: true }]);
-  expect(await page.getByRole('button', { name: 'Undo' }).count()).toBe(0);
+  expect(await page.getByRole('button', named('messages.undo')).count()).toBe(0);
 });
 
 /** Runs in the page: `frame` becomes what the first frame after the next key shows. */
@@ -166,7 +171,7 @@ itLong('shows a message in the frame in which the field empties, and moves its c
   const { person, page, field, other, client } = await talking('quick');
   await person.say(other, 'before');
   // Otherwise it may be stored after the next one, and stand above it.
-  await person.messages(other).getByText('Sent').waitFor();
+  await person.messages(other).getByText(t('conversation.sent'), { exact: true }).waitFor();
   const target = { case: 'username' as const, value: 'quick' };
   const later = await join(client, 'quick-later');
   await client.messages.sendMessage({ target, text: 'above', clientMessageId: '1' }, later);
@@ -180,28 +185,28 @@ itLong('shows a message in the frame in which the field empties, and moves its c
 it('lets what waits be edited and withdrawn, and never sends it then, from another tab or after a reload either', async () => {
   const { person, page, other, others, client } = await talking('doubtful');
   await person.say(other, 'before');
-  await person.messages(other).getByText('Sent').waitFor();
-  const list = page.getByRole('navigation', { name: 'Conversations' });
+  await person.messages(other).getByText(t('conversation.sent'), { exact: true }).waitFor();
+  const list = page.getByRole('navigation', named('list.conversations'));
   const tab = await person.context.newPage();
   await tab.goto(page.url());
-  await tab.getByRole('textbox', { name: `Message to ${other}` }).waitFor();
+  await tab.getByRole('textbox', named('conversation.messageTo', { name: other })).waitFor();
   person.nodesFail = true;
   await person.context.setOffline(true);
   for (const text of ['regretted', 'meant']) await person.say(other, text);
   const row = person.unsent(other).filter({ hasText: 'regretted' });
   // The other tab has taken it over.
   await tab.locator('[data-pending]').filter({ hasText: 'regretted' }).waitFor();
-  await list.getByText('Waiting: meant').waitFor();
+  await list.getByText(`${t('list.waiting')} meant`).waitFor();
   // The last message is one that waits, not the one before, which could be edited.
   await person.field(other).press('ArrowUp');
   await focused(person.messages(other).last());
   await row.hover();
-  await row.getByRole('button', { name: 'What to do with this message' }).click();
-  await page.getByRole('menuitem', { name: 'Do not send' }).click();
+  await row.getByRole('button', named('conversation.whatToDo')).click();
+  await page.getByRole('menuitem', named('messages.doNotSend')).click();
   await row.waitFor({ state: 'detached' });
-  await person.unsent(other).getByRole('button', { name: 'What to do with this message' }).click();
-  await page.getByRole('menuitem', { name: 'Edit' }).click();
-  await page.getByText('Change the message that was not sent').waitFor();
+  await person.unsent(other).getByRole('button', named('conversation.whatToDo')).click();
+  await page.getByRole('menuitem', named('messages.edit')).click();
+  await page.getByText(t('messages.changeUnsent')).waitFor();
   await person.field(other).fill('meant so');
   await person.field(other).press('Enter');
   await person.unsent(other).filter({ hasText: 'meant so' }).waitFor();
@@ -209,7 +214,11 @@ it('lets what waits be edited and withdrawn, and never sends it then, from anoth
   await person.context.setOffline(false);
   await expect.poll(() => person.unsent(other).count()).toBe(0);
   await page.reload();
-  await person.messages(other).filter({ hasText: 'meant so' }).getByText('Sent').waitFor();
+  await person
+    .messages(other)
+    .filter({ hasText: 'meant so' })
+    .getByText(t('conversation.sent'), { exact: true })
+    .waitFor();
   const target = { case: 'username' as const, value: 'doubtful' };
   const { messages } = await client.messages.listMessages({ target }, others);
   expect(messages.map(({ text }) => text)).toEqual(['meant so', 'before']);
@@ -218,7 +227,7 @@ it('lets what waits be edited and withdrawn, and never sends it then, from anoth
 itLong('keeps an edit across a reload, and shows both texts after one of another device', async () => {
   const { person, page, field, other, client } = await talking('corrector');
   await person.say(other, 'at siix');
-  await person.messages(other).getByText('Sent').waitFor();
+  await person.messages(other).getByText(t('conversation.sent'), { exact: true }).waitFor();
   await backgroundParts(page);
   person.nodesFail = true;
   const pass = await person.intercept('EditMessage', { outcome: 'lost' });
@@ -237,17 +246,17 @@ itLong('keeps an edit across a reload, and shows both texts after one of another
   await page.reload();
   await person.messages(other).getByText('at six').waitFor();
   pass();
-  await person.messages(other).getByText('edited').first().waitFor();
+  await person.messages(other).getByText(t('conversation.edited'), { exact: true }).first().waitFor();
   await backgroundParts(page);
 
   // Without a connection, the new text is shown at once, but must not look saved.
   await person.context.setOffline(true);
-  await page.getByText('Offline.').first().waitFor();
+  await page.getByText(t('list.offline')).first().waitFor();
   await field.press('ArrowUp');
   await expect.poll(() => editing.inputValue()).toBe('at six');
   await editing.fill('at seven');
   await editing.press('Enter');
-  const waiting = page.getByText('Your change waits for the connection.');
+  const waiting = page.getByText(t('messages.editWaits'));
   await waiting.waitFor();
   const device = await login(client, 'corrector');
   const target = { case: 'username' as const, value: other };
@@ -258,9 +267,9 @@ itLong('keeps an edit across a reload, and shows both texts after one of another
   await editElsewhere('cancelled');
   await person.context.setOffline(false);
   await waiting.waitFor({ state: 'detached' });
-  const conflict = page.getByRole('alert').filter({ hasText: 'on another device' });
+  const conflict = page.getByRole('alert').filter({ hasText: t('changes.conflict') });
   for (const text of ['at seven', 'cancelled']) await conflict.getByText(text).waitFor();
-  await conflict.getByRole('button', { name: 'Edit again' }).click();
+  await conflict.getByRole('button', named('messages.editAgain')).click();
   await expect.poll(() => editing.inputValue()).toBe('at seven');
   await expect.poll(() => page.evaluate(keys)).toEqual([]);
 
@@ -271,8 +280,8 @@ itLong('keeps an edit across a reload, and shows both texts after one of another
   await expect.poll(() => field.inputValue()).toBe('at seven');
   await field.press('Enter');
   await conflict.getByText('postponed').waitFor();
-  await page.getByRole('button', { name: '1 change was not saved' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Use my text' }).click();
+  await page.getByRole('button', named('changes.showRefused', { count: 1 })).click();
+  await page.getByRole('dialog').getByRole('button', named('changes.useMine')).click();
   await expect.poll(async () => (await stored())?.text).toBe('at seven');
   await conflict.waitFor({ state: 'detached' });
 });
@@ -288,7 +297,7 @@ itLong('what is a person’s own follows to the phone: drafts, saved messages, m
   const mobile = await browser.person({ viewport: phone, hasTouch: true, isMobile: true });
   await mobile.logIn(server().webAddress, 'mover');
   const row = ({ page: shown }: typeof desk, text: string | RegExp) =>
-    shown.getByRole('navigation', { name: 'Conversations' }).getByRole('link', { name: text });
+    shown.getByRole('navigation', named('list.conversations')).getByRole('link', { name: text });
 
   await field.fill('half a tho');
   await row(mobile, /half a tho/).click();
@@ -301,31 +310,31 @@ itLong('what is a person’s own follows to the phone: drafts, saved messages, m
   await desk.intercept('SaveDraft', { until: async () => saved });
   await field.fill('half a thousand');
   await mobile.field(other).fill('half a thought');
-  await mobile.page.getByRole('link', { name: 'Back' }).click();
+  await mobile.page.getByRole('link', named('common.backToConversations')).click();
   await saved;
   // This was typed here since: nothing takes its place unasked.
-  await page.getByRole('region', { name: 'Another draft' }).getByText('half a thought').waitFor();
+  await page.getByRole('region', named('messages.anotherDraft')).getByText('half a thought').waitFor();
   expect(await field.inputValue()).toBe('half a thousand');
-  await page.getByRole('button', { name: 'Use it' }).click();
+  await page.getByRole('button', named('messages.useIt')).click();
   await expect.poll(() => field.inputValue()).toBe('half a thought');
   await field.press('Enter');
-  await row(mobile, /You: half a thought/).waitFor();
+  await row(mobile, regex`${t('common.you')}: half a thought`).waitFor();
 
   const message = desk.messages(other).filter({ hasText: '4711' });
   await message.hover();
-  await message.getByRole('button', { name: 'What to do with this message' }).click();
-  await page.getByRole('menuitem', { name: 'Save message' }).click();
-  await mobile.page.getByRole('button', { name: 'Account mover' }).click();
-  await mobile.page.getByRole('menuitem', { name: 'Saved messages' }).click();
+  await message.getByRole('button', named('conversation.whatToDo')).click();
+  await page.getByRole('menuitem', named('messages.save')).click();
+  await mobile.page.getByRole('button', named('list.account', { username: 'mover' })).click();
+  await mobile.page.getByRole('menuitem', named('menus.savedMessages')).click();
   await mobile.page.getByRole('dialog').getByRole('link', { name: /4711/ }).click();
   await mobile.messages(other).filter({ hasText: '4711' }).waitFor();
-  await mobile.page.getByRole('link', { name: 'Back' }).click();
+  await mobile.page.getByRole('link', named('common.backToConversations')).click();
 
-  await page.getByRole('link', { name: 'Details', exact: true }).click();
-  await page.getByRole('button', { name: 'Mark as unread' }).click();
-  for (const one of [desk, mobile]) await row(one, /unread/).waitFor();
-  await row(mobile, /unread/).click();
-  await row(desk, /unread/).waitFor({ state: 'detached' });
+  await page.getByRole('link', named('app.details')).click();
+  await page.getByRole('button', named('common.markUnread')).click();
+  for (const one of [desk, mobile]) await row(one, pattern('list.unread')).waitFor();
+  await row(mobile, pattern('list.unread')).click();
+  await row(desk, pattern('list.unread')).waitFor({ state: 'detached' });
 });
 
 itLong('formats with keys what is selected, and gives room for code', async () => {
@@ -381,11 +390,11 @@ itLong('a tap and a long press open the menu of a message on a phone, each time'
   await person.messages(other).nth(1).getByText('two', { exact: true }).tap();
   await closed();
   await hold();
-  await page.getByRole('menuitem', { name: 'Copy text' }).tap();
+  await page.getByRole('menuitem', named('messages.copyText')).tap();
   await closed();
   await first.tap();
-  await page.getByRole('menuitem', { name: 'Save message' }).tap();
-  await page.getByRole('button', { name: 'Saved messages' }).waitFor();
+  await page.getByRole('menuitem', named('messages.save')).tap();
+  await page.getByRole('button', named('messages.savedMessages')).waitFor();
 });
 
 itLong('answers a message that a finger pushes to the right', async () => {
@@ -412,7 +421,7 @@ itLong('answers a message that a finger pushes to the right', async () => {
     }
     await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
   };
-  const reply = page.getByRole('group', { name: `Reply to ${other}` });
+  const reply = page.getByRole('group', named('messages.replyTo', { name: other }));
   await push(40);
   expect(await reply.count()).toBe(0);
   await push(100);
@@ -427,18 +436,18 @@ itLong('offers a changed text again that Esc has taken away', async () => {
   const { keyboard } = page;
   await person.say(other, 'At six');
   const message = person.messages(other).first();
-  await message.getByText('Sent').waitFor();
+  await message.getByText(t('conversation.sent'), { exact: true }).waitFor();
   await keyboard.press('ArrowUp');
-  await page.getByText('Edit message').waitFor();
+  await page.getByText(t('messages.editMessage'), { exact: true }).waitFor();
   await keyboard.press('Escape');
-  await page.getByText('Edit message').waitFor({ state: 'detached' });
-  expect(await page.getByRole('button', { name: 'Edit again' }).count()).toBe(0);
+  await page.getByText(t('messages.editMessage'), { exact: true }).waitFor({ state: 'detached' });
+  expect(await page.getByRole('button', named('messages.editAgain')).count()).toBe(0);
   await keyboard.press('ArrowUp');
-  await page.getByText('Edit message').waitFor();
+  await page.getByText(t('messages.editMessage'), { exact: true }).waitFor();
   await keyboard.type(' by the mill');
   await keyboard.press('Escape');
   await expect.poll(() => field.inputValue()).toBe('');
-  await page.getByRole('button', { name: 'Edit again' }).click();
+  await page.getByRole('button', named('messages.editAgain')).click();
   await expect.poll(() => field.inputValue()).toBe('At six by the mill');
   await field.press('Enter');
   await message.getByText('At six by the mill').waitFor();
@@ -448,7 +457,7 @@ itLong('goes on in another tab with what was typed in the first', async () => {
   const { person, page, field, other, others, client } = await talking('tabber');
   const tab = await person.context.newPage();
   await tab.goto(page.url());
-  const second = tab.getByRole('textbox', { name: `Message to ${other}` });
+  const second = tab.getByRole('textbox', named('conversation.messageTo', { name: other }));
   await second.waitFor();
   await field.pressSequentially('half a');
   await expect.poll(() => second.inputValue()).toBe('half a');
@@ -476,18 +485,18 @@ itLong(
     const target = { case: 'conversationId' as const, value: conversation?.id ?? '' };
     const { page } = person;
     await page.getByRole('link', { name: /Editors/ }).click();
-    await page.getByRole('link', { name: 'Details', exact: true }).click();
-    const details = page.getByRole('region', { name: 'Details' });
-    await details.getByRole('list', { name: 'Members' }).waitFor();
+    await page.getByRole('link', named('app.details')).click();
+    const details = page.getByRole('region', named('details.details'));
+    await details.getByRole('list', named('details.members')).waitFor();
 
     const field = person.field('Editors');
-    const names = page.getByRole('listbox', { name: 'Members to mention' });
+    const names = page.getByRole('listbox', named('messages.toMention'));
     await field.pressSequentially('See you @edgar');
     await names.waitFor();
     await field.press('Enter');
-    const messages = page.getByRole('list', { name: 'Messages in Editors' });
-    await messages.getByText('Sent').waitFor();
-    const edit = page.getByRole('group', { name: 'Edit message' });
+    const messages = page.getByRole('list', named('conversation.messagesIn', { name: 'Editors' }));
+    await messages.getByText(t('conversation.sent'), { exact: true }).waitFor();
+    const edit = page.getByRole('group', named('messages.editMessage'));
     await field.press('ArrowUp');
     await edit.waitFor();
     await client.messages.sendMessage({ target, text: 'Welcome', clientMessageId: 'one' }, edgar);

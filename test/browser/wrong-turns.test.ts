@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import type { PersonOptions } from '../testkit/browser/browser.js';
+import { named } from '../testkit/browser/texts.js';
 import { connect, join, password } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
 import { startServer } from '../testkit/server/running-server.js';
@@ -21,7 +22,7 @@ async function inGroup(name: string, options?: PersonOptions) {
   const { page } = person;
   const address = `${server().webAddress}/#/conversation/${target.value}`;
   await page.goto(address);
-  const button = page.locator('[data-seq="2"]').getByRole('button', { name: 'What to do with this message' });
+  const button = page.locator('[data-seq="2"]').getByRole('button', named('conversation.whatToDo'));
   await button.waitFor();
   return { page, address, button };
 }
@@ -32,7 +33,7 @@ it('opens a menu when the finger lifts, so that the tap chooses no item that app
   const menu = page.getByRole('menu');
   // The first tap creates the menu, and only later ones reach its own button.
   await button.tap();
-  await menu.getByRole('menuitem', { name: 'React with 👍' }).tap();
+  await menu.getByRole('menuitem', named('messages.reactWith', { emoji: '👍' })).tap();
   await page.getByRole('button', { name: '👍 1' }).waitFor();
   await menu.waitFor({ state: 'detached' });
 
@@ -40,14 +41,14 @@ it('opens a menu when the finger lifts, so that the tap chooses no item that app
   expect(await button.getAttribute('aria-expanded')).toBe('false');
   await button.dispatchEvent('pointercancel', { pointerType: 'touch' });
   await button.tap();
-  await menu.getByRole('menuitem', { name: 'Forward…' }).tap();
+  await menu.getByRole('menuitem', named('messages.askToForward')).tap();
   await page.getByRole('dialog').waitFor();
 });
 
 it('closes a dialog when a link to a message of the same conversation is pasted', async () => {
   const { page, address, button } = await inGroup('ben');
   await button.press('Enter');
-  await page.getByRole('menuitem', { name: 'Forward…' }).click();
+  await page.getByRole('menuitem', named('messages.askToForward')).click();
   await page.getByRole('dialog').waitFor();
   await page.goto(`${address}/2`);
   await page.getByRole('dialog').waitFor({ state: 'detached' });
@@ -67,8 +68,8 @@ it('lets somebody in who guesses the address of the login, and types @ before th
   const person = await browser.person();
   const { page } = person;
   await page.goto(`${webAddress}/login`);
-  await page.getByRole('textbox', { name: 'Username' }).fill('@cleo ');
-  await page.getByRole('textbox', { name: 'Password', exact: true }).fill(password);
-  await page.getByRole('button', { name: 'Log in', exact: true }).click();
+  await page.getByRole('textbox', named('common.username')).fill('@cleo ');
+  await page.getByRole('textbox', named('common.password')).fill(password);
+  await page.getByRole('button', named('common.logIn')).click();
   await person.loggedInAs('cleo');
 });

@@ -4,6 +4,7 @@ import { generateIdentity, identityToRecipient } from 'age-encryption';
 import { expect, it } from 'vitest';
 import type { Host } from '../../harness/bed/host.js';
 import { copied } from '../testkit/browser/runbook.js';
+import { named, pattern } from '../testkit/browser/texts.js';
 import { password } from '../testkit/client/api-client.js';
 import { startPebble } from '../testkit/external/pebble.js';
 import { GuideSite } from '../testkit/hosts/guide-site.js';
@@ -96,7 +97,9 @@ async function workingTeam(settings: object = {}) {
 }
 
 async function say({ ann }: Team, text: string) {
-  const field = ann.page.getByRole('textbox', { name: /^Message to .*talk/ });
+  const field = ann.page.getByRole('textbox', {
+    name: pattern('conversation.messageTo', { name: /.*talk.*/ }),
+  });
   await field.fill(text);
   await field.press('Enter');
 }
@@ -118,8 +121,8 @@ async function expectRebuilt(team: Team, first: Host, others: readonly Host[]) {
   const { site, ann, desk, alert, fileSeq, history } = team;
   await stored(team, 'written during the outage');
   expect(await desk("holdfast read '#talk'")).not.toContain(lostText);
-  await ann.page.getByRole('button', { name: 'Review' }).click();
-  await ann.page.getByRole('dialog').getByRole('button', { name: 'Send again' }).click();
+  await ann.page.getByRole('button', named('lost.review')).click();
+  await ann.page.getByRole('dialog').getByRole('button', named('lost.sendAgain')).click();
   await stored(team, lostText);
 
   await expect

@@ -4,6 +4,7 @@ import { BotClient } from '../../src/client/rpc/bot-client.js';
 import { PushClient } from '../../src/client/rpc/push-client.js';
 import { UrgentClient, defaultPolicy } from '../../src/client/rpc/urgent-client.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
+import { named } from '../testkit/browser/texts.js';
 import { clientOf, signUp } from '../testkit/client/chat-user.js';
 import { patient } from '../testkit/client/patient-client.js';
 import { TestCluster } from '../testkit/cluster/test-cluster.js';
@@ -48,7 +49,7 @@ describeOnBed('an alert of Alertmanager', () => {
       const laptop = await browser.person({ hosts });
       laptop.nodesFail = true;
       await laptop.logIn(origins[node] ?? '', username);
-      return { phone, banner: laptop.page.getByRole('region', { name: 'Urgent messages' }) };
+      return { phone, banner: laptop.page.getByRole('region', named('urgent.title')) };
     };
     // Both pages lose their node.
     const firstLeader = await cluster.leader(asAnn);
@@ -96,7 +97,7 @@ describeOnBed('an alert of Alertmanager', () => {
     await eventually('the gateway is called', () => gateway.received.length > 0, timeout);
 
     await ben.banner.waitFor();
-    await cat.banner.getByRole('button', { name: 'Acknowledge' }).click();
+    await cat.banner.getByRole('button', named('urgent.acknowledge')).click();
     for (const { banner, phone } of [ben, cat]) {
       await banner.waitFor({ state: 'detached' });
       const isSilent = () =>

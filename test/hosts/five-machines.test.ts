@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { addAuthenticator } from '../testkit/browser/authenticator.js';
 import type { Person } from '../testkit/browser/browser.js';
+import { named, t } from '../testkit/browser/texts.js';
 import { password } from '../testkit/client/api-client.js';
 import { IdentityProvider } from '../testkit/external/identity-provider.js';
 import { startPebble } from '../testkit/external/pebble.js';
@@ -23,13 +24,13 @@ import {
 async function addPasskeyAndLogOut({ page }: Person) {
   await addAuthenticator(page);
   await page.goto(`${url}/#/settings`);
-  await page.getByRole('button', { name: 'Add', exact: true }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Add', exact: true }).click();
-  await page.getByRole('checkbox', { name: 'I have kept them' }).check();
-  await page.getByRole('button', { name: 'Done' }).click();
-  await page.getByRole('button', { name: 'Account ann' }).click();
-  await page.getByRole('menuitem', { name: 'Log out' }).click();
-  await page.getByRole('button', { name: 'Log in with a passkey' }).waitFor();
+  await page.getByRole('button', named('security.add')).click();
+  await page.getByRole('dialog').getByRole('button', named('security.add')).click();
+  await page.getByRole('checkbox', { name: t('security.codesKept') }).check();
+  await page.getByRole('button', named('security.done')).click();
+  await page.getByRole('button', named('list.account', { username: 'ann' })).click();
+  await page.getByRole('menuitem', named('common.logOut')).click();
+  await page.getByRole('button', named('security.logInWithPasskey')).waitFor();
 }
 
 describeOnBed("five empty machines and the README's commands", () => {
@@ -89,7 +90,7 @@ describeOnBed("five empty machines and the README's commands", () => {
     identity.next = 'cara';
     const cara = await visitor();
     await cara.page.goto(url);
-    await cara.page.getByRole('button', { name: 'Continue with Example' }).click();
+    await cara.page.getByRole('button', named('outside.with', { provider: 'Example' })).click();
     await cara.loggedInAs('cara');
 
     await site.shell(
@@ -98,7 +99,7 @@ describeOnBed("five empty machines and the README's commands", () => {
     );
 
     await ann.page.goto(url);
-    await ann.page.getByRole('button', { name: 'Log in with a passkey' }).click();
+    await ann.page.getByRole('button', named('security.logInWithPasskey')).click();
     await ann.page.getByText('two machines are gone').first().waitFor();
     await ann.page.getByText('disk full').first().waitFor();
 

@@ -6,6 +6,7 @@ import type { Host } from '../../harness/bed/host.js';
 import { eventually } from '../../harness/deadline.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import type { Person } from '../testkit/browser/browser.js';
+import { named } from '../testkit/browser/texts.js';
 import { password } from '../testkit/client/api-client.js';
 import type { GuideSite } from '../testkit/hosts/guide-site.js';
 
@@ -44,9 +45,9 @@ export async function signUp(person: Person, output: string, username: string) {
   const [link = ''] = /\S+#\/signup\/\S+/.exec(output) ?? [];
   expect(new URL(link).origin).toBe(url);
   await page.goto(link);
-  await page.getByRole('textbox', { name: 'Username' }).fill(username);
-  await page.getByRole('textbox', { name: 'Password', exact: true }).fill(password);
-  await page.getByRole('button', { name: 'Sign up' }).click();
+  await page.getByRole('textbox', named('common.username')).fill(username);
+  await page.getByRole('textbox', named('common.password')).fill(password);
+  await page.getByRole('button', named('welcome.signUp')).click();
   await person.loggedInAs(username);
 }
 

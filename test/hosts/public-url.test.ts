@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
+import { named } from '../testkit/browser/texts.js';
 import { password } from '../testkit/client/api-client.js';
 import { TestCluster } from '../testkit/cluster/test-cluster.js';
 import { IdentityProvider } from '../testkit/external/identity-provider.js';
@@ -94,7 +95,7 @@ describeOnBed('a node that is cut off', () => {
     const ben = await visitor();
     identity.next = 'ben';
     await ben.page.goto(firstNode);
-    await ben.page.getByRole('button', { name: 'Continue with Example' }).click();
+    await ben.page.getByRole('button', named('outside.with', { provider: 'Example' })).click();
     await ben.loggedInAs('ben');
     expect(new URL(ben.page.url()).origin).toBe(firstNode);
 
@@ -121,7 +122,7 @@ describeOnBed('a node that is cut off', () => {
     const ben = await visitor();
     identity.next = 'ben';
     await ben.page.goto(url);
-    await ben.page.getByRole('button', { name: 'Continue with Example' }).click();
+    await ben.page.getByRole('button', named('outside.with', { provider: 'Example' })).click();
     await ben.loggedInAs('ben');
 
     await links('heal');

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { freePorts } from '../../harness/free-port.js';
 import { phone, TestBrowser } from '../testkit/browser/browser.js';
 import { copied, openOperations, prepare, readsCopy } from '../testkit/browser/runbook.js';
+import { named } from '../testkit/browser/texts.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { ServerProcess } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
@@ -37,6 +38,6 @@ it('replaces the copy after a restore, and offers it to somebody who reads far b
   await page.getByText('an old checklist').waitFor();
   await page.evaluate('navigator.serviceWorker.ready.then(() => true)');
   await restored.stop();
-  await page.getByRole('button', { name: 'Show newest' }).click();
+  await page.getByRole('button', named('messages.savedNewest')).click();
   await readsCopy(page, 'update 149.');
 });

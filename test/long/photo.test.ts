@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import type { Person } from '../testkit/browser/browser.js';
+import { named, t } from '../testkit/browser/texts.js';
 import { join as signUp } from '../testkit/client/api-client.js';
 import { readWeb } from '../testkit/client/web-files.js';
 import { TestCluster } from '../testkit/cluster/test-cluster.js';
@@ -49,9 +50,9 @@ it('a photo from a phone stays when two nodes die and a third loses its disk, fo
     const init = { clipboardData: data, bubbles: true, cancelable: true };
     document.body.dispatchEvent(new ClipboardEvent('paste', init));
   }`);
-  await ann.page.getByRole('group', { name: 'Files to send' }).getByText('IMG_0001').waitFor();
-  await ann.page.getByRole('button', { name: 'Send', exact: true }).click();
-  await ann.messages('ben').getByText('Sent').waitFor();
+  await ann.page.getByRole('group', named('files.filesToSend')).getByText('IMG_0001').waitFor();
+  await ann.page.getByRole('button', named('conversation.send')).click();
+  await ann.messages('ben').getByText(t('conversation.sent'), { exact: true }).waitFor();
 
   await third.stop();
   await rm(join(third.dataFolder, 'files'), { recursive: true });

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { generateIdentity, identityToRecipient } from 'age-encryption';
 import { expect, it } from 'vitest';
 import { TestBrowser, phone } from '../testkit/browser/browser.js';
+import { named, pattern, t } from '../testkit/browser/texts.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { ServerProcess } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
@@ -27,9 +28,11 @@ it('shows the last good backup and the last failure in Administration', async ()
 
   const { page } = ann;
   await page.reload();
-  await page.getByRole('button', { name: /^Account/ }).click();
-  await page.getByRole('menuitem', { name: 'Administration' }).click();
-  await page.getByRole('link', { name: 'Servers' }).click();
-  await page.getByText('The last backup is of').waitFor();
-  await page.getByText(/The last attempt failed on .*a file is in the place of a folder/).waitFor();
+  await page.getByRole('button', { name: pattern('list.account') }).click();
+  await page.getByRole('menuitem', { name: t('common.administration') }).click();
+  await page.getByRole('link', named('admin.parts.servers')).click();
+  await page.getByText(pattern('admin.lastBackup')).waitFor();
+  await page
+    .getByText(pattern('admin.backupFailed', { error: /.*a file is in the place of a folder.*/ }))
+    .waitFor();
 });

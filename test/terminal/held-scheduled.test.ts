@@ -1,8 +1,10 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { scheduledReasons } from '../../src/features/scheduled-messages/reasons.js';
 import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
+import { errorText, named, pattern } from '../testkit/browser/texts.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { TerminalPerson } from '../testkit/cli/terminal-person.js';
 import { startChat } from '../testkit/domain/test-chat.js';
@@ -34,7 +36,8 @@ it('after a restore, each client tells of the scheduled messages that wait, and 
   expect(await shell.start(['restore', backup, server.configPath])).toMatchObject({ status: 0 });
   await server.start();
 
-  const why = 'The workspace was restored';
+  // The beginning of the sentence, which fits on a line of the terminal.
+  const why = errorText(scheduledReasons.SCHEDULED_HELD).slice(0, 25);
   const screen = ann.chat();
   await screen.answer(['3 scheduled messages were not sent', '\u000fl'], ['ben: text one', '\r']);
   await screen.answer([why, 'x']);
@@ -51,10 +54,10 @@ it('after a restore, each client tells of the scheduled messages that wait, and 
   await person.logIn(server.webAddress, 'ann');
   await page
     .getByRole('alert')
-    .getByRole('button', { name: /not sent/ })
+    .getByRole('button', { name: pattern('messages.scheduled.refusedCount') })
     .click();
   const held = page.getByRole('listitem').filter({ hasText: why });
-  await held.getByRole('button', { name: 'Send now' }).click();
+  await held.getByRole('button', named('messages.scheduled.sendNow')).click();
   const texts = async () =>
     (await ann.client.listMessages({ target: { username: 'ben' } })).items.map(({ text }) => text);
   await expect.poll(texts).toEqual(['text three', 'text two']);

@@ -18,10 +18,10 @@ type ArgumentsOf<Key> = [Extract<Key, keyof MessageArguments>] extends [never]
   : [values: Intersection<MessageArguments[Extract<Key, keyof MessageArguments>]>];
 
 /** Formats a message. The result is plain text, and the values are never parsed. */
-export type Translate<Keys extends string> = <Key extends Keys>(
+export type Translate<Keys extends string, Result = string> = <Key extends Keys>(
   key: Key,
   ...values: ArgumentsOf<Key>
-) => string;
+) => Result;
 
 /**
  * Grammar that depends on the spelling of an inserted text, which ICU cannot see. In these languages, an argument `name`

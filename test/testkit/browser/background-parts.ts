@@ -2,16 +2,17 @@ import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright-core';
 import { eventually } from '../../../harness/deadline.js';
 import { atRest } from './at-rest.js';
+import { named, t } from './texts.js';
 
 /** Waits for the parts that load later and show nothing: notifications, and the keys that format. They come with the toasts. */
 export async function backgroundParts(page: Page): Promise<void> {
-  await page.locator('[role=status][aria-label=Deletions]').waitFor({ state: 'attached' });
+  await page.locator(`[role=status][aria-label="${t('messages.deletions')}"]`).waitFor({ state: 'attached' });
   await atRest(page);
 }
 
 /** The button for emoji, once their menu is loaded. The one before it is replaced, and with it a click that has begun. */
 export function emojiButton(page: Page): Locator {
-  return page.getByRole('button', { name: 'Emoji' }).and(page.locator('[aria-haspopup]'));
+  return page.getByRole('button', named('conversation.emoji')).and(page.locator('[aria-haspopup]'));
 }
 
 type Chunk = { readonly name?: string; readonly file: string; readonly imports?: readonly string[] };

@@ -10,6 +10,7 @@ import { CallInterceptor } from './call-interceptor.js';
 import type { Interception } from './call-interceptor.js';
 import { PageCalls } from './page-calls.js';
 import { createLogin, storeLogin } from './stored-login.js';
+import { named, pattern, regex } from './texts.js';
 import { afterAll, beforeAll, expect, onTestFinished } from 'vitest';
 
 /** Milliseconds after which something that should be on the page is missed: generous, against hanging. */
@@ -185,37 +186,43 @@ export class Person {
   async signUpOnPage(server: string, username: string): Promise<void> {
     const { page } = this;
     await page.goto(server);
-    await page.getByRole('button', { name: 'Make an account' }).click();
-    await page.getByRole('textbox', { name: 'Username' }).fill(username);
-    await page.getByRole('textbox', { name: 'Password', exact: true }).fill(password);
-    await page.getByRole('button', { name: 'Sign up' }).click();
+    await page.getByRole('button', named('welcome.makeAccount')).click();
+    await page.getByRole('textbox', named('common.username')).fill(username);
+    await page.getByRole('textbox', named('common.password')).fill(password);
+    await page.getByRole('button', named('welcome.signUp')).click();
     await this.loggedInAs(username);
   }
 
   async logIn(server: string, username: string): Promise<void> {
     const { page } = this;
     await page.goto(server);
-    await page.getByRole('textbox', { name: 'Username' }).fill(username);
-    await page.getByRole('textbox', { name: 'Password', exact: true }).fill(password);
-    await page.getByRole('button', { name: 'Log in', exact: true }).click();
+    await page.getByRole('textbox', named('common.username')).fill(username);
+    await page.getByRole('textbox', named('common.password')).fill(password);
+    await page.getByRole('button', named('common.logIn')).click();
     await this.loggedInAs(username);
   }
 
   async loggedInAs(username: string): Promise<void> {
-    await this.page.getByRole('button', { name: `Account ${username}` }).waitFor();
+    await this.page.getByRole('button', named('list.account', { username: username.trim() })).waitFor();
   }
 
   /** Finds somebody by name, and opens the conversation. */
   async talkTo(username: string): Promise<void> {
     const { page } = this;
-    await page.getByRole('searchbox', { name: 'Find people' }).fill(username);
-    await page.getByRole('navigation', { name: 'People' }).getByRole('link', { name: username }).click();
+    await page.getByRole('searchbox', named('list.findAll')).fill(username);
+    await page
+      .getByRole('navigation', named('finding.peopleAndGroups'))
+      // At the start of a word: "channel" contains "ann".
+      .getByRole('link', { name: regex`\b${username}` })
+      .click();
     await this.field(username).waitFor();
   }
 
   /** Where a message to somebody is written. */
   field(username: string): Locator {
-    return this.page.getByRole('textbox', { name: `Message to ${username}` });
+    return this.page.getByRole('textbox', {
+      name: pattern('conversation.messageTo', { name: regex`${username}.*` }),
+    });
   }
 
   /** In the conversation that is open. */
@@ -224,13 +231,15 @@ export class Person {
     await field.fill(text);
     // On a phone Enter begins a line.
     if ((await field.getAttribute('enterkeyhint')) === 'send') await field.press('Enter');
-    else await this.page.getByRole('button', { name: 'Send', exact: true }).click();
+    else await this.page.getByRole('button', named('conversation.send')).click();
     await this.field(username).waitFor();
   }
 
   /** The messages that are shown of a conversation, sent or not. */
   messages(username: string): Locator {
-    return this.page.getByRole('list', { name: `Messages with ${username}` }).locator('[data-row=message]');
+    return this.page
+      .getByRole('list', { name: pattern('conversation.messagesWith', { name: regex`${username}.*` }) })
+      .locator('[data-row=message]');
   }
 
   /** Those of them that no server has yet. */

@@ -6,6 +6,7 @@ import { untilAvailable } from '../client/until-available.js';
 import type { TestBrowser } from './browser.js';
 import { offlineCopy } from './on-device.js';
 import { createLogin, storeLogin } from './stored-login.js';
+import { named, pattern, regex, t } from './texts.js';
 
 const runbook = [
   '**When the database is down**',
@@ -69,18 +70,25 @@ export async function copied(
 
 export async function openOperations(page: Page): Promise<void> {
   await page
-    .getByRole('navigation', { name: 'Conversations' })
+    .getByRole('navigation', named('list.conversations'))
     .getByRole('link', { name: /Operations/ })
     .click();
 }
 
 export async function readsCopy(page: Page, text: string): Promise<void> {
-  await page.getByRole('list', { name: 'Messages in Operations' }).getByText(text).waitFor();
+  await page
+    .getByRole('list', named('conversation.messagesIn', { name: 'Operations' }))
+    .getByText(text)
+    .waitFor();
   await page
     .getByRole('note')
-    .getByText(/^Saved copy from .*\d\d:\d\d/)
+    .getByText(pattern('messages.savedCopyFrom', { time: /.*\d\d:\d\d.*/ }))
     .waitFor();
-  await page.getByRole('button', { name: /^Pinned message/ }).click();
+  await page
+    .getByRole('button', {
+      name: regex`^(${t('messages.pinnedMessage')}|${pattern('messages.pinnedPlace')})`,
+    })
+    .click();
   await page.getByRole('dialog').locator('pre').getByText('systemctl restart database').waitFor();
   await page.getByRole('dialog').getByText('Then call the owner.').waitFor();
 }

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ClusterNode, ClusterStatus } from '../../../src/client/types.js';
+import { t } from '../i18n/translate.js';
 import { changesBetween, summaryOf } from './cluster-summary.js';
 
 function status(nodes: Partial<ClusterNode>[], now: number, max = 2, nodeId = 'node1'): ClusterStatus {
@@ -17,31 +18,42 @@ const full: Partial<ClusterNode> = { health: 'no-quorum', fault: 'disk-full' };
 const down: Partial<ClusterNode> = { health: 'unreachable' };
 
 it('says how the cluster is', () => {
-  expect(summaryOf(status([{}, {}, {}, {}, {}], 2))).toBe('All five nodes are up. Two may fail.');
-  expect(summaryOf(status([{}, down, {}, {}, {}], 1))).toBe('node2 is down. One more may fail.');
-  expect(summaryOf(status([{}, down, {}, down, {}], 0))).toBe(
-    'node2 and node4 are down. Not one more may fail.',
+  const secondIsDown = t('cluster.down', { names: 'node2', count: 1 });
+  const twoAreDown = t('cluster.down', {
+    names: t('cluster.and', { names: 'node2', last: 'node4' }),
+    count: 2,
+  });
+  expect(summaryOf(status([{}, {}, {}, {}, {}], 2))).toBe(
+    `${t('cluster.allUp', { count: 5 })} ${t('cluster.mayFail', { count: 2, isWhole: true })}`,
   );
+  expect(summaryOf(status([{}, down, {}, {}, {}], 1))).toBe(
+    `${secondIsDown} ${t('cluster.mayFail', { count: 1, isWhole: false })}`,
+  );
+  expect(summaryOf(status([{}, down, {}, down, {}], 0))).toBe(`${twoAreDown} ${t('cluster.noneMayFail')}`);
   expect(summaryOf(status([{}, down, full, {}, {}], 0))).toBe(
-    'node2 is down. node3 takes no part. Not one more may fail.',
+    `${secondIsDown} ${t('cluster.out', { names: 'node3', count: 1 })} ${t('cluster.noneMayFail')}`,
   );
-  expect(summaryOf(status([{ health: 'no-quorum' }, down, down], 0, 1))).toMatch(/^Too many nodes are down/);
-  expect(summaryOf(status([{ role: 'standalone' }], 0, 0))).toMatch(/^A server by itself/);
+  expect(summaryOf(status([{ health: 'no-quorum' }, down, down], 0, 1))).toBe(t('cluster.noMajority'));
+  expect(summaryOf(status([{ role: 'standalone' }], 0, 0))).toBe(t('cluster.single'));
 });
 
 it('tells what has happened', () => {
   const before = status([{ role: 'leader' }, {}, {}], 1);
   const after = status([{ ...down, role: undefined }, { role: 'leader' }, { space: 'low' }], 0, 1, 'node2');
   expect(changesBetween(before, after)).toEqual([
-    'node1 is down',
-    'node2 leads',
-    'node3 is running out of room',
-    'This page is served by node2 now',
+    t('cluster.news.unreachable', { id: 'node1' }),
+    t('cluster.news.leads', { id: 'node2' }),
+    t('cluster.news.low', { id: 'node3' }),
+    t('cluster.news.serves', { id: 'node2' }),
   ]);
   expect(changesBetween(before, status([{ role: 'leader' }, {}, full], 0))).toEqual([
-    'node3 has stopped: its disk is full',
+    t('cluster.news.disk-full', { id: 'node3' }),
   ]);
   expect(changesBetween(before, before)).toEqual([]);
-  expect(changesBetween(before, status([{ role: 'leader' }, {}, {}, {}], 1))).toEqual(['node4 has joined']);
-  expect(changesBetween(before, status([{ role: 'leader' }, {}], 0))).toEqual(['node3 has left']);
+  expect(changesBetween(before, status([{ role: 'leader' }, {}, {}, {}], 1))).toEqual([
+    t('cluster.news.joined', { id: 'node4' }),
+  ]);
+  expect(changesBetween(before, status([{ role: 'leader' }, {}], 0))).toEqual([
+    t('cluster.news.left', { id: 'node3' }),
+  ]);
 });

@@ -1,10 +1,13 @@
 import { expect, it } from 'vitest';
+import { t } from '../i18n/translate.js';
 import { suggestedHandle, suggestedTitle } from './suggestions.js';
 
 it('calls a group by who is in it', () => {
   expect(suggestedTitle(['ann', 'ben'])).toBe('ann, ben');
   const many = suggestedTitle(Array.from({ length: 40 }, (_, i) => `person${i}`));
-  expect(many).toMatch(/^person0, .* and \d+ more$/);
+  const shown = many.match(/person\d+/g) ?? [];
+  expect(shown.slice(0, 2)).toEqual(['person0', 'person1']);
+  expect(many).toBe(t('groups.andMore', { names: shown.join(', '), count: 40 - shown.length }));
   expect(many.length).toBeLessThanOrEqual(60);
 });
 

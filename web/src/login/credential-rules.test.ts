@@ -1,14 +1,18 @@
 import { expect, it } from 'vitest';
+import { t } from '../i18n/translate.js';
 import { usernameProblem } from './credential-rules.js';
 
+const invalid = (hasSpaces: boolean, example = '') =>
+  t('welcome.usernameInvalid', { hasSpaces, hasExample: example !== '', example });
+
 it('names the space in a username, and nothing else where there is none', () => {
-  expect(usernameProblem('Dora Fox')).toMatch(/^No spaces/);
-  expect(usernameProblem('dora!')).toMatch(/^Only letters/);
+  expect(usernameProblem('Dora Fox')).toBe(invalid(true, 'Dora.Fox'));
+  expect(usernameProblem('dora!')).toBe(invalid(false));
   expect(usernameProblem('dora.fox')).toBeUndefined();
 });
 
 it('offers a username that is like the refused one', () => {
-  expect(usernameProblem('María')).toMatch(/^Only letters a to z, .*, such as Maria\.$/);
-  expect(usernameProblem('Dora Fox')).toMatch(/, such as Dora\.Fox\.$/);
-  expect(usernameProblem('夜')).toMatch(/ and underscores\.$/);
+  expect(usernameProblem('María')).toBe(invalid(false, 'Maria'));
+  expect(usernameProblem('Dora Fox')).toContain('Dora.Fox');
+  expect(usernameProblem('夜')).toBe(invalid(false));
 });

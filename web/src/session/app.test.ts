@@ -14,6 +14,7 @@ import type { AppDependencies } from './app.js';
 import { noOfflineStorage } from './storage/offline-cache.js';
 import { PageOutbox } from './storage/page-outbox.js';
 import { localStore } from '../browser/page-storage.js';
+import { t } from '../i18n/translate.js';
 import type { LoginStorage } from './storage/login-storage.js';
 import { CspBlockedNodes } from './csp-blocked-nodes.js';
 
@@ -207,8 +208,7 @@ it('ends with the session, and says so', async () => {
   await connected();
   server.end();
   await eventually('it has ended', () => kind(app) === 'welcome');
-  const notice =
-    'Your session was ended. What you had not sent is kept: log in to go on. If you can’t, ask an administrator: your account may be disabled or deleted.';
+  const notice = t('app.sessionEnded');
   expect(app.getSnapshot()).toEqual({ kind: 'welcome', notice, username: 'ann' });
   expect(await store.load()).toBeUndefined();
 });
@@ -244,7 +244,7 @@ it('follows the logging in and out of other tabs', async () => {
   expect(app.getSnapshot()).toBe(before);
   await there.app.logOut();
   await app.start();
-  const notice = 'You were logged out in another tab.';
+  const notice = t('app.loggedOutElsewhere');
   expect(app.getSnapshot()).toEqual({ kind: 'welcome', notice, username: '' });
 });
 
@@ -265,7 +265,7 @@ it('tells of a logout as such in every tab, though the session ends before the a
     });
   };
   await here.app.logOut();
-  const [notice, elsewhere] = ['You are logged out.', 'You were logged out in another tab.'];
+  const [notice, elsewhere] = [t('app.loggedOut'), t('app.loggedOutElsewhere')];
   expect(here.app.getSnapshot()).toEqual({ kind: 'welcome', notice, username: 'ann' });
   expect(there.app.getSnapshot()).toMatchObject({ kind: 'welcome', notice: elsewhere });
 });
@@ -279,7 +279,7 @@ it('ends the notifications of the browser if no server knows that somebody has l
     throw refusal(Code.Internal, 'INTERNAL');
   };
   await app.logOut();
-  expect(JSON.stringify(app.getSnapshot())).toContain('No server could be told');
+  expect(JSON.stringify(app.getSnapshot())).toContain(t('app.loggedOutHere'));
   expect(server.endedPushes).toBe(1);
 });
 
@@ -294,7 +294,7 @@ it('tells of a deleted account as such, though its session ends before the answe
     await eventually('the page knows', () => state.kind === 'open' && state.open.session.ended !== undefined);
   };
   await app.deleteAccount(ann.password);
-  const notice = 'The account ann is deleted.';
+  const notice = t('app.accountDeleted', { username: 'ann' });
   expect(app.getSnapshot()).toEqual({ kind: 'welcome', notice, username: '' });
 });
 

@@ -1,5 +1,6 @@
 import { beforeEach, expect, it, vi } from 'vitest';
 import { localStore } from '../../browser/page-storage.js';
+import { t } from '../../i18n/translate.js';
 import { ChosenFiles } from './chosen-files.js';
 
 beforeEach(() => {
@@ -64,7 +65,7 @@ it('says which files it does not take', async () => {
     Array.from({ length: 11 }, (_, i) => file(`${i}.txt`)),
   );
   expect(chosen.get('ben').files).toHaveLength(10);
-  expect(chosen.get('ben').problem).toContain('at most 10');
+  expect(chosen.get('ben').problem).toBe(t('files.tooMany', { max: 10 }));
   // As browsers do with a folder.
   const folder = Object.assign(file('folder'), {
     slice: () => ({ arrayBuffer: async () => Promise.reject(new Error('a folder')) }),
@@ -103,7 +104,7 @@ it('knows the files of conversations that are not open, and says if one is missi
   expect(after.allIds()).toEqual(['file 1', 'file 2']);
   kept.delete('file 1');
   await after.restore('ben');
-  expect(after.get('ben').problem).toContain('no longer has');
+  expect(after.get('ben').problem).toBe(t('messages.chosenMissing'));
   expect(after.allIds()).toEqual(['file 2']);
 });
 

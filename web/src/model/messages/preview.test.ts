@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { legacyContent, legacyFileKind } from '../../../../src/model/content/legacy.js';
 import type { Message } from '../../../../src/client/types.js';
+import { t } from '../../i18n/translate.js';
 import { additionIn, firstName, oneLine, previewOf, shortName } from './preview.js';
 
 it('fits a message into a line', () => {
@@ -15,7 +16,7 @@ it('fits a message into a line', () => {
 });
 
 it('says that a message was deleted, and nothing of none', () => {
-  expect(previewOf({ text: '', deleted: true } as Message, 'ann')).toBe('Message deleted');
+  expect(previewOf({ text: '', deleted: true } as Message, 'ann')).toBe(t('list.deleted'));
   expect(previewOf(undefined, 'ann')).toBe('');
 });
 
@@ -34,7 +35,7 @@ it('counts pictures without a text, and names other files', () => {
   const lines = [['image/png'], ['video/mp4', 'video/webm'], ['image/png', 'text/plain']].map((types) =>
     previewOf(message(...types), 'ann'),
   );
-  expect(lines).toEqual(['A picture', '2 videos', 'IMG_1, IMG_2']);
+  expect(lines).toEqual([t('list.pictures', { count: 1 }), t('list.videos', { count: 2 }), 'IMG_1, IMG_2']);
 });
 
 it('shortens long names alone', () => {
@@ -62,8 +63,8 @@ it('says who has added the user until there are messages to read, whoever joins 
   const joined = { seq: 6, event: { kind: 'joined' } } as Message;
   const line = (lastMessage: Message, unreadCount: number) =>
     additionIn({ added, lastMessage, unreadCount }, ({ username }) => username);
-  expect(line(added, 0)).toBe('ann added you');
-  expect(line(joined, 0)).toBe('ann added you');
+  expect(line(added, 0)).toBe(t('list.addedYou', { name: 'ann', isSomebody: false }));
+  expect(line(joined, 0)).toBe(t('list.addedYou', { name: 'ann', isSomebody: false }));
   expect(line(joined, 2)).toBeUndefined();
 });
 
@@ -84,8 +85,8 @@ it('says “Sticker” and “Voice message” only of files that are shown as s
     );
   const voice = 'Voice message 0m03s ▁.webm';
   expect([line('Sticker 12345678.png', 'image/png'), line(voice, 'audio/webm')]).toEqual([
-    'Sticker',
-    'Voice message',
+    t('conversation.sticker'),
+    t('conversation.voiceMessage'),
   ]);
   expect(line('Sticker 12345678.exe', 'application/octet-stream')).toBe('Sticker 12345678.exe');
   expect(line(voice, 'text/plain')).toBe(voice);
@@ -93,7 +94,7 @@ it('says “Sticker” and “Voice message” only of files that are shown as s
 
 it('tells the outcome of a call from its content', () => {
   const content = { type: 'call', video: true, outcome: 'completed', seconds: 312 };
-  expect(previewOf({ text: 'a fallback', content } as Message, 'ann')).toBe('Video call · 5:12');
+  expect(previewOf({ text: 'a fallback', content } as Message, 'ann')).toBe(`${t('calls.videoCall')} · 5:12`);
 });
 
 it('keeps the mark in the short name of a bot', () => {

@@ -2,6 +2,7 @@ import { Code } from '@connectrpc/connect';
 import { expect, it } from 'vitest';
 import { ClientError } from '../../../../src/client/client-error.js';
 import type { Message, SearchHit, SearchResults } from '../../../../src/client/types.js';
+import { t } from '../../i18n/translate.js';
 import { MessageSearch } from './message-search.js';
 
 const hit = (seq: number): SearchHit => ({ message: { conversationId: 'c', seq } as Message, excerpt: [] });
@@ -38,7 +39,7 @@ it('continues after a failure, and says of one that no server can search', async
   );
   await search.loadMore();
   expect(search.getSnapshot()).toMatchObject({
-    problem: 'No server can be reached now.',
+    problem: t('app.noServer'),
     hasMore: true,
     isSupported: true,
   });

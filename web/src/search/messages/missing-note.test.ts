@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest';
+import { t } from '../../i18n/translate.js';
+import { shortDate } from '../../ui/time/times.js';
 import { noMessages } from './message-search.js';
 import { missingNote } from './missing-note.js';
 import type { ShownSearch } from './use-message-search.js';
@@ -7,16 +9,14 @@ const search = { ...noMessages, answered: true, loadMore: () => undefined };
 
 it.each<[string | undefined, Partial<ShownSearch>, boolean]>([
   [undefined, {}, false],
-  ['as soon as the connection is back', { answered: false }, true],
+  [t('search.offline'), { answered: false }, true],
   // What was found before the connection broke is complete.
   [undefined, {}, true],
-  ['No server', { problem: 'No server can be reached now.' }, false],
-  ['may be missing', { missingBefore: 1_700_000_000_000 }, false],
+  ['A problem.', { problem: 'A problem.' }, false],
+  [t('search.preparing', { day: shortDate(1_700_000_000_000) }), { missingBefore: 1_700_000_000_000 }, false],
   // More of them follow when scrolling.
   [undefined, { missingBefore: 1_700_000_000_000, hasMore: true }, false],
-  ['took too long', { isCut: true }, false],
+  [t('search.tookTooLong'), { isCut: true }, false],
 ])('says why messages may be missing: %s', (expected, state, isOffline) => {
-  const note = missingNote({ ...search, ...state }, isOffline);
-  if (expected === undefined) expect(note).toBeUndefined();
-  else expect(note).toContain(expected);
+  expect(missingNote({ ...search, ...state }, isOffline)).toBe(expected);
 });

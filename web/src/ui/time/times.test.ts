@@ -1,4 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
+import { t } from '../../i18n/translate.js';
 import { briefTime, clockTime, dayName, daysBetween, isSameDay } from './times.js';
 
 const at = (text: string) => new Date(text).getTime();
@@ -16,8 +17,8 @@ it('counts days by the calendar, not by hours', () => {
 
 it('names days by how far they are', () => {
   const now = at('2026-03-10T12:00:00');
-  expect(dayName(at('2026-03-10T00:00:00'), now)).toBe('Today');
-  expect(dayName(at('2026-03-09T23:00:00'), now)).toBe('Yesterday');
+  expect(dayName(at('2026-03-10T00:00:00'), now)).toBe(t('common.today'));
+  expect(dayName(at('2026-03-09T23:00:00'), now)).toBe(t('common.yesterday'));
   expect(dayName(at('2026-03-05T09:00:00'), now)).toMatch(/Thursday/);
   expect(dayName(at('2025-03-05T09:00:00'), now)).toMatch(/2025/);
   expect(dayName(at('2026-03-11T09:00:00'), now)).toMatch(/2026/);

@@ -73,6 +73,7 @@ const config = {
   categories: { correctness: 'off' },
   ignorePatterns: [
     'dist/',
+    'dist-help/',
     'dist-web/',
     'build/',
     'node_modules/',

@@ -55,6 +55,7 @@ function assemble(folder) {
     'bin',
     join('dist', 'library'),
     join('dist', 'program'),
+    'dist-help',
     'dist-web',
     'docs',
     'ops',

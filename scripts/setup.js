@@ -17,6 +17,7 @@ import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { buildWeb } from './build-web.js';
 import { writeClientAliases } from './client-aliases.js';
+import { manualSources } from './manual/sources.js';
 import { pageSources } from './page-sources.js';
 
 export const root = fileURLToPath(new URL('..', import.meta.url));
@@ -178,6 +179,9 @@ export function compile() {
       process.stderr.write(`${error.message}\n`);
       fail('the page in web/ could not be built; the reason is above');
     }
+  });
+  step('manual', 'building the manual', manualSources, 'dist-help', () => {
+    run(process.execPath, [join('scripts', 'manual', 'build.js')]);
   });
   nameBuild();
 }

@@ -31,7 +31,7 @@ const areas = [
   [/^robustness\//, 'test/robustness/suite'],
   [/^locales\//, 'test/locales/'],
   [/^proto\//, 'test/releases/'],
-  [/^(docs|ops|proto)\/|\.md$/, 'test/docs/'],
+  [/^(docs|ops|proto|scripts\/manual)\/|\.md$/, 'test/docs/'],
 ];
 
 /**

@@ -27,7 +27,7 @@ export const users = {
       'src/platform/folder/owner-socket.test',
       'src/platform/folder/folder-lock.test',
     ],
-    ...['robustness/mutants/mutants.test', 'test/fuzz/fuzz.test'],
+    ...['robustness/mutants/mutants.test', 'test/fuzz/fuzz.test', 'test/docs/site.test'],
   ],
   etcd: [
     'test/acme/cluster.test',

@@ -132,6 +132,34 @@ it('changes the tag of the page with the nodes that it may call', async () => {
   expect(new Set(tags).size).toBe(2);
 });
 
+it('serves the manual without a session, under a strict policy of its own', async () => {
+  const server = plain();
+  for (const path of ['/help', '/help/', '/help/admin', '/help/user/', '/help/user/commands']) {
+    const { status, headers } = await ask(server, path);
+    expect([path, status, headers['content-type']]).toEqual([path, 200, 'text/html; charset=utf-8']);
+    expect(headers['content-security-policy']).toMatch(
+      /^default-src 'none'; script-src 'self'; style-src 'self';/,
+    );
+    expect(headers['content-security-policy']).not.toMatch(/unsafe|\*|http/);
+  }
+  const page = await ask(server, '/help/');
+  const compressed = await ask(server, '/help/', { headers: { 'accept-encoding': 'br, gzip' } });
+  expect(gunzipSync(compressed.body).equals(page.body)).toBe(true);
+  const headers = { 'if-none-match': page.headers.etag ?? '' };
+  expect((await ask(server, '/help/', { headers })).status).toBe(304);
+  for (const name of [
+    'nothing',
+    '../package.json',
+    '%2e%2e/package.json',
+    'index.html/x',
+    '%00',
+    'x'.repeat(300),
+  ]) {
+    const { status, body } = await ask(server, `/help/${name}`);
+    expect([name, status, String(body)]).toEqual([name, 404, expect.stringContaining('Page not found')]);
+  }
+});
+
 it('serves nothing else, whatever the path', async () => {
   const server = plain();
   for (const path of [

@@ -54,6 +54,7 @@ itLong(
     for (const name of ['vitest', 'typescript', 'oxlint']) expect(packages).not.toContain(name);
     // Pages in docs/ lead to it.
     expect(await readdir(unpacked)).toContain('SECURITY.md');
+    expect(await readdir(join(unpacked, 'dist-help'))).toContain('index.html');
     expect(await readFile(join(unpacked, '.setup/etcd/3.6/copyright'), 'utf8')).toBe('license of 3.6.999');
     expect(run(join(unpacked, '.setup/etcd/bin/etcd'), '--version')).toContain('3.5.998');
 

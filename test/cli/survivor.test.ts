@@ -78,6 +78,8 @@ itLong(
     expect(await refusalOf(connect(first.address).messages.listMessages({ target }, ann))).toContain(
       'STORE_UNAVAILABLE',
     );
+    // The runbooks don't need the store.
+    expect((await fetch(`${first.webAddress}/help/admin/`)).status).toBe(200);
     const removal = shell.start(['node', 'remove', second.id, ...here]);
     expect(await copy('backup', first)).toBe(time);
     expect((await removal).err).toContain(' recover"');

@@ -44,6 +44,19 @@ it('every page and heading that a message, a comment or a unit names exists', ()
   expect(references.filter(isBroken)).toEqual([]);
 });
 
+it('every section that a message quotes exists on the page that it names', () => {
+  const references = projectFiles
+    .filter((file) => /^(src|web|locales)\//.test(file) && !file.endsWith('.test.ts'))
+    .flatMap((file) =>
+      [...readFileSync(file, 'utf8').matchAll(/["“]([^"“”\n]+)["”] in (docs\/[\w/-]+\.md)/g)].map(
+        ([, title = '', target = '']) => ({ file, title, target }),
+      ),
+    );
+  expect(
+    references.filter(({ title, target }) => !readFileSync(target, 'utf8').includes(`# ${title}\n`)),
+  ).toEqual([]);
+});
+
 it('every page of the manual can be reached from the README', () => {
   const reached = new Set(['README.md']);
   for (const from of reached) for (const { page, target } of links) if (page === from) reached.add(target);

@@ -24,6 +24,10 @@ const types: Partial<Record<string, string>> = {
   '.woff2': 'font/woff2',
 };
 
+export function contentType(path: string): string {
+  return types[extname(path)] ?? 'application/octet-stream';
+}
+
 /** One file of the page. */
 export type WebFile = {
   readonly type: string;
@@ -82,7 +86,7 @@ function load(path: string, all: ReadonlySet<string>): WebFile {
     if (all.has(path + ending)) compressed.set(name, readFileSync(path + ending));
   }
   return {
-    type: types[extname(path)] ?? 'application/octet-stream',
+    type: contentType(path),
     bytes,
     compressed,
     hash: createHash('sha256').update(bytes).digest('base64url').slice(0, 16),

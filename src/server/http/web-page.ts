@@ -52,7 +52,7 @@ export class WebPage {
       ...(path === '/' && addressHeaders(this.base.addresses)),
       ...(file.compressed.size > 0 ? { vary: 'accept-encoding' } : {}),
     };
-    if (matches(request.headers['if-none-match'], tag)) {
+    if (matchesTag(request.headers['if-none-match'], tag)) {
       response.writeHead(304, headers).end();
       return true;
     }
@@ -86,19 +86,24 @@ function addressHeaders({ url, webServers }: Addresses): OutgoingHttpHeaders {
 }
 
 /** RFC 9110, 13.1.2. */
-function matches(ifNoneMatch: string | undefined, tag: string): boolean {
+export function matchesTag(ifNoneMatch: string | undefined, tag: string): boolean {
   const given = ifNoneMatch?.split(',').map((one) => one.trim()) ?? [];
   return given.includes(tag) || given.includes('*');
 }
 
-/** The smallest form that the client accepts (RFC 9110, 12.5.3). */
-function choose(file: WebFile, acceptEncoding = ''): [encoding: string | undefined, bytes: Buffer] {
+/** RFC 9110, 12.5.3. */
+export function acceptedEncodings(acceptEncoding = ''): (string | undefined)[] {
   const refused = /;\s*q=0(\.0*)?$/;
-  const taken = acceptEncoding
+  return acceptEncoding
     .split(',')
     .map((one) => one.trim().toLowerCase())
     .filter((one) => !refused.test(one))
     .map((one) => one.split(';', 1)[0]?.trim());
+}
+
+/** The smallest form that the client accepts. */
+function choose(file: WebFile, acceptEncoding?: string): [encoding: string | undefined, bytes: Buffer] {
+  const taken = acceptedEncodings(acceptEncoding);
   for (const [name, bytes] of file.compressed) if (taken.includes(name)) return [name, bytes];
   return [undefined, file.bytes];
 }

@@ -38,6 +38,7 @@ import { FileRequests } from '../../features/files/file-requests.js';
 import { acknowledgePath } from '../../model/push-payload.js';
 import { handleAcknowledgeLink } from './acknowledge-links.js';
 import { handleMailLink, mailPath } from './mail-links.js';
+import { isManualPath, sendManualFile } from './manual-requests.js';
 import { chunksToEnd, discardUnreadBody, isDisconnected } from './request-stream.js';
 import { handleSignIn, isSignInPath } from '../../features/single-sign-on/sign-in-requests.js';
 import { cutOffSlowReader } from './slow-reader.js';
@@ -347,7 +348,7 @@ export class WebServer {
     return call;
   }
 
-  /** Answers requests that are no calls: page, health, metrics. */
+  /** Answers requests that are no calls: page, manual, health, metrics. */
   private async read(
     request: IncomingMessage,
     path: string,
@@ -370,6 +371,9 @@ export class WebServer {
       hold.add(metrics.length);
       response.writeHead(200, { 'content-type': registry.contentType });
       response.end(metrics);
+    } else if (isManualPath(path)) {
+      if (!(await sendManualFile(request, path, response, hold)))
+        sendText(response, 404, 'The manual has not been built. Run "npm run setup".');
     } else if (!this.page.answer(request, path, response)) {
       const missing = path === '/' ? 'the page was not built: run npm run setup' : 'there is nothing here';
       const place = redirectForGuess(path);

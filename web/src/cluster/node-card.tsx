@@ -4,6 +4,7 @@ import { faultText } from '../../../src/client/display-text/node-fault.js';
 import { nodeWarnings } from '../../../src/client/display-text/node-warnings.js';
 import { versionMark, versionText } from '../../../src/client/display-text/version-text.js';
 import { classes } from '../ui/styles/classes.js';
+import { ManualText } from '../ui/text/manual-text.js';
 import { wordFor } from './cluster-diagram.js';
 import { numberText } from '../i18n/language.js';
 import { t } from '../i18n/translate.js';
@@ -17,16 +18,21 @@ export function NodeCard({ node, status }: { readonly node: ClusterNode; readonl
   const mark = versionMark(node, status);
   const behind = newest - appliedRevision;
   const fault = faultText(node);
+  const origin = manualOrigin(status);
   return (
     <li className={classes(styles.card, !up && styles.down, health === 'no-quorum' && styles.cutOff)}>
       <div className={styles.head}>
         <h3 className={styles.name}>{id}</h3>
         <span className={styles.word}>{wordFor(node)}</span>
       </div>
-      {fault !== undefined && <p className={styles.fault}>{fault}</p>}
+      {fault !== undefined && (
+        <p className={styles.fault}>
+          <ManualText text={fault} origin={origin} />
+        </p>
+      )}
       {nodeWarnings(node).map((text) => (
         <p key={text} className={styles.fault}>
-          {text}
+          <ManualText text={text} origin={origin} />
         </p>
       ))}
       {up ? (
@@ -49,6 +55,15 @@ export function NodeCard({ node, status }: { readonly node: ClusterNode; readonl
         <p className={styles.silent}>{t('cluster.silent')}</p>
       )}
     </li>
+  );
+}
+
+/** The node that served the web app, unless that node is down. */
+function manualOrigin({ nodes }: ClusterStatus): string {
+  const own = nodes.find(({ webAddress }) => webAddress === location.origin);
+  if (own?.health !== 'unreachable') return '';
+  return (
+    nodes.find(({ health, webAddress }) => health !== 'unreachable' && webAddress !== '')?.webAddress ?? ''
   );
 }
 

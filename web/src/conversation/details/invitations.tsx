@@ -1,4 +1,5 @@
 import { useCallback, useEffect, useState } from 'react';
+import { manualUrl } from '../../../../src/client/display-text/manual-links.js';
 import type { Conversation, Invitation } from '../../../../src/client/types.js';
 import { areLinksLocal, linkOrigin } from '../../session/service-addresses.js';
 import { RadioGroup } from '../../ui/controls/radio-group.js';
@@ -11,6 +12,7 @@ import { copyText } from '../../ui/feedback/copy-text.js';
 import { CopyIcon } from '../../ui/icons/icons.js';
 import { IconButton } from '../../ui/controls/icon-button.js';
 import { Notice } from '../../ui/feedback/notice.js';
+import { LinkedText } from '../../ui/text/linked-text.js';
 import { comingTime } from '../../ui/time/long-times.js';
 import { useAction } from '../../ui/feedback/use-action.js';
 import styles from '../../ui/styles/details.module.css';
@@ -62,7 +64,11 @@ export function Invitations({ conversation: { id, group } }: { readonly conversa
             ? t('details.linkWithoutAccount')
             : t('details.linkNeedsAccount')}
       </p>
-      {areLinksLocal() && <Notice>{t('details.onlyHere')}</Notice>}
+      {areLinksLocal() && (
+        <Notice>
+          <LinkedText text={t('details.onlyHere')} href={manualUrl('docs/admin/README.md')} />
+        </Notice>
+      )}
       <RadioGroup
         label={t('details.worksFor')}
         value={days}

@@ -1,3 +1,4 @@
+import { manualUrl } from '../../../../src/client/display-text/manual-links.js';
 import { areLinksLocal, linkOrigin } from '../../session/service-addresses.js';
 import { runsService, useServiceRole } from '../../session/service-role.js';
 import { useRegistration } from '../../session/use-registration.js';
@@ -18,7 +19,9 @@ export function MissingPeople() {
       <div className={styles.missing}>
         <p>{t('finding.canRegister')}</p>
         {areLinksLocal() ? (
-          <p>{t('finding.onlyHere')}</p>
+          <p>
+            <LinkedText text={t('finding.onlyHere')} href={manualUrl('docs/admin/README.md')} />
+          </p>
         ) : (
           <Button onClick={() => void copyText(linkOrigin())}>{t('finding.copyAddress')}</Button>
         )}

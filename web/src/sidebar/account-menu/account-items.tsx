@@ -8,6 +8,7 @@ import {
   ClockIcon,
   ClusterIcon,
   EditIcon,
+  HelpIcon,
   KeyboardIcon,
   LogOutIcon,
   MoonIcon,
@@ -107,6 +108,11 @@ export function AccountItems({ trigger, onShortcuts, onLogOut }: AccountItemsPro
       label: t('menus.shortcuts'),
       icon: <KeyboardIcon size={18} />,
       onSelect: onShortcuts,
+    },
+    {
+      label: t('menus.help'),
+      icon: <HelpIcon size={18} />,
+      onSelect: () => void window.open('/help/', '_blank', 'noopener'),
     },
     { label: t('common.logOut'), icon: <LogOutIcon size={18} />, onSelect: onLogOut },
   ];

@@ -68,6 +68,7 @@ export const ThreadIcon = icon(lucide.MessagesSquare, pointing);
 export const MoveIcon = icon(lucide.CornerDownRight, pointing);
 export const SmileIcon = icon(lucide.FaceSlightlySmiling);
 export const PinIcon = icon(lucide.Pin);
+export const HelpIcon = icon(lucide.CircleHelp);
 export const BookmarkIcon = icon(lucide.Bookmark);
 export const PollIcon = icon(lucide.ChartNoAxesColumn);
 

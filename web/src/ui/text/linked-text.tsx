@@ -1,10 +1,12 @@
-/** A sentence with a link: the part of the text between `|` and `|` leads to `href`. */
+/** A sentence with a link: the part of the text between `|` and `|` leads to `href`. The manual opens in a new tab. */
 export function LinkedText({ text, href }: { readonly text: string; readonly href: string }) {
   const [before, link, after] = text.split('|');
   return (
     <>
       {before}
-      <a href={href}>{link}</a>
+      <a href={href} target={href.startsWith('/help/') ? '_blank' : undefined}>
+        {link}
+      </a>
       {after}
     </>
   );

@@ -1,0 +1,5 @@
+// @ts-check
+/** @param {string} text */
+export function escapeHtml(text) {
+  return text.replaceAll(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+}

@@ -73,8 +73,7 @@ export function renderPage(page, pages) {
     const code = hljs.getLanguage(lang) ? hljs.highlight(text, { language: lang }).value : escapeHtml(text);
     return `<pre tabindex="0"><code>${code}</code></pre>\n`;
   };
-  renderer.table = (token) =>
-    `<div class="table" tabindex="0">${defaultTable(token)}</div>\n`;
+  renderer.table = (token) => `<div class="table" tabindex="0">${defaultTable(token)}</div>\n`;
   // On a narrow screen, a table scrolls instead of squeezing its sentences.
   renderer.tablecell = (cell) => {
     const html = defaultCell(cell);

@@ -3,6 +3,7 @@ import { StateError } from '../../client-node/state-error.js';
 import { ClientError } from '../../client/client-error.js';
 import { printable } from '../../client/display-text/printable.js';
 import { retryDelayText } from '../../client/display-text/retry-delay-text.js';
+import { withManualPaths } from './manual-paths.js';
 import { CliError, exitStatus } from './cli-error.js';
 import { jsonLine } from './json-line.js';
 
@@ -86,7 +87,7 @@ function errorText({ message, hint, details }: CliError): string {
   const notKept =
     details && 'kept' in details && details.kept === false ? 'The message is not kept.' : undefined;
   const more = [hint, notKept].filter((line) => line !== undefined);
-  return [`holdfast: ${message}`, ...more].map((line) => `${printable(line)}\n`).join('');
+  return [`holdfast: ${message}`, ...more].map((line) => `${printable(withManualPaths(line))}\n`).join('');
 }
 
 function errorJson({ reason, message, status, details }: CliError): object {

@@ -4,6 +4,7 @@ import type { CheckedFinding } from '../../../server/doctor/doctor.js';
 import type { Level } from '../../../server/doctor/finding.js';
 import type { GlobalOptions } from '../../arguments/global-options.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
+import { withManualPaths } from '../../errors/manual-paths.js';
 import { Output } from '../../output/output.js';
 import { withServerOptions } from '../../session/admin-session.js';
 import type { ServerOptions } from '../../session/admin-session.js';
@@ -45,7 +46,7 @@ export function addDoctorCommand(program: Command): void {
 function linesOf({ level, check, message, advice }: CheckedFinding): string[] {
   const head = (advice === undefined ? level : level.toUpperCase()).padEnd(9) + check.padEnd(15);
   return [
-    head + printable(message),
-    ...(advice === undefined ? [] : [`${' '.repeat(head.length)}→ ${printable(advice)}`]),
+    head + printable(withManualPaths(message)),
+    ...(advice === undefined ? [] : [`${' '.repeat(head.length)}→ ${printable(withManualPaths(advice))}`]),
   ];
 }

@@ -12,6 +12,7 @@ import { backupScheduleLines } from '../../output/backup-lines.js';
 import { table } from '../../output/lines.js';
 import { openSocket, withServerOptions } from '../../session/admin-session.js';
 import type { ServerOptions } from '../../session/admin-session.js';
+import { withManualPaths } from '../../errors/manual-paths.js';
 import { act, examples } from '../../session/command.js';
 import type { CliSession } from '../../session/session.js';
 import { withStatusHint } from './status-hint.js';
@@ -142,9 +143,9 @@ export function addStatusCommand(program: Command): void {
         const lines = `${table([head, ...status.nodes.map((node) => row(node, status))])}\n${faultTolerance(status)}${recovery(status)}${upgrade(status)}${packed(status)}${disks(status)}${differences(status)}`;
         const warnings = status.nodes.flatMap(nodeWarnings).map((text) => printable(text));
         session.output.print(
-          [lines, ...warnings, ...backupScheduleLines(status.backupSchedule), ...siteLines(status)].join(
-            '\n',
-          ),
+          [lines, ...warnings, ...backupScheduleLines(status.backupSchedule), ...siteLines(status)]
+            .map(withManualPaths)
+            .join('\n'),
           statusJson(status),
         );
       }),

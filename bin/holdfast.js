@@ -24,8 +24,8 @@ const folder = fileURLToPath(new URL('../dist/program/', import.meta.url));
 if (!existsSync(join(folder, 'main.js'))) {
   const isClone = existsSync(new URL('../scripts/setup.js', import.meta.url));
   const reason = isClone
-    ? 'this clone is not set up yet: run npm start, or npm run setup'
-    : 'this package was made without its compiled program: install it with --ignore-scripts=false, or run npm run setup before npm pack';
+    ? 'This clone is not set up yet. Run npm start or npm run setup.'
+    : 'This package does not contain the compiled program. Install it with --ignore-scripts=false, or run npm run setup before npm pack.';
   process.stderr.write(`holdfast: ${reason}\n`);
   process.exit(1);
 }

@@ -22,12 +22,14 @@ export async function main(argv: readonly string[]): Promise<number> {
     requireKnownName(program, words);
     if (send?.trailing?.startsWith('--file')) {
       const hint = `For example: ${programName()} send bob --file report.pdf This is the report.`;
-      throw new CliError(exitStatus.usage, '--file stands before the text: nothing was sent', { hint });
+      throw new CliError(exitStatus.usage, 'Nothing was sent. Put --file before the message text.', { hint });
     }
     if (words.length === 0) program.outputHelp();
     else await program.parseAsync(words, { from: 'user' });
     if (send?.trailing !== undefined && !json) {
-      process.stderr.write(`${send.trailing} was sent as a part of the text: options stand before it.\n`);
+      process.stderr.write(
+        `${send.trailing} was sent as part of the message. To use it as an option, put it before the text.\n`,
+      );
     }
     return typeof process.exitCode === 'number' ? process.exitCode : 0;
   } catch (error) {
@@ -39,8 +41,8 @@ export async function main(argv: readonly string[]): Promise<number> {
 function ofSend(error: unknown, { hasText }: SendArguments, json: boolean): unknown {
   if (error instanceof CommanderError && error.exitCode === 0) {
     if (!hasText) return error;
-    const hint = `A text with an option in it needs quotes: ${programName()} send bob 'df -h'`;
-    return new CliError(exitStatus.usage, 'nothing was sent', { hint, details: { kept: false } });
+    const hint = `If the message contains something that looks like an option, put it in quotes: ${programName()} send bob 'df -h'`;
+    return new CliError(exitStatus.usage, 'Nothing was sent.', { hint, details: { kept: false } });
   }
   // The parser has already printed this error for people.
   if (error instanceof CommanderError && !json) return error;

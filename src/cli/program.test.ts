@@ -1,6 +1,5 @@
 import type { Command } from 'commander';
 import { describe, expect, it } from 'vitest';
-import { statusMeanings } from './errors/cli-error.js';
 import { createProgram } from './program.js';
 
 /** What `--help` after the command prints. */
@@ -38,17 +37,6 @@ describe('--help', () => {
     for (const { description } of command.options) expect(description).toMatch(/^[^A-Z].*[^.]$/);
     expect(help).toContain('--as <username>');
   });
-
-  it('of the program lists devices, and not its other name', () => {
-    expect(helpOf(program)).toMatch(/^ {2}devices /m);
-    expect(helpOf(program)).not.toMatch(/^ {2}\S*sessions/m);
-  });
-
-  it('of the program tells the exit statuses', () => {
-    const help = helpOf(program);
-    for (const [status, meaning] of statusMeanings)
-      expect(help).toMatch(new RegExp(`^  ${status} +${meaning}$`, 'm'));
-  });
 });
 
 function pathOf(command: Command): string {
@@ -57,13 +45,16 @@ function pathOf(command: Command): string {
 }
 
 it.each([
-  [['admin', 'registration', 'invite'], "'invite' is no <who>: choose one of open, invited, closed"],
+  [
+    ['admin', 'registration', 'invite'],
+    "'invite' is not valid for <who>. Choose one of: open, invited, closed",
+  ],
   [
     ['admin', 'create', 'ann', '--role', 'boss'],
-    "'boss' does not go with --role <role>: choose one of owner,",
+    "'boss' is not valid for --role <role>. Choose one of: owner,",
   ],
-  [['quiet', 'now', 'soon'], "'soon' is no <time>. It must be a time such as 30m"],
-  [['search', '--before', 'soon', 'tea'], "'soon' does not go with --before <day>. It must be a day"],
+  [['quiet', 'now', 'soon'], "'soon' is not valid for <time>. Use a duration such as 30m"],
+  [['search', '--before', 'soon', 'tea'], "'soon' is not valid for --before <day>. Use a day"],
 ])('says what can be chosen: %s', async (words, sentence) => {
   let told = '';
   const typed = createProgram({ json: false });
@@ -95,7 +86,7 @@ describe('an id that begins with a dash', () => {
     expect(await received(['admin', 'erase'], [id, '1'])).toEqual([id, '1']);
     expect(await received(['admin', 'erase'], ['--json', id, '1', '2'])).toEqual([id, '1', '2']);
     expect(await received(['admin', 'revoke'], [id])).toEqual([id]);
-    expect(await received(['group', 'revoke'], ['#ops', id])).toEqual(['#ops', id]);
+    expect(await received(['channel', 'revoke'], ['#ops', id])).toEqual(['#ops', id]);
   });
 
   it('leaves misspelt options what they are', async () => {

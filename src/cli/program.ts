@@ -48,9 +48,9 @@ import { addNodeCommands } from './commands/servers/node.js';
 import { addRecoverCommand } from './commands/servers/recover.js';
 import { addServeCommand } from './commands/servers/serve.js';
 import { addStatusCommand } from './commands/servers/status.js';
-import { statusMeanings } from './errors/cli-error.js';
 import { plainUsage } from './errors/report-error.js';
-import { examples } from './session/command.js';
+import { addHelp, commandHelp } from './help.js';
+import { addReleasedNames } from './released-names.js';
 
 function append(value: string, previous: readonly string[] | undefined): readonly string[] {
   return [...(previous ?? []), value];
@@ -62,24 +62,26 @@ function append(value: string, previous: readonly string[] | undefined): readonl
  */
 export function createProgram(output: { readonly json: boolean }): Command {
   const program = new ProgramCommand('holdfast')
-    .description('chat that holds when machines fail')
     .usage('[options] <command>')
     .option(
       '--server <host:port>',
-      'a server, with https:// for TLS; can be repeated (or HOLDFAST_SERVER)',
+      'the server to connect to, with https:// for TLS; can be repeated (or HOLDFAST_SERVER)',
       append,
     )
-    .option('--ca <file>', "the authority that signed the servers' certificates; remembered (or HOLDFAST_CA)")
-    .option('--as <username>', 'act as this user, who is logged in on this machine (or HOLDFAST_AS)')
-    .option('--json', 'print one JSON object per line, also for errors')
-    .version(versionText({ version, build }), '-V, --version', 'print the version')
-    .helpOption('-h, --help', 'explain a command')
-    .helpCommand('help [command]', 'explain a command')
-    .configureHelp({ showGlobalOptions: true })
+    .option(
+      '--ca <file>',
+      'the certificate authority (CA) to trust; remembered after you sign in (or HOLDFAST_CA)',
+    )
+    .option('--as <username>', 'run as this user, who must be signed in on this machine (or HOLDFAST_AS)')
+    .option('--json', 'print results and errors as JSON, one object per line')
+    .version(versionText({ version, build }), '-V, --version', 'show the version')
+    .helpOption('-h, --help', 'show help')
+    .helpCommand('help [command]', 'show help for a command')
+    .configureHelp(commandHelp)
     .configureOutput({
       outputError: (text, write) => {
         if (output.json) return;
-        // The parser would suggest --topic, which is what a group is about.
+        // The parser would suggest --topic, which is a channel's description.
         const meant = text
           .replace(/(unknown option '--topics'\n\(Did you mean )--topic/, '$1--titles required')
           .replace(
@@ -88,16 +90,14 @@ export function createProgram(output: { readonly json: boolean }): Command {
           );
         write(plainUsage(meant).replace(/^error: /, 'holdfast: '));
         // In a shell, everything after an unquoted # is a comment, so the arguments are missing.
-        if (/missing required argument '(who|group|title)'/.test(text)) write(`${quotesHint}\n`);
+        if (/missing required argument '(who|channel|title)'/.test(text)) write(`${quotesHint}\n`);
       },
       writeErr: (text) => {
         if (!output.json) process.stderr.write(text);
       },
     })
-    .showHelpAfterError('(add --help to see how)')
-    .exitOverride()
-    .addHelpText('after', introduction());
-  program.commandsGroup('Messages:');
+    .showHelpAfterError('(add --help for usage)')
+    .exitOverride();
   addChatCommand(program);
   addMessageCommands(program);
   addChangeCommands(program);
@@ -122,17 +122,14 @@ export function createProgram(output: { readonly json: boolean }): Command {
   addReportCommand(program);
   addWatchCommand(program);
   addOutboxCommand(program);
-  program.commandsGroup('Groups:');
   addGroupCommands(program);
   addTeamCommands(program);
   addEscalationCommand(program);
   addBotCommands(program);
   addThreadCommands(program);
-  program.commandsGroup('People and logins:');
   addAccountCommands(program);
   addSessionCommands(program);
   addBlockCommands(program);
-  program.commandsGroup('Servers:');
   addAdminCommand(program);
   addStatusCommand(program);
   addDoctorCommand(program);
@@ -144,20 +141,10 @@ export function createProgram(output: { readonly json: boolean }): Command {
   addBackupCommands(program);
   addRecoverCommand(program);
   addTransferCommands(program);
-  program.commandsGroup('Your shell:');
   addCompletionCommand(program);
+  addReleasedNames(program);
+  addHelp(program);
   return program;
-}
-
-function introduction(): string {
-  const statuses = statusMeanings.map(([status, meaning]) => `  ${String(status).padEnd(5)} ${meaning}`);
-  const first = examples(
-    'holdfast account create alice',
-    "holdfast account list 'b*'",
-    'holdfast send bob Are you there?',
-    'holdfast watch',
-  );
-  return `${first}\n\nExit status:\n${statuses.join('\n')}`;
 }
 
 /** No argument of a process can have it. */

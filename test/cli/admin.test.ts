@@ -51,7 +51,9 @@ describe('holdfast admin', () => {
       `: npx holdfast admin invite --config ${config}\n`,
     );
     await admin('registration', 'open');
-    expect((await admin('delete', 'ben')).err).toContain('this deletes the account ben for ever: add --yes');
+    expect((await admin('delete', 'ben')).err).toContain(
+      'This permanently deletes the account ben. Add --yes',
+    );
   });
 
   it('finds people by the names that others see, and shows who has no password', async () => {
@@ -73,15 +75,17 @@ describe('holdfast admin', () => {
       0,
       expect.stringContaining('This is a single server, so it has no fault tolerance.'),
     ]);
-    expect((await shell.run(['status'])).err).toContain('nobody is logged in here');
-    expect((await shell.run(['--as', 'ann', 'status'])).err).toContain('ann is not logged in here');
+    expect((await shell.run(['status'])).err).toContain('You are not signed in');
+    expect((await shell.run(['--as', 'ann', 'status'])).err).toContain(
+      'ann is not signed in on this machine',
+    );
   });
 
   it('shows what people have reported, and ends it', async () => {
     const { home, config, server, shell } = started();
     const { gil, hal } = await logPeopleIn(shell, home, [server.address], ['gil', 'hal'] as const);
     const admin = async (...args: string[]) => shell.run(['admin', ...args, '--config', config]);
-    expect((await admin('reports')).err).toBe('Nothing is reported.\n');
+    expect((await admin('reports')).err).toBe('There are no reported messages.\n');
     await hal.run(['send', 'gil', 'I know where\nyou live']);
     await hal.run(['send', 'gil', 'Sorry']);
     expect((await gil.run(['report', 'hal', '1', 'This', 'scares', 'me.'])).out).toBe(
@@ -105,9 +109,9 @@ ID 1  TIME, between two people
     expect((await admin('dismiss', id, '2')).out).toBe(
       'The reports of message 2 are closed. The message stays.\n',
     );
-    expect((await admin('erase', 'hal', '1')).err).toContain('There is no such conversation: ');
+    expect((await admin('erase', 'hal', '1')).err).toContain('Conversation not found. ');
     await admin('erase', id, '1');
-    expect((await admin('reports')).err).toBe('Nothing is reported.\n');
+    expect((await admin('reports')).err).toBe('There are no reported messages.\n');
   });
 
   it('creates accounts for everybody in a table, or for nobody, and can be repeated', async () => {
@@ -120,7 +124,7 @@ ID 1  TIME, between two people
     expect([refused.status, refused.out, refused.err.replace(table, 'FILE')]).toEqual([
       2,
       '',
-      `Columns that are not used: Phone.
+      `Ignored columns: Phone.
 line 2: dan: boss is not a role: owner, administrator, member, guest
 line 4: EVA: is also in line 3
 line 5: f g: This username isn't valid. Use only letters a to z, numbers, periods, underscores and hyphens.
@@ -130,15 +134,15 @@ holdfast: FILE: nothing was created, because the table has mistakes
     await writeFile(table, 'Username;Role;Status\ndan;Owner;\neva;;\nflo;;Retired\n');
     const { err } = await admin('--dry-run');
     expect(err).toMatch(
-      /not active: flo\.\n.* admin disable NAME.*\nThe table gives the role owner to: dan\.\n/,
+      /inactive: flo\.\n.* admin disable NAME.*\nThe file gives the owner role to: dan\.\n/,
     );
     await writeFile(table, 'Username;Name;Role;Password\ndan;Dan Ahmed;guest\neva;Eva;;correct horse 7\n');
     expect(await admin('--dry-run')).toMatchObject({ status: 0, out: 'dan\neva\n' });
     const done = await admin();
     expect(done.out).toMatch(/^dan {2}\S+#\/reset\/\S+\neva\n$/);
-    expect(done.err).toMatch(/^2 accounts created\.\nGive each person their own link\./);
+    expect(done.err).toMatch(/^2 accounts created\.\nSend each person their own link to set a password\./);
     expect((await admin()).err).toBe(
-      'These accounts exist already: dan, eva.\nThose without a password get a new link with --new-links.\n0 accounts created.\n',
+      'These accounts already exist: dan, eva.\nAdd --new-links to get new password links for accounts that have no password yet.\n0 accounts created.\n',
     );
     expect((await admin('--json')).out.split('\n')[0]).toBe(
       '{"username":"dan","created":false,"exists":true}',

@@ -103,11 +103,11 @@ it('backup and restore copy a server while people write, into a cluster, and tha
   const [fresh, missing] = [await configOf('fresh'), join(folder, 'missing')];
   const before = await readdir(folder);
   const cases: [string[], number, string][] = [
-    [['backup', alone, from], 1, `${alone} already exists: choose another name`],
-    [['backup'], 2, 'give the file to create'],
+    [['backup', alone, from], 1, `${alone} already exists. Choose another name`],
+    [['backup'], 2, 'specify a file to create'],
     [['backup', missing, fresh], 1, `there is no data in ${join(folder, 'fresh')}`],
     [['backup', missing, from, '--node-id', 'a'], 2, '--node-id'],
-    [['backup', '--verify', alone, from], 2, 'give no configuration'],
+    [['backup', '--verify', alone, from], 2, 'takes no configuration'],
     [['backup', '--verify', files.cut], 1, `${files.cut} is cut off: its end is missing`],
     [['restore', files.cut, fresh], 1, `${files.cut} is cut off: its end is missing`],
     [['restore', files.flipped, fresh], 1, `${files.flipped} is damaged: `],

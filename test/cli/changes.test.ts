@@ -19,7 +19,9 @@ it('two people edit, answer, react, pin and forward, from the shell', async () =
   expect(await ana.run(['edit', 'ben', '1', 'Where are you?'])).toMatchObject({ out: 'Edited.\n' });
   expect((await ben.run(['send', 'ana', '--reply-to', '1', 'Here'])).out).toBe('Sent, number 2.\n');
   expect((await ana.run(['react', 'ben', '2', '👍'])).out).toBe('Done.\n');
-  expect((await ben.run(['pin', 'ana'])).err).toMatch(/^No message is pinned.* pin-conversation ana\n$/);
+  expect((await ben.run(['pin', 'ana'])).err).toMatch(
+    /^There are no pinned messages.* pin-conversation ana\n$/,
+  );
   expect((await ben.run(['pin', 'ana', '1'])).out).toBe('Pinned.\n');
   expect((await ben.run(['forward', 'ana', '1', 'cleo'])).out).toBe('Sent, number 1.\n');
   await ana.say('ben', 'the end');

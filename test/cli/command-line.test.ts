@@ -64,7 +64,7 @@ describe('a conversation from a shell', () => {
     const page = await as('ben', 'read', 'ann', '--limit', '2');
     expect(page).toContain('three');
     expect(page).not.toContain('ann: one');
-    expect(page).toContain('Older ones: npx holdfast --as ben read ann --before 2');
+    expect(page).toContain('Older messages: npx holdfast --as ben read ann --before 2');
     expect(await as('ben', 'read', 'ann', '--before', '2')).toContain('ann: one');
     await as('ann', 'delete', 'ben', '1', '--for-everyone');
     expect(await as('ben', 'read', 'ann')).toContain('ann: (deleted)');
@@ -105,7 +105,7 @@ describe('a conversation from a shell', () => {
     expect((await send('try', 'it', 'with', '-h')).out).toBe('Sent, number 2.\n');
     expect(await send('df', '-h')).toMatchObject({
       status: 2,
-      err: expect.stringContaining('nothing was sent') as string,
+      err: expect.stringContaining('Nothing was sent') as string,
     });
     expect(await send(' \n ')).toMatchObject({
       status: 1,
@@ -154,7 +154,7 @@ describe('a watch whose server is gone', () => {
     await eventually('it tries several times', () => attempts >= 4);
     broken.close();
     await ServerProcess.start(folder, { config: { port } });
-    await eventually('it is back', () => watching.err.includes('Connected again.'));
+    await eventually('it is back', () => watching.err.includes('Reconnected.'));
     expect(watching.err.split('Reconnecting …')).toHaveLength(2);
   });
 });
@@ -165,7 +165,7 @@ describe('what is asked of a person', () => {
     const command = shell.onTerminal(['account', 'create', 'ann']);
     await command.shows('Password');
     command.type('correct horse\r');
-    await command.shows('Again');
+    await command.shows('Confirm password');
     command.type('correct horse\r');
     const { status, out } = await command.ended();
     expect(out).toContain('Welcome, ann');
@@ -189,7 +189,7 @@ describe('what is asked of a person', () => {
     await command.shows('Password');
     command.type('short\r');
     await command.shows('PASSWORD_TOO_SHORT');
-    expect(command.out).not.toContain('Again');
+    expect(command.out).not.toContain('Confirm password');
     command.type('password1\rpassword1\r');
     await command.shows('PASSWORD_COMMON');
     command.type('correct horse\rcorrect horse\r');
@@ -206,7 +206,11 @@ describe('what is asked of a person', () => {
     command.type('short\rcorrect horse\rcorrect house\rshort\r');
     const { status, out } = await command.ended();
     expect(status).toBe(1);
-    expect(out.match(/too short|passwords differ/g)).toEqual(['too short', 'passwords differ', 'too short']);
+    expect(out.match(/too short|passwords don't match/g)).toEqual([
+      'too short',
+      "passwords don't match",
+      'too short',
+    ]);
     const piped = await shell.run(create, 'short\ncorrect horse\n');
     expect([piped.status, piped.err.match(/PASSWORD_TOO_SHORT/g)]).toEqual([1, ['PASSWORD_TOO_SHORT']]);
   });
@@ -219,7 +223,7 @@ describe('what is asked of a person', () => {
     await command.shows('CREDENTIALS_WRONG');
     command.type('correct horse\r');
     const { status, out } = await command.ended();
-    expect([status, out]).toEqual([0, expect.stringContaining('You are logged in as ann')]);
+    expect([status, out]).toEqual([0, expect.stringContaining('Signed in as ann')]);
     const wrong = shell.onTerminal(['login', 'ann']);
     await wrong.shows('Password');
     wrong.type('one house\rtwo house\rthree house\r');
@@ -247,7 +251,10 @@ describe('what is asked of a person', () => {
     expect(out.map(({ status }) => status)).toEqual(names.map(() => 0));
     const later = await Promise.all(names.map((name) => shell.run(['--as', name, 'conversations'])));
     expect(later.map(({ err }) => err)).toEqual(
-      names.map((name) => `holdfast: ${name} is not logged in here: npx holdfast login ${name}\n`),
+      names.map(
+        (name) =>
+          `holdfast: ${name} is not signed in on this machine. To sign in: npx holdfast login ${name}\n`,
+      ),
     );
     expect((await shell.run(['--as', 'ann', 'conversations'])).status).toBe(0);
   });
@@ -265,7 +272,7 @@ describe('what is asked of a person', () => {
     expect([made.status, made.err]).toEqual([
       1,
       expect.stringMatching(
-        /the account ann is created, but you are not logged in: .*\nNext: npx holdfast login ann\n/,
+        /The account ann was created, but signing in failed: .*\nTo sign in: npx holdfast login ann\n/,
       ),
     ]);
     await rm(join(home, 'sessions'), { recursive: true });
@@ -318,19 +325,19 @@ describe('mistakes', () => {
       [1, 'PASSWORD_TOO_SHORT', ['account', 'create', 'cat'], 'short\n'],
       [1, 'USERNAME_INVALID', ['account', 'create', 'maria!'], ''],
       [2, 'standard input', ['account', 'create', 'cat'], ''],
-      [4, 'not logged in', ['--as', 'zoe', 'read', 'ann']],
+      [4, 'not signed in', ['--as', 'zoe', 'read', 'ann']],
       [1, 'CREDENTIALS_WRONG', ['login', 'ann'], 'wrong password\n'],
       [3, "Can't connect to the server", ['--server', 'localhost:1', '--as', 'ann', 'account', 'list']],
       [2, 'limit', ['--as', 'ann', 'read', 'ben', '--limit', 'many']],
       [2, 'whole number', ['--as', 'ann', 'account', 'list', '--limit', 'abc']],
       [2, 'whole number', ['--as', 'ann', 'account', 'list', '--limit', '1.5']],
-      [2, 'whole number from 1', ['--as', 'ann', 'read', 'ben', '--limit', '0']],
-      [2, 'is not a server address', ['--server', 'localhost:99999', 'status']],
-      [3, 'is the web port', ['--server', server.webAddress, '--as', 'ann', 'status']],
+      [2, 'whole number, 1 or higher', ['--as', 'ann', 'read', 'ben', '--limit', '0']],
+      [2, 'is not a valid server address', ['--server', 'localhost:99999', 'status']],
+      [3, "is a server's web port", ['--server', server.webAddress, '--as', 'ann', 'status']],
       [1, 'holdfast devices', ['--as', 'ann', 'sessions', '--revoke', 'x']],
       [1, 'conversations --json', ['--as', 'ann', 'read', 'id:x']],
-      [2, 'not both', ['--as', 'ann', 'read', 'ben', '--unread']],
-      [2, 'give a name', ['--as', 'ann', 'read']],
+      [2, "can't be used with a name", ['--as', 'ann', 'read', 'ben', '--unread']],
+      [2, 'specify a conversation', ['--as', 'ann', 'read']],
       [2, 'not UTF-8', ['--as', 'ann', 'send', 'ben', '-'], Buffer.from([0x68, 0xff, 0x69])],
     ];
     for (const [status, text, args, input] of cases) {

@@ -76,7 +76,7 @@ it('sends files with and without a text, and saves them', async () => {
   expect(content.equals(await readFile(report))).toBe(true);
   // Whoever types the name has the letters in one of two forms.
   expect((await ben.run(['download', 'ann', '2', typed, '--to', '-'])).out).toBe(typed);
-  expect((await ben.run(['download', 'ann', '2', 'c.txt'])).err).toContain('Its files: Gr');
+  expect((await ben.run(['download', 'ann', '2', 'c.txt'])).err).toContain('Files in this message: Gr');
   expect((await readdir(folder)).filter((name) => name.endsWith('.part'))).toEqual([]);
 });
 
@@ -102,9 +102,9 @@ it('says why a file cannot be sent, and sends nothing', async () => {
     [['--file', join(folder, 'none')], 'there is no such file'],
     [['--file', one, '--file', folder], 'it is a folder'],
     [['--file', large], 'More than 100 MB'],
-    [['--file', one, one], 'Repeat --file before each file'],
-    [['See', 'this', '--file', one], '--file stands before the text'],
-    [['--file', '-'], 'needs a name'],
+    [['--file', one, one], 'put --file before each one'],
+    [['See', 'this', '--file', one], 'Put --file before the message text'],
+    [['--file', '-'], 'needs a file name'],
   ];
   for (const [args, why] of cases) {
     const { status, err } = await ann.run(['send', 'ben', ...args]);
@@ -139,7 +139,7 @@ it('cancels an upload with Ctrl-C', async () => {
   sending.signal('SIGINT');
   expect(await sending.ended()).toMatchObject({
     status: 130,
-    err: 'holdfast: Interrupted.\nThe message is not kept.\n',
+    err: 'holdfast: Interrupted.\nThe message was not saved in the outbox.\n',
   });
   expect([await read(ben), await copies()]).toEqual([[], []]);
 });

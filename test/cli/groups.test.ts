@@ -22,7 +22,7 @@ it('several people talk in a group, from the shell', async () => {
   ]);
   expect([created.out, created.err]).toEqual([
     'Created #ops with 3 members.\n',
-    "Write to it: npx holdfast --as ana send '#ops' TEXT\n",
+    "To post in it: npx holdfast --as ana send '#ops' TEXT\n",
   ]);
   const watching = shell.spawn(process.execPath, [program, '--as', 'ben', 'watch']);
   const only = shell.spawn(process.execPath, [program, '--as', 'cleo', 'watch', '#ops']);
@@ -30,15 +30,15 @@ it('several people talk in a group, from the shell', async () => {
   expect(await ana.run(['send', '#ops', '@ben, @dan and @dna: ready?'])).toMatchObject({
     out: 'Sent, number 2.\n',
     err:
-      "dan is not in #ops and was not notified. To add dan: npx holdfast --as ana group add '#ops' dan\n" +
-      '@dna has notified nobody: no member has this name.\n',
+      "dan is not in #ops and was not notified. To add dan: npx holdfast --as ana channel add '#ops' dan\n" +
+      '@dna did not notify anyone, because no member has that username.\n',
   });
   await dan.say('ben', 'what is up?');
   expect((await ana.run(['group', 'add', '#ops', 'dan'])).out).toBe('Added dan. #ops has 4 members.\n');
   // More names than one call takes.
   const again = await ana.run(['group', 'add', '#ops', ...Array<string>(101).fill('Dan'), '--with-history']);
   expect(again.out).toBe('Added nobody. #ops has 4 members.\n');
-  expect(again.err).toMatch(/^In the group already: Dan.* remove them and add them again\.\n$/);
+  expect(again.err).toMatch(/^Already in the channel: Dan.* remove them and add them again\.\n$/);
   await cleo.run(['send', '#ops', 'welcome']);
   await watching.shows('welcome');
   expect(told(watching.out)).toBe(
@@ -124,9 +124,12 @@ it('a message to a group is kept while no server can be reached', async () => {
   const { ana } = people;
   await ana.client.groups.create({ title: 'Night shift', usernames: ['ben'] });
   const kept = await shell.hasty.run(['--server', 'localhost:1', 'send', '#Night shift', 'late']);
-  expect([kept.status, kept.err]).toEqual([3, expect.stringContaining('The message is kept')]);
+  expect([kept.status, kept.err]).toEqual([
+    3,
+    expect.stringContaining('The message is saved in your outbox'),
+  ]);
   expect(objects((await ana.run(['--json', 'outbox'])).out)).toMatchObject([{ to: '#Night shift' }]);
-  expect((await ana.run(['outbox', '--send'])).err).toContain('Sent to #Night shift, number 2: late\n');
+  expect((await ana.run(['outbox', '--send'])).err).toContain('Sent message 2 to #Night shift: late\n');
 });
 
 it('takes a title with a space wherever a conversation is named, and prints names that a shell understands', async () => {
@@ -162,10 +165,10 @@ it('asks before many people are notified, or a group is deleted', async () => {
   const refused = await ana.run(['send', '#ops', '@all: up!']);
   expect([refused.status, refused.err]).toEqual([
     2,
-    'holdfast: @all notifies the 11 members of #ops: add --yes if you want that\nThe message is not kept.\n',
+    'holdfast: @all notifies all 11 members of #ops. Add --yes to confirm.\nThe message was not saved in the outbox.\n',
   ]);
   expect((await ana.run(['send', '#ops', '@here: up!'])).err).toContain(
-    '@here notifies those of the 11 members of #ops who are online: add --yes',
+    '@here notifies everyone who is online in #ops (11 members in total). Add --yes',
   );
   expect((await ana.run(['send', '--yes', '#ops', '@all: up!'])).out).toBe('Sent, number 2.\n');
   expect((await ana.run(['send', '#ops', 'type `@all` for that'])).status).toBe(0);
@@ -178,14 +181,14 @@ it('asks before many people are notified, or a group is deleted', async () => {
     return [status, out.trimEnd().split('\r\n').at(-1)];
   };
   const all = 'This notifies all 11 members of #ops. Send it? [y/N]';
-  expect(await answer(['send', '#ops', '@all'], all, 'y\r')).toEqual([0, 'Sent, number 4.']);
-  expect((await ana.run(['send', '#ops', '@channel'])).err).toContain('@channel notifies the 11 members');
-  expect((await ana.run(['send', '--yes', '#ops', '@channel'])).err).not.toContain('nobody');
+  expect(await answer(['send', '#ops', '@all'], all, 'y\r')).toEqual([0, 'Sent message 4.']);
+  expect((await ana.run(['send', '#ops', '@channel'])).err).toContain('@channel notifies all 11 members');
+  expect((await ana.run(['send', '--yes', '#ops', '@channel'])).err).not.toContain('did not notify');
   expect((await ana.run(['send', '#ops', '@everyone is a member'])).status).toBe(0);
-  const question = 'Delete #ops and all its messages, for 11 members? [y/N]';
+  const question = 'Delete #ops and all its messages for 11 members? [y/N]';
   expect(await answer(['group', 'delete', '#ops'], question, '\r')).toEqual([
     1,
-    'holdfast: nothing was done',
+    'holdfast: Canceled. Nothing was changed.',
   ]);
   expect((await answer(['group', 'delete', '#ops'], question, '\u0003'))[0]).toBe(130);
   expect((await ana.run(['group', 'delete', '#ops', '--yes'])).out).toBe('#ops is deleted.\n');
@@ -198,20 +201,20 @@ it('what is mistyped or missing gets an answer that helps', async () => {
   const family = await ana.client.groups.create({ title: 'Family' });
   const cases: [string[], string][] = [
     // A shell has taken the rest for a comment.
-    [['send'], "The name of a group needs quotes: '#ops'"],
-    [['group', 'members'], "The name of a group needs quotes: '#ops'"],
-    [['read'], "The name of a group needs quotes: '#ops'"],
+    [['send'], "Put channel names in quotes: '#ops'"],
+    [['group', 'members'], "Put channel names in quotes: '#ops'"],
+    [['read'], "Put channel names in quotes: '#ops'"],
     [['read', '#osp'], "Did you mean '#ops'?"],
     [['send', '#Family', 'private'], `Did you mean '#"Family"'?`],
     [['send', 'Family', 'private'], `Did you mean '#"Family"'?`],
-    [['group', 'create', 'Night', 'shift'], 'A title of several words needs quotes.'],
-    [['group', 'create', 'Ops', '--open'], 'add --handle NAME'],
+    [['group', 'create', 'Night', 'shift'], 'If its title has spaces, put it in quotes.'],
+    [['group', 'create', 'Ops', '--open'], 'Add --handle NAME'],
     [['group', 'members', 'id:nothing'], 'CONVERSATION_NOT_FOUND'],
     [['group', 'add', '#ops', 'ana', 'bne'], 'Did you mean ben?'],
     [['group', 'set', '#ops', '--topics'], 'Did you mean --titles required?'],
     [['group', 'set', '#ops', '--description', 'Nights'], 'Did you mean --topic?'],
     [['waiting'], 'Did you mean outbox?'],
-    [['group', 'set', '#ops'], 'give something to change'],
+    [['group', 'set', '#ops'], 'specify a setting to change'],
   ];
   for (const [args, answer] of cases) {
     const { status, err, out } = await ana.run(args);
@@ -220,16 +223,16 @@ it('what is mistyped or missing gets an answer that helps', async () => {
   }
   expect((await ben.run(['send', '#ops', 'hi'])).err).toBe(
     "holdfast: You're not a member of this channel. Join it first. (GROUP_NOT_JOINED)\n" +
-      "Try: npx holdfast --as ben group join '#ops'\nThe message is not kept.\n",
+      "Try: npx holdfast --as ben channel join '#ops'\nThe message was not saved in the outbox.\n",
   );
   // Whoever mutes somebody who writes in groups only may want more.
   expect((await ana.run(['mute', 'ben'])).out).toBe(
     'ben is muted. To hide what ben writes in groups, too: npx holdfast --as ana block ben\n',
   );
-  expect((await ben.run(['group', 'join', '#"Family"'])).err).toContain('ask a member of "Family"');
+  expect((await ben.run(['group', 'join', '#"Family"'])).err).toContain('Ask a member of "Family"');
   // Several people are logged in: it is said who sends.
   const sent = await shell.run(['send', '#ops', 'hi']);
-  expect([sent.out, sent.err]).toEqual(['Sent, number 2.\n', expect.stringContaining('You are ana.')]);
+  expect([sent.out, sent.err]).toEqual(['Sent, number 2.\n', expect.stringContaining('Sending as ana.')]);
 
   // Groups of the same name can be told apart.
   const other = await ben.client.groups.create({ title: 'Family', usernames: ['ana'] });
@@ -254,7 +257,7 @@ it('somebody is blocked, and what they wrote is reported to the moderators', asy
   expect((await ben.run(['conversations'])).out).toContain('1 unread, 1 for you');
   expect(await ben.run(['block', 'cat'])).toMatchObject({
     out: 'cat is blocked, and is not told.\n',
-    err: 'To end that: npx holdfast --as ben unblock cat\n',
+    err: 'To undo: npx holdfast --as ben unblock cat\n',
   });
   await cat.say('ben', 'private');
   expect((await ben.run(['conversations'])).out).toMatch(/^'#ops' +cat: @ben fool\n$/);
@@ -267,10 +270,10 @@ it('somebody is blocked, and what they wrote is reported to the moderators', asy
   expect((await ben.run(['group', 'reports', '#ops'])).err).toContain('(MODERATORS_ONLY)');
   const reports = await ann.run(['group', 'reports', '#ops']);
   expect(told(reports.out)).toBe('    2  cat: @ben fool\n       reported by ben: He insults.\n');
-  expect(reports.err).toContain("npx holdfast --as ann group dismiss '#ops' NUMBER\n");
+  expect(reports.err).toContain("npx holdfast --as ann channel dismiss '#ops' NUMBER\n");
   await ann.run(['group', 'dismiss', '#ops', '2']);
-  expect((await ann.run(['group', 'reports', '#ops'])).err).toBe('Nothing is reported.\n');
+  expect((await ann.run(['group', 'reports', '#ops'])).err).toBe('There are no reported messages.\n');
 
   expect((await ben.run(['unblock', 'cat'])).out).toBe('cat can reach you again.\n');
-  expect((await ben.run(['blocked'])).err).toBe('You have blocked nobody.\n');
+  expect((await ben.run(['blocked'])).err).toBe("You haven't blocked anyone.\n");
 });

@@ -17,11 +17,13 @@ describe('long lists', () => {
     expect((await ann.run(['account', 'list', 'x*'])).err).toBe('No username matches x*.\n');
     await people.dan.run(['account', 'profile', '--name', 'Дмитрий García']);
     for (const typed of ['Дми*', 'garcia'])
-      expect((await ann.run(['account', 'list', typed])).err).toContain('such a name: dan (Дмитрий García).');
+      expect((await ann.run(['account', 'list', typed])).err).toContain(
+        'a matching display name: dan (Дмитрий García).',
+      );
     const beginning = await ann.run(['account', 'list', 'c']);
     expect([beginning.out, beginning.err]).toEqual([
       '',
-      "No username matches c.\nNames that begin like this: c1, c2, c3. All of them: npx holdfast --as ann account list 'c*'\n",
+      "No username matches c.\nSimilar usernames: c1, c2, c3. To list them all: npx holdfast --as ann account list 'c*'\n",
     ]);
     for (const name of ['c1', 'c2', 'c3']) await ann.say(name, `to ${name}`);
     const part = await ann.run(['--json', 'conversations', '--limit', '2']);
@@ -42,7 +44,7 @@ describe('long lists', () => {
     const after = await ben.run(['read', 'ann', '--after', '3', '--limit', '2', '--peek']);
     expect([after.out, after.err]).toEqual([
       expect.stringMatching(/^ {4}4 .* ann: m4\n {4}5 .* ann: m5\n$/),
-      'Newer ones: npx holdfast --as ben read ann --after 5\n',
+      'Newer messages: npx holdfast --as ben read ann --after 5\n',
     ]);
     const unread = await ben.run(['--json', 'read', '--unread', '--peek', '--limit', '3']);
     expect(seqs(unread.out)).toEqual([1, 2, 3]);
@@ -88,12 +90,14 @@ describe('mark-read', () => {
     expect(await ben.run(['mark-read', '--all'])).toEqual({
       status: 0,
       out: '',
-      err: 'Nothing is unread.\n',
+      err: 'You have no unread messages.\n',
     });
     for (const args of [['mark-read'], ['mark-read', 'ann', '--all']]) {
       expect((await ben.run(args)).status).toBe(2);
     }
-    expect((await ben.run(['mark-read', 'ben'])).err).toContain('there are no messages with ben');
+    expect((await ben.run(['mark-read', 'ben'])).err).toContain(
+      'Your conversation with ben has no messages yet',
+    );
   });
 });
 
@@ -107,21 +111,21 @@ describe('what belongs to one person', () => {
       /^ann +1 +\d{4}-\d\d-\d\d \d\d:\d\d +ann: The code is 4711\n$/,
     );
     await ben.run(['save', 'ann', '1', '--remove']);
-    expect((await ben.run(['saved'])).err).toBe('You have saved no messages.\n');
+    expect((await ben.run(['saved'])).err).toBe('You have no saved messages.\n');
     expect((await ben.run(['save', 'ann', '9'])).err).toContain('(MESSAGE_NOT_FOUND)');
 
     expect((await ben.run(['draft', 'ann', 'I', 'think'])).out).toBe('Kept.\n');
     const refused = await ben.run(['draft', 'ann', 'Something else']);
     expect([refused.status, refused.err]).toEqual([
       1,
-      expect.stringContaining('There is another draft, which was not changed.'),
+      expect.stringContaining('This conversation already has a draft. It was not changed.'),
     ]);
     expect((await ben.run(['draft', 'ann'])).out).toBe('I think\n');
     await ben.run(['draft', 'ann', '--replace', 'Something else']);
     expect((await ben.run(['drafts'])).out).toMatch(/^ann .+ Something else\n$/);
     const remove = async () => (await ben.run(['draft', 'ann', '--remove'])).out;
     expect([await remove(), await remove()]).toEqual(['The draft is removed.\n', 'There was no draft.\n']);
-    expect((await ben.run(['drafts'])).err).toBe('There are no drafts.\n');
+    expect((await ben.run(['drafts'])).err).toBe('You have no drafts.\n');
 
     await ben.run(['mark-read', 'ann']);
     await ben.run(['mark-unread', 'ann']);

@@ -18,12 +18,12 @@ it('moves a team in after a dry run and the word of the administrator, and names
   expect(trial.status).toBe(0);
   expect(trial.out).toMatch(/#deck \(2 of 3 messages kept\)\n +1 message: notices/);
   expect(trial.out).toMatch(/\nmessages +6 +5 +0 +1\n/);
-  expect(trial.err).toContain('exist here already: ida (Ida Näs, ida@example.com)');
+  expect(trial.err).toContain('already exist here: ida (Ida Näs, ida@example.com)');
   expect(await run(zip, '--yes')).toMatchObject({ status: 2, out: '' });
   const asked = await run(zip, '--same', 'ida');
   expect(asked).toMatchObject({
     status: 2,
-    err: expect.stringContaining('this would import 5 messages: add --yes') as string,
+    err: expect.stringContaining('This would import 5 messages. Add --yes') as string,
   });
   const remote = await people.ida.run(['import', zip, '--same', 'ida', '--yes']);
   expect(remote).toMatchObject({ status: 1, err: expect.stringContaining('ADMINISTRATORS_ONLY') as string });
@@ -75,7 +75,7 @@ it('moves a team in after a dry run and the word of the administrator, and names
     'flipped.zip': 'flipped.zip: users.json: is damaged in the zip file',
     'day.zip': 'day.zip: deck/2020-09-15.json: line 2 is not valid JSON',
     'cut.jsonl': 'cut.jsonl: line 3: is not valid JSON',
-    'own.jsonl': 'so --dry-run does not apply: nothing was done',
+    'own.jsonl': 'so --dry-run does not apply. Nothing was imported.',
   };
   for (const [name, words] of Object.entries(refusals))
     expect((await run(join(folder, name), '--dry-run')).err).toContain(words);

@@ -17,7 +17,7 @@ it('a token is made, used up, listed, revoked and audited', { timeout: 300_000 }
   const [made] = await json('node', 'token', '--uses', '2', '--ttl', '30m');
   const { token, ...info } = made as Record<'token' | 'id' | 'create_time' | 'expire_time', string>;
   expect(Date.parse(info.expire_time) - Date.parse(info.create_time)).toBe(30 * 60_000);
-  expect((await alpha.run('node', 'token', '--as', 'ann')).stderr).toContain('No login');
+  expect((await alpha.run('node', 'token', '--as', 'ann')).stderr).toContain('without --as');
 
   for (const node of [beta, gamma, beta]) succeeded(await node.join(token));
   const refused = await delta.join(token);

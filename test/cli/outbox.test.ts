@@ -52,7 +52,7 @@ async function behindWire<Server extends { readonly address: string }>(server: S
   return { server, wire, home, ...(await people(wire.address, home)) };
 }
 
-const kept = 'The message is kept';
+const kept = 'The message is saved in your outbox';
 
 it('is sent once and told as sent, though other commands of its user send it, too', async () => {
   const { shell, read } = await start();
@@ -94,8 +94,8 @@ describe('a message that cannot be sent', () => {
     wire.set('forward');
     const { status, out, err } = await ann('send', 'ben', 'three');
     expect([status, out]).toEqual([0, 'Sent, number 3.\n']);
-    expect(err).toContain('Sending 2 messages that could not be sent before');
-    expect(err).toContain('Sent to ben, number 1: one');
+    expect(err).toContain('Sending 2 messages from the outbox');
+    expect(err).toContain('Sent message 1 to ben: one');
     expect(await waiting()).toEqual([]);
     expect(await read()).toEqual(['one', 'two', 'three']);
   });
@@ -103,7 +103,7 @@ describe('a message that cannot be sent', () => {
   it('is pointed out by other commands, and so is a repetition', async () => {
     const { wire, ann, hasty, read, waiting } = await start();
     wire.set('cut');
-    const repeated = 'The same text was already waiting.';
+    const repeated = 'The same message was already in the outbox.';
     expect((await hasty('send', 'ben', 'one')).err).not.toContain(repeated);
     const { err } = await hasty('send', 'Ben', 'one');
     const [, second] = await waiting();
@@ -111,7 +111,7 @@ describe('a message that cannot be sent', () => {
     wire.set('forward');
     await ann('whoami');
     expect((await ann('outbox')).err).toContain('outbox --send');
-    expect((await ann('devices')).err).toMatch(/^Messages are waiting.* outbox --send\n$/);
+    expect((await ann('devices')).err).toMatch(/^You have unsent messages.* outbox --send\n$/);
     const { status, out, err: told } = await ann('--json', 'devices');
     expect([status, parse(out).length, told]).toEqual([0, 1, '']);
     expect(await read()).toEqual([]);
@@ -145,7 +145,7 @@ describe('a message that cannot be sent', () => {
     await sending.kill();
     expect(await waiting()).toMatchObject([{ text: 'one' }]);
     wire.set('forward');
-    expect((await ann('conversations')).err).toContain('Sent to ben, number 1: one');
+    expect((await ann('conversations')).err).toContain('Sent message 1 to ben: one');
     expect(await read()).toEqual(['one']);
   });
 
@@ -174,7 +174,7 @@ describe('a message that cannot be sent', () => {
     const [session] = parse((await ann('--json', 'sessions')).out);
     await ann('sessions', '--revoke', String(session?.id));
     const { status, err } = await ann('send', 'ben', 'one');
-    const again = 'sent once you have logged in again: do not send it again.';
+    const again = "don't send it again. It will be sent when you sign in again.";
     expect([status, err]).toEqual([4, expect.stringMatching(`SESSION_ENDED.*${kept}, and ${again}`)]);
     const told = await ann('--json', 'send', 'ben', 'two');
     expect(parse(told.err)).toMatchObject([{ error: 'SESSION_ENDED', exit_status: 4, kept: true }]);
@@ -217,7 +217,7 @@ describe('a message that is refused', () => {
     wire.set('forward');
     const flushed = await ann('outbox', '--send');
     expect(flushed.status).toBe(0);
-    expect(flushed.err).toContain('Refused to nobody: one');
+    expect(flushed.err).toContain('Could not send to nobody: one');
     expect(await read()).toEqual(['one']);
     const [entry] = await waiting();
     expect(entry).toMatchObject({ to: 'nobody', state: 'refused', reason: 'ACCOUNT_NOT_FOUND' });

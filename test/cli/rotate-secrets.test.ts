@@ -35,12 +35,12 @@ it('admin rotate-secrets is for operators, asks on a terminal, and says what is 
   expect((await ann.run(['status'])).status).toBe(0);
 
   const terminal = shell.onTerminal(admin('rotate-secrets'));
-  await terminal.shows('Sign everybody out? [y/N]');
+  await terminal.shows('Sign everyone out? [y/N]');
   terminal.type('y\r');
   await terminal.shows('Reset all authenticator apps? [y/N]');
   terminal.type('\r');
   const ended = await terminal.ended();
-  expect([ended.status, ended.out]).toEqual([0, expect.stringContaining('Ended 1 session. Nobody gets')]);
+  expect([ended.status, ended.out]).toEqual([0, expect.stringContaining('Ended 1 session. No one gets')]);
   expect((await ann.run(['status'])).err).toContain('SESSION_ENDED');
 
   const log = objects((await shell.run(['--json', ...admin('audit', '--limit', '3', '--no-sign-ins')])).out);

@@ -33,7 +33,8 @@ it('finds messages by words and filters, in parts, and shows each in its place',
     expect.stringMatching(new RegExp(`^ben +1  ${time}  ben: The annual report is due$`)),
     '',
   ]);
-  const [, where = ''] = /^Around the first one: npx holdfast --as ann (.+)\n$/.exec(all.err) ?? [];
+  const [, where = ''] =
+    /^To see the first result in context: npx holdfast --as ann (.+)\n$/.exec(all.err) ?? [];
   expect(where).toMatch(/^read '#"Night shift"' --around \d --limit 20$/);
   const texts = async (...args: string[]) =>
     objects((await ann.run(['--json', 'search', ...args])).out).map(({ text }) => text);
@@ -57,14 +58,14 @@ it('finds messages by words and filters, in parts, and shows each in its place',
   const wrong = await ann.run(['search', 'report', 'from:bne']);
   expect([wrong.status, wrong.err]).toEqual([1, expect.stringContaining('Did you mean ben?')]);
   expect((await ann.run(['search', 'report', 'in:eve'])).err).toContain('Nothing was found.');
-  expect((await ann.run(['search', 'report', '--on', 'monday'])).err).toContain('It must be a day');
+  expect((await ann.run(['search', 'report', '--on', 'monday'])).err).toContain('Use a day');
   expect((await ann.run(['search'])).status).toBe(2);
 
   // Looking around reads nothing.
   await ben.say('ann', 'three');
   const around = await ann.run(['read', 'ben', '--around', '2', '--limit', '2']);
   expect(around.out).toMatch(/^ +1 .+\n +2 .+\n$/);
-  expect(around.err).toBe('Newer ones: npx holdfast --as ann read ben --after 2\n');
+  expect(around.err).toBe('Newer messages: npx holdfast --as ann read ben --after 2\n');
   const direct = (await ann.client.listConversations()).items.find(({ title }) => title === 'ben');
   expect(direct?.unreadCount).toBe(2);
 
@@ -91,9 +92,7 @@ it('says what a server leaves out, and if it is too old', async () => {
   const shell = new CommandLine(home, address);
   const found = await shell.run(['search', 'word']);
   expect([found.status, found.out]).toEqual([0, '']);
-  expect(found.err).toMatch(
-    /^Nothing was found\.\nThe search took too long.+\nMessages from before 2026-01-0\d/,
-  );
+  expect(found.err).toMatch(/^Nothing was found\.\nThe search timed out.+\nMessages from before 2026-01-0\d/);
   const json = await shell.run(['--json', 'search', 'word']);
   expect(objects(json.err)).toEqual([{ cut: true }, { missing_before: '2026-01-02T00:00:00.000Z' }]);
   messages = {
@@ -104,6 +103,6 @@ it('says what a server leaves out, and if it is too old', async () => {
   const old = await shell.run(['search', 'word']);
   expect([old.status, old.err]).toEqual([
     1,
-    expect.stringContaining('The server is older than this command'),
+    expect.stringContaining('The server is too old for this command'),
   ]);
 });

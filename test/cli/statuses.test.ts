@@ -16,7 +16,11 @@ describe('exit statuses', () => {
     const tried = { servers: ['localhost:1'] };
     const cases: [keyof typeof exitStatus, string[], object][] = [
       ['refused', ['account', 'show', 'bne'], { error: 'ACCOUNT_NOT_FOUND', suggestions: ['ben'] }],
-      ['refused', ['delete', 'ben', '1'], { error: 'REFUSED', message: 'there are no messages with ben' }],
+      [
+        'refused',
+        ['delete', 'ben', '1'],
+        { error: 'REFUSED', message: 'Your conversation with ben has no messages yet.' },
+      ],
       ['usage', ['conversatins'], { error: 'USAGE', suggestions: ['conversations'] }],
       ['usage', ['read', 'ben', '--al'], { error: 'USAGE', suggestions: ['--all', '--as'] }],
       ['usage', ['account'], { error: 'USAGE' }],
@@ -93,14 +97,18 @@ describe('for people', () => {
     const meant = async (args: string[]) => (await ann.run(args)).err;
     expect(await meant(['send', 'alcie', 'hi'])).toBe(
       'holdfast: There is no account with this username. Check the spelling. (ACCOUNT_NOT_FOUND)\n' +
-        'Did you mean Alice?\nThe message is not kept.\n',
+        'Did you mean Alice?\nThe message was not saved in the outbox.\n',
     );
     expect(await meant(['account', 'show', 'nobody'])).not.toContain('Did you mean');
     expect(await meant(['sned', 'ann', 'hi'])).toBe(
-      "holdfast: unknown command 'sned'\n(Did you mean send?)\n(add --help to see how)\n",
+      "holdfast: unknown command 'sned'\n(Did you mean send?)\n(add --help for usage)\n",
     );
     const alone = await shell.run([]);
-    expect([alone.status, alone.err, alone.out]).toEqual([0, '', expect.stringContaining('Exit status:')]);
+    expect([alone.status, alone.err, alone.out]).toEqual([
+      0,
+      '',
+      expect.stringContaining('Everyday commands:'),
+    ]);
     expect(await shell.run(['--version'])).toMatchObject({
       status: 0,
       out: expect.stringMatching(/^\d+\.\d+\.\d+(\+[0-9a-f]{12})?\n$/) as string,
@@ -170,8 +178,8 @@ describe('a message with an id of its own', () => {
     const told = kept.err.replace(/(npx )?holdfast --as ann /, '');
     expect([kept.status, told.replace(/^holdfast: .*\((UNREACHABLE|CONNECTION_LOST)\) /, '')]).toEqual([
       3,
-      'The message is kept, and sent by your next send, read or watch, or by outbox --send: do not send it again.\n' +
-        `Tried ${dead.address}. Without --server, the servers of your login are tried: ${server.address}.\n`,
+      "The message is saved in your outbox, so don't send it again. It will be sent the next time you run send, read, watch or outbox --send.\n" +
+        `Tried ${dead.address}. Leave out --server to try your saved servers: ${server.address}.\n`,
     ]);
     // Servers then look for it in all of the conversation.
     const [entry] = await new OutboxFolder(home, ann.saved.accountId).load();

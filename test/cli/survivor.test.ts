@@ -155,7 +155,9 @@ it('the messages that a conflict has lost are printed, saved, exported and disca
   expect(shown.out).toMatch(/Z {2}ann \(ann\)\n {2}\| lost\.txt\n {2}Attachment: lost\.txt \(8 bytes\)/);
   expect(shown.out).toContain('\n  | 2026  ben (#ops)');
   expect(shown.out).not.toContain('\u001b');
-  expect(shown.err).toMatch(/has 3 messages that the cluster lacks[^]*memberships[^]*--export[^]*--discard/);
+  expect(shown.err).toMatch(
+    /has 3 messages that the cluster does not have[^]*memberships[^]*--export[^]*--discard/,
+  );
   const saved = await run('--json', '--out', join(home, 'out'));
   const lines = saved.out.trim().split('\n');
   const messages = lines.map((line) => JSON.parse(line) as { files: { path: string }[] });
@@ -168,7 +170,7 @@ it('the messages that a conflict has lost are printed, saved, exported and disca
   expect(await readFile(messages[0]?.files[0]?.path ?? '', 'utf8')).toBe('lost.txt');
   expect((await run('--export', join(home, 'all'))).out).toContain('4 messages');
 
-  expect((await run('--discard')).err).toContain('add --yes');
+  expect((await run('--discard')).err).toContain('Add --yes');
   expect(existsSync(conflicts)).toBe(true);
   expect((await run('--discard', '--yes')).status).toBe(0);
   expect(existsSync(conflicts)).toBe(false);

@@ -23,7 +23,7 @@ it('people answer, read, follow and move in threads, from the shell', async () =
   await ann.run(['thread', 'leave', '#ops', '2']);
   const answer = await ben.run(['--json', 'send', '#ops', '--thread', '2', '--also-to-group', 'It runs.']);
   expect(objects(answer.out)).toMatchObject([{ seq: 5, thread_seq: 2, also_to_group: true }]);
-  expect((await ann.run(['thread', 'list'])).err).toBe('You follow no threads.\n');
+  expect((await ann.run(['thread', 'list'])).err).toBe("You aren't following any threads.\n");
   expect((await ann.run(['thread', 'title', '#ops', '5', 'Pump', '3', 'runs'])).out).toBe(
     'Its title is: Pump 3 runs\n',
   );

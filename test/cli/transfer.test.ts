@@ -112,13 +112,13 @@ describe('export and import', () => {
     const [to, missing] = [await config('new'), join(folder, 'missing')];
     const before = await readdir(folder);
     const cases: [string[], number, string][] = [
-      [['export', file, from], 1, `${file} already exists: choose another name`],
+      [['export', file, from], 1, `${file} already exists. Choose another name`],
       [['export', join(folder, 'no', 'x'), from], 1, 'cannot be written'],
       [['export', missing, to], 1, `there is no data in ${join(folder, 'new')}`],
       [['export', missing, wrong], 2, 'prot: is not a known key'],
       [['export', missing, from, '--node-id', 'a'], 2, '--node-id'],
       [['import', missing, to], 1, `${missing} cannot be read`],
-      [['import', folder, to], 1, `${folder} cannot be read twice`],
+      [['import', folder, to], 1, `${folder} is not a regular file`],
       [['import', '-', to], 2, 'standard input'],
       [['import', cut, to], 1, `${cut} is cut off: its end is missing`],
       [['import', altered, to], 1, `${altered} is damaged: its checksum does not match its lines`],
@@ -207,7 +207,7 @@ describe('an import that is cut off', () => {
 
   itLong('by Ctrl-C says so, and goes on', async () => {
     const { folder, shell, file, to, status, err } = await cutOffImport('SIGINT');
-    expect([status, err]).toEqual([130, 'holdfast: interrupted: run the same command again\n']);
+    expect([status, err]).toEqual([130, 'holdfast: Interrupted. Run the same command again.\n']);
     const again = await shell.run(['--json', 'import', file, to]);
     expect(JSON.parse(again.out)).toMatchObject({ resumed: true });
     const cutOff = signalAt('SIGTERM', join(folder, 'copy.part'), 1_000_000);
@@ -281,7 +281,7 @@ it('a cluster takes the data of a server alone while its nodes run, and gives it
   expect([refused.status, refused.err]).toEqual([1, expect.stringContaining('has data already')]);
   await node.stop();
   const stopped = await shell.run(['export', join(folder, 'late'), ...own]);
-  expect([stopped.status, stopped.err]).toEqual([0, expect.stringContaining('may be behind')]);
+  expect([stopped.status, stopped.err]).toEqual([0, expect.stringContaining('may be out of date')]);
   const back = await shell.run(['import', copy, await config('back')]);
   expect(back.out).toContain('3 messages');
   const server = await ServerProcess.start(folder, { config: { server_data: join(folder, 'back') } });

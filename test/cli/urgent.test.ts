@@ -47,7 +47,7 @@ it("changes a part of a group's policy, and the choice for quiet hours", async (
     expect((await policy('--step', step)).status).toBe(2);
   await policy('--step', '0s @ben', '--step', '5m ana,ben +email');
   expect((await policy('--step', '0s ben zoe +email', '--dry-run')).out).toMatch(
-    /step 1 reaches nobody\.\n.*notifications: ben\n.*not in this channel: zoe\n.*has no mail server/,
+    /step 1 reaches no one\.\n.*notifications: ben\n.*not in this channel: zoe\n.*has no mail server/,
   );
   expect((await policy('--senders', 'admins')).out).toMatch(/step 1 +0s ben\nstep 2 +5m ana ben \+email/);
   expect((await ben.run(['send', '#ops', '--urgent', 'Fire'])).err).toContain('URGENT_DENIED');
@@ -63,6 +63,9 @@ it('does not send a message again that has only lost its urgency', async () => {
   await ana.say('ben', 'Fire');
   await putLostUrgency(home, ana.saved.accountId, 'ben');
   const { status, err } = await ana.run(['outbox', '--again', 'lost']);
-  expect([status, err]).toEqual([1, expect.stringMatching(/was sent, though not as urgent.*--drop lost/)]);
+  expect([status, err]).toEqual([
+    1,
+    expect.stringMatching(/was already sent, but not as an urgent message.*--drop lost/),
+  ]);
   expect(objects((await ben.run(['--json', 'read', 'ana', '--all'])).out)).toHaveLength(1);
 });

@@ -93,7 +93,7 @@ describe('watch --exec', () => {
     expect(await running.ended()).toMatchObject({
       status: 5,
       err: expect.stringContaining(
-        'holdfast: the command failed with the status 1 for number 2 of ann\n',
+        'holdfast: the command failed with exit status 1 for message 2 from ann\n',
       ) as string,
     });
     await writeFile(fixed, '');

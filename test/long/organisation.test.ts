@@ -35,7 +35,7 @@ it("an organisation's people sign in while nodes die, and its leavers are out wi
 
   // While the person is at the provider, the node that began the sign-in dies with another one.
   const login = shell.spawn(process.execPath, [program, 'login', '--with', 'work', '--no-browser']);
-  const shown = () => /type this code: (\S+)/.exec(login.out + login.err)?.[1];
+  const shown = () => /enter this code: (\S+)/.exec(login.out + login.err)?.[1];
   await eventually('a code is shown', () => shown() !== undefined);
   identity.next = 'ann';
   const { cookie, back } = await agree(identity, first.webAddress, shown() ?? '');

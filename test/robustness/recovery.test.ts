@@ -49,7 +49,7 @@ itLong(
     await Promise.all(strangers.map(async (server) => once(server.close(), 'close')));
     expect(asked.stdout).toContain('a majority of the machines accepts connections');
     expect(asked.stderr).toMatch(/second live cluster, because node2 .*, node3 .*--allow-second-cluster/);
-    expect(allowed.stderr).toContain('add --yes');
+    expect(allowed.stderr).toContain('Add --yes');
     expect(await readdir(dirname(first.folder))).toEqual(['node1']);
 
     const report = JSON.parse(succeeded(await recover())) as RecoveryReport;
@@ -119,7 +119,7 @@ it('hand-written peers are recovered from the newest folder, with an unchanged f
   ];
 
   const asked = await other.command(...words);
-  expect(asked.stderr).toContain('add --yes');
+  expect(asked.stderr).toContain('Add --yes');
   expect(asked.stdout).toMatch(
     /newest survivor is node2[^]*last write[^]*gone\.txt \(8 bytes, from ann[^]*--no-sessions/,
   );
@@ -168,7 +168,7 @@ itLong(
     await intact.launch();
     await eventually('the intact node responds', async () =>
       (await recover('--salvage')).stdout.includes(
-        'Recommended: recover on an intact survivor instead (node3)',
+        'Recommended: run recover on an intact node instead (node3)',
       ),
     );
     expect(await backUp('salvaged')).toMatchObject({
@@ -180,12 +180,12 @@ itLong(
     await damaged.launch();
     await eventually('the damaged node tells its verdict, and does not count as a voter', async () => {
       const { stdout, stderr } = await shell.command('recover', intact.configPath, '--node-id', intact.id);
-      return stdout.includes(`:${damaged.raftPort}): damaged (`) && stderr.includes('add --yes');
+      return stdout.includes(`:${damaged.raftPort}): damaged (`) && stderr.includes('Add --yes');
     });
     await damaged.kill();
     const { stdout: plan } = await recover();
     expect(plan).toMatch(
-      /node1 .*: damaged \([^]*the intact data of node3 is used. To lose less, add --salvage/,
+      /node1 .*: damaged \([^]*the intact data from node3 will be used. To lose less data, add --salvage/,
     );
     expect(plan).not.toContain('would be a majority');
     expect(succeeded(await recover('--salvage', '--yes'))).toMatch(/data of node1 is damaged .*Its database/);

@@ -94,7 +94,7 @@ it('a node that keeps needing repairs reports its disk, and waits for "node repa
   expect(out).toContain('its disk is probably failing');
   expect(await run(node, 'node', 'repair')).toMatchObject({
     status: 0,
-    out: expect.stringContaining('votes again') as string,
+    out: expect.stringContaining('is a voting member again') as string,
   });
   await node.serving();
   await expectWhole(node);

@@ -66,7 +66,7 @@ it('replies, reacts to, edits and pins messages, and shows what others do', asyn
   expect(await unread()).toBe(2);
   // The bell rings for it, and the command runs.
   await expect.poll(() => screen.raw.split('\u0007')).toHaveLength(3);
-  await screen.shows('Your command failed with the status 3.');
+  await screen.shows('Your command failed with exit status 3.');
   const expected = 'ben Are you there?\n1\nben Hello?\n1\n';
   await eventually('the command was told', async () => (await readFile(told, 'utf8')) === expected);
   await screen.answer(['Hello?', `${escape}[I`]);

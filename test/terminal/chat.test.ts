@@ -227,7 +227,7 @@ itLong('says in one line that it needs a terminal', async () => {
   const shell = new CommandLine(await temporaryFolder(), '');
   const outcome = await shell.run(['chat']);
   expect([outcome.status, outcome.out]).toEqual([2, '']);
-  expect(outcome.err).toMatch(/^holdfast: chat needs a terminal.*\n$/);
+  expect(outcome.err).toMatch(/^holdfast: The chat command needs a terminal.*\n$/);
 });
 
 itLong('has the draft of another device, saved messages, and marks as unread', async () => {

@@ -43,7 +43,9 @@ it('after a restore, each client tells of the scheduled messages that wait, and 
   await screen.answer([why, 'x']);
   await screen.shows('It is cancelled.');
 
-  expect((await shell.run(['conversations'])).err).toContain('Not all of your scheduled messages were sent');
+  expect((await shell.run(['conversations'])).err).toContain(
+    'Some of your scheduled messages could not be sent',
+  );
   expect((await shell.run(['scheduled'])).out).toContain(`text two (not sent: ${why}`);
   expect((await shell.run(['reschedule', 'two', 'now'])).out).toBe('On its way: text two\n');
 

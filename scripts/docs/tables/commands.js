@@ -3,26 +3,26 @@ import { importSource } from '../source.js';
 
 /** @import { Argument, Command } from 'commander' */
 
-/** The global options, then one row for each command, under the headings of `holdfast --help`. */
+/** The global options, then one row for each command, under the topics of `holdfast help`. */
 export async function render() {
   const { createProgram } = await importSource('src/cli/program.ts');
+  const { helpTopics } = await importSource('src/cli/help-topics.ts');
   /** @type {Command} */
   const program = createProgram({ json: false });
   const options = program
     .createHelp()
     .visibleOptions(program)
     .map(({ flags, description }) => [code(flags), plain(description)]);
-  const commands = subcommands(program);
-  const headings = new Set(commands.map((command) => command.helpGroup()));
+  const byName = new Map(subcommands(program).map((command) => [command.name(), command]));
   return [
     '## Global options',
     table(['Option', 'Purpose'], options),
     '## Commands',
-    ...[...headings].flatMap((heading) => [
-      `### ${heading.replace(/:$/, '')}`,
+    ...helpTopics.flatMap(({ name, commands }) => [
+      `### ${name[0].toUpperCase()}${name.slice(1)}`,
       table(
         ['Command', 'Options', 'Purpose'],
-        commands.filter((command) => command.helpGroup() === heading).flatMap((command) => rows(command, [])),
+        commands.flatMap((command) => rows(byName.get(command), [])),
       ),
     ]),
   ].join('\n\n');

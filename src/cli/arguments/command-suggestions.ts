@@ -3,6 +3,7 @@ import { printable } from '../../client/display-text/printable.js';
 import { nearest } from '../../platform/text/nearest.js';
 import { shellWord } from '../../platform/text/shell-word.js';
 import { CliError, exitStatus } from '../errors/cli-error.js';
+import { findCommand } from './find-command.js';
 import { KnownOptions } from './known-options.js';
 
 /** Names of commands in other programs, with the names here. */
@@ -41,21 +42,23 @@ const commonNames = new Map(
     start: 'serve',
     nodes: 'status',
     health: 'status',
+    servers: 'help servers',
+    scripting: 'help scripting',
+    workspace: 'admin',
     version: '--version',
-    groups: 'group list',
-    channel: 'group',
-    channels: 'group list',
-    room: 'group',
-    rooms: 'group list',
-    join: 'group join',
-    leave: 'group leave',
-    part: 'group leave',
-    members: 'group members',
-    invite: 'group invite',
-    topic: 'group set --topic',
+    groups: 'channel list',
+    channels: 'channel list',
+    room: 'channel',
+    rooms: 'channel list',
+    join: 'channel join',
+    leave: 'channel leave',
+    part: 'channel leave',
+    members: 'channel members',
+    invite: 'channel invite',
+    topic: 'channel set --topic',
     device: 'devices',
     settings: 'account',
-    details: 'group show',
+    details: 'channel show',
     waiting: 'outbox',
     later: 'schedule',
     vote: 'poll vote',
@@ -88,30 +91,30 @@ const commonNames = new Map(
     'account 2fa': 'account codes',
     'account mfa': 'account codes',
     'account totp': 'account codes',
-    'group new': 'group create',
-    'group make': 'group create',
-    'group find': 'group list',
-    'group search': 'group list',
-    'group ls': 'group list',
-    'group details': 'group show',
-    'group links': 'group invitations',
-    'group info': 'group show',
-    'group settings': 'group show',
-    'group who': 'group members',
-    'group people': 'group members',
-    'group kick': 'group remove',
-    'group ban': 'group remove --ban',
-    'group promote': 'group role',
-    'group edit': 'group set',
-    'group update': 'group set',
-    'group change': 'group set',
-    'group rename': 'group set --title',
-    'group description': 'group set --topic',
-    'group topic': 'group set --topic',
-    'group quit': 'group leave',
-    'group exit': 'group leave',
-    'group link': 'group invite',
-    'group uninvite': 'group revoke',
+    'channel new': 'channel create',
+    'channel make': 'channel create',
+    'channel find': 'channel list',
+    'channel search': 'channel list',
+    'channel ls': 'channel list',
+    'channel details': 'channel show',
+    'channel links': 'channel invitations',
+    'channel info': 'channel show',
+    'channel settings': 'channel show',
+    'channel who': 'channel members',
+    'channel people': 'channel members',
+    'channel kick': 'channel remove',
+    'channel ban': 'channel remove --ban',
+    'channel promote': 'channel role',
+    'channel edit': 'channel set',
+    'channel update': 'channel set',
+    'channel change': 'channel set',
+    'channel rename': 'channel set --title',
+    'channel description': 'channel set --topic',
+    'channel topic': 'channel set --topic',
+    'channel quit': 'channel leave',
+    'channel exit': 'channel leave',
+    'channel link': 'channel invite',
+    'channel uninvite': 'channel revoke',
     'account add': 'account create',
     'poll new': 'poll create',
     'poll results': 'poll show',
@@ -124,7 +127,7 @@ const commonNames = new Map(
   }),
 );
 
-const callsHint = 'Calls need a browser: open the page of your server there.';
+const callsHint = 'Calls are only available in the web app. Open your workspace in a browser.';
 
 /** What only the page can do. */
 const pageOnly = new Map(Object.entries({ call: callsHint, calls: callsHint }));
@@ -134,7 +137,7 @@ const shortCuts: readonly (readonly [first: string, argument: RegExp, command: s
   ['quiet', /^\d+[a-z]+$/i, 'quiet now'],
   ['quiet', /^\d[\d:apm]*-\d/i, 'quiet hours'],
   ['thread', /^#/, 'thread list'],
-  ['group', /^#/, 'group show'],
+  ['channel', /^#/, 'channel show'],
   ['poll', /^#/, 'poll create'],
   ['bot', /^#/, 'bot list'],
 ];
@@ -144,20 +147,22 @@ export function requireKnownName(program: Command, words: readonly string[]): vo
   const options = new KnownOptions(program);
   const at = options.skip(words, 0);
   const [first = '', second = ''] = [words[at], words[options.skip(words, at + 1)]];
-  const group = program.commands.find((command) => command.name() === first && command.commands.length > 0);
+  const found = findCommand(program, first);
+  const group = found && found.commands.length > 0 ? found : undefined;
   const name = group ? second : first;
-  const commands = (group ?? program).commands.map((command) => command.name());
+  const commands = (group ?? program).commands.flatMap((command) => [command.name(), ...command.aliases()]);
   if (name === '' || name === 'help' || commands.includes(name)) return;
   const typed = group ? `${first} ${second}` : first;
+  const start = group ? `${group.name()} ` : '';
   if (pageOnly.has(typed))
     throw new CliError(exitStatus.usage, `unknown command '${typed}'`, { hint: pageOnly.get(typed) });
   // The parser itself suggests commands with similar names.
   const meant =
-    commonNames.get(typed) ??
-    completed(first, second) ??
-    (nearest(name, commands).length > 0 ? undefined : misspelt(group ? `${first} ` : '', name));
+    commonNames.get(start + name) ??
+    completed(group?.name() ?? first, second) ??
+    (nearest(name, commands).length > 0 ? undefined : misspelt(start, name));
   if (meant === undefined) return;
-  const hint = `Did you mean ${meant}? (add --help to see how)`;
+  const hint = `Did you mean ${meant}? (add --help for usage)`;
   throw new CliError(exitStatus.usage, `unknown command '${typed}'`, {
     hint,
     details: { suggestions: [meant] },

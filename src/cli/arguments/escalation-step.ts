@@ -13,7 +13,7 @@ export function parseStep(text: string): EscalationStep {
     another !== undefined ||
     !words.every((word) => /^(\+email|(hook:)?[^+:]+)$/.test(word))
   )
-    throw new InvalidArgumentError('After the time, give people, teams, +email or one hook:ID.');
+    throw new InvalidArgumentError('After the delay, list people, teams, +email or one hook:ID.');
   return {
     afterSeconds,
     people: words.filter((word) => !/[+:]/.test(word)),

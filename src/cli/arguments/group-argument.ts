@@ -4,7 +4,7 @@ import { groupNameOf } from '../../client/rules/conversation-names.js';
 import type { Conversation, Group } from '../../client/types.js';
 import { CliError, exitStatus } from '../errors/cli-error.js';
 
-export const groupHelp = "a group, such as '#ops'; or id: and its id";
+export const groupHelp = "a channel such as '#ops', or id:ID";
 
 /** A group of the user, as an argument names it. Throws ClientError, for example GROUP_NOT_FOUND, or CliError. */
 export async function groupFrom(
@@ -16,7 +16,7 @@ export async function groupFrom(
     : await findGroup(client, argument);
   const { group } = conversation;
   if (group) return { ...conversation, group };
-  const message = 'This is a conversation of two people, not a group. (NOT_A_GROUP)';
+  const message = 'This is a direct message, not a channel. (NOT_A_GROUP)';
   throw new CliError(exitStatus.refused, message, { reason: 'NOT_A_GROUP' });
 }
 

@@ -11,7 +11,10 @@ export class KnownOptions {
   private readonly known = new Map<string, boolean>();
 
   constructor(...commands: readonly Command[]) {
-    const options = commands.flatMap((command): Option[] => command.createHelp().visibleOptions(command));
+    const options = commands.flatMap((command): Option[] => [
+      ...command.options,
+      ...command.createHelp().visibleOptions(command),
+    ]);
     for (const { short, long, required } of options) {
       for (const flag of [short, long]) if (flag !== undefined) this.known.set(flag, required);
     }

@@ -6,7 +6,7 @@ it.each([
   ['signup', 'https://a.example/#/reset/x.y', 'account reset'],
   ['reset', 'https://a.example/#/signup/x', 'account create NAME --invitation'],
   ['join', 'https://a.example/#/signup/x', 'account create NAME --invitation'],
-  ['signup', 'https://a.example/#/join/gx.y', 'group join'],
+  ['signup', 'https://a.example/#/join/gx.y', 'channel join'],
 ] as const)('says for %s which command takes %s', (purpose, link, words) => {
   expect(() => requirePurpose(purpose, link)).toThrow(
     expect.objectContaining({ hint: `Use it with: ${programName()} ${words} '${link}'` }),

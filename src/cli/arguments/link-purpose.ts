@@ -4,9 +4,12 @@ import { CliError, exitStatus } from '../errors/cli-error.js';
 
 /** The commands that take a link of the page, by the first part of its route (web/src/navigation/route.ts). */
 const commands = {
-  signup: { what: 'creates an account', words: (link: string) => `account create NAME --invitation ${link}` },
-  reset: { what: 'sets a password', words: (link: string) => `account reset ${link}` },
-  join: { what: 'lets somebody join a group', words: (link: string) => `group join ${link}` },
+  signup: {
+    what: 'creating an account',
+    words: (link: string) => `account create NAME --invitation ${link}`,
+  },
+  reset: { what: 'resetting a password', words: (link: string) => `account reset ${link}` },
+  join: { what: 'joining a channel', words: (link: string) => `channel join ${link}` },
 } as const;
 
 export type LinkPurpose = keyof typeof commands;
@@ -19,7 +22,7 @@ export function requirePurpose(purpose: LinkPurpose, link: string): void {
   const [, route] = /#\/(signup|reset|join)\//.exec(link) ?? [];
   if (route === undefined || route === purpose) return;
   const { what, words } = commands[route as LinkPurpose];
-  throw new CliError(exitStatus.usage, `this link ${what}`, {
+  throw new CliError(exitStatus.usage, `This link is for ${what}.`, {
     hint: `Use it with: ${programName()} ${words(shellWord(link))}`,
   });
 }

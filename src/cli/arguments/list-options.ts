@@ -7,11 +7,15 @@ import { countFrom1 } from './whole-number.js';
 export type ListOptions = { readonly limit: number; readonly all?: boolean; readonly page?: string };
 
 /** Adds these options. `limit`: the default of --limit, which `what` explains. */
-export function withListOptions(command: Command, limit: number, what = 'at most this many'): Command {
+export function withListOptions(
+  command: Command,
+  limit: number,
+  what = 'maximum number of results',
+): Command {
   return command
     .option('--limit <count>', what, countFrom1, limit)
-    .addOption(new Option('--all', 'without a limit').conflicts('limit'))
-    .option('--page <page>', 'continue where an earlier list ended');
+    .addOption(new Option('--all', 'show all results').conflicts('limit'))
+    .option('--page <page>', 'continue a list from this page token');
 }
 
 export function partOf({ limit, all, page }: ListOptions): Part {

@@ -1,7 +1,7 @@
 import { CliError, exitStatus } from '../errors/cli-error.js';
 import { wholeNumber } from './whole-number.js';
 
-export const numberHelp = 'the number of the message, as shown by read';
+export const numberHelp = 'the message number, as shown by "read"';
 
 export function seqFrom(number: string): number {
   try {

@@ -14,9 +14,9 @@ export function findOption(options: readonly PollOption[], typed: string, by?: O
     ...(by === 'position' ? [] : exact.length > 0 ? exact : similar),
   ]);
   if (found && !other) return found;
-  const hint = `The options: ${options.map(({ text }, at) => `(${at + 1}) ${printable(text)}`).join(', ')}`;
+  const hint = `Options: ${options.map(({ text }, at) => `(${at + 1}) ${printable(text)}`).join(', ')}`;
   const problem = found
-    ? `'${printable(name)}' fits several options: name one with --by position or --by text`
-    : `the poll has no option '${printable(name)}'`;
+    ? `'${printable(name)}' matches more than one option. Add --by position or --by text.`
+    : `The poll has no option '${printable(name)}'.`;
   throw new CliError(exitStatus.usage, problem, { hint });
 }

@@ -76,7 +76,7 @@ it('does not guess whether a day after the time begins the text', () => {
     ['thurs', 'hi'],
     ['2027-01-06', 'hi'],
   ])
-    expect(() => withWholeTime('9:00', words)).toThrow('the beginning of the text?');
+    expect(() => withWholeTime('9:00', words)).toThrow('or the start of the message');
   expect(withWholeTime('9:00', ['tomorrow is off'])).toEqual(['9:00', ['tomorrow is off']]);
 });
 
@@ -92,5 +92,5 @@ it.each([
   '2027-01-06',
   '',
 ])('refuses "%s"', (text) => {
-  expect(() => sendTimeOf(text, now)).toThrow('is not a time');
+  expect(() => sendTimeOf(text, now)).toThrow('is not a valid time');
 });

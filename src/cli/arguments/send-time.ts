@@ -11,8 +11,8 @@ const lastWord = /^(\d.*|am|pm|AM|PM|[ap]\.m\.)$/;
 export function sendTimeOf(typed: string, now: Time): Time {
   const time = typedTime(typed, now);
   if (time !== undefined) return time;
-  throw new CliError(exitStatus.usage, `${JSON.stringify(typed)} is not a time`, {
-    hint: "Give one such as 30m, 2h, 9:00, tomorrow 9:00 or '2027-01-04 9:00'.",
+  throw new CliError(exitStatus.usage, `${JSON.stringify(typed)} is not a valid time.`, {
+    hint: "Use a time such as 30m, 2h, 9:00, tomorrow 9:00 or '2027-01-04 9:00'.",
   });
 }
 
@@ -25,9 +25,13 @@ export function withWholeTime(first: string, words: readonly string[]): readonly
   const typed = text.slice(0, /^(on|next|this)$/i.test(text[0] ?? '') ? 2 : 1);
   const day = dayOf(typed.at(-1) ?? '');
   if (day !== undefined && isTime(`${day} ${time}`)) {
-    throw new CliError(exitStatus.usage, `is ${typed.join(' ')} the day, or the beginning of the text?`, {
-      hint: `Put the day first, as in ${day} ${time}, or put the text in quotes.`,
-    });
+    throw new CliError(
+      exitStatus.usage,
+      `'${typed.join(' ')}' could be part of the time or the start of the message.`,
+      {
+        hint: `Put the day first (${day} ${time}), or put the message in quotes.`,
+      },
+    );
   }
   return [time, text];
 }

@@ -7,11 +7,10 @@ import { shellWord } from '../../platform/text/shell-word.js';
 import { CliError, exitStatus } from '../errors/cli-error.js';
 import { withoutAt } from './typed-people.js';
 
-export const whoHelp =
-  "a username, a group such as '#ops' or 'Night shift', or id: and the id of a conversation";
+export const whoHelp = "a username, a channel such as '#ops' or 'Night shift', or id:ID";
 
 /** For commands that may have lost a group's name, because shells take an unquoted # for the start of a comment. */
-export const quotesHint = "The name of a group needs quotes: '#ops'";
+export const quotesHint = "Put channel names in quotes: '#ops'";
 
 /**
  * Parses a username, a group's name, or `id:` followed by the id of a conversation. The name of a group starts with '#',
@@ -43,7 +42,7 @@ export async function findTarget(client: ChatClient, who: string): Promise<Targe
 export async function lastMessageOf(client: ChatClient, who: string): Promise<Message> {
   const { items } = await client.listMessages({ target: await findTarget(client, who), pageSize: 1 });
   const [message] = items;
-  if (!message) throw new CliError(exitStatus.refused, `there are no messages with ${who}`);
+  if (!message) throw new CliError(exitStatus.refused, `Your conversation with ${who} has no messages yet.`);
   return message;
 }
 

@@ -12,5 +12,5 @@ export function countFrom1(text: string): number {
 
 function numberFrom(least: number, text: string): number {
   if (/^\d{1,15}$/.test(text) && Number(text) >= least) return Number(text);
-  throw new InvalidArgumentError(`It must be a whole number from ${least}.`);
+  throw new InvalidArgumentError(`Use a whole number, ${least} or higher.`);
 }

@@ -13,15 +13,15 @@ export const exitStatus = {
 
 /** The exit statuses with their meanings, for `--help`. */
 export const statusMeanings: readonly (readonly [number, string])[] = [
-  [0, 'done'],
-  [exitStatus.refused, 'refused; the reason is in parentheses'],
+  [0, 'success'],
+  [exitStatus.refused, 'the request was rejected; the reason is shown in parentheses'],
   [exitStatus.usage, 'invalid usage or configuration'],
-  [exitStatus.unreachable, 'no server can be reached, or none can handle the request now'],
-  [exitStatus.notLoggedIn, 'not logged in'],
-  [exitStatus.execFailed, 'watch --stop-on-failure: the command of --exec failed'],
-  [exitStatus.incomplete, 'backup, export: the file is written, but lacks uploaded files'],
-  [exitStatus.unacknowledged, 'send --wait: the message has ended without acknowledgement'],
-  [exitStatus.timedOut, 'send --wait: the time of --timeout has passed'],
+  [exitStatus.unreachable, 'no server is reachable, or none can handle the request right now'],
+  [exitStatus.notLoggedIn, 'not signed in'],
+  [exitStatus.execFailed, 'watch --stop-on-failure: the --exec command failed'],
+  [exitStatus.incomplete, 'backup, export: the file was written, but some uploads are missing'],
+  [exitStatus.unacknowledged, 'send --wait: the urgent message ended without an acknowledgment'],
+  [exitStatus.timedOut, 'send --wait: --timeout expired'],
   [exitStatus.interrupted, 'interrupted'],
 ];
 

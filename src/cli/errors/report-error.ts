@@ -22,17 +22,18 @@ export function report(error: unknown, json: boolean): number {
 /** Replaces messages of the server that name methods of the API. */
 const ownWords: Readonly<Record<string, string>> = {
   CONVERSATION_NOT_FOUND:
-    'You are in no conversation with this id: holdfast conversations --json shows them.',
+    'None of your conversations has this ID. Run "holdfast conversations --json" to see the IDs.',
   CONVERSATION_ID_MISSING:
-    'Give the id of a conversation after id: as holdfast conversations --json shows it.',
+    'The conversation ID is missing after "id:". Run "holdfast conversations --json" to see the IDs.',
   PICTURE_UNREADABLE:
-    'Private details cannot be removed from this picture, because of its format, its size or damage: add --keep-details to send it as it is.',
-  PROOF_NEEDED: 'Confirm that it is you: give your password or a code on standard input, or log in again.',
-  METHOD_UNKNOWN: 'The server is older than this command: its operator has to update it.',
-  HANDLE_MISSING: 'An open group needs a handle, by which people find it: add --handle NAME.',
-  LAST_MEMBER: 'You are the last member: delete the group instead.',
-  SESSION_ID_INVALID: 'This is not the id of a device: holdfast devices shows them.',
-  SESSION_ID_MISSING: 'Give the id of a device, as holdfast devices shows it.',
+    "This image's metadata can't be removed, because the file is damaged, too large or in an unsupported format. To send it unchanged, add --keep-details.",
+  PROOF_NEEDED:
+    'You need to confirm your identity. Pass your password or a code on standard input, or sign in again.',
+  METHOD_UNKNOWN: 'The server is too old for this command. Ask its operator to upgrade it.',
+  HANDLE_MISSING: 'A public channel needs a handle so that people can find it. Add --handle NAME.',
+  LAST_MEMBER: 'You are the last member. Delete the channel instead.',
+  SESSION_ID_INVALID: 'This is not a valid device ID. Run "holdfast devices" to see the IDs.',
+  SESSION_ID_MISSING: 'The device ID is missing. Run "holdfast devices" to see the IDs.',
 };
 
 /** Returns undefined for bugs. */
@@ -61,19 +62,19 @@ export function plainUsage(text: string): string {
   return text
     .replace(
       /command-argument value '(.*)' is invalid for argument '(\w+)'\. Allowed choices are (.*)\./,
-      "'$1' is no <$2>: choose one of $3",
+      "'$1' is not valid for <$2>. Choose one of: $3",
     )
     .replace(
       /option '(.*)' argument '(.*)' is invalid\. Allowed choices are (.*)\./,
-      "'$2' does not go with $1: choose one of $3",
+      "'$2' is not valid for $1. Choose one of: $3",
     )
-    .replace(/command-argument value '(.*)' is invalid for argument '(\w+)'\./, "'$1' is no <$2>.")
-    .replace(/option '(.*)' argument '(.*)' is invalid\./, "'$2' does not go with $1.");
+    .replace(/command-argument value '(.*)' is invalid for argument '(\w+)'\./, "'$1' is not valid for <$2>.")
+    .replace(/option '(.*)' argument '(.*)' is invalid\./, "'$2' is not valid for $1.");
 }
 
 function usageError(error: CommanderError): CliError {
   if (error.code === 'commander.help') {
-    return new CliError(exitStatus.usage, 'this command needs a subcommand: --help lists them');
+    return new CliError(exitStatus.usage, 'This command needs a subcommand. Add --help to list them.');
   }
   const [message = '', ...more] = plainUsage(error.message)
     .replace(/^error: /, '')
@@ -85,7 +86,9 @@ function usageError(error: CommanderError): CliError {
 
 function errorText({ message, hint, details }: CliError): string {
   const notKept =
-    details && 'kept' in details && details.kept === false ? 'The message is not kept.' : undefined;
+    details && 'kept' in details && details.kept === false
+      ? 'The message was not saved in the outbox.'
+      : undefined;
   const more = [hint, notKept].filter((line) => line !== undefined);
   return [`holdfast: ${message}`, ...more].map((line) => `${printable(withManualPaths(line))}\n`).join('');
 }

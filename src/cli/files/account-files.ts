@@ -30,7 +30,8 @@ export class AccountFiles {
       await mkdir(folder, { mode: 0o700 });
     } catch (cause) {
       const { code, message } = cause as NodeJS.ErrnoException;
-      const why = code === 'EEXIST' ? 'already exists: choose another name' : `cannot be created: ${message}`;
+      const why =
+        code === 'EEXIST' ? 'already exists. Choose another name.' : `cannot be created: ${message}`;
       throw new CliError(exitStatus.refused, `${folder} ${why}`, { cause });
     }
     return new AccountFiles(folder);
@@ -59,7 +60,7 @@ export class AccountFiles {
           await saveFile(paths[i] ?? '', read(file, file.message), file);
         } catch (error) {
           if (!(error instanceof ClientError) || !error.reason.endsWith('_NOT_FOUND')) throw error;
-          session.output.note(`${printable(file.name)} was deleted in the meantime.`);
+          session.output.note(`Skipped ${printable(file.name)}, which has been deleted.`);
           continue;
         }
         count += 1;

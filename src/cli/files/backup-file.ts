@@ -31,7 +31,10 @@ export async function openBackupFile(path: string, options: BackupFileOptions): 
   const closed = new AbortController();
   const signal = AbortSignal.any([options.signal, closed.signal]);
   if (path === '-' && process.stdin.isTTY)
-    throw new CliError(exitStatus.usage, 'standard input is a terminal: pipe a backup in, or give a file');
+    throw new CliError(
+      exitStatus.usage,
+      "A backup can't be read from a terminal. Pipe it in, or specify a file.",
+    );
   const found = path === '-' ? undefined : await stat(path);
   const size = found?.isFile() ? found.size : undefined;
   const read = (): AsyncIterable<Uint8Array> =>
@@ -61,7 +64,7 @@ export async function readIdentities(paths: readonly string[], signal: AbortSign
     let size = 0;
     for await (const chunk of readFile(path, signal, (read) => (size = read))) {
       if (size > maxKeyFileBytes)
-        throw new CliError(exitStatus.refused, `--identity ${path} is too large for a key file`);
+        throw new CliError(exitStatus.refused, `--identity ${path} is too large to be a key file`);
       chunks.push(chunk);
     }
     identities.push(...parseIdentities(Buffer.concat(chunks)));
@@ -73,7 +76,7 @@ export function requireKey(identities: readonly string[]): void {
   if (identities.length === 0)
     throw new CliError(
       exitStatus.refused,
-      'the backup is encrypted: give its private key with --identity FILE',
+      'The backup is encrypted. Pass its private key with --identity FILE.',
     );
 }
 

@@ -40,7 +40,7 @@ function bucketSettings(url: string, options: LocationOptions): S3Settings {
   if (bucket === undefined)
     throw new CliError(
       exitStatus.usage,
-      'write a bucket as s3://BUCKET/PREFIX, and give its server with --s3-endpoint',
+      'Specify the bucket as s3://BUCKET/PREFIX, and its server with --s3-endpoint.',
     );
   const prefix = path.replace(/[^/]$/, '$&/');
   // Configured credentials go only to the configured endpoint.
@@ -64,7 +64,7 @@ function bucketSettings(url: string, options: LocationOptions): S3Settings {
     if (!(cause instanceof ConfigError) || env.AWS_WEB_IDENTITY_TOKEN_FILE) throw cause;
     throw new CliError(
       exitStatus.usage,
-      `${url} needs credentials: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY`,
+      `${url} needs credentials. Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.`,
       { cause },
     );
   }

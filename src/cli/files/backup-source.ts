@@ -36,7 +36,10 @@ export async function withBackupSource<T>(
 ): Promise<T> {
   const { identity = [], signal } = options;
   if (source === '-' && identity.includes('-'))
-    throw new CliError(exitStatus.usage, 'standard input can carry the backup or the key, but not both');
+    throw new CliError(
+      exitStatus.usage,
+      'standard input can be used for the backup or the key, but not both',
+    );
   const target = await findRepository(source, options, signal);
   if (!target && options.snapshot !== undefined)
     throw new CliError(exitStatus.usage, '--snapshot needs a folder or a bucket of scheduled backups');

@@ -49,7 +49,7 @@ export class BackupWriter {
       if (!found.digest().equals(this.hash.digest()))
         throw new CliError(
           exitStatus.refused,
-          `${path} differs from what was written: the disk may be failing`,
+          `${path} does not match the data that was written to it. The disk may be failing.`,
         );
     });
     return checked;

@@ -3,11 +3,11 @@ import type { Behind } from '../../server/operator/data-source.js';
 
 export function behindWarning({ nodeId, lastWriteTime, salvaged, insteadOf, intactNodes }: Behind): string {
   const cause = salvaged
-    ? `the data of ${nodeId} is damaged (${salvaged.detail}). ${salvaged.loss}`
+    ? `the data on ${nodeId} is damaged (${salvaged.detail}). ${salvaged.loss}`
     : insteadOf === undefined
-      ? `${nodeId} is stopped or has no majority, so its copy may be behind.`
-      : `the data of ${insteadOf} is damaged, so the intact folder of ${nodeId} is used, which may be behind.`;
-  const time = `Its last write is from ${new Date(lastWriteTime).toISOString()}; later ones may be missing.`;
+      ? `${nodeId} is stopped or has no majority, so its data may be out of date.`
+      : `the data on ${insteadOf} is damaged, so the intact data from ${nodeId} was used, which may be out of date.`;
+  const time = `Its last write was at ${new Date(lastWriteTime).toISOString()}, and later changes may be missing.`;
   const advice = intactNodes.length > 0 ? ` Run this on an intact node too: ${intactNodes.join(', ')}.` : '';
   return printable(`Warning: ${cause} ${time}${advice}`);
 }

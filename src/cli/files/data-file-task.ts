@@ -33,7 +33,9 @@ export async function runOnFile<T, Server extends KnowsStatuses>(
     progress.clear();
     if (error instanceof CliError) throw error;
     if (stop.signal.aborted) {
-      throw new CliError(exitStatus.interrupted, 'interrupted: run the same command again', { cause: error });
+      throw new CliError(exitStatus.interrupted, 'Interrupted. Run the same command again.', {
+        cause: error,
+      });
     }
     const status = server.exitStatusOf(error);
     if (status === undefined || !(error instanceof Error)) throw error;
@@ -87,7 +89,7 @@ export async function sizeOf(path: string): Promise<number> {
   if (!found.isFile()) {
     throw new CliError(
       exitStatus.refused,
-      `${path} cannot be read twice, which this command has to do: give a regular file`,
+      `${path} is not a regular file. This command needs one, because it reads its input twice.`,
     );
   }
   return found.size;
@@ -101,8 +103,8 @@ export function unreadable(path: string, cause: unknown): CliError {
 export function incomplete(what: string): CliError {
   return new CliError(
     exitStatus.incomplete,
-    `${what} could not be read, and people could not open these files on a server made from this copy. ` +
-      'Check the folder "files" in the data folder, or the bucket. In a cluster, use a node that runs, and wait until holdfast status shows no files to copy.',
+    `${what} could not be read, so the affected files won't open on a server restored from this copy. ` +
+      'Check the bucket, or the "files" folder in the data folder. In a cluster, use a running node, and wait until holdfast status shows no files left to copy.',
   );
 }
 

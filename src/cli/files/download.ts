@@ -32,7 +32,9 @@ export async function filesToSave(
   const [message] = await client.changes.get({ conversationId, seqs: [seq] });
   const all = message?.files ?? [];
   if (all.length === 0) {
-    const why = message ? `message ${seq} has no files` : `there is no message ${seq} that you can read`;
+    const why = message
+      ? `Message ${seq} has no files.`
+      : `Message ${seq} does not exist, or you can't read it.`;
     throw new CliError(exitStatus.refused, why, { reason: 'FILE_NOT_FOUND' });
   }
   // Keyboards and disks write the same letters in different forms.
@@ -42,9 +44,9 @@ export async function filesToSave(
       : all.filter((file) => [file.name, plainFileName(file)].includes(name.normalize('NFC')));
   if (found.length > 0) return found;
   const names = all.map(plainFileName);
-  throw new CliError(exitStatus.refused, `message ${seq} has no file with the name ${name ?? ''}`, {
+  throw new CliError(exitStatus.refused, `Message ${seq} has no file named ${name ?? ''}.`, {
     reason: 'FILE_NOT_FOUND',
-    hint: `Its files: ${names.join(', ')}`,
+    hint: `Files in this message: ${names.join(', ')}`,
     details: { suggestions: names },
   });
 }
@@ -57,7 +59,7 @@ export async function saveAll(
   { force, ...target }: SaveTarget & { readonly force: boolean },
 ): Promise<readonly SavedFile[]> {
   if ('path' in target && files.length > 1) {
-    const message = `the message has ${files.length} files: name one of them, or give a folder that exists after --to`;
+    const message = `The message has ${files.length} files. Name one of them, or pass an existing folder to --to.`;
     throw new CliError(exitStatus.usage, message);
   }
   const paths =
@@ -95,7 +97,7 @@ export async function printFile(
 ): Promise<void> {
   const [file] = files;
   if (!file || files.length > 1) {
-    throw new CliError(exitStatus.usage, `the message has ${files.length} files: name one of them`);
+    throw new CliError(exitStatus.usage, `The message has ${files.length} files. Name the one you want.`);
   }
   await untilInterrupted(session, source.calls, async (read) => {
     for await (const chunk of read(file, source.message)) await session.output.write(chunk);
@@ -109,7 +111,7 @@ export async function untilInterrupted(
   act: (read: Read) => Promise<void>,
 ): Promise<void> {
   const stop = new AbortController();
-  const interrupt = () => stop.abort(new CliError(exitStatus.interrupted, 'Interrupted: nothing was saved.'));
+  const interrupt = () => stop.abort(new CliError(exitStatus.interrupted, 'Interrupted. Nothing was saved.'));
   const progress = new TransferProgress(session);
   async function* read({ id, name, size }: Named, message: MessageName) {
     let bytes = 0;

@@ -55,7 +55,7 @@ class ExportFile implements ExportTarget {
       throw taken
         ? new CliError(
             exitStatus.refused,
-            `${partOf(path)} exists: another run is writing it, or was interrupted; in that case remove it`,
+            `${partOf(path)} already exists, so another run is either writing it or was interrupted. If no other run is active, delete the file.`,
           )
         : unwritable(path, cause);
     });
@@ -127,14 +127,14 @@ function partOf(path: string): string {
 
 function refuseExisting(path: string): void {
   if (existsSync(path)) {
-    throw new CliError(exitStatus.refused, `${path} already exists: choose another name`);
+    throw new CliError(exitStatus.refused, `${path} already exists. Choose another name.`);
   }
 }
 
 const reasons: Readonly<Record<string, string>> = {
-  ENOENT: 'there is no such folder',
-  EACCES: 'this user may not write there',
-  EPIPE: 'its reader has closed the pipe',
+  ENOENT: 'the folder does not exist',
+  EACCES: 'permission denied',
+  EPIPE: 'the pipe was closed',
   ENOSPC: 'the disk is full',
 };
 

@@ -59,7 +59,7 @@ export class Spool {
 function refuse(cause: unknown): never {
   throw new CliError(
     exitStatus.refused,
-    `${scratchFolder()} cannot hold a temporary copy of the input (${(cause as NodeJS.ErrnoException).code ?? ''}): set TMPDIR to a folder with enough space`,
+    `Could not store a temporary copy of the input in ${scratchFolder()} (${(cause as NodeJS.ErrnoException).code ?? ''}). Set TMPDIR to a folder with enough space.`,
     { cause },
   );
 }

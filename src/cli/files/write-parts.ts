@@ -19,7 +19,7 @@ export async function writeParts(
     await target.finish();
   } catch (error) {
     await target.discard();
-    if (stop.signal.aborted) throw new CliError(exitStatus.interrupted, 'interrupted: nothing is exported');
+    if (stop.signal.aborted) throw new CliError(exitStatus.interrupted, 'Interrupted. Nothing was exported.');
     throw error;
   } finally {
     process.off('SIGINT', onSignal).off('SIGTERM', onSignal);

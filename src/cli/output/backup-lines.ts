@@ -1,6 +1,7 @@
 import { printable } from '../../client/display-text/printable.js';
 import type { BackupSchedule } from '../../client/types.js';
 import { localTime } from './lines.js';
+import { terminalOr } from './terminal-or.js';
 
 export function backupScheduleLines(schedule: BackupSchedule | undefined): string[] {
   if (!schedule) return [];
@@ -10,8 +11,11 @@ export function backupScheduleLines(schedule: BackupSchedule | undefined): strin
       ? `The next backup to ${target} is ${overdue ? 'overdue since' : 'due'} ${localTime(schedule.nextTime)}.`
       : `A backup to ${target} is running${on(runningOn)}.`,
     good
-      ? `The last good one is of ${localTime(good.time)}${on(good.nodeId)}: ${good.snapshot}`
-      : 'None has succeeded yet.',
+      ? terminalOr(
+          `The last successful backup was made on ${localTime(good.time)}${on(good.nodeId)}: ${good.snapshot}`,
+          `The last good one is of ${localTime(good.time)}${on(good.nodeId)}: ${good.snapshot}`,
+        )
+      : terminalOr('No backup has succeeded yet.', 'None has succeeded yet.'),
   ];
   if (bad)
     lines.push(

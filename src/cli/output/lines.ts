@@ -3,6 +3,7 @@ import { urgentSummary } from '../../client-node/urgent-text.js';
 import { plainReactions } from '../../client/rules/poll-changes.js';
 import { textWith } from '../../model/content/fallback.js';
 import { pollLines } from './poll-lines.js';
+import { terminalOr } from './terminal-or.js';
 import { callHint } from '../../client/display-text/call-hint.js';
 import { filesText } from '../../client/display-text/files-text.js';
 import { eventText } from './event-text.js';
@@ -18,6 +19,10 @@ export function localTime(time: Time): string {
   const two = (value: number) => String(value).padStart(2, '0');
   const day = [date.getFullYear(), two(date.getMonth() + 1), two(date.getDate())].join('-');
   return `${day} ${two(date.getHours())}:${two(date.getMinutes())}`;
+}
+
+export function sentLine({ seq }: Message): string {
+  return terminalOr(`Sent message ${seq}.`, `Sent, number ${seq}.`);
 }
 
 /** `group`: its name, if the lines around are from other conversations. */

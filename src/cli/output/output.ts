@@ -5,7 +5,7 @@ import { jsonLine } from '../errors/json-line.js';
 
 /** Tells how to run a command as the first of these users. */
 export function howToBe([name = '']: readonly string[]): string {
-  return `To act as ${name}: ${programName()} --as ${name} …`;
+  return `To run a command as ${name}: ${programName()} --as ${name} …`;
 }
 
 /** What a command prints: lines for people or, with --json, objects for programs. */

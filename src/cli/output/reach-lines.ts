@@ -20,9 +20,9 @@ const labels: Readonly<Record<ReachList, string>> = {
 };
 
 const hookLines: Readonly<Record<HookState, string>> = {
-  working: 'calls the hook',
-  failing: "calls the hook, but the hook's last request failed",
-  gone: "the hook can't be called: it or its bot was removed or disabled",
+  working: 'calls the outgoing webhook',
+  failing: 'calls the outgoing webhook, but its last request failed',
+  gone: "the outgoing webhook can't be called, because it or its bot was removed or disabled",
 };
 
 /** Whom each step of a policy reaches. */
@@ -43,7 +43,7 @@ export function reachLines(
       ...(email && !hasMailServer ? ['no email is sent, because this workspace has no mail server'] : []),
       ...(reach.hook ? [hookLines[reach.hook]] : []),
     ];
-    const heading = reach.reachesNobody ? `Warning: step ${i + 1} reaches nobody.` : `Step ${i + 1} reaches:`;
+    const heading = reach.reachesNobody ? `Warning: step ${i + 1} reaches no one.` : `Step ${i + 1} reaches:`;
     return [heading, ...details.map((line) => `  ${printable(line)}`)];
   });
 }

@@ -39,8 +39,8 @@ export function commandsOf(admin: Command) {
 
 export function withServerOptions(command: Command): Command {
   return command
-    .option('--config <file>', "the configuration of this machine's server, if there are several")
-    .option('--node-id <id>', 'the node on this machine, if there are several');
+    .option('--config <file>', "the server's configuration file, if this machine has several")
+    .option('--node-id <id>', "the node's ID, if this machine has several nodes");
 }
 
 /**
@@ -79,7 +79,7 @@ async function inOwnWords(work: Promise<void>): Promise<void> {
   await work.catch((cause: unknown) => {
     if (!(cause instanceof ClientError) || cause.reason !== 'CONVERSATION_NOT_FOUND') throw cause;
     const { reason } = cause;
-    const message = `There is no such conversation: ${programName()} admin reports shows the ids. (${reason})`;
+    const message = `Conversation not found. Run "${programName()} admin reports" to see the IDs. (${reason})`;
     throw new CliError(exitStatus.refused, message, { cause, reason });
   });
 }

@@ -17,8 +17,8 @@ export async function confirm(
   { question, effect, yes }: Confirmation,
 ): Promise<void> {
   if (yes) return;
-  if (!canAsk(session)) throw new CliError(exitStatus.usage, `${effect}: add --yes if you want that`);
-  if (!(await askYesOrNo(question))) throw new CliError(exitStatus.refused, 'nothing was done');
+  if (!canAsk(session)) throw new CliError(exitStatus.usage, `${effect}. Add --yes to confirm.`);
+  if (!(await askYesOrNo(question))) throw new CliError(exitStatus.refused, 'Canceled. Nothing was changed.');
 }
 
 /** Whether a person is at the terminal. */

@@ -6,11 +6,11 @@ import type { CliSession } from './session.js';
 
 /** Commands that help after a refusal. GROUP stands for what the command has named first. */
 const nextCommands: Readonly<Record<string, string>> = {
-  GROUP_NOT_JOINED: 'group join GROUP',
-  MEMBER_NOT_FOUND: 'group members GROUP',
-  LAST_OWNER: 'group role GROUP NAME owner',
+  GROUP_NOT_JOINED: 'channel join GROUP',
+  MEMBER_NOT_FOUND: 'channel members GROUP',
+  LAST_OWNER: 'channel role GROUP NAME owner',
   REGISTRATION_INVITED: 'account create GROUP --invitation LINK',
-  NOT_YOURSELF: 'group leave GROUP',
+  NOT_YOURSELF: 'channel leave GROUP',
 };
 
 /** Adds a hint to an error. `nameFor`: who or which group a refusal with this reason concerns. */
@@ -32,13 +32,13 @@ export async function explain(
     return extended(known, `Try: ${command}`, {});
   }
   if (known.reason === 'SERVER_SUPERSEDED') {
-    const hint = `If the service has gone back to it on purpose: ${session.output.commandLine('logout')}, and log in again.`;
+    const hint = `If the workspace was moved back to this server on purpose, run "${session.output.commandLine('logout')}" and sign in again.`;
     return extended(known, hint, {});
   }
   if (known.reason === 'CONNECTION_LOST') {
     for (const server of session.triedServers) {
       if (!(await isWebPort(server))) continue;
-      const message = `${server} is the web port of a server: use its gRPC port, by default 8888`;
+      const message = `${server} is a server's web port. Use its gRPC port instead (8888 by default).`;
       return new CliError(exitStatus.unreachable, message, { cause: known, details: { servers: [server] } });
     }
     if (session.untriedServers.length > 0)
@@ -54,9 +54,9 @@ export async function explain(
 }
 
 function otherServers({ untriedServers, options }: CliSession): string {
-  if (untriedServers.length === 0) return '--server HOST:PORT names another one.';
+  if (untriedServers.length === 0) return 'To use a different server, add --server HOST:PORT.';
   const naming = options.server ? '--server' : 'HOLDFAST_SERVER';
-  return `Without ${naming}, the servers of your login are tried: ${untriedServers.join(', ')}.`;
+  return `Leave out ${naming} to try your saved servers: ${untriedServers.join(', ')}.`;
 }
 
 /** People sometimes use the address that they know from their browser. */

@@ -25,12 +25,12 @@ export function waitingIn(outbox: Outbox): readonly OutboxEntry[] {
 export function tellOutcome(session: CliSession, event: OutboxEvent): void {
   if (event.type === 'stored') {
     const to = printable(formatTarget(event.entry.target));
-    session.output.note(`Sent to ${to}, number ${event.message.seq}: ${preview(event.entry)}`);
+    session.output.note(`Sent message ${event.message.seq} to ${to}: ${preview(event.entry)}`);
   }
   if (event.type === 'changeRefused') {
     const { change, problem } = event.changeEntry;
     session.output.note(
-      `Refused ${shortened(printable(changeText(change)), 60)}\n  ${printable(problem?.message ?? '')} It stays in the outbox: ${session.output.commandLine('outbox')}`,
+      `Rejected: ${shortened(printable(changeText(change)), 60)}\n  ${printable(problem?.message ?? '')} It is still in the outbox: ${session.output.commandLine('outbox')}`,
     );
   }
   if (event.type === 'refused') {
@@ -38,7 +38,7 @@ export function tellOutcome(session: CliSession, event: OutboxEvent): void {
     const to = printable(formatTarget(entry.target));
     const why = `${entry.problem?.message ?? ''} (${entry.problem?.reason ?? ''})`;
     session.output.note(
-      `${hasLostUrgency(entry) ? 'Sent' : 'Refused'} to ${to}: ${preview(entry)}\n  ${printable(why)} It stays in the outbox: ${session.output.commandLine('outbox')}`,
+      `${hasLostUrgency(entry) ? 'Sent' : 'Could not send'} to ${to}: ${preview(entry)}\n  ${printable(why)} It is still in the outbox: ${session.output.commandLine('outbox')}`,
     );
   }
 }
@@ -58,7 +58,7 @@ export async function sendAll(
 ): Promise<Message | undefined> {
   const earlier = waitingIn(outbox).filter(({ key }) => key !== own).length;
   const counted = earlier === 1 ? '1 message' : `${earlier} messages`;
-  if (earlier > 0) session.output.note(`Sending ${counted} that could not be sent before …`);
+  if (earlier > 0) session.output.note(`Sending ${counted} from the outbox …`);
   let sent: Message | undefined;
   const progress = new TransferProgress(session);
   await new Promise<void>((resolve, reject) => {
@@ -79,7 +79,7 @@ export async function sendAll(
     if (!followsUrgent) continue;
     const why = problem ? ` ${printable(problem.message)} (${problem.reason})` : '';
     session.output.note(
-      `The files of an urgent message are still in the outbox.${why} To send them: ${session.output.commandLine('outbox --send')}`,
+      `An urgent message's files are still in the outbox.${why} To send them: ${session.output.commandLine('outbox --send')}`,
     );
   }
   return sent;
@@ -92,7 +92,7 @@ function tellUrgentSent(
   { entry, message }: OutboxEvent & { readonly type: 'stored' },
 ): void {
   if (message.content?.type !== 'urgent') return;
-  const sent = `The urgent message was sent, number ${message.seq}.`;
+  const sent = `Sent urgent message ${message.seq}.`;
   if (entry.files && !message.files?.length) output.note(`${sent} Its files follow in a reply.`);
   else if (!outbox.idle) output.note(`${sent} Other messages are still being sent …`);
   if (entry.threadSeq !== undefined && message.threadSeq === undefined)
@@ -110,7 +110,7 @@ export async function mindOutbox(session: CliSession, sends: boolean): Promise<v
     if (sends) await sendAll(session, outbox);
     if (waitingIn(outbox).length > 0)
       session.output.note(
-        `Messages are waiting. To send them: ${session.output.commandLine('outbox --send')}`,
+        `You have unsent messages in the outbox. To send them: ${session.output.commandLine('outbox --send')}`,
       );
   } catch (error) {
     if (!asCliError(error)) throw error;

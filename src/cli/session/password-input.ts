@@ -21,7 +21,7 @@ const mistakes = new Set([
   'CODE_USED',
   'CODE_OF_OTHER_TIME',
 ]);
-const differ = new CliError(exitStatus.usage, 'the two passwords differ: nothing was done');
+const differ = new CliError(exitStatus.usage, "The passwords don't match. Nothing was changed.");
 
 type Waiting = { readonly resolve: (line: string) => void; readonly reject: (error: CliError) => void };
 
@@ -52,7 +52,10 @@ export class PasswordInput {
     const line = this.lines.shift();
     if (line === undefined || line === '') {
       const what = isFirst ? 'the password' : `another line for "${prompt.replace(/: $/, '')}"`;
-      throw new CliError(exitStatus.usage, `give ${what} on standard input, or run this in a terminal`);
+      throw new CliError(
+        exitStatus.usage,
+        `Pass ${what} on standard input, or run this command in a terminal.`,
+      );
     }
     return line;
   }
@@ -92,10 +95,10 @@ export class PasswordInput {
     const password = await this.read(prompt);
     // Checked before it has to be typed again. So many characters always suffice.
     if (Buffer.byteLength(password) < minPasswordBytes) {
-      const message = `This password is too short: choose one of ${minPasswordBytes} characters or more. (PASSWORD_TOO_SHORT)`;
+      const message = `This password is too short. Use at least ${minPasswordBytes} characters. (PASSWORD_TOO_SHORT)`;
       throw new CliError(exitStatus.refused, message, { reason: 'PASSWORD_TOO_SHORT' });
     }
-    if (this.input.isTTY && (await this.ask('Again: ')) !== password) throw differ;
+    if (this.input.isTTY && (await this.ask('Confirm password: ')) !== password) throw differ;
     return password;
   }
 
@@ -132,7 +135,7 @@ export class PasswordInput {
       if (!this.waiting) process.kill(process.pid, 'SIGINT');
       this.end(new CliError(exitStatus.interrupted, 'interrupted'));
     });
-    terminal.on('close', () => this.end(new CliError(exitStatus.usage, 'no password was given')));
+    terminal.on('close', () => this.end(new CliError(exitStatus.usage, 'No password was entered.')));
     return terminal;
   }
 

@@ -7,14 +7,14 @@ export function showCodeSetup(output: Output, { secret, link }: CodeSetup): void
   const spaced = secret.replace(/(.{4})(?!$)/g, '$1 ');
   output.note(
     [
-      'Open an authenticator app on your phone, add an account, and scan this:',
+      'Open an authenticator app on your phone, add an account, and scan this QR code:',
       '',
       // The blocks are the light parts: apps need dark on light, whatever the colours of the terminal are.
       ...renderUnicodeCompact(link, { border: 2 })
         .split('\n')
         .map((line) => `\u001B[97;40m${line}\u001B[0m`),
       '',
-      `Or type this key into the app: ${spaced}`,
+      `Or enter this key in the app: ${spaced}`,
     ].join('\n'),
   );
 }
@@ -22,7 +22,7 @@ export function showCodeSetup(output: Output, { secret, link }: CodeSetup): void
 /** Prints new recovery codes, which nobody can show again. */
 export function showRecoveryCodes(output: Output, codes: readonly string[]): void {
   output.note(
-    'Keep these recovery codes. Each lets you in once without your phone, and they are not shown again:',
+    "Save these recovery codes now, because they won't be shown again. Each one lets you sign in once without your phone:",
   );
   output.print(codes.join('\n'), { recovery_codes: codes });
 }

@@ -63,7 +63,7 @@ export class ServerChoice {
   async secure(known: KnownServers | undefined): Promise<void> {
     const security = chooseSecurity(this.parsed, this.ca, known);
     if (!security) {
-      const message = 'use https:// for all servers or for none; --ca needs https://';
+      const message = 'Use https:// for all servers or for none. --ca only works with https://.';
       throw new CliError(exitStatus.usage, message);
     }
     const { ca } = security;
@@ -101,7 +101,7 @@ export class ServerChoice {
     return this.typed.map((text) => {
       const server = parseServer(text);
       if (server) return server;
-      const message = `${text} is not a server address: give HOST:PORT or https://HOST:PORT`;
+      const message = `${text} is not a valid server address. Use HOST:PORT or https://HOST:PORT.`;
       throw new CliError(exitStatus.usage, message);
     });
   }
@@ -124,7 +124,7 @@ async function readAuthorities(path: string): Promise<Buffer> {
   try {
     return await readFile(path);
   } catch (cause) {
-    const message = `the certificate of the authority, ${path}, cannot be read: ${whyUnreadable(cause)}`;
-    throw new CliError(exitStatus.usage, message, { cause, hint: 'Use --ca FILE to name another one.' });
+    const message = `The CA certificate ${path} cannot be read: ${whyUnreadable(cause)}`;
+    throw new CliError(exitStatus.usage, message, { cause, hint: 'To use a different one, add --ca FILE.' });
   }
 }

@@ -105,7 +105,7 @@ export class CliSession {
     const client = this.connectSaved(saved, named ?? saved.servers, !named);
     client.rewinds.subscribe(() =>
       this.output.note(
-        'The service was restored. Message numbers may have changed: read again before you use one.',
+        'The workspace was restored, so message numbers may have changed. Read the conversation again before you use one.',
       ),
     );
     this.client = client.as(
@@ -185,7 +185,7 @@ export class CliSession {
   /** Removes a session that has ended. The user's servers stay known. */
   async logOut({ username, accountId }: SessionIdentity): Promise<void> {
     this.saved = undefined;
-    await following(`${username} is logged out`, async () => {
+    await following(`${username} was signed out`, async () => {
       await this.file.remove(username);
       await new SentFolder(this.stateFolder, accountId).clear();
     });
@@ -195,7 +195,7 @@ export class CliSession {
   async forget(saved: SessionIdentity): Promise<void> {
     const { username, accountId } = saved;
     this.saved = undefined;
-    await following(`the account ${username} is deleted`, async () => {
+    await following(`The account ${username} was deleted`, async () => {
       await this.file.remove(username);
       await this.file.servers.remove(username);
       await new OutboxFolder(this.stateFolder, accountId).clear();
@@ -266,7 +266,7 @@ export class CliSession {
     const { showCodeSetup, showRecoveryCodes } = await import('./second-factor.js');
     if (setup) showCodeSetup(this.output, setup);
     const usual = codes ? 'Code from your app, or a recovery code: ' : 'Recovery code: ';
-    const prompt = setup ? 'The code that the app shows: ' : usual;
+    const prompt = setup ? 'Code from the app: ' : usual;
     const login = await this.passwords.readKnown(prompt, async (code) =>
       attempt({ ticket, code, ...(setup && { setup: setup.setup }) }),
     );
@@ -282,7 +282,7 @@ export class CliSession {
     const { password, loginOnly, codes } = await calls.startProof('');
     if (loginOnly) return false;
     const code = codes ? 'A code from your app' : 'A recovery code';
-    const prompt = `${password ? 'Your password' : code}, to confirm this: `;
+    const prompt = `${password ? 'Your password' : code} (to confirm it's you): `;
     await this.passwords.readKnown(prompt, async (text) =>
       calls.prove(password ? { password: text } : { code: text }),
     );
@@ -299,8 +299,11 @@ export class CliSession {
     const way = findWay(providers, provider);
     if (!way) {
       const names = providers.map(({ id }) => id);
-      const hint = names.length === 0 ? 'This service only has passwords.' : `There is: ${names.join(', ')}.`;
-      const message = `nobody can sign in here with ${provider}`;
+      const hint =
+        names.length === 0
+          ? 'This workspace only supports signing in with a password.'
+          : `Available providers: ${names.join(', ')}.`;
+      const message = `This workspace has no sign-in provider named ${provider}.`;
       throw new CliError(exitStatus.refused, message, { hint, details: { suggestions: names } });
     }
     const request = { provider: way.id, device: device(), username, show };
@@ -308,7 +311,7 @@ export class CliSession {
       return await this.remember(client, await logInWithSso(client, request));
     } catch (error) {
       if (!(error instanceof NameTaken)) throw error;
-      const hint = `Next: ${this.output.commandLine(`login --with ${way.id} USERNAME`)}`;
+      const hint = `To choose a different username: ${this.output.commandLine(`login --with ${way.id} USERNAME`)}`;
       throw new CliError(exitStatus.refused, error.message, { cause: error, reason: 'USERNAME_TAKEN', hint });
     }
   }
@@ -325,8 +328,8 @@ export class CliSession {
       const known = asCliError(error);
       if (!done.account || !known) throw error;
       const { status, reason, details } = known;
-      const message = `the account ${username} is created, but you are not logged in: ${known.message}`;
-      const hint = `Next: ${this.output.commandLine(`login ${username}`)}`;
+      const message = `The account ${username} was created, but signing in failed: ${known.message}`;
+      const hint = `To sign in: ${this.output.commandLine(`login ${username}`)}`;
       throw new CliError(status, message, {
         cause: error,
         reason,
@@ -396,11 +399,11 @@ export class CliSession {
       return new CliError(exitStatus.notLoggedIn, message, help);
     };
     if (as === undefined) {
-      const message = `nobody is logged in here: ${programName()} login USERNAME`;
-      return refuse(message, names, `Or choose a user with --as: ${names.join(', ')}.`);
+      const message = `You are not signed in. To sign in: ${programName()} login USERNAME`;
+      return refuse(message, names, `Or use --as with a user who is signed in: ${names.join(', ')}.`);
     }
     const near = nearest(as, names);
-    const message = `${as} is not logged in here: ${programName()} login ${as}`;
+    const message = `${as} is not signed in on this machine. To sign in: ${programName()} login ${as}`;
     return refuse(message, near, `Did you mean ${near.join(' or ')}?`);
   }
 
@@ -426,7 +429,10 @@ async function following(done: string, action: () => Promise<void>): Promise<voi
     await action();
   } catch (cause) {
     const reason = errorMessage(cause);
-    throw new StateError(`${done}, but its files on this machine could not be removed: ${reason}`, { cause });
+    throw new StateError(
+      `${done}, but the account's files could not be removed from this machine: ${reason}`,
+      { cause },
+    );
   }
 }
 

@@ -11,25 +11,25 @@ export async function textToSend(session: CliSession, words: readonly string[]):
   if (only === '-') return read(session);
   if (!(await isPipedIn())) throw missing("missing required argument 'text'");
   const text = await read(session);
-  if (text === '') throw missing('there is no text on standard input');
+  if (text === '') throw missing('Standard input is empty.');
   return text;
 }
 
 function missing(message: string): CliError {
   return new CliError(exitStatus.usage, message, {
-    hint: 'Give the text at the end, or pipe it in. With - in its place, the command waits for input.',
+    hint: 'Type the message at the end of the command, or pipe it in. To wait for input, use - as the message.',
   });
 }
 
 /** Reads standard input, without the last line end. */
 async function read(session: CliSession): Promise<string> {
   if (process.stdin.isTTY)
-    session.output.note('Type the message; Ctrl-D on an empty line sends it, Ctrl-C does not.');
+    session.output.note('Type your message. Press Ctrl-D on an empty line to send it, or Ctrl-C to cancel.');
   const bytes = await buffer(process.stdin);
   try {
     const text = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
     return withoutEscapes(text).replace(/\r?\n$/, '');
   } catch (cause) {
-    throw new CliError(exitStatus.usage, 'standard input is not UTF-8 text: nothing was sent', { cause });
+    throw new CliError(exitStatus.usage, 'Standard input is not UTF-8 text. Nothing was sent.', { cause });
   }
 }

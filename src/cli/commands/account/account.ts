@@ -17,6 +17,7 @@ import { writeAccountFile } from '../../files/account-export.js';
 import { AccountFiles } from '../../files/account-files.js';
 import { accountJson } from '../../json/chat-json.js';
 import { localTime, table } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import { confirm } from '../../session/confirmation.js';
 import type { CliSession } from '../../session/session.js';
@@ -25,7 +26,8 @@ import { addSecurityCommands } from './security.js';
 /** Throws the server's error before a password is asked for. */
 function checkUsername(username: string): void {
   if (namePattern.test(username) && username.length <= maxNameLength) return;
-  const message = "A username is 1 to 32 of letters a to z, digits, '.', '_' and '-'. (USERNAME_INVALID)";
+  const message =
+    "Usernames have 1 to 32 characters: letters a to z, digits, '.', '_' and '-'. (USERNAME_INVALID)";
   throw new CliError(exitStatus.refused, message, { reason: 'USERNAME_INVALID' });
 }
 
@@ -39,7 +41,7 @@ async function tellSimilar(session: CliSession, client: ChatClient, typed: strin
   if (items.length > 0) {
     const names = items.map(({ username }) => printable(username)).join(', ');
     session.output.note(
-      `Names that begin like this: ${names}. All of them: ${session.output.commandLine(`account list '${typed}*'`)}`,
+      `Similar usernames: ${names}. To list them all: ${session.output.commandLine(`account list '${typed}*'`)}`,
     );
     return;
   }
@@ -51,7 +53,8 @@ async function tellSimilar(session: CliSession, client: ChatClient, typed: strin
     found?.items.map(({ username, displayName }) =>
       displayName ? `${username} (${displayName})` : username,
     ) ?? [];
-  if (people.length > 0) session.output.note(`People with such a name: ${printable(people.join(', '))}.`);
+  if (people.length > 0)
+    session.output.note(`People with a matching display name: ${printable(people.join(', '))}.`);
 }
 
 const privacyFields = {
@@ -74,13 +77,13 @@ function privacyNames(text: string): readonly PrivacyName[] {
 type ProfileOptions = { readonly name?: string; readonly status?: string };
 
 export function addAccountCommands(program: Command): void {
-  const account = program.command('account').description('create, find, change and delete accounts');
+  const account = program.command('account').description('create and manage your account, and find people');
 
   account
     .command('create')
-    .argument('<username>', "1 to 32 of letters, digits, '.', '_' and '-'")
-    .option('--invitation <link>', 'the link that an administrator has given you')
-    .description('create an account and log in')
+    .argument('<username>', "1 to 32 characters: letters, digits, '.', '_' and '-'")
+    .option('--invitation <link>', 'an invitation link from an admin')
+    .description('create an account and sign in')
     .addHelpText(
       'after',
       examples('holdfast account create alice', 'echo "$PASSWORD" | holdfast account create alice'),
@@ -95,17 +98,22 @@ export function addAccountCommands(program: Command): void {
           async (password) => session.signUp(username, password, invitation),
         );
         session.output.print(
-          `Welcome, ${printable(created.username)}. You are logged in.`,
+          terminalOr(
+            `Welcome, ${printable(created.username)}. You are signed in.`,
+            `Welcome, ${printable(created.username)}. You are logged in.`,
+          ),
           accountJson(created),
         );
       }),
     );
 
   withListOptions(
-    account.command('list').argument('[pattern]', "'*' matches any characters, '?' one character", '*'),
+    account
+      .command('list')
+      .argument('[pattern]', 'a username pattern: * matches any text, ? matches one character', '*'),
     1_000,
   )
-    .description('find people')
+    .description('list people by username')
     .addHelpText('after', examples('holdfast account list', "holdfast account list 'al*' --limit 20"))
     .action(
       act<ListOptions>(async (session, [pattern = '*'], options) => {
@@ -129,8 +137,8 @@ export function addAccountCommands(program: Command): void {
 
   account
     .command('show')
-    .argument('<username>', 'whose account')
-    .description('show one account')
+    .argument('<username>', 'the person to look up')
+    .description("show a person's profile")
     .addHelpText('after', examples('holdfast account show bob'))
     .action(
       act(async (session, [username = '']) => {
@@ -149,9 +157,9 @@ export function addAccountCommands(program: Command): void {
 
   account
     .command('profile')
-    .description('set how others see you')
-    .option('--name <name>', "your name, shown beside your username; '' removes it")
-    .option('--status <text>', "such as 'on call'; '' removes it")
+    .description('set your display name and status')
+    .option('--name <name>', "your display name; '' removes it")
+    .option('--status <text>', "your status, such as 'on call'; '' removes it")
     .addHelpText(
       'after',
       examples("holdfast account profile --name 'Ann Baker'", "holdfast account profile --status 'on call'"),
@@ -175,14 +183,15 @@ export function addAccountCommands(program: Command): void {
 
   account
     .command('privacy')
-    .description('print or change what others see of you')
-    .option('--hide <what>', `what to hide: ${privacyHelp}`, privacyNames)
-    .option('--show <what>', 'what to show again', privacyNames)
+    .description('show or change your privacy settings')
+    .option('--hide <what>', `hide these from others: ${privacyHelp}`, privacyNames)
+    .option('--show <what>', 'stop hiding these', privacyNames)
     .addHelpText(
       'after',
       `${examples('holdfast account privacy --hide reading', 'holdfast account privacy --show presence,typing')}
 
-If you hide what you read, you do not see what others have read either. Groups can require everybody to show it; they say so.`,
+If you hide your read receipts, you can't see other people's either. A channel
+can require read receipts from all members, and tells you if it does.`,
     )
     .action(
       act<PrivacyOptions>(async (session, _, { hide = [], show = [] }) => {
@@ -194,9 +203,9 @@ If you hide what you read, you do not see what others have read either. Groups c
         const isChanged = hide.length + show.length > 0;
         const privacy = await (isChanged ? client.people.setPrivacy(change) : client.people.getPrivacy());
         const rows = [
-          ['that you are online', privacy.hidePresence],
-          ['that you are typing', privacy.hideTyping],
-          ['what you have read', privacy.hideReading],
+          [terminalOr('online status', 'that you are online'), privacy.hidePresence],
+          [terminalOr('typing indicator', 'that you are typing'), privacy.hideTyping],
+          [terminalOr('read receipts', 'what you have read'), privacy.hideReading],
         ].map(([what, isHidden]) => [String(what), isHidden ? 'hidden' : 'shown']);
         session.output.print(table(rows), {
           hide_presence: privacy.hidePresence,
@@ -208,7 +217,7 @@ If you hide what you read, you do not see what others have read either. Groups c
 
   account
     .command('password')
-    .description('change your password; all your other devices are logged out')
+    .description('change your password and sign out all other devices')
     .addHelpText(
       'after',
       examples('holdfast account password', `printf '%s\\n' "$OLD" "$NEW" | holdfast account password`),
@@ -216,42 +225,59 @@ If you hide what you read, you do not see what others have read either. Groups c
     .action(
       act(async (session) => {
         const { client } = await session.loggedIn();
-        const oldPassword = await session.passwords.read('Old password: ');
+        const oldPassword = await session.passwords.read('Current password: ');
         await session.passwords.readNew('New password (8 characters or more): ', async (newPassword) =>
           client.changePassword({ oldPassword, newPassword }),
         );
-        session.output.print('Your password is changed; all your other devices are logged out.', {
-          changed: true,
-        });
+        session.output.print(
+          terminalOr(
+            'Password changed. All your other devices are signed out.',
+            'Your password is changed; all your other devices are logged out.',
+          ),
+          {
+            changed: true,
+          },
+        );
       }),
     );
 
   account
     .command('connect')
-    .argument('[username]', "your name in your organisation's directory; default: your username")
-    .description("log in with your organisation's password from now on, too")
+    .argument(
+      '[username]',
+      "your username in your organization's directory (default: your Holdfast username)",
+    )
+    .description(
+      "link your account to your organization's directory, so you can also sign in with that password",
+    )
     .addHelpText('after', examples('holdfast account connect', 'holdfast account connect ann.baker'))
     .action(
       act(async (session, [name]) => {
         const { client, saved } = await session.loggedIn();
         const username = name ?? saved.username;
-        const password = await session.passwords.read('Password in the directory: ');
+        const password = await session.passwords.read('Directory password: ');
         await client.connectDirectory({ username, password });
-        session.output.print('Your account is connected.', { connected: username });
+        session.output.print(
+          terminalOr('Your account is now linked to the directory.', 'Your account is connected.'),
+          { connected: username },
+        );
       }),
     );
 
   account
     .command('reset')
-    .argument('<link>', 'the link that an administrator has given you')
-    .description('set a new password if you have forgotten yours, and log in')
+    .argument('<link>', 'a password reset link from an admin')
+    .description('set a new password with a reset link, and sign in')
     .addHelpText('after', examples('holdfast account reset https://alpha.example/#/reset/…'))
     .action(
       act(async (session, [link = '']) => {
         requirePurpose('reset', link);
         const account = await session.resetPassword(link);
         session.output.print(
-          `Your password is changed. You are logged in as ${printable(account.username)}; all your other devices are logged out.`,
+          terminalOr(
+            `Password changed. You are signed in as ${printable(account.username)}, and all your other devices are signed out.`,
+            `Your password is changed. You are logged in as ${printable(account.username)}; all your other devices are logged out.`,
+          ),
           accountJson(account),
         );
       }),
@@ -259,12 +285,15 @@ If you hide what you read, you do not see what others have read either. Groups c
 
   account
     .command('export')
-    .argument('<file>', 'the file to create; - is standard output')
-    .option('--files <folder>', 'also save the files of all these messages, in a new folder')
-    .description('write everything that the service stores about you to a file')
+    .argument('<file>', 'the file to create, or - for standard output')
+    .option('--files <folder>', 'also download all attachments into this new folder')
+    .description('export all your data to a file')
     .addHelpText(
       'after',
-      `\nYour profile, sessions, groups and settings, and the conversations as you can read them.\n${examples('holdfast account export me.jsonl', 'holdfast account export me.jsonl --files my-files')}`,
+      `
+The export contains your profile, sessions, channels and settings, and every
+conversation you can read.
+${examples('holdfast account export me.jsonl', 'holdfast account export me.jsonl --files my-files')}`,
     )
     .action(
       act<{ readonly files?: string }>(async (session, [file = ''], { files }) => {
@@ -284,19 +313,21 @@ If you hide what you read, you do not see what others have read either. Groups c
 
   account
     .command('delete')
-    .description('delete your account for ever')
-    .option('--yes', 'do not ask, if the account has no password')
+    .description('delete your account permanently')
+    .option('--yes', 'skip the confirmation (for accounts without a password)')
     .addHelpText(
       'after',
-      '\nOthers can then use your name. They keep the messages that you have sent, shown as from a deleted account.\n' +
-        examples('holdfast account delete', 'echo "$PASSWORD" | holdfast --as alice account delete'),
+      `
+Your username becomes available to others. Your messages stay, and are shown as
+coming from a deleted account.
+` + examples('holdfast account delete', 'echo "$PASSWORD" | holdfast --as alice account delete'),
     )
     .action(
       act<{ readonly yes?: boolean }>(async (session, _, { yes }) => {
         const { client, saved } = await session.loggedIn();
-        const effect = `this deletes the account ${saved.username} for ever`;
+        const effect = `This permanently deletes the account ${saved.username}`;
         session.output.note(
-          `This deletes the account ${saved.username} for ever. Others keep the messages that you have sent.`,
+          `This permanently deletes the account ${saved.username}. Others can still read the messages you sent.`,
         );
         if (await hasPassword(client)) {
           await session.passwords.readKnown('Password: ', async (password) => client.deleteAccount(password));
@@ -305,7 +336,10 @@ If you hide what you read, you do not see what others have read either. Groups c
           await client.deleteAccount('');
         }
         await session.forget(saved);
-        session.output.print(`The account ${saved.username} is deleted.`, { deleted: saved.username });
+        session.output.print(
+          terminalOr(`Deleted the account ${saved.username}.`, `The account ${saved.username} is deleted.`),
+          { deleted: saved.username },
+        );
       }),
     );
 }

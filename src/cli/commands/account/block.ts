@@ -4,17 +4,19 @@ import { BlockClient } from '../../../client/rpc/block-client.js';
 import { collect } from '../../arguments/pages.js';
 import { iso } from '../../json/iso-time.js';
 import { localTime, table } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 
 export function addBlockCommands(program: Command): void {
   program
     .command('block')
-    .argument('<username>', 'whom to block')
-    .description('block somebody, who is not told')
+    .argument('<username>', 'the person to block')
+    .description('block someone without telling them')
     .addHelpText(
       'after',
       `
-Their new direct messages and mentions do not reach you, and they cannot add you to groups. You cannot write to them.
+You won't get their new direct messages or mentions, and they can't add you to
+channels. You can't message them either.
 ${examples('holdfast block ben')}`,
     )
     .action(
@@ -22,27 +24,33 @@ ${examples('holdfast block ben')}`,
         const { client } = await session.loggedIn();
         await BlockClient.of(client).block(username);
         const name = printable(username);
-        session.output.print(`${name} is blocked, and is not told.`, { username, blocked: true });
-        session.output.note(`To end that: ${session.output.commandLine(`unblock ${name}`)}`);
+        session.output.print(
+          terminalOr(`Blocked ${name}. They won't be told.`, `${name} is blocked, and is not told.`),
+          { username, blocked: true },
+        );
+        session.output.note(`To undo: ${session.output.commandLine(`unblock ${name}`)}`);
       }),
     );
 
   program
     .command('unblock')
-    .argument('<username>', 'whom to unblock')
-    .description('unblock somebody; messages from the time of the block stay hidden')
+    .argument('<username>', 'the person to unblock')
+    .description('unblock someone; messages they sent while blocked stay hidden')
     .addHelpText('after', examples('holdfast unblock ben'))
     .action(
       act(async (session, [username = '']) => {
         const { client } = await session.loggedIn();
         await BlockClient.of(client).unblock(username);
-        session.output.print(`${printable(username)} can reach you again.`, { username, blocked: false });
+        session.output.print(
+          terminalOr(`Unblocked ${printable(username)}.`, `${printable(username)} can reach you again.`),
+          { username, blocked: false },
+        );
       }),
     );
 
   program
     .command('blocked')
-    .description('list the people whom you have blocked')
+    .description('list the people you have blocked')
     .addHelpText('after', examples('holdfast blocked'))
     .action(
       act(async (session) => {
@@ -52,7 +60,7 @@ ${examples('holdfast block ben')}`,
         if (session.options.json) {
           for (const { accountId, username, createTime } of items)
             session.output.print('', { account_id: accountId, username, create_time: iso(createTime) });
-        } else if (items.length === 0) session.output.note('You have blocked nobody.');
+        } else if (items.length === 0) session.output.note("You haven't blocked anyone.");
         else {
           const rows = items.map(({ username, createTime }) => [printable(username), localTime(createTime)]);
           session.output.print(table(rows), {});

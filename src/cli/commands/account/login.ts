@@ -11,6 +11,7 @@ import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { sessionJson } from '../../json/chat-json.js';
 import { localTime } from '../../output/lines.js';
 import { howToBe } from '../../output/output.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import type { CliSession } from '../../session/session.js';
 
@@ -28,29 +29,31 @@ async function tellSecurity(session: CliSession): Promise<void> {
   const how = session.output.commandLine('account codes');
   if (resetTime !== undefined) {
     session.output.note(
-      `An administrator has removed your second factor on ${localTime(resetTime)}. If you did not ask for it, change your password. ${how} sets it up again.`,
+      `An admin reset your two-factor authentication on ${localTime(resetTime)}. If you didn't ask for this, change your password. To set it up again: ${how}`,
     );
     await calls.dismissReset();
   } else if (requiredTime !== undefined && codesTime === undefined && passkeys.length === 0) {
-    session.output.note(`From ${localTime(requiredTime)} on, logging in needs a second factor: ${how}`);
+    session.output.note(
+      `Two-factor authentication is required from ${localTime(requiredTime)}. To set it up: ${how}`,
+    );
   }
 }
 
 /** Shows what to do in a browser, and opens the one of this machine, if there is one. */
 function showCode({ output }: CliSession, { url, code, urlWithCode }: ShownCode, browser: boolean): void {
   const isOpened = browser && openBrowser(urlWithCode);
-  const how = isOpened ? 'Sign in in the browser. If none has opened' : 'To sign in';
-  const line = `${how}, open ${url} and type this code: ${code}`;
+  const how = isOpened ? "Finish signing in with your browser. If it didn't open" : 'To sign in';
+  const line = `${how}, go to ${url} and enter this code: ${code}`;
   output.incomplete(line, { url, code, url_with_code: urlWithCode });
 }
 
 export function addSessionCommands(program: Command): void {
   program
     .command('login')
-    .argument('[username]', 'whose account; with --with, the username of a new one')
-    .option('--with <provider>', "log in through your organisation's sign-in service, in a browser")
-    .option('--no-browser', 'with --with: only show the address and a code, for a browser elsewhere')
-    .description('log in; later commands act as this user')
+    .argument('[username]', 'your username; with --with, the username for a new account')
+    .option('--with <provider>', 'sign in with this single sign-on provider, in a browser')
+    .option('--no-browser', 'print the URL and code for --with instead of opening a browser')
+    .description('sign in; later commands run as this user')
     .addHelpText(
       'after',
       examples(
@@ -66,38 +69,52 @@ export function addSessionCommands(program: Command): void {
         const { with: provider, browser } = options;
         if (username === '' && provider === undefined)
           throw new CliError(exitStatus.usage, "missing required argument 'username'", {
-            hint: 'Or name a provider: --with PROVIDER',
+            hint: 'To use single sign-on instead, add --with PROVIDER.',
           });
         await session.file.requireWritable(username);
         const account =
           provider === undefined
             ? await session.logIn(username)
             : await session.logInWith(provider, username, (code) => showCode(session, code, browser));
-        session.output.print(`You are logged in as ${printable(account.username)}.`, {
-          username: account.username,
-          id: account.id,
-        });
+        session.output.print(
+          terminalOr(
+            `Signed in as ${printable(account.username)}.`,
+            `You are logged in as ${printable(account.username)}.`,
+          ),
+          {
+            username: account.username,
+            id: account.id,
+          },
+        );
         await tellSecurity(session);
       }),
     );
 
   program
     .command('logout')
-    .description('log out on this device')
+    .description('sign out on this device')
     .addHelpText('after', examples('holdfast logout', 'holdfast --as alice logout'))
     .action(
       act(async (session) => {
         const { client, saved } = await session.loggedIn();
         if (!(await logOut(client)))
-          session.output.note('No server could end the session: it is only removed from this device.');
+          session.output.note(
+            'The session could not be ended on the server, so it was only removed from this device.',
+          );
         await session.logOut(saved);
-        session.output.print(`${printable(saved.username)} is logged out.`, { username: saved.username });
+        session.output.print(
+          terminalOr(
+            `Signed out ${printable(saved.username)}.`,
+            `${printable(saved.username)} is logged out.`,
+          ),
+          { username: saved.username },
+        );
       }),
     );
 
   program
     .command('whoami')
-    .description('show who commands act as')
+    .description('show which user you are signed in as')
     .addHelpText('after', examples('holdfast whoami', 'holdfast --json whoami | jq -r .username'))
     .action(
       act(async (session) => {
@@ -109,7 +126,7 @@ export function addSessionCommands(program: Command): void {
           others,
         });
         if (others.length > 0)
-          session.output.note(`Also logged in on this machine: ${others.join(', ')}. ${howToBe(others)}`);
+          session.output.note(`Also signed in on this machine: ${others.join(', ')}. ${howToBe(others)}`);
       }),
     );
 
@@ -120,12 +137,12 @@ export function addSessionCommands(program: Command): void {
 
 function addDevicesCommand(command: Command): void {
   command
-    .argument('[name]', 'with --rename: the new name')
-    .option('--revoke <id>', 'log out the device with this id')
-    .option('--revoke-others', 'log out all devices but this one')
-    .option('--rename <id>', 'give the device with this id another name')
-    .option('--confirm <id>', 'the new device with this id is yours')
-    .description('list the devices on which you are logged in, name them, or log them out')
+    .argument('[name]', 'the new device name, for --rename')
+    .option('--revoke <id>', 'sign out this device')
+    .option('--revoke-others', 'sign out all other devices')
+    .option('--rename <id>', 'rename this device')
+    .option('--confirm <id>', 'confirm that this new device is yours')
+    .description('list, rename or sign out your devices')
     .addHelpText(
       'after',
       examples(
@@ -141,18 +158,22 @@ function addDevicesCommand(command: Command): void {
         if ([revoke, revokeOthers, rename, confirm].filter((one) => one !== undefined).length > 1)
           throw new CliError(
             exitStatus.usage,
-            'give one of --revoke, --revoke-others, --rename and --confirm',
+            'use only one of --revoke, --revoke-others, --rename and --confirm',
           );
         if ((rename === undefined) !== (name === undefined))
-          throw new CliError(exitStatus.usage, '--rename needs an id and a name: devices --rename ID NAME');
+          throw new CliError(exitStatus.usage, '--rename needs an ID and a name: devices --rename ID NAME');
         if (revoke !== undefined) {
           await client.revokeSession(revoke);
-          output.print('The device is logged out.', { revoked: revoke });
+          output.print(terminalOr('Signed out the device.', 'The device is logged out.'), {
+            revoked: revoke,
+          });
           return;
         }
         if (revokeOthers) {
           await client.revokeOtherSessions();
-          output.print('All other devices are logged out.', { revoked: 'others' });
+          output.print(terminalOr('Signed out all other devices.', 'All other devices are logged out.'), {
+            revoked: 'others',
+          });
           return;
         }
         const changed = rename ?? confirm;
@@ -171,7 +192,7 @@ function addDevicesCommand(command: Command): void {
         if (strange) {
           const line = (words: string) => output.commandLine(`${words} ${strange.id}`);
           output.note(
-            `A device is new. If it is yours: ${line('devices --confirm')}. If not: ${line('devices --revoke')}, and then ${output.commandLine('account password')}.`,
+            `A new device has signed in. If it's yours, run: ${line('devices --confirm')}\nIf it isn't, run: ${line('devices --revoke')}\nThen change your password: ${output.commandLine('account password')}`,
           );
         }
       }),
@@ -189,6 +210,6 @@ function lineOf(one: Session): string {
   const { id, createTime, useTime, deviceName, address = '', current, isNew = false } = one;
   const parts = [clientText(one), address, `last used ${localTime(useTime).slice(0, 10)}`];
   const about = parts.filter((part) => part !== '' && part !== deviceName).join(', ');
-  const mark = current ? '  (this one)' : isNew ? '  (new device)' : '';
+  const mark = current ? terminalOr('  (this device)', '  (this one)') : isNew ? '  (new device)' : '';
   return `${printable(id)}  since ${localTime(createTime)}  ${printable(deviceName)}${mark}  ${printable(about)}`;
 }

@@ -4,14 +4,15 @@ import { SecurityClient } from '../../../client/rpc/security-client.js';
 import type { Security } from '../../../client/rpc/security-client.js';
 import { iso } from '../../json/iso-time.js';
 import { localTime, table } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 
 /** Adds the commands for second factors to `account`. */
 export function addSecurityCommands(account: Command): void {
   account
     .command('security')
-    .description('print what a login needs beside your password')
-    .option('--forget-devices', 'ask for it again on devices that were remembered')
+    .description('show your two-factor authentication settings')
+    .option('--forget-devices', 'ask for two-factor authentication again on remembered devices')
     .addHelpText('after', examples('holdfast account security'))
     .action(
       act<{ readonly forgetDevices?: boolean }>(async (session, _, { forgetDevices }) => {
@@ -23,7 +24,7 @@ export function addSecurityCommands(account: Command): void {
         if (security.requiredTime !== undefined && !isOn(security)) {
           const how = session.output.commandLine('account codes');
           session.output.note(
-            `This service requires a second factor from ${localTime(security.requiredTime)} on: ${how}`,
+            `This workspace requires two-factor authentication from ${localTime(security.requiredTime)}. To set it up: ${how}`,
           );
         }
       }),
@@ -31,8 +32,8 @@ export function addSecurityCommands(account: Command): void {
 
   account
     .command('codes')
-    .description('use codes from an app on your phone for logging in')
-    .option('--remove', 'stop using them')
+    .description('set up two-factor authentication with an authenticator app')
+    .option('--remove', 'remove the authenticator app')
     .addHelpText('after', examples('holdfast account codes', 'holdfast account codes --remove'))
     .action(
       act<{ readonly remove?: boolean }>(async (session, _, { remove }) => {
@@ -40,23 +41,29 @@ export function addSecurityCommands(account: Command): void {
         const calls = SecurityClient.of(client);
         if (remove) {
           await calls.removeCodes();
-          session.output.print('Logging in no longer asks for codes from your phone.', { codes: false });
+          session.output.print(
+            terminalOr(
+              'Removed the authenticator app.',
+              'Logging in no longer asks for codes from your phone.',
+            ),
+            { codes: false },
+          );
           return;
         }
         const { showCodeSetup, showRecoveryCodes } = await import('../../session/second-factor.js');
         const setup = await calls.startCodes('');
         showCodeSetup(session.output, setup);
-        const codes = await session.passwords.readKnown('The code that the app shows: ', async (code) =>
+        const codes = await session.passwords.readKnown('Code from the app: ', async (code) =>
           calls.confirmCodes({ setup: setup.setup, code }),
         );
-        session.output.note('From now on, logging in needs a code from your phone.');
+        session.output.note("The authenticator app is set up. You'll need a code from it to sign in.");
         if (codes.length > 0) showRecoveryCodes(session.output, codes);
       }),
     );
 
   account
     .command('recovery-codes')
-    .description('print ten new codes for logging in without your phone; the earlier ones end')
+    .description('create ten new recovery codes; the old ones stop working')
     .addHelpText('after', examples('holdfast account recovery-codes > codes.txt'))
     .action(
       act(async (session) => {
@@ -73,7 +80,10 @@ function isOn({ codesTime, passkeys }: Security): boolean {
 
 function rowsOf({ codesTime, passkeys, recoveryCodes }: Security): readonly (readonly string[])[] {
   return [
-    ['codes from an app', codesTime === undefined ? 'off' : `on since ${localTime(codesTime)}`],
+    [
+      terminalOr('authenticator app', 'codes from an app'),
+      codesTime === undefined ? 'off' : `on since ${localTime(codesTime)}`,
+    ],
     ...passkeys.map(({ name, domain }) => ['passkey', `${printable(name)}, for ${printable(domain)}`]),
     ['recovery codes', `${recoveryCodes} left`],
   ];

@@ -8,6 +8,7 @@ import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { serviceInvitationJson, serviceSettingsJson } from '../../json/admin-json.js';
 import { iso } from '../../json/iso-time.js';
 import { localTime, table } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 import { serviceRoles } from '../import/service-roles.js';
 import { groupReference } from './admin-setup.js';
@@ -19,15 +20,27 @@ const margin = 60_000;
 const shownId = 8;
 
 const meanings: Readonly<Record<ServiceSettings['registration'], string>> = {
-  open: 'Everybody who reaches a server can create an account',
+  open: terminalOr(
+    'Anyone who can reach a server can create an account',
+    'Everybody who reaches a server can create an account',
+  ),
   invited: 'Only people with an invitation can create an account',
-  closed: 'Only administrators can create accounts',
+  closed: terminalOr('Only admins can create accounts', 'Only administrators can create accounts'),
 };
 
 const factorRules: Readonly<Record<ServiceSettings['secondFactor'], string>> = {
-  optional: 'Everybody can choose whether to use a second factor.',
-  administrators: 'Owners and administrators need a second factor to log in.',
-  everybody: 'Everybody needs a second factor to log in.',
+  optional: terminalOr(
+    'Two-factor authentication is optional.',
+    'Everybody can choose whether to use a second factor.',
+  ),
+  administrators: terminalOr(
+    'Owners and admins must use two-factor authentication.',
+    'Owners and administrators need a second factor to log in.',
+  ),
+  everybody: terminalOr(
+    'Everyone must use two-factor authentication.',
+    'Everybody needs a second factor to log in.',
+  ),
 };
 
 /** The command that creates accounts nevertheless. */
@@ -42,7 +55,7 @@ type InviteOptions = {
   readonly uses?: number;
   readonly days?: number;
   readonly role?: ServiceRole;
-  readonly group?: readonly string[];
+  readonly channel?: readonly string[];
 };
 
 /** Adds the commands that decide who gets in to `admin`. */
@@ -56,13 +69,18 @@ export function addAccessCommands(admin: Command): void {
     'registration invited --max-days 7 --max-uses 1',
   )
     .addArgument(
-      new Argument('[who]', 'everybody, people with an invitation, or only administrators').choices(
-        Object.keys(meanings),
-      ),
+      new Argument(
+        '[who]',
+        'open: anyone; invited: people with an invitation; closed: only admins create accounts',
+      ).choices(Object.keys(meanings)),
     )
-    .option('--max-days <count>', 'how long invitations are valid at most, also those to groups', countFrom1)
-    .option('--max-uses <count>', 'how many people can use one at most; 0 for any number', wholeNumber)
-    .option('--log-days <count>', 'how long the audit log is kept', countFrom1)
+    .option(
+      '--max-days <count>',
+      'the maximum number of days that an invitation or channel invite link is valid',
+      countFrom1,
+    )
+    .option('--max-uses <count>', 'the maximum number of uses for an invitation; 0 for no limit', wholeNumber)
+    .option('--log-days <count>', 'how many days to keep the audit log', countFrom1)
     .action(
       administrate<SettingOptions>(async ({ admin: calls, session }, [who], options) => {
         const registration = who as ServiceSettings['registration'] | undefined;
@@ -75,7 +93,10 @@ export function addAccessCommands(admin: Command): void {
         const way = ways[settings.registration];
         const lines = [
           `${meanings[settings.registration]}${way === undefined ? '.' : `: ${session.output.commandLine(way)}`}`,
-          `Invitations are valid for ${settings.invitationDays} days at most, for ${uses}.`,
+          terminalOr(
+            `Invitations last up to ${settings.invitationDays} days and can be used by ${uses}.`,
+            `Invitations are valid for ${settings.invitationDays} days at most, for ${uses}.`,
+          ),
           `The audit log is kept for ${settings.logDays} days.`,
         ];
         session.output.print(lines.join('\n'), serviceSettingsJson(settings));
@@ -84,14 +105,15 @@ export function addAccessCommands(admin: Command): void {
 
   command(
     'second-factor',
-    'show or change who needs a second factor to log in',
+    'show or change who must use two-factor authentication',
     'second-factor',
     'second-factor administrators',
   )
     .addArgument(
-      new Argument('[who]', 'nobody (optional), owners and administrators, or everybody').choices(
-        Object.keys(factorRules),
-      ),
+      new Argument(
+        '[who]',
+        'optional: no one; administrators: owners and admins; everybody: all accounts',
+      ).choices(Object.keys(factorRules)),
     )
     .action(
       administrate(async ({ admin: calls, session }, [who]) => {
@@ -101,7 +123,7 @@ export function addAccessCommands(admin: Command): void {
         if (secondFactor && secondFactor !== 'optional') {
           const until = localTime(settings.secondFactorTime + 7 * day);
           session.output.note(
-            `They have until ${until} to set it up. After that, the next login helps them with it.`,
+            `They have until ${until} to set it up. After that, they must set it up the next time they sign in.`,
           );
         }
       }),
@@ -109,17 +131,19 @@ export function addAccessCommands(admin: Command): void {
 
   command(
     'invite',
-    'print a link with which somebody can create an account',
+    'create an invitation link to the workspace',
     'invite',
     'invite --uses 20 --days 2',
-    "invite --role guest --group '#project'",
+    "invite --role guest --channel '#project'",
   )
-    .option('--uses <count>', 'how many people can use it; by default one', countFrom1)
-    .option('--days <count>', 'how long it is valid; by default 7', countFrom1)
-    .addOption(new Option('--role <role>', 'their role; by default member').choices(serviceRoles))
-    .option('--group <groups...>', "groups that they join: each a '#handle' or an id")
+    .option('--uses <count>', 'how many people can use the link (default: 1)', countFrom1)
+    .option('--days <count>', 'days until the link expires (default: 7)', countFrom1)
+    .addOption(
+      new Option('--role <role>', 'the role of the new accounts (default: member)').choices(serviceRoles),
+    )
+    .option('--channel <channels...>', "channels to add them to, each as '#handle' or an ID")
     .action(
-      administrate<InviteOptions>(async ({ admin: calls, session }, _, { uses, days, role, group }) => {
+      administrate<InviteOptions>(async ({ admin: calls, session }, _, { uses, days, role, channel }) => {
         // Any response tells the service's time.
         if (days !== undefined) await calls.settings();
         const expireTime = days === undefined ? undefined : serverClock.time() + days * day - margin;
@@ -127,7 +151,7 @@ export function addAccessCommands(admin: Command): void {
           maxUses: uses,
           expireTime,
           role,
-          groups: group?.map(groupReference),
+          groups: channel?.map(groupReference),
         });
         const { link, maxUses } = invitation;
         session.output.print(printable(link), { ...serviceInvitationJson(invitation), link });
@@ -138,39 +162,42 @@ export function addAccessCommands(admin: Command): void {
       }),
     );
 
-  command('invitations', 'list the invitations that are still valid', 'invitations').action(
+  command('invitations', 'list active invitations', 'invitations').action(
     administrate(async ({ admin: calls, session }) => {
       const invitations = await calls.listInvitations();
       if (session.options.json)
         for (const one of invitations) session.output.print('', serviceInvitationJson(one));
       else if (invitations.length > 0) session.output.print(table(invitations.map(row)), {});
-      else session.output.note('There are no invitations.');
+      else session.output.note('There are no active invitations.');
     }),
   );
 
-  command('revoke', 'end an invitation', 'revoke q3Zt81Xw', 'revoke all')
-    .argument('<invitation>', "its id, as shown by invitations; 'all' revokes every one")
+  command('revoke', 'revoke an invitation', 'revoke q3Zt81Xw', 'revoke all')
+    .argument('<invitation>', 'the ID shown by "admin invitations", or \'all\'')
     .action(
       administrate(async ({ admin: calls, session }, [which = '']) => {
         const known = await calls.listInvitations();
         const ended = which === 'all' ? known : [find(known, which)];
         for (const { id } of ended) {
           await calls.revokeInvitation(id);
-          const line = `The invitation ${printable(id.slice(0, shownId))} has ended.`;
+          const line = terminalOr(
+            `Revoked the invitation ${printable(id.slice(0, shownId))}.`,
+            `The invitation ${printable(id.slice(0, shownId))} has ended.`,
+          );
           session.output.print(line, { revoked: id });
         }
-        if (ended.length === 0) session.output.note('There are no invitations.');
+        if (ended.length === 0) session.output.note('There are no active invitations.');
       }),
     );
 
-  command('reset', 'print a link with which somebody can set a new password, once', 'reset ben')
+  command('reset', 'create a single-use password reset link', 'reset ben')
     .argument('<username>', "the account's username")
     .action(
       administrate(async ({ admin: calls, session }, [username = '']) => {
         const { link, expireTime } = await calls.createResetLink(username);
         session.output.print(printable(link), { username, link, expire_time: iso(expireTime) });
         session.output.note(
-          `Give it to ${username} only: whoever has it can take the account, until ${localTime(expireTime)}.`,
+          `Share this link only with ${username}: anyone who has it can take over the account. It expires on ${localTime(expireTime)}.`,
         );
       }),
     );
@@ -190,7 +217,7 @@ function row({ id, creator, expireTime, maxUses, uses, role }: ServiceInvitation
 function find(known: readonly ServiceInvitation[], which: string): ServiceInvitation {
   const found = known.filter(({ id }) => id.startsWith(which));
   const [one] = found;
-  if (!one) throw new CliError(exitStatus.refused, `no valid invitation has the id ${which}`);
+  if (!one) throw new CliError(exitStatus.refused, `No active invitation has the ID ${which}.`);
   if (found.length === 1) return one;
-  throw new CliError(exitStatus.usage, `several ids start with ${which}: give more characters`);
+  throw new CliError(exitStatus.usage, `More than one ID starts with ${which}. Type more characters.`);
 }

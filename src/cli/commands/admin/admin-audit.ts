@@ -6,6 +6,7 @@ import { partOf, withListOptions } from '../../arguments/list-options.js';
 import type { ListOptions } from '../../arguments/list-options.js';
 import { eachOf } from '../../arguments/pages.js';
 import { localTime } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 
 type AuditOptions = ListOptions & { readonly signIns: boolean };
@@ -14,14 +15,14 @@ export function addAuditCommand(admin: Command): void {
   withListOptions(
     commandsOf(admin)(
       'audit',
-      'print who did what to whom, newest first',
+      'show the audit log, newest first',
       'audit',
       'audit ben --no-sign-ins',
       'audit --all --json > audit.jsonl',
-    ).argument('[username]', 'only what this person did, or what was done to it'),
+    ).argument('[username]', 'only show entries by or about this person'),
     50,
   )
-    .option('--no-sign-ins', 'leave out who has logged in or tried to')
+    .option('--no-sign-ins', 'hide sign-ins and sign-in attempts')
     .action(
       administrate<AuditOptions>(async ({ admin: calls, session }, [username = ''], options) => {
         const { signIns } = options;
@@ -34,7 +35,7 @@ export function addAuditCommand(admin: Command): void {
             session.output.print(line(entry), auditEntryJson(entry));
           },
         );
-        if (count === 0 && next === '') session.output.note('The audit log has no such entry.');
+        if (count === 0 && next === '') session.output.note('No audit log entries found.');
         const words = ['admin audit', username, signIns ? '' : '--no-sign-ins', `--limit ${options.limit}`];
         session.output.more(words.filter(Boolean).join(' '), next);
       }),
@@ -44,7 +45,10 @@ export function addAuditCommand(admin: Command): void {
 function line(entry: AuditEntry): string {
   const { time, by, actor, address, action, subject } = entry;
   const { before, after, often } = auditWords(entry);
-  const who = by === 'operator' ? `${actor || 'somebody'} (on the server)` : actor || '(not logged in)';
+  const who =
+    by === 'operator'
+      ? `${actor || 'somebody'} (on the server)`
+      : actor || terminalOr('(not signed in)', '(not logged in)');
   const change = [before, after]
     .filter(Boolean)
     .join(/^(message|report|bot)\./.test(action) ? ' in ' : ' → ');

@@ -6,13 +6,14 @@ import { backupScheduleJson } from '../../json/backup-json.js';
 import { iso } from '../../json/iso-time.js';
 import { backupScheduleLines } from '../../output/backup-lines.js';
 import { localTime } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 
 /** Adds `last-backup` to `admin`. */
 export function addLastBackupCommand(admin: Command): void {
   commandsOf(admin)(
     'last-backup',
-    'print when the data was last backed up, and how to do it',
+    'show when the last backup was made, and how to make one',
     'last-backup',
     'last-backup --json | jq .due',
   ).action(
@@ -22,14 +23,19 @@ export function addLastBackupCommand(admin: Command): void {
       const due = isBackupDue(backup, serverClock.time());
       const age = due && !schedule ? `, more than ${oldBackupDays} days ago` : '';
       const known =
-        time === undefined ? 'No backup is known.' : `The last backup is of ${localTime(time)}${age}.`;
+        time === undefined
+          ? terminalOr('No backup has been recorded.', 'No backup is known.')
+          : terminalOr(
+              `The last backup was made on ${localTime(time)}${age}.`,
+              `The last backup is of ${localTime(time)}${age}.`,
+            );
       session.output.print([known, ...backupScheduleLines(schedule)].join('\n'), {
         backup_time: time === undefined ? null : iso(time),
         due,
         command,
         ...(schedule && { backup_schedule: backupScheduleJson(schedule) }),
       });
-      if (due && command !== '') session.output.note(`To make one: ${printable(command)}`);
+      if (due && command !== '') session.output.note(`To back up now: ${printable(command)}`);
     }),
   );
 }

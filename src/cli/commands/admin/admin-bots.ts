@@ -4,19 +4,23 @@ import { printable } from '../../../client/display-text/printable.js';
 import { BotAdminClient } from '../../../client/rpc/bot-admin-client.js';
 import { iso } from '../../json/iso-time.js';
 import { localTime } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 import { confirm } from '../../session/confirmation.js';
 
 /** Adds `bots` and `revoke-tokens` to `admin`. */
 export function addBotAdminCommands(admin: Command): void {
   const command = commandsOf(admin);
-  command('bots', 'list all bots with their makers, groups and last use', 'bots').action(
+  command('bots', 'list all bots with their creator, channels and last use', 'bots').action(
     administrate(async ({ client, session: { output } }) => {
       const bots = await BotAdminClient.of(client).list();
       for (const { username, maker, groups, useTime, credentials } of bots) {
-        const use = useTime === null ? 'no use known' : `last used ${localTime(useTime)}`;
+        const use =
+          useTime === null
+            ? terminalOr('no recorded use', 'no use known')
+            : `last used ${localTime(useTime)}`;
         const head = printable(
-          `${username}  ${makerText(maker)}  ${use}  in ${groups.join(', ') || 'no group'}`,
+          `${username}  ${makerText(maker)}  ${use}  in ${groups.join(', ') || terminalOr('no channel', 'no group')}`,
         );
         output.print([head, ...credentials.map(credentialLine)].join('\n'), {
           username,
@@ -29,21 +33,37 @@ export function addBotAdminCommands(admin: Command): void {
       if (bots.length === 0) output.note('There are no bots.');
     }),
   );
-  command('revoke-tokens', "end all bots' tokens and hooks that a person has made", 'revoke-tokens ann')
+  command(
+    'revoke-tokens',
+    'revoke all bot tokens and outgoing webhooks that a person created',
+    'revoke-tokens ann',
+  )
     .argument('<person>', 'a username')
-    .option('--id', 'the person is the id of a deleted account, as shown by bots')
-    .option('--yes', 'do not ask')
+    .option('--id', 'treat <person> as the ID of a deleted account, as shown by "admin bots"')
+    .option('--yes', 'skip the confirmation')
     .action(
       administrate<{ id?: boolean; yes?: boolean }>(
         async ({ client, session }, [person = ''], { id, yes }) => {
-          const what = `all tokens and hooks that ${printable(person)} has made`;
-          await confirm(session, { question: `End ${what}?`, effect: `this ends ${what}`, yes });
+          const what = `all tokens and outgoing webhooks that ${printable(person)} created`;
+          await confirm(session, { question: `Revoke ${what}?`, effect: `This revokes ${what}`, yes });
           const { revoked, unknown } = await BotAdminClient.of(client).revoke(
             id ? { accountId: person } : { username: person },
           );
-          const lines = [`Tokens and hooks ended: ${revoked.length}`, ...revoked.map(credentialLine)];
+          const lines = [
+            terminalOr(
+              `Tokens and outgoing webhooks revoked: ${revoked.length}`,
+              `Tokens and hooks ended: ${revoked.length}`,
+            ),
+            ...revoked.map(credentialLine),
+          ];
           if (unknown.length > 0)
-            lines.push('These still work, because their maker is unknown:', ...unknown.map(credentialLine));
+            lines.push(
+              terminalOr(
+                'These were not revoked, because their creator is unknown:',
+                'These still work, because their maker is unknown:',
+              ),
+              ...unknown.map(credentialLine),
+            );
           session.output.print(lines.join('\n'), {
             revoked: revoked.map(credentialJson),
             unknown: unknown.map(credentialJson),
@@ -54,11 +74,18 @@ export function addBotAdminCommands(admin: Command): void {
 }
 
 function makerText(maker: BotMaker | undefined): string {
-  return maker ? `made by ${maker.username || `the deleted account ${maker.accountId}`}` : 'maker unknown';
+  return maker
+    ? terminalOr(
+        `created by ${maker.username || `the deleted account ${maker.accountId}`}`,
+        `made by ${maker.username || `the deleted account ${maker.accountId}`}`,
+      )
+    : terminalOr('creator unknown', 'maker unknown');
 }
 
 function credentialLine({ bot, isHook, name, maker }: BotCredential): string {
-  return printable(`  ${isHook ? 'hook to' : 'token'} ${name} of ${bot}, ${makerText(maker)}`);
+  return printable(
+    `  ${isHook ? terminalOr('webhook to', 'hook to') : 'token'} ${name} of ${bot}, ${makerText(maker)}`,
+  );
 }
 
 function makerJson(maker: BotMaker | undefined): object | null {

@@ -2,6 +2,7 @@ import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
 import { BreakGlassClient, readinessOf } from '../../../client/rpc/break-glass-client.js';
 import { table } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 
 type Options = { readonly add?: readonly string[]; readonly remove?: readonly string[] };
@@ -17,12 +18,12 @@ const readinessTexts = {
 export function addBreakGlassCommand(admin: Command): void {
   commandsOf(admin)(
     'break-glass',
-    'show or change who may log in while the identity provider is down',
+    'show or change who has emergency access while the identity provider is down',
     'break-glass',
     'break-glass --add ann ben',
   )
-    .option('--add <usernames...>', 'name these people')
-    .option('--remove <usernames...>', 'withdraw these names, and end their break-glass sessions')
+    .option('--add <usernames...>', 'give these people emergency access')
+    .option('--remove <usernames...>', 'remove their emergency access, and end their emergency sessions')
     .action(
       administrate<Options>(async ({ client, session }, _, { add = [], remove = [] }) => {
         const calls = BreakGlassClient.of(client);
@@ -30,14 +31,19 @@ export function addBreakGlassCommand(admin: Command): void {
         for (const username of add) await calls.set(username, true);
         const { people } = await calls.list();
         const rows = people.map((one) => [printable(one.username), readinessTexts[readinessOf(one)]]);
-        session.output.print(rows.length > 0 ? table(rows) : 'Nobody has break-glass access.', {
-          people: people.map(({ username, hasPasskey, passkeyTested, eligible }) => ({
-            username,
-            has_passkey: hasPasskey,
-            passkey_tested: passkeyTested,
-            eligible,
-          })),
-        });
+        session.output.print(
+          rows.length > 0
+            ? table(rows)
+            : terminalOr('No one has emergency access.', 'Nobody has break-glass access.'),
+          {
+            people: people.map(({ username, hasPasskey, passkeyTested, eligible }) => ({
+              username,
+              has_passkey: hasPasskey,
+              passkey_tested: passkeyTested,
+              eligible,
+            })),
+          },
+        );
       }),
     );
 }

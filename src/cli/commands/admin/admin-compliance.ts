@@ -9,9 +9,10 @@ import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { writeAccountFile } from '../../files/account-export.js';
 import { iso } from '../../json/iso-time.js';
 import { localTime, table } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 
-export const anyGroup = `a group: '#ops', '#"Night shift"', or id: and its id`;
+export const anyGroup = "a channel: '#ops', '#\"Night shift\"' or id:ID";
 
 /** Adds the commands that laws ask for to `admin`. */
 export function addComplianceCommands(admin: Command): void {
@@ -19,11 +20,11 @@ export function addComplianceCommands(admin: Command): void {
 
   command(
     'export',
-    'write everything that the service stores about somebody to a file, with their messages',
+    "export all of a person's data to a file, including their messages",
     'export ben ben.jsonl',
   )
     .argument('<username>', "the account's username")
-    .argument('<file>', 'the file to create; - is standard output')
+    .argument('<file>', 'the file to create, or - for standard output')
     .action(
       administrate(async ({ admin: calls, session }, [username = '', file = '']) => {
         await writeAccountFile(session, file, username, (signal) => calls.accountFile(username, { signal }));
@@ -32,13 +33,13 @@ export function addComplianceCommands(admin: Command): void {
 
   command(
     'hold',
-    'keep all data of somebody or of a group, even what they delete; or list these legal holds',
+    'place a legal hold on a person or channel, which preserves even deleted data; or list the holds',
     'hold ben',
     "hold '#ops' --end",
     'hold',
   )
     .argument('[name]', `a username, or ${anyGroup}`)
-    .option('--end', 'end the hold, and erase what was deleted meanwhile')
+    .option('--end', 'release the hold, and erase the data that was deleted during it')
     .action(
       administrate<{ readonly end?: boolean }>(
         async ({ admin: calls, session }, [name = ''], { end = false }) => {
@@ -48,7 +49,7 @@ export function addComplianceCommands(admin: Command): void {
             output.print(printable(holdLine(name, !end, hasChanged)), { name, held: !end });
             return;
           }
-          if (end) throw new CliError(exitStatus.usage, 'give the account or group whose hold should end');
+          if (end) throw new CliError(exitStatus.usage, '--end needs a username or a channel');
           const holds = await calls.listHolds();
           if (options.json) for (const one of holds) output.print('', holdJson(one));
           else if (holds.length > 0) output.print(table(holds.map(row)), {});
@@ -59,20 +60,30 @@ export function addComplianceCommands(admin: Command): void {
 
   command(
     'retention',
-    'delete the messages of a group after some days, whatever its owners have chosen',
+    "set how long a channel keeps messages, overriding its owners' setting",
     "retention '#ops' 30",
     "retention '#ops' 0",
   )
-    .argument('<group>', anyGroup)
-    .argument('<days>', 'how long messages are kept; 0: its owners can choose again', wholeNumber)
+    .argument('<channel>', anyGroup)
+    .argument(
+      '<days>',
+      "how many days to keep messages; 0 lets the channel's owners decide again",
+      wholeNumber,
+    )
     .action(
       administrate(async ({ admin: calls, session }, [name = '', days = '']) => {
         const count = Number(days);
         await calls.setRetention(await findManagedGroup(calls, name), count);
         const line =
           count === 0
-            ? `${name} keeps messages as the server does, or as its owners choose.`
-            : `${name} keeps messages for ${count === 1 ? '1 day' : `${count} days`}. Its owners cannot change that.`;
+            ? terminalOr(
+                `${name} now follows its owners' retention setting, or else the server's.`,
+                `${name} keeps messages as the server does, or as its owners choose.`,
+              )
+            : terminalOr(
+                `${name} now keeps messages for ${count === 1 ? '1 day' : `${count} days`}. Its owners can't change this.`,
+                `${name} keeps messages for ${count === 1 ? '1 day' : `${count} days`}. Its owners cannot change that.`,
+              );
         session.output.print(printable(line), { name, retention_days: count });
       }),
     );
@@ -82,9 +93,17 @@ export function addComplianceCommands(admin: Command): void {
 export function holdLine(name: string, held: boolean, hasChanged: boolean): string {
   if (held)
     return hasChanged
-      ? `${name} is under a legal hold: nothing is erased from now on.`
-      : `${name} was under a legal hold already, which goes on.`;
-  return hasChanged ? `The legal hold on ${name} has ended.` : `There was no legal hold on ${name}.`;
+      ? terminalOr(
+          `Placed a legal hold on ${name}. None of its data will be erased.`,
+          `${name} is under a legal hold: nothing is erased from now on.`,
+        )
+      : terminalOr(
+          `${name} is already under a legal hold.`,
+          `${name} was under a legal hold already, which goes on.`,
+        );
+  return hasChanged
+    ? terminalOr(`Released the legal hold on ${name}.`, `The legal hold on ${name} has ended.`)
+    : `There was no legal hold on ${name}.`;
 }
 
 /** A deleted group is found by its id alone. */

@@ -9,6 +9,7 @@ import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { snakeCase } from '../../json/content-json.js';
 import { iso } from '../../json/iso-time.js';
 import { localTime, table } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 import { examples } from '../../session/command.js';
 import { sendTimeOf } from '../../arguments/send-time.js';
@@ -22,7 +23,7 @@ type ScheduleOptions = {
 };
 
 const day = 24 * 3_600_000;
-const toHelp = 'people and teams (default: everybody)';
+const toHelp = 'the people and teams to test (default: everyone)';
 const emailHelp = 'also send an email';
 
 /** Adds `drill` to `admin`. */
@@ -30,7 +31,7 @@ export function addDrillCommands(admin: Command): void {
   const command = commandsOf(
     admin
       .command('drill')
-      .description('test whether urgent messages would reach people')
+      .description('run drills to test whether urgent messages reach people')
       .addHelpText('after', examples('holdfast admin drill send')),
   );
   command('send', 'send a drill now', 'drill send', 'drill send --to oncall ann')
@@ -46,12 +47,16 @@ export function addDrillCommands(admin: Command): void {
     );
   command(
     'schedule',
-    'show, replace or remove the schedule',
+    'show, set or remove the drill schedule',
     "drill schedule --at 'tomorrow 10:00' --every 4w",
   )
     .option('--to <names...>', toHelp)
-    .option('--at <time>', 'the first drill (default: after one interval)')
-    .option('--every <interval>', 'whole days, such as 30d or 4w (default: once)', duration)
+    .option('--at <time>', 'when to send the first drill (default: after one interval)')
+    .option(
+      '--every <interval>',
+      "repeat at this interval in whole days, such as 30d or 4w (default: don't repeat)",
+      duration,
+    )
     .option('--email', emailHelp)
     .option('--off', 'remove the schedule')
     .action(
@@ -72,22 +77,27 @@ export function addDrillCommands(admin: Command): void {
         });
       }),
     );
-  command('list', 'list the drills, newest first', 'drill list').action(
+  command('list', 'list past drills, newest first', 'drill list').action(
     administrate(async ({ client, session }) => {
       const { drills } = await DrillClient.of(client).list();
       const rows = drills.map(({ id, createTime }) => [localTime(createTime), printable(id)]);
-      session.output.print(rows.length > 0 ? table(rows) : 'There has been no drill.', {
-        drills: drills.map(({ id, createTime }) => ({ id, create_time: iso(createTime) })),
-      });
+      session.output.print(
+        rows.length > 0
+          ? table(rows)
+          : terminalOr('No drills have been sent yet.', 'There has been no drill.'),
+        {
+          drills: drills.map(({ id, createTime }) => ({ id, create_time: iso(createTime) })),
+        },
+      );
     }),
   );
-  command('report', 'show who has answered, and the result of each way of notifying them', 'drill report')
-    .option('--id <id>', 'the drill (default: the newest)')
+  command('report', 'show who responded to a drill, and the result of each notification', 'drill report')
+    .option('--id <id>', 'the drill ID (default: the latest drill)')
     .action(
       administrate<{ readonly id?: string }>(async ({ client, session }, _, { id }) => {
         const calls = DrillClient.of(client);
         const drill = (await calls.list()).drills.find((one) => id === undefined || one.id === id);
-        if (!drill) throw new CliError(exitStatus.refused, 'there is no such drill');
+        if (!drill) throw new CliError(exitStatus.refused, 'Drill not found.');
         const people = (await calls.results(drill.id)).map((one) => ({
           username: one.username,
           reach: one.reach,
@@ -124,7 +134,10 @@ export function addDrillCommands(admin: Command): void {
 function scheduleOf({ to, at, every, email, off }: ScheduleOptions): DrillSchedule | undefined {
   if ((to ?? at ?? every ?? email) === undefined) return undefined;
   if (off || (at ?? every) === undefined)
-    throw new CliError(exitStatus.usage, 'give --at or --every, or only --off');
+    throw new CliError(
+      exitStatus.usage,
+      'use --at or --every to set a schedule, or --off by itself to remove it',
+    );
   const interval = every ?? 0;
   if (interval % day !== 0) throw new CliError(exitStatus.usage, '--every takes whole days, such as 30d');
   const now = serverClock.time();

@@ -11,17 +11,18 @@ import { collect } from '../../arguments/pages.js';
 import { shownName } from '../../arguments/target.js';
 import { managedGroupJson } from '../../json/admin-json.js';
 import { table } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 import { anyGroup } from './admin-compliance.js';
 
 export function addGroupsCommand(admin: Command): void {
   withListOptions(
     commandsOf(admin)(
-      'groups',
-      'list groups, also those that you are not in',
-      'groups',
-      "groups 'night shift'",
-    ).argument('[text]', 'only those with these words in their title or name', ''),
+      'channels',
+      "list all channels, including those you haven't joined",
+      'channels',
+      "channels 'night shift'",
+    ).argument('[text]', 'only list channels with these words in their title or handle', ''),
     1_000,
   ).action(
     administrate<ListOptions>(async ({ admin: calls, session }, [text = ''], options) => {
@@ -31,35 +32,46 @@ export function addGroupsCommand(admin: Command): void {
       if (session.options.json) for (const one of items) session.output.print('', managedGroupJson(one));
       else if (items.length > 0) session.output.print(table(items.map(row)), {});
       else if (nextPageToken === '')
-        session.output.note(text === '' ? 'There are no groups yet.' : 'There is no such group.');
+        session.output.note(text === '' ? 'There are no channels yet.' : 'No channels found.');
       const words = text === '' ? '' : ` ${shellWord(text)}`;
-      session.output.more(`admin groups${words} --limit ${options.limit}`, nextPageToken);
+      session.output.more(`admin channels${words} --limit ${options.limit}`, nextPageToken);
     }),
   );
   commandsOf(admin)(
-    'archive-group',
-    'make a group read-only for everybody, or reopen it',
-    "archive-group '#ops'",
-    "archive-group '#ops' --reopen",
+    'archive-channel',
+    'make a channel read-only for everyone, or reopen it',
+    "archive-channel '#ops'",
+    "archive-channel '#ops' --reopen",
   )
-    .argument('<group>', anyGroup)
-    .option('--reopen', 'let its members write again')
+    .argument('<channel>', anyGroup)
+    .option('--reopen', 'let members post again')
     .action(
       administrate<{ readonly reopen?: boolean }>(
         async ({ admin: calls, session }, [name = ''], { reopen }) => {
           await calls.archiveGroup(await findManagedGroup(calls, name), !reopen);
-          const line = reopen ? `${name} is no longer read-only.` : `${name} is read-only for everybody.`;
+          const line = reopen
+            ? `${name} is no longer read-only.`
+            : terminalOr(`${name} is now read-only for everyone.`, `${name} is read-only for everybody.`);
           session.output.print(printable(line), { name, read_only: !reopen });
         },
       ),
     );
-  commandsOf(admin)('group-owner', 'give an owner to a group that nobody can run', "group-owner '#ops' ben")
-    .argument('<group>', anyGroup)
-    .argument('<username>', 'the new owner; in a private group, one of its members')
+  commandsOf(admin)(
+    'channel-owner',
+    'assign an owner to a channel that has no active owner',
+    "channel-owner '#ops' ben",
+  )
+    .argument('<channel>', anyGroup)
+    .argument('<username>', 'the new owner, who must be a member if the channel is private')
     .action(
       administrate(async ({ admin: calls, session }, [name = '', username = '']) => {
         await calls.assignGroupOwner(await findManagedGroup(calls, name), username);
-        session.output.print(printable(`${username} is an owner of ${name}.`), { name, username });
+        session.output.print(
+          printable(
+            terminalOr(`${username} is now an owner of ${name}.`, `${username} is an owner of ${name}.`),
+          ),
+          { name, username },
+        );
       }),
     );
 }

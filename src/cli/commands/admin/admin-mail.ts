@@ -7,15 +7,15 @@ import { administrate, commandsOf } from '../../session/admin-session.js';
 export function addMailCommand(admin: Command): void {
   commandsOf(admin)(
     'test-mail',
-    'send a message through the mail server of the configuration, to test it',
+    'send a test email through the configured mail server',
     'test-mail me@example.org',
   )
-    .argument('<address>', 'where to')
+    .argument('<address>', "the recipient's email address")
     .action(
       administrate(async ({ admin: calls, session }, [address = '']) => {
         const { sent, answer } = await calls.sendTestMail(address);
         if (!sent) {
-          const message = `the mail server did not take the message: ${printable(answer)}`;
+          const message = `The mail server did not accept the email: ${printable(answer)}`;
           throw new CliError(exitStatus.refused, message, { details: { answer } });
         }
         session.output.print(`Sent. The mail server says: ${printable(answer)}`, { sent: address, answer });

@@ -3,6 +3,7 @@ import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
 import { countFrom1 } from '../../arguments/whole-number.js';
 import { managedAccountJson } from '../../json/admin-json.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 
 const levels = ['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'];
@@ -11,26 +12,22 @@ const levels = ['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'];
 export function addModerationCommands(admin: Command): void {
   const command = commandsOf(admin);
 
-  command('silence', 'let somebody read, but not send', 'silence eve', 'silence eve --undo')
+  command('silence', 'make an account read-only', 'silence eve', 'silence eve --undo')
     .argument('<username>', "the account's username")
-    .option('--undo', 'let the account send again')
+    .option('--undo', 'let the account send messages again')
     .action(
       administrate<{ readonly undo?: boolean }>(
         async ({ admin: calls, session }, [username = ''], { undo = false }) => {
           const account = await calls.silence(username, !undo);
-          const line = `${printable(account.username)} can ${undo ? 'send again' : 'read, but not send anything'}.`;
+          const line = `${printable(account.username)} can ${undo ? 'send again' : terminalOr('read messages but no longer send them', 'read, but not send anything')}.`;
           session.output.print(line, managedAccountJson(account));
         },
       ),
     );
 
-  command(
-    'erase',
-    'delete messages for everyone that somebody has reported',
-    'erase XzZ1bWn0aGVyZSBpcyBubw 12 13',
-  )
-    .argument('<conversation>', 'its id, as --json shows it')
-    .argument('<numbers...>', 'the numbers of the messages', (text: string, before: string[] | undefined) => [
+  command('erase', 'delete reported messages for everyone', 'erase XzZ1bWn0aGVyZSBpcyBubw 12 13')
+    .argument('<conversation>', 'the conversation ID, as shown by "admin reports" or --json')
+    .argument('<numbers...>', 'the message numbers', (text: string, before: string[] | undefined) => [
       ...(before ?? []),
       String(countFrom1(text)),
     ])
@@ -39,17 +36,23 @@ export function addModerationCommands(admin: Command): void {
         const conversationId = id.replace(/^id:/, '');
         const seqs = numbers.map(Number);
         await calls.eraseMessages({ conversationId, seqs });
-        const line = seqs.length === 1 ? 'The message is deleted.' : `${seqs.length} messages are deleted.`;
+        const line =
+          seqs.length === 1
+            ? terminalOr('Deleted the message.', 'The message is deleted.')
+            : terminalOr(`Deleted ${seqs.length} messages.`, `${seqs.length} messages are deleted.`);
         session.output.print(line, { conversation_id: conversationId, erased: seqs });
       }),
     );
 
-  command('log-level', 'change what a server writes to its log, until it stops', 'log-level debug')
-    .addArgument(new Argument('<level>', 'the least important lines that are written').choices(levels))
+  command('log-level', "change a server's log level until it restarts", 'log-level debug')
+    .addArgument(new Argument('<level>', 'the lowest level to log').choices(levels))
     .action(
       administrate(async ({ admin: calls, session }, [level = '']) => {
         await calls.setLogLevel(level);
-        session.output.print(`The log has the level ${level} now.`, { log_level: level });
+        session.output.print(
+          terminalOr(`The log level is now ${level}.`, `The log has the level ${level} now.`),
+          { log_level: level },
+        );
       }),
     );
 }

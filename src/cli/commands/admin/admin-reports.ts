@@ -8,6 +8,7 @@ import { eachOf } from '../../arguments/pages.js';
 import { wholeNumber } from '../../arguments/whole-number.js';
 import { serviceReportJson } from '../../json/admin-json.js';
 import { localTime, reportLines } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 
 /** Adds the commands about messages that people have reported to `admin`. */
@@ -15,7 +16,7 @@ export function addServiceReportsCommands(admin: Command): void {
   const command = commandsOf(admin);
 
   withListOptions(
-    command('reports', 'list reported messages of all conversations, latest first', 'reports'),
+    command('reports', 'list reported messages in all conversations, newest first', 'reports'),
     100,
   ).action(
     administrate<ListOptions>(async ({ admin: calls, session }, _, options) => {
@@ -29,12 +30,12 @@ export function addServiceReportsCommands(admin: Command): void {
           output.print(lines(report), serviceReportJson(report));
         },
       );
-      if (count === 0) output.note('Nothing is reported.');
+      if (count === 0) output.note('There are no reported messages.');
       else {
-        output.note('With the id and number before each message:');
-        output.note(`To delete it: ${output.commandLine('admin erase ID NUMBER')}`);
-        output.note(`To keep it: ${output.commandLine('admin dismiss ID NUMBER')}`);
-        output.note(`To silence its sender: ${output.commandLine('admin silence USERNAME')}`);
+        output.note('Each report starts with a conversation ID and a message number.');
+        output.note(`To delete the message: ${output.commandLine('admin erase ID NUMBER')}`);
+        output.note(`To dismiss the report: ${output.commandLine('admin dismiss ID NUMBER')}`);
+        output.note(`To silence the sender: ${output.commandLine('admin silence USERNAME')}`);
       }
       output.more(`admin reports --limit ${options.limit}`, next);
     }),
@@ -42,32 +43,41 @@ export function addServiceReportsCommands(admin: Command): void {
 
   command(
     'dismiss',
-    'close the reports of a message, without deleting it',
+    'dismiss the reports about a message, and keep the message',
     'dismiss XzZ1bWn0aGVyZSBpcyBubw 12',
   )
-    .argument('<conversation>', 'its id, as reports shows it')
-    .argument('<number>', 'of the message', wholeNumber)
+    .argument('<conversation>', 'the conversation ID, as shown by "admin reports"')
+    .argument('<number>', 'the message number', wholeNumber)
     .action(
       administrate(async ({ admin: calls, session }, [id = '', number = '']) => {
         const [conversationId, seq] = [id.replace(/^id:/, ''), Number(number)];
         await calls.dismissReport({ conversationId, seq });
-        session.output.print(`The reports of message ${seq} are closed. The message stays.`, {
-          conversation_id: conversationId,
-          dismissed: seq,
-        });
+        session.output.print(
+          terminalOr(
+            `Dismissed the reports about message ${seq}. The message was not deleted.`,
+            `The reports of message ${seq} are closed. The message stays.`,
+          ),
+          {
+            conversation_id: conversationId,
+            dismissed: seq,
+          },
+        );
       }),
     );
 }
 
 function lines(report: ServiceReport): string {
   const { conversationId, seq, sender, senderSilenced, text, createTime, editTime, groupTitle } = report;
-  const place = groupTitle === undefined ? 'between two people' : `in ${printable(groupTitle)}`;
+  const place =
+    groupTitle === undefined
+      ? terminalOr('in a direct message', 'between two people')
+      : `in ${printable(groupTitle)}`;
   const notes = [
     localTime(createTime),
     place,
     report.urgent ? 'urgent' : '',
     editTime === undefined ? '' : `edited ${localTime(editTime)}`,
-    senderSilenced ? 'its sender is silenced' : '',
+    senderSilenced ? terminalOr('sender is silenced', 'its sender is silenced') : '',
   ];
   const who = sender.deleted ? '(deleted account)' : printable(sender.username);
   return [

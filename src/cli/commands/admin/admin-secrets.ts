@@ -16,24 +16,22 @@ import { remainingText, replacedText } from './rotation-texts.js';
 type Choices = { readonly endSessions: boolean; readonly resetTwoFactor: boolean };
 
 const questions = {
-  endSessions: `A thief may have signed in already. Ending all sessions also lets the push key be replaced,
-but nobody gets notifications or pages on a device until they sign in there again.
-Sign everybody out?`,
-  resetTwoFactor: `A stolen disk has the secrets of authenticator apps. After a reset, people sign in with
-a passkey or a recovery code and set up their app again. Anybody who has neither needs an admin.
-Reset all authenticator apps?`,
+  endSessions:
+    'A thief may already be signed in. Ending all sessions also lets Holdfast replace the push key,\nbut no one gets notifications or urgent messages on a device until they sign in on it again.\nSign everyone out?',
+  resetTwoFactor:
+    'A stolen disk contains the secrets of authenticator apps. After a reset, people sign in with a passkey\nor a recovery code and set up their app again. Anyone who has neither needs help from an admin.\nReset all authenticator apps?',
 };
 
 export function addRotateSecretsCommand(admin: Command): void {
   commandsOf(admin)(
     'rotate-secrets',
-    'replace the secrets that a stolen disk or backup gives away',
+    'replace the secrets that a stolen disk or backup would expose',
     'rotate-secrets',
     'rotate-secrets --end-sessions --reset-two-factor',
   )
-    .option('--end-sessions', 'sign everybody out, and replace the push key')
+    .option('--end-sessions', 'sign everyone out, and replace the push key')
     .option('--no-end-sessions', 'keep all sessions without asking')
-    .option('--reset-two-factor', 'make everybody set up their authenticator app again')
+    .option('--reset-two-factor', 'make everyone set up their authenticator app again')
     .option('--no-reset-two-factor', 'keep all authenticator apps without asking')
     .action(
       act<ServerOptions & Partial<Choices>>(async (session, _, options) => {
@@ -41,7 +39,7 @@ export function addRotateSecretsCommand(admin: Command): void {
         if (as !== undefined || server.length > 0)
           throw new CliError(
             exitStatus.usage,
-            "Only an operator can rotate the secrets: run this on a server's machine, without --as and --server.",
+            "Secrets can only be rotated on a server's machine. Run this command there, without --as and --server.",
           );
         const { transport, close } = await openSocket(options);
         try {
@@ -70,10 +68,16 @@ async function rotate(transport: Transport, choices: Choices): Promise<RotateSec
   } catch (error) {
     const cause = ConnectError.from(error);
     if (cause.code === Code.Unimplemented)
-      throw new CliError(exitStatus.refused, 'The server runs an older version: upgrade it first.', {
-        cause,
-      });
-    const paging = choices.endSessions ? ', and some devices may get no pages already' : '';
+      throw new CliError(
+        exitStatus.refused,
+        'The server runs an older version of Holdfast. Upgrade it first.',
+        {
+          cause,
+        },
+      );
+    const paging = choices.endSessions
+      ? ', and some devices may already have stopped getting urgent messages'
+      : '';
     const advice = `The rotation is not complete${paging}. Run the same command again.`;
     if (stop.signal.aborted) throw new CliError(exitStatus.interrupted, `Interrupted. ${advice}`, { cause });
     const status = cause.code === Code.FailedPrecondition ? exitStatus.refused : exitStatus.unreachable;
@@ -90,6 +94,6 @@ function print(output: Output, response: RotateSecretsResponse): void {
   const remaining = described(response.remaining, remainingText);
   const section = (title: string, items: typeof replaced) =>
     items.length === 0 ? [] : [[title, ...items.map(({ message }) => `- ${message}`)].join('\n')];
-  const text = [...section('Done:', replaced), ...section('Left for you to do:', remaining)].join('\n\n');
+  const text = [...section('Done:', replaced), ...section('Still to do:', remaining)].join('\n\n');
   output.print(text, { replaced, remaining });
 }

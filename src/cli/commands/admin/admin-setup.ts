@@ -4,6 +4,7 @@ import { printable } from '../../../client/display-text/printable.js';
 import type { DefaultGroup, ServiceInfo } from '../../../client/types.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { table } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 
 type ServiceOptions = { readonly name?: string; readonly layout?: ServiceInfo['defaultLayout'] };
@@ -14,13 +15,16 @@ export function addSetupCommands(admin: Command): void {
 
   command(
     'service',
-    "show or change the service's name and default layout",
+    "show or change the workspace's name and default layout",
     'service',
     'service --name Acme --layout team',
   )
-    .option('--name <name>', "shown in the page, also before logging in; '' for none")
+    .option('--name <name>', "the name shown in the web app, including the sign-in page; '' removes it")
     .addOption(
-      new Option('--layout <layout>', 'for people who have not chosen one').choices(['bubbles', 'team']),
+      new Option(
+        '--layout <layout>',
+        "the layout for people who haven't chosen one; team is the Standard layout",
+      ).choices(['bubbles', 'team']),
     )
     .action(
       administrate<ServiceOptions>(async ({ admin: calls, session }, _, options) => {
@@ -28,31 +32,40 @@ export function addSetupCommands(admin: Command): void {
         const change = { name: options.name, defaultLayout: options.layout };
         const { name = '', defaultLayout } = await (isChange ? calls.updateSetup(change) : calls.setup());
         const named = name === '' ? 'has no name' : `is called ${printable(name)}`;
-        session.output.print(`The service ${named}. Its default layout is ${defaultLayout}.`, {
-          name,
-          default_layout: defaultLayout,
-        });
+        session.output.print(
+          terminalOr(
+            `The workspace ${named}. Its default layout is ${defaultLayout}.`,
+            `The service ${named}. Its default layout is ${defaultLayout}.`,
+          ),
+          {
+            name,
+            default_layout: defaultLayout,
+          },
+        );
       }),
     );
 
   command(
-    'default-groups',
-    'show or replace the groups that every new member joins',
-    "default-groups '#general' '#random'",
-    'default-groups --none',
+    'default-channels',
+    'show or set the channels that new members join automatically',
+    "default-channels '#general' '#random'",
+    'default-channels --none',
   )
-    .argument('[groups...]', "each a '#handle', or an id as shown by groups")
-    .option('--none', 'let new members join no group')
+    .argument('[channels...]', 'the channels, each as \'#handle\' or an ID from "admin channels"')
+    .option('--none', 'remove all default channels')
     .action(
       administrate<{ readonly none?: boolean }>(
         async ({ admin: calls, session }, names, { none = false }) => {
-          if (none && names.length > 0) throw new CliError(exitStatus.usage, 'give either groups or --none');
+          if (none && names.length > 0)
+            throw new CliError(exitStatus.usage, 'list channels or use --none, but not both');
           const isChange = none || names.length > 0;
           const { defaultGroups } = await (isChange
             ? calls.updateSetup({ defaultGroups: names.map(groupReference) })
             : calls.setup());
           const text =
-            defaultGroups.length > 0 ? table(defaultGroups.map(row)) : 'There are no default groups.';
+            defaultGroups.length > 0
+              ? table(defaultGroups.map(row))
+              : terminalOr('There are no default channels.', 'There are no default groups.');
           session.output.print(text, { default_groups: defaultGroups });
         },
       ),
@@ -68,6 +81,6 @@ function row({ id, title, handle, effective }: DefaultGroup): readonly string[] 
   return [
     printable(handle === '' ? id : `#${handle}`),
     printable(title),
-    effective ? '' : 'admits nobody now',
+    effective ? '' : terminalOr("new members can't join it right now", 'admits nobody now'),
   ];
 }

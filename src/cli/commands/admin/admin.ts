@@ -9,6 +9,7 @@ import type { ListOptions } from '../../arguments/list-options.js';
 import { collect } from '../../arguments/pages.js';
 import { managedAccountJson } from '../../json/admin-json.js';
 import { table } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 import { confirm } from '../../session/confirmation.js';
 import { addImportCommand } from '../import/import-people.js';
@@ -41,28 +42,35 @@ type DeleteOptions = {
 export function addAdminCommand(program: Command): void {
   const admin = program
     .command('admin')
-    .description('run the service: roles, accounts; on the machine of a server, or with --as');
+    .description("manage the workspace's accounts, roles and settings")
+    .addHelpText('after', "\nRun these commands on a server's machine, or as a signed-in admin with --as.");
   const command = commandsOf(admin);
 
-  command('role', 'give somebody a role in the whole service', 'role ann owner', 'role ben member')
+  command('role', "change a person's workspace role", 'role ann owner', 'role ben member')
     .argument('<username>', whose)
     .addArgument(new Argument('<role>', 'the new role').choices(serviceRoles))
     .action(
       administrate(async ({ admin: calls, session }, [username = '', role = '']) => {
         const account = await calls.setRole({ username, role: role as ServiceRole });
         const name = printable(account.username);
-        session.output.print(`${name} is ${articleOf(account.role)} now.`, managedAccountJson(account));
+        session.output.print(
+          terminalOr(
+            `${name} is now ${articleOf(account.role)}.`,
+            `${name} is ${articleOf(account.role)} now.`,
+          ),
+          managedAccountJson(account),
+        );
       }),
     );
 
   withListOptions(
     command(
       'accounts',
-      'list accounts with their roles, also disabled ones',
+      'list all accounts and their roles, including disabled accounts',
       'accounts',
       'accounts müller',
       "accounts 'al*'",
-    ).argument('[name]', "a part of the name; or '*' matches any characters, '?' one character", '*'),
+    ).argument('[name]', 'part of a name, or a pattern: * matches any text, ? matches one character', '*'),
     1_000,
   ).action(
     administrate<ListOptions>(async ({ admin: calls, session }, [name = '*'], options) => {
@@ -72,20 +80,20 @@ export function addAdminCommand(program: Command): void {
       );
       if (session.options.json) for (const one of items) session.output.print('', managedAccountJson(one));
       else if (items.length > 0) session.output.print(table(items.map(row)), {});
-      else if (nextPageToken === '') session.output.note(`Nobody is called ${printable(name)}.`);
+      else if (nextPageToken === '') session.output.note(`No accounts match ${printable(name)}.`);
       session.output.more(`admin accounts ${shellWord(name)} --limit ${options.limit}`, nextPageToken);
     }),
   );
 
   command(
     'create',
-    'create an account for somebody else',
+    'create an account for someone else',
     'create ben',
     'echo "$PASSWORD" | holdfast admin create ben',
   )
-    .argument('<username>', "1 to 32 of letters, digits, '.', '_' and '-'")
-    .addOption(new Option('--role <role>', 'the role; by default member').choices(serviceRoles))
-    .option('--no-password', 'nobody can log in until a password is set')
+    .argument('<username>', "1 to 32 characters: letters, digits, '.', '_' and '-'")
+    .addOption(new Option('--role <role>', "the account's role (default: member)").choices(serviceRoles))
+    .option('--no-password', 'create it without a password; no one can sign in until one is set')
     .action(
       administrate<CreateOptions>(async ({ admin: calls, session }, [username = ''], { role, password }) => {
         const create = async (chosen: string) => calls.createAccount({ username, password: chosen, role });
@@ -93,81 +101,105 @@ export function addAdminCommand(program: Command): void {
           ? create('')
           : session.passwords.readNew('Password (8 characters or more): ', create));
         session.output.print(
-          `The account ${printable(account.username)} is created.`,
+          terminalOr(
+            `Created the account ${printable(account.username)}.`,
+            `The account ${printable(account.username)} is created.`,
+          ),
           managedAccountJson(account),
         );
       }),
     );
 
-  command('disable', 'log an account out everywhere and prevent its use; its data stays', 'disable ben')
+  command('disable', 'disable an account and sign it out everywhere; its data is kept', 'disable ben')
     .argument('<username>', whose)
     .action(
       administrate(async ({ admin: calls, client, session }, [username = '']) => {
         const account = await calls.disable(username);
-        const line = `${printable(account.username)} is disabled and logged out everywhere.`;
+        const line = terminalOr(
+          `Disabled ${printable(account.username)} and signed them out everywhere.`,
+          `${printable(account.username)} is disabled and logged out everywhere.`,
+        );
         session.output.print(line, managedAccountJson(account));
         await noteBotsOf(calls, BotAdminClient.of(client), session.output, account.username);
       }),
     );
 
-  command('enable', 'let a disabled or suspended account be used again', 'enable ben')
+  command('enable', 'enable a disabled or suspended account', 'enable ben')
     .argument('<username>', whose)
     .action(
       administrate(async ({ admin: calls, session }, [username = '']) => {
         const account = await calls.enable(username);
-        session.output.print(`${printable(account.username)} can log in again.`, managedAccountJson(account));
+        session.output.print(
+          terminalOr(
+            `${printable(account.username)} can sign in again.`,
+            `${printable(account.username)} can log in again.`,
+          ),
+          managedAccountJson(account),
+        );
       }),
     );
 
-  command('end-sessions', 'log somebody out on all devices', 'end-sessions ben')
+  command('end-sessions', 'sign someone out on all devices', 'end-sessions ben')
     .argument('<username>', whose)
     .action(
       administrate(async ({ admin: calls, session }, [username = '']) => {
         const account = await calls.endSessions(username);
-        const line = `${printable(account.username)} is logged out everywhere.`;
+        const line = terminalOr(
+          `Signed ${printable(account.username)} out everywhere.`,
+          `${printable(account.username)} is logged out everywhere.`,
+        );
         session.output.print(line, managedAccountJson(account));
       }),
     );
 
   command(
     'reset-second-factor',
-    'let somebody who has lost phone and recovery codes log in with the password only',
+    'reset two-factor authentication for someone who has lost their phone and recovery codes',
     'reset-second-factor ben',
   )
     .argument('<username>', whose)
     .action(
       administrate(async ({ admin: calls, session }, [username = '']) => {
         const account = await calls.resetSecondFactor(username);
-        const line = `${printable(account.username)} can log in with the password only, and is told so.`;
+        const line = terminalOr(
+          `${printable(account.username)} can now sign in with only a password, and will be told about the reset.`,
+          `${printable(account.username)} can log in with the password only, and is told so.`,
+        );
         session.output.print(line, managedAccountJson(account));
       }),
     );
 
-  command('delete', 'delete an account for ever; its name stays reserved', 'delete ben')
+  command('delete', 'delete an account permanently; its username stays reserved', 'delete ben')
     .argument('<username>', whose)
-    .option('--free-name', 'let others have the name at once')
-    .option('--erase-messages', 'also delete its messages for everyone')
-    .option('--yes', 'do not ask')
+    .option('--free-name', 'make the username available right away')
+    .option('--erase-messages', "also delete the account's messages for everyone")
+    .option('--yes', 'skip the confirmation')
     .action(
       administrate<DeleteOptions>(async ({ admin: calls, client, session }, [username = ''], options) => {
         const { yes, freeName, eraseMessages } = options;
         const messages = eraseMessages
-          ? 'The messages that it has sent are deleted for everyone.'
-          : 'Others keep the messages that it has sent.';
-        const question = `Delete the account ${username} for ever? ${messages}`;
-        await confirm(session, { question, effect: `this deletes the account ${username} for ever`, yes });
+          ? 'Its messages will be deleted for everyone.'
+          : 'Others can still read its messages.';
+        const question = `Permanently delete the account ${username}? ${messages}`;
+        await confirm(session, { question, effect: `This permanently deletes the account ${username}`, yes });
         await calls.deleteAccount({ username, freeName, eraseMessages });
-        session.output.print(`The account ${username} is deleted.`, { deleted: username });
+        session.output.print(
+          terminalOr(`Deleted the account ${username}.`, `The account ${username} is deleted.`),
+          { deleted: username },
+        );
         await noteBotsOf(calls, BotAdminClient.of(client), session.output, username);
       }),
     );
 
-  command('release', 'let others have the name of a deleted account', 'release ben')
-    .argument('<username>', 'the name')
+  command('release', "make a deleted account's username available again", 'release ben')
+    .argument('<username>', 'the reserved username')
     .action(
       administrate(async ({ admin: calls, session }, [username = '']) => {
         await calls.releaseName(username);
-        session.output.print(`The name ${username} is free.`, { released: username });
+        session.output.print(
+          terminalOr(`The username ${username} is available again.`, `The name ${username} is free.`),
+          { released: username },
+        );
       }),
     );
   addImportCommand(admin);

@@ -47,10 +47,10 @@ async function notesFor(username: string, bots?: readonly ManagedBot[]): Promise
 
 it('names the tokens and hooks of a leaver that have not ended', async () => {
   expect(await notesFor('ann')).toEqual([
-    'ann has made tokens or hooks of bots, which may still work:',
+    'ann created bot tokens or outgoing webhooks that may still work:',
     '  reader[bot]: token aaaa (read) in #ops',
-    '  paused[bot]: hook to https://ann.example in #ops',
-    "The owners of these groups can replace them. To stop a bot now: holdfast admin disable 'reader[bot]'",
+    '  paused[bot]: webhook to https://ann.example in #ops',
+    "The owners of these channels can replace them. To stop a bot now: holdfast admin disable 'reader[bot]'",
   ]);
   expect(await notesFor('cat')).toEqual([]);
 });
@@ -60,6 +60,6 @@ it('leaves out what no longer exists, and says how to end the rest', async () =>
   const credentials = [{ bot: 'reader[bot]', isHook: false, name: 'aaaa (read)', maker }];
   const notes = await notesFor('ann', [{ username: 'reader[bot]', groups: [], useTime: null, credentials }]);
   expect(notes.join()).not.toContain('paused');
-  expect(notes.at(-1)).toBe('To end them in one step: holdfast admin revoke-tokens Ann');
+  expect(notes.at(-1)).toBe('To revoke them all: holdfast admin revoke-tokens Ann');
   expect(await notesFor('ann', [])).toEqual([]);
 });

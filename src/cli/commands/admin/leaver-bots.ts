@@ -35,19 +35,21 @@ export async function noteBotsOf(
     }
   } catch (error) {
     if (!(error instanceof ClientError)) throw error;
-    output.note(`The tokens and hooks that ${printable(username)} has made are not known: ${error.message}`);
+    output.note(
+      `Could not check which bot tokens and outgoing webhooks ${printable(username)} created: ${error.message}`,
+    );
     return;
   }
   const [first] = left;
   if (!first) return;
-  output.note(`${printable(username)} has made tokens or hooks of bots, which may still work:`);
+  output.note(`${printable(username)} created bot tokens or outgoing webhooks that may still work:`);
   for (const { bot, what } of left) output.note(printable(`  ${bot}: ${what}`));
   const command = output.commandLine(`admin disable ${shellWord(first.bot)}`);
-  output.note(`The owners of these groups can replace them. To stop a bot now: ${printable(command)}`);
+  output.note(`The owners of these channels can replace them. To stop a bot now: ${printable(command)}`);
   const maker = makers.find((one) => one?.username.toLowerCase() === username.toLowerCase());
   if (!maker) return;
   const revoke = output.commandLine(`admin revoke-tokens ${shellWord(maker.username)}`);
-  output.note(`To end them in one step: ${printable(revoke)}`);
+  output.note(`To revoke them all: ${printable(revoke)}`);
 }
 
 function isSame(one: Named, other: Named): boolean {
@@ -80,7 +82,7 @@ async function leftBy(calls: Calls, username: string) {
         if (actor.toLowerCase() !== username.toLowerCase() || ended.has(bot)) return;
         // A hook is named even after a deletion: the log has only its server, which others can share.
         if (isToken && (disabled.has(bot) || revoked.has(`${bot} ${name}`))) return;
-        made.push({ bot, name, what: `${isToken ? 'token' : 'hook to'} ${name} in ${group}` });
+        made.push({ bot, name, what: `${isToken ? 'token' : 'webhook to'} ${name} in ${group}` });
       }
     },
   );

@@ -2,6 +2,7 @@ import { printable } from '../../../client/display-text/printable.js';
 import { shortTokenId } from '../../../client/rpc/bot-client.js';
 import type { Bot, BotToken, Hook } from '../../../client/rpc/bot-client.js';
 import { localTime, table } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 
 // Bots for people and for programs.
 
@@ -20,9 +21,14 @@ export function botLines({
   tokens,
   hooks,
 }: Bot): string {
-  const about = [reads ? 'reads the group' : 'does not read the group', ...commands.map((one) => `/${one}`)];
+  const about = [
+    reads
+      ? terminalOr('reads the channel', 'reads the group')
+      : terminalOr('does not read the channel', 'does not read the group'),
+    ...commands.map((one) => `/${one}`),
+  ];
   if (available) about.push('available');
-  if (external) about.push('managed by another group');
+  if (external) about.push(terminalOr('managed by another channel', 'managed by another group'));
   if (displayName) about.unshift(displayName);
   const rows = [
     ...tokens.map((one) => [
@@ -50,7 +56,8 @@ function eventsText({ command, events, withBots }: Hook): string {
 
 function stateText({ stopped, problem, lastNumber, events }: Hook): string {
   // Escalations are not counted.
-  if (problem === '' && events.join() === 'escalations') return 'no problem known';
+  if (problem === '' && events.join() === 'escalations')
+    return terminalOr('no known problems', 'no problem known');
   return stopped ? `stopped: ${problem}` : problem === '' ? `${lastNumber} sent` : `failing: ${problem}`;
 }
 

@@ -13,6 +13,7 @@ import type {
 import { InteractionClient } from '../../../client/rpc/interaction-client.js';
 import { groupFrom, groupHelp } from '../../arguments/group-argument.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import { confirm } from '../../session/confirmation.js';
 import type { CliSession } from '../../session/session.js';
@@ -31,19 +32,17 @@ type TokenOptions = {
   readonly urgentAlerts?: boolean;
 };
 
-const nameHelp = 'the name of the bot, such as ops-alerts';
-const urlHelp = 'the address to call, with https://';
-const hookHelp = 'its id, as shown by list; for a slash command, the command with its slash';
+const nameHelp = "the bot's name, such as ops-alerts";
+const urlHelp = 'the request URL, starting with https://';
+const hookHelp = 'the ID shown by "bot list", or a slash command such as /deploy';
 
 /** Adds `bot` and its commands. */
 export function addBotCommands(program: Command): void {
-  const bot = program
-    .command('bot')
-    .description('connect programs to a group: webhooks, bots and slash commands');
+  const bot = program.command('bot').description('connect webhooks, bots and slash commands to a channel');
   const add = (name: string, description: string, ...shown: readonly string[]) =>
     bot
       .command(name)
-      .argument('<group>', groupHelp)
+      .argument('<channel>', groupHelp)
       .description(description)
       .addHelpText(
         'after',
@@ -53,7 +52,7 @@ export function addBotCommands(program: Command): void {
   withTokenOptions(
     add(
       'create',
-      'add a bot to a group, and print its webhook address or its token',
+      'create a bot in a channel, and print its webhook URL or token',
       'ops-alerts',
       'helper --scope write',
     ),
@@ -66,21 +65,25 @@ export function addBotCommands(program: Command): void {
     }),
   );
 
-  add('list', "list a group's bots and slash commands; for owners, also tokens and hooks", '').action(
+  add(
+    'list',
+    "list a channel's bots and slash commands; owners also see tokens and outgoing webhooks",
+    '',
+  ).action(
     act(async (session, [group = '']) => {
       const all = await (await botsOf(session, group)).list();
       for (const one of all) session.output.print(botLines(one), botJson(one));
-      if (all.length === 0) session.output.note('There are no bots.');
+      if (all.length === 0) session.output.note('This channel has no bots.');
     }),
   );
 
-  add('set', "change a bot's display name, picture or availability", 'helper --available')
+  add('set', "change a bot's display name, profile photo or availability", 'helper --available')
     .argument('<bot>', nameHelp)
-    .option('--available', 'other groups can add it, and people can write to it')
-    .option('--no-available', 'no further group can add it')
-    .option('--display-name <text>', 'shown beside its username; empty removes it')
-    .option('--picture <file>', 'its picture')
-    .option('--no-picture', 'remove its picture')
+    .option('--available', 'let other channels add the bot, and let people message it')
+    .option('--no-available', 'stop more channels from adding the bot')
+    .option('--display-name <text>', "the bot's display name; '' removes it")
+    .option('--picture <file>', 'an image to use as its profile photo')
+    .option('--no-picture', 'remove its profile photo')
     .action(
       act<ProfileOptions>(async (session, [group = '', name = ''], { available, displayName, picture }) => {
         const change = { available, displayName, picture: await pictureFrom(picture) };
@@ -89,7 +92,7 @@ export function addBotCommands(program: Command): void {
       }),
     );
 
-  add('available', 'list the bots of other groups that this one can add', '').action(
+  add('available', 'list bots from other channels that you can add to this one', '').action(
     act(async (session, [group = '']) => {
       const all = await (await botsOf(session, group)).listAvailable();
       for (const one of all)
@@ -98,16 +101,16 @@ export function addBotCommands(program: Command): void {
     }),
   );
 
-  add('add', 'add an available bot of another group', 'helper')
+  add('add', 'add a bot from another channel', 'helper')
     .argument('<bot>', nameHelp)
-    .option('--yes', 'do not ask')
+    .option('--yes', 'skip the confirmation')
     .action(
       act<{ yes?: boolean }>(async (session, [group = '', name = ''], { yes }) => {
         const bots = await botsOf(session, group);
-        const who = `the owners of the home group of ${printable(name)}, and whoever has its tokens,`;
+        const who = `the owners of ${printable(name)}'s home channel, and anyone who has one of its tokens,`;
         await confirm(session, {
-          question: `Let ${who} read this group?`,
-          effect: `this lets ${who} read this group`,
+          question: `Let ${who} read this channel?`,
+          effect: `This lets ${who} read this channel`,
           yes,
         });
         const added = await bots.add(name);
@@ -115,7 +118,7 @@ export function addBotCommands(program: Command): void {
       }),
     );
 
-  add('commands', "list a group's slash commands with their descriptions", '').action(
+  add('commands', "list a channel's slash commands and their descriptions", '').action(
     act(async (session, [group = '']) => {
       const { client } = await session.loggedIn();
       const all = await InteractionClient.of(client).listCommands((await groupFrom(client, group)).id);
@@ -125,37 +128,41 @@ export function addBotCommands(program: Command): void {
           description,
           bot: username,
         });
-      if (all.length === 0) session.output.note('There are no commands.');
+      if (all.length === 0) session.output.note('This channel has no slash commands.');
     }),
   );
 
-  add('remove', 'remove a bot, and end its tokens and hooks; its messages stay', 'ops-alerts')
+  add(
+    'remove',
+    'remove a bot and revoke its tokens and outgoing webhooks; its messages are kept',
+    'ops-alerts',
+  )
     .argument('<bot>', nameHelp)
-    .option('--yes', 'do not ask')
+    .option('--yes', 'skip the confirmation')
     .action(
       act<{ yes?: boolean }>(async (session, [group = '', name = ''], { yes }) => {
         const bots = await botsOf(session, group);
         const { username, external } = await find(bots, name);
         const shown = printable(username);
         const effect = external
-          ? `this removes ${shown} from the group`
-          : `this ends all tokens and hooks of ${shown}`;
+          ? `This removes ${shown} from the channel`
+          : `This revokes all of ${shown}'s tokens and outgoing webhooks`;
         await confirm(session, {
           question: external
-            ? `Remove ${shown} from the group?`
-            : `Remove ${shown}, and end all its tokens and hooks?`,
+            ? `Remove ${shown} from the channel?`
+            : `Remove ${shown} and revoke all its tokens and outgoing webhooks?`,
           effect,
           yes,
         });
         await bots.remove(name);
-        session.output.print(`${shown} is removed.`, { removed: username });
+        session.output.print(terminalOr(`Removed ${shown}.`, `${shown} is removed.`), { removed: username });
       }),
     );
 
   withTokenOptions(
     add(
       'token',
-      'print another webhook address or token of a bot',
+      'create another webhook URL or token for a bot',
       'ops-alerts --label Grafana',
       'ops-alerts --urgent',
     ),
@@ -168,28 +175,39 @@ export function addBotCommands(program: Command): void {
     }),
   );
 
-  add('revoke', 'end a token, and with it its webhook address', 'ops-alerts q3Zt81Xw')
+  add('revoke', 'revoke a token and its webhook URL', 'ops-alerts q3Zt81Xw')
     .argument('<bot>', nameHelp)
-    .argument('<token>', 'its id, as shown by list')
+    .argument('<token>', 'the token ID, as shown by "bot list"')
     .action(
       act(async (session, [group = '', name = '', id = '']) => {
         const bots = await botsOf(session, group);
         const token = (await find(bots, name)).tokens.find((one) => id === shortId(one) || id === one.id);
-        if (!token) throw new CliError(exitStatus.refused, 'you can see no token of this bot with this id');
+        if (!token)
+          throw new CliError(
+            exitStatus.refused,
+            'This bot has no token with that ID, or you are not allowed to see it.',
+          );
         await bots.revokeToken(name, token.id);
-        session.output.print(`The token ${shortId(token)} has ended.`, { revoked: token.id });
+        session.output.print(
+          terminalOr(`Revoked the token ${shortId(token)}.`, `The token ${shortId(token)} has ended.`),
+          { revoked: token.id },
+        );
       }),
     );
 
   add(
     'hook',
-    "send a group's events to an address, and print the secret that signs them",
+    "add an outgoing webhook that sends a channel's events to a URL, and print its signing secret",
     'archive https://example.org/in',
   )
     .argument('<bot>', nameHelp)
     .argument('<url>', urlHelp)
-    .option('--events <kinds>', `with commas: ${hookEvents.join(', ')}; by default messages`, eventsIn)
-    .option('--with-bots', 'also send what other bots write')
+    .option(
+      '--events <kinds>',
+      `the events to send, separated by commas: ${hookEvents.join(', ')} (default: messages)`,
+      eventsIn,
+    )
+    .option('--with-bots', 'also send messages from other bots')
     .action(
       act<{ events?: readonly HookEvent[]; withBots?: boolean }>(
         async (session, [group = '', name = '', url = ''], { events = ['messages'], withBots = false }) =>
@@ -199,11 +217,11 @@ export function addBotCommands(program: Command): void {
 
   add(
     'command',
-    'add a slash command that calls an address and posts its answer',
+    'add a slash command that calls a URL and posts the response',
     'helper deploy https://example.org/deploy',
   )
     .argument('<bot>', nameHelp)
-    .argument('<word>', 'the command, such as deploy')
+    .argument('<word>', 'the command name, such as deploy')
     .argument('<url>', urlHelp)
     .action(
       act(async (session, [group = '', name = '', command = '', url = '']) =>
@@ -211,48 +229,66 @@ export function addBotCommands(program: Command): void {
       ),
     );
 
-  add('unhook', 'delete a hook or a slash command', '/deploy')
+  add('unhook', 'delete an outgoing webhook or a slash command', '/deploy')
     .argument('<hook>', hookHelp)
     .action(
       act(async (session, [group = '', id = '']) => {
         const bots = await botsOf(session, group);
         const hooks = (await bots.list()).flatMap((one) => one.hooks);
         if (!hooks.some((one) => one.id === id))
-          throw new CliError(exitStatus.refused, `you can see no hook with the id ${printable(id)}`);
+          throw new CliError(
+            exitStatus.refused,
+            `There is no outgoing webhook or slash command ${printable(id)}, or you are not allowed to see it.`,
+          );
         await bots.deleteHook(id);
-        session.output.print(`The hook ${printable(id)} is deleted.`, { deleted: id });
+        session.output.print(
+          terminalOr(`Deleted ${printable(id)}.`, `The hook ${printable(id)} is deleted.`),
+          { deleted: id },
+        );
       }),
     );
 
-  add('resume', 'let a hook that fails or has stopped try again now', '5f0c2a9be417')
+  add('resume', 'retry a failing or stopped outgoing webhook now', '5f0c2a9be417')
     .argument('<hook>', hookHelp)
     .action(
       act(async (session, [group = '', id = '']) => {
         await (await botsOf(session, group)).resumeHook(id);
-        session.output.print(`The hook ${printable(id)} goes on where it was.`, { resumed: id });
+        session.output.print(
+          terminalOr(
+            `The outgoing webhook ${printable(id)} continues from where it stopped.`,
+            `The hook ${printable(id)} goes on where it was.`,
+          ),
+          { resumed: id },
+        );
       }),
     );
 }
 
 function withTokenOptions(command: Command): Command {
   const help =
-    'post: only the webhook; read: only reading; write: what members do; manage: also members and settings';
+    'what the token can do: post (use the webhook URL), read (read only), write (act like a member) or manage (also change members and settings)';
   return command
     .argument('<bot>', nameHelp)
     .addOption(new Option('--scope <scope>', help).choices(botScopes).default('post'))
     .addOption(
-      new Option('--reach <reach>', "home: this group; all: all the bot's groups and direct conversations")
+      new Option(
+        '--reach <reach>',
+        "where the token works: home (this channel) or all (all the bot's channels and direct messages)",
+      )
         .choices(botReaches)
         .default('home'),
     )
-    .option('--label <text>', 'where the token is used, for the list')
-    .option('--urgent', 'every post to the webhook pages, except recognized repeats and resolutions')
-    .option('--urgent-alerts', 'only recognized alerts of monitoring tools page; other posts are ordinary');
+    .option('--label <text>', 'a note about where the token is used, shown by "bot list"')
+    .option(
+      '--urgent',
+      'mark every post to the webhook as urgent, except recognized repeats and resolved alerts',
+    )
+    .option('--urgent-alerts', 'mark only recognized alerts from monitoring tools as urgent');
 }
 
 function requirePosting(scope: BotScope, { urgent }: Pick<TokenOptions, 'urgent'>): void {
   if (urgent && scope === 'read')
-    throw new CliError(exitStatus.usage, '--urgent needs a token that can post: choose another --scope');
+    throw new CliError(exitStatus.usage, '--urgent needs a token that can post. Choose a different --scope.');
 }
 
 async function pictureFrom(path: ProfileOptions['picture']): Promise<Uint8Array | undefined> {
@@ -282,7 +318,7 @@ async function find(bots: BotClient, name: string) {
   const wanted = unmarked(name).toLowerCase();
   const found = (await bots.list()).find(({ username }) => unmarked(username).toLowerCase() === wanted);
   if (found) return found;
-  const message = `The group has no bot called ${printable(name)}. (BOT_NOT_FOUND)`;
+  const message = `This channel has no bot named ${printable(name)}. (BOT_NOT_FOUND)`;
   throw new CliError(exitStatus.refused, message, { reason: 'BOT_NOT_FOUND' });
 }
 
@@ -294,12 +330,12 @@ function printToken({ output }: CliSession, username: string, made: CreatedToken
   output.print(printable(scope === 'post' ? url : token), json);
   const use =
     scope === 'post'
-      ? `Programs post as ${printable(username)} to this address, which works like a webhook of Slack.`
-      : `Programs act as ${printable(username)} with the header "authorization: Bearer TOKEN".`;
-  output.note(`${use} Keep it secret: it is not shown again.`);
+      ? `Send Slack-style webhook requests to this URL to post as ${printable(username)}.`
+      : `To act as ${printable(username)}, send this token in the header "authorization: Bearer TOKEN".`;
+  output.note(`${use} Keep it secret. It won't be shown again.`);
   if (scope === 'post' && made.urgentAlerts)
     output.note(
-      `Tools that send to PagerDuty can use ${printable(url.replace(/\/hooks\/[\w-]+$/, '/v2/enqueue'))}, with the part after /hooks/ as the integration key. Their warning and info events don't page.`,
+      `Tools that send to PagerDuty can use ${printable(url.replace(/\/hooks\/[\w-]+$/, '/v2/enqueue'))}, with the part after /hooks/ as the integration key. Their warning and info events are not marked as urgent.`,
     );
   if (scope === 'post' && others.length > 0) output.note('The same path works on every server.');
 }
@@ -313,6 +349,6 @@ async function createHook(
   const hook = await (await botsOf(session, group)).createHook(name, wish);
   session.output.print(printable(hook.secret), { ...hookJson(hook), secret: hook.secret });
   session.output.note(
-    `The requests of the hook ${printable(hook.id)} are signed with this secret. It is not shown again.`,
+    `Created ${printable(hook.id)}. Its requests are signed with this secret, which won't be shown again.`,
   );
 }

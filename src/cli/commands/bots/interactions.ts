@@ -14,9 +14,9 @@ export function addInteractionCommands(program: Command): void {
   program
     .command('press')
     .argument('<who>', whoHelp)
-    .argument('<number>', 'the number of a message, or the id of an ephemeral reply')
-    .argument('<button>', 'its label, or else its position, from 1')
-    .description("press a bot's button")
+    .argument('<number>', 'the message number, or the ID of a reply shown by "ephemeral"')
+    .argument('<button>', "the button's label, or its position starting at 1")
+    .description("press a button in a bot's message")
     .addHelpText('after', examples("holdfast press '#ops' 12 Approve"))
     .action(
       act(async (session, [who = '', number = '', typed = '']) => {
@@ -29,7 +29,10 @@ export function addInteractionCommands(program: Command): void {
           reply?.buttons ?? (message?.content?.type === 'buttons' ? message.content.buttons : []);
         const named = buttons.filter(({ label }) => label.toLowerCase() === typed.toLowerCase());
         if (named.length > 1)
-          throw new CliError(exitStatus.usage, 'several buttons have this label: give a position');
+          throw new CliError(
+            exitStatus.usage,
+            'More than one button has this label. Use its position instead.',
+          );
         const button = named[0] ?? buttons[Number(typed) - 1];
         if (!button)
           throw new CliError(exitStatus.refused, 'There is no such button. (BUTTON_NOT_FOUND)', {
@@ -48,14 +51,14 @@ export function addInteractionCommands(program: Command): void {
 
   program
     .command('ephemeral')
-    .option('--dismiss', 'remove them after printing')
-    .description("print the bots' replies that only you see")
+    .option('--dismiss', 'dismiss the replies after showing them')
+    .description('show bot replies that only you can see')
     .addHelpText('after', examples('holdfast ephemeral --dismiss'))
     .action(
       act<{ dismiss?: boolean }>(async (session, _, { dismiss }) => {
         const interactions = InteractionClient.of((await session.loggedIn()).client);
         const replies = await interactions.listEphemeral();
-        if (replies.length === 0) session.output.note('There are no replies.');
+        if (replies.length === 0) session.output.note('There are no private replies from bots.');
         for (const { id, conversationId, bot, text, buttons } of replies) {
           const said = `${printable(`${id}  ${bot}`)} (only you see this): ${printableLines(text)}`;
           session.output.print([said, ...buttons.map(buttonText)].join('\n       '), {

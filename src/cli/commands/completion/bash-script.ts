@@ -1,17 +1,17 @@
 import { programName } from '../../../platform/text/program-name.js';
-import { allNodes } from './command-tree.js';
+import { completedNodes } from './command-tree.js';
 import type { CommandNode } from './command-tree.js';
 import { askProgram, kindWord, pathPattern, quoted, valueCases } from './shell-script.js';
 
 /** A script for bash 3.2 and later. */
 export function bashScript(root: CommandNode): string {
-  const cases = allNodes(root).map(({ path, children, options, args, more }) => {
+  const cases = completedNodes(root).map(({ path, children, options, args, more }) => {
     const commands = children.map(({ name }) => name).join(' ');
     const flags = options.flatMap((option) => option.flags).join(' ');
     const kinds = args.map((kind) => quoted(kindWord(kind))).join(' ');
     return `    ${quoted(path)}) commands=${quoted(commands)} options=${quoted(flags)} args=(${kinds}) more=${quoted(kindWord(more))} ;;`;
   });
-  return `# Completes the words of holdfast in bash. In ~/.bashrc:
+  return `# Tab completion for holdfast in bash. Add this line to ~/.bashrc:
 #   source <(${programName()} completion bash)
 
 # The words typed so far, from the given index on; bash takes them apart at : and =, this joins them again.

@@ -19,15 +19,17 @@ const asked = ['people', 'who', 'groups', 'joinable', 'members', 'sessions'] as 
 export function addCompletionCommand(program: Command): void {
   program
     .command('completion')
-    .addArgument(new Argument('<shell>', 'the shell that you use').choices(Object.keys(scripts)))
-    .description('print the script that completes commands, options and names')
+    .addArgument(new Argument('<shell>', 'your shell').choices(Object.keys(scripts)))
+    .description('print a tab completion script for your shell')
     .addHelpText(
       'after',
       `${examples(
         'source <(holdfast completion bash)',
         'source <(holdfast completion zsh)',
         'holdfast completion fish > ~/.config/fish/completions/holdfast.fish',
-      )}\n\nThe first two are lines for ~/.bashrc and, after compinit, ~/.zshrc.`,
+      )}
+
+Add the first line to ~/.bashrc, or the second to ~/.zshrc after compinit.`,
     )
     .action((shell: Shell, _options: object, command: Command) => {
       const script = scripts[shell](commandTree(program));

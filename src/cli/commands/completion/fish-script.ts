@@ -1,17 +1,17 @@
 import { programName } from '../../../platform/text/program-name.js';
-import { allNodes } from './command-tree.js';
+import { completedNodes } from './command-tree.js';
 import type { CommandNode, Kind } from './command-tree.js';
 
 /** A script for fish 3 and later. */
 export function fishScript(root: CommandNode): string {
-  const nodes = allNodes(root);
+  const nodes = completedNodes(root);
   const taking = nodes.flatMap(({ path, options }) =>
     options
       .filter(({ takesValue }) => takesValue)
       .flatMap(({ flags }) => flags.map((flag) => `            case ${quoted(`${path} ${flag}`)}`)),
   );
   const lines = nodes.flatMap((node) => linesOf(node));
-  return `# Completes the words of holdfast in fish. Once:
+  return `# Tab completion for holdfast in fish. To install it, run:
 #   ${programName()} completion fish > ~/.config/fish/completions/holdfast.fish
 
 # Prints the command that is typed, then how many of its arguments are there.

@@ -1,5 +1,6 @@
 import type { BackupCounts } from '../../../data/backup/backup-line.js';
 import { amount } from '../../files/data-file-task.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import type { CliSession } from '../../session/session.js';
 
 export const loadBackup = async () => import('../../../server/backup/backup.js');
@@ -19,7 +20,12 @@ export function pieces(count: number): string {
 }
 
 export function lacks({ unreadable }: BackupCounts): string {
-  return unreadable ? ` It lacks ${pieces(unreadable)}, which could not be read when it was made.` : '';
+  return unreadable
+    ? terminalOr(
+        ` It is missing ${pieces(unreadable)}, which could not be read during the backup.`,
+        ` It lacks ${pieces(unreadable)}, which could not be read when it was made.`,
+      )
+    : '';
 }
 
 export function describe({ accounts, conversations, messages, files, sessions }: BackupCounts): string {

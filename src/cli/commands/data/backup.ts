@@ -19,29 +19,33 @@ const collect = (value: string, earlier: readonly string[] = []): string[] => [.
 export function addBackupCommands(program: Command): void {
   const backup = program
     .command('backup')
-    .argument('[file]', 'the file to create, or - for standard output; with --list or --verify: the source')
-    .argument('[config]', 'the configuration of the server, if there are several here')
-    .option('--node-id <id>', 'in a cluster: the node on this machine')
+    .argument(
+      '[file]',
+      'the file to create, or - for standard output; with --list or --verify, the backup to read',
+    )
+    .argument('[config]', "the server's configuration file, if this machine has several")
+    .option('--node-id <id>', 'the ID of the cluster node on this machine')
     .addOption(
-      new Option('--recipient <key>', 'encrypt to this public age key; can be repeated')
+      new Option('--recipient <key>', 'encrypt the backup with this age public key; can be repeated')
         .argParser(collect)
         .conflicts(['now', 'list', 'verify']),
     )
     .addOption(
-      new Option('--now', 'add a snapshot to the scheduled backups; takes no file').conflicts([
+      new Option('--now', 'run a scheduled backup now, instead of writing a file').conflicts([
         'list',
         'verify',
       ]),
     )
     .addOption(new Option('--list', 'list the snapshots in a folder or bucket').conflicts('verify'))
-    .option('--verify', 'only check that a backup is complete')
-    .option('--deep', 'with --verify: restore into a scratch folder, and compare')
-    .description('copy all data of a server to a file, also while it runs');
+    .option('--verify', 'check that an existing backup is complete')
+    .option('--deep', 'with --verify: also restore into a temporary folder and compare the data')
+    .description("back up all of a server's data, even while it is running");
   withSourceOptions(backup)
     .addHelpText(
       'after',
-      '\nThe file is checked before it gets its final name, and only its owner can read it. Without --recipient, it' +
-        '\ncontains every message in readable form.' +
+      `
+The backup is checked before it gets its final file name, and only the file's
+owner can read it. Without --recipient, it contains every message unencrypted.` +
         `\n${examples(
           'holdfast backup monday.backup config.json --node-id node1',
           'holdfast backup - | gzip > monday.backup.gz',
@@ -59,19 +63,25 @@ export function addBackupCommands(program: Command): void {
 
   const restore = program
     .command('restore')
-    .argument('<file>', 'the source')
-    .argument('[config]', 'the configuration of the new server; without it, the defaults apply')
-    .option('--node-id <id>', 'in a cluster: the node on this machine')
-    .option('--no-sessions', 'do not restore sessions: everyone has to log in again')
-    .description('create a new server or cluster from a backup');
+    .argument('<file>', 'the backup to restore')
+    .argument('[config]', "the new server's configuration file; without one, the default settings are used")
+    .option('--node-id <id>', 'the ID of the cluster node on this machine')
+    .option('--no-sessions', "don't restore sessions, so everyone has to sign in again")
+    .description('restore a backup to a new server or cluster');
   withSourceOptions(restore)
     .addHelpText(
       'after',
-      '\nA single server has to be stopped, and its data folder has to be empty. A cluster has to be new: restore before' +
-        '\nits first start, or after "holdfast init --await-restore". The whole backup is checked before anything changes.' +
-        '\nIf a restore is interrupted, run the same command again to continue it.' +
-        '\nEveryone who was logged in when the backup was made is logged in again, even after a logout since then.' +
-        '\n--no-sessions prevents this, and ends these sessions if a second run uses it.' +
+      `
+To restore a single server, stop it first. Its data folder must be empty. To
+restore a cluster, use a new one: restore before its first start, or after
+"holdfast init --await-restore".
+
+The whole backup is checked before anything changes. If a restore is
+interrupted, run the same command again to continue.
+
+Everyone who was signed in when the backup was made is signed in again, even if
+they have signed out since. Use --no-sessions to prevent this. If you forgot it,
+run the restore again with --no-sessions to end those sessions.` +
         `\n${examples(
           'holdfast restore monday.backup config.json --node-id node1',
           'holdfast restore /backups config.json --identity key.txt',
@@ -90,15 +100,22 @@ export function addBackupCommands(program: Command): void {
 
 function withSourceOptions(command: Command): Command {
   return command
-    .option('--identity <file>', 'the private age key of an encrypted source; - is standard input', collect)
-    .option('--snapshot <name>', 'another snapshot than the newest')
-    .option('--s3-endpoint <url>', 'the server of the bucket')
-    .option('--s3-region <region>', 'the region of the bucket')
-    .option('--s3-virtual-host', "put the bucket's name into the host name instead of the path")
+    .option(
+      '--identity <file>',
+      'a file with the age private key of an encrypted backup, or - for standard input',
+      collect,
+    )
+    .option('--snapshot <name>', 'the snapshot to use (default: the newest)')
+    .option('--s3-endpoint <url>', 'the URL of the S3 server')
+    .option('--s3-region <region>', "the bucket's region")
+    .option('--s3-virtual-host', 'put the bucket name in the host name instead of the path')
     .addHelpText(
       'after',
-      '\nA source is a backup file, - for standard input, or scheduled backups in a folder or at s3://BUCKET/PREFIX.' +
-        '\nA bucket that is not in the configuration needs --s3-endpoint, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.',
+      `
+A backup can be read from a file, from standard input (-), or from a folder or
+s3://BUCKET/PREFIX that holds scheduled backups. For a bucket that is not in the
+configuration, pass --s3-endpoint and set AWS_ACCESS_KEY_ID and
+AWS_SECRET_ACCESS_KEY.`,
     );
 }
 
@@ -114,11 +131,11 @@ async function runBackup(
     throw usage('the --s3 options need --list or --verify');
   if (now) {
     if (configPath !== undefined)
-      throw usage('--now writes to the configured folder or bucket: give no file');
+      throw usage('--now writes to the configured folder or bucket, so it takes no file name');
     return (await import('./create-backup.js')).createSnapshot(session, { configPath: file, nodeId });
   }
   if (!list && !verify) {
-    if (!file) throw usage('give the file to create, - for standard output, or --now');
+    if (!file) throw usage('specify a file to create, - for standard output, or --now');
     return (await import('./create-backup.js')).createBackup(
       session,
       file,
@@ -129,7 +146,7 @@ async function runBackup(
   const flag = list ? '--list' : '--verify';
   if (!file) throw usage(`${flag} needs ${list ? '' : 'a file, '}a folder or s3://BUCKET/PREFIX`);
   if ((configPath ?? nodeId) !== undefined && !file.startsWith('s3://'))
-    throw usage(`${flag} reads only the backup: give no configuration`);
+    throw usage(`${flag} only reads the backup, so it takes no configuration file`);
   const { listBackups, verifyBackup } = await import('./inspect-backup.js');
   return list ? listBackups(session, file, options) : verifyBackup(session, file, options, deep === true);
 }

@@ -25,11 +25,14 @@ export async function createBackup(
   const problem = recipients.map((one) => recipientProblem(one)).find(Boolean);
   if (problem !== undefined) throw new CliError(exitStatus.usage, `the recipient ${problem}`);
   if (path === '-' && process.stdout.isTTY)
-    throw new CliError(exitStatus.usage, 'standard output is a terminal: redirect it, or give a file');
+    throw new CliError(
+      exitStatus.usage,
+      "A backup can't be written to a terminal. Redirect the output, or specify a file.",
+    );
   if (path.startsWith('s3://'))
     throw new CliError(
       exitStatus.usage,
-      'to back up to a bucket, set "backup" in the configuration and use --now',
+      'To back up to a bucket, set "backup" in the configuration and use --now.',
     );
   const { output } = session;
   const target = await openTarget(path, { replacesPart: true });
@@ -101,7 +104,9 @@ async function tellServer(session: CliSession, server: Server, time: number): Pr
     await leaveBackupNote({ configPath, nodeId, env: process.env }, { time, by: operatorName() }).catch(
       (error: unknown) => {
         if (!(error instanceof Error && 'code' in error)) throw error;
-        session.output.note(`This backup could not be recorded for administrators: ${error.message}`);
+        session.output.note(
+          `The backup succeeded, but could not be recorded as the latest one: ${error.message}`,
+        );
       },
     );
     return;
@@ -113,7 +118,9 @@ async function tellServer(session: CliSession, server: Server, time: number): Pr
     await admin.noteBackup(time - serverClock.getError());
   } catch (error) {
     if (!(error instanceof ClientError)) throw error;
-    session.output.note(`This backup could not be recorded for administrators: ${error.message}`);
+    session.output.note(
+      `The backup succeeded, but could not be recorded as the latest one: ${error.message}`,
+    );
   } finally {
     await opened.close();
   }

@@ -2,6 +2,7 @@ import type { Command } from 'commander';
 import type { TransferOptions } from '../../../server/backup/export-import.js';
 import { readFile, runOnFile, sizeOf } from '../../files/data-file-task.js';
 import { describeCounts, loadTransfer, runExport } from '../../files/run-export.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import type { CliSession } from '../../session/session.js';
 import { importHistory, withImportOptions } from '../import/import-options.js';
@@ -15,14 +16,17 @@ type Server = Pick<TransferOptions, 'configPath' | 'nodeId'>;
 export function addTransferCommands(program: Command): void {
   program
     .command('export')
-    .argument('<file>', 'the file to create; - is standard output')
-    .argument('[config]', 'the configuration of the server, if there are several here')
-    .option('--node-id <id>', 'in a cluster: the node on this machine')
-    .description("write a server's data to a file, without sessions")
+    .argument('<file>', 'the file to create, or - for standard output')
+    .argument('[config]', "the server's configuration file, if this machine has several")
+    .option('--node-id <id>', 'the ID of the cluster node on this machine')
+    .description("export a server's data to a file, without sessions")
     .addHelpText(
       'after',
-      '\nThe server may run or not. A node that is stopped or has no majority may be behind. The file contains every' +
-        `\nmessage in readable form.\n${examples('holdfast export backup.jsonl', 'holdfast export - config.json | gzip > backup.jsonl.gz')}`,
+      `
+The server can be running or stopped. An export from a node that is stopped or
+has no majority may miss the latest changes. The file contains every message
+unencrypted.` +
+        `\n${examples('holdfast export backup.jsonl', 'holdfast export - config.json | gzip > backup.jsonl.gz')}`,
     )
     .action(
       act<NodeOption>(async (session, [file = '', configPath], { nodeId }) =>
@@ -32,21 +36,26 @@ export function addTransferCommands(program: Command): void {
 
   const command = program
     .command('import')
-    .argument('<file>', "a file written by export; Slack's or Mattermost's export; a CSV file of people")
+    .argument('<file>', 'a Holdfast, Slack or Mattermost export, or a CSV file of people')
     .argument(
       '[config]',
-      "the server's configuration; for a file written by export, without it the defaults apply",
+      "the server's configuration file; without one, a Holdfast export uses the default settings",
     )
-    .option('--node-id <id>', 'in a cluster: the node on this machine')
-    .description('load an export into an empty server, or move in from another chat');
+    .option('--node-id <id>', 'the ID of the cluster node on this machine')
+    .description('import data from Holdfast, Slack or Mattermost, or people from a CSV file');
   withImportOptions(command)
     .addHelpText(
       'after',
-      '\nA file written by export goes into an empty server. A single server has to be stopped first. In a cluster, the' +
-        '\nnode on this machine has to run. Afterwards everyone logs in again, with the same password.' +
-        '\n\nThe export of another chat, as a zip file or unpacked, and a table of people go into a running server, beside' +
-        '\nwhat is there. The command first shows what it would do. Repeated, it adds only what is new.' +
-        '\n\nIf an import is interrupted, run the same command again to continue it.' +
+      `
+A Holdfast export can only be imported into an empty server. Stop a single
+server first. In a cluster, the node on this machine must be running. Afterward,
+everyone signs in again with their existing password.
+
+A Slack or Mattermost export (zipped or unpacked) or a CSV file is added to the
+existing data of a running server. For an export, the command first shows what
+it would import. Running it again adds only what is new.
+
+If an import is interrupted, run the same command again to continue.` +
         `\n${examples(
           'holdfast import backup.jsonl config.json',
           'holdfast import backup.jsonl config.json --node-id node1',
@@ -74,7 +83,13 @@ async function runImport(session: CliSession, path: string, server: Server): Pro
   const { already, resumed, trailer } = outcome;
   const { counts, sha256 } = trailer;
   const sentence = already
-    ? `${path} has been imported before: nothing was changed.`
-    : `Imported ${describeCounts(counts)}. Everyone has to log in again.`;
+    ? terminalOr(
+        `${path} was already imported. Nothing was changed.`,
+        `${path} has been imported before: nothing was changed.`,
+      )
+    : terminalOr(
+        `Imported ${describeCounts(counts)}. Everyone has to sign in again.`,
+        `Imported ${describeCounts(counts)}. Everyone has to log in again.`,
+      );
   session.output.print(sentence, { imported: path, already, resumed, ...counts, sha256 });
 }

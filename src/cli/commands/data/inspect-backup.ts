@@ -9,6 +9,7 @@ import { withBackupSource } from '../../files/backup-source.js';
 import type { SourceOptions } from '../../files/backup-source.js';
 import { runOnFile } from '../../files/data-file-task.js';
 import { scratchFolder } from '../../files/spool.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import type { CliSession } from '../../session/session.js';
 import { describe, lacks, loadBackup, sourceName, warn } from './backup-report.js';
 
@@ -29,7 +30,10 @@ export async function listBackups(
   const { snapshots, unreadable } = await runOnFile(session, source, loadBackup, async (_, signal) => {
     const target = await findRepository(source, options, signal);
     if (!target)
-      throw new CliError(exitStatus.usage, '--list needs a folder or a bucket: check a file with --verify');
+      throw new CliError(
+        exitStatus.usage,
+        '--list needs a folder or a bucket. To check a file, use --verify.',
+      );
     return listSnapshots(target);
   });
   const isShared = new Set(snapshots.map(({ series }) => series)).size > 1;
@@ -75,7 +79,8 @@ export async function verifyBackup(
   const lines = [
     `${sourceName(source, found.snapshot)} is ${state}: ${describe(counts)}, as of ${found.backup_time}.${lacks(counts)}`,
   ];
-  if (deep) lines.push('A trial restore gave the same data.');
+  if (deep)
+    lines.push(terminalOr('A test restore produced the same data.', 'A trial restore gave the same data.'));
   if (found.sha256 === undefined)
     lines.push('Only checksums were compared. To test your key too, add --deep --identity FILE.');
   session.output.print(lines.join('\n'), { verified: source, ...found, ...counts, ...(deep && { deep }) });

@@ -2,10 +2,14 @@ import type { RestoreOutcome, RestoreRequest } from '../../../server/backup/rest
 import { withBackupSource } from '../../files/backup-source.js';
 import type { SourceOptions } from '../../files/backup-source.js';
 import { runOnFile } from '../../files/data-file-task.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import type { CliSession } from '../../session/session.js';
 import { describe, lacks, loadBackup, sourceName, warn } from './backup-report.js';
 
-const sessionsEnded = 'its sessions have ended now, and those that began since then go on';
+const sessionsEnded = terminalOr(
+  'its sessions have now been ended, but newer sessions remain active',
+  'its sessions have ended now, and those that began since then go on',
+);
 
 const runNode: NonNullable<RestoreRequest['runNode']> = async (config, work) => {
   const { withNodeStore } = await import('../../../server/run-briefly.js');
@@ -42,8 +46,11 @@ export async function restoreBackup(
       `the interrupted restore of ${earlier} was continued, although ${source} has a newer snapshot`,
     );
   const sentence = already
-    ? `${sourceName(source, snapshot)} has been restored before: ${withoutSessions ? sessionsEnded : 'nothing was changed'}.`
-    : `${pending ? 'Ready to restore' : 'Restored'} ${describe(counts)}, as of ${header.backup_time}.${lacks(counts)}${withoutSessions ? ' Everyone has to log in again.' : ''}`;
+    ? terminalOr(
+        `${sourceName(source, snapshot)} was already restored: ${withoutSessions ? sessionsEnded : 'nothing was changed'}.`,
+        `${sourceName(source, snapshot)} has been restored before: ${withoutSessions ? sessionsEnded : 'nothing was changed'}.`,
+      )
+    : `${pending ? 'Ready to restore' : 'Restored'} ${describe(counts)}, as of ${header.backup_time}.${lacks(counts)}${withoutSessions ? terminalOr(' Everyone has to sign in again.', ' Everyone has to log in again.') : ''}`;
   session.output.print([sentence, ...nextSteps(outcome)].join('\n'), {
     ...{ restored: source, snapshot, already, resumed, ...counts, sha256: trailer.sha256 },
     ...(pending && { pending }),
@@ -54,10 +61,16 @@ function nextSteps({ server, config }: RestoreOutcome): string[] {
   const nodeId = config.cluster?.nodeId ?? '';
   if (server === 'stopped-alone') return [`Now start ${nodeId}.`];
   if (server !== 'new-peer') return [];
-  const start = `Start ${nodeId} first, then the other nodes. They serve once ${nodeId} has restored the data.`;
+  const start = terminalOr(
+    `Start ${nodeId} first, then the other nodes. They accept requests once ${nodeId} has restored the data.`,
+    `Start ${nodeId} first, then the other nodes. They serve once ${nodeId} has restored the data.`,
+  );
   if (config.awaitRestore) return [start];
   return [
     start,
-    `Nodes that may start before ${nodeId} need "await_restore": true, or they serve an empty cluster.`,
+    terminalOr(
+      `Set "await_restore": true on any node that might start before ${nodeId}. Otherwise it starts with an empty workspace.`,
+      `Nodes that may start before ${nodeId} need "await_restore": true, or they serve an empty cluster.`,
+    ),
   ];
 }

@@ -29,23 +29,22 @@ type PolicyOptions = {
 export function addEscalationCommand(program: Command): void {
   program
     .command('escalation')
-    .argument('<group>', groupHelp)
+    .argument('<channel>', groupHelp)
     .addOption(
-      new Option('--senders <role>', 'who may send urgent messages; admins: owners and moderators').choices([
-        'members',
-        'admins',
-        'nobody',
-      ]),
+      new Option(
+        '--senders <role>',
+        "who can send urgent messages; admins means the channel's owners and moderators",
+      ).choices(['members', 'admins', 'nobody']),
     )
-    .option('--repeat <time>', 'how often people are notified again, from 30s to 1h', seconds)
+    .option('--repeat <time>', 'how often to repeat notifications, from 30s to 1h', seconds)
     .option(
       '--step <step>',
-      'the time after the send, then people, teams, +email or hook:ID; repeat it to give all steps',
+      'an escalation step: a delay after sending, then people, teams, +email or hook:ID; repeat for each step',
       appendStep,
     )
     .addOption(new Option('--clear-steps', 'remove all steps').conflicts('step'))
-    .option('--dry-run', 'show whom the changed policy would reach, without saving it')
-    .description("print a group's policy for urgent messages; as an owner, see whom it reaches and change it")
+    .option('--dry-run', 'show who the new policy would reach, without saving it')
+    .description("show a channel's escalation policy; owners can also change it and see who it reaches")
     .addHelpText(
       'after',
       examples(

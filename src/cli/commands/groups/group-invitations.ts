@@ -9,6 +9,7 @@ import { countFrom1 } from '../../arguments/whole-number.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { invitationJson } from '../../json/group-json.js';
 import { localTime, table } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 
 const day = 86_400_000;
@@ -23,14 +24,14 @@ type InviteOptions = { readonly uses?: number; readonly days?: number; readonly 
 export function addInvitationCommands(group: Command): void {
   group
     .command('invite')
-    .argument('<group>', groupHelp)
-    .option('--uses <count>', 'how many people can use it; by default any number', countFrom1)
-    .option('--days <count>', 'how long it is valid, at most 30; by default 7', countFrom1)
-    .option('--with-history', 'who joins can read everything that you can read')
-    .description('print a link that lets others join a group')
+    .argument('<channel>', groupHelp)
+    .option('--uses <count>', 'how many people can use the link (default: no limit)', countFrom1)
+    .option('--days <count>', 'days until the link expires, up to 30 (default: 7)', countFrom1)
+    .option('--with-history', 'let people who join read all the history that you can read')
+    .description('create an invite link to a channel')
     .addHelpText(
       'after',
-      examples("holdfast group invite '#ops'", "holdfast group invite '#ops' --uses 1 --days 1"),
+      examples("holdfast channel invite '#ops'", "holdfast channel invite '#ops' --uses 1 --days 1"),
     )
     .action(
       act<InviteOptions>(async (session, [argument = ''], { uses, days, withHistory = false }) => {
@@ -48,16 +49,16 @@ export function addInvitationCommands(group: Command): void {
         const until = localTime(invitation.expireTime);
         session.output.note(
           `${who} with this link can join ${printable(nameOf(found))} until ${until}: ` +
-            `${programName()} group join ${shellWord(link)}`,
+            `${programName()} channel join ${shellWord(link)}`,
         );
       }),
     );
 
   group
     .command('invitations')
-    .argument('<group>', groupHelp)
-    .description('list the invite links that are still valid: your own, or as a moderator all')
-    .addHelpText('after', examples("holdfast group invitations '#ops'"))
+    .argument('<channel>', groupHelp)
+    .description("list your active invite links; moderators see everyone's")
+    .addHelpText('after', examples("holdfast channel invitations '#ops'"))
     .action(
       act(async (session, [argument = '']) => {
         const { client } = await session.loggedIn();
@@ -66,18 +67,18 @@ export function addInvitationCommands(group: Command): void {
         if (session.options.json)
           for (const one of invitations) session.output.print('', invitationJson(one));
         else if (invitations.length > 0) session.output.print(table(invitations.map(row)), {});
-        else session.output.note('There are no invite links.');
+        else session.output.note('There are no active invite links.');
       }),
     );
 
   group
     .command('revoke')
-    .argument('<group>', groupHelp)
-    .argument('<invitation>', "its id, as shown by invitations, or its link; 'all' revokes every one")
+    .argument('<channel>', groupHelp)
+    .argument('<invitation>', 'the link, its ID as shown by "channel invitations", or \'all\'')
     .description('revoke an invite link')
     .addHelpText(
       'after',
-      examples("holdfast group revoke '#ops' q3Zt81Xw", "holdfast group revoke '#ops' all"),
+      examples("holdfast channel revoke '#ops' q3Zt81Xw", "holdfast channel revoke '#ops' all"),
     )
     .action(
       act(async (session, [argument = '', which = '']) => {
@@ -87,11 +88,17 @@ export function addInvitationCommands(group: Command): void {
         const ended = which === 'all' ? known : [find(known, which)];
         for (const { id: invitationId } of ended) {
           await client.groups.revokeInvitation({ conversationId, invitationId });
-          session.output.print(`The invitation ${printable(invitationId.slice(0, shownId))} has ended.`, {
-            revoked: invitationId,
-          });
+          session.output.print(
+            terminalOr(
+              `Revoked the invite link ${printable(invitationId.slice(0, shownId))}.`,
+              `The invitation ${printable(invitationId.slice(0, shownId))} has ended.`,
+            ),
+            {
+              revoked: invitationId,
+            },
+          );
         }
-        if (ended.length === 0) session.output.note('There are no invite links.');
+        if (ended.length === 0) session.output.note('There are no active invite links.');
       }),
     );
 }
@@ -114,7 +121,7 @@ function row({ id, expireTime, maxUses, uses, creator }: Invitation): readonly s
 function find(known: readonly Invitation[], which: string): Invitation {
   const found = known.filter(({ id, code }) => id.startsWith(which) || which.endsWith(code));
   const [one] = found;
-  if (!one) throw new CliError(exitStatus.refused, `no valid invitation has the id ${which}`);
+  if (!one) throw new CliError(exitStatus.refused, `No active invite link has the ID ${which}.`);
   if (found.length === 1) return one;
-  throw new CliError(exitStatus.usage, `several ids start with ${which}: give more characters`);
+  throw new CliError(exitStatus.usage, `More than one ID starts with ${which}. Type more characters.`);
 }

@@ -19,6 +19,7 @@ import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { conversationJson } from '../../json/chat-json.js';
 import { memberJson } from '../../json/group-json.js';
 import { table } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import { confirm } from '../../session/confirmation.js';
 
@@ -28,26 +29,29 @@ type MemberOptions = ListOptions & { readonly banned?: boolean };
 export function addMemberCommands(group: Command): void {
   group
     .command('join')
-    .argument('<group>', "an open group, such as '#ops', or an invite link")
-    .description('join an open group, or the group of an invite link')
-    .addHelpText('after', examples("holdfast group join '#ops'"))
+    .argument('<channel>', "a public channel such as '#ops', or an invite link")
+    .description('join a public channel, or use an invite link')
+    .addHelpText('after', examples("holdfast channel join '#ops'"))
     .action(
       act(async (session, [argument = '']) => {
         requirePurpose('join', argument);
         const { client } = await session.loggedIn();
         const joined = await client.groups.join(await joinTarget(client, argument));
         const name = nameOf(joined);
-        session.output.print(`You are in ${printable(name)} now.`, conversationJson(joined));
-        session.output.note(`Read it: ${session.output.commandLine(`read ${shellWord(name)}`)}`);
+        session.output.print(
+          terminalOr(`You joined ${printable(name)}.`, `You are in ${printable(name)} now.`),
+          conversationJson(joined),
+        );
+        session.output.note(`To read it: ${session.output.commandLine(`read ${shellWord(name)}`)}`);
       }),
     );
 
   group
     .command('leave')
-    .argument('<group>', groupHelp)
-    .option('--yes', 'do not ask before the last member deletes the group')
-    .description('leave a group')
-    .addHelpText('after', examples("holdfast group leave '#ops'"))
+    .argument('<channel>', groupHelp)
+    .option('--yes', 'if you are the last member, delete the channel without asking')
+    .description('leave a channel')
+    .addHelpText('after', examples("holdfast channel leave '#ops'"))
     .action(
       act<{ yes?: boolean }>(async (session, [argument = ''], { yes }) => {
         const { client } = await session.loggedIn();
@@ -55,18 +59,24 @@ export function addMemberCommands(group: Command): void {
         const name = printable(nameOf(found));
         try {
           const owner = await client.groups.leave(found.id);
-          const heir = owner === undefined ? '' : ` ${printable(owner)} owns it now.`;
-          session.output.print(`You have left ${name}.${heir}`, {
+          const heir =
+            owner === undefined
+              ? ''
+              : terminalOr(` ${printable(owner)} is the new owner.`, ` ${printable(owner)} owns it now.`);
+          session.output.print(terminalOr(`You left ${name}.${heir}`, `You have left ${name}.${heir}`), {
             left: found.id,
             ...(owner !== undefined && { new_owner: owner }),
           });
         } catch (error) {
           if (!(error instanceof ClientError) || error.reason !== 'LAST_MEMBER') throw error;
-          const effect = `you are the last member of ${name}, so this deletes it and all its messages`;
+          const effect = `You are the last member of ${name}, so leaving deletes it and all its messages`;
           const question = `You are the last member of ${name}. Delete it and all its messages?`;
           await confirm(session, { question, effect, yes });
           await client.groups.delete(found.id);
-          session.output.print(`${name} is deleted.`, { left: found.id, deleted: found.id });
+          session.output.print(terminalOr(`Deleted ${name}.`, `${name} is deleted.`), {
+            left: found.id,
+            deleted: found.id,
+          });
         }
       }),
     );
@@ -74,13 +84,13 @@ export function addMemberCommands(group: Command): void {
   withListOptions(
     group
       .command('members')
-      .argument('<group>', groupHelp)
-      .argument('[pattern]', "of usernames: '*' matches any characters, '?' one character", '*')
-      .option('--banned', 'people who are banned instead'),
+      .argument('<channel>', groupHelp)
+      .argument('[pattern]', 'a username pattern: * matches any text, ? matches one character', '*')
+      .option('--banned', 'list banned people instead'),
     1_000,
   )
-    .description('list the members of a group')
-    .addHelpText('after', examples("holdfast group members '#ops'", "holdfast group members '#ops' 'b*'"))
+    .description("list a channel's members")
+    .addHelpText('after', examples("holdfast channel members '#ops'", "holdfast channel members '#ops' 'b*'"))
     .action(
       act<MemberOptions>(async (session, [argument = '', pattern = '*'], options) => {
         const { banned = false } = options;
@@ -93,19 +103,19 @@ export function addMemberCommands(group: Command): void {
         else if (items.length > 0) {
           const rows = items.map(({ username, role }) => [printable(username), roleText(role)]);
           session.output.print(table(rows), {});
-        } else session.output.note(banned ? 'Nobody is banned.' : 'No member has such a name.');
-        const words = `group members ${shellWord(argument)} ${shellWord(pattern)}`;
+        } else session.output.note(banned ? 'No one is banned.' : 'No members match that pattern.');
+        const words = `channel members ${shellWord(argument)} ${shellWord(pattern)}`;
         session.output.more(`${words}${banned ? ' --banned' : ''} --limit ${options.limit}`, nextPageToken);
       }),
     );
 
   group
     .command('add')
-    .argument('<group>', groupHelp)
+    .argument('<channel>', groupHelp)
     .argument('<people...>', 'usernames, or teams such as @oncall')
-    .option('--with-history', 'they can read everything that you can read')
-    .description('add people to a group')
-    .addHelpText('after', examples("holdfast group add '#ops' ben cleo"))
+    .option('--with-history', 'let them read all the history that you can read')
+    .description('add people to a channel')
+    .addHelpText('after', examples("holdfast channel add '#ops' ben cleo"))
     .action(
       act<{ withHistory?: boolean }>(async (session, [argument = '', ...names], options) => {
         const { withHistory: allHistory = false } = options;
@@ -123,7 +133,7 @@ export function addMemberCommands(group: Command): void {
             .catch((error: unknown) => {
               if (at > 0)
                 session.output.note(
-                  `The first ${at} people are members now. The same command adds the others.`,
+                  `The first ${at} people were added. Run the same command again to add the rest.`,
                 );
               throw error;
             });
@@ -140,20 +150,22 @@ export function addMemberCommands(group: Command): void {
           conversationJson(changed),
         );
         if (known.length === 0) return;
-        const advice = allHistory ? ' To give a member the history, remove them and add them again.' : '';
-        session.output.note(`In the group already: ${printable(known.join(', '))}.${advice}`);
+        const advice = allHistory
+          ? ' To give an existing member the history, remove them and add them again.'
+          : '';
+        session.output.note(`Already in the channel: ${printable(known.join(', '))}.${advice}`);
       }),
     );
 
   group
     .command('remove')
-    .argument('<group>', groupHelp)
+    .argument('<channel>', groupHelp)
     .argument('<member>', 'a username')
-    .option('--ban', 'the person cannot come back until a moderator adds them again')
-    .description('remove somebody from a group')
+    .option('--ban', 'also stop them from rejoining until a moderator adds them')
+    .description('remove someone from a channel')
     .addHelpText(
       'after',
-      examples("holdfast group remove '#ops' ben", "holdfast group remove '#ops' ben --ban"),
+      examples("holdfast channel remove '#ops' ben", "holdfast channel remove '#ops' ben --ban"),
     )
     .action(
       act<{ ban?: boolean }>(async (session, [argument = '', username = ''], { ban = false }) => {
@@ -161,32 +173,44 @@ export function addMemberCommands(group: Command): void {
         const found = await groupFrom(client, argument);
         await client.groups.removeMember({ conversationId: found.id, username, ban });
         const done = ban ? 'banned' : 'removed';
-        session.output.print(`${printable(username)} is ${done} from ${printable(nameOf(found))}.`, {
-          conversation_id: found.id,
-          removed: username,
-          banned: ban,
-        });
+        session.output.print(
+          terminalOr(
+            `${printable(username)} was ${done} from ${printable(nameOf(found))}.`,
+            `${printable(username)} is ${done} from ${printable(nameOf(found))}.`,
+          ),
+          {
+            conversation_id: found.id,
+            removed: username,
+            banned: ban,
+          },
+        );
       }),
     );
 
   group
     .command('role')
-    .argument('<group>', groupHelp)
+    .argument('<channel>', groupHelp)
     .argument('<member>', 'a username')
-    .addArgument(new Argument('<role>', 'what they can do').choices(['owner', 'moderator', 'member']))
-    .description('make a member an owner or a moderator, or an ordinary member again')
-    .addHelpText('after', examples("holdfast group role '#ops' ben moderator"))
+    .addArgument(new Argument('<role>', 'the new role').choices(['owner', 'moderator', 'member']))
+    .description("change a member's role in a channel")
+    .addHelpText('after', examples("holdfast channel role '#ops' ben moderator"))
     .action(
       act(async (session, [argument = '', username = '', role = 'member']) => {
         const { client } = await session.loggedIn();
         const { id: conversationId } = await groupFrom(client, argument);
         const changed = await client.groups.setRole({ conversationId, username, role: role as MemberRole });
         const name = printable(nameOf(changed));
-        session.output.print(`${printable(username)} is ${roleTexts[role as MemberRole]} of ${name} now.`, {
-          conversation_id: conversationId,
-          username,
-          role,
-        });
+        session.output.print(
+          terminalOr(
+            `${printable(username)} is now ${roleTexts[role as MemberRole]} of ${name}.`,
+            `${printable(username)} is ${roleTexts[role as MemberRole]} of ${name} now.`,
+          ),
+          {
+            conversation_id: conversationId,
+            username,
+            role,
+          },
+        );
       }),
     );
 }
@@ -199,7 +223,7 @@ async function joinTarget(client: ChatClient, argument: string): Promise<JoinTar
     const own = await listOwnGroups(client);
     const known = own.find(({ title }) => isSameName(title.trim(), named.title.trim()));
     if (known) return { conversationId: known.id };
-    const message = `You need an invitation to join a group without a handle: ask a member of "${named.title}" for one. (GROUP_NOT_FOUND)`;
+    const message = `A channel without a handle can only be joined by invitation. Ask a member of "${named.title}" to invite you. (GROUP_NOT_FOUND)`;
     throw new CliError(exitStatus.refused, message, { reason: 'GROUP_NOT_FOUND' });
   }
   if (/[:/]|^g[\w-]{22}\./.test(argument)) return { invitation: argument };

@@ -28,6 +28,7 @@ import { asCliError } from '../../errors/report-error.js';
 import { conversationJson } from '../../json/chat-json.js';
 import { summaryJson } from '../../json/group-json.js';
 import { localTime, shortened, table } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import { confirm } from '../../session/confirmation.js';
 import { addInvitationCommands } from './group-invitations.js';
@@ -55,29 +56,29 @@ type SetOptions = SettingOptions & {
 const texts = {
   all: 'everyone',
   moderators: 'moderators and owners',
-  sinceJoining: 'messages since they joined',
+  sinceJoining: terminalOr('messages sent after they join', 'messages since they joined'),
 };
 
 const receipts = {
   off: '',
-  optional: 'everyone, but not of people who hide it',
-  required: 'everyone, without exception',
+  optional: terminalOr('optional: members can hide theirs', 'everyone, but not of people who hide it'),
+  required: terminalOr('required for all members', 'everyone, without exception'),
 };
 
 export function addGroupCommands(program: Command): void {
-  const group = program.command('group').description('create, find, change and leave groups');
+  const group = program.command('channel').description('create, find, join and manage channels');
 
   withSettings(
     group
       .command('create')
-      .argument('<title>', "the title, in quotes if it has several words; '#ops' is also the handle")
-      .argument('[people...]', 'usernames of the first members')
-      .option('--with <usernames>', 'the first members, separated by commas'),
+      .argument('<title>', "the title, in quotes if it has spaces; a title like '#ops' also sets the handle")
+      .argument('[people...]', 'the usernames of people to add')
+      .option('--with <usernames>', 'people to add, separated by commas'),
   )
-    .description('create a group, of which you are the owner')
+    .description('create a channel, with you as its owner')
     .addHelpText(
       'after',
-      examples("holdfast group create 'Night shift' ben cleo", "holdfast group create '#ops' --open"),
+      examples("holdfast channel create 'Night shift' ben cleo", "holdfast channel create '#ops' --open"),
     )
     .action(
       act<CreateOptions>(async (session, [title = '', ...people], options) => {
@@ -97,22 +98,22 @@ export function addGroupCommands(program: Command): void {
         const name = nameOf(created);
         const count = membersText(created.group?.memberCount ?? 1);
         session.output.print(`Created ${printable(name)} with ${count}.`, conversationJson(created));
-        session.output.note(`Write to it: ${session.output.commandLine(`send ${shellWord(name)} TEXT`)}`);
+        session.output.note(`To post in it: ${session.output.commandLine(`send ${shellWord(name)} TEXT`)}`);
       }),
     );
 
   group
     .command('with')
-    .argument('<people...>', 'usernames of the other members')
-    .description('find or create the unnamed group of you and exactly these people')
-    .addHelpText('after', examples('holdfast group with ben cleo'))
+    .argument('<people...>', 'the usernames of the other members')
+    .description('find or create an unnamed channel with just you and these people')
+    .addHelpText('after', examples('holdfast channel with ben cleo'))
     .action(
       act(async (session, usernames) => {
         const { client } = await session.loggedIn();
         // Nodes of 0.3 refuse the empty title, and so create no second group.
         const found = await client.groups.create({ title: '', usernames, unnamed: true });
         session.output.print(printable(nameOf(found)), conversationJson(found));
-        session.output.note(`Write to it: ${session.output.commandLine(`send id:${found.id} TEXT`)}`);
+        session.output.note(`To post in it: ${session.output.commandLine(`send id:${found.id} TEXT`)}`);
       }),
     );
 
@@ -121,16 +122,16 @@ export function addGroupCommands(program: Command): void {
       .command('list')
       .argument(
         '[name]',
-        "words of the name, or a pattern for the handle: '*' matches any characters, '?' one character",
+        'words in the name, or a handle pattern: * matches any text, ? matches one character',
         '*',
       ),
     1_000,
-    'at most this many open groups',
+    'maximum number of public channels',
   )
-    .description('list your groups, and open groups that you can join')
+    .description('list your channels, and public channels you can join')
     .addHelpText(
       'after',
-      examples('holdfast group list', 'holdfast group list night', "holdfast group list 'op*'"),
+      examples('holdfast channel list', 'holdfast channel list night', "holdfast channel list 'op*'"),
     )
     .action(
       act<ListOptions>(async (session, [typed = '*'], options) => {
@@ -162,18 +163,18 @@ export function addGroupCommands(program: Command): void {
         );
         if (found.length + others === 0 && next === '') {
           session.output.note(
-            `There are no such groups. Create one: ${session.output.commandLine('group create TITLE')}`,
+            `No channels found. To create one: ${session.output.commandLine('channel create TITLE')}`,
           );
         }
-        session.output.more(`group list ${shellWord(typed)} --limit ${options.limit}`, next);
+        session.output.more(`channel list ${shellWord(typed)} --limit ${options.limit}`, next);
       }),
     );
 
   group
     .command('show')
-    .argument('<group>', groupHelp)
-    .description('show the settings of a group')
-    .addHelpText('after', examples("holdfast group show '#ops'"))
+    .argument('<channel>', groupHelp)
+    .description("show a channel's settings")
+    .addHelpText('after', examples("holdfast channel show '#ops'"))
     .action(
       act(async (session, [argument = '']) => {
         const { client } = await session.loggedIn();
@@ -185,29 +186,35 @@ export function addGroupCommands(program: Command): void {
   withSettings(
     group
       .command('set')
-      .argument('<group>', groupHelp)
-      .option('--title <text>', 'the title')
+      .argument('<channel>', groupHelp)
+      .option('--title <text>', "the channel's title")
       .addOption(
-        new Option('--read-receipts <whose>', 'whether members see who has read a message').choices([
+        new Option('--read-receipts <whose>', 'whether members can see who has read a message').choices([
           'off',
           'optional',
           'required',
         ]),
       )
-      .addOption(new Option('--invited', 'only people who are added or invited can join').conflicts('open'))
+      .addOption(
+        new Option('--invited', 'make the channel private: people must be added or invited').conflicts(
+          'open',
+        ),
+      )
       .option(
         '--keep-days <count>',
-        "delete messages after this many days; 0 for the server's own limit",
+        "delete messages after this many days; 0 uses the server's limit",
         wholeNumber,
       ),
   )
-    .description('change the settings of a group')
+    .description("change a channel's settings")
     .addHelpText(
       'after',
-      `${examples("holdfast group set '#ops' --topic 'Who is up tonight?'", "holdfast group set '#ops' --posting moderators")}
+      `${examples("holdfast channel set '#ops' --topic 'Who is up tonight?'", "holdfast channel set '#ops' --posting moderators")}
 
-Moderators can change the title and the description, owners everything. With --read-receipts required, members also see
-what people have read who hide it elsewhere. An empty --handle '' removes the handle.`,
+Moderators can change the title and description. Owners can change everything.
+
+With --read-receipts required, the channel also shows read receipts for people
+who hide them elsewhere. To remove the handle, use --handle ''.`,
     )
     .action(
       act<SetOptions>(
@@ -220,10 +227,7 @@ what people have read who hide it elsewhere. An empty --handle '' removes the ha
             ...(keepDays !== undefined && { retentionDays: keepDays }),
           };
           if (Object.keys(settings).length === 0) {
-            throw new CliError(
-              exitStatus.usage,
-              'give something to change, for example with --title or --topic',
-            );
+            throw new CliError(exitStatus.usage, 'specify a setting to change, such as --title or --topic');
           }
           const { client } = await session.loggedIn();
           const { id: conversationId } = await groupFrom(client, argument);
@@ -239,24 +243,24 @@ what people have read who hide it elsewhere. An empty --handle '' removes the ha
 
   group
     .command('delete')
-    .argument('<group>', groupHelp)
-    .option('--yes', 'do not ask')
-    .description('delete a group and all its messages, for everyone')
-    .addHelpText('after', examples("holdfast group delete '#ops'"))
+    .argument('<channel>', groupHelp)
+    .option('--yes', 'skip the confirmation')
+    .description('delete a channel and all its messages for everyone')
+    .addHelpText('after', examples("holdfast channel delete '#ops'"))
     .action(
       act<{ yes?: boolean }>(async (session, [argument = ''], { yes }) => {
         const { client } = await session.loggedIn();
         const found = await groupFrom(client, argument);
         const name = printable(nameOf(found));
         const count = membersText(found.group.memberCount);
-        const effect = `this deletes ${name} and all its messages, for ${count}`;
+        const effect = `This deletes ${name} and all its messages for ${count}`;
         await confirm(session, {
-          question: `Delete ${name} and all its messages, for ${count}?`,
+          question: `Delete ${name} and all its messages for ${count}?`,
           effect,
           yes,
         });
         await client.groups.delete(found.id);
-        session.output.print(`${name} is deleted.`, { deleted: found.id });
+        session.output.print(terminalOr(`Deleted ${name}.`, `${name} is deleted.`), { deleted: found.id });
       }),
     );
 }
@@ -266,32 +270,35 @@ function withQuotesHint(error: unknown): unknown {
   const known = asCliError(error);
   if (known?.reason !== 'ACCOUNT_NOT_FOUND') return error;
   const { status, message, reason } = known;
-  const hint = 'Nothing was created. A title of several words needs quotes.';
+  const hint = 'The channel was not created. If its title has spaces, put it in quotes.';
   return new CliError(status, message, { cause: error, reason, hint });
 }
 
 /** Adds the options for settings that `create` and `set` share. */
 function withSettings(command: Command): Command {
   return command
-    .option('--handle <name>', "a unique name, such as 'ops', by which people write and find the group")
-    .option('--topic <text>', 'the description: what the group is about')
-    .option('--open', 'everybody can find the group by its handle and join it')
+    .option('--handle <name>', "a unique short name such as 'ops', used to find and refer to the channel")
+    .option('--topic <text>', "the channel's description")
+    .option('--open', 'make the channel public: anyone can find it by its handle and join')
     .addOption(
-      new Option('--history <messages>', 'what new members can read').choices(['all', 'since-joining']),
+      new Option('--history <messages>', 'which messages new members can read').choices([
+        'all',
+        'since-joining',
+      ]),
     )
     .addOption(
-      new Option('--preview <state>', 'whether people can read an open group before joining').choices([
+      new Option('--preview <state>', 'whether people can read a public channel before joining').choices([
         'on',
         'off',
       ]),
     )
-    .addOption(new Option('--posting <who>', 'who can send messages').choices(['all', 'moderators']))
+    .addOption(new Option('--posting <who>', 'who can post').choices(['all', 'moderators']))
     .addOption(new Option('--adding <who>', 'who can add and invite people').choices(['all', 'moderators']))
     .addOption(
-      new Option('--titles <rule>', 'whether every new message has a title and begins a topic').choices([
-        'required',
-        'optional',
-      ]),
+      new Option(
+        '--titles <rule>',
+        'whether every new message must have a title, which starts a thread',
+      ).choices(['required', 'optional']),
     );
 }
 
@@ -317,7 +324,10 @@ function summaryOf({ id, title, group }: Conversation): GroupSummary {
 function summaryLine(summary: GroupSummary, role?: MemberRole, id?: string): string {
   const { handle, title, topic, memberCount, joined } = summary;
   const about = [handle === '' || handle === title ? '' : title, topic].filter(Boolean).join(': ');
-  const seen = summary.readReceipts === 'required' ? ', shows who has read what' : '';
+  const seen =
+    summary.readReceipts === 'required'
+      ? terminalOr(', read receipts required', ', shows who has read what')
+      : '';
   const place = (joined ? `, you are ${roleTexts[role ?? 'member']}` : '') + seen;
   const text = about === '' ? '' : `  ${shortened(printable(about), 60)}`;
   const name = [shownName(groupName(summary)), id === undefined ? [] : `id:${id}`].flat().join('  ');
@@ -333,18 +343,42 @@ function settingRows(conversation: Conversation): readonly (readonly string[])[]
     ['description', group.topic],
     ['members', String(group.memberCount)],
     ['owners', members.map(({ username }) => username).join(', ')],
-    ['you are', group.role],
-    ['join', group.join === 'open' ? 'open to everybody' : 'by invitation'],
-    ['new members read', group.history === 'all' ? 'all messages' : texts.sinceJoining],
-    ['before joining', group.preview ? 'members of the service can read it' : ''],
+    [terminalOr('your role', 'you are'), group.role],
     [
-      'send messages',
-      group.readOnly ? 'nobody: an administrator has made the group read-only' : texts[group.posting],
+      terminalOr('visibility', 'join'),
+      group.join === 'open'
+        ? terminalOr('public', 'open to everybody')
+        : terminalOr('private', 'by invitation'),
     ],
-    ['add people', texts[group.adding]],
-    ['titles', group.topics ? 'required: every new message begins a topic' : ''],
-    ['see who has read', receipts[group.readReceipts ?? 'off']],
-    ['messages are kept', retentionText(group)],
+    [
+      terminalOr('history for new members', 'new members read'),
+      group.history === 'all' ? 'all messages' : texts.sinceJoining,
+    ],
+    [
+      terminalOr('preview before joining', 'before joining'),
+      group.preview ? terminalOr('on for workspace members', 'members of the service can read it') : '',
+    ],
+    [
+      terminalOr('who can post', 'send messages'),
+      group.readOnly
+        ? terminalOr(
+            'no one: an admin made the channel read-only',
+            'nobody: an administrator has made the group read-only',
+          )
+        : texts[group.posting],
+    ],
+    [terminalOr('who can add people', 'add people'), texts[group.adding]],
+    [
+      'titles',
+      group.topics
+        ? terminalOr(
+            'required: every new message starts a thread',
+            'required: every new message begins a topic',
+          )
+        : '',
+    ],
+    [terminalOr('read receipts', 'see who has read'), receipts[group.readReceipts ?? 'off']],
+    [terminalOr('messages kept for', 'messages are kept'), retentionText(group)],
     ['since', localTime(group.createTime)],
     ['id', id],
   ];

@@ -11,15 +11,16 @@ import { findTarget, whoHelp } from '../../arguments/target.js';
 import { wholeNumber } from '../../arguments/whole-number.js';
 import { messageJson, reportJson } from '../../json/chat-json.js';
 import { messageLine, reportLines } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 
 export function addReportCommand(program: Command): void {
   program
     .command('report')
     .argument('<who>', whoHelp)
-    .argument('<number>', 'of the message, as shown by read', wholeNumber)
-    .argument('[reason...]', 'why you report it')
-    .description('report a message to the administrators, and to the moderators of its group')
+    .argument('<number>', 'the message number, as shown by "read"', wholeNumber)
+    .argument('[reason...]', 'why you are reporting it')
+    .description("report a message to the admins and the channel's moderators")
     .addHelpText(
       'after',
       examples("holdfast report '#ops' 12 He insults people.", 'holdfast report ben 3 This is a threat.'),
@@ -32,19 +33,25 @@ export function addReportCommand(program: Command): void {
         const request = { conversationId, seq: Number(number), reason: words.join(' ') };
         await BlockClient.of(client).report(request);
         const moderators = group ? `The moderators of ${printable(nameOf(conversation))} and the` : 'The';
-        session.output.print(`${moderators} administrators of the service see your report.`, {
-          conversation_id: conversationId,
-          reported: request.seq,
-        });
+        session.output.print(
+          terminalOr(
+            `${moderators} workspace admins can now see your report.`,
+            `${moderators} administrators of the service see your report.`,
+          ),
+          {
+            conversation_id: conversationId,
+            reported: request.seq,
+          },
+        );
       }),
     );
 }
 
 /** Adds the commands for moderators to `group`. */
 export function addReportsCommands(group: Command): void {
-  withListOptions(group.command('reports').argument('<group>', groupHelp), 100)
-    .description('list reported messages, for moderators')
-    .addHelpText('after', examples("holdfast group reports '#ops'"))
+  withListOptions(group.command('reports').argument('<channel>', groupHelp), 100)
+    .description("list a channel's reported messages (moderators only)")
+    .addHelpText('after', examples("holdfast channel reports '#ops'"))
     .action(
       act<ListOptions>(async (session, [argument = ''], options) => {
         const { client } = await session.loggedIn();
@@ -59,33 +66,39 @@ export function addReportsCommands(group: Command): void {
             session.output.print(reportedLines(reported), reportedJson(reported));
           },
         );
-        if (count === 0) session.output.note('Nothing is reported.');
+        if (count === 0) session.output.note('There are no reported messages.');
         else {
           const name = shellWord(argument);
           const { output } = session;
-          output.note(`To delete one: ${output.commandLine(`delete ${name} NUMBER --for-everyone`)}`);
-          output.note(`To keep one: ${output.commandLine(`group dismiss ${name} NUMBER`)}`);
+          output.note(`To delete a message: ${output.commandLine(`delete ${name} NUMBER --for-everyone`)}`);
+          output.note(`To dismiss a report: ${output.commandLine(`channel dismiss ${name} NUMBER`)}`);
         }
-        session.output.more(`group reports ${shellWord(argument)} --limit ${options.limit}`, next);
+        session.output.more(`channel reports ${shellWord(argument)} --limit ${options.limit}`, next);
       }),
     );
 
   group
     .command('dismiss')
-    .argument('<group>', groupHelp)
-    .argument('<number>', 'of the message', wholeNumber)
-    .description('close the reports of a message, without deleting it')
-    .addHelpText('after', examples("holdfast group dismiss '#ops' 12"))
+    .argument('<channel>', groupHelp)
+    .argument('<number>', 'the message number', wholeNumber)
+    .description('dismiss the reports about a message, and keep the message')
+    .addHelpText('after', examples("holdfast channel dismiss '#ops' 12"))
     .action(
       act(async (session, [argument = '', number = '']) => {
         const { client } = await session.loggedIn();
         const { id: conversationId } = await groupFrom(client, argument);
         const seq = Number(number);
         await BlockClient.of(client).dismissReport({ conversationId, seq });
-        session.output.print(`The reports of message ${seq} are closed. The message stays.`, {
-          conversation_id: conversationId,
-          dismissed: seq,
-        });
+        session.output.print(
+          terminalOr(
+            `Dismissed the reports about message ${seq}. The message was not deleted.`,
+            `The reports of message ${seq} are closed. The message stays.`,
+          ),
+          {
+            conversation_id: conversationId,
+            dismissed: seq,
+          },
+        );
       }),
     );
 }

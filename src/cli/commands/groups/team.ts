@@ -6,6 +6,7 @@ import type { Team } from '../../../client/rpc/team-client.js';
 import { withoutAt } from '../../arguments/typed-people.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { table } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { asAdministrator, withServerOptions } from '../../session/admin-session.js';
 import type { ServerOptions } from '../../session/admin-session.js';
 import { act, examples } from '../../session/command.js';
@@ -15,7 +16,7 @@ import type { CliSession } from '../../session/session.js';
 type TeamOptions = ServerOptions & { readonly yes?: boolean };
 type TeamRequest = { readonly name: string; readonly people: readonly string[]; readonly yes: boolean };
 
-const nameHelp = 'the name of the team, such as oncall';
+const nameHelp = "the team's name, such as oncall";
 const changes = [
   ['add', 'add people to a team'],
   ['remove', 'remove people from a team'],
@@ -25,7 +26,7 @@ const changes = [
 export function addTeamCommands(program: Command): void {
   const team = program
     .command('team')
-    .description('keep teams such as @oncall, to mention and to add to groups')
+    .description('manage teams such as @oncall, which you can mention or add to channels')
     .addHelpText('after', examples('holdfast team create oncall ann ben', 'holdfast team list'));
   const command = (name: string, description: string, example = ''): Command =>
     withServerOptions(team.command(name))
@@ -39,7 +40,7 @@ export function addTeamCommands(program: Command): void {
       withTeams(async (teams, session, { name, people }) => print(session, await teams.create(name, people))),
     );
 
-  command('list', 'list the teams').action(
+  command('list', 'list all teams').action(
     withTeams(async (teams, { output, options }) => {
       const all = await teams.list();
       if (options.json)
@@ -50,7 +51,7 @@ export function addTeamCommands(program: Command): void {
     }),
   );
 
-  command('show', 'show the members of a team', 'oncall')
+  command('show', "show a team's members", 'oncall')
     .argument('<name>', nameHelp)
     .action(withTeams(async (teams, session, { name }) => print(session, await teams.get(name))));
 
@@ -61,7 +62,7 @@ export function addTeamCommands(program: Command): void {
       .action(
         withTeams(async (teams, session, { name, people }) => {
           // An empty variable in a rota script must not empty the team.
-          if (people.length === 0) throw new CliError(exitStatus.usage, 'Give at least one username.');
+          if (people.length === 0) throw new CliError(exitStatus.usage, 'Specify at least one username.');
           print(session, await teams.update(name, change, people));
         }),
       );
@@ -69,13 +70,15 @@ export function addTeamCommands(program: Command): void {
 
   command('delete', 'delete a team', 'oncall')
     .argument('<name>', nameHelp)
-    .option('--yes', 'do not ask')
+    .option('--yes', 'skip the confirmation')
     .action(
       withTeams(async (teams, session, { name, yes }) => {
         const shown = `@${printable(name)}`;
-        await confirm(session, { question: `Delete ${shown}?`, effect: `this deletes ${shown}`, yes });
+        await confirm(session, { question: `Delete ${shown}?`, effect: `This deletes ${shown}`, yes });
         await teams.delete(name);
-        session.output.print(`${shown} is deleted.`, { deleted: name.toLowerCase() });
+        session.output.print(terminalOr(`Deleted ${shown}.`, `${shown} is deleted.`), {
+          deleted: name.toLowerCase(),
+        });
       }),
     );
 }

@@ -36,24 +36,35 @@ const ofTables = { dryRun: '--dry-run', newLinks: '--new-links' } as const;
 /** Adds the options for what other programs have written. */
 export function withImportOptions(command: Command): Command {
   return command
-    .option('--dry-run', 'of another chat or a table: only show what would be imported')
-    .option('--yes', 'of another chat: import without a dry run and a question')
+    .option(
+      '--dry-run',
+      'show what would be imported from Slack, Mattermost or a CSV file, without importing it',
+    )
+    .option('--yes', 'import from Slack or Mattermost without a dry run or confirmation')
     .option(
       '--same <names>',
-      "who has an account here already: ann,ben=benjamin; '*': all with the same name",
+      "people who already have an account here, such as ann,ben=benjamin; '*' matches everyone by username",
       names,
     )
     .option(
       '--separate <names>',
-      "who only has the name of somebody here; '*': all who are not in --same",
+      "people who need a new account because their username here belongs to someone else; '*' for everyone not in --same",
       names,
     )
-    .option('--renamed <names>', 'who was renamed in Mattermost since an earlier import: old=new', renames)
-    .option('--closed', 'public channels become groups that only their members can read')
-    .option('--download', 'fetch the files that the export links to from Slack')
-    .option('--download-from <address>', 'the same, if the links lead to this server instead', origin)
-    .option('--source <name>', 'tells a second server of the same program from the first', sourceName)
-    .option('--new-links', 'print a link for each person who has no password yet');
+    .option('--renamed <names>', 'people renamed in Mattermost since an earlier import, as old=new', renames)
+    .option('--closed', 'import public channels as private channels')
+    .option('--download', 'download the files that a Slack export links to')
+    .option(
+      '--download-from <address>',
+      'like --download, for links that point to this server instead of Slack',
+      origin,
+    )
+    .option(
+      '--source <name>',
+      'a name that distinguishes this Slack workspace or Mattermost server from one imported earlier',
+      sourceName,
+    )
+    .option('--new-links', 'print a password link for each person who has no password yet');
 }
 
 /** Imports what another program has written. Returns false if the file is nothing of that kind. */
@@ -70,12 +81,12 @@ export async function importHistory(
       options,
       { ...ofExports, ...ofTables },
       path,
-      'is no export of Slack or Mattermost and no CSV file',
+      'is not a Slack export, a Mattermost export or a CSV file',
     );
     return false;
   }
   if (kind === 'table') {
-    await refuse(options, ofExports, path, 'is a table of people');
+    await refuse(options, ofExports, path, 'is a CSV file of people');
     await asAdministrator(importTable)(session, [path], options);
     return true;
   }
@@ -102,27 +113,30 @@ async function refuse(
   });
   if ((await wrongFileHint(path)) === compressed)
     throw new CliError(exitStatus.refused, `${path} ${compressed}`);
-  throw new CliError(exitStatus.usage, `${path} ${what}, so ${given[1]} does not apply: nothing was done`);
+  throw new CliError(
+    exitStatus.usage,
+    `${path} ${what}, so ${given[1]} does not apply. Nothing was imported.`,
+  );
 }
 
 function names(value: string, before: readonly string[] = []): readonly string[] {
   const all = value.split(',').map((one) => one.trim());
   if (all.every((one) => /^(?:\*|[\w.-]+(?:=[\w.-]+)?)$/.test(one))) return [...before, ...all];
-  throw new InvalidArgumentError('Give usernames with commas between them, such as ann,ben=benjamin.');
+  throw new InvalidArgumentError('Separate usernames with commas, as in ann,ben=benjamin.');
 }
 
 function renames(value: string, before: readonly string[] = []): readonly string[] {
   const all = value.split(',').map((one) => one.trim());
   if (all.every((one) => /^[^\s=]+=[^\s=]+$/.test(one))) return [...before, ...all];
-  throw new InvalidArgumentError('Give the former and the present username, such as ann=anna,ben=benjamin.');
+  throw new InvalidArgumentError('Use old=new for each username, as in ann=anna,ben=benjamin.');
 }
 
 function origin(value: string): string {
   if (/^https?:\/\//.test(value) && URL.canParse(value)) return new URL(value).origin;
-  throw new InvalidArgumentError('Give an address such as https://files.example.com.');
+  throw new InvalidArgumentError('Use a URL such as https://files.example.com.');
 }
 
 function sourceName(value: string): string {
   if (/^[\w.-]{1,32}$/.test(value)) return value.toLowerCase();
-  throw new InvalidArgumentError("Give up to 32 letters a to z, digits, '.', '_' and '-'.");
+  throw new InvalidArgumentError("Use up to 32 characters: letters a to z, digits, '.', '_' and '-'.");
 }

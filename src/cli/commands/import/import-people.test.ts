@@ -53,12 +53,14 @@ it('says how to go on with an import that was interrupted', async () => {
     );
     return told;
   };
-  expect(await run('account')).toEqual(['(0 of 3 accounts created. The same command creates the others.)']);
+  expect(await run('account')).toEqual([
+    '(0 of 3 accounts created. Run the same command again to create the rest.)',
+  ]);
   expect(await run('ben')).toEqual([
     'ann  /ann',
-    '(2 of 3 accounts created. The same command creates the others.)',
-    '(Keep the links that you have: only --new-links prints others.)',
-    '(For ben, get a link with: npx holdfast admin reset ben --config chat.json)',
+    '(2 of 3 accounts created. Run the same command again to create the rest.)',
+    "(Keep the links printed so far. They won't be printed again, but --new-links creates new ones.)",
+    '(To get a link for ben: npx holdfast admin reset ben --config chat.json)',
   ]);
 });
 

@@ -31,17 +31,17 @@ type Plan = { readonly add: readonly ListedPerson[]; readonly there: readonly st
 export function addImportCommand(admin: Command): void {
   commandsOf(admin)(
     'import',
-    'create an account for each person in a table, such as a CSV file',
+    'create accounts from a CSV file',
     'import people.csv --dry-run',
     'import people.csv > links.txt',
     'import people.csv --new-links > new-links.txt',
   )
     .argument(
       '<file>',
-      "a table with the column username, and name, role and password if you like; '-' reads it",
+      'a CSV file with a username column and optional name, role and password columns, or - for standard input',
     )
-    .option('--dry-run', 'only check the table')
-    .option('--new-links', 'also print a new link for those who have an account, but no password yet')
+    .option('--dry-run', 'check the file without creating accounts')
+    .option('--new-links', 'also print new password links for existing accounts that have no password yet')
     .action(administrate<ImportOptions>(importTable));
 }
 
@@ -56,13 +56,13 @@ export async function importTable(
   const { people, gone, ignored, guessed } = await readTable(file);
   if (guessed !== undefined)
     output.note(
-      `This table is not in UTF-8, so it is read as Windows-1252: ${printable(guessed)}. If that is misspelt, save it as "CSV UTF-8".`,
+      `This file is not UTF-8, so it was read as Windows-1252. Check this word: ${printable(guessed)}. If it looks wrong, save the file as "CSV UTF-8".`,
     );
-  if (ignored.length > 0) output.note(`Columns that are not used: ${printable(ignored.join(', '))}.`);
+  if (ignored.length > 0) output.note(`Ignored columns: ${printable(ignored.join(', '))}.`);
   if (gone.length > 0) {
-    output.note(`Left out, because the table says that they are bots, or not active: ${some(gone)}.`);
+    output.note(`Skipped because the file lists them as bots or inactive: ${some(gone)}.`);
     output.note(
-      `If one of them has an account, it stays usable until: ${output.commandLine('admin disable NAME')}`,
+      `If any of them already has an account, it stays active. To disable it: ${output.commandLine('admin disable NAME')}`,
     );
   }
   const shows = process.stderr.isTTY && session.options.json !== true;
@@ -70,11 +70,12 @@ export async function importTable(
   // Everything is checked before the first account is created.
   const { add, there } = await planOf(administrator, file, people, progress);
   const renewed = newLinks && there.length > 0 ? await withoutPassword(calls, there) : [];
-  if (there.length > 0) output.note(`These accounts exist already: ${some(there)}.`);
-  if (there.length > 0 && !newLinks) output.note('Those without a password get a new link with --new-links.');
+  if (there.length > 0) output.note(`These accounts already exist: ${some(there)}.`);
+  if (there.length > 0 && !newLinks)
+    output.note('Add --new-links to get new password links for accounts that have no password yet.');
   for (const role of ['owner', 'administrator']) {
     const staff = add.filter((person) => roleNamed(person.role) === role).map(({ username }) => username);
-    if (staff.length > 0) output.note(`The table gives the role ${role} to: ${some(staff)}.`);
+    if (staff.length > 0) output.note(`The file gives the ${role} role to: ${some(staff)}.`);
   }
   if (session.options.json) {
     for (const username of gone) output.print('', { username, created: false, inactive: true });
@@ -92,7 +93,9 @@ export async function importTable(
   const latest = Math.max(renewal, await createAll(calls, output, add, progress));
   output.note(`${countOf(add.length)} created.`);
   if (latest > 0)
-    output.note(`Give each person their own link. It sets the password, once, until ${localTime(latest)}.`);
+    output.note(
+      `Send each person their own link to set a password. Each link works once, until ${localTime(latest)}.`,
+    );
 }
 
 /**
@@ -128,13 +131,16 @@ export async function createAll(
     }
   } catch (error) {
     progress.clear();
-    output.note(`${created} of ${countOf(people.length)} created. The same command creates the others.`);
+    output.note(
+      `${created} of ${countOf(people.length)} created. Run the same command again to create the rest.`,
+    );
     // It prints links only for the accounts that it creates.
-    if (latest > 0) output.note('Keep the links that you have: only --new-links prints others.');
-    if (waiting !== '')
+    if (latest > 0)
       output.note(
-        `For ${printable(waiting)}, get a link with: ${output.commandLine(`admin reset ${waiting}`)}`,
+        "Keep the links printed so far. They won't be printed again, but --new-links creates new ones.",
       );
+    if (waiting !== '')
+      output.note(`To get a link for ${printable(waiting)}: ${output.commandLine(`admin reset ${waiting}`)}`);
     throw error;
   }
   return latest;
@@ -159,7 +165,7 @@ async function readBytes(file: string): Promise<Buffer> {
   } catch (cause) {
     throw new CliError(exitStatus.usage, `${file}: ${whyUnreadable(cause)}`, { cause });
   }
-  throw new CliError(exitStatus.usage, `${file}: is too large: divide it`);
+  throw new CliError(exitStatus.usage, `${file} is too large. Split it into smaller files.`);
 }
 
 /** Tells everything that is wrong in the table, and then throws CliError. */
@@ -169,9 +175,12 @@ async function planOf(
   people: readonly ListedPerson[],
   progress: Progress,
 ): Promise<Plan> {
-  if (people.length === 0) throw new CliError(exitStatus.usage, `${file}: this table has no people in it`);
+  if (people.length === 0) throw new CliError(exitStatus.usage, `${file} does not list any people.`);
   if (people.length > most.people)
-    throw new CliError(exitStatus.usage, `${file}: has more than ${most.people} people: divide it`);
+    throw new CliError(
+      exitStatus.usage,
+      `${file} lists more than ${most.people} people. Split it into smaller files.`,
+    );
   const problems: string[] = [];
   const lines = new Map<string, number>();
   const add: ListedPerson[] = [];
@@ -207,7 +216,7 @@ async function planOf(
   if (problems.length === 0) return { add, there };
   for (const problem of problems.slice(0, shown)) output.note(printable(problem));
   if (problems.length > shown) output.note(`and ${problems.length - shown} more`);
-  throw new CliError(exitStatus.usage, `${file}: nothing was created, because the table has mistakes`, {
+  throw new CliError(exitStatus.usage, `${file} has errors, so no accounts were created.`, {
     details: { problems },
   });
 }

@@ -7,6 +7,7 @@ import type { Count, Counted } from '../../../data/importers/tally.js';
 import { amount } from '../../files/data-file-task.js';
 import { table } from '../../output/lines.js';
 import type { Output } from '../../output/output.js';
+import { terminalOr } from '../../output/terminal-or.js';
 
 /** Names that one sentence lists. */
 const shown = 20;
@@ -31,7 +32,12 @@ export function totalOf({ conversations }: ImportReport, kind: Counted): Count {
 export function printReport(output: Pick<Output, 'print'>, report: ImportReport): void {
   const { dryRun, program, conversations, others } = report;
   const lines = [
-    dryRun ? `Dry run of ${program}'s export: nothing was changed.` : `Imported from ${program}.`,
+    dryRun
+      ? terminalOr(
+          `Dry run of the ${program} export. Nothing was changed.`,
+          `Dry run of ${program}'s export: nothing was changed.`,
+        )
+      : `Imported from ${program}.`,
     '',
     ...report.notes,
     ...peopleNotes(report.people),
@@ -41,7 +47,7 @@ export function printReport(output: Pick<Output, 'print'>, report: ImportReport)
       : []),
   ];
   const leftOut = conversations.flatMap(leftOutLines);
-  if (leftOut.length > 0) lines.push('', 'Left out:', ...leftOut);
+  if (leftOut.length > 0) lines.push('', terminalOr('Skipped:', 'Left out:'), ...leftOut);
   const text = [lines.map((line) => printable(line)).join('\n'), '', totalsTable(report)].join('\n');
   output.print(text.replaceAll('\n\n\n', '\n\n'), {
     ...{ program: program.toLowerCase(), dry_run: dryRun },
@@ -74,18 +80,18 @@ export function undecidedText(people: readonly PlannedPerson[]): string {
   if (taken?.[0]) {
     const { name } = taken[0];
     lines.push(
-      `Accounts with these names exist here already: ${listed(taken.map(described))}.`,
-      'Whoever has such an account would get the private conversations of that name. Say who is who:',
-      `  --same ${name}        the same person (another account: --same ${name}=NAME; all but outsiders: --same '*')`,
-      `  --separate ${name}    somebody else, who gets a new account (all of them: --separate '*')`,
+      `These usernames already exist here: ${listed(taken.map(described))}.`,
+      "If you match the wrong person, they get someone else's private conversations. Choose for each username:",
+      `  --same ${name}        same person (for a different account: --same ${name}=NAME; for all known members of the exported workspace: --same '*')`,
+      `  --separate ${name}    different person, who gets a new account (for all: --separate '*')`,
     );
   }
   if (other?.[0]) {
     const { name, outcome } = other[0];
     lines.push(
-      `These were imported before with other mail addresses: ${listed(other.map(described))}.`,
-      `If only the addresses have changed, add --same ${name}=${outcome.username}. If this is the export of another server, add --source NAME.`,
-      'If somebody else has got the name, rename that person in the other chat, and export again.',
+      `These people were imported earlier with different email addresses: ${listed(other.map(described))}.`,
+      `If only their addresses changed, add --same ${name}=${outcome.username}. If this export is from a different server, add --source NAME.`,
+      'If the username now belongs to someone else, rename that person in Slack or Mattermost and export again.',
     );
   }
   return lines.map((line) => printable(line)).join('\n');
@@ -112,44 +118,65 @@ function peopleNotes(people: readonly PlannedPerson[]): readonly string[] {
     name === outcome.username ? name : `${name} as ${outcome.username}`;
   return [
     ...note(
-      'Into accounts that exist here',
+      terminalOr('Matched to existing accounts', 'Into accounts that exist here'),
       people.filter(({ outcome }) => outcome.state === 'same'),
       pair,
     ),
     ...note(
-      'Renamed there, and still in their accounts here',
+      terminalOr(
+        'Renamed since the last import, and matched to their existing accounts',
+        'Renamed there, and still in their accounts here',
+      ),
       people.filter(({ formerKeys, outcome }) => formerKeys !== undefined && outcome.state !== 'deleted'),
       pair,
     ),
     ...note(
-      'Under another name',
+      terminalOr('Imported under a different username', 'Under another name'),
       fresh.filter(({ name, outcome }) => name !== outcome.username),
       pair,
     ),
     ...note(
-      'Disabled until they are claimed (admin enable, admin reset)',
+      terminalOr(
+        'Imported as disabled (to activate, use admin enable and admin reset)',
+        'Disabled until they are claimed (admin enable, admin reset)',
+      ),
       fresh.filter(({ request }) => request.inactive),
     ),
     ...note(
-      'Guests here, because the export does not show that they were full members (admin role)',
+      terminalOr(
+        'Imported as guests, because the export does not show that they were full members (change with admin role)',
+        'Guests here, because the export does not show that they were full members (admin role)',
+      ),
       fresh.filter(({ person, request }) => request.guest && person.kind !== 'guest'),
     ),
     ...note(
-      'Administrators there, members here (admin role)',
+      terminalOr(
+        'Admins in the export, imported as members (change with admin role)',
+        'Administrators there, members here (admin role)',
+      ),
       fresh.filter(({ person }) => person.administrator),
     ),
     ...note(
-      'Deactivated there, active here (admin disable)',
+      terminalOr(
+        'Deactivated in the export, but active here (change with admin disable)',
+        'Deactivated there, active here (admin disable)',
+      ),
       existing.filter(({ person, outcome }) => person.deactivated && outcome.canOwn),
     ),
     ...note(
-      'Deactivated there, guests here unless they are disabled (admin disable)',
+      terminalOr(
+        'Deactivated in the export, but may still have guest access here (change with admin disable)',
+        'Deactivated there, guests here unless they are disabled (admin disable)',
+      ),
       existing.filter(
         ({ person, request, outcome }) => person.deactivated && request.guest && !outcome.canOwn,
       ),
     ),
     ...note(
-      'No full members there, members here (admin role)',
+      terminalOr(
+        'Not full members in the export, but members here (change with admin role)',
+        'No full members there, members here (admin role)',
+      ),
       existing.filter(
         ({ person, request, outcome }) => !person.deactivated && request.guest && outcome.canOwn,
       ),
@@ -159,37 +186,62 @@ function peopleNotes(people: readonly PlannedPerson[]): readonly string[] {
       people.filter(({ outcome }) => outcome.state === 'deleted'),
     ),
     ...(fresh.some(({ person }) => person.mail !== '')
-      ? ['Passwords, mail addresses and pictures of people are not imported.']
+      ? [
+          terminalOr(
+            'Passwords, email addresses and profile photos are not imported.',
+            'Passwords, mail addresses and pictures of people are not imported.',
+          ),
+        ]
       : []),
   ];
 }
 
 function conversationNotes({ label, renamedFrom, beside, tally }: ConversationReport): readonly string[] {
   return [
-    ...(renamedFrom === undefined ? [] : [`${renamedFrom} is called ${label} here.`]),
+    ...(renamedFrom === undefined
+      ? []
+      : [terminalOr(`${renamedFrom} is named ${label} here.`, `${renamedFrom} is called ${label} here.`)]),
     ...(beside === undefined
       ? []
-      : [`${label}: their conversation here is in use, so its history is in the group "${beside}".`]),
+      : [
+          terminalOr(
+            `${label}: these people already have a conversation here, so the imported history is in the channel "${beside}".`,
+            `${label}: their conversation here is in use, so its history is in the group "${beside}".`,
+          ),
+        ]),
     ...(tally.removed.length > 0
-      ? [`${label}: no longer in the private channel, so removed here: ${listed(tally.removed)}.`]
+      ? [
+          terminalOr(
+            `${label}: removed because they are no longer in the private channel: ${listed(tally.removed)}.`,
+            `${label}: no longer in the private channel, so removed here: ${listed(tally.removed)}.`,
+          ),
+        ]
       : []),
     ...(tally.withheld.length > 0
       ? [
-          `${label}: its history here may be that of another channel with this name, so not added: ${listed(tally.withheld)}.`,
+          terminalOr(
+            `${label}: not added, because the history here may belong to a different channel with the same name: ${listed(tally.withheld)}.`,
+            `${label}: its history here may be that of another channel with this name, so not added: ${listed(tally.withheld)}.`,
+          ),
         ]
       : []),
     ...(tally.edited > 0
       ? [`${label}: ${amount(tally.edited, 'message')} edited since the last import.`]
       : []),
     ...(tally.late > 0
-      ? [`${label}: ${amount(tally.late, 'message')} after newer ones, each with its time before its text.`]
+      ? [
+          terminalOr(
+            `${label}: ${amount(tally.late, 'message')} added after newer ones, with the original time shown before the text.`,
+            `${label}: ${amount(tally.late, 'message')} after newer ones, each with its time before its text.`,
+          ),
+        ]
       : []),
   ];
 }
 
 function leftOutLines({ label, tally, why: whole }: ConversationReport): readonly string[] {
   const lines = tally.leftOut.flatMap(({ kind, why, count, places }) => [
-    `    ${amount(count, kind.slice(0, -1))}: ${why === whole ? 'with the conversation' : whyLeftOut[why]}`,
+    `    ${amount(count, kind.slice(0, -1))}: ${why === whole ? terminalOr('skipped with the conversation', 'with the conversation') : whyLeftOut[why]}`,
     ...places.map((place) => `      ${place}`),
   ]);
   if (whole !== undefined) lines.unshift(`    the conversation: ${whyConversationLeftOut[whole]}`);
@@ -219,9 +271,12 @@ function totalsTable(report: ImportReport): string {
   return table([
     [
       '',
-      ...['in the export', dryRun ? 'to import' : 'imported', 'there already', 'left out'].map((title) =>
-        title.padStart(13),
-      ),
+      ...[
+        'in the export',
+        dryRun ? 'to import' : 'imported',
+        terminalOr('already here', 'there already'),
+        terminalOr('skipped', 'left out'),
+      ].map((title) => title.padStart(13)),
     ],
     row('people', ofPeople),
     row('conversations', conversations),

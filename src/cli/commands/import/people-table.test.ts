@@ -82,8 +82,8 @@ it('names the line of each person, and columns that it does not use', () => {
 });
 
 it.each([
-  ['name,role\nBen Miller,member\n', /no column is called username.* Benutzername, nom d’utilisateur,/],
-  ['username,name\nben,Ben\ncat,"Cat\ndan,Dan\n', /^line \d: a quote/],
+  ['name,role\nBen Miller,member\n', /no username column.* Benutzername, nom d’utilisateur,/],
+  ['username,name\nben,Ben\ncat,"Cat\ndan,Dan\n', /^line \d: a quotation mark/],
   // Russian in Windows-1251.
   [
     Buffer.from('username,name\nivan,\xc8\xe2\xe0\xed\n', 'latin1'),
@@ -95,7 +95,9 @@ it.each([
 });
 
 it('says how to save a workbook', () => {
-  expect(() => read(Buffer.from('504b03041400060008000000', 'hex'))).toThrow(/is a workbook.*CSV UTF-8/);
+  expect(() => read(Buffer.from('504b03041400060008000000', 'hex'))).toThrow(
+    /is a spreadsheet workbook.*CSV UTF-8/,
+  );
 });
 
 it.each([
@@ -118,7 +120,7 @@ it.each([
 
 it('does not guess whether somebody has left', () => {
   expect(() => read('username,Enabled\nben,yes\ncat,\n')).toThrow(
-    'line 3: write yes or no in the column Enabled',
+    'line 3: the column Enabled must say yes or no',
   );
   expect(() => read('username,Deactivated\nben,2024-03-01\n')).toThrow('line 2: write yes or no');
   expect(() => read('username,Status\nben,0\n')).toThrow('line 2: write active or disabled');
@@ -126,13 +128,15 @@ it('does not guess whether somebody has left', () => {
 });
 
 it('refuses a row whose cells have moved, because one of them contains the separator', () => {
-  expect(() => read('username,name,password\nben,Smith, Ben,a secret\n')).toThrow('line 2: has more cells');
+  expect(() => read('username,name,password\nben,Smith, Ben,a secret\n')).toThrow(
+    'line 2: there are more cells',
+  );
   expect(() => read('username,name\nben,Ben,,\n')).not.toThrow();
 });
 
 it('refuses a row with a cut password also if its last column is empty', () => {
   const table = 'username,password,name\nben,a secret,Ben\nann,long,password,\n';
-  expect(() => read(table)).toThrow('line 3: has more cells');
+  expect(() => read(table)).toThrow('line 3: there are more cells');
   expect(read('username,password\nben,a secret,\nann,another one,\n')).toEqual(['ben', 'ann']);
 });
 

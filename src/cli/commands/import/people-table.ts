@@ -44,7 +44,7 @@ const workbookStarts = ['504b0304', 'd0cf11e0'];
  */
 export function readPeople(bytes: Buffer): PeopleTable {
   if (workbookStarts.includes(bytes.toString('hex', 0, 4)))
-    throw new TableError('is a workbook, not a table as text: in the spreadsheet, save it as "CSV UTF-8"');
+    throw new TableError('this is a spreadsheet workbook. Save it as "CSV UTF-8" and import that file.');
   // A file that was changed on another system can mix line ends, but the parser takes those of the first line.
   const { text: typed, guessed } = decode(bytes);
   const text = typed.replaceAll(/\r\n?/g, '\n');
@@ -68,7 +68,7 @@ export function readPeople(bytes: Buffer): PeopleTable {
     // A separator in a name or a password would move the other cells to the wrong columns.
     if (cells.length > width || cells.slice(head.length).some((cell) => cell.trim() !== ''))
       throw new TableError(
-        `line ${line}: has more cells than there are columns: put quotes around a cell that contains the separator`,
+        `line ${line}: there are more cells than columns. Put quotes around any cell that contains the separator.`,
       );
     if (hasLeft({ line, cells })) {
       gone.push(of('username'));
@@ -99,7 +99,9 @@ function leaverTest(head: readonly string[], rows: readonly Row[]): (row: Row) =
       const isGone = saysGone(state, cells[i] ?? '');
       if (isGone !== undefined) return isGone;
       const words = state === 'status' ? 'active or disabled' : 'yes or no';
-      throw new TableError(`line ${line}: write ${words} in the column ${title}, or remove this column`);
+      throw new TableError(
+        `line ${line}: the column ${title} must say ${words}. Fix the cell or remove the column.`,
+      );
     });
 }
 
@@ -166,7 +168,7 @@ function split(
     const { lines = rows.length + 1 } = cause as { lines?: number };
     return {
       rows,
-      problem: new TableError(`line ${lines}: a quote is in the wrong place, or one is missing`, { cause }),
+      problem: new TableError(`line ${lines}: a quotation mark is misplaced or missing`, { cause }),
     };
   }
   return { rows };
@@ -181,8 +183,8 @@ function plainList(text: string): readonly ListedPerson[] {
   });
   if (people.some(({ username }) => /[\s,;"]/.test(username))) {
     throw new TableError(
-      `no column is called username: the first row names the columns, such as username, name, role. ` +
-        `For username, these are known, too: ${usernameTitles.slice(1).join(', ')}`,
+      'there is no username column. The first row must name the columns, such as username, name, role. ' +
+        `The username column can also be named: ${usernameTitles.slice(1).join(', ')}`,
     );
   }
   return people;

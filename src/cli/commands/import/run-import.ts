@@ -52,7 +52,7 @@ export async function runImport(
           const details = { undecided: people.map(({ name }) => name) };
           throw new CliError(
             exitStatus.usage,
-            'nothing was imported: say who is who with --same and --separate',
+            'Nothing was imported. Use --same or --separate for each username that already exists.',
             { details },
           );
         },
@@ -74,7 +74,7 @@ export async function runImport(
       const what = amount(totalOf(trial, 'messages').added, 'message');
       await confirm(session, {
         question: `Import ${what}? This can't be undone.`,
-        effect: `this would import ${what}`,
+        effect: `This would import ${what}`,
         yes,
       });
     }
@@ -86,7 +86,7 @@ export async function runImport(
   if (!options.newLinks) {
     if (report.people.some(({ outcome, request }) => outcome.state === 'new' && !request.inactive))
       output.note(
-        'The new accounts have no passwords. Run this again with --new-links for a link for each person.',
+        'The new accounts have no passwords yet. Run this command again with --new-links to get a password link for each person.',
       );
     return;
   }
@@ -94,7 +94,10 @@ export async function runImport(
   const latest = await step(async (_, progress) =>
     renewLinks(admin, output, await withoutPassword(admin, usernames), progress),
   );
-  if (latest > 0) output.note('Give each person their own link. It sets the password, once, within 7 days.');
+  if (latest > 0)
+    output.note(
+      'Send each person their own link to set a password. Each link works once and expires in 7 days.',
+    );
 }
 
 function explained(cause: unknown, path: string): unknown {

@@ -17,22 +17,20 @@ export function addChatCommand(program: Command): void {
     .addOption(
       new Option(
         '--exec <command>',
-        'run this command for each message of which you are notified, as watch --mentions does',
+        'run this command for each message that notifies you, like "watch --mentions --exec"',
       ).env('HOLDFAST_CHAT_EXEC'),
     )
-    .description('open the full-screen client')
+    .description('open the full-screen terminal client')
     .addHelpText(
       'after',
-      `${examples('holdfast chat', 'holdfast --server localhost:8889 chat', 'holdfast --as ben chat')}
-
-F1 shows the keys. docs/user/terminal.md has more.`,
+      `${examples('holdfast chat', 'holdfast --server localhost:8889 chat', 'holdfast --as ben chat')}\n\nPress F1 for keyboard shortcuts. See also docs/user/terminal.md.`,
     )
     .action(
       act<{ readonly exec?: string }>(async (session, _, { exec }) => {
         const { stdin, stdout, stderr, env } = process;
         if (!stdin.isTTY || !stdout.isTTY || env.TERM === 'dumb') {
-          const instead = `${programName()} --help lists commands that need none`;
-          throw new CliError(exitStatus.usage, `chat needs a terminal: ${instead}`);
+          const instead = `Run "${programName()} --help" for commands that work without one.`;
+          throw new CliError(exitStatus.usage, `The chat command needs a terminal. ${instead}`);
         }
         // Loaded on demand, because of its size. In production mode React skips its checks for developers.
         env.NODE_ENV ??= 'production';
@@ -61,7 +59,7 @@ function runner(session: CliSession, saved: SavedSession, line: string): Message
       const ending = await command.run(message, input, group);
       return ending.status === 0 ? undefined : `Your command ${describeEnding(ending)}.`;
     } catch (error) {
-      return `Your command cannot be started: ${errorMessage(error)}.`;
+      return `Your command could not be started: ${errorMessage(error)}.`;
     }
   };
 }

@@ -3,6 +3,7 @@ import { printable } from '../../../client/display-text/printable.js';
 import type { ChatEvent } from '../../../client/types.js';
 import { lineBelow, messageLine } from '../../output/lines.js';
 import type { OwnGroups } from '../../output/own-groups.js';
+import { terminalOr } from '../../output/terminal-or.js';
 
 /** Describes events for people. Remembers from them who the conversations are with. */
 export class EventLines {
@@ -50,8 +51,14 @@ export class EventLines {
         return `       you are no longer in ${this.nameOf(event.conversationId)}`;
       case 'resync':
         return event.conversationId === undefined
-          ? '       some changes were missed: read the conversations again'
-          : `       something has changed in ${this.nameOf(event.conversationId)}: read it again`;
+          ? terminalOr(
+              '       some changes were missed; read your conversations again to catch up',
+              '       some changes were missed: read the conversations again',
+            )
+          : terminalOr(
+              `       ${this.nameOf(event.conversationId)} has changed; read it again to catch up`,
+              `       something has changed in ${this.nameOf(event.conversationId)}: read it again`,
+            );
       default:
         return undefined;
     }

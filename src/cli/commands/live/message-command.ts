@@ -52,7 +52,9 @@ export class MessageCommand {
 }
 
 export function describeEnding({ status, signal }: Ending): string {
-  return status === undefined ? `was ended by ${signal ?? 'a signal'}` : `failed with the status ${status}`;
+  return status === undefined
+    ? `was stopped by ${signal ?? 'a signal'}`
+    : `failed with exit status ${status}`;
 }
 
 /** Without characters that an environment variable cannot contain. */

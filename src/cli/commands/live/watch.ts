@@ -24,7 +24,7 @@ type WatchOptions = {
   readonly exec?: string;
   readonly own?: boolean;
   readonly stopOnFailure?: boolean;
-  readonly groups?: boolean;
+  readonly channels?: boolean;
   readonly changes?: boolean;
   readonly mentions?: boolean;
 };
@@ -35,21 +35,21 @@ type Handler = (event: ChatEvent) => Promise<boolean>;
 export function addWatchCommand(program: Command): void {
   program
     .command('watch')
-    .argument('[who]', `${whoHelp}; by default everybody`)
-    .option('--resume', 'start where the last watch --resume ended; the first one starts now')
-    .option('--exec <command>', 'run this command for each message from others, instead of printing it')
-    .addOption(new Option('--own', 'with --exec: also for your own messages'))
-    .addOption(new Option('--stop-on-failure', 'with --exec: exit with status 5 when the command fails'))
-    .option('--groups', 'with --exec or --json: also messages in groups')
+    .argument('[who]', `${whoHelp} (default: all conversations)`)
+    .option('--resume', 'continue from where the last "watch --resume" stopped; the first run starts now')
+    .option('--exec <command>', 'run this command for each incoming message instead of printing it')
+    .addOption(new Option('--own', 'with --exec: include your own messages'))
+    .addOption(new Option('--stop-on-failure', 'with --exec: exit with status 5 if the command fails'))
+    .option('--channels', 'with --exec or --json: include channel messages')
     .option(
       '--mentions',
-      'only messages of others to you alone, and those in groups that mention you or a keyword; none while muted or quiet',
+      'only show direct messages, mentions and keyword matches, except in muted conversations and during quiet hours',
     )
     .option(
       '--changes',
-      'also print edits, reactions and pins; a terminal always shows them. With --json also drafts and the like',
+      'include edits, reactions and pins (always on in a terminal); with --json, also changes to drafts and other personal data',
     )
-    .description('print new messages until Ctrl-C')
+    .description('print new messages as they arrive, until you press Ctrl-C')
     .addHelpText(
       'after',
       `${examples(
@@ -58,11 +58,15 @@ export function addWatchCommand(program: Command): void {
         "holdfast watch '#ops'",
         `holdfast --json watch --resume | jq 'select(.event == "message")'`,
         'holdfast watch --mentions --exec \'notify-send -- "$HOLDFAST_SENDER" "$HOLDFAST_TEXT"\'',
-      )}\n
---exec: the command has the text on its standard input, with --mentions the message as JSON. Its environment has
-HOLDFAST_TEXT, HOLDFAST_SENDER, HOLDFAST_CONVERSATION, HOLDFAST_SEQ, HOLDFAST_TIME, HOLDFAST_GROUP,
-HOLDFAST_MENTIONED and HOLDFAST_FILES. One runs at a time, in the order of the messages.
-docs/api/scripting.md has a bot that answers.`,
+      )}
+
+With --exec, the command runs for one message at a time, in order. It receives
+the text on standard input, or with --mentions the whole message as JSON. These
+environment variables are set: HOLDFAST_TEXT, HOLDFAST_SENDER,
+HOLDFAST_CONVERSATION, HOLDFAST_SEQ, HOLDFAST_TIME, HOLDFAST_GROUP (the
+channel), HOLDFAST_MENTIONED and HOLDFAST_FILES.
+
+For an example bot, see docs/api/scripting.md.`,
     )
     .action(
       act<WatchOptions>(async (session, [who], options) => {
@@ -70,15 +74,21 @@ docs/api/scripting.md has a bot that answers.`,
           throw new CliError(exitStatus.usage, '--own and --stop-on-failure need --exec');
         }
         if (options.own && options.mentions) {
-          throw new CliError(exitStatus.usage, '--mentions is about messages of others: leave out --own');
+          throw new CliError(
+            exitStatus.usage,
+            "--own can't be used with --mentions, which only covers other people's messages",
+          );
         }
         if (who !== undefined && options.resume) {
-          throw new CliError(exitStatus.usage, '--resume covers all conversations: leave out the name');
+          throw new CliError(
+            exitStatus.usage,
+            "--resume covers all conversations, so it can't be used with a name",
+          );
         }
         const { client, saved } = await session.loggedIn();
         const scope = who === undefined ? undefined : await WatchedConversation.find(client, who, saved);
         const isForProgram = options.exec !== undefined || session.options.json === true;
-        const kinds = scope?.kinds ?? shownKinds(isForProgram, options.groups ?? options.mentions);
+        const kinds = scope?.kinds ?? shownKinds(isForProgram, options.channels ?? options.mentions);
         const shown = options.changes ?? (!isForProgram && process.stdout.isTTY);
         // An edit can mention the user.
         const changes = options.mentions ?? shown;
@@ -132,7 +142,7 @@ function stateTeller(
   let shown: StreamState['state'] | undefined;
   return ({ state, server }) => {
     if (state !== shown) {
-      const watching = begun ? 'Connected again.' : `Watching as ${printable(username)}.`;
+      const watching = begun ? 'Reconnected.' : `Watching as ${printable(username)}.`;
       session.output.note(state === 'connected' ? watching : 'Reconnecting …');
       if (session.options.json) session.output.print('', { event: state, server });
     }
@@ -180,7 +190,7 @@ function handler(
       await session.output.deliver('', { ...eventJson(event), exec_status: ending.status ?? null });
     }
     if (ending.status === 0) return true;
-    const failure = `the command ${describeEnding(ending)} for number ${message.seq} of ${printable(senderText(message))}`;
+    const failure = `the command ${describeEnding(ending)} for message ${message.seq} from ${printable(senderText(message))}`;
     if (stopOnFailure) throw new CliError(exitStatus.execFailed, failure);
     session.output.note(`holdfast: ${failure}`);
     return true;

@@ -20,25 +20,26 @@ import { wholeNumber } from '../../arguments/whole-number.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { conversationJson } from '../../json/chat-json.js';
 import { shortened, table } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import { sendAll } from '../../session/outbox-sending.js';
 
-type ConversationOptions = ListOptions & { readonly groups?: boolean };
+type ConversationOptions = ListOptions & { readonly channels?: boolean };
 
 export function addConversationCommands(program: Command): void {
   withListOptions(program.command('conversations'), 50)
-    .option('--groups', 'with --json: groups, too')
-    .description('list your conversations, latest first')
+    .option('--channels', 'with --json: include channels')
+    .description('list your conversations, most recent first')
     .addHelpText(
       'after',
       examples('holdfast conversations', 'holdfast --json conversations --all | jq -r .title'),
     )
     .action(
-      act<ConversationOptions>(async (session, _args, { groups, ...options }) => {
+      act<ConversationOptions>(async (session, _args, { channels, ...options }) => {
         const { client, saved } = await session.loggedIn();
         await sendAll(session, await session.outbox(client, saved));
         const part = partOf(options);
-        const kinds = shownKinds(session.options.json === true, groups);
+        const kinds = shownKinds(session.options.json === true, channels);
         const list = (request: object) => client.listConversations({ ...request, kinds });
         if (session.options.json) {
           const print = (one: Conversation) => session.output.print('', conversationJson(one));
@@ -51,11 +52,13 @@ export function addConversationCommands(program: Command): void {
         if (items.length > 0) session.output.print(table(rows), {});
         else if (options.page === undefined) {
           session.output.note(
-            `There are no conversations yet. Start one: ${session.output.commandLine('send WHO TEXT')}`,
+            `You have no conversations yet. To start one: ${session.output.commandLine('send WHO TEXT')}`,
           );
         }
         if (items.some(({ estimated }) => estimated))
-          session.output.note('Some counts are estimates: the server cannot read old messages now.');
+          session.output.note(
+            "Some unread counts are estimates, because the server can't read older messages right now.",
+          );
         session.output.more(`conversations --limit ${options.limit}`, nextPageToken);
         // Older servers have no scheduled messages.
         const scheduled = await ScheduledClient.of(client)
@@ -63,39 +66,44 @@ export function addConversationCommands(program: Command): void {
           .catch(() => []);
         if (scheduled.some(({ refusal }) => refusal))
           session.output.note(
-            `Not all of your scheduled messages were sent: ${session.output.commandLine('scheduled')}`,
+            `Some of your scheduled messages could not be sent. To see them: ${session.output.commandLine('scheduled')}`,
           );
       }),
     );
 
   program
     .command('mark-read')
-    .argument('[who]', `${whoHelp}; omit it with --all`)
-    .argument('[number]', 'up to this message; by default all messages', wholeNumber)
-    .option('--all', 'every conversation, with its threads')
-    .option('--groups', 'with --all and --json: groups, too')
+    .argument('[who]', `${whoHelp}; not needed with --all`)
+    .argument('[number]', 'mark messages up to this number (default: all)', wholeNumber)
+    .option('--all', 'mark all conversations and their threads as read')
+    .option('--channels', 'with --all and --json: include channels')
     .description('mark messages as read without showing them')
     .addHelpText(
       'after',
       examples('holdfast mark-read bob', 'holdfast mark-read bob 12', 'holdfast mark-read --all'),
     )
     .action(
-      act<{ all?: boolean; groups?: boolean }>(async (session, [who, number], { all = false, groups }) => {
-        if ((who === undefined) !== all) {
-          throw new CliError(exitStatus.usage, 'give a name, or --all for all conversations', {
-            hint: who === undefined ? quotesHint : undefined,
-          });
-        }
-        const { client } = await session.loggedIn();
-        const kinds = shownKinds(session.options.json === true, groups);
-        const marks = who === undefined ? await unread(client, kinds) : [await upTo(client, who, number)];
-        for (const { conversationId, seq, title } of marks) {
-          const readSeq = await client.markRead({ conversationId, seq });
-          const line = `Read up to number ${readSeq}${all ? `: ${title}` : '.'}`;
-          session.output.print(line, { conversation_id: conversationId, read_seq: readSeq });
-        }
-        if (marks.length === 0) session.output.note('Nothing is unread.');
-      }),
+      act<{ all?: boolean; channels?: boolean }>(
+        async (session, [who, number], { all = false, channels }) => {
+          if ((who === undefined) !== all) {
+            throw new CliError(exitStatus.usage, 'specify a conversation, or use --all', {
+              hint: who === undefined ? quotesHint : undefined,
+            });
+          }
+          const { client } = await session.loggedIn();
+          const kinds = shownKinds(session.options.json === true, channels);
+          const marks = who === undefined ? await unread(client, kinds) : [await upTo(client, who, number)];
+          for (const { conversationId, seq, title } of marks) {
+            const readSeq = await client.markRead({ conversationId, seq });
+            const line = terminalOr(
+              `Marked as read up to message ${readSeq}${all ? `: ${title}` : '.'}`,
+              `Read up to number ${readSeq}${all ? `: ${title}` : '.'}`,
+            );
+            session.output.print(line, { conversation_id: conversationId, read_seq: readSeq });
+          }
+          if (marks.length === 0) session.output.note('You have no unread messages.');
+        },
+      ),
     );
 }
 

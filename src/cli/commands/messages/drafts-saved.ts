@@ -14,6 +14,7 @@ import { draftJson, messageJson } from '../../json/chat-json.js';
 import { iso } from '../../json/iso-time.js';
 import { namesOf } from '../../output/conversation-names.js';
 import { localTime, shortened, table } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import { textToSend } from '../../session/text-input.js';
 
@@ -25,14 +26,14 @@ const sectionCommands = [
     section: 'pinned',
     description: 'pin a conversation to the top of your list',
     done: 'Pinned.',
-    undone: 'It is not pinned any more.',
+    undone: terminalOr('Unpinned.', 'It is not pinned any more.'),
   },
   {
     name: 'archive',
     section: 'archive',
-    description: 'move a conversation out of your list, into the archive',
+    description: 'move a conversation from your list to the archive',
     done: 'Archived.',
-    undone: 'It is not archived any more.',
+    undone: terminalOr('Unarchived.', 'It is not archived any more.'),
   },
 ] as const;
 
@@ -41,8 +42,8 @@ export function addPersonalCommands(program: Command): void {
   program
     .command('mark-unread')
     .argument('<who>', whoHelp)
-    .argument('[number]', 'count this message and the later ones as unread', countFrom1)
-    .description('mark a conversation as unread until you read it or write in it')
+    .argument('[number]', 'mark this message and all later ones as unread', countFrom1)
+    .description('mark a conversation as unread until you next read it or post in it')
     .addHelpText('after', examples('holdfast mark-unread bob', 'holdfast mark-unread bob 12'))
     .action(
       act(async (session, [who = '', number]) => {
@@ -59,7 +60,7 @@ export function addPersonalCommands(program: Command): void {
     program
       .command(name)
       .argument('<who>', whoHelp)
-      .option('--remove', 'put it back among the others')
+      .option('--remove', 'move the conversation back to your main list')
       .description(description)
       .addHelpText('after', examples(`holdfast ${name} bob`, `holdfast ${name} bob --remove`))
       .action(
@@ -79,9 +80,9 @@ export function addPersonalCommands(program: Command): void {
   program
     .command('save')
     .argument('<who>', whoHelp)
-    .argument('<number>', 'the number of the message, as shown by read', countFrom1)
-    .option('--remove', 'remove it from the list')
-    .description('add a message to your saved messages, which only you can see')
+    .argument('<number>', 'the message number, as shown by "read"', countFrom1)
+    .option('--remove', 'remove it from your saved messages')
+    .description('save a message for later; only you can see your saved messages')
     .addHelpText('after', examples('holdfast save bob 7', 'holdfast save bob 7 --remove'))
     .action(
       act<{ remove?: boolean }>(async (session, [who = '', number], { remove = false }) => {
@@ -94,7 +95,7 @@ export function addPersonalCommands(program: Command): void {
     );
 
   withListOptions(program.command('saved'), 50)
-    .description('list your saved messages, the last one first')
+    .description('list your saved messages, most recently saved first')
     .addHelpText('after', examples('holdfast saved'))
     .action(
       act<ListOptions>(async (session, _args, options) => {
@@ -107,7 +108,7 @@ export function addPersonalCommands(program: Command): void {
         else if (items.length > 0) {
           const names = await namesOf(client, items);
           session.output.print(table(items.map((one, i) => savedRow(one, names[i] ?? ''))), {});
-        } else if (options.page === undefined) session.output.note('You have saved no messages.');
+        } else if (options.page === undefined) session.output.note('You have no saved messages.');
         session.output.more(`saved --limit ${options.limit}`, nextPageToken);
       }),
     );
@@ -115,14 +116,18 @@ export function addPersonalCommands(program: Command): void {
   program
     .command('draft')
     .argument('<who>', whoHelp)
-    .argument('[text...]', 'the text; - reads standard input; without it, print the draft')
-    .option('--replace', 'replace a draft with another text')
-    .option('--remove', 'remove the draft')
-    .description('save a draft for all your devices')
+    .argument(
+      '[text...]',
+      "the draft's text, or - for standard input; leave it out to show the current draft",
+    )
+    .option('--replace', 'overwrite the existing draft')
+    .option('--remove', 'discard the draft')
+    .description('save or show a draft, which syncs to all your devices')
     .addHelpText('after', examples("holdfast draft bob 'What I think is'", 'holdfast draft bob --remove'))
     .action(
       act<DraftOptions>(async (session, [who = '', ...words], { remove = false, replace = false }) => {
-        if (remove && words.length > 0) throw new CliError(exitStatus.usage, '--remove takes no text');
+        if (remove && words.length > 0)
+          throw new CliError(exitStatus.usage, "--remove can't be used with text");
         const { client } = await session.loggedIn();
         const conversationId = await conversationOf(client, who);
         const calls = PersonalClient.of(client);
@@ -130,19 +135,25 @@ export function addPersonalCommands(program: Command): void {
         const known = items.find((draft) => draft.conversationId === conversationId);
         if (!remove && words.length === 0) {
           if (known) session.output.print(printable(known.text, true), draftJson(known));
-          else session.output.note('There is no draft.');
+          else session.output.note('This conversation has no draft.');
           return;
         }
         const text = remove ? '' : await textToSend(session, words);
         const knownVersion = remove || replace ? (known?.version ?? 0) : 0;
         const { draft, saved } = await calls.saveDraft({ conversationId, text, knownVersion });
         if (!saved) {
-          throw new CliError(exitStatus.refused, 'There is another draft, which was not changed.', {
-            hint: `To see it: ${session.output.commandLine(`draft ${shellWord(who)}`)}. To replace it, add --replace.`,
-          });
+          throw new CliError(
+            exitStatus.refused,
+            'This conversation already has a draft. It was not changed.',
+            {
+              hint: `To see it: ${session.output.commandLine(`draft ${shellWord(who)}`)}. To replace it, add --replace.`,
+            },
+          );
         }
-        const removed = known ? 'The draft is removed.' : 'There was no draft.';
-        session.output.print(remove ? removed : 'Kept.', draftJson(draft));
+        const removed = known
+          ? terminalOr('Draft discarded.', 'The draft is removed.')
+          : 'There was no draft.';
+        session.output.print(remove ? removed : terminalOr('Draft saved.', 'Kept.'), draftJson(draft));
       }),
     );
 
@@ -156,7 +167,7 @@ export function addPersonalCommands(program: Command): void {
         const calls = PersonalClient.of(client);
         const { items } = await collect({ limit: Infinity }, async (page) => calls.listDrafts(page));
         if (session.options.json) for (const draft of items) session.output.print('', draftJson(draft));
-        else if (items.length === 0) session.output.note('There are no drafts.');
+        else if (items.length === 0) session.output.note('You have no drafts.');
         else {
           const names = await namesOf(client, items);
           session.output.print(table(items.map((draft, i) => draftRow(draft, names[i] ?? ''))), {});

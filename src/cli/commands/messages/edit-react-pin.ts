@@ -9,7 +9,8 @@ import { numberHelp, seqFrom } from '../../arguments/message-number.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { messageJson, readersJson } from '../../json/chat-json.js';
 import { iso } from '../../json/iso-time.js';
-import { localTime, messageLine } from '../../output/lines.js';
+import { localTime, messageLine, sentLine } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import { textToSend } from '../../session/text-input.js';
 
@@ -19,9 +20,9 @@ export function addChangeCommands(program: Command): void {
     .command('edit')
     .argument('<who>', whoHelp)
     .argument('<number>', numberHelp)
-    .argument('[text...]', 'the new text; without it, or with -, read from standard input')
-    .option('--history', 'print all texts of the message, instead of changing it')
-    .description('change the text of a message that you have sent, for 24 hours')
+    .argument('[text...]', 'the new text; leave it out or use - to read standard input')
+    .option('--history', 'show the edit history instead of editing')
+    .description('edit one of your messages, up to 24 hours after sending it')
     .addHelpText('after', examples("holdfast edit bob 7 'I am on my way.'", 'holdfast edit bob 7 --history'))
     .action(
       act<{ history?: boolean }>(async (session, [who = '', number = '', ...words], { history }) => {
@@ -45,8 +46,8 @@ export function addChangeCommands(program: Command): void {
     .command('react')
     .argument('<who>', whoHelp)
     .argument('<number>', numberHelp)
-    .argument('[emoji]', 'one emoji, or 1 to 10 for an option of a poll; without it, print who has reacted')
-    .option('--remove', 'take the reaction back')
+    .argument('[emoji]', 'an emoji, or 1 to 10 to vote for a poll option; leave it out to see who reacted')
+    .option('--remove', 'remove your reaction')
     .description('react to a message with an emoji, or vote in a poll')
     .addHelpText(
       'after',
@@ -60,7 +61,10 @@ export function addChangeCommands(program: Command): void {
         if (typed !== undefined) {
           const emoji = emojiFrom(typed);
           await client.changes.react({ ...message, emoji, remove });
-          session.output.print(remove ? 'Taken back.' : 'Done.', { ...names, emoji, removed: remove });
+          session.output.print(
+            remove ? terminalOr('Reaction removed.', 'Taken back.') : terminalOr('Reaction added.', 'Done.'),
+            { ...names, emoji, removed: remove },
+          );
           return;
         }
         const [found] = await client.changes.get({ ...message, seqs: [message.seq] });
@@ -82,7 +86,7 @@ export function addChangeCommands(program: Command): void {
     .command('readers')
     .argument('<who>', whoHelp)
     .argument('<number>', numberHelp)
-    .description('print who has read a message, unless they or you hide it')
+    .description('show who has read a message, unless you or they hide read receipts')
     .addHelpText('after', examples('holdfast readers bob 7', "holdfast readers '#ops' 7"))
     .action(
       act(async (session, [who = '', number = '']) => {
@@ -96,9 +100,9 @@ export function addChangeCommands(program: Command): void {
   program
     .command('pin')
     .argument('<who>', whoHelp)
-    .argument('[number]', `${numberHelp}; without it, print the pinned messages`)
-    .option('--remove', 'unpin it')
-    .description('pin a message for everybody in the conversation; in groups, moderators can')
+    .argument('[number]', `${numberHelp}; leave it out to list the pinned messages`)
+    .option('--remove', 'unpin the message')
+    .description('pin a message for everyone in the conversation (in channels, moderators only)')
     .addHelpText('after', examples("holdfast pin '#ops' 7", "holdfast pin '#ops'"))
     .action(
       act<{ remove?: boolean }>(async (session, [who = '', number], { remove = false }) => {
@@ -109,7 +113,7 @@ export function addChangeCommands(program: Command): void {
           if (pinned.length + unreadableSeqs.length === 0) {
             const top = session.output.commandLine(`pin-conversation ${shownName(who)}`);
             session.output.note(
-              `No message is pinned. To pin the conversation to the top of your list: ${top}`,
+              `There are no pinned messages. To pin the conversation itself to the top of your list: ${top}`,
             );
           }
           for (const { message, pinnedBy } of pinned) {
@@ -117,7 +121,7 @@ export function addChangeCommands(program: Command): void {
           }
           if (unreadableSeqs.length === 0) return;
           // No script must take a part of the list for all of it.
-          const problem = `the server cannot read ${unreadableSeqs.length} of the pinned messages now`;
+          const problem = `The server can't read ${unreadableSeqs.length} of the pinned messages right now. Try again later.`;
           throw new CliError(exitStatus.unreachable, problem, { reason: 'FILES_UNAVAILABLE' });
         }
         const seq = seqFrom(number);
@@ -131,9 +135,12 @@ export function addChangeCommands(program: Command): void {
     .command('forward')
     .argument('<who>', whoHelp)
     .argument('<number>', numberHelp)
-    .argument('<to>', 'the target, in the same form as the first argument')
-    .option('--id <id>', 'an id of your choice: forwarding again with the same id sends nothing new')
-    .description('forward a message, with the name of its author')
+    .argument('<to>', 'the person or channel to forward it to')
+    .option(
+      '--id <id>',
+      'a unique ID of your choice; repeating the command with the same ID does not forward the message twice',
+    )
+    .description('forward a message, showing who wrote it')
     .addHelpText('after', examples("holdfast forward bob 7 '#ops'"))
     .action(
       act<{ id?: string }>(async (session, [who = '', number = '', to = ''], { id }) => {
@@ -143,7 +150,7 @@ export function addChangeCommands(program: Command): void {
         const target = await findTarget(client, to);
         const message = await client.sendMessage({ target, text: '', clientMessageId, forward });
         session.sent?.add(message, { target, forward });
-        session.output.print(`Sent, number ${message.seq}.`, messageJson(message));
+        session.output.print(sentLine(message), messageJson(message));
       }),
     );
 }

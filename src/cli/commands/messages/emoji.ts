@@ -11,14 +11,14 @@ import { act, examples } from '../../session/command.js';
 export function addEmojiCommands(program: Command): void {
   const emoji = program
     .command('emoji')
-    .description("add, list and remove the service's own emoji")
+    .description('add, list and remove custom emoji')
     .addHelpText('after', examples('holdfast emoji add shipit squirrel.gif', 'holdfast emoji list'));
 
   emoji
     .command('add')
-    .argument('<name>', 'up to 64 of a-z, 0-9, _, + and -')
-    .argument('<file>', 'a PNG, GIF, JPEG or WebP picture of up to 1 MB')
-    .description('add an emoji for everybody')
+    .argument('<name>', 'up to 64 characters: a-z, 0-9, _, + and -')
+    .argument('<file>', 'a PNG, GIF, JPEG or WebP image of up to 1 MB')
+    .description('add a custom emoji for everyone to use')
     .addHelpText('after', examples('holdfast emoji add shipit squirrel.gif'))
     .action(
       act(async (session, [typed = '', path = '']) => {
@@ -26,7 +26,7 @@ export function addEmojiCommands(program: Command): void {
         const { size } = await stat(path).catch((cause: unknown) => {
           throw unusableFile(path, cause);
         });
-        if (size > maxEmojiBytes) throw unusableFile(path, 'an emoji can have at most 1 MB');
+        if (size > maxEmojiBytes) throw unusableFile(path, "an emoji can't be larger than 1 MB");
         const { client } = await session.loggedIn();
         const { id } = await grpcFiles(client).upload({
           name: 'emoji',
@@ -40,7 +40,7 @@ export function addEmojiCommands(program: Command): void {
 
   emoji
     .command('list')
-    .description("list the service's emoji")
+    .description("list the workspace's custom emoji")
     .addHelpText('after', examples('holdfast emoji list'))
     .action(
       act(async (session) => {
@@ -49,14 +49,14 @@ export function addEmojiCommands(program: Command): void {
         for (const { name, fileId, own } of all)
           session.output.print(shortcodeOf(name), { name, file_id: fileId, own });
         if (all.length === 0 && !session.options.json)
-          session.output.note('The service has no emoji of its own.');
+          session.output.note('This workspace has no custom emoji.');
       }),
     );
 
   emoji
     .command('remove')
-    .argument('<name>', 'the name, as shown by emoji list')
-    .description('remove an emoji of yours; administrators can remove any')
+    .argument('<name>', 'the emoji\'s name, as shown by "emoji list"')
+    .description('remove an emoji that you added; admins can remove any emoji')
     .addHelpText('after', examples('holdfast emoji remove shipit'))
     .action(
       act(async (session, [typed = '']) => {

@@ -22,14 +22,17 @@ export async function checkFiles(
   };
   const inputs = paths.filter((path) => path === '-').length;
   if (paths.length === 0 && keepDetails) refuse('--keep-details needs --file');
-  if (paths.length !== 1 && name !== undefined) refuse('--name needs one --file');
-  if (inputs > 0 && name === undefined) refuse('--file - needs a name for the file: --name report.pdf');
+  if (paths.length !== 1 && name !== undefined) refuse('--name needs exactly one --file');
+  if (inputs > 0 && name === undefined) refuse('--file - needs a file name, such as --name report.pdf');
   if (inputs + (words.join() === '-' ? 1 : 0) > 1) refuse('standard input can only be used once');
   if (paths.length > maxFiles)
-    refuse(`a message has at most ${maxFiles} files: send the others with another one`);
+    refuse(`A message can have up to ${maxFiles} files. Send the rest in another message.`);
   // A shell replaces --file *.jpg by --file a.jpg b.jpg.
   if (paths.length > 0 && words.length > 0 && (await areFiles(words)))
-    refuse(`${words[0] ?? ''} is a file, not a text: nothing was sent`, 'Repeat --file before each file.');
+    refuse(
+      `${words[0] ?? ''} looks like a file name, not message text. Nothing was sent.`,
+      'To send several files, put --file before each one.',
+    );
 }
 
 /** Copies the files, so that the outbox can send them whatever happens to the originals. */
@@ -52,9 +55,7 @@ export async function copyFiles(
     throw error;
   }
   if (keepDetails && process.stderr.isTTY)
-    session.output.note(
-      'With --keep-details, everybody there can see where and when your pictures were taken.',
-    );
+    session.output.note('With --keep-details, recipients can see where and when your photos were taken.');
   return files;
 }
 

@@ -18,8 +18,8 @@ import { act, examples } from '../../session/command.js';
 type DownloadOptions = { readonly to?: string; readonly force?: boolean };
 
 export function addFileCommands(program: Command): void {
-  withListOptions(program.command('files').argument('<who>', whoHelp), 50, 'at most this many messages')
-    .description('list the files of a conversation, latest first')
+  withListOptions(program.command('files').argument('<who>', whoHelp), 50, 'maximum number of messages')
+    .description('list the files in a conversation, newest first')
     .addHelpText('after', examples('holdfast files bob', "holdfast files '#ops' --all"))
     .action(
       act<ListOptions>(async (session, [who = ''], options) => {
@@ -42,7 +42,7 @@ export function addFileCommands(program: Command): void {
             ]),
           );
           session.output.print(table(rows), {});
-        } else if (options.page === undefined) session.output.note('There are no files.');
+        } else if (options.page === undefined) session.output.note('This conversation has no files.');
         session.output.more(`files ${shellWord(who)} --limit ${options.limit}`, nextPageToken);
       }),
     );
@@ -50,14 +50,11 @@ export function addFileCommands(program: Command): void {
   program
     .command('download')
     .argument('<who>', whoHelp)
-    .argument('<number>', 'the number of the message, as shown by read and files', countFrom1)
-    .argument('[name]', 'the name of one of its files; by default all')
-    .option(
-      '--to <path>',
-      'a folder, the name of the new file, or - for standard output; by default this folder',
-    )
-    .option('--force', 'replace files that exist')
-    .description('download the files of a message')
+    .argument('<number>', 'the message number, as shown by "read" or "files"', countFrom1)
+    .argument('[name]', 'the name of the file to download (default: all files)')
+    .option('--to <path>', 'a folder, a file name, or - for standard output (default: the current folder)')
+    .option('--force', 'overwrite existing files')
+    .description("download a message's files")
     .addHelpText(
       'after',
       examples(

@@ -5,12 +5,13 @@ import { PersonalClient } from '../../../client/rpc/personal-client.js';
 import { conversationOf, shownName, whoHelp } from '../../arguments/target.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { namesOf } from '../../output/conversation-names.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 
-const nameHelp = 'the name of a folder';
+const nameHelp = "the folder's name";
 
 export function addFolderCommands(program: Command): void {
-  const folder = program.command('folder').description('sort your conversations into folders');
+  const folder = program.command('folder').description('organize your conversations in folders');
   const command = (name: string, description: string, example = '') =>
     folder
       .command(name)
@@ -33,18 +34,21 @@ export function addFolderCommands(program: Command): void {
     }),
   );
 
-  command('create', 'create a folder, unless you have one of this name', 'Projects')
+  command('create', 'create a folder, unless it already exists', 'Projects')
     .argument('<name>', nameHelp)
     .action(
       act(async (session, [name = '']) => {
         const id = await FolderClient.of((await session.loggedIn()).client).create(name);
-        session.output.print(`You have the folder ${printable(name)}.`, { folder_id: id });
+        session.output.print(
+          terminalOr(`The folder ${printable(name)} is ready.`, `You have the folder ${printable(name)}.`),
+          { folder_id: id },
+        );
       }),
     );
 
   command('rename', 'rename a folder', 'Projects Work')
     .argument('<name>', nameHelp)
-    .argument('<new-name>', 'its new name')
+    .argument('<new-name>', 'the new name')
     .action(
       act(async (session, [old = '', name = '']) => {
         const folders = FolderClient.of((await session.loggedIn()).client);
@@ -54,9 +58,9 @@ export function addFolderCommands(program: Command): void {
       }),
     );
 
-  command('move', 'move a folder to the end, or before another one', 'Work --before Friends')
+  command('move', 'move a folder to the end of your list, or before another folder', 'Work --before Friends')
     .argument('<name>', nameHelp)
-    .option('--before <name>', 'the folder that follows it')
+    .option('--before <name>', 'move it before this folder')
     .action(
       act<{ before?: string }>(async (session, [name = ''], { before }) => {
         const folders = FolderClient.of((await session.loggedIn()).client);
@@ -95,20 +99,23 @@ export function addFolderCommands(program: Command): void {
       ),
     );
 
-  command('remove', 'take a conversation out of its folder', "'#ops'")
+  command('remove', 'remove a conversation from its folder', "'#ops'")
     .argument('<who>', whoHelp)
     .action(
       act(async (session, [who = '']) => {
         const { client } = await session.loggedIn();
         const conversationId = await conversationOf(client, who);
         await FolderClient.of(client).set(conversationId, '');
-        session.output.print('It is in no folder now.', { conversation_id: conversationId, folder_id: null });
+        session.output.print(
+          terminalOr('The conversation is no longer in a folder.', 'It is in no folder now.'),
+          { conversation_id: conversationId, folder_id: null },
+        );
       }),
     );
 }
 
 async function idOf(folders: FolderClient, name: string): Promise<string> {
   const found = folderNamed(await folders.list(), name);
-  if (!found) throw new CliError(exitStatus.refused, `you have no folder ${shownName(name)}`);
+  if (!found) throw new CliError(exitStatus.refused, `You have no folder named ${shownName(name)}.`);
   return found.id;
 }

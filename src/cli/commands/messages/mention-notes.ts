@@ -42,10 +42,10 @@ export async function confirmMentionOfAll(
   await confirm(session, {
     question: isAll
       ? `This notifies all ${count} members of ${name}. Send it?`
-      : `This notifies those of the ${count} members of ${name} who are online. Send it?`,
+      : `This notifies everyone who is online in ${name} (${count} members in total). Send it?`,
     effect: isAll
-      ? `${word} notifies the ${count} members of ${name}`
-      : `@here notifies those of the ${count} members of ${name} who are online`,
+      ? `${word} notifies all ${count} members of ${name}`
+      : `@here notifies everyone who is online in ${name} (${count} members in total)`,
     yes,
   });
 }
@@ -86,12 +86,12 @@ export async function tellUnmentioned(
   const word = mentionOfAll(names.filter((name) => name === '' || !isReached(name)));
   if (word && !mentions.some(({ everyone }) => everyone)) {
     session.output.note(
-      `${word} has notified nobody: in a large group, only moderators and owners can do that.`,
+      `${word} did not notify anyone. In large channels, only moderators and owners can use it.`,
     );
   }
   if (names.includes(online) && mentions.length === 0) {
     session.output.note(
-      '@here has notified nobody: no other member is online, or only moderators can do that.',
+      '@here did not notify anyone. Either no other member is online, or only moderators can use it in this channel.',
     );
   }
   // A name at the end of a sentence is there with its period and without.
@@ -116,11 +116,11 @@ async function explanation(
 ): Promise<string> {
   try {
     const { username } = await client.getAccount(name, { patience: 0 });
-    const add = session.output.commandLine(`group add ${shellWord(group)} ${username}`);
+    const add = session.output.commandLine(`channel add ${shellWord(group)} ${username}`);
     return `${username} is not in ${printable(group)} and was not notified. To add ${username}: ${add}`;
   } catch (error) {
     if (!(error instanceof ClientError)) throw error;
-    return `@${name} has notified nobody: no member has this name.`;
+    return `@${name} did not notify anyone, because no member has that username.`;
   }
 }
 

@@ -4,6 +4,7 @@ import { lostDetails } from '../../../client/rewind/lost-text.js';
 import { formatTarget, shownName } from '../../arguments/target.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { localTime } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import type { CliSession } from '../../session/session.js';
 
 type LostOptions = {
@@ -15,7 +16,7 @@ type LostOptions = {
 /** Lists, resends or discards the messages that a restore has lost. */
 export async function handleLost(session: CliSession, { send, again, drop }: LostOptions): Promise<void> {
   if (again !== undefined || (drop !== undefined && (drop !== 'all' || send)))
-    throw new CliError(exitStatus.usage, '--lost goes with either --send or --drop all');
+    throw new CliError(exitStatus.usage, '--lost can only be combined with either --send or --drop all');
   const { output } = session;
   const { client } = await session.loggedIn();
   // Any request learns of a rewind.
@@ -23,17 +24,17 @@ export async function handleLost(session: CliSession, { send, again, drop }: Los
   const lost = session.lostMessages();
   const found = (await lost?.check()) ?? [];
   if (!lost || found.length === 0) {
-    output.note('No message from this machine is known to be lost.');
+    output.note('No lost messages were found on this machine.');
     return;
   }
   if (drop !== undefined) {
     await lost.discard();
-    output.print(`Dropped ${found.length}.`, {
+    output.print(terminalOr(`Messages discarded: ${found.length}.`, `Dropped ${found.length}.`), {
       dropped: found.map(({ clientMessageId }) => clientMessageId),
     });
     return;
   }
-  if (send) output.note(`Sent ${await lost.resend()} again.`);
+  if (send) output.note(`Messages sent again: ${await lost.resend()}.`);
   for (const one of lost.getSnapshot()) {
     const details = lostDetails(one);
     const line = `${localTime(one.createTime)}  ${shownName(formatTarget(one.target))}: ${printableLines(one.text)}`;
@@ -48,5 +49,5 @@ export async function handleLost(session: CliSession, { send, again, drop }: Los
   const hint = `To discard them: ${output.commandLine('outbox --lost --drop all')}`;
   if (!send) output.note(`To send them again: ${output.commandLine('outbox --lost --send')}\n${hint}`);
   else if (lost.getSnapshot().length > 0)
-    throw new CliError(exitStatus.refused, 'these messages cannot be sent again', { hint });
+    throw new CliError(exitStatus.refused, "These messages can't be sent again.", { hint });
 }

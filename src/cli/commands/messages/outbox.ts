@@ -8,6 +8,7 @@ import { formatTarget, shownName } from '../../arguments/target.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { entryJson } from '../../json/chat-json.js';
 import { localTime, table } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import { preview, sendAll, shownKey } from '../../session/outbox-sending.js';
 import { handleLost } from './outbox-lost.js';
@@ -22,11 +23,14 @@ type OutboxOptions = {
 export function addOutboxCommand(program: Command): void {
   program
     .command('outbox')
-    .option('--send', 'try to send now')
-    .option('--again <key>', 'send a refused message again, as a new one')
-    .option('--drop <key>', "delete a message; 'all' deletes every one")
-    .option('--lost', 'act on sent messages that a restore has lost')
-    .description('list messages that are waiting to be sent, and refused ones')
+    .option('--send', 'try to send the waiting messages now')
+    .option('--again <key>', 'resend a rejected message as a new message')
+    .option('--drop <key>', "discard a message, or 'all'")
+    .option(
+      '--lost',
+      'list your sent messages that were lost in a restore; add --send or --drop all to resend or discard them',
+    )
+    .description('list messages that are waiting to be sent or were rejected')
     .addHelpText('after', examples('holdfast outbox', 'holdfast outbox --send', 'holdfast outbox --drop all'))
     .action(
       act<OutboxOptions>(async (session, _args, { send, again, drop, lost }) => {
@@ -40,21 +44,30 @@ export function addOutboxCommand(program: Command): void {
           const dropped = drop === 'all' ? allIn(outbox) : [find(outbox, drop)];
           for (const { key } of dropped) await outbox.drop(key);
           const maybe = dropped.some((one) => ('change' in one ? one.state !== 'refused' : one.tried))
-            ? ' Some may have been sent already.'
+            ? terminalOr(' Some may already have been sent.', ' Some may have been sent already.')
             : '';
           const told =
-            dropped.length === 0 ? 'Nothing waits to be sent.' : `Dropped ${dropped.length}.${maybe}`;
+            dropped.length === 0
+              ? terminalOr('The outbox is empty.', 'Nothing waits to be sent.')
+              : terminalOr(
+                  `Messages discarded: ${dropped.length}.${maybe}`,
+                  `Dropped ${dropped.length}.${maybe}`,
+                );
           session.output.print(told, { dropped: dropped.map(({ key }) => key) });
           return;
         }
         if (again !== undefined) {
           const entry = find(outbox, again);
-          if (entry.state !== 'refused') throw new CliError(exitStatus.refused, `${again} was not refused`);
+          if (entry.state !== 'refused')
+            throw new CliError(
+              exitStatus.refused,
+              `${again} was not rejected. To send waiting messages, use --send.`,
+            );
           if (!('change' in entry) && hasLostUrgency(entry)) {
             const remove = session.output.commandLine(`outbox --drop ${again}`);
             throw new CliError(
               exitStatus.refused,
-              `${again} was sent, though not as urgent. To remove it: ${remove}`,
+              `${again} was already sent, but not as an urgent message. To remove it from the outbox: ${remove}`,
             );
           }
           await ('change' in entry ? outbox.retry(entry) : outbox.edit(entry.key, entry.text));
@@ -63,11 +76,14 @@ export function addOutboxCommand(program: Command): void {
         for (const entry of outbox.entries) session.output.print(line(entry), entryJson(entry));
         for (const entry of outbox.changes) session.output.print(changeLine(entry), changeJson(entry));
         const waits = allIn(outbox).some(({ state }) => state !== 'refused');
-        if (allIn(outbox).length === 0) session.output.note('Nothing waits to be sent.');
+        if (allIn(outbox).length === 0) session.output.note('The outbox is empty.');
         if (!send && waits)
           session.output.note(`To send now: ${session.output.commandLine('outbox --send')}`);
         if (send && waits) {
-          throw new CliError(exitStatus.unreachable, 'some messages could not be sent now; they are kept');
+          throw new CliError(
+            exitStatus.unreachable,
+            'Some messages could not be sent. They are still in the outbox.',
+          );
         }
       }),
     );
@@ -80,9 +96,9 @@ function allIn({ entries, changes }: Outbox): readonly (OutboxEntry | ChangeEntr
 function find(outbox: Outbox, start: string): OutboxEntry | ChangeEntry {
   const found = allIn(outbox).filter(({ key }) => key.startsWith(start));
   const [one] = found;
-  if (!one) throw new CliError(exitStatus.refused, `no message has the key ${start}`);
+  if (!one) throw new CliError(exitStatus.refused, `No message in the outbox has the key ${start}.`);
   if (found.length > 1)
-    throw new CliError(exitStatus.usage, `several keys start with ${start}: give more characters`);
+    throw new CliError(exitStatus.usage, `More than one key starts with ${start}. Type more characters.`);
   return one;
 }
 
@@ -117,5 +133,6 @@ function changeJson({ key, addTime, state, problem, change }: ChangeEntry): Reco
 
 function heading({ key, addTime, state, problem }: OutboxEntry | ChangeEntry): readonly string[] {
   const why = problem ? ` (${problem.reason})` : '';
-  return [key.slice(0, shownKey), localTime(addTime), state === 'refused' ? `refused${why}` : `waits${why}`];
+  const status = state === 'refused' ? terminalOr('rejected', 'refused') : terminalOr('waiting', 'waits');
+  return [key.slice(0, shownKey), localTime(addTime), `${status}${why}`];
 }

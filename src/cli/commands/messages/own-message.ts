@@ -11,8 +11,8 @@ import type { CliSession } from '../../session/session.js';
 
 /** Maximum of pages to search for a message that another command has just sent. */
 const maxPages = 10;
-const noStore = 'The server cannot reach its data now, perhaps because too many nodes are down.';
-const repeated = 'The same text was already waiting.';
+const noStore = "The server can't reach its data right now. Too many nodes may be down.";
+const repeated = 'The same message was already in the outbox.';
 
 /**
  * Adds a command's message to the outbox and sends everything that waits there. Errors have `details.kept`: whether a
@@ -39,7 +39,7 @@ export async function sendOwn(
       // The earlier one is still in the outbox if it was refused.
       if (earlier && outbox.entries.every(({ key }) => key !== earlier.key)) {
         const remove = `delete ${shownName(formatTarget(entry.target))} ${sent.seq} --for-everyone`;
-        session.output.note(`${repeated} To delete the repetition: ${session.output.commandLine(remove)}`);
+        session.output.note(`${repeated} To delete the duplicate: ${session.output.commandLine(remove)}`);
       }
       return sent;
     } catch (error) {
@@ -80,14 +80,14 @@ async function sentElsewhere(
     pageToken = nextPageToken;
     if (pageToken === '') break;
   }
-  throw new CliError(exitStatus.refused, 'another command has sent or dropped the message');
+  throw new CliError(exitStatus.refused, 'Another command already sent or discarded this message.');
 }
 
 /** Throws why the message is still in the outbox. */
 async function notSent(outbox: Outbox, { key }: OutboxEntry): Promise<never> {
   const entry = outbox.entries.find((one) => one.key === key);
   if (entry?.state === 'refused') {
-    const { reason, message } = entry.problem ?? { reason: 'REFUSED', message: 'The message was refused.' };
+    const { reason, message } = entry.problem ?? { reason: 'REFUSED', message: 'The message was rejected.' };
     // The person learns of the refusal now, so the message is not kept.
     await outbox.drop(key);
     throw new CliError(exitStatus.refused, `${message} (${reason})`, { reason });
@@ -96,7 +96,7 @@ async function notSent(outbox: Outbox, { key }: OutboxEntry): Promise<never> {
   const problem =
     entry?.problem ??
     [...outbox.entries, ...outbox.changes].find((one) => one.problem && one.state !== 'refused')?.problem;
-  const why = problem ? `${problem.message} (${problem.reason})` : 'It was not sent.';
+  const why = problem ? `${problem.message} (${problem.reason})` : 'The message was not sent.';
   throw new CliError(exitStatus.unreachable, why, { reason: problem?.reason });
 }
 
@@ -120,11 +120,11 @@ async function withFate(
   if (!kept) return new CliError(status, message, { cause: known, reason, hint, details });
   const when =
     status === exitStatus.notLoggedIn
-      ? 'once you have logged in again'
-      : `by your next send, read or watch, or by ${output.commandLine('outbox --send')}`;
+      ? 'when you sign in again'
+      : `the next time you run send, read, watch or ${output.commandLine('outbox --send')}`;
   const drop = output.commandLine(`outbox --drop ${key.slice(0, shownKey)}`);
-  const twice = isRepeated ? ` ${repeated} Both will arrive, unless you drop this one: ${drop}` : '';
-  const fate = `The message is kept, and sent ${when}: do not send it again.${twice}`;
+  const twice = isRepeated ? ` ${repeated} Both will be delivered unless you discard this one: ${drop}` : '';
+  const fate = `The message is saved in your outbox, so don't send it again. It will be sent ${when}.${twice}`;
   // The server's own message advises to try again.
   const problem = reason === 'STORE_UNAVAILABLE' ? `${noStore} (${reason})` : message;
   return new CliError(status, `${problem} ${fate}`, { cause: known, reason, hint, details });

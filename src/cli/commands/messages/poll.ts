@@ -14,8 +14,9 @@ import { conversationOf, parseTarget, whoHelp } from '../../arguments/target.js'
 import { countFrom1 } from '../../arguments/whole-number.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { messageJson } from '../../json/chat-json.js';
-import { messageLine } from '../../output/lines.js';
+import { messageLine, sentLine } from '../../output/lines.js';
 import { optionLine } from '../../output/poll-lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import { confirmMentionOfAll, tellUnmentioned } from './mention-notes.js';
 import { sendOwn } from './own-message.js';
@@ -35,19 +36,22 @@ const createExample = "holdfast poll create '#ops' 'Lunch?' Pizza 'Green curry' 
 export function addPollCommands(program: Command): void {
   const command = program
     .command('poll')
-    .description('create polls, vote, and see the results')
+    .description('create polls, vote and see results')
     .addHelpText('after', examples(createExample, "holdfast poll vote '#ops' 12 Pizza"));
 
   command
     .command('create')
     .argument('<who>', whoHelp)
-    .argument('<question>', 'one line, in quotes')
-    .argument('<options...>', `${minOptions} to ${maxOptions} answers, one argument each`)
-    .option('--single', 'each person can choose only one option')
-    .option('--thread <number>', 'ask in the thread of this message', countFrom1)
-    .option('--id <id>', 'an id of your choice: creating again with the same id stores nothing new')
-    .option('--yes', 'do not ask before @all or @here in a group of more than 10 people')
-    .description('send a poll')
+    .argument('<question>', 'the question, in quotes')
+    .argument('<options...>', `${minOptions} to ${maxOptions} options, each as a separate argument`)
+    .option('--single', 'allow only one choice per person')
+    .option('--thread <number>', "post the poll in this message's thread", countFrom1)
+    .option(
+      '--id <id>',
+      'a unique ID of your choice; repeating the command with the same ID does not post the poll twice',
+    )
+    .option('--yes', 'skip the confirmation for @all or @here in channels with more than 10 members')
+    .description('post a poll')
     .addHelpText('after', examples(createExample))
     .action(
       act<CreateOptions>(async (session, [who = '', question = '', ...texts], options) => {
@@ -60,7 +64,7 @@ export function addPollCommands(program: Command): void {
         const outbox = await session.outbox(client, saved);
         const own = id === undefined ? {} : { clientMessageId: id, knownSeq: 0 };
         const message = await sendOwn(session, client, outbox, { target, text, content, threadSeq, ...own });
-        session.output.print(`Sent, number ${message.seq}.`, messageJson(message));
+        session.output.print(sentLine(message), messageJson(message));
         await tellUnmentioned(session, client, { target, message, me: saved.username });
       }),
     );
@@ -69,15 +73,15 @@ export function addPollCommands(program: Command): void {
     .command('vote')
     .argument('<who>', whoHelp)
     .argument('<number>', numberHelp)
-    .argument('<option>', 'its position, from 1, or its text')
-    .option('--remove', 'take the vote back')
+    .argument('<option>', "the option's text, or its position starting at 1")
+    .option('--remove', 'remove your vote')
     .addOption(
-      new Option('--by <what>', 'what names the option, if options are numbers').choices([
-        'position',
-        'text',
-      ]),
+      new Option(
+        '--by <what>',
+        'whether <option> is a position or text, for polls whose options are numbers',
+      ).choices(['position', 'text']),
     )
-    .description('vote for an option; with a single choice, this replaces your earlier vote')
+    .description('vote for an option; in a single-choice poll, this replaces your previous vote')
     .addHelpText(
       'after',
       examples("holdfast poll vote '#ops' 12 2", "holdfast poll vote '#ops' 12 Pizza --remove"),
@@ -89,7 +93,10 @@ export function addPollCommands(program: Command): void {
         const { id, text } = findOption(content.options, typed, by);
         await client.changes.vote({ conversationId, seq, optionId: id, remove });
         const json = { conversation_id: conversationId, seq, option_id: id, text, removed: remove };
-        session.output.print(`${remove ? 'Taken back' : 'Voted'}: ${printable(text)}`, json);
+        session.output.print(
+          `${remove ? terminalOr('Vote removed', 'Taken back') : 'Voted'}: ${printable(text)}`,
+          json,
+        );
       }),
     );
 
@@ -97,8 +104,8 @@ export function addPollCommands(program: Command): void {
     .command('show')
     .argument('<who>', whoHelp)
     .argument('<number>', numberHelp)
-    .option('--voters', 'print who has chosen each option')
-    .description('print a poll with its results')
+    .option('--voters', 'show who voted for each option')
+    .description('show a poll and its results')
     .addHelpText('after', examples("holdfast poll show '#ops' 12 --voters"))
     .action(
       act<{ voters?: boolean }>(async (session, [who = '', number = ''], { voters }) => {
@@ -131,7 +138,7 @@ export function addPollCommands(program: Command): void {
     .command('close')
     .argument('<who>', whoHelp)
     .argument('<number>', numberHelp)
-    .description('end the voting for good, and print the results; the author and moderators can')
+    .description('close a poll permanently and show its results (author and moderators only)')
     .addHelpText('after', examples("holdfast poll close '#ops' 12"))
     .action(
       act(async (session, [who = '', number = '']) => {
@@ -148,9 +155,9 @@ export function addPollCommands(program: Command): void {
 /** Checks in advance what a server would refuse only after the poll is in the outbox. */
 function newPoll(question: string, texts: readonly string[], single: boolean): PollInput {
   if (texts.length < minOptions || texts.length > maxOptions)
-    throw new CliError(exitStatus.usage, `a poll has ${minOptions} to ${maxOptions} options`);
+    throw new CliError(exitStatus.usage, `a poll needs ${minOptions} to ${maxOptions} options`);
   if ([question, ...texts].some((text) => !/^.+$/.test(text.trim())))
-    throw new CliError(exitStatus.usage, 'the question and each option need one line of text');
+    throw new CliError(exitStatus.usage, 'the question and each option must be a single line of text');
   return {
     type: 'poll',
     question: question.trim(),

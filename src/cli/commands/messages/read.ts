@@ -27,7 +27,7 @@ type ReadOptions = ListOptions & {
   readonly after?: number;
   readonly around?: number;
   readonly peek?: boolean;
-  readonly groups?: boolean;
+  readonly channels?: boolean;
   readonly changes?: boolean;
 };
 
@@ -37,29 +37,28 @@ type ReadTarget = ReadableTarget & { readonly who: string };
 export function addReadCommand(program: Command): void {
   program
     .command('read')
-    .argument('[who]', `${whoHelp}; omit it with --unread`)
-    .option('--unread', 'the unread messages of all conversations')
-    .option('--limit <count>', 'at most this many messages', countFrom1, 50)
+    .argument('[who]', `${whoHelp}; not needed with --unread`)
+    .option('--unread', 'show unread messages from all conversations')
+    .option('--limit <count>', 'maximum number of messages', countFrom1, 50)
     .addOption(
-      new Option('--before <number>', 'messages before this number')
+      new Option('--before <number>', 'show messages before this number')
         .argParser(wholeNumber)
         .conflicts(['after', 'all']),
     )
-    .addOption(new Option('--after <number>', 'messages after this number').argParser(wholeNumber))
+    .addOption(new Option('--after <number>', 'show messages after this number').argParser(wholeNumber))
     .addOption(
-      new Option('--around <number>', 'messages before and after this number; none is marked as read')
+      new Option('--around <number>', 'show messages around this number, without marking them as read')
         .argParser(countFrom1)
         .conflicts(['before', 'after', 'all']),
     )
-    .addOption(new Option('--all', 'without a limit; with --after, all after that number').conflicts('limit'))
-    .option('--peek', 'do not mark as read')
-    .option('--page <page>', 'continue where an earlier read --unread --peek ended')
-    .option('--groups', 'with --unread and --json: groups, too')
-    .option(
-      '--changes',
-      'also print edits, reactions, pins and what messages reply to; a terminal always shows them',
+    .addOption(
+      new Option('--all', 'show all messages, or with --after all later messages').conflicts('limit'),
     )
-    .description('read messages, oldest first, and mark them as read')
+    .option('--peek', "don't mark the messages as read")
+    .option('--page <page>', 'continue "read --unread --peek" from this page token')
+    .option('--channels', 'with --unread and --json: include channels')
+    .option('--changes', 'include edits, reactions, pins and quoted replies (always on in a terminal)')
+    .description('show messages, oldest first, and mark them as read')
     .addHelpText(
       'after',
       examples(
@@ -86,11 +85,11 @@ export function addReadCommand(program: Command): void {
           await readerFor(options)(session, client, place, options, shown);
         }
         if (shown.first === undefined) {
-          session.output.note(options.unread ? 'Nothing is unread.' : 'There are no messages.');
+          session.output.note(options.unread ? 'You have no unread messages.' : 'There are no messages.');
         }
         if (isPreview)
           session.output.note(
-            `To take part: ${session.output.commandLine(`group join ${shellWord(who ?? '')}`)}`,
+            `To join this channel: ${session.output.commandLine(`channel join ${shellWord(who ?? '')}`)}`,
           );
         else if (isRead(options)) await shown.markRead(client);
       }),
@@ -118,14 +117,12 @@ function check(who: string | undefined, { unread, peek, page, before, after, aro
   const refuse = (message: string, hint?: string) => {
     throw new CliError(exitStatus.usage, message, { hint });
   };
-  if (who === undefined && !unread) refuse('give a name, or --unread', quotesHint);
+  if (who === undefined && !unread) refuse('specify a conversation, or use --unread', quotesHint);
   if (who !== undefined && unread) {
-    refuse('give a name or --unread, not both: --unread covers all conversations');
+    refuse("--unread covers all conversations, so it can't be used with a name");
   }
   if (unread && (before ?? after ?? around) !== undefined) {
-    refuse(
-      '--before, --after and --around are numbers of one conversation: give its name instead of --unread',
-    );
+    refuse('--before, --after and --around need a conversation name instead of --unread');
   }
   if (page !== undefined && !(unread && peek)) refuse('--page needs --unread and --peek');
 }
@@ -162,11 +159,11 @@ class Shown {
 async function readUnread(
   session: CliSession,
   client: ChatClient,
-  { peek, groups, ...options }: ReadOptions,
+  { peek, channels, ...options }: ReadOptions,
   shown: Shown,
 ): Promise<void> {
   const isForProgram = session.options.json === true;
-  const kinds = shownKinds(isForProgram, groups);
+  const kinds = shownKinds(isForProgram, channels);
   const own = new OwnGroups(client);
   if (!isForProgram) await own.load();
   const next = await eachOf(
@@ -193,7 +190,7 @@ async function readLatest(
   for (const message of [...items].reverse()) shown.print(message);
   const from = shown.first?.seq ?? 1;
   if (nextPageToken !== '')
-    session.output.note(`Older ones: ${session.output.commandLine(`read ${who} --before ${from}`)}`);
+    session.output.note(`Older messages: ${session.output.commandLine(`read ${who} --before ${from}`)}`);
 }
 
 /** Prints the messages before and after a number. */
@@ -208,7 +205,9 @@ async function readAround(
   await readOn(session, client, place, { limit, after }, shown);
   const from = shown.first?.seq ?? 1;
   if (after > 0)
-    session.output.note(`Older ones: ${session.output.commandLine(`read ${place.who} --before ${from}`)}`);
+    session.output.note(
+      `Older messages: ${session.output.commandLine(`read ${place.who} --before ${from}`)}`,
+    );
 }
 
 /** Prints all messages after a number. */
@@ -234,7 +233,7 @@ async function readOn(
     );
     const to = shown.last?.seq;
     if (next !== '' && to !== undefined) {
-      session.output.note(`Newer ones: ${session.output.commandLine(`read ${who} --after ${to}`)}`);
+      session.output.note(`Newer messages: ${session.output.commandLine(`read ${who} --after ${to}`)}`);
     }
   } finally {
     progress.clear();

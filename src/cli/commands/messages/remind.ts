@@ -17,16 +17,19 @@ export function addReminderCommands(program: Command): void {
   program
     .command('remind')
     .argument('<who>', whoHelp)
-    .argument('<number>', 'the number of the message, as shown by read', countFrom1)
-    .argument('[time...]', 'when: 20m, 1h, tomorrow 9:00, or another time as for schedule')
+    .argument('<number>', 'the message number, as shown by "read"', countFrom1)
+    .argument(
+      '[time...]',
+      'when to remind you, such as 20m, 1h or tomorrow 9:00; accepts the same times as "schedule"',
+    )
     .option('--remove', 'cancel the reminder, or mark it as done')
-    .description('be reminded of a message, on all your devices')
+    .description('set a reminder about a message, on all your devices')
     .addHelpText('after', examples('holdfast remind bob 7 20m', 'holdfast remind bob 7 --remove'))
     .action(
       act<{ remove?: boolean }>(async (session, [who = '', number, ...words], { remove = false }) => {
         const time = words.join(' ');
         if (remove !== (time === ''))
-          throw new CliError(exitStatus.usage, 'give either a time, such as 20m, or --remove');
+          throw new CliError(exitStatus.usage, 'specify either a time such as 20m, or --remove');
         const remindTime = remove ? 0 : sendTimeOf(time, serverClock.time());
         const { client } = await session.loggedIn();
         const request = {
@@ -50,7 +53,7 @@ export function addReminderCommands(program: Command): void {
 
   program
     .command('reminders')
-    .description('list your reminders, the earliest first')
+    .description('list your reminders, soonest first')
     .addHelpText('after', examples('holdfast reminders'))
     .action(
       act(async (session) => {

@@ -9,6 +9,7 @@ import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { iso } from '../../json/iso-time.js';
 import { namesOf } from '../../output/conversation-names.js';
 import { localTime, shortened, table } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import { textToSend } from '../../session/text-input.js';
 import { sendTimeOf, withWholeTime } from '../../arguments/send-time.js';
@@ -19,8 +20,8 @@ export function addScheduledCommands(program: Command): void {
     .command('schedule')
     .argument('<who>', whoHelp)
     .argument('<time>', "when to send it: 30m, 2h, 9:00, tomorrow 9:00, monday 9:00 or '2027-01-04 9:00'")
-    .argument('[text...]', 'the text; - reads standard input')
-    .description('send a message later, also if you are offline then')
+    .argument('[text...]', 'the message, or - for standard input')
+    .description('schedule a message; it is sent even if you are offline')
     .addHelpText(
       'after',
       examples('holdfast schedule bob 9:00 Good morning', "holdfast schedule '#ops' 2h Check the backup"),
@@ -48,20 +49,22 @@ export function addScheduledCommands(program: Command): void {
 
   program
     .command('scheduled')
-    .description('list your scheduled messages, the earliest first')
+    .description('list your scheduled messages, soonest first')
     .addHelpText('after', examples('holdfast scheduled'))
     .action(
       act(async (session) => {
         const { client } = await session.loggedIn();
         const messages = await ScheduledClient.of(client).list();
         if (session.options.json) for (const one of messages) session.output.print('', scheduledJson(one));
-        else if (messages.length === 0) session.output.note('You have scheduled no messages.');
+        else if (messages.length === 0) session.output.note('You have no scheduled messages.');
         else {
           const names = await namesOf(client, messages);
           session.output.print(table(messages.map((one, i) => scheduledRow(one, names[i] ?? ''))), {});
           if (messages.some(({ refusal }) => refusal)) {
             const { output } = session;
-            output.note(`To send one, now or at a time: ${output.commandLine('reschedule ID now')}`);
+            output.note(
+              `To send one now (or replace "now" with a time): ${output.commandLine('reschedule ID now')}`,
+            );
             output.note(`To delete one: ${output.commandLine('unschedule ID')}`);
           }
         }
@@ -70,9 +73,9 @@ export function addScheduledCommands(program: Command): void {
 
   program
     .command('reschedule')
-    .argument('<id>', 'the id of the message, as shown by scheduled')
-    .argument('<time...>', 'now, or a time as for schedule')
-    .description('send a scheduled message now, or at another time')
+    .argument('<id>', 'the message ID, as shown by "scheduled"')
+    .argument('<time...>', 'now, or any time that "schedule" accepts')
+    .description('send a scheduled message now or at a different time')
     .addHelpText(
       'after',
       examples('holdfast reschedule 3f9a1c07b2e4 now', 'holdfast reschedule 3f9a1c07b2e4 tomorrow 9:00'),
@@ -83,14 +86,17 @@ export function addScheduledCommands(program: Command): void {
         const sendTime = time.toLowerCase() === 'now' ? 'now' : sendTimeOf(time, serverClock.time());
         const { client } = await session.loggedIn();
         const message = await ScheduledClient.of(client).update(id, { sendTime });
-        const when = sendTime === 'now' ? 'On its way' : `Scheduled for ${localTime(sendTime)}`;
+        const when =
+          sendTime === 'now'
+            ? terminalOr('Sending now', 'On its way')
+            : `Scheduled for ${localTime(sendTime)}`;
         session.output.print(`${when}: ${shortened(printable(message.text), 60)}`, scheduledJson(message));
       }),
     );
 
   program
     .command('unschedule')
-    .argument('<id>', 'the id of the message, as shown by scheduled')
+    .argument('<id>', 'the message ID, as shown by "scheduled"')
     .description('cancel a scheduled message')
     .addHelpText('after', examples('holdfast unschedule 3f9a1c07b2e4'))
     .action(
@@ -102,7 +108,7 @@ export function addScheduledCommands(program: Command): void {
             'This message is no longer scheduled. It was already sent or canceled.',
           );
         }
-        session.output.print('Cancelled.', { id, cancelled: true });
+        session.output.print(terminalOr('Canceled.', 'Cancelled.'), { id, cancelled: true });
       }),
     );
 }

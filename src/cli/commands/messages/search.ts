@@ -44,15 +44,17 @@ export function addSearchCommand(program: Command): void {
   const command = program
     .command('search')
     .argument('[words...]', 'words, \'"exact phrases"\', and filters such as from:ben')
-    .option('--in <who>', `only in this conversation: ${whoHelp}`)
-    .option('--from <username>', 'only what this person has written; me: yourself', username)
-    .option('--before <day>', 'only from before a day, a month or a year, such as 2026-11', day)
-    .option('--after <day>', 'only from after it', day)
-    .option('--on <day>', 'only from that day, month or year', day)
-    .addOption(new Option('--has <what>', 'only messages with it').choices(['file', 'link']))
-    .option('--best', 'whole words as they were typed come first, not the latest messages');
+    .option('--in <who>', `search only this conversation: ${whoHelp}`)
+    .option('--from <username>', "only messages from this person; use 'me' for your own", username)
+    .option('--before <day>', 'only messages before this day, month or year, such as 2026-11', day)
+    .option('--after <day>', 'only messages after this day, month or year', day)
+    .option('--on <day>', 'only messages from this day, month or year', day)
+    .addOption(
+      new Option('--has <what>', 'only messages that contain a file or a link').choices(['file', 'link']),
+    )
+    .option('--best', 'show exact word matches first, instead of the newest messages');
   withListOptions(command, 20)
-    .description('find messages by their words, or by parts of them')
+    .description('search messages for words or parts of words')
     .addHelpText(
       'after',
       `${examples(
@@ -63,7 +65,13 @@ export function addSearchCommand(program: Command): void {
         'holdfast search kettle -broken -from:ben',
         "holdfast search 'repair*' OR fixed",
         'holdfast search -- --verbose',
-      )}\n\nThe filters can also be typed: from:ben in:#ops before:2026-11-01 after:2026 on:2026-11-01 has:file.\nA dash before a word, a phrase or a filter leaves those messages out. In a phrase, -, * and OR are plain text.`,
+      )}
+
+You can also type filters in the query: from:ben in:#ops before:2026-11-01
+after:2026 on:2026-11-01 has:file
+
+Put a dash before a word, phrase or filter to exclude it. Inside a quoted
+phrase, -, * and OR have no special meaning.`,
     )
     .action(
       act<SearchOptions>(
@@ -77,7 +85,7 @@ async function search(session: CliSession, typed: string, options: SearchOptions
   const text = typed.trim();
   const filters = filtersOf(options);
   if (text === '' && filters === '' && options.in === undefined) {
-    throw new CliError(exitStatus.usage, 'give a word to search for, or a filter such as --from ben');
+    throw new CliError(exitStatus.usage, 'specify a word to search for, or a filter such as --from ben');
   }
   const { client } = await session.loggedIn();
   const request: SearchRequest = {
@@ -98,11 +106,13 @@ async function search(session: CliSession, typed: string, options: SearchOptions
   else await printHits(session, client, items);
   if (items.length === 0 && options.page === undefined) session.output.note('Nothing was found.');
   if (missed.isCut) {
-    const advice = 'Search for rarer words, or in one conversation with --in.';
-    session.output.incomplete(`The search took too long, so there may be more. ${advice}`, { cut: true });
+    const advice = 'Try more specific words, or search one conversation with --in.';
+    session.output.incomplete(`The search timed out, so some results may be missing. ${advice}`, {
+      cut: true,
+    });
   }
   if (missed.before > 0) {
-    const line = `Messages from before ${localTime(missed.before)} may be missing: the server is still reading them.`;
+    const line = `Messages from before ${localTime(missed.before)} may be missing, because the server is still indexing them.`;
     session.output.incomplete(line, { missing_before: iso(missed.before) });
   }
   session.output.more(`search ${commandWords(text, options)}`, nextPageToken);
@@ -117,7 +127,7 @@ async function printHits(session: CliSession, client: ChatClient, hits: readonly
   );
   session.output.print(table(hits.map((hit, i) => hitRow(hit, names[i] ?? ''))), {});
   const place = `read ${names[0] ?? ''} --around ${first.message.seq} --limit 20`;
-  session.output.note(`Around the first one: ${session.output.commandLine(place)}`);
+  session.output.note(`To see the first result in context: ${session.output.commandLine(place)}`);
 }
 
 function hitRow({ message, excerpt }: SearchHit, name: string): readonly string[] {
@@ -146,7 +156,7 @@ function withPlace(error: unknown, name: string | undefined): unknown {
   if (!(error instanceof ClientError && error.reason === 'CONVERSATION_NOT_FOUND') || name === undefined)
     return error;
   const { reason } = error;
-  const message = `there are no messages with ${name} (${reason})`;
+  const message = `Your conversation with ${name} has no messages yet. (${reason})`;
   return new CliError(exitStatus.refused, message, { cause: error, reason });
 }
 
@@ -199,13 +209,13 @@ function commandWords(text: string, options: SearchOptions): string {
 function username(value: string): string {
   const [piece, ...more] = parseSearch(`from:${value}`);
   if (piece?.type === 'from' && more.length === 0) return piece.value;
-  throw new InvalidArgumentError('It must be a username, or me.');
+  throw new InvalidArgumentError("Use a username, or 'me'.");
 }
 
 function day(value: string): string {
   const [piece, ...more] = parseSearch(`on:${value}`);
   if (piece?.type === 'on' && more.length === 0) return value;
-  throw new InvalidArgumentError('It must be a day such as 2026-11-01, a month such as 2026-11, or a year.');
+  throw new InvalidArgumentError('Use a day such as 2026-11-01, a month such as 2026-11, or a year.');
 }
 
 /** Makes a part of a line stand out on a terminal, also without colours. `on`: the line goes to such a terminal. */

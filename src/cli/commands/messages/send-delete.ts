@@ -8,6 +8,7 @@ import { countFrom1, wholeNumber } from '../../arguments/whole-number.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { messageJson } from '../../json/chat-json.js';
 import { howToBe } from '../../output/output.js';
+import { sentLine } from '../../output/lines.js';
 import { act, examples } from '../../session/command.js';
 import { textToSend } from '../../session/text-input.js';
 import { checkFiles, copyFiles } from './files-to-send.js';
@@ -24,7 +25,7 @@ type SendOptions = FileOptions &
     readonly yes?: boolean;
     readonly replyTo?: number;
     readonly thread?: number;
-    readonly alsoToGroup?: boolean;
+    readonly alsoToChannel?: boolean;
     readonly title?: string;
   };
 
@@ -32,23 +33,28 @@ export function addMessageCommands(program: Command): void {
   program
     .command('send')
     .argument('<who>', whoHelp)
-    .argument('[text...]', 'the message; without it, or with -, read from standard input')
-    .option('--file <path>', 'send a file; can be repeated; - is standard input', append)
-    .option('--name <name>', 'with one --file: send it under this name')
-    .option('--keep-details', 'send pictures as they are, also with the place where they were taken')
-    .option('--id <id>', 'an id of your choice: sending again with the same id stores nothing new')
-    .option('--known <number>', 'with --id: the number of a message that is certainly older', wholeNumber)
-    .option('--reply-to <number>', 'the number of the message to reply to', countFrom1)
-    .option('--thread <number>', 'in a group: reply in the thread of this message', countFrom1)
-    .option('--also-to-group', 'with --thread: show the reply in the conversation, too')
-    .addOption(new Option('--title <text>', 'in a group: begin a thread with this title').conflicts('thread'))
-    .option('--urgent', 'notify people again until one of them acknowledges the message')
-    .option('--each', 'with --urgent: until each of them does')
-    .option('--to <names>', 'with --urgent: the people and teams to notify, with commas', append)
-    .option('--wait', 'with --urgent: end only when the message is acknowledged')
-    .option('--timeout <time>', 'with --wait: give up after this time, such as 90s or 10m', seconds)
-    .option('--yes', 'do not ask before @all or @here in a group of more than 10 people')
-    .description('send a message; if no server can be reached, it waits for your next send, read or watch')
+    .argument('[text...]', 'the message; leave it out or use - to read standard input')
+    .option('--file <path>', 'attach a file, or - for standard input; can be repeated', append)
+    .option('--name <name>', 'the file name that recipients see, for a single --file')
+    .option('--keep-details', 'keep image metadata, including where a photo was taken')
+    .option(
+      '--id <id>',
+      'a unique ID of your choice; repeating the command with the same ID does not send the message twice',
+    )
+    .option('--known <number>', 'with --id: only check for duplicates after this message number', wholeNumber)
+    .option('--reply-to <number>', 'reply to this message, quoting it', countFrom1)
+    .option('--thread <number>', "reply in this message's thread (channels only)", countFrom1)
+    .option('--also-to-channel', 'with --thread: also show the reply in the channel')
+    .addOption(
+      new Option('--title <text>', 'start a thread with this title (channels only)').conflicts('thread'),
+    )
+    .option('--urgent', 'keep notifying people until one of them acknowledges the message')
+    .option('--each', 'with --urgent: require everyone to acknowledge')
+    .option('--to <names>', 'with --urgent: the people and teams to notify, separated by commas', append)
+    .option('--wait', 'with --urgent: wait until the message is acknowledged')
+    .option('--timeout <time>', 'with --wait: stop waiting after this long, such as 90s or 10m', seconds)
+    .option('--yes', 'skip the confirmation for @all or @here in channels with more than 10 members')
+    .description('send a message to a person or channel')
     .addHelpText(
       'after',
       `${examples(
@@ -63,15 +69,28 @@ export function addMessageCommands(program: Command): void {
         'holdfast send bob --id backup-2026-11-24 The backup is done.',
       )}
 
-Options stand before the text, or after a text that is a single argument; of several words, all are text.
+Put options before the message. They can also follow a message that is a single
+argument, such as one in quotes. Otherwise, everything from the first word of
+the message on is sent as text.
 
-The same --id with another text is refused. --known limits the search for the id to newer messages.`,
+If no server can be reached, the message stays in your outbox and is sent the
+next time you run send, read or watch.
+
+Reusing an --id with different text is an error.`,
     )
     .action(
       act<SendOptions>(async (session, [who = '', ...words], options) => {
-        const { id, known, replyTo, thread: threadSeq, alsoToGroup, title, yes = false } = options;
+        const {
+          id,
+          known,
+          replyTo,
+          thread: threadSeq,
+          alsoToChannel: alsoToGroup,
+          title,
+          yes = false,
+        } = options;
         if (alsoToGroup && threadSeq === undefined)
-          throw new CliError(exitStatus.usage, '--also-to-group needs --thread');
+          throw new CliError(exitStatus.usage, '--also-to-channel needs --thread');
         checkId(id, known);
         const content = urgentContent(options);
         await checkFiles(options, words);
@@ -79,21 +98,21 @@ The same --id with another text is refused. --known limits the search for the id
         const hasFiles = options.file !== undefined;
         const text = hasFiles && words.length === 0 ? '' : await textToSend(session, words);
         if (text.trim() === '' && !hasFiles) {
-          const message = 'The text is empty or has only spaces: write something. (TEXT_MISSING)';
+          const message = 'The message is empty. Type some text or attach a file. (TEXT_MISSING)';
           throw new CliError(exitStatus.refused, message, { reason: 'TEXT_MISSING' });
         }
         const outbox = await session.outbox(client, saved);
         const own = id === undefined ? {} : { clientMessageId: id, knownSeq: known ?? 0 };
         const others = session.as === undefined ? await session.others(saved) : [];
         if (others.length > 0)
-          session.output.note(`You are ${printable(saved.username)}. ${howToBe(others)}`);
+          session.output.note(`Sending as ${printable(saved.username)}. ${howToBe(others)}`);
         const target = parseTarget(who);
         await confirmMentionOfAll(session, client, { target, text, yes });
         const files = await copyFiles(session, saved, options);
         const extras = { replyTo, files, threadSeq, alsoToGroup, title, ...(content && { content }) };
         const message = await sendOwn(session, client, outbox, { target, text, ...extras, ...own });
         if (content) await printSentUrgent(session, client, message);
-        else session.output.print(`Sent, number ${message.seq}.`, messageJson(message));
+        else session.output.print(sentLine(message), messageJson(message));
         await tellUnmentioned(session, client, { target, message, me: saved.username });
         if (options.wait) await awaitAcknowledgement(session, client, message, options.timeout);
       }),
@@ -102,9 +121,9 @@ The same --id with another text is refused. --known limits the search for the id
   program
     .command('delete')
     .argument('<who>', whoHelp)
-    .argument('<numbers...>', 'message numbers, as shown by read')
-    .option('--for-everyone', 'delete your own messages for everyone; as a moderator of a group, any')
-    .description('delete messages, for yourself or for everyone')
+    .argument('<numbers...>', 'the message numbers, as shown by "read"')
+    .option('--for-everyone', "delete your own messages for everyone; channel moderators can delete anyone's")
+    .description('delete messages for yourself or for everyone')
     .addHelpText('after', examples('holdfast delete bob 3 4', "holdfast delete '#ops' 5 --for-everyone"))
     .action(
       act<{ forEveryone?: boolean }>(async (session, [who = '', ...numbers], { forEveryone = false }) => {
@@ -129,5 +148,5 @@ function append(path: string, previous: readonly string[] = []): readonly string
 export function checkId(id: string | undefined, known: number | undefined): void {
   if (id === undefined && known !== undefined) throw new CliError(exitStatus.usage, '--known needs --id');
   if (id === undefined || clientIdPattern.test(id)) return;
-  throw new CliError(exitStatus.usage, '--id is 1 to 64 visible ASCII characters, without spaces');
+  throw new CliError(exitStatus.usage, '--id must be 1 to 64 printable ASCII characters, without spaces');
 }

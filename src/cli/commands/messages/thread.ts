@@ -16,6 +16,7 @@ import { messageJson } from '../../json/chat-json.js';
 import { threadJson } from '../../json/threads-json.js';
 import { namesOf } from '../../output/conversation-names.js';
 import { lineBelow, messageLine, shortened, table } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import type { CliSession } from '../../session/session.js';
 
@@ -30,32 +31,34 @@ type ReadThreadOptions = ListOptions & {
   readonly peek?: boolean;
 };
 
-const numberHelp = 'the number of its first message, or of any reply';
+const numberHelp = 'the number of any message in the thread';
 
 export function addThreadCommands(program: Command): void {
   const thread = program
     .command('thread')
-    .description('list, read and follow threads; send --thread replies in one');
+    .description('list, read and follow threads; to reply, use "send --thread"');
   const named = (name: string) =>
-    thread.command(name).argument('<group>', groupHelp).argument('<number>', numberHelp, countFrom1);
+    thread.command(name).argument('<channel>', groupHelp).argument('<number>', numberHelp, countFrom1);
 
-  withListOptions(thread.command('list').argument('[group]', `${groupHelp}: all its threads`), 50)
-    .option('--unread', 'only threads that you follow and that have unread replies')
-    .option('--followed', 'with a group: only threads that you follow')
-    .option('--replies', 'with the latest replies of each thread')
-    .description('list the threads that you follow, latest reply first')
+  withListOptions(thread.command('list').argument('[channel]', `list all threads in ${groupHelp}`), 50)
+    .option('--unread', 'only followed threads that have unread replies')
+    .option('--followed', 'with a channel: only threads that you follow')
+    .option('--replies', "include each thread's latest replies")
+    .description('list the threads you follow, most recent reply first')
     .addHelpText('after', examples('holdfast thread list --unread', "holdfast thread list '#ops'"))
     .action(act<ListThreadsOptions>(async (session, [group], options) => list(session, group, options)));
 
   named('read')
-    .option('--unread', 'only the replies that you have not read')
+    .option('--unread', 'only show unread replies')
     .addOption(
-      new Option('--after <number>', 'replies after this number').argParser(wholeNumber).conflicts('unread'),
+      new Option('--after <number>', 'show replies after this number')
+        .argParser(wholeNumber)
+        .conflicts('unread'),
     )
-    .option('--limit <count>', 'at most this many replies', countFrom1, 200)
-    .addOption(new Option('--all', 'without a limit').conflicts('limit'))
-    .option('--peek', 'do not mark as read')
-    .description('read a thread from its first message, and mark it as read')
+    .option('--limit <count>', 'maximum number of replies', countFrom1, 200)
+    .addOption(new Option('--all', 'show all replies').conflicts('limit'))
+    .option('--peek', "don't mark the thread as read")
+    .description('show a thread from the start, and mark it as read')
     .addHelpText(
       'after',
       examples("holdfast thread read '#ops' 12", "holdfast thread read '#ops' 12 --unread"),
@@ -67,8 +70,18 @@ export function addThreadCommands(program: Command): void {
     );
 
   for (const [name, leave, does, done] of [
-    ['follow', false, 'be told of the replies in a thread', 'You follow this thread.'],
-    ['leave', true, 'stop following a thread', 'You no longer follow this thread.'],
+    [
+      'follow',
+      false,
+      'follow a thread to be notified of replies',
+      terminalOr('You are now following this thread.', 'You follow this thread.'),
+    ],
+    [
+      'leave',
+      true,
+      'stop following a thread',
+      terminalOr('You are no longer following this thread.', 'You no longer follow this thread.'),
+    ],
   ] as const) {
     named(name)
       .description(does)
@@ -83,8 +96,8 @@ export function addThreadCommands(program: Command): void {
   }
 
   named('title')
-    .argument('<title...>', "the title; '' removes it")
-    .description('give a thread a title; for its author and moderators')
+    .argument('<title...>', "the new title; '' removes it")
+    .description("set a thread's title (author and moderators only)")
     .addHelpText('after', examples("holdfast thread title '#ops' 12 Pump 3 is down"))
     .action(
       act(async (session, [group = '', number, ...words]) => {
@@ -93,18 +106,20 @@ export function addThreadCommands(program: Command): void {
         const { thread: found } = await client.threads.listAnswers({ ...name, pageSize: 1 });
         const root = await client.threads.setTitle({ ...name, threadSeq: found.seq, title: words.join(' ') });
         const line =
-          root.title === undefined ? 'It has no title now.' : `Its title is: ${printable(root.title)}`;
+          root.title === undefined
+            ? terminalOr('Title removed.', 'It has no title now.')
+            : terminalOr(`Title set: ${printable(root.title)}`, `Its title is: ${printable(root.title)}`);
         session.output.print(line, messageJson(root));
       }),
     );
 
   thread
     .command('move')
-    .argument('<group>', groupHelp)
+    .argument('<channel>', groupHelp)
     .argument('<number>', 'the number of the message to move', countFrom1)
-    .argument('[thread]', 'the number of an older message, whose thread it joins', countFrom1)
-    .option('--out', 'move it from its thread into the conversation')
-    .description('move a message into a thread, or out of one; for its author and moderators')
+    .argument('[thread]', 'the number of the earlier message whose thread to move it to', countFrom1)
+    .option('--out', 'move the message out of its thread and into the channel')
+    .description('move a message into or out of a thread (author and moderators only)')
     .addHelpText(
       'after',
       examples("holdfast thread move '#ops' 15 12", "holdfast thread move '#ops' 15 --out"),
@@ -112,12 +127,18 @@ export function addThreadCommands(program: Command): void {
     .action(
       act<{ out?: boolean }>(async (session, [group = '', number, to], { out = false }) => {
         if (out !== (to === undefined))
-          throw new CliError(exitStatus.usage, 'give the number of a thread, or --out');
+          throw new CliError(exitStatus.usage, 'specify either a thread number or --out');
         const { client } = await session.loggedIn();
         const name = await nameFrom(session, group, to ?? '0');
         const moved = await client.threads.move({ ...name, seq: Number(number) });
-        const place = moved.threadSeq === undefined ? 'the conversation' : `thread ${moved.threadSeq}`;
-        session.output.print(`Number ${moved.seq} is in ${place} now.`, messageJson(moved));
+        const place =
+          moved.threadSeq === undefined
+            ? terminalOr('the channel', 'the conversation')
+            : `thread ${moved.threadSeq}`;
+        session.output.print(
+          terminalOr(`Moved message ${moved.seq} to ${place}.`, `Number ${moved.seq} is in ${place} now.`),
+          messageJson(moved),
+        );
       }),
     );
 }
@@ -151,7 +172,8 @@ async function list(
     const names = await namesOf(client, threads);
     output.print(table(items.flatMap((one, i) => [row(one, names[i] ?? ''), ...replyRows(one)])), {});
   } else if (options.page === undefined) {
-    const none = group === undefined || followed ? 'You follow no threads.' : 'There are no threads.';
+    const none =
+      group === undefined || followed ? "You aren't following any threads." : 'There are no threads.';
     output.note(unread ? 'No thread has unread replies.' : none);
   }
   const words = [
@@ -198,7 +220,7 @@ async function read(session: CliSession, group: string, name: ThreadName, option
   if (last === 0) output.note(afterSeq === 0 ? 'There are no replies.' : 'There are no unread replies.');
   else if (next !== '')
     output.note(
-      `Newer ones: ${output.commandLine(`thread read ${shellWord(group)} ${thread.seq} --after ${last}`)}`,
+      `Newer replies: ${output.commandLine(`thread read ${shellWord(group)} ${thread.seq} --after ${last}`)}`,
     );
   if (options.peek || last === 0) return;
   // Answers that were not delivered, for example because `head` has ended, are not marked as read.

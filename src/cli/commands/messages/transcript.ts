@@ -22,25 +22,25 @@ export function addTranscriptCommand(program: Command): void {
     .argument('<who>', whoHelp)
     .requiredOption(
       '--since <time>',
-      "the start: 8h (ago), yesterday, 2027-01-04 or '2027-01-04 9:00'",
+      "the start time, such as 8h (ago), yesterday, 2027-01-04 or '2027-01-04 9:00'",
       bound('since'),
     )
-    .option('--until <time>', 'the end, by default now; a day is included', bound('until'))
+    .option('--until <time>', 'the end time; a date includes that whole day (default: now)', bound('until'))
     .addOption(
-      new Option('--format <format>', 'by default markdown, or html for a file named so').choices([
-        'markdown',
-        'html',
-      ]),
+      new Option(
+        '--format <format>',
+        'the output format (default: html if --to is an HTML file, otherwise markdown)',
+      ).choices(['markdown', 'html']),
     )
-    .option('--to <path>', 'a new file, instead of standard output')
-    .description('save a period of a conversation as Markdown or HTML')
+    .option('--to <path>', 'write to this new file instead of standard output')
+    .description('export part of a conversation as Markdown or HTML')
     .addHelpText('after', examples("holdfast transcript '#ops' --since 8h --to incident.html"))
     .action(
       act<Options>(async (session, [who = ''], options) => {
         const { since, until = Date.now(), to = '-' } = options;
         const format = options.format ?? (/\.html?$/i.test(to) ? 'html' : 'markdown');
         if (since >= until)
-          throw new CliError(exitStatus.usage, '--since must be before --until, which is now by default');
+          throw new CliError(exitStatus.usage, '--since must be earlier than --until, which defaults to now');
         if (to === '-' && wantsJson(command))
           throw new CliError(exitStatus.usage, '--json needs --to with a file');
         const { transcript } = await import('../../../client/transcript/transcript.js');
@@ -59,7 +59,7 @@ function bound(which: keyof Period): (text: string) => number {
     const time = typedBound(text, which, Date.now());
     if (time !== undefined) return time;
     throw new InvalidArgumentError(
-      "It must be a time such as 8h, 9:00, yesterday, 2027-01-04 or '2027-01-04 9:00'.",
+      "Use a time such as 8h, 9:00, yesterday, 2027-01-04 or '2027-01-04 9:00'.",
     );
   };
 }

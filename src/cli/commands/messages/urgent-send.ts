@@ -5,6 +5,7 @@ import type { Message } from '../../../client/types.js';
 import { usernamesIn } from '../../arguments/typed-people.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { messageJson } from '../../json/chat-json.js';
+import { sentLine } from '../../output/lines.js';
 import type { CliSession } from '../../session/session.js';
 import { untilAcknowledged } from './urgent-wait.js';
 
@@ -39,12 +40,12 @@ export async function printSentUrgent(
   message: Message,
 ): Promise<void> {
   if (message.content?.type !== 'urgent') {
-    const text = `Message ${message.seq} is stored, but it is not urgent. (NOT_URGENT)`;
+    const text = `Message ${message.seq} was sent, but not as an urgent message. (NOT_URGENT)`;
     throw new CliError(exitStatus.refused, text, { reason: 'NOT_URGENT' });
   }
   const people = await findUnreachable(client, message);
   const unreachable = people?.map(({ username }) => username) ?? null;
-  output.print(`Sent, number ${message.seq}.`, { ...messageJson(message), unreachable });
+  output.print(sentLine(message), { ...messageJson(message), unreachable });
   const note = unreachableNote(people);
   if (note !== undefined) output.note(note);
   if (message.content.addressedCount === 0)
@@ -65,7 +66,7 @@ export async function awaitAcknowledgement(
   const read = async () =>
     client.changes.get({ conversationId: sent.conversationId, seqs: [sent.seq] }, { signal });
   try {
-    session.output.note('Waiting for the acknowledgement …');
+    session.output.note('Waiting for an acknowledgment …');
     // Other commands leave this to their end, but the only known server may fail during the wait.
     await session.learnServers();
     printUrgentState(session, await untilAcknowledged(sent, read, client.clock, signal));

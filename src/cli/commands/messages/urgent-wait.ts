@@ -19,7 +19,7 @@ export async function untilAcknowledged(
 ): Promise<Message> {
   const place = { conversation_id: sent.conversationId, seq: sent.seq };
   const ended = (state: string, text: string) =>
-    new CliError(exitStatus.unacknowledged, `Message ${sent.seq} is not acknowledged: ${text}.`, {
+    new CliError(exitStatus.unacknowledged, `Message ${sent.seq} was not acknowledged: ${text}.`, {
       details: { ...place, state },
     });
   const hasTimedOut = () => timeout.aborted;
@@ -27,13 +27,13 @@ export async function untilAcknowledged(
   for (;;) {
     // After a restore, another message can have its number.
     if (!message || message.deleted || message.createTime !== sent.createTime)
-      throw ended('deleted', 'it is gone');
+      throw ended('deleted', 'it no longer exists');
     const urgent = message.content?.type === 'urgent' ? message.content : undefined;
     if (urgent?.state === 'acknowledged') return message;
     if (urgent && urgent.state !== 'open') throw ended(urgent.state, urgentSummary(urgent));
     await clock.wait(interval, timeout);
     if (hasTimedOut()) {
-      const text = `No acknowledgement of message ${sent.seq} came in time. It stays urgent.`;
+      const text = `Message ${sent.seq} was not acknowledged before the timeout. It is still urgent.`;
       throw new CliError(exitStatus.timedOut, text, { details: place });
     }
     try {

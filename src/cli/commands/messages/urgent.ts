@@ -23,12 +23,12 @@ export function addUrgentCommands(program: Command): void {
 
   const command = program
     .command('urgent')
-    .description('follow and cancel the messages of send --urgent')
+    .description('list, track and cancel urgent messages; to send one, use "send --urgent"')
     .addHelpText('after', examples('holdfast urgent', "holdfast urgent show '#ops' 12"));
 
   command
     .command('list', { isDefault: true })
-    .description('print the urgent messages that wait for your acknowledgement')
+    .description('list urgent messages that need your acknowledgment')
     .addHelpText('after', examples('holdfast urgent list'))
     .action(
       act(async (session) => {
@@ -37,20 +37,18 @@ export function addUrgentCommands(program: Command): void {
         const names = await namesOf(client, messages);
         for (const [at, message] of messages.entries())
           session.output.print(messageLine(message, names[at]), messageJson(message));
-        if (messages.length === 0) session.output.note('No urgent message waits for you.');
+        if (messages.length === 0) session.output.note('No urgent messages need your acknowledgment.');
       }),
     );
 
   onMessage(command.command('show'), show)
-    .description(
-      'print who has acknowledged an urgent message, who has not, and every attempt to notify them',
-    )
+    .description("show who has and hasn't acknowledged an urgent message, and every attempt to notify them")
     .addHelpText('after', examples("holdfast urgent show '#ops' 12"));
 
   onMessage(command.command('cancel'), async (session, urgent, target) =>
     printUrgentState(session, await urgent.cancel(target)),
   )
-    .description('stop the notifications of an urgent message; its sender and moderators can')
+    .description("stop an urgent message's notifications (sender and moderators only)")
     .addHelpText('after', examples("holdfast urgent cancel '#ops' 12"));
 }
 

@@ -15,7 +15,7 @@ type KeywordOptions = { readonly add?: readonly string[]; readonly remove?: read
 
 export function addActivityCommands(program: Command): void {
   withListOptions(program.command('activity'), 50)
-    .description('list urgent messages, mentions, replies and keyword hits, newest first')
+    .description('list urgent messages, mentions, replies and keyword matches, newest first')
     .addHelpText('after', examples('holdfast activity'))
     .action(
       act<ListOptions>(async (session, _args, options) => {
@@ -35,18 +35,19 @@ export function addActivityCommands(program: Command): void {
             items.map(({ message }) => message),
           );
           output.print(table(items.map((item, i) => activityRow(item, names[i] ?? ''))), {});
-        } else if (options.page === undefined) output.note('There are no mentions, replies or keyword hits.');
+        } else if (options.page === undefined)
+          output.note('You have no mentions, replies or keyword matches.');
         if (incomplete.includes(true))
-          output.note('Keyword hits may be missing: search is not fully available.');
+          output.note('Some keyword matches may be missing, because search is not fully available.');
         output.more(`activity --limit ${options.limit}`, nextPageToken);
       }),
     );
 
   program
     .command('keywords')
-    .description('list or change the words that notify you like a mention')
-    .option('--add <words...>', 'add words; put a phrase in quotes')
-    .option('--remove <words...>', 'remove words')
+    .description('list or change your keywords, which notify you like a mention')
+    .option('--add <words...>', 'add keywords; put phrases in quotes')
+    .option('--remove <words...>', 'remove keywords')
     .addHelpText(
       'after',
       examples("holdfast keywords --add outage 'release notes'", 'holdfast keywords --remove outage'),

@@ -1,18 +1,24 @@
 import type { Command } from 'commander';
 import { DrillClient } from '../../../client/rpc/drill-client.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 
 export function addDrillCommand(program: Command): void {
   program
     .command('drill')
-    .description('answer a drill, and renew this login')
+    .description('respond to a notification drill, and renew your session')
     .addHelpText('after', examples('holdfast drill'))
     .action(
       act(async (session) => {
         const answered = await DrillClient.of((await session.loggedIn()).client).answer();
-        session.output.print(answered ? 'You have answered the drill.' : 'No drill is open for you.', {
-          answered,
-        });
+        session.output.print(
+          answered
+            ? terminalOr('You responded to the drill.', 'You have answered the drill.')
+            : terminalOr('No drill is waiting for your response.', 'No drill is open for you.'),
+          {
+            answered,
+          },
+        );
       }),
     );
 }

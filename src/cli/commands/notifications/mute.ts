@@ -7,6 +7,7 @@ import { duration } from '../../arguments/duration.js';
 import { findTarget, whoHelp } from '../../arguments/target.js';
 import { notificationsJson } from '../../json/chat-json.js';
 import { localTime } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import type { CliSession } from '../../session/session.js';
 
@@ -14,9 +15,13 @@ export function addMuteCommands(program: Command): void {
   program
     .command('mute')
     .argument('<who>', whoHelp)
-    .option('--for <time>', 'until then, such as 30m, 8h, 2d or 1w; by default until you unmute it', duration)
-    .option('--mentions', 'still notify of messages that mention you')
-    .description('be notified of nothing in a conversation, or only of mentions, on all your devices')
+    .option(
+      '--for <time>',
+      'how long to mute it, such as 30m, 8h, 2d or 1w (default: until you unmute it)',
+      duration,
+    )
+    .option('--mentions', 'still notify you of mentions')
+    .description('mute a conversation on all your devices')
     .addHelpText('after', examples('holdfast mute bob --for 8h', "holdfast mute '#ops' --mentions"))
     .action(
       act<{ for?: number; mentions?: boolean }>(async (session, [who = ''], { for: time, mentions }) => {
@@ -27,7 +32,12 @@ export function addMuteCommands(program: Command): void {
           time === undefined ? { level } : { level, until: serverClock.time() + time };
         await client.setNotifications(conversation, notifications);
         const until = notifications.until === undefined ? '' : ` until ${localTime(notifications.until)}`;
-        const line = mentions ? `Only mentions in ${who} notify you${until}.` : `${who} is muted${until}.`;
+        const line = mentions
+          ? terminalOr(
+              `${who} is muted${until}, except for mentions.`,
+              `Only mentions in ${who} notify you${until}.`,
+            )
+          : `${who} is muted${until}.`;
         session.output.print(`${line}${blockHint(session, who, conversation)}`, {
           conversation_id: conversation.id,
           notifications: notificationsJson(notifications),
@@ -38,14 +48,14 @@ export function addMuteCommands(program: Command): void {
   program
     .command('unmute')
     .argument('<who>', whoHelp)
-    .description('let a conversation notify you as usual')
+    .description('unmute a conversation')
     .addHelpText('after', examples('holdfast unmute bob'))
     .action(
       act(async (session, [who = '']) => {
         const { client } = await session.loggedIn();
         const conversation = await mutable(client, who);
         await client.setNotifications(conversation, undefined);
-        session.output.print(`${who} notifies you as usual.`, {
+        session.output.print(terminalOr(`${who} is no longer muted.`, `${who} notifies you as usual.`), {
           conversation_id: conversation.id,
           notifications: null,
         });
@@ -61,5 +71,8 @@ async function mutable(client: ChatClient, who: string): Promise<Conversation> {
 /** For somebody who writes in groups only. */
 function blockHint({ output }: CliSession, who: string, { headSeq, group }: Conversation): string {
   if (headSeq > 0 || group) return '';
-  return ` To hide what ${who} writes in groups, too: ${output.commandLine(`block ${shellWord(who)}`)}`;
+  return terminalOr(
+    ` To also hide ${who}'s messages in channels: ${output.commandLine(`block ${shellWord(who)}`)}`,
+    ` To hide what ${who} writes in groups, too: ${output.commandLine(`block ${shellWord(who)}`)}`,
+  );
 }

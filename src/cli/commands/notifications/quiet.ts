@@ -14,6 +14,7 @@ import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { iso } from '../../json/iso-time.js';
 import { namesOf } from '../../output/conversation-names.js';
 import { localTime, table } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import type { CliSession } from '../../session/session.js';
 
@@ -36,7 +37,7 @@ const hour = 3_600_000;
 export function addQuietCommand(program: Command): void {
   const quiet = program
     .command('quiet')
-    .description('hours without notifications, on all your devices')
+    .description('pause notifications or set quiet hours, on all your devices')
     .addHelpText(
       'after',
       examples(
@@ -50,7 +51,7 @@ export function addQuietCommand(program: Command): void {
 
   quiet
     .command('show', { isDefault: true })
-    .description('print your quiet hours, and what comes through')
+    .description('show your quiet hours and their exceptions')
     .addHelpText('after', examples('holdfast quiet show'))
     .action(
       act(async (session) => {
@@ -61,8 +62,8 @@ export function addQuietCommand(program: Command): void {
 
   quiet
     .command('now')
-    .argument('[time]', 'for how long, such as 30m, 8h or 2d; by default an hour', duration)
-    .description('be quiet from now on')
+    .argument('[time]', 'how long to pause, such as 30m, 8h or 2d (default: 1h)', duration)
+    .description('pause notifications')
     .addHelpText('after', examples('holdfast quiet now', 'holdfast quiet now 8h'))
     .action(
       act(
@@ -73,18 +74,21 @@ export function addQuietCommand(program: Command): void {
 
   quiet
     .command('end')
-    .description('end the quiet hours that have begun; they begin again as usual')
+    .description('resume notifications now; your next quiet hours start as scheduled')
     .addHelpText('after', examples('holdfast quiet end'))
     .action(act(async (session) => change(session, { end: true })));
 
   quiet
     .command('hours')
-    .argument('[times...]', "such as 22:00-7:00, or days and times: 'mon-fri 22:00-7:00 sat,sun 0:00-24:00'")
-    .option('--none', 'no quiet hours')
-    .option('--in <who>', `other hours in one conversation: ${whoHelp}. With --none, it is never quiet`)
-    .option('--as-usual', 'with --in: your own hours again')
-    .option('--zone <name>', 'your time zone, such as Europe/Berlin; at first that of this machine')
-    .description('set the hours of each week that are quiet')
+    .argument(
+      '[times...]',
+      "a time range such as 22:00-7:00, or days and ranges such as 'mon-fri 22:00-7:00 sat,sun 0:00-24:00'",
+    )
+    .option('--none', 'turn off quiet hours')
+    .option('--in <who>', `set different hours for one conversation, or exempt it with --none: ${whoHelp}`)
+    .option('--as-usual', 'with --in: use your default quiet hours again')
+    .option('--zone <name>', "your time zone, such as Europe/Berlin (initially this machine's)")
+    .description('set your weekly quiet hours')
     .addHelpText(
       'after',
       examples(
@@ -114,11 +118,11 @@ export function addQuietCommand(program: Command): void {
   quiet
     .command('allow')
     .argument('[people...]', 'usernames')
-    .option('--word <word>', 'messages with this word; can be repeated', append)
-    .option('--mentions', 'messages that mention you by name')
-    .option('--urgent', 'urgent messages that address you')
-    .option('--remove', 'no longer')
-    .description('let messages notify you in quiet hours, too')
+    .option('--word <word>', 'allow messages that contain this word; can be repeated', append)
+    .option('--mentions', 'allow messages that mention you by name')
+    .option('--urgent', 'allow urgent messages addressed to you')
+    .option('--remove', 'remove these exceptions instead of adding them')
+    .description('choose which messages can notify you during quiet hours')
     .addHelpText(
       'after',
       examples('holdfast quiet allow ben --word fire --mentions', 'holdfast quiet allow ben --remove'),
@@ -126,7 +130,7 @@ export function addQuietCommand(program: Command): void {
     .action(
       act<AllowOptions>(async (session, people, { word = [], mentions, urgent, remove = false }) => {
         if (people.length === 0 && word.length === 0 && !mentions && !urgent)
-          throw new CliError(exitStatus.usage, 'give a username, --word, --mentions or --urgent');
+          throw new CliError(exitStatus.usage, 'specify a username, --word, --mentions or --urgent');
         await change(session, {
           ...(remove ? { removePeople: people, removeWords: word } : { addPeople: people, addWords: word }),
           ...(mentions && { mentions: !remove }),
@@ -142,13 +146,13 @@ function hoursIn(times: readonly string[], options: HoursOptions): readonly Week
   const isOnlyZone = zone !== undefined && who === undefined && times.length === 0 && !none;
   if (asUsual && who === undefined) throw new CliError(exitStatus.usage, '--as-usual needs --in');
   if ([times.length > 0, none, asUsual, isOnlyZone].filter(Boolean).length !== 1)
-    throw new CliError(exitStatus.usage, 'give the times, such as 22:00-7:00, or --none');
+    throw new CliError(exitStatus.usage, 'specify either a time range such as 22:00-7:00, or --none');
   if (none) return [];
   if (times.length === 0) return undefined;
   const hours = parseHours(times.join(' '));
   if (hours) return hours;
-  throw new CliError(exitStatus.usage, `these are no times: ${printable(times.join(' '))}`, {
-    hint: 'Give them like this: mon-fri 22:00-7:00 sat,sun 0:00-24:00',
+  throw new CliError(exitStatus.usage, `'${printable(times.join(' '))}' is not a valid schedule.`, {
+    hint: 'Use this format: mon-fri 22:00-7:00 sat,sun 0:00-24:00',
   });
 }
 
@@ -178,12 +182,20 @@ async function print(
   ];
   const names = await namesOf(client, conversations);
   const rows = [
-    ['now', end === undefined ? 'not quiet' : `quiet until ${localTime(end)}`],
-    ['each week', hours.length === 0 ? 'never quiet' : `${hoursText(hours)} (${timeZone})`],
-    ['comes through', through.length === 0 ? 'nothing' : through.join(', ')],
+    [
+      'now',
+      end === undefined
+        ? terminalOr('notifications are on', 'not quiet')
+        : terminalOr(`notifications are paused until ${localTime(end)}`, `quiet until ${localTime(end)}`),
+    ],
+    [
+      terminalOr('quiet hours', 'each week'),
+      hours.length === 0 ? terminalOr('none', 'never quiet') : `${hoursText(hours)} (${timeZone})`,
+    ],
+    [terminalOr('exceptions', 'comes through'), through.length === 0 ? 'nothing' : through.join(', ')],
     ...conversations.map((one, i) => [
       `in ${one.conversationId === found?.id && !found.group ? found.title : (names[i] ?? '')}`,
-      one.hours.length === 0 ? 'never quiet' : hoursText(one.hours),
+      one.hours.length === 0 ? terminalOr('no quiet hours', 'never quiet') : hoursText(one.hours),
     ]),
   ];
   session.output.print(table(rows), {});

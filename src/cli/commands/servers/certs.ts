@@ -4,6 +4,7 @@ import { wholeNumber } from '../../arguments/whole-number.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { jsonLine } from '../../errors/json-line.js';
 import { table } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { examples, wantsJson } from '../../session/command.js';
 import { addPublicCertsCommands } from './public-certs.js';
 
@@ -43,21 +44,21 @@ function state(until: Date): string {
 }
 
 export function addCertsCommand(program: Command): void {
-  const certs = program.command('certs').description('create and renew certificates for TLS');
+  const certs = program.command('certs').description('create and renew TLS certificates');
   const days: [string, string, typeof wholeNumber, number] = [
     '--days <count>',
-    'how many days they are valid',
+    'days until the certificates expire',
     wholeNumber,
     730,
   ];
-  const dir: [string, string, string] = ['--dir <folder>', 'the folder of the certificates', defaultFolder];
+  const dir: [string, string, string] = ['--dir <folder>', 'the certificate folder', defaultFolder];
 
   certs
     .command('init')
-    .description('create a private authority and a certificate for each node')
+    .description('create a private certificate authority (CA) and a certificate for each node')
     .requiredOption(
       '--nodes <host...>',
-      "the host name or IP address of each node; ',' separates several names of one node",
+      "each node's host name or IP address; separate several names for one node with commas",
     )
     .option(...dir)
     .option(...days)
@@ -74,16 +75,22 @@ export function addCertsCommand(program: Command): void {
         const made = await folder.init((options.nodes ?? []).map(namesIn), options.days);
         const line =
           `${made.length + 1} certificates are in ${folder.path}.\n` +
-          `Copy ca.pem and its own .pem and .key to each node, and name them under "tls" in its configuration. Clients need ca.pem.\n` +
-          `Keep ca.key secret and on none of them: whoever has it can impersonate any node.`;
+          terminalOr(
+            'Copy ca.pem and the node\'s own .pem and .key files to each node, and set their paths under "tls" in its configuration. Clients also need ca.pem.\n',
+            `Copy ca.pem and its own .pem and .key to each node, and name them under "tls" in its configuration. Clients need ca.pem.\n`,
+          ) +
+          terminalOr(
+            "Keep ca.key secret, and don't copy it to any node. Anyone who has it can impersonate a node.",
+            `Keep ca.key secret and on none of them: whoever has it can impersonate any node.`,
+          );
         return { line, json: { authority: folder.authorityPath, nodes: made } };
       }),
     );
 
   certs
     .command('node')
-    .description('create a certificate for one more node')
-    .argument('<name...>', "the node's host names and IP addresses; the first one names its files")
+    .description('create a certificate for an additional node')
+    .argument('<name...>', "the node's host names and IP addresses; its files are named after the first one")
     .option(...dir)
     .option(...days)
     .addHelpText('after', examples('holdfast certs node zeta.example 10.0.0.6'))
@@ -99,8 +106,8 @@ export function addCertsCommand(program: Command): void {
 
   certs
     .command('show')
-    .description('list certificates and their expiry')
-    .argument('[file...]', 'certificates in PEM; by default all in the folder')
+    .description('list certificates and when they expire')
+    .argument('[file...]', 'PEM certificate files (default: all certificates in the folder)')
     .option(...dir)
     .addHelpText('after', examples('holdfast certs show', 'holdfast certs show /etc/holdfast/alpha.pem'))
     .action(

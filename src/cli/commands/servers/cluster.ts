@@ -14,22 +14,22 @@ type Options = {
 export function addClusterCommand(program: Command): void {
   program
     .command('cluster')
-    .description('run all nodes of a cluster on this machine, for trials and development')
+    .description('run a whole cluster on this machine, for testing and development')
     .option(
       '--nodes <count>',
-      'number of nodes; five tolerate two failures, three tolerate one',
+      'the number of nodes; five tolerate two failures, three tolerate one',
       wholeNumber,
       5,
     )
     .option(
       '--start-port <port>',
-      "the first node's gRPC port; Raft ports are 1000 above, web ports 808 below",
+      "the first node's gRPC port; Raft ports are 1000 higher, and web ports are 808 lower",
       wholeNumber,
       8_888,
     )
     .option('--data <folder>', "the folder for the nodes' data", 'cluster_data')
-    .option('--tls', 'with TLS, using a new authority in the folder')
-    .option('--await-restore', 'serve nobody until a backup has been restored')
+    .option('--tls', 'use TLS, with a new certificate authority (CA) in the data folder')
+    .option('--await-restore', "don't accept requests until a backup has been restored")
     .addHelpText(
       'after',
       examples('holdfast cluster', 'holdfast cluster --nodes 3 --start-port 9000 --data /tmp/three'),

@@ -17,17 +17,23 @@ const timeout = 5_000;
 
 export function addDoctorCommand(program: Command): void {
   withServerOptions(program.command('doctor'))
-    .description("check this machine's server, and say what to do about problems")
-    .option('--strict', 'exit with status 1 for warnings too')
+    .description('check the server on this machine for problems, and suggest fixes')
+    .option('--strict', 'also exit with status 1 if there are warnings')
     .addHelpText(
       'after',
-      '\nIt changes nothing, and works while the server is stopped. Exit status:\n0 without errors, 1 with errors, 2 if the configuration is not valid.\n' +
-        examples('holdfast doctor', 'holdfast --json doctor --config config.json'),
+      `
+This command changes nothing, and also works while the server is stopped. It
+exits with status 0 if there are no errors, 1 if there are errors, and 2 if the
+configuration is invalid.
+` + examples('holdfast doctor', 'holdfast --json doctor --config config.json'),
     )
     .action(async ({ config, nodeId, strict = false }: Options, command: Command) => {
       const globals = command.optsWithGlobals<GlobalOptions>();
       if (globals.server !== undefined)
-        throw new CliError(exitStatus.usage, "doctor takes no --server: run it on the server's machine");
+        throw new CliError(
+          exitStatus.usage,
+          "The doctor command does not support --server. Run it on the server's machine.",
+        );
       const { diagnose } = await import('../../../server/doctor/doctor.js');
       const findings = await diagnose({ configPath: config, nodeId, env: process.env }, timeout);
       const count = (level: Level): number => findings.filter((one) => one.level === level).length;

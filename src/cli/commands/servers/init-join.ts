@@ -6,12 +6,15 @@ import type { JoinFlags } from './run-setup.js';
 
 export function addSetupCommands(program: Command): void {
   withNodeOptions(program.command('init'))
-    .description("make this machine the first node of a cluster, with its single server's data if it has any")
-    .option('--url <url>', 'the address that people open; https:// gets a certificate by ACME')
-    .option('--acme-email <address>', 'where the certificate authority can reach you')
-    .option('--acme-directory <url>', "another authority than Let's Encrypt (or HOLDFAST_ACME_DIRECTORY)")
-    .option('--acme-ca <file>', "who signed that directory's own certificate")
-    .option('--await-restore', 'serve nothing until a backup is restored')
+    .description("set up this machine as a cluster's first node, keeping any data from its single server")
+    .option('--url <url>', 'the URL that people open; for https://, a certificate is obtained through ACME')
+    .option('--acme-email <address>', 'your contact email for the certificate authority (CA)')
+    .option(
+      '--acme-directory <url>',
+      "the ACME directory of a CA other than Let's Encrypt (or HOLDFAST_ACME_DIRECTORY)",
+    )
+    .option('--acme-ca <file>', 'the CA certificate to trust when connecting to that directory')
+    .option('--await-restore', "don't accept requests until a backup has been restored")
     .addHelpText(
       'after',
       examples(
@@ -24,11 +27,11 @@ export function addSetupCommands(program: Command): void {
     );
 
   withNodeOptions(program.command('join'))
-    .description('make this machine a further node of a cluster')
-    .argument('[token]', 'from "node token" on a running node; - reads standard input')
+    .description('add this machine to a cluster as a new node')
+    .argument('[token]', 'a token from "node token" on a running node, or - for standard input')
     .option('--token-file <file>', 'read the token from a file')
-    .option('--replace <node>', 'take the place of this dead node')
-    .option('--after-recovery', "first move this machine's node of the lost cluster aside")
+    .option('--replace <node>', 'replace this failed node')
+    .option('--after-recovery', 'after "recover": first move aside this machine\'s data from the old cluster')
     .addHelpText(
       'after',
       examples(
@@ -47,19 +50,26 @@ function withNodeOptions(command: Command): Command {
   return command
     .requiredOption(
       '--address <host>',
-      'where other nodes reach this machine; HOST:PORT for another Raft port than 9888',
+      'the address at which other nodes reach this machine; use HOST:PORT if the Raft port is not 9888',
     )
-    .option('--dir <folder>', 'keep config.json and the data here, instead of using the installed service')
-    .option('--node-id <id>', "the node's name; by default from its address")
-    .option('--site <name>', 'its data centre or zone')
-    .option('--host <address>', 'where it listens for clients')
-    .option('--raft-host <address>', 'where it listens for other nodes')
-    .option('--port <number>', 'the gRPC port; by default 8888', portNumber)
-    .option('--web-port <number>', "the web port; by default the URL's, and 8080 behind a proxy", portNumber)
-    .option('--peer-port <number>', 'the second port between nodes; by default 9889', portNumber)
-    .option('--acme-http-port <number>', "the port for ACME's challenges; by default 80", portNumber)
-    .option('--cert <file>', 'your own certificate for clients, instead of ACME')
-    .option('--key <file>', 'its private key')
+    .option(
+      '--dir <folder>',
+      'store config.json and the data in this folder, instead of using the installed system service',
+    )
+    .option('--node-id <id>', "the node's ID (default: derived from its address)")
+    .option('--site <name>', "the node's data center or zone")
+    .option('--host <address>', 'the address to listen on for clients')
+    .option('--raft-host <address>', 'the address to listen on for other nodes')
+    .option('--port <number>', 'the gRPC port (default: 8888)', portNumber)
+    .option(
+      '--web-port <number>',
+      "the web port (default: the URL's port, or 8080 behind a proxy)",
+      portNumber,
+    )
+    .option('--peer-port <number>', 'the second port for traffic between nodes (default: 9889)', portNumber)
+    .option('--acme-http-port <number>', 'the port for ACME challenges (default: 80)', portNumber)
+    .option('--cert <file>', 'use this TLS certificate for clients instead of ACME')
+    .option('--key <file>', 'the private key for --cert')
     .option(
       '--proxy <address>',
       'the IP address or network of a reverse proxy that provides TLS; can be repeated',
@@ -69,5 +79,5 @@ function withNodeOptions(command: Command): Command {
 
 export function portNumber(text: string): number {
   if (/^\d{1,5}$/.test(text) && Number(text) <= 65_535) return Number(text);
-  throw new InvalidArgumentError('It must be a whole number up to 65535.');
+  throw new InvalidArgumentError('Use a whole number up to 65535.');
 }

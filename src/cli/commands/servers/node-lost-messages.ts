@@ -6,16 +6,14 @@ import type { LostMessagesFlags } from './run-lost-messages.js';
 
 export function addLostMessages(node: Command): void {
   withServerOptions(node.command('lost-messages'))
-    .description(
-      'print the messages that the cluster lost in a conflict, from the copy that this node preserved',
-    )
+    .description("show messages that the cluster lost in a data conflict, using this node's preserved copy")
     .option('--out <folder>', 'also save their attachments in this folder')
     .addOption(
-      new Option('--export <file>', 'write a full export of the preserved copy instead').conflicts('out'),
+      new Option('--export <file>', 'export the whole preserved copy to this file instead').conflicts('out'),
     )
     .addOption(new Option('--discard', 'delete the preserved copies').conflicts(['out', 'export']))
-    .option('--copy <name>', 'only this preserved copy, if there are several')
-    .option('-y, --yes', 'with --discard: do not ask')
+    .option('--copy <name>', 'use only this preserved copy, if there are several')
+    .option('-y, --yes', 'with --discard: skip the confirmation')
     .addHelpText(
       'after',
       examples(

@@ -14,6 +14,7 @@ import { countFrom1 } from '../../arguments/whole-number.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { localTime, table } from '../../output/lines.js';
 import type { Output } from '../../output/output.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { openSocket, withServerOptions } from '../../session/admin-session.js';
 import type { ServerOptions } from '../../session/admin-session.js';
 import { act, examples } from '../../session/command.js';
@@ -35,12 +36,15 @@ class TokenRefusal extends CliError {}
 
 export function addTokenCommand(node: Command): void {
   withServerOptions(node.command('token'))
-    .description('print a token with which machines join the cluster')
-    .option('--ttl <time>', 'how long it works, such as 30m, 8h or 2d; by default 2h', duration)
-    .option('--uses <count>', 'how many machines can use it; by default 6', countFrom1)
-    .addOption(new Option('--list', 'list the tokens that still work').conflicts(['ttl', 'uses', 'revoke']))
+    .description('create a token that lets machines join the cluster')
+    .option('--ttl <time>', 'how long the token is valid, such as 30m, 8h or 2d (default: 2h)', duration)
+    .option('--uses <count>', 'how many machines can use the token (default: 6)', countFrom1)
+    .addOption(new Option('--list', 'list active tokens').conflicts(['ttl', 'uses', 'revoke']))
     .addOption(
-      new Option('--revoke <id>', 'end a token, given by its id or in full').conflicts(['ttl', 'uses']),
+      new Option('--revoke <id>', 'revoke a token, given its ID or the token itself').conflicts([
+        'ttl',
+        'uses',
+      ]),
     )
     .addHelpText(
       'after',
@@ -56,7 +60,7 @@ export function addTokenCommand(node: Command): void {
         if (as !== undefined || server.length > 0)
           throw new CliError(
             exitStatus.usage,
-            'No login can manage tokens: run this on a node of the cluster, without --as and --server.',
+            'Join tokens can only be managed on a cluster node. Run this command there, without --as and --server.',
           );
         const { transport, close } = await openSocket(options);
         const client = createClient(JoinTokenService, transport);
@@ -85,7 +89,10 @@ async function aroundRotation(
     const client = createClient(AuthorityService, transport);
     const { step, waiting } = await followRotation(client, output, (state) => state.waiting !== '');
     if (step !== RotationStep.UNSPECIFIED)
-      throw new CliError(exitStatus.refused, `No machine can join during a rotation. ${printable(waiting)}`);
+      throw new CliError(
+        exitStatus.refused,
+        `Machines can't join while the certificate authority (CA) is being rotated. ${printable(waiting)}`,
+      );
     await work();
   }
 }
@@ -100,8 +107,8 @@ async function create(
   if (!info) throw new Error('the response describes no token');
   output.print(token, { token, ...tokenJson(info) });
   output.note(
-    `This token (id ${info.id}) admits ${uses === 1 ? 'one machine' : `${uses} machines`} until ${localTime(info.expireTime)}. Keep it secret: a node has all data.\n` +
-      `On a new machine: ${programName()} join TOKEN --address ITS_NAME`,
+    `This token (ID ${info.id}) lets ${uses === 1 ? 'one machine' : `${uses} machines`} join until ${localTime(info.expireTime)}. Keep it secret, because every node gets a copy of all data.\n` +
+      `On each new machine, run: ${programName()} join TOKEN --address HOST`,
   );
 }
 
@@ -116,7 +123,7 @@ async function list(client: TokenClient, output: Output): Promise<void> {
   const text =
     rows.length > 0
       ? table([['id', 'expires', 'used', 'not started yet'], ...rows])
-      : 'The cluster has no token that still works.';
+      : terminalOr('The cluster has no active tokens.', 'The cluster has no token that still works.');
   output.print(text, { tokens: tokens.map(tokenJson) });
 }
 
@@ -125,11 +132,19 @@ async function revoke(client: TokenClient, output: Output, typed: string): Promi
   const { info } = await ask(async () => client.revokeJoinToken({ id }, { timeoutMs }));
   if (!info) throw new Error('the response describes no token');
   const ended =
-    info.pendingNodes.length > 0 ? `, and ${info.pendingNodes.join(', ')} will not be admitted` : '';
-  output.print(`The token ${id} is revoked${ended}.`, tokenJson(info));
+    info.pendingNodes.length > 0
+      ? terminalOr(
+          `, so ${info.pendingNodes.join(', ')} can no longer join`,
+          `, and ${info.pendingNodes.join(', ')} will not be admitted`,
+        )
+      : '';
+  output.print(
+    terminalOr(`Revoked the token ${id}${ended}.`, `The token ${id} is revoked${ended}.`),
+    tokenJson(info),
+  );
   if (info.uses > 0)
     output.note(
-      `Nodes that have joined with it stay: check them with "${programName()} node list". If another machine has used it, the cluster now rotates its certificate authority (CA) to lock that machine out.`,
+      `Nodes that already joined with this token stay in the cluster. Check them with "${programName()} node list". If any other machine used the token, the cluster now rotates its certificate authority (CA) to lock it out.`,
     );
 }
 
@@ -149,15 +164,19 @@ async function ask<T extends { readonly refusal: string }>(request: () => Promis
   const response = await retry(request, async (cause) => {
     if (!(cause instanceof ConnectError)) throw cause;
     if (cause.code === Code.Unimplemented)
-      throw new CliError(exitStatus.refused, 'The running server is too old for tokens: restart it.', {
-        cause,
-      });
+      throw new CliError(
+        exitStatus.refused,
+        'The running server is too old to support join tokens. Restart it.',
+        {
+          cause,
+        },
+      );
     if (cause.code !== Code.Unavailable && cause.code !== Code.DeadlineExceeded)
       throw new CliError(exitStatus.refused, cause.rawMessage, { cause });
     if (performance.now() > end)
       throw new CliError(
         exitStatus.unreachable,
-        'This node is starting or has no majority: try again, or use another node.',
+        'This node is still starting or has no majority. Try again, or use another node.',
         { cause },
       );
     await sleep(500);

@@ -11,6 +11,7 @@ import type {
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { jsonLine } from '../../errors/json-line.js';
 import { table } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { withServerOptions } from '../../session/admin-session.js';
 import type { ServerOptions } from '../../session/admin-session.js';
 import { examples } from '../../session/command.js';
@@ -28,11 +29,11 @@ function show(members: readonly MemberHealth[]): string {
     name || '(not started yet)',
     address,
     learner ? 'learner' : 'voter',
-    up ? 'up' : started ? 'down' : 'waited for',
+    up ? 'up' : started ? 'down' : terminalOr('not started', 'waited for'),
     id,
   ]);
   return table(
-    [['node', 'Raft', 'kind', 'state', 'member id'], ...rows].map((row) =>
+    [['node', 'Raft', 'kind', 'state', terminalOr('member ID', 'member id')], ...rows].map((row) =>
       row.map((cell) => printable(cell)),
     ),
   );
@@ -42,7 +43,12 @@ function show(members: readonly MemberHealth[]): string {
 async function unstarted(membership: MembershipChanges): Promise<string> {
   const waiting = (await membership.health()).filter(({ name }) => name === '');
   return waiting
-    .map(({ address }) => ` One that has not started yet is: remove it by its address, ${address}.`)
+    .map(({ address }) =>
+      terminalOr(
+        ` To remove the member that has not started yet, use its address, ${address}.`,
+        ` One that has not started yet is: remove it by its address, ${address}.`,
+      ),
+    )
     .join('');
 }
 
@@ -68,7 +74,7 @@ function useJoin(option: string): CliError {
   const program = programName();
   return new CliError(
     exitStatus.refused,
-    `nodes join this cluster with a token: run "${program} node token" here, and "${program} join TOKEN --address NAME${option}" on the new machine`,
+    `Nodes join this cluster with a token. Run "${program} node token" here, then "${program} join TOKEN --address NAME${option}" on the new machine.`,
   );
 }
 
@@ -109,17 +115,15 @@ async function repair(request: LocalConfigRequest): Promise<Outcome> {
   const { repairNode } = await import('../../../server/operator/repair-command.js');
   const { nodeId, state } = await repairNode(request);
   const lines = {
-    repaired: `${nodeId} has copied its data from the other nodes, and votes again.`,
+    repaired: `${nodeId} has copied its data from the other nodes and is a voting member again.`,
     repairing: `The repair of ${nodeId} continues in the background. "${programName()} status" shows its progress.`,
-    requested: `${nodeId} is not running. Start it, and it copies its data from the other nodes.`,
+    requested: `${nodeId} is not running. When you start it, it will copy its data from the other nodes.`,
   };
   return { line: lines[state], json: { node_id: nodeId, state } };
 }
 
 export function addNodeCommands(program: Command): void {
-  const node = program
-    .command('node')
-    .description('change the members of a cluster, through a node on this machine');
+  const node = program.command('node').description("manage a cluster's nodes; run this on one of them");
   const command = (name: string, description: string, example: string) =>
     withServerOptions(node.command(name))
       .description(description)
@@ -130,29 +134,35 @@ export function addNodeCommands(program: Command): void {
   addRotateAuthority(node);
   addLostMessages(node);
 
-  command('list', 'list the members of the cluster', 'list').action(
+  command('list', "list the cluster's nodes", 'list').action(
     through(async (membership) => {
       const members = await membership.health();
       return { line: show(members), json: { members } };
     }),
   );
 
-  command('add', 'let another node join a cluster with "peers"', `add ${configured} node6 host6:9888`)
-    .argument('<new-node>', "the new node's id")
-    .argument('<raft-address>', 'HOST:PORT of its Raft port')
+  command(
+    'add',
+    'add a node to a cluster that is configured with "peers"',
+    `add ${configured} node6 host6:9888`,
+  )
+    .argument('<new-node>', "the new node's ID")
+    .argument('<raft-address>', "the new node's Raft address, as HOST:PORT")
     .action(
       through(async (membership, [id = '', address = ''], { managed }) => {
         if (managed) throw useJoin('');
         const member = await membership.add(id, address);
         const line =
-          `${id} may join. Add it to "peers" in the configuration of every node, and start it with an empty folder:\n` +
-          `  ${programName()} serve CONFIG.json --node-id ${id}`;
+          terminalOr(
+            `${id} can now join. Add it to "peers" in every node's configuration, and start it with an empty data folder:\n`,
+            `${id} may join. Add it to "peers" in the configuration of every node, and start it with an empty folder:\n`,
+          ) + `  ${programName()} serve CONFIG.json --node-id ${id}`;
         return { line, json: { member } };
       }),
     );
 
   command('remove', 'remove a node from the cluster', 'remove beta')
-    .argument('<node>', 'its id, its Raft address or its member id')
+    .argument('<node>', "the node's ID, Raft address or member ID")
     .action(
       through(async (membership, [which = ''], setup) => {
         // Listed first, because the member that this command uses may be the one that it removes.
@@ -172,17 +182,23 @@ export function addNodeCommands(program: Command): void {
     locally(repair),
   );
 
-  command('replace', 'replace a dead node of a cluster with "peers"', `replace ${configured} node4`)
-    .argument('<node>', "the dead node's id")
-    .argument('[raft-address]', 'HOST:PORT of the new node, if it differs')
+  command(
+    'replace',
+    'replace a failed node in a cluster that is configured with "peers"',
+    `replace ${configured} node4`,
+  )
+    .argument('<node>', "the failed node's ID")
+    .argument('[raft-address]', "the new node's Raft address as HOST:PORT, if it is different")
     .action(
       through(async (membership, [which = '', address], setup) => {
         if (setup.managed) throw useJoin(` --replace ${which}`);
         const note = removalAdvice(await membership.list(), setup);
         const member = await membership.replace(which, address);
         const line =
-          `${which} can now be replaced. Start the new node with an empty folder; it votes once it has caught up:\n` +
-          `  ${programName()} serve CONFIG.json --node-id ${which}`;
+          terminalOr(
+            `${which} can now be replaced. Start the new node with an empty data folder. It becomes a voting member once it has caught up:\n`,
+            `${which} can now be replaced. Start the new node with an empty folder; it votes once it has caught up:\n`,
+          ) + `  ${programName()} serve CONFIG.json --node-id ${which}`;
         return { line, json: { member, advice: note }, note };
       }),
     );

@@ -33,14 +33,14 @@ const renewalTimeout = 300_000;
 /** Adds the commands for a server with `acme` to `certs`. */
 export function addPublicCertsCommands(certs: Command): void {
   withServerOptions(certs.command('status'))
-    .description("show the public certificates of this machine's server, and the last error")
+    .description("show this server's public certificates and the last renewal error")
     .addHelpText('after', examples('holdfast certs status'))
     .action(onServer(showStatus));
 
   withServerOptions(certs.command('renew'))
-    .description('get a public certificate with a new key now, and wait for the result')
-    .argument('[name]', "the node's own name; by default the host of the public URL")
-    .option('--new-account', 'also replace the account at the CA, after its key was stolen')
+    .description('renew a public certificate now with a new key, and wait for the result')
+    .argument('[name]', "the node's own host name (default: the host of the public URL)")
+    .option('--new-account', 'also replace the ACME account, in case its key was stolen')
     .addHelpText('after', examples('holdfast certs renew', 'holdfast certs renew alpha.example'))
     .action(onServer(renew));
 }
@@ -54,7 +54,7 @@ function onServer(work: Work) {
       await work(createClient(CertificateService, transport), output, args, options);
     } catch (cause) {
       if (!(cause instanceof ConnectError)) throw cause;
-      throw new CliError(exitStatus.unreachable, `The server cannot do this now: ${cause.rawMessage}`, {
+      throw new CliError(exitStatus.unreachable, `The server can't do this right now: ${cause.rawMessage}`, {
         cause,
       });
     } finally {
@@ -68,7 +68,7 @@ async function list(client: CertificateClient): Promise<ListCertificatesResponse
   if (response.certificates.length > 0) return response;
   throw new CliError(
     exitStatus.refused,
-    'This server orders no certificates: its configuration has no "acme".',
+    'This server does not obtain certificates automatically, because "acme" is not set in its configuration.',
   );
 }
 
@@ -91,21 +91,27 @@ async function renew(
   const { refusal } = await client.renewCertificate({ name, newAccount }, { timeoutMs });
   if (refusal !== '') throw new CliError(exitStatus.refused, refusal);
   if (httpError !== '') output.note(httpError);
-  output.note(`Ordering a certificate for ${name} …`);
+  output.note(`Requesting a certificate for ${name} …`);
   const deadline = performance.now() + renewalTimeout;
   while (performance.now() < deadline) {
     await sleep(pollInterval);
     const state = (await list(client)).certificates.find((certificate) => certificate.name === name);
     if (state?.retryTime) {
-      const next = `The server tries again at ${localTime(state.retryTime)}.`;
-      throw new CliError(exitStatus.refused, `${name} has no new certificate: ${state.error}. ${next}`);
+      const next = `The server will try again at ${localTime(state.retryTime)}.`;
+      throw new CliError(
+        exitStatus.refused,
+        `Could not get a new certificate for ${name}: ${state.error}. ${next}`,
+      );
     }
     if (state?.requested === false) {
       output.print(describe(state), toJson(state));
       return;
     }
   }
-  throw new CliError(exitStatus.unreachable, `${name} has no new certificate yet. The server keeps trying.`);
+  throw new CliError(
+    exitStatus.unreachable,
+    `There is no new certificate for ${name} yet. The server will keep trying.`,
+  );
 }
 
 function describe(certificate: PublicCertificate): string {

@@ -6,26 +6,23 @@ import type { RecoverFlags } from './run-recover.js';
 export function addRecoverCommand(program: Command): void {
   program
     .command('recover')
-    .description('make a new cluster from a surviving node, after a majority is lost for good')
-    .argument('[config]', "the node's configuration file; by default the installed one")
-    .option('--node-id <id>', 'the surviving node on this machine')
+    .description('rebuild a cluster from a surviving node after most nodes are permanently lost')
+    .argument('[config]', "the node's configuration file (default: the installed one)")
+    .option('--node-id <id>', 'the ID of the surviving node on this machine')
     .option(
       '--address <host>',
-      'where other nodes reach it, if that has changed; HOST:PORT for another Raft port than 9888',
+      "the node's new address for other nodes, if it has changed; use HOST:PORT if the Raft port is not 9888",
     )
-    .option('--peer-port <number>', 'the second port between nodes', portNumber)
+    .option('--peer-port <number>', 'the second port for traffic between nodes', portNumber)
     .option(
       '--from <folder>',
-      "another survivor's data folder, or a copy of it; can be repeated",
+      'the data folder of another surviving node, or a copy of it; can be repeated',
       (value: string, previous: readonly string[] | undefined) => [...(previous ?? []), value],
     )
     .option('--salvage', 'use a damaged folder if it has newer data than the intact ones')
-    .option('--no-sessions', 'sign everybody out')
-    .option(
-      '--allow-second-cluster',
-      'continue although a node responds that cannot be identified, or was recovered already',
-    )
-    .option('-y, --yes', 'do not ask')
+    .option('--no-sessions', 'sign everyone out')
+    .option('--allow-second-cluster', 'continue even if an unidentified or already recovered node responds')
+    .option('-y, --yes', 'skip the confirmation')
     .addHelpText(
       'after',
       examples(

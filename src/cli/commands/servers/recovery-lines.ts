@@ -8,12 +8,13 @@ import type { RecoveryReport } from '../../../server/recovery/recovery-report.js
 import type { Recovery, RecoveryOutcome } from '../../../server/recovery/recovery.js';
 import type { Copy, Survivors } from '../../../server/recovery/survivors.js';
 import { iso } from '../../json/iso-time.js';
+import { terminalOr } from '../../output/terminal-or.js';
 
 const maxListed = 50;
 
 const states: Readonly<Record<Copy['state'], string>> = {
   folder: 'readable',
-  damaged: 'its database cannot be used from here, so only its files are used',
+  damaged: "its database can't be used from here, so only its files are used",
   'same-cluster': 'responds, but does not tell how new its data is',
   'other-cluster': 'belongs to another cluster; if it was recovered already, join it instead',
   unidentified: 'something unknown responds; if it was recovered already, join it instead',
@@ -24,13 +25,24 @@ const states: Readonly<Record<Copy['state'], string>> = {
 export function describePlan(plan: RecoveryReport, survivors: Survivors): string[] {
   const { copies, couldRestart, mayHaveMajority } = survivors;
   const { source, missing_files: files, lost_messages: messages } = plan;
-  const lines = ['The nodes of the old cluster:', ...copies.map(describeCopy)];
+  const lines = [
+    terminalOr('Nodes in the old cluster:', 'The nodes of the old cluster:'),
+    ...copies.map(describeCopy),
+  ];
   lines.push(
     describeChoice(source, survivors.newer),
     ...describeSalvage(plan),
     ...recommendIntact(plan, copies),
-    `The last write that ${source} has is from ${plan.last_write_time}. Later writes may be missing, even acknowledged ones.`,
-    files.length === 0 ? 'No file is missing.' : 'These files are missing on all survivors:',
+    terminalOr(
+      `The last write on ${source} was at ${plan.last_write_time}. Later writes may be missing, even if they were confirmed.`,
+      `The last write that ${source} has is from ${plan.last_write_time}. Later writes may be missing, even acknowledged ones.`,
+    ),
+    files.length === 0
+      ? terminalOr('No files are missing.', 'No file is missing.')
+      : terminalOr(
+          'These files are missing from all surviving nodes:',
+          'These files are missing on all survivors:',
+        ),
     ...listed(
       files.map(
         ({ name, owner, size, id }) =>
@@ -40,24 +52,39 @@ export function describePlan(plan: RecoveryReport, survivors: Survivors): string
   );
   if (messages.length > 0)
     lines.push(
-      'These old messages are missing on all survivors, and become placeholders. A backup may still have them:',
+      terminalOr(
+        'These old messages are missing from all surviving nodes and will be replaced by placeholders. A backup may still have them:',
+        'These old messages are missing on all survivors, and become placeholders. A backup may still have them:',
+      ),
       ...listed(
         messages.map((lost) => `${lost.conversation}: messages ${lost.first_seq} to ${lost.last_seq}`),
       ),
     );
   lines.push(
-    'Warning: recently revoked access and deleted texts can return: sessions, passwords, tokens, memberships.',
+    terminalOr(
+      'Warning: recent deletions may be undone. Deleted messages, and revoked sessions, passwords, tokens and memberships, can come back.',
+      'Warning: recently revoked access and deleted texts can return: sessions, passwords, tokens, memberships.',
+    ),
     plan.sessions
-      ? 'Everybody stays signed in; --no-sessions signs everybody out.'
-      : 'Everybody is signed out.',
+      ? terminalOr(
+          'Everyone stays signed in. To sign everyone out, add --no-sessions.',
+          'Everybody stays signed in; --no-sessions signs everybody out.',
+        )
+      : terminalOr('Everyone will be signed out.', 'Everybody is signed out.'),
   );
   if (mayHaveMajority)
     lines.push(
-      `Warning: a majority of the machines accepts connections, and may only refuse this node's certificate. Run "${programName()} status" there: if the cluster works, replace this node instead.`,
+      terminalOr(
+        `Warning: most of the machines accept connections, and may just be rejecting this node's certificate. Run "${programName()} status" on one of them. If the cluster works, replace this node instead.`,
+        `Warning: a majority of the machines accepts connections, and may only refuse this node's certificate. Run "${programName()} status" there: if the cluster works, replace this node instead.`,
+      ),
     );
   if (couldRestart && copies.length > 1)
     lines.push(
-      'Warning: these survivors would be a majority. If you can start them instead, nothing is lost.',
+      terminalOr(
+        'Warning: the surviving nodes are enough for a majority. If you can start them instead, no data is lost.',
+        'Warning: these survivors would be a majority. If you can start them instead, nothing is lost.',
+      ),
     );
   return lines;
 }
@@ -70,44 +97,67 @@ export function describeOutcome(
   const { node_id: id, address, peer_port: peerPort, old_bucket_folder: bucketFolder } = report;
   const { serverAddresses, webAddresses } = options.config;
   const lines = [
-    `${id} ${already ? 'was recovered already, and is' : 'is now'} a new cluster at ${address}, with the data up to ${report.last_write_time}.`,
+    `${id} ${already ? terminalOr('was already recovered, and is', 'was recovered already, and is') : 'is now'} a new cluster at ${address}, with the data up to ${report.last_write_time}.`,
     ...describeSalvage(report),
     `The old folder is kept in ${report.kept_folder}. The report is ${join(folder, reportName)}.`,
   ];
   if (bucketFolder !== null)
-    lines.push(`The files were copied. Delete ${bucketFolder} in the bucket when you delete the old folder.`);
+    lines.push(
+      terminalOr(
+        `The files were copied. When you delete the old folder, also delete ${bucketFolder} in the bucket.`,
+        `The files were copied. Delete ${bucketFolder} in the bucket when you delete the old folder.`,
+      ),
+    );
   if (serverAddresses.length + webAddresses.length > 0)
-    lines.push('Take the lost machines out of "server_addresses" and "web_addresses".');
+    lines.push(
+      terminalOr(
+        'Remove the lost machines from "server_addresses" and "web_addresses".',
+        'Take the lost machines out of "server_addresses" and "web_addresses".',
+      ),
+    );
   const asUser = options.service ? 'runuser -u holdfast -- ' : '';
   if (!running)
     lines.push('Start it:', `  ${asUser}${programName()} serve ${shellWord(configPath)} --node-id ${id}`);
   lines.push(
-    `To add machines, let them reach port ${peerPort} too, print a token here, and join on each of them:`,
+    terminalOr(
+      `To add machines, make sure they can also reach port ${peerPort}. Then create a token here, and run join on each machine:`,
+      `To add machines, let them reach port ${peerPort} too, print a token here, and join on each of them:`,
+    ),
     `  ${programName()} node token${serverWords(configPath, id)}`,
     `  ${programName()} join TOKEN --address NAME${options.service ? '' : ' --dir FOLDER'}`,
-    'Other survivors add --after-recovery to that. Never start or recover another node of the old cluster.',
+    terminalOr(
+      'On other surviving nodes, add --after-recovery to the join command. Never start or recover another node of the old cluster.',
+      'Other survivors add --after-recovery to that. Never start or recover another node of the old cluster.',
+    ),
   );
   return lines;
 }
 
 function describeChoice(source: string, newer: Copy | undefined): string {
-  if (!newer) return `The newest survivor is ${source}, and its data is used.`;
+  if (!newer)
+    return terminalOr(
+      `${source} has the newest data, which will be used.`,
+      `The newest survivor is ${source}, and its data is used.`,
+    );
   const { nodeId, damage } = newer;
   return damage
-    ? `Warning: the newest survivor is ${nodeId}, but it is damaged, so the intact data of ${source} is used. To lose less, add --salvage.`
-    : `Warning: the newest survivor is ${nodeId}, but the data of ${source} is used. To lose less, recover on ${nodeId}, or copy its folder here for --from.`;
+    ? `Warning: ${nodeId} has the newest data but is damaged, so the intact data from ${source} will be used. To lose less data, add --salvage.`
+    : terminalOr(
+        `Warning: ${nodeId} has the newest data, but the data from ${source} will be used. To lose less data, run recover on ${nodeId}, or copy its folder here and add --from.`,
+        `Warning: the newest survivor is ${nodeId}, but the data of ${source} is used. To lose less, recover on ${nodeId}, or copy its folder here for --from.`,
+      );
 }
 
 function describeSalvage({ source, salvaged }: RecoveryReport): string[] {
   return salvaged
-    ? [printable(`Warning: the data of ${source} is damaged (${salvaged.detail}). ${salvaged.loss}`)]
+    ? [printable(`Warning: the data on ${source} is damaged (${salvaged.detail}). ${salvaged.loss}`)]
     : [];
 }
 
 function recommendIntact({ salvaged }: RecoveryReport, copies: readonly Copy[]): string[] {
   const names = copies.filter(({ state }) => state === 'same-cluster').map(({ nodeId }) => nodeId);
   return salvaged && names.length > 0
-    ? [`Recommended: recover on an intact survivor instead (${names.join(', ')}), unless its data is older.`]
+    ? [`Recommended: run recover on an intact node instead (${names.join(', ')}), unless its data is older.`]
     : [];
 }
 

@@ -6,10 +6,10 @@ export function removalAdvice(members: readonly ClusterMember[], { managed, tls 
   const program = programName();
   if (managed)
     return members.length < 3
-      ? `Its certificate works until the cluster rotates its certificate authority (CA). With fewer than three nodes, that pauses the chat, so add a node or run "${program} node rotate-authority".`
+      ? `The old machine's certificate works until the cluster rotates its certificate authority (CA). With fewer than three nodes, a rotation briefly interrupts the workspace, so it does not start automatically. Add a node, or run "${program} node rotate-authority".`
       : `The cluster will now rotate its certificate authority (CA), which locks that machine out and revokes all join tokens. "${program} status" warns if the rotation has to wait.`;
   if (!tls)
-    return 'The Raft ports ask for no certificate, so the old machine can still pose as a node. Block it in the firewall, and set "raft_tls" (docs/admin/tls.md).';
+    return 'The Raft ports don\'t require a certificate, so the old machine can still pose as a node. Block it in your firewall, and set "raft_tls" (docs/admin/tls.md).';
   const names = members.map(({ name, address }) => name || address).join(', ');
   return (
     `The old machine's certificate still works on the Raft ports. To lock it out, create a new certificate authority (CA), and replace these files on ${names} (docs/admin/tls.md#change-the-ca):\n` +

@@ -20,21 +20,21 @@ const reportAfter = 15_000;
 const maxSilence = 300_000;
 
 const stepLines = {
-  [RotationStep.TRUST]: 'Step 1 of 3: the nodes add the new authority, one at a time.',
-  [RotationStep.REISSUE]: 'Step 2 of 3: the nodes get new certificates.',
-  [RotationStep.DISTRUST]: 'Step 3 of 3: the nodes drop the old authority, one at a time.',
+  [RotationStep.TRUST]: 'Step 1 of 3: adding the new CA to each node in turn.',
+  [RotationStep.REISSUE]: 'Step 2 of 3: issuing new certificates to the nodes.',
+  [RotationStep.DISTRUST]: 'Step 3 of 3: removing the old CA from each node in turn.',
 };
 
 export function addRotateAuthority(node: Command): void {
   withServerOptions(node.command('rotate-authority'))
-    .description("replace the cluster's certificate authority (CA) now, and wait until that is done")
+    .description("replace the cluster's certificate authority (CA) now, and wait for it to finish")
     .addHelpText('after', examples('holdfast node rotate-authority'))
     .action(
       act<ServerOptions>(async ({ options: { as, server = [] }, output }, _, options) => {
         if (as !== undefined || server.length > 0)
           throw new CliError(
             exitStatus.usage,
-            'No login can rotate the authority: run this on a node of the cluster, without --as and --server.',
+            'The certificate authority (CA) can only be rotated on a cluster node. Run this command there, without --as and --server.',
           );
         const { transport, close } = await openSocket(options);
         try {
@@ -42,7 +42,7 @@ export function addRotateAuthority(node: Command): void {
           const { refusal } = await client.rotateAuthority({}, request);
           if (refusal !== '') throw new CliError(exitStatus.refused, printable(refusal));
           const { fingerprint, members } = await followRotation(client, output, () => false);
-          const line = `The certificate authority (CA) is replaced on ${printable(members.join(', '))}, and all join tokens are revoked.`;
+          const line = `Replaced the certificate authority (CA) on ${printable(members.join(', '))}, and revoked all join tokens.`;
           output.print(line, { fingerprint, members });
           output.note(
             `After a theft, also run "${programName()} admin rotate-secrets" (docs/admin/security.md).`,
@@ -54,7 +54,7 @@ export function addRotateAuthority(node: Command): void {
               ? exitStatus.unreachable
               : exitStatus.refused;
           const hint =
-            'A rotation that has begun continues by itself. Run this command again once the nodes work.';
+            'If the rotation has started, it continues automatically. Run this command again once the nodes are healthy.';
           throw new CliError(status, printable(cause.rawMessage), { cause, hint });
         } finally {
           await close();
@@ -86,7 +86,7 @@ export async function followRotation(
     lastResponse = performance.now();
     say('Waiting for the cluster to rotate its certificate authority (CA).');
     if (state.members.length < 3)
-      say('With fewer than three nodes, the chat pauses at each restart of etcd.');
+      say('With fewer than three nodes, the workspace is briefly unavailable each time etcd restarts.');
     say(stepLines[state.step]);
     if (state.waiting !== '') say(printable(state.waiting));
   }

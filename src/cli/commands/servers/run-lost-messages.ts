@@ -40,7 +40,7 @@ export async function runLostMessages(session: CliSession, flags: LostMessagesFl
   if (flags.discard) return discard(session, copies, flags);
   if (flags.export === undefined) return run(async (signal) => list(session, copies, flags, signal));
   const [name, ...others] = copies.names;
-  if (name === undefined) throw new CliError(exitStatus.refused, 'this node has no preserved copy');
+  if (name === undefined) throw new CliError(exitStatus.refused, 'This node has no preserved copy.');
   if (others.length > 0)
     throw new CliError(exitStatus.usage, `choose a preserved copy with --copy: ${copies.names.join(', ')}`);
   return runExport(session, flags.export, { ...server, folder: copies.folderOf(name) });
@@ -78,7 +78,7 @@ async function list(
       await output.deliver(describe(message, files), toJson(copy, message, files));
     });
     const folder = copies.folderOf(copy);
-    output.incomplete(`${folder} has ${amount(messages, 'message')} that the cluster lacks.`, {
+    output.incomplete(`${folder} has ${amount(messages, 'message')} that the cluster does not have.`, {
       ...{ copy, folder, messages },
       ...behindJson(behind),
     });
@@ -139,8 +139,8 @@ async function discard(
   const folders = copies.names.map((name) => copies.folderOf(name));
   if (folders.length > 0)
     await confirm(session, {
-      question: `Permanently delete ${folders.join(', ')}, with the lost messages?`,
-      effect: 'this would permanently delete the lost messages',
+      question: `Permanently delete ${folders.join(', ')}, including the lost messages?`,
+      effect: 'This permanently deletes the lost messages',
       yes,
     });
   await copies.discard().catch((cause: unknown) => {

@@ -64,7 +64,7 @@ async function createRecovery(
   if (!cluster)
     throw new CliError(
       exitStatus.refused,
-      `${configPath} is a single server's, which needs no majority: start it, or restore a backup`,
+      `${configPath} configures a single server, and recover is only for clusters. Start the server, or restore a backup.`,
     );
   const file = ConfigDraft.read(configPath);
   const isInstalled = (await realpath(configPath)) === (await realpath(servicePaths.config).catch(() => ''));
@@ -81,8 +81,8 @@ async function createRecovery(
     },
     confirm: async (plan) => {
       await confirm(session, {
-        question: `Give up the old cluster, and make ${plan.node_id} the first node of a new one?`,
-        effect: 'this would give up the old cluster',
+        question: `Abandon the old cluster and make ${plan.node_id} the first node of a new one?`,
+        effect: 'This abandons the old cluster',
         yes,
       });
     },

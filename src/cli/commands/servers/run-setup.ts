@@ -11,6 +11,7 @@ import { NodeSetup } from '../../../server/setup/node-setup.js';
 import type { SetupOptions } from '../../../server/setup/node-setup.js';
 import { SystemService } from '../../../server/setup/system-service.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import type { CliSession } from '../../session/session.js';
 import { createOwnerLink } from './owner-link.js';
 import { startService } from './start-service.js';
@@ -35,11 +36,14 @@ export async function runInit(session: CliSession, flags: NodeFlags): Promise<vo
     if (link !== undefined) lines.push('Open this link to become the owner:', `  ${link}`);
     if (config.awaitRestore)
       lines.push(
-        'It serves once it has data:',
+        terminalOr('It accepts requests once you restore a backup:', 'It serves once it has data:'),
         `  ${programName()} restore FILE ${shellWord(setup.configPath)}`,
       );
     lines.push(
-      'To add machines, print a token here, and join on each of them:',
+      terminalOr(
+        'To add machines, create a token here, then run join on each machine:',
+        'To add machines, print a token here, and join on each of them:',
+      ),
       `  ${programName()} node token${words}`,
       `  ${programName()} join TOKEN --address NAME${flags.dir === undefined ? '' : ' --dir FOLDER'}`,
     );
@@ -64,7 +68,7 @@ export async function runJoin(
     session.output.print(lines.join('\n'), json);
     if (flags.replace !== undefined)
       session.output.note(
-        'Once this node votes, the cluster rotates its certificate authority (CA), which locks the old machine out and revokes all join tokens.',
+        'Once this node is a voting member, the cluster rotates its certificate authority (CA). This locks out the old machine and revokes all join tokens.',
       );
   });
 }
@@ -74,11 +78,11 @@ async function withSetup(
   flags: NodeFlags,
   work: (options: SetupOptions) => Promise<void>,
 ): Promise<void> {
-  if (flags.dir === '') throw new CliError(exitStatus.usage, '--dir: must name a folder');
+  if (flags.dir === '') throw new CliError(exitStatus.usage, '--dir needs a folder name');
   if (flags.dir === undefined && process.getuid?.() !== 0)
     throw new CliError(
       exitStatus.refused,
-      'only root can set up /etc/holdfast: run this with sudo, or with --dir FOLDER',
+      'Only root can set up /etc/holdfast. Run this command with sudo, or add --dir FOLDER.',
     );
   try {
     const service = flags.dir === undefined ? await SystemService.find() : undefined;
@@ -111,16 +115,27 @@ async function describe(
   ];
   if (acme)
     lines.push(
-      `Let ${acme.name} lead to this machine. The certificate is ordered through port ${acme.httpPort}.`,
+      terminalOr(
+        `Point the DNS name ${acme.name} at this machine. The certificate is requested through port ${acme.httpPort}.`,
+        `Let ${acme.name} lead to this machine. The certificate is ordered through port ${acme.httpPort}.`,
+      ),
     );
   else if (insecure && !tls)
-    lines.push('Its ports for clients have no TLS, so others on the network can read that traffic.');
+    lines.push(
+      terminalOr(
+        "Its client ports don't use TLS, so others on the network can read the traffic.",
+        'Its ports for clients have no TLS, so others on the network can read that traffic.',
+      ),
+    );
   const { port, protocol } = new URL(url || `http://localhost:${webPort}`);
   const urlPort = Number(port) || (protocol === 'https:' ? 443 : 80);
   const isHidden = acme !== undefined && /^(localhost$|127\.|::1$)/.test(host);
   if (trustedProxies.length === 0 && (webPort !== urlPort || isHidden))
     lines.push(
-      `It listens on ${host}, port ${webPort}. If the URL does not lead there, run this again with --host or --web-port.`,
+      terminalOr(
+        `It listens on ${host}, port ${webPort}. If the URL does not reach that address, run this command again with --host or --web-port.`,
+        `It listens on ${host}, port ${webPort}. If the URL does not lead there, run this again with --host or --web-port.`,
+      ),
     );
   const asUser = setup.options.service ? 'runuser -u holdfast -- ' : '';
   if (!running) lines.push('Start it:', `  ${asUser}${programName()} serve ${shellWord(configPath)}`);
@@ -132,11 +147,11 @@ async function describe(
 
 async function readToken(argument: string | undefined, file: string | undefined): Promise<string> {
   if (argument !== undefined && file !== undefined)
-    throw new CliError(exitStatus.usage, 'give either a token or --token-file');
+    throw new CliError(exitStatus.usage, 'specify either a token or --token-file, not both');
   if (argument !== undefined && argument !== '-') return argument;
   const missing = new CliError(
     exitStatus.usage,
-    `the token is missing: "${programName()} node token" on a running node prints one`,
+    `A join token is required. To create one, run "${programName()} node token" on a running node.`,
   );
   if ((argument ?? file) === undefined && process.stdin.isTTY) throw missing;
   const source = file === undefined || file === '-' ? process.stdin : createReadStream(file);

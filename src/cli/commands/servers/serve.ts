@@ -7,9 +7,12 @@ type ServeCommandOptions = { readonly nodeId?: string; readonly ownerLink?: bool
 export function addServeCommand(program: Command): void {
   program
     .command('serve')
-    .argument('[config]', 'a JSON file; without it, the defaults apply')
-    .option('--node-id <id>', 'run as this node of a cluster')
-    .option('--owner-link', 'if the service has no owner, print a link that makes its first user the owner')
+    .argument('[config]', 'a JSON configuration file; without one, the default settings are used')
+    .option('--node-id <id>', 'run as the cluster node with this ID')
+    .option(
+      '--owner-link',
+      "if the workspace has no owner yet, print a link for creating the owner's account",
+    )
     .description('run a server')
     .addHelpText(
       'after',

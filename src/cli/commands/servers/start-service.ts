@@ -16,7 +16,7 @@ type InstalledNode = Pick<NodeSetup, 'configPath' | 'isRunning'> & {
 export async function startService(setup: InstalledNode, until: 'running' | 'serving'): Promise<void> {
   const { service, note } = setup.options;
   if (!service?.hasSystemd) return;
-  note(`Starting the service; "journalctl -fu ${service.name}" shows its progress …`);
+  note(`Starting the system service. To follow its progress, run "journalctl -fu ${service.name}" …`);
   await service.enable();
   await service.start();
   const end = performance.now() + timeout;
@@ -25,7 +25,7 @@ export async function startService(setup: InstalledNode, until: 'running' | 'ser
     if (performance.now() > end)
       throw new CliError(
         exitStatus.unreachable,
-        `the service runs, but does not serve yet: see "journalctl -u ${service.name}", and run this again later`,
+        `The system service is running but is not accepting requests yet. Check "journalctl -u ${service.name}", and run this command again later.`,
       );
     await sleep(interval);
   }

@@ -10,6 +10,7 @@ import { programName } from '../../../platform/text/program-name.js';
 import { statusJson } from '../../json/chat-json.js';
 import { backupScheduleLines } from '../../output/backup-lines.js';
 import { table } from '../../output/lines.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { openSocket, withServerOptions } from '../../session/admin-session.js';
 import type { ServerOptions } from '../../session/admin-session.js';
 import { withManualPaths } from '../../errors/manual-paths.js';
@@ -62,13 +63,21 @@ function recovery({ nodes }: ClusterStatus): string {
   const voters = (some: readonly ClusterNode[]): number =>
     some.filter(({ role }) => role !== 'learner').length;
   if (nodes.some(({ health }) => health === 'healthy') || voters(answering) > voters(nodes) / 2) return '';
-  return `\nBring the other nodes back. If they are lost for good, "${programName()} recover" makes a new cluster from a survivor.`;
+  return terminalOr(
+    `\nBring the other nodes back online. If they are permanently lost, "${programName()} recover" rebuilds the cluster from a surviving node.`,
+    `\nBring the other nodes back. If they are lost for good, "${programName()} recover" makes a new cluster from a survivor.`,
+  );
 }
 
 /** A further line if the nodes run different versions. */
 function upgrade(status: ClusterStatus): string {
   const isHalfDone = status.nodes.some((node) => versionMark(node, status) !== undefined);
-  return isHalfDone ? '\nThe nodes run different versions: an upgrade is not finished.' : '';
+  return isHalfDone
+    ? terminalOr(
+        '\nThe nodes run different versions, so an upgrade is still in progress.',
+        '\nThe nodes run different versions: an upgrade is not finished.',
+      )
+    : '';
 }
 
 /** Free bytes on a disk below which there is a warning. Below 256 MiB, files are refused. */
@@ -92,18 +101,29 @@ function disks({ nodes }: ClusterStatus): string {
   const faulty = nodes.map(faultText).filter((text) => text !== undefined);
   return [
     ...faulty.map((text) => `\n${printable(text)}`),
-    ...checking.map(({ id }) => `\n${printable(id)} still checks its copies of files.`),
-    ...copying.map(
-      ({ id, missingFileBytes = 0 }) =>
+    ...checking.map(({ id }) =>
+      terminalOr(
+        `\n${printable(id)} is still checking its copies of files.`,
+        `\n${printable(id)} still checks its copies of files.`,
+      ),
+    ),
+    ...copying.map(({ id, missingFileBytes = 0 }) =>
+      terminalOr(
+        `\n${printable(id)} is still copying ${mebibytes(missingFileBytes)} of files.`,
         `\n${printable(id)} still copies ${mebibytes(missingFileBytes)} of files.`,
+      ),
     ),
-    ...indexing.map(
-      ({ id, unindexedMessages = 0 }) =>
+    ...indexing.map(({ id, unindexedMessages = 0 }) =>
+      terminalOr(
+        `\n${printable(id)} is still indexing ${unindexedMessages.toLocaleString('en-US')} older messages for search.`,
         `\n${printable(id)} still reads ${unindexedMessages.toLocaleString('en-US')} older messages for its search index.`,
+      ),
     ),
-    ...full.map(
-      ({ id, diskFreeBytes = 0 }) =>
+    ...full.map(({ id, diskFreeBytes = 0 }) =>
+      terminalOr(
+        `\nThe disk on ${printable(id)} is ${diskFreeBytes > 0 ? 'almost full' : 'full'} (${mebibytes(diskFreeBytes)} free). Uploads are rejected when less than 256 MiB is free.`,
         `\nThe disk of ${printable(id)} is ${diskFreeBytes > 0 ? 'almost full' : 'full'}: ${mebibytes(diskFreeBytes)} are free. New files are refused below 256 MiB.`,
+      ),
     ),
   ].join('');
 }
@@ -115,7 +135,12 @@ function packed({ packs }: ClusterStatus): string {
     messages > 0
       ? `\n${messages.toLocaleString('en-US')} old messages are packed into ${mebibytes(bytes)}.`
       : '',
-    waiting > 0 ? `\n${waiting.toLocaleString('en-US')} old messages are still to be packed.` : '',
+    waiting > 0
+      ? terminalOr(
+          `\n${waiting.toLocaleString('en-US')} old messages are waiting to be packed.`,
+          `\n${waiting.toLocaleString('en-US')} old messages are still to be packed.`,
+        )
+      : '',
   ].join('');
 }
 
@@ -124,17 +149,22 @@ function differences({ nodes }: ClusterStatus): string {
   const differ = nodes.filter(({ diverged }) => diverged).map(({ id }) => printable(id));
   if (differ.length === 0) return '';
   if (differ.length === nodes.length)
-    return '\netcd has found that the data of the nodes differs, and nothing can be written: see docs/admin/failures.md.';
-  return `\nThe data of ${differ.join(' and ')} differs from that of the other nodes: check the machine, and start the node so that it repairs itself.`;
+    return terminalOr(
+      '\netcd found that the nodes hold different data, so all writes are blocked. See docs/admin/failures.md.',
+      '\netcd has found that the data of the nodes differs, and nothing can be written: see docs/admin/failures.md.',
+    );
+  return `\nThe data on ${differ.join(' and ')} differs from the other nodes. Check the machine, then start the node so that it repairs itself.`;
 }
 
 export function addStatusCommand(program: Command): void {
   withServerOptions(program.command('status'))
-    .description('show the servers, their state, and how many more may fail')
+    .description("show each server's health, and how many more can fail")
     .addHelpText(
       'after',
-      '\nOn the machine of a server, whoever can open its data folder needs no login.\n' +
-        examples('holdfast status', 'holdfast --json status | jq .faults_tolerated_now'),
+      `
+On a server's machine, you don't need to sign in if you have access to its data
+folder.
+` + examples('holdfast status', 'holdfast --json status | jq .faults_tolerated_now'),
     )
     .action(
       act<ServerOptions>(async (session, _, options) => {

@@ -78,8 +78,9 @@ describe('help', () => {
     await expect(printed('help', 'notifictions')).rejects.toMatchObject(error);
   });
 
-  it('never says "group"', () => {
-    for (const command of withDescendants(program)) expect(command.helpInformation()).not.toMatch(/group/i);
+  it('says "group" only for the event kind of the API', () => {
+    const commands = withDescendants(program).filter((command) => /group/i.test(command.helpInformation()));
+    expect(commands.map((command) => command.name())).toEqual(['hook']);
   });
 });
 

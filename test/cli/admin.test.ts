@@ -73,7 +73,7 @@ describe('holdfast admin', () => {
     const { status, out } = await shell.run(['status', '--config', config]);
     expect([status, out]).toEqual([
       0,
-      expect.stringContaining('This is a single server, so it has no fault tolerance.'),
+      expect.stringContaining('A single server, which tolerates no failure.'),
     ]);
     expect((await shell.run(['status'])).err).toContain('You are not signed in');
     expect((await shell.run(['--as', 'ann', 'status'])).err).toContain(

@@ -63,7 +63,7 @@ it('two people edit, answer, react, pin and forward, from the shell', async () =
   expect(objects((await cleo.run(['--json', 'read', 'ben'])).out)).toMatchObject([{ forwarded_from: 'ana' }]);
   expect((await ana.run(['readers', 'ben', '1'])).out).toBe('ben\n');
   expect((await ben.run(['account', 'privacy', '--hide', 'reading'])).out).toMatch(/have read +hidden/);
-  expect((await ana.run(['readers', 'ben', '1'])).out).toBe('No read receipts yet.\n');
+  expect((await ana.run(['readers', 'ben', '1'])).out).toBe('Nobody yet, as far as it is shown.\n');
   const own = await ben.run(['--json', 'readers', 'ana', '2']);
   expect(objects(own.out)).toMatchObject([{ people: [], count: 0, withheld: true }]);
   expect(await ben.run(['account', 'privacy', '--show', 'everything'])).toMatchObject({ status: 2 });

@@ -95,7 +95,7 @@ it('runs a cluster, says what it tolerates, goes on without a node, and continue
       })),
     });
   expect(await status()).toContain('node3');
-  await expect.poll(status).toContain('The cluster can survive 1 node failure.');
+  await expect.poll(status).toContain('Any 1 node may fail when all are up; now 1 more may.');
 
   // Whoever has none of the nodes' certificates takes no part on their Raft ports.
   const stranger = new PeerClient({ scheme: 'http', tls: undefined });

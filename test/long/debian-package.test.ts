@@ -68,7 +68,7 @@ describe('the Debian package under systemd', { timeout }, () => {
 
   it('starts nothing by itself, and asks other users for sudo', async () => {
     expect(await property('ActiveState')).toBe('inactive');
-    await expect(run(`runuser -u nobody -- ${init}`)).rejects.toThrow('run this with sudo');
+    await expect(run(`runuser -u nobody -- ${init}`)).rejects.toThrow('Run this command with sudo');
     expect(await run('ls -A /var/lib/holdfast')).toBe('');
   });
 

@@ -2,7 +2,6 @@ import { Option } from 'commander';
 import type { Command } from 'commander';
 import { membersText, roleTexts } from '../../../client/display-text/people-text.js';
 import { printable } from '../../../client/display-text/printable.js';
-import { retentionText } from '../../../client/display-text/retention-text.js';
 import { wildcard } from '../../../client/input/wildcard.js';
 import { listOwnGroups, namedAlike } from '../../../client/lookup/find-group.js';
 import { TeamClient } from '../../../client/rpc/team-client.js';
@@ -28,6 +27,7 @@ import { asCliError } from '../../errors/report-error.js';
 import { conversationJson } from '../../json/chat-json.js';
 import { summaryJson } from '../../json/group-json.js';
 import { localTime, shortened, table } from '../../output/lines.js';
+import { retentionCell } from '../../output/released-texts.js';
 import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import { confirm } from '../../session/confirmation.js';
@@ -378,7 +378,7 @@ function settingRows(conversation: Conversation): readonly (readonly string[])[]
         : '',
     ],
     [terminalOr('read receipts', 'see who has read'), receipts[group.readReceipts ?? 'off']],
-    [terminalOr('messages kept for', 'messages are kept'), retentionText(group)],
+    [terminalOr('messages kept for', 'messages are kept'), retentionCell(group)],
     ['since', localTime(group.createTime)],
     ['id', id],
   ];

@@ -122,8 +122,12 @@ it('does not guess whether somebody has left', () => {
   expect(() => read('username,Enabled\nben,yes\ncat,\n')).toThrow(
     'line 3: the column Enabled must say yes or no',
   );
-  expect(() => read('username,Deactivated\nben,2024-03-01\n')).toThrow('line 2: write yes or no');
-  expect(() => read('username,Status\nben,0\n')).toThrow('line 2: write active or disabled');
+  expect(() => read('username,Deactivated\nben,2024-03-01\n')).toThrow(
+    'line 2: the column Deactivated must say yes or no',
+  );
+  expect(() => read('username,Status\nben,0\n')).toThrow(
+    'line 2: the column Status must say active or disabled',
+  );
   expect(read('username,Enabled\nben,\ncat,\n')).toEqual(['ben', 'cat']);
 });
 

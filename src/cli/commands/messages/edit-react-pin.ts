@@ -1,7 +1,6 @@
 import type { Command } from 'commander';
 import { printableLines } from '../../../client/display-text/printable-lines.js';
 import { printable } from '../../../client/display-text/printable.js';
-import { readersText } from '../../../client/display-text/readers-text.js';
 import { ReadReceiptClient } from '../../../client/rpc/read-receipt-client.js';
 import { collect } from '../../arguments/pages.js';
 import { conversationOf, findTarget, shownName, whoHelp } from '../../arguments/target.js';
@@ -10,6 +9,7 @@ import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { messageJson, readersJson } from '../../json/chat-json.js';
 import { iso } from '../../json/iso-time.js';
 import { localTime, messageLine, sentLine } from '../../output/lines.js';
+import { readersLine } from '../../output/released-texts.js';
 import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import { textToSend } from '../../session/text-input.js';
@@ -93,7 +93,7 @@ export function addChangeCommands(program: Command): void {
         const { client } = await session.loggedIn();
         const message = { seq: seqFrom(number), conversationId: await conversationOf(client, who) };
         const readers = await ReadReceiptClient.of(client).list(message);
-        session.output.print(readersText(readers), readersJson(message, readers));
+        session.output.print(readersLine(readers), readersJson(message, readers));
       }),
     );
 

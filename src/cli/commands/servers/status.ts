@@ -1,5 +1,4 @@
 import type { Command } from 'commander';
-import { faultTolerance } from '../../../client/display-text/fault-tolerance.js';
 import { faultNames, faultText } from '../../../client/display-text/node-fault.js';
 import { nodeWarnings } from '../../../client/display-text/node-warnings.js';
 import { printable } from '../../../client/display-text/printable.js';
@@ -10,6 +9,7 @@ import { programName } from '../../../platform/text/program-name.js';
 import { statusJson } from '../../json/chat-json.js';
 import { backupScheduleLines } from '../../output/backup-lines.js';
 import { table } from '../../output/lines.js';
+import { faultToleranceLine } from '../../output/released-texts.js';
 import { terminalOr } from '../../output/terminal-or.js';
 import { openSocket, withServerOptions } from '../../session/admin-session.js';
 import type { ServerOptions } from '../../session/admin-session.js';
@@ -170,7 +170,7 @@ folder.
       act<ServerOptions>(async (session, _, options) => {
         const status = await read(session, options);
         const head = ['node', 'role', 'health', 'gRPC', 'web', 'Raft', 'version', 'revision', 'database'];
-        const lines = `${table([head, ...status.nodes.map((node) => row(node, status))])}\n${faultTolerance(status)}${recovery(status)}${upgrade(status)}${packed(status)}${disks(status)}${differences(status)}`;
+        const lines = `${table([head, ...status.nodes.map((node) => row(node, status))])}\n${faultToleranceLine(status)}${recovery(status)}${upgrade(status)}${packed(status)}${disks(status)}${differences(status)}`;
         const warnings = status.nodes.flatMap(nodeWarnings).map((text) => printable(text));
         session.output.print(
           [lines, ...warnings, ...backupScheduleLines(status.backupSchedule), ...siteLines(status)]

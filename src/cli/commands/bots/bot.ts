@@ -204,7 +204,7 @@ export function addBotCommands(program: Command): void {
     .argument('<url>', urlHelp)
     .option(
       '--events <kinds>',
-      `the events to send, separated by commas: ${hookEvents.join(', ')} (default: messages)`,
+      `the events to send, separated by commas: ${hookEvents.join(', ')}; group means changes to the channel and its members (default: messages)`,
       eventsIn,
     )
     .option('--with-bots', 'also send messages from other bots')

@@ -134,10 +134,10 @@ export async function runTerminal({
 }
 
 const changesLine =
-  'Not all edits, deletions and reactions are saved yet: open the client again, or see holdfast outbox.';
-const lostEditLine = 'Your edit could not be written to the outbox. Its text was:';
+  'Some edits, deletions or reactions haven\'t been saved yet. Reopen the chat, or run "holdfast outbox" to see them.';
+const lostEditLine = "Your edit couldn't be saved to the outbox. Here is its text:";
 
 function waitingLine(count: number): string {
-  const [what, them] = count === 1 ? ['1 message is', 'it'] : [`${count} messages are`, 'them'];
-  return `${what} not sent yet: open the client again to send ${them}.`;
+  const [what, them] = count === 1 ? ['1 message has', 'it'] : [`${count} messages have`, 'them'];
+  return `${what} not been sent yet. Reopen the chat to send ${them}.`;
 }

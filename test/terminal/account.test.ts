@@ -21,13 +21,13 @@ it('changes the password, ends other sessions, and asks to log in again when its
   const phone = await clientOf(servers).logIn(request);
   const screen = ann.chat();
   await screen.answer(['No conversations', 'd']);
-  await screen.shows('the old phone', 'this one');
+  await screen.shows('the old phone', 'this device');
   const isMarked = () => /▌.*the old phone/.test(screen.text);
   if (!isMarked()) screen.type(down);
   await screen.until('it is marked', isMarked);
-  await screen.answer(['the old phone', 'x'], ['Log it out?', 'x']);
+  await screen.answer(['the old phone', 'x'], ['Sign out that device?', 'x']);
   // The account was not used on it before.
-  await screen.shows('Change the password');
+  await screen.shows('Change password');
   await expect(clientOf(servers).as(phone.saved.token).listSessions()).rejects.toMatchObject({
     sessionOver: true,
   });
@@ -35,33 +35,33 @@ it('changes the password, ends other sessions, and asks to log in again when its
   // Quiet hours that are far from now.
   const far = (new Date().getHours() + 12) % 24;
   await screen.answer(
-    ['Change the password', '\u001b'],
+    ['Change password', '\u001b'],
     ['Devices', '\u001b'],
     ['No conversations', '\u000fh'],
-    ['each week: never', 'w'],
+    ['weekly schedule: none', 'w'],
   );
-  await screen.answer(['Times', '25\r'], ['These are no times', `\u0015${far}:00-${far}:30\r`]);
+  await screen.answer(['Times', '25\r'], ["These times aren't valid", `\u0015${far}:00-${far}:30\r`]);
   await screen.answer(
-    [`each week: ${String(far).padStart(2, '0')}:00-`, 'h'],
-    ['It is quiet until', '\u000fh'],
+    [`weekly schedule: ${String(far).padStart(2, '0')}:00-`, 'h'],
+    ['Notifications are paused until', '\u000fh'],
   );
   await screen.answer(
-    ['notify me again', 'e'],
-    ['be quiet for an hour', '\u001b'],
+    ['resume notifications', 'e'],
+    ['pause notifications for 1 hour', '\u001b'],
     ['search messages', '\u001b'],
     ['No conversations', 'ap'],
   );
-  await screen.answer(['Once more', `wrong\tbattery staple\tbattery staple\r`]);
+  await screen.answer(['Confirm password', `wrong\tbattery staple\tbattery staple\r`]);
   await screen.shows('password');
   await screen.until('it is refused', () => screen.rows.some((row) => /incorrect|not match/i.test(row)));
   screen.type(`\t${'\u007f'.repeat(5)}${password}\t\t\r`);
-  await screen.shows('Your password is changed');
+  await screen.shows('Password changed');
   const { saved } = await clientOf(servers).logIn({ ...request, password: 'battery staple' });
 
   await clientOf(servers)
     .as(saved.token)
     .revokeSession(await ownSession(ann));
-  await screen.shows('Log in', 'Username  ann');
+  await screen.shows('Sign in', 'Username  ann');
   screen.type('battery staple\r');
   await screen.shows('Holdfast · ann', 'No conversations');
 });
@@ -71,11 +71,11 @@ it('logs out, and deletes the account with everything that was kept here', async
   const screen = ann.chat();
   await screen.answer(['No conversations', '\u000eann\r'], ['to ann', 'never sent']);
   await eventually('the draft is kept', () => existsSync(join(ann.home, 'drafts', ann.saved.accountId)));
-  await screen.answer(['never sent', '\u000f'], ['log out', 'o'], ['No account yet?', '']);
+  await screen.answer(['never sent', '\u000f'], ['sign out', 'o'], ['No account yet?', '']);
   expect(await readdir(join(ann.home, 'sessions'))).toEqual([]);
   screen.type(`@ann\r${password}\r`);
-  await screen.answer(['Holdfast · ann', '\u000f'], ['Menu', 's'], ['delete the account', 'd']);
-  await screen.answer(['for ever', `${password}\r`], ['No account yet?', '']);
+  await screen.answer(['Holdfast · ann', '\u000f'], ['Menu', 's'], ['delete account', 'd']);
+  await screen.answer(['permanently deletes', `${password}\r`], ['No account yet?', '']);
   expect(await readdir(join(ann.home, 'drafts'))).toEqual([]);
   screen.type(`ann\r${password}\r`);
   await screen.until('it is refused', () => screen.rows.some((row) => /incorrect|not match/i.test(row)));

@@ -20,16 +20,16 @@ it('blocks somebody, folds what they write in a group until it is asked for, and
   const { id: conversationId } = await ben.client.groups.create(group);
   await troll.say('ann', 'Buy this');
   const screen = ann.chat();
-  await screen.answer(['troll', '\r'], ['troll: Buy this', ctrlG], ['new group with troll', 'b']);
-  await screen.answer(['Block troll?', 'y'], ['you block this person', 'Hello\r']);
-  await screen.shows('Not sent: you block this person');
+  await screen.answer(['troll', '\r'], ['troll: Buy this', ctrlG], ['new channel with troll', 'b']);
+  await screen.answer(['Block troll?', 'y'], ['you blocked this person', 'Hello\r']);
+  await screen.shows('Not sent: you blocked this person');
 
   const target = { conversationId };
   await troll.client.sendMessage({ target, text: 'Cheap watches', clientMessageId: 'w' });
   await ben.client.sendMessage({ target, text: 'Who is that?', clientMessageId: 'b' });
   await screen.until('the group is above', () => screen.rows[1]?.includes('The crew · ben') === true);
   screen.type(`${escape}[1;3A`);
-  await screen.shows('troll: (blocked: Enter shows it)', 'ben: Who is that?');
+  await screen.shows('troll: (blocked, press Enter to show)', 'ben: Who is that?');
   expect(screen.text).not.toContain('Cheap');
   screen.type(escape);
   await screen.answer(
@@ -37,7 +37,7 @@ it('blocks somebody, folds what they write in a group until it is asked for, and
     ['! report', '\r'],
     ['troll: Cheap watches', '!'],
   );
-  await screen.answer(['Report this message', 'Advertising\r'], ['The moderators can see it now.', ctrlO]);
+  await screen.answer(['Report this message', 'Advertising\r'], ['Report sent to the moderators.', ctrlO]);
   const { items } = await BlockClient.of(ben.client).listReports({ conversationId });
   expect(items).toMatchObject([
     {
@@ -46,7 +46,7 @@ it('blocks somebody, folds what they write in a group until it is asked for, and
     },
   ]);
 
-  await screen.answer(['scheduled messages', 's'], ['people you block', 'b'], ['▌troll', '\r']);
+  await screen.answer(['scheduled messages', 's'], ['blocked people', 'b'], ['▌troll', '\r']);
   await screen.shows('troll is no longer blocked.');
   await eventually('the server knows', async () => {
     return (await BlockClient.of(ann.client).list()).items.length === 0;
@@ -59,8 +59,8 @@ it('mutes somebody before the first message', async () => {
   await TerminalPerson.join([address], 'ben');
   const screen = ann.chat();
   await screen.answer(['No conversations yet', 'nben\r'], ['to ben', ctrlG]);
-  await screen.answer(['new group with ben', 'n'], ['nothing: mute it', 'n'], ['For how long?', 'a']);
-  await screen.shows('You are notified of nothing.');
+  await screen.answer(['new channel with ben', 'n'], ['nothing (mute)', 'n'], ['For how long?', 'a']);
+  await screen.shows('Conversation muted.');
   const { notifications } = await ann.client.getConversation({ username: 'ben' }, { unopened: true });
   expect(notifications).toEqual({ level: 'none' });
 });

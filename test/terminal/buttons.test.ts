@@ -29,8 +29,8 @@ it('completes a command, presses buttons, and pages through and dismisses an eph
     clientReplyId: 'r',
   });
   await screen.answer(
-    ['Only you see this', '\u000fb'],
-    ['more text', `${escape}[6~`.repeat(3)],
+    ['Only visible to you', '\u000fb'],
+    ['scroll for more', `${escape}[6~`.repeat(3)],
     ['The end', '1'],
   );
   await screen.answer(['Pressed: [Yes]', '\u000fb'], ['dismiss', 'x']);

@@ -32,7 +32,7 @@ it('replies, reacts to, edits and pins messages, and shows what others do', asyn
   );
   // A mistake is mended, and nothing new is sent.
   await screen.answer(['to ben', escape], ['choose', up]);
-  await screen.answer(['reply', 'e'], ['editing, Esc cancels', '\u007f\u007fes\r'], ['ann: Yes', '']);
+  await screen.answer(['reply', 'e'], ['editing, Esc to cancel', '\u007f\u007fes\r'], ['ann: Yes', '']);
   await screen.shows('edited');
   expect(await last()).toMatchObject({ text: 'Yes', seq: seq + 1 });
   // What others do shows at once.
@@ -46,7 +46,7 @@ it('replies, reacts to, edits and pins messages, and shows what others do', asyn
     return message?.reactions?.[0]?.count === 1;
   });
   await screen.answer(['👍 1', '+'], ['React', 'joker'], ['🃏  joker', '\r']);
-  await screen.answer(['🃏 1', 'p'], ['pinned for everybody', '']);
+  await screen.answer(['🃏 1', 'p'], ['pinned for everyone', '']);
   const pinned = await ben.client.changes.listPinned(conversationId);
   expect(pinned.map(({ message }) => message.text)).toEqual(['Is the backup done?']);
   await ben.client.markRead({ conversationId, seq: seq + 1 });
@@ -80,9 +80,9 @@ itLong('keeps a changed text that was left with Esc by mistake', async () => {
   await ann.say('ben', 'At six');
   const screen = ann.chat();
   await screen.answer(['ben', '\r'], ['to ben', escape], ['At six', up], ['reply', 'e']);
-  await screen.answer(['editing, Esc cancels', ' by the mill'], ['At six by the mill', escape]);
+  await screen.answer(['editing, Esc to cancel', ' by the mill'], ['At six by the mill', escape]);
   await screen.answer(['Edit the message again', escape], ['reply', 'e']);
-  await screen.answer(['editing, Esc cancels', '\r'], ['ann: At six by the mill', '']);
+  await screen.answer(['editing, Esc to cancel', '\r'], ['ann: At six by the mill', '']);
   await screen.shows('edited');
 });
 
@@ -95,19 +95,19 @@ itLong(
     const message = await ann.say('ben', 'At six');
     const before = ann.chat();
     await before.answer(['ben', '\r'], ['to ben', escape], ['At six', up], ['reply', 'e']);
-    await before.answer(['editing, Esc cancels', ' sharp']);
+    await before.answer(['editing, Esc to cancel', ' sharp']);
     await ann.client.changes.edit({ ...message, text: 'Cancelled' });
     await before.answer(['ann: Cancelled', '\r'], ['Your edit: At six sharp', '\u0003']);
     await before.ended();
-    expect(before.text).toContain('Not all edits');
+    expect(before.text).toContain('Some edits');
     const listed = await new CommandLine(ann.home, address).run(['outbox']);
     expect(listed.out).toContain('refused (EDIT_CONFLICT)  edit: At six sharp');
     const screen = ann.chat();
     await screen.answer(['ben', '\r'], ['ann: Cancelled', escape], ['↑↓ choose', up]);
-    await screen.shows('decide');
+    await screen.shows('Enter review');
     screen.type('\r');
-    await screen.shows('Your edit: At six sharp', 'Current text: Cancelled');
-    await screen.answer(['save my text', 's']);
+    await screen.shows('Your edit: At six sharp', 'Current version: Cancelled');
+    await screen.answer(['save my version', 's']);
     await screen.shows('ann: At six sharp');
     await screen.showsNot('Not saved');
     await eventually(

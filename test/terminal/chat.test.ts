@@ -26,8 +26,8 @@ it('creates an account, finds somebody, and has a conversation', async () => {
   const ben = await TerminalPerson.join(servers, 'ben');
   const shell = new CommandLine(await temporaryFolder(), '');
   const screen = TerminalScreen.open(['chat', '--server', server.address], { env: shell.env });
-  await screen.answer(['No account yet?', ctrl.t], ['Once more', `ann\r${password}\rdiffers\r`]);
-  await screen.answer(['The two passwords differ', `${password}\r${password}\r`]);
+  await screen.answer(['No account yet?', ctrl.t], ['Confirm password', `ann\r${password}\rdiffers\r`]);
+  await screen.answer(["The passwords don't match", `${password}\r${password}\r`]);
   await screen.shows('Holdfast · ann', '● standalone', server.address);
   // All in one go, as over a slow line: find, choose, write, send.
   await screen.answer(['No conversations yet', 'n?en\rAre you there?\r']);
@@ -99,14 +99,14 @@ itLong(
     const { servers } = await start();
     const ann = await TerminalPerson.join(servers, 'ann');
     const screen = ann.chat();
-    await screen.shows('n finds people', 'g shows groups');
+    await screen.shows('n: find people', 'g: find channels');
     expect(screen.rows.at(-1)).toMatch(/\? help   \^C quit$/);
     await screen.answer(
       ['No conversations', `${ctrl.n}ann\r`],
       ['to ann', 'quit\r'],
       ['ann: quit', '/help\r'],
     );
-    await screen.answer(['Send /help?', '\r'], ['these keys', '\u001b']);
+    await screen.answer(['Send /help?', '\r'], ['show this help', '\u001b']);
     await screen.until('help is at hand', () => screen.rows.at(-1)?.endsWith('F1 help   ^C quit') === true);
     await screen.answer(['▌', '/shrug\r'], ['Send /shrug?', 's']);
     // Quitting waits only two seconds for what is being sent.
@@ -208,7 +208,7 @@ it('deletes for oneself and for everyone, once that is confirmed', async () => {
   await screen.answer(['↑↓ choose', `${up}d`], ['Delete this message?', 'n']);
   await screen.shows('ben: yours');
   await screen.answer(['ben: yours', 'd'], ['for me', 'm']);
-  await screen.shows('It is deleted for you.');
+  await screen.shows('Deleted for you.');
   expect(screen.text).not.toContain('for everyone');
   await screen.showsNot('ben: yours');
   screen.type(`${up}${up}`);
@@ -250,27 +250,27 @@ itLong('has the draft of another device, saved messages, and marks as unread', a
     return (await phone.saveDraft({ conversationId, text: 'Again from the phone', knownVersion })).saved;
   });
   await screen.shows(typed, 'another device has a newer draft: Ctrl-T');
-  await screen.answer(['Ctrl-T', ctrl.t], ['use it', 'u']);
+  await screen.answer(['Ctrl-T', ctrl.t], ['replace my draft', 'u']);
   await screen.until('it is there', () => screen.text.includes('▌ Again from the phone'));
 
   screen.type('\u001b');
-  await screen.answer(['Tab', up], ['save', 's'], ['It is saved', '\u001b']);
+  await screen.answer(['Tab', up], ['save', 's'], ['Message saved', '\u001b']);
   await screen.answer(
     ['s settings', 'm'],
     ['Saved messages', '4711'],
     ['The code is 4711', '\r'],
-    ['go there', 'g'],
+    ['go to message', 'g'],
   );
   await screen.until('it is chosen', () => !screen.text.includes('Saved message'));
   screen.type('\u001b');
-  await screen.answer(['s settings', 'u'], ['ben is marked as unread', '']);
+  await screen.answer(['s settings', 'u'], ['Marked ben as unread', '']);
   // The mark comes with an event, which may be later than the answer.
   await screen.until('the list has the mark', () => /ben +•/.test(screen.rows[1] ?? ''));
   screen.type('\r');
   const isMarked = async () => (await ann.client.getConversation({ conversationId })).markedUnread === true;
   await eventually('reading ends the mark', async () => !(await isMarked()));
   screen.type('\u001b');
-  await screen.answer(['Esc list', '\u001b'], ['s settings', 'p'], ['ben is pinned', '']);
+  await screen.answer(['Esc list', '\u001b'], ['s settings', 'p'], ['Pinned ben', '']);
   await screen.until('the list has the pin', () => /ben +↑/.test(screen.rows[1] ?? ''));
   screen.type('e');
   await screen.until('it is archived', () => /ben +↓/.test(screen.text));

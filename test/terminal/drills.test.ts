@@ -19,7 +19,7 @@ it('answers a drill that the operator has sent', async () => {
   const screen = (await TerminalPerson.join([address], 'ann')).chat();
   await drill('send');
   await screen.answer(['This is a drill', ctrlO], ['acknowledge the drill', 'y']);
-  await screen.shows('You have acknowledged the drill.');
+  await screen.shows('You acknowledged the drill.');
   expect(screen.raw).toContain('\u0007');
   expect((await drill('report')).out).toMatch(/1 of 1 answered.*ann +\d+ s .*(sending|push: no device)/s);
 });

@@ -41,10 +41,6 @@ it('reacts with a custom emoji, sets a reminder, and marks it as done when it is
   await expect
     .poll(async () => reminders.set({ conversationId, seq, remindTime: Date.now() + 1_000 }))
     .toBeUndefined();
-  await screen.answer(
-    ['A reminder is due', `${ctrlO}e`],
-    ['Due  ben: Lunch?', '\r'],
-    ['change the time', 'x'],
-  );
+  await screen.answer(['A reminder is due', `${ctrlO}e`], ['Due  ben: Lunch?', '\r'], ['reschedule', 'x']);
   await expect.poll(async () => reminders.list()).toEqual([]);
 });

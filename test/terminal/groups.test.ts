@@ -19,7 +19,7 @@ it('makes a group that is called like a person, talks in it, manages it, and los
   await TerminalPerson.join([address], 'cat');
   await ben.say('ann', 'just us two');
   const screen = ann.chat();
-  await screen.answer(['ben', 'g'], ['new group', 'n'], ['Handle', 'ben\rben cot\r\r']);
+  await screen.answer(['ben', 'g'], ['new channel', 'n'], ['Handle', 'ben\rben cot\r\r']);
   // Nothing is lost by a wrong name.
   await screen.answer([' cat?', '\u007f\u007fat\r\r'], ['to # ben', ''], [loaded, 'Hello @be\t']);
   await screen.answer(['Hello @ben', 'and all\r']);
@@ -55,11 +55,11 @@ it('makes a group that is called like a person, talks in it, manages it, and los
     ['▌ben', '\r'],
   );
   await screen.answer(['ben · member', 'o']);
-  await screen.shows('ben · owner', 'ben is an owner now.');
+  await screen.shows('ben · owner', 'ben is now an owner.');
   screen.type(escape);
   await screen.answer(['your role', 'm'], ['cat', 'cat']);
   await ben.client.groups.removeMember({ conversationId, username: 'ann' });
-  await screen.shows('You are no longer in this group');
+  await screen.shows("You're no longer in this channel");
   for (const text of ['Members', 'look', 'Hello']) expect(screen.text).not.toContain(text);
 });
 
@@ -81,7 +81,7 @@ itLong(
       usernames,
     });
     const screen = ann.chat();
-    await screen.answer(['No conversations', 'gf'], ['Open groups', '#op'], ['#ops · 11 · Night', '\r']);
+    await screen.answer(['No conversations', 'gf'], ['Browse channels', '#op'], ['#ops · 11 · Night', '\r']);
     await screen.answer(
       ['to #ops', ''],
       [loaded, '@all hi\r'],
@@ -94,22 +94,18 @@ itLong(
     // Escape goes one level back: the next key is none of the text.
     await screen.answer(
       ['your role: member', 'n'],
-      ['mute it', 'n'],
-      ['for an hour', escape],
-      ['mute it', escape],
+      ['(mute)', 'n'],
+      ['for 1 hour', escape],
+      ['(mute)', escape],
     );
-    await screen.answer(['your role: member', 'n'], ['mute it', 'n'], ['for an hour', 'h']);
-    await screen.answer(
-      ['You are notified of nothing', ctrlG],
-      ['leave the group', 'l'],
-      ['yes, leave it', 'y'],
-    );
-    await screen.shows('You have left #ops.', 'No conversations');
+    await screen.answer(['your role: member', 'n'], ['(mute)', 'n'], ['for 1 hour', 'h']);
+    await screen.answer(['Conversation muted', ctrlG], ['leave channel', 'l'], ['yes, leave channel', 'y']);
+    await screen.shows('You left #ops.', 'No conversations');
     const { link } = await groups.createInvitation({ conversationId });
     await screen.answer(
       ['No conversations', 'gf'],
-      ['Open groups', link],
-      ['Enter joins', '\r'],
+      ['Browse channels', link],
+      ['Enter to join', '\r'],
       ['to #ops', ''],
       [loaded, ctrlG],
     );
@@ -122,8 +118,12 @@ itLong(
     await screen.shows('a reply');
     expect(screen.text).not.toContain('p pin');
     // Nothing is sent to a name that nobody has.
-    await screen.answer(['a reply', 'f'], ['To whom?', '#Trip\r'], ['Did you mean #"Trip"?', '\u0015bne\r']);
-    await screen.answer(['Did you mean ben?', '\u0015# Trip\r'], ['on its way to # Trip', 'i']);
+    await screen.answer(
+      ['a reply', 'f'],
+      ['Enter a username', '#Trip\r'],
+      ['Did you mean #"Trip"?', '\u0015bne\r'],
+    );
+    await screen.answer(['Did you mean ben?', '\u0015# Trip\r'], ['Forwarding to # Trip', 'i']);
     await eventually('it is forwarded', async () => {
       const { items } = await ben.client.listConversations({ kinds: ['group'] });
       return items.some(({ title, lastMessage }) => title === 'Trip' && lastMessage?.text === 'Look!');
@@ -131,14 +131,14 @@ itLong(
     await groups.setRole({ conversationId, username: 'ann', role: 'owner' });
     // The role is loaded after the message about it.
     await screen.answer(['ben made ann an owner', escape], ['p pin', ctrlG]);
-    await screen.answer(['settings', 's'], ['who writes: all members', 'w']);
+    await screen.answer(['settings', 's'], ['who can post: all members', 'w']);
     await screen.answer(
-      ['who writes: moderators', 't'],
-      ['Title of the group', '!\r'],
+      ['who can post: moderators', 't'],
+      ['Channel title', '!\r'],
       ['title: Night!', escape],
     );
     await screen.answer(['invite links', 'i'], ['1 joined · ben', 'n'], ['one person', 'o']);
-    await screen.answer(['0 of 1 joined', escape], ['delete the group', 'd'], ['yes, delete', 'y']);
-    await screen.shows('#ops is deleted.', '▌# Trip');
+    await screen.answer(['0 of 1 joined', escape], ['delete channel', 'd'], ['yes, delete', 'y']);
+    await screen.shows('Deleted #ops.', '▌# Trip');
   },
 );

@@ -41,7 +41,7 @@ it('after a restore, each client tells of the scheduled messages that wait, and 
   const screen = ann.chat();
   await screen.answer(['3 scheduled messages were not sent', '\u000fl'], ['ben: text one', '\r']);
   await screen.answer([why, 'x']);
-  await screen.shows('It is cancelled.');
+  await screen.shows('Scheduled message canceled.');
 
   expect((await shell.run(['conversations'])).err).toContain(
     'Some of your scheduled messages could not be sent',

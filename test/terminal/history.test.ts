@@ -62,7 +62,7 @@ it('pages back to the first message and on to the newest, each seen once and in 
     });
   }
   expect(found).toEqual(order);
-  await screen.shows('The beginning.');
+  await screen.shows('Start of the conversation.');
 
   // What comes meanwhile is told, and does not move what is read.
   const before = seen(screen);

@@ -15,9 +15,9 @@ it('shows people by their names, beside the usernames where one writes to them',
   const screen = ann.chat();
   await screen.answer(
     ['No conversations', 'a'],
-    ['You are ann.', 'n'],
-    ['beside @ann', 'Ann Baker\r\r'],
-    ['You are shown as Ann Baker (@ann) now.', ctrlN],
+    ['Signed in as ann.', 'n'],
+    ['next to @ann', 'Ann Baker\r\r'],
+    ['You now appear as Ann Baker (@ann).', ctrlN],
     ['Ben Miller (@ben)', 'mill'],
     ['▌Ben Miller (@ben) · on call', '\r'],
     ['to Ben Miller (@ben)', 'Hello\r'],

@@ -22,21 +22,21 @@ it('keeps what cannot be sent, also over a restart, and sends it once when it ca
   await screen.answer(['ben', '\r']);
   await screen.shows('ben: hello');
   await server.kill();
-  await screen.shows('reconnecting …');
+  await screen.shows('reconnecting…');
   screen.type('one\r');
   await screen.answer(['ann: one', 'two\r']);
   await screen.shows('ann: one', 'ann: two', "Can't connect to the server");
   expect(screen.text).toMatch(/(send…|wait…) ann: two/);
   // Dropped before it was ever tried.
   screen.type(`\u001b`);
-  await screen.answer(['↑↓ choose', `${up}x`], ['Drop this message?', 'x']);
-  await screen.shows('It is dropped.');
+  await screen.answer(['↑↓ choose', `${up}x`], ['Discard this message?', 'x']);
+  await screen.shows('Discarded.');
   screen.type('\u0003');
   expect(await screen.ended()).toBe(0);
-  expect(screen.text).toContain('1 message is not sent yet: open the client again to send it.');
+  expect(screen.text).toContain('1 message has not been sent yet. Reopen the chat to send it.');
 
   const again = ann.chat();
-  await again.answer(['connecting …', '\r']);
+  await again.answer(['connecting…', '\r']);
   await again.shows('ann: one');
   await ServerProcess.start(folder, { config });
   await again.until('it is sent', () => /\d\d:\d\d ann: one/.test(again.text));
@@ -59,8 +59,8 @@ itLong('says why a message was refused, lets it be edited or dropped, and keeps 
   await screen.answer(['↑↓ choose', `${up}e`], ['editing', ' at all\r']);
   await screen.shows('error ann: to nobody at all');
   screen.type(`\u001b`);
-  await screen.answer(['↑↓ choose', `${up}x`], ['It was not sent.', 'x']);
-  await screen.shows('It is dropped.', 'No messages yet');
+  await screen.answer(['↑↓ choose', `${up}x`], ["It hasn't been sent.", 'x']);
+  await screen.shows('Discarded.', 'No messages yet');
 });
 
 itLong('tells at once what cannot be sent at all, and leaves it to be changed', async () => {

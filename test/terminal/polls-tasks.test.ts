@@ -31,13 +31,13 @@ it('creates a poll, votes, shows the votes of others, edits and closes it', asyn
     ['Enter vote', '\r'],
     ['Sushi (1)', '2'],
   );
-  await screen.answer(['(x) 2 ████████ Sushi', 'e'], ['Edit the poll', '\t\t\u0015'], ['▌Option 1', '\r']);
+  await screen.answer(['(x) 2 ████████ Sushi', 'e'], ['Edit poll', '\t\t\u0015'], ['▌Option 1', '\r']);
   const options = [
     { text: 'Sushi', votes: 2 },
     { text: 'Soup', votes: 0 },
   ];
   await expect.poll(last).toMatchObject({ content: { options } });
-  await screen.answer(['edited', '\r'], ['close the poll', 'c'], ['Close this poll?', 'y']);
+  await screen.answer(['edited', '\r'], ['close poll', 'c'], ['Close this poll?', 'y']);
   await screen.shows('closed poll', '(x) 2 ████████ Sushi');
 });
 
@@ -45,7 +45,7 @@ it('colours code, and lets the author tick tasks', async () => {
   const code = '\n```py\nreturn 42\n```';
   const { last, screen } = await start(`- [ ] build\n  - [x] test${code}`);
   await expect.poll(() => screen.raw).toContain(`${escape}[36m42`);
-  await screen.answer(['to ben', escape], ['choose', up], ['Enter tick', '\r'], ['Tasks', '1']);
+  await screen.answer(['to ben', escape], ['choose', up], ['Enter tasks', '\r'], ['Tasks', '1']);
   await screen.until(
     'it is ticked',
     () => screen.text.includes('[x] build') && !screen.text.includes('One moment'),

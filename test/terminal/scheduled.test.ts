@@ -13,10 +13,10 @@ it('sends a text later, and lists, moves, cancels and sends scheduled messages',
   const calls = ScheduledClient.of(ann.client);
   const screen = ann.chat();
   await screen.answer(['No conversations yet', 'nben\r'], ['to ben', `Good morning${ctrlS}`]);
-  await screen.answer(['Send later', 'soon\r'], ['This is not a time.', `${ctrlU}2020-01-01 9:00\r`]);
-  await screen.answer(['This time has passed.', `${ctrlU}3d\r`]);
+  await screen.answer(['Send later', 'soon\r'], ["That isn't a valid time.", `${ctrlU}2020-01-01 9:00\r`]);
+  await screen.answer(['Choose a time in the future.', `${ctrlU}3d\r`]);
   // The field is empty now, so the same key lists the messages.
-  await screen.answer(['Ctrl-S lists it.', ctrlS]);
+  await screen.answer(['Press Ctrl-S to view it.', ctrlS]);
   await screen.shows('Scheduled messages', 'ben: Good morning');
 
   const sendTime = Date.now() + 7 * 86_400_000;
@@ -24,13 +24,17 @@ it('sends a text later, and lists, moves, cancels and sends scheduled messages',
   await screen.answer(
     ['ben: From elsewhere', '\r'],
     ['Scheduled message to ben', 't'],
-    ['Change the time', '2w\r'],
+    ['Reschedule message', '2w\r'],
   );
   await screen.shows('Scheduled for');
   expect((await calls.list()).map(({ text }) => text)).toEqual(['From elsewhere', 'Good morning']);
 
   screen.type(ctrlS);
-  await screen.answer(['ben: Good morning', '\r'], ['cancel it', 'x'], ['It is cancelled.', '\u000fl']);
+  await screen.answer(
+    ['ben: Good morning', '\r'],
+    ['cancel message', 'x'],
+    ['Scheduled message canceled.', '\u000fl'],
+  );
   await screen.answer(['ben: Good morning', '\r'], ['Scheduled message to ben', 's']);
   await screen.until('it is sent', () => /\d\d:\d\d ann: Good morning/.test(screen.text));
   const { items } = await ann.client.listMessages({ target: { username: 'ben' } });

@@ -43,7 +43,7 @@ it('is drawn anew for each size, one pane at a time when narrow, down to 40 colu
   await screen.until('there is the list', () => screen.rows[1]?.startsWith('▌ben') === true);
   expect(screen.text).not.toContain('My answer');
   screen.resize(18, 5);
-  await screen.shows('Too small a window');
+  await screen.shows('Window too small');
   screen.resize(100, 30);
   await screen.shows('My answer', 'ben: This is a text that is long enough');
   expect(screen.rows[29]).toMatch(/\? help   \^C quit$/);

@@ -41,24 +41,24 @@ it('finds messages in all conversations and in the open one, and goes to them', 
     ['ben: The first', down],
     ['▌  ben: The first', '\r'],
   );
-  await screen.shows('The beginning.', 'ben: The first report', 'Esc results');
+  await screen.shows('Start of the conversation.', 'ben: The first report', 'Esc results');
   await screen.until('it is marked', () => brightIn(screen, 'The first') === 'report');
   await screen.answer(['Esc results', escape], ['Search messages', escape]);
   await screen.showsNot('Search messages');
 
   // Back to where one was, with the draft.
-  await screen.answer(['first report', '\tHalf a text'], ['Half a text', ctrl.f], ['find here', 'REPORT']);
+  await screen.answer(['first report', '\tHalf a text'], ['Half a text', ctrl.f], ['search here', 'REPORT']);
   await screen.answer(['1 of 2', up], ['2 of 2', down], ['1 of 2', up], ['2 of 2', '']);
   await screen.until('it is there', () => brightIn(screen, 'The first') === 'report');
   screen.type(escape);
   await screen.shows('▌ Half a text');
-  expect(screen.text).not.toContain('find here');
+  expect(screen.text).not.toContain('search here');
 
   await screen.answer(
     ['▌ Half a text', ctrl.f],
-    ['find here', 'nonsense'],
-    ['nothing found', '\u0015second\r'],
+    ['search here', 'nonsense'],
+    ['no results', '\u0015second\r'],
   );
   await screen.until('it is chosen', () => brightIn(screen, 'A second') === 'second');
-  await screen.showsNot('find here');
+  await screen.showsNot('search here');
 });

@@ -32,19 +32,19 @@ it('reads each thread from where it matters, answers, moves a message, and clear
   await screen.answer(['#ops', '\r']);
   await screen.shows('Pump 3', '↳ 1 reply, 1 unread · ben', '↳ 1 reply, 1 unread, 1 for you');
   expect(screen.text).not.toContain('the fuse');
-  await screen.answer(['to #ops', `for all\u000f`], ['threads that you follow', 't'], ['lunch?', 'pump\r']);
+  await screen.answer(['to #ops', `for all\u000f`], ['threads you follow', 't'], ['lunch?', 'pump\r']);
   await screen.shows('to #ops ↳ Pump 3', 'ann: pump 3 has stopped', 'ben: the fuse is gone');
   expect(screen.text).not.toContain('for all');
   await screen.until('one thread is left', () => /#ops.* ↳1 @ /.test(screen.text));
-  await screen.answer(['Alt-G', `${escape}g`], ['and also to the group', 'it runs again\r']);
-  await screen.shows('in the thread and the group');
+  await screen.answer(['Alt-G', `${escape}g`], ['and the channel', 'it runs again\r']);
+  await screen.shows('also sent to the channel');
   expect(await last()).toMatchObject({ text: 'it runs again', threadSeq: pump.seq, alsoToGroup: true });
-  await screen.answer(['to #ops ↳', ctrlG], ['stop following it', 'f'], ['no longer follow', escape]);
-  await screen.answer(['Esc group', escape]);
+  await screen.answer(['to #ops ↳', ctrlG], ['unfollow thread', 'f'], ['You unfollowed', escape]);
+  await screen.answer(['Esc channel', escape]);
   await screen.shows('↳ 2 replies · ann, ben', 'for all');
 
   await screen.until('its first message is chosen', () => /▌.*ann: pump 3 has stopped/.test(screen.text));
-  await screen.answer(['ann: lunch?', 'jt'], ['ben: @ann at noon', escape], ['Esc group', escape]);
+  await screen.answer(['ann: lunch?', 'jt'], ['ben: @ann at noon', escape], ['Esc channel', escape]);
   await screen.until(
     'nothing is new',
     () => !/ ↳\d| new\b/.test(screen.text) && screen.text.includes('Pump 3'),
@@ -55,25 +55,25 @@ it('reads each thread from where it matters, answers, moves a message, and clear
   const stray = await say(ben, 'or at one');
   await screen.answer(['ben: or at one', `${escape}[F${up}`]);
   await screen.until('it is chosen', () => /▌\d\d:\d\d ben: or at one/.test(screen.text));
-  await screen.answer(['or at one', 'm'], ['into a thread from the list', 't'], ['lunch?', 'lunch\r']);
-  await screen.shows('It is in the thread now.');
+  await screen.answer(['or at one', 'm'], ['to a thread from the list', 't'], ['lunch?', 'lunch\r']);
+  await screen.shows('Moved to the thread.');
   await screen.showsNot('or at one');
   expect(await last()).toMatchObject({ seq: stray.seq, threadSeq: lunch.seq });
 
   await screen.answer(
     ['#ops', ctrlG],
     ['your role', 's'],
-    ['with a title: no', 'b'],
-    ['with a title: yes', escape],
+    ['every new message: no', 'b'],
+    ['every new message: yes', escape],
   );
   // The conversation is loaded again after the panel has its answer. A new panel shows what is loaded.
   await eventually('the conversation has the setting', async () => {
     await screen.answer(['your role', 's']);
-    await screen.shows('with a title: ');
-    const isSet = screen.text.includes('with a title: yes');
+    await screen.shows('every new message: ');
+    const isSet = screen.text.includes('every new message: yes');
     screen.type(escape);
     return isSet;
   });
-  await screen.answer(['your role', escape], ['for all', 'i\r'], ['Title of a new topic', 'Plans\r']);
+  await screen.answer(['your role', escape], ['for all', 'i\r'], ['New topic', 'Plans\r']);
   await eventually('it has its title', async () => (await last())?.title === 'Plans');
 });

@@ -16,18 +16,18 @@ it('finds a group with Ctrl-N, marks as unread from a message, and marks all as 
     await ben.client.sendMessage({ target: { conversationId }, text, clientMessageId: text });
   const unread = async () => (await ann.client.getConversation({ conversationId })).unreadCount;
   const screen = ann.chat();
-  await screen.answer(['Club', ctrlN], ['Find people and groups', 'clu\r']);
+  await screen.answer(['Club', ctrlN], ['Find people and channels', 'clu\r']);
   await screen.shows('to # Club', 'second');
   await expect.poll(unread).toBe(0);
 
   await screen.answer(['to # Club', escape], ['choose', up], ['reply', 'u']);
-  await screen.shows('Unread from here');
+  await screen.shows('unread from here');
   expect(await unread()).toBe(1);
   await new CommandLine(ann.home, address).run(['mark-unread', `id:${conversationId}`, '2']);
   expect(await unread()).toBe(2);
 
   screen.type(`${escape}[Zx`);
   await screen.answer(['Mark all as read?', 'y']);
-  await screen.shows('Everything is marked as read.');
+  await screen.shows('Marked everything as read.');
   expect(await unread()).toBe(0);
 });

@@ -21,13 +21,13 @@ it('sends an urgent message, which rings in a terminal that starts later and is 
   await sender.answer(
     ['urgent, acknowledged by ben', escape],
     ['choose', `${escape}[A`],
-    ['Enter acknowledgements', '\r'],
+    ['Enter acknowledgments', '\r'],
   );
   await sender.shows('ben: acknowledged');
   await sender.shows('ben, push: no device');
   await sender.answer(
     ['Ctrl-O, n: An urgent message reached nobody. ann: Fire', escape],
-    ['Enter acknowledgements', '\u000f'],
+    ['Enter acknowledgments', '\u000f'],
     ['notices', 'n'],
     ['dismiss', 'x'],
   );
@@ -45,8 +45,8 @@ it('offers no edit of a message that has only lost its urgency, which would send
     ['ben', '\r'],
     ['as a regular message', escape],
     ['choose', `${escape}[Ae`],
-    ['It was sent already', 'x'],
-    ['The message was sent, and stays.', 'x'],
+    ['was already sent', 'x'],
+    ["The message was sent and won't be deleted.", 'x'],
   );
-  await screen.shows('It is dropped.');
+  await screen.shows('Discarded.');
 });

@@ -20,16 +20,16 @@ const messagesHints: readonly Hint[] = [
   ['↑↓', 'choose'],
   [deleteKey.key, deleteKey.hint],
   ['Esc', 'list'],
-  ['Tab', 'text'],
+  ['Tab', 'type'],
   ['/', 'find'],
 ];
 const textHints: readonly Hint[] = [
   ['Enter', 'send'],
   ['Alt-Enter', 'new line'],
   ['Esc', 'messages'],
-  ['^P', 'file'],
+  ['^P', 'attach'],
   ['^O', 'menu'],
-  ['^F', 'find here'],
+  ['^F', 'search'],
   ['^N', 'find people'],
   ['^S', 'send later'],
   ['Alt-P', 'poll'],
@@ -48,11 +48,11 @@ export interface ConversationWorkspace {
 /** Follows the hints that are always there. */
 const groupHint: Hint = ['^G', 'details'];
 const threadHints: readonly Hint[] = [
-  ['Esc', 'group'],
+  ['Esc', 'channel'],
   ['^G', 'thread'],
 ];
 const threadTextHints: readonly Hint[] = [
-  ['Alt-G', 'also to the group'],
+  ['Alt-G', 'also to channel'],
   ['^G', 'thread'],
 ];
 
@@ -158,7 +158,7 @@ export class ConversationKeys {
         return true;
       case 'r':
         open.markAllRead().then(
-          () => this.workspace.say('All messages are marked as read.'),
+          () => this.workspace.say('Marked all messages as read.'),
           (error: unknown) => this.workspace.say(sentence(error), 'bad'),
         );
         return true;
@@ -220,8 +220,8 @@ export class ConversationKeys {
           if (purpose.kind !== 'reply') {
             const isChanged = purpose.kind === 'edit' && editor.text !== purpose.before;
             if (isChanged) open.draft.left = { seq: purpose.seq, text: editor.text, base: purpose.base };
-            const more = isChanged ? ' Edit the message again to go on with your text.' : '';
-            this.workspace.say(`Nothing was changed.${more}`);
+            const more = isChanged ? ' Edit the message again to pick up where you left off.' : '';
+            this.workspace.say(`Edit canceled.${more}`);
             editor.set('');
           }
           open.draft.purpose = undefined;

@@ -6,7 +6,7 @@ import type { Panels } from '../panels/panels.js';
 export const listHints: readonly Hint[] = [
   ['Enter', 'open'],
   ['n', 'people'],
-  ['g', 'groups'],
+  ['g', 'channels'],
   ['t', 'threads'],
   ['s', 'settings'],
   ['^R', 'search'],

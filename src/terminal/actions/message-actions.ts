@@ -49,7 +49,7 @@ export class MessageActions {
     const selected = open?.scroll.selected;
     if (selected === undefined) return [];
     if (open?.timeline.getSnapshot().changes?.some(({ key }) => key === selected))
-      return [['Enter', 'decide']];
+      return [['Enter', 'review']];
     const waits = open?.timeline.getSnapshot().pending.some(({ key }) => key === selected);
     if (waits) return messageHints('unsent');
     const message = open?.timeline.getSnapshot().messages.find(({ seq }) => String(seq) === selected);
@@ -66,9 +66,9 @@ export class MessageActions {
     if (!open?.group || !(isOwn || rightsIn(open.group).moderate)) except.add('move');
     const hints = messageHints('sent', except);
     if (message?.content?.type === 'poll' && !message.content.closed) return [['Enter', 'vote'], ...hints];
-    if (message?.content?.type === 'urgent') return [['Enter', 'acknowledgements'], ...hints];
+    if (message?.content?.type === 'urgent') return [['Enter', 'acknowledgments'], ...hints];
     if (message?.content?.type === 'buttons') return [['Enter', 'buttons'], ...hints];
-    return message && this.mayTick(message) ? [['Enter', 'tick'], ...hints] : hints;
+    return message && this.mayTick(message) ? [['Enter', 'tasks'], ...hints] : hints;
   }
 
   /** Returns true if the text gets the focus. */
@@ -83,7 +83,7 @@ export class MessageActions {
     }
     if (!message && !entry) {
       if (action === 'use') return true;
-      this.parts.say('Choose a message first, with ↑ and ↓.');
+      this.parts.say('Choose a message with ↑ and ↓ first.');
       return false;
     }
     if (message) {
@@ -109,19 +109,19 @@ export class MessageActions {
       else if (action === 'use' && this.mayTick(message))
         this.host.show(new TasksPanel(this.host, this.parts.session.outbox, open, message));
       else if (action === 'use') return true;
-      else if (action === 'drop') this.parts.say('This message was sent: delete it with d.');
+      else if (action === 'drop') this.parts.say('This message was already sent. Press d to delete it.');
       else if ((action === 'thread' || action === 'move') && !open.group)
-        this.parts.say('Only groups have threads.');
+        this.parts.say('Threads are only available in channels.');
       else if (action === 'thread')
         this.parts.openThread({
           conversationId: message.conversationId,
           threadSeq: message.threadSeq ?? message.seq,
         });
-      else if (message.deleted) this.parts.say('This message is deleted.');
+      else if (message.deleted) this.parts.say('This message was deleted.');
       else if (action === 'move') this.parts.showMove(open, message);
       else if (action === 'report') this.askReport(message, open.group);
       else if (action === 'files') this.parts.files.showSave(message);
-      else if (action === 'edit' && content?.type === 'call') this.parts.say('A call cannot be edited.');
+      else if (action === 'edit' && content?.type === 'call') this.parts.say("Calls can't be edited.");
       else if (action === 'edit' && content?.type === 'poll' && this.isAuthor(message))
         this.polls.edit(message, content);
       else return this.changes.act(action, open, message);
@@ -157,17 +157,17 @@ export class MessageActions {
     const remove = async (forEveryone: boolean) => {
       await session.outbox.change({ kind: 'delete', conversationId, seqs: [seq], forEveryone });
       this.host.close();
-      say('The deletion waits for a server.');
+      say('The message will be deleted when the server is available.');
     };
     const isOwn = senderId === session.saved.accountId;
     const forAll = !deleted && (isOwn || (group !== undefined && rightsIn(group).moderate));
-    const others = group ? 'the others keep it' : 'the other person keeps it';
+    const others = group ? 'others can still see it' : 'the other person can still see it';
     const excerpt = deleted ? '(deleted)' : cut(printable(text.replace(/\s+/g, ' ')), 200);
     this.host.show(
       new ChoicePanel(this.host, 'Delete this message?', `${clockTime(createTime)} ${sender}: ${excerpt}`, [
-        { key: 'm', label: `for me: ${others}`, run: () => remove(false) },
-        ...(forAll ? [{ key: 'e', label: 'for everyone', run: () => remove(true) }] : []),
-        { key: 'n', label: 'no, keep it', run: () => this.host.back() },
+        { key: 'm', label: `delete for me (${others})`, run: () => remove(false) },
+        ...(forAll ? [{ key: 'e', label: 'delete for everyone', run: () => remove(true) }] : []),
+        { key: 'n', label: 'keep it', run: () => this.host.back() },
       ]),
     );
   }
@@ -175,19 +175,19 @@ export class MessageActions {
   private askReport({ conversationId, seq, senderId }: Message, group: Group | undefined): void {
     const { session, say } = this.parts;
     if (senderId === session.saved.accountId) {
-      say('You can report what others write.');
+      say("You can only report other people's messages.");
       return;
     }
     this.host.show(
       new FormPanel(this.host, {
         title: 'Report this message',
-        text: `${group ? 'The moderators of the group and the' : 'The'} administrators see the message, your name, and what you write here.`,
-        fields: [{ label: 'What is wrong with it' }],
-        doing: 'Reporting it …',
+        text: `${group ? 'Channel moderators and admins' : 'Admins'} will see the message, your name and your reason.`,
+        fields: [{ label: 'Reason' }],
+        doing: 'Reporting…',
         submit: async ([reason = '']) => {
           await BlockClient.of(session.client).report({ conversationId, seq, reason });
           this.host.close();
-          say(group ? 'The moderators can see it now.' : 'The administrators can see it now.');
+          say(group ? 'Report sent to the moderators.' : 'Report sent to the admins.');
         },
       }),
     );
@@ -195,20 +195,20 @@ export class MessageActions {
 
   private edit(entry: OutboxEntry, open: OpenConversation): boolean {
     if (hasLostUrgency(entry)) {
-      this.parts.say('It was sent already: drop this notice with x.', 'bad');
+      this.parts.say('This message was already sent. Press x to dismiss the notice.', 'bad');
       return false;
     }
     if (entry.tried && entry.state !== 'refused') {
-      this.parts.say('It is being sent: too late to edit it.', 'bad');
+      this.parts.say("This message is being sent and can't be edited right now.", 'bad');
       return false;
     }
     if (entry.content?.type === 'poll') {
       if (entry.state === 'refused') this.polls.create(open, entry);
-      else this.parts.say('Edit the poll once it is sent, or drop it with x.');
+      else this.parts.say("You can edit the poll after it's sent, or press x to discard it.");
       return false;
     }
     if (open.editor.text !== '' && !open.draft.purpose) {
-      this.parts.say('First send or clear the text that you are writing.', 'bad');
+      this.parts.say('Send or clear your draft first.', 'bad');
       return false;
     }
     open.draft.purpose = { kind: 'unsent', key: entry.key };
@@ -221,23 +221,23 @@ export class MessageActions {
     const { session, say } = this.parts;
     const fate =
       entry.tried && entry.state !== 'refused'
-        ? 'It may have been sent, although no answer has come.'
-        : 'It was not sent.';
+        ? "The server hasn't confirmed it, but it may already have been sent."
+        : "It hasn't been sent.";
     const [title, text] = hasLostUrgency(entry)
-      ? ['Drop this notice?', 'The message was sent, and stays.']
-      : ['Drop this message?', fate];
+      ? ['Discard this notice?', "The message was sent and won't be deleted."]
+      : ['Discard this message?', fate];
     this.host.show(
       new ChoicePanel(this.host, title, text, [
         {
           key: 'x',
-          label: 'drop it',
+          label: 'discard',
           run: async () => {
             await session.outbox.drop(entry.key);
             this.host.close();
-            say('It is dropped.');
+            say('Discarded.');
           },
         },
-        { key: 'n', label: 'no, keep it', run: () => this.host.back() },
+        { key: 'n', label: 'keep it', run: () => this.host.back() },
       ]),
     );
   }

@@ -48,7 +48,7 @@ export class MessageChanges {
         void this.showReaders(open, message);
         return false;
       case 'unread':
-        if (open.thread) this.parts.say('A thread cannot be marked as unread.', 'bad');
+        if (open.thread) this.parts.say("Threads can't be marked as unread.", 'bad');
         else void this.markUnread(message);
         return false;
       case 'remind':
@@ -72,11 +72,11 @@ export class MessageChanges {
     const text = message.withoutText ? '' : message.text;
     const { say, session } = this.parts;
     if (senderId !== session.saved.accountId || forwardedFrom !== undefined) {
-      say('You can only edit what you have written.');
+      say('You can only edit your own messages.');
       return false;
     }
     if (open.editor.text !== '' && !open.draft.purpose) {
-      say('First send or clear the text that you are writing.', 'bad');
+      say('Send or clear your draft first.', 'bad');
       return false;
     }
     const { left } = open.draft;
@@ -101,7 +101,7 @@ export class MessageChanges {
     const isPinned = message.pinned === true;
     try {
       await open.timeline.pin(message.seq, { remove: isPinned });
-      say(isPinned ? 'It is no longer pinned.' : 'It is pinned for everybody.');
+      say(isPinned ? 'Message unpinned.' : 'Message pinned for everyone.');
     } catch (error) {
       say(sentence(error), 'bad');
     }
@@ -111,7 +111,7 @@ export class MessageChanges {
     const { session, say } = this.parts;
     try {
       await PersonalClient.of(session.client).markUnreadFrom(message);
-      say('Unread from here, until you open the conversation again.');
+      say('Marked as unread from here until you reopen the conversation.');
     } catch (error) {
       say(sentence(error), 'bad');
     }
@@ -121,7 +121,7 @@ export class MessageChanges {
     const { session, say } = this.parts;
     try {
       await PersonalClient.of(session.client).saveMessage({ conversationId, seq });
-      say('It is saved for you: m in the list shows all of them.');
+      say('Message saved. To see your saved messages, press Ctrl-O, then m.');
     } catch (error) {
       say(sentence(error), 'bad');
     }
@@ -133,7 +133,7 @@ export class MessageChanges {
       const readers = await ReadReceiptClient.of(session.client).list({ conversationId, seq });
       const nameOf = (username: string) => open.nameOf(username);
       const back = { key: 'b', label: 'back', run: () => this.host.back() };
-      this.host.show(new ChoicePanel(this.host, 'Who has read it', readersText(readers, nameOf), [back]));
+      this.host.show(new ChoicePanel(this.host, 'Read receipts', readersText(readers, nameOf), [back]));
     } catch (error) {
       say(sentence(error), 'bad');
     }
@@ -142,14 +142,14 @@ export class MessageChanges {
   private async showVersions({ conversationId, seq, editTime }: Message): Promise<void> {
     const { session, say } = this.parts;
     if (editTime === undefined) {
-      say('This message was never edited.');
+      say("This message hasn't been edited.");
       return;
     }
     try {
       const versions = await session.client.changes.listVersions({ conversationId, seq });
       const lines = versions.map(({ text, createTime }) => `${dateAndTime(createTime)}  ${printable(text)}`);
       const back = { key: 'b', label: 'back', run: () => this.host.back() };
-      this.host.show(new ChoicePanel(this.host, 'All texts of this message', lines.join('\n'), [back]));
+      this.host.show(new ChoicePanel(this.host, 'Edit history', lines.join('\n'), [back]));
     } catch (error) {
       say(sentence(error), 'bad');
     }

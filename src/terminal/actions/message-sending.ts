@@ -50,7 +50,7 @@ export class MessageSending {
   submitUrgent(open: OpenConversation): void {
     const { purpose } = open.draft;
     if (open.editor.text.trim() === '' || (purpose && purpose.kind !== 'reply')) {
-      this.parts.say('Write a new message first. Alt-U then sends it as urgent.');
+      this.parts.say('Type a new message, then press Alt-U to send it as urgent.');
       return;
     }
     const send = (mode: UrgentMode) => () => {
@@ -58,13 +58,15 @@ export class MessageSending {
       this.submitText(open, { type: 'urgent', mode });
     };
     const whom = open.group
-      ? "It notifies those whom you mention, else the group's first escalation step, else all members."
+      ? "This alerts the people you mention. Without mentions, it alerts the channel's first escalation step, or all members if there is none."
       : '';
     this.host.show(
       new ChoicePanel(this.host, 'Send as urgent?', whom, [
-        { key: 'y', label: 'yes, notify until somebody acknowledges', run: send('any') },
-        ...(open.group ? [{ key: 'e', label: 'notify until each of them does', run: send('each') }] : []),
-        { key: 'n', label: 'no, go on writing', run: () => this.host.back() },
+        { key: 'y', label: 'send, and alert until someone acknowledges', run: send('any') },
+        ...(open.group
+          ? [{ key: 'e', label: 'send, and alert until everyone acknowledges', run: send('each') }]
+          : []),
+        { key: 'n', label: 'keep editing', run: () => this.host.back() },
       ]),
     );
   }
@@ -86,10 +88,10 @@ export class MessageSending {
     }
     this.host.show(
       new FormPanel(this.host, {
-        title: 'Title of a new topic',
-        text: 'Every topic in this group begins with a title. Without one, the beginning of your text is used. To reply instead, choose a message and press t.',
+        title: 'New topic',
+        text: 'Every topic in this channel has a title. If you leave it empty, the start of your message is used. To reply to a topic instead, choose its message and press t.',
         fields: [{ label: 'Title' }],
-        doing: 'Sending it …',
+        doing: 'Sending…',
         submit: async ([title = '']) => {
           this.host.close();
           await this.send(open, title.trim(), content);
@@ -111,11 +113,16 @@ export class MessageSending {
       this.submitText(open);
     };
     this.host.show(
-      new ChoicePanel(this.host, `Send ${text}?`, 'Holdfast has keys instead of such commands.', [
-        { key: 'h', label: 'help: show all keys', run: instead(this.parts.showHelp) },
-        { key: 'q', label: 'quit Holdfast', run: instead(this.parts.quit) },
-        { key: 's', label: 'send it as a message', run: send },
-      ]),
+      new ChoicePanel(
+        this.host,
+        `Send ${text}?`,
+        'This looks like a command, but Holdfast uses keyboard shortcuts instead.',
+        [
+          { key: 'h', label: 'show keyboard shortcuts', run: instead(this.parts.showHelp) },
+          { key: 'q', label: 'quit Holdfast', run: instead(this.parts.quit) },
+          { key: 's', label: 'send it as a message', run: send },
+        ],
+      ),
     );
   }
 
@@ -162,7 +169,7 @@ export class MessageSending {
         return true;
       }
       if (await this.parts.outbox.edit(purpose.key, text)) return true;
-      say('It is already being sent unchanged. Your new text is here again.', 'bad');
+      say('The original is already being sent. Your edited text is in the message box.', 'bad');
       editor.set(text + editor.text);
     } catch (error) {
       // Nobody sees the field any more once the person has quit.

@@ -31,7 +31,7 @@ export class PollActions {
   create(open: OpenConversation, refused?: OutboxEntry): void {
     const { session, say } = this.parts;
     if (open.closedBecause !== undefined) {
-      say(`You cannot create a poll: ${open.closedBecause}.`, 'bad');
+      say(`Can't create a poll: ${open.closedBecause}.`, 'bad');
       return;
     }
     const send = async (content: PollInput) => {
@@ -67,7 +67,7 @@ export class PollActions {
   }
 
   vote(open: OpenConversation, { seq }: Message, { question, closed }: Poll): void {
-    const text = `${printable(question)}\nChoose an option again to take your vote back.`;
+    const text = `${printable(question)}\nTo remove your vote, choose the same option again.`;
     if (closed) this.parts.say(closedText);
     else this.host.show(new ChoicePanel(this.host, 'Vote', text, () => this.choices(open, seq)));
   }
@@ -77,20 +77,20 @@ export class PollActions {
     const message = open.timeline.getSnapshot().messages.find((one) => one.seq === seq);
     const poll = message?.content;
     if (!message || poll?.type !== 'poll' || poll.closed)
-      return [{ key: 'b', label: 'back: the poll has ended', run: () => this.host.back() }];
+      return [{ key: 'b', label: 'back (the poll has ended)', run: () => this.host.back() }];
     const { conversationId, senderId } = message;
     const options = poll.options.map((option, at): Choice => ({
       key: String((at + 1) % 10),
       label: `${voteBox(poll, option)} ${printable(option.text)} (${option.votes})`,
       run: async () => {
-        if (option.id === 0) throw new Error('This option is not saved yet.');
+        if (option.id === 0) throw new Error("This option hasn't been saved yet.");
         await outbox.change({ kind: 'vote', conversationId, seq, optionId: option.id, remove: option.own });
         if (poll.single) this.host.close();
       },
     }));
     const mayClose = senderId === saved.accountId || (open.group && rightsIn(open.group).moderate);
     return mayClose
-      ? [...options, { key: 'c', label: 'close the poll', run: () => this.askClose(message) }]
+      ? [...options, { key: 'c', label: 'close poll', run: () => this.askClose(message) }]
       : options;
   }
 
@@ -100,9 +100,9 @@ export class PollActions {
       this.host.close();
     };
     this.host.show(
-      new ChoicePanel(this.host, 'Close this poll?', 'Nobody can vote afterwards. This cannot be undone.', [
-        { key: 'n', label: 'no, keep it open', run: () => this.host.back() },
-        { key: 'y', label: 'yes, close it', run: close },
+      new ChoicePanel(this.host, 'Close this poll?', "No one will be able to vote. This can't be undone.", [
+        { key: 'n', label: 'keep it open', run: () => this.host.back() },
+        { key: 'y', label: 'close poll', run: close },
       ]),
     );
   }

@@ -33,26 +33,26 @@ export async function askAboutRefusal(
     { key: 'n', label: 'decide later', run: () => host.back() },
     {
       key: 's',
-      label: isConflict ? 'save my text instead' : 'send it again',
+      label: isConflict ? 'save my version instead' : 'try again',
       run: closing(() => outbox.retry(entry, isConflict ? base : undefined)),
     },
     {
       key: 'x',
-      label: isConflict ? 'keep the current text' : 'drop it',
+      label: isConflict ? 'keep the current version' : 'discard',
       run: closing(() => outbox.drop(key)),
     },
   ];
   const lines = [problem?.message ?? '', `Your ${changeText(change)}`];
   if (message && base && change.kind === 'edit') {
-    lines.push(`Current text: ${message.text}`);
+    lines.push(`Current version: ${message.text}`);
     const edit = () => {
       open.draft.purpose = { kind: 'edit', seq: change.seq, before: change.text, base, replaces: key };
       open.editor.set(change.text);
     };
-    if (open.editor.text === '') choices.push({ key: 'e', label: 'edit my text', run: closing(edit) });
+    if (open.editor.text === '') choices.push({ key: 'e', label: 'edit my version', run: closing(edit) });
   }
   const text = lines.map((line) => cut(printable(line.replace(/\s+/g, ' ')), maxColumns)).join('\n\n');
-  host.show(new ChoicePanel(host, 'Your change was not saved', text, choices));
+  host.show(new ChoicePanel(host, "Your change wasn't saved", text, choices));
   host.redraw();
 }
 

@@ -135,11 +135,10 @@ export class ConversationSearch {
   /** What was found, in a few words. */
   get status(): string {
     if (this.field.text.trim() === '') return '';
-    if (this.loading) return 'looking …';
+    if (this.loading) return 'searching…';
     const at = this.hits.findIndex(({ message }) => message.seq === this.seq);
     const count = `${this.hits.length}${this.nextPageToken === '' ? '' : '+'}`;
-    const where =
-      this.hits.length === 0 ? 'nothing found' : at < 0 ? `${count} found` : `${at + 1} of ${count}`;
+    const where = this.hits.length === 0 ? 'no results' : at < 0 ? `${count} found` : `${at + 1} of ${count}`;
     return [this.remark === '' || this.hits.length > 0 ? where : '', this.remark].filter(Boolean).join(' ─ ');
   }
 
@@ -189,7 +188,7 @@ export class ConversationSearch {
       const here = page.items.filter(({ message }) => isHere(message));
       this.hits = [...this.hits, ...here];
       this.nextPageToken = page.nextPageToken;
-      this.remark = page.remark || (here.length < page.items.length ? 'Ctrl-R finds more in the group' : '');
+      this.remark = page.remark || (here.length < page.items.length ? 'Ctrl-R for more in the channel' : '');
       this.words = wordsFound(this.hits);
     } catch (error) {
       if (signal.aborted) return;

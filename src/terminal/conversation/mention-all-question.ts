@@ -24,16 +24,16 @@ export function askBeforeMentioningAll(
     return;
   }
   const members = group ? `${mentionedByAll(group)} members` : 'members';
-  const whom = isAll ? `${word} notifies all` : '@here notifies those who are online of the';
-  const question = isAll ? 'Call everybody?' : 'Notify everybody who is online?';
+  const whom = isAll ? `${word} notifies all` : '@here notifies everyone who is online among the';
+  const question = isAll ? 'Notify everyone?' : 'Notify everyone who is online?';
   const yes = () => {
     host.close();
     send();
   };
   host.show(
     new ChoicePanel(host, question, `${whom} ${members} of ${title}.`, [
-      { key: 'n', label: 'no, go on writing', run: () => host.back() },
-      { key: 'y', label: 'yes, send it', run: yes },
+      { key: 'n', label: 'keep editing', run: () => host.back() },
+      { key: 'y', label: 'send', run: yes },
     ]),
   );
 }

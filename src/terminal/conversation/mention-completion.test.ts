@@ -120,5 +120,5 @@ it('sends nothing when there is no such name', async () => {
   const done = tab();
   completion.afterwards(() => said.push('sent'));
   await done;
-  expect(said).toEqual([`No other member's name begins with "x".`]);
+  expect(said).toEqual(['No member name starts with "x".']);
 });

@@ -196,13 +196,8 @@ export class MentionCompletion {
     // More may have been typed meanwhile, or everything deleted.
     if (written(typedWord(editor.text, from + query.length + 1)) !== written(word)) return false;
     if (names.length === 0) {
-      const whose =
-        sign === '#'
-          ? 'No group that you can see has a name that'
-          : sign === '/'
-            ? 'No command'
-            : "No other member's name";
-      this.parts.say(`${whose} begins with "${query}".`);
+      const whose = sign === '#' ? 'No channel name' : sign === '/' ? 'No command' : 'No member name';
+      this.parts.say(`${whose} starts with "${query}".`);
       return false;
     }
     this.insert(open, from, query.length + 1, names, 0);

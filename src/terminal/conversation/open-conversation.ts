@@ -170,11 +170,11 @@ export class OpenConversation {
   /** Why nothing can be sent; undefined if it can. */
   get closedBecause(): string | undefined {
     const { conversation, left } = this.timeline.getSnapshot();
-    if (left) return 'you are no longer in this group';
-    if (this.group?.readOnly) return 'an administrator has made this group read-only';
-    if (this.group) return rightsIn(this.group).post ? undefined : 'only moderators write here';
-    if (conversation?.closed) return 'closed: this account was deleted';
-    return this.isBlocked ? 'you block this person: Ctrl-G unblocks' : undefined;
+    if (left) return "you're no longer in this channel";
+    if (this.group?.readOnly) return 'an admin made this channel read-only';
+    if (this.group) return rightsIn(this.group).post ? undefined : 'only moderators can post here';
+    if (conversation?.closed) return "this person's account was deleted";
+    return this.isBlocked ? 'you blocked this person (Ctrl-G to unblock)' : undefined;
   }
 
   /** This is a conversation with somebody whom the person blocks. */
@@ -320,12 +320,12 @@ export class OpenConversation {
     const { parts } = this;
     const { purpose } = this.draft;
     if (!purpose) {
-      if (this.alsoToGroup) return `to ${this.title}, and also to the group`;
+      if (this.alsoToGroup) return `to ${this.title} and the channel`;
       const other = parts.drafts.otherOf(this.timeline.conversationId);
       return `to ${this.title}${other ? ' ─ another device has a newer draft: Ctrl-T' : ''}`;
     }
-    if (purpose.kind !== 'reply') return 'editing, Esc cancels';
-    return `reply to ${cut(quoteText(purpose.message, parts.model.people.nameOf), 40)}, Esc cancels`;
+    if (purpose.kind !== 'reply') return 'editing, Esc to cancel';
+    return `reply to ${cut(quoteText(purpose.message, parts.model.people.nameOf), 40)}, Esc to cancel`;
   }
 
   /** What others do here now: who is writing, or whether the other person is there. */
@@ -336,7 +336,7 @@ export class OpenConversation {
     const names = model.writing.in(key).map((person) => printable(model.people.nameOf(person)));
     if (names.length > 0) return typingText(names);
     const { conversation } = this.timeline.getSnapshot();
-    if (conversation?.group?.readReceipts === 'required') return 'shows who has read what';
+    if (conversation?.group?.readReceipts === 'required') return 'read receipts required';
     if (!conversation || conversation.group) return '';
     const other = conversation.members.find(({ accountId }) => accountId !== account.accountId);
     if (!other || other.deleted) return '';

@@ -12,7 +12,7 @@ import { dateAndTime } from '../render/dates.js';
 /** What was found, and a remark for the person; empty if there is nothing to say. */
 export type FoundMessages = Page<SearchHit> & { readonly remark: string };
 
-const nobody = { items: [], nextPageToken: '', remark: 'There is no person or group with this name.' };
+const nobody = { items: [], nextPageToken: '', remark: 'There is no person or channel with this name.' };
 
 /** Names in filters that are still being typed. */
 const unknownNames = new Set([
@@ -33,9 +33,9 @@ export async function searchMessages(
     const results = await SearchClient.of(client).messages(request, options);
     const { hits: items, nextPageToken, isCut, missingBefore } = results;
     const remark = isCut
-      ? 'The search took too long: there may be more.'
+      ? 'The search timed out, so some results may be missing.'
       : missingBefore > 0
-        ? `Messages from before ${dateAndTime(missingBefore)} may be missing for now.`
+        ? `Messages from before ${dateAndTime(missingBefore)} may not be searchable yet.`
         : '';
     return { items, nextPageToken, remark };
   } catch (error) {

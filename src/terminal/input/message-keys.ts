@@ -33,28 +33,28 @@ type MessageKey = {
 
 /** The keys of the chosen message, in the order in which they are shown. */
 const messageKeys: readonly MessageKey[] = [
-  { key: 'o', action: 'files', hint: 'download', help: 'download its files' },
-  { key: 'a', action: 'reply', hint: 'reply', help: 'reply to it' },
-  { key: 't', action: 'thread', hint: 'thread', help: 'open its thread, in a group' },
-  { key: '+', action: 'react', hint: 'react', help: 'react to it' },
-  { key: 'e', action: 'edit', hint: 'edit', help: 'edit your own one, sent or unsent', of: 'all' },
-  { key: 'p', action: 'pin', hint: 'pin', help: 'pin it or unpin it' },
-  { key: 'f', action: 'forward', hint: 'forward', help: 'forward it' },
+  { key: 'o', action: 'files', hint: 'download', help: 'download attached files' },
+  { key: 'a', action: 'reply', hint: 'reply', help: 'reply' },
+  { key: 't', action: 'thread', hint: 'thread', help: 'open the thread (channels only)' },
+  { key: '+', action: 'react', hint: 'react', help: 'add a reaction' },
+  { key: 'e', action: 'edit', hint: 'edit', help: 'edit your message, sent or unsent', of: 'all' },
+  { key: 'p', action: 'pin', hint: 'pin', help: 'pin or unpin' },
+  { key: 'f', action: 'forward', hint: 'forward', help: 'forward' },
   {
     ...{ key: '!', action: 'report', hint: 'report' },
-    help: 'report it to the administrators and the moderators',
+    help: 'report to admins and moderators',
   },
-  { key: 's', action: 'save', hint: 'save', help: 'add it to your saved messages' },
-  { key: 'v', action: 'versions', hint: 'earlier texts', help: 'see what it said before' },
-  { key: 'w', action: 'readers', hint: 'who has read it', help: 'who has read it' },
-  { key: 'm', action: 'move', hint: 'move', help: 'move it into a thread, or out of one' },
-  { key: 'u', action: 'unread', hint: 'unread', help: 'mark it and the later ones as unread' },
-  { key: 'l', action: 'remind', hint: 'remind me', help: 'be reminded of it later' },
-  { key: 'x', action: 'drop', hint: 'drop', help: 'drop an unsent message', of: 'unsent' },
+  { key: 's', action: 'save', hint: 'save', help: 'add to your saved messages' },
+  { key: 'v', action: 'versions', hint: 'history', help: 'view edit history' },
+  { key: 'w', action: 'readers', hint: 'read by', help: 'view read receipts' },
+  { key: 'm', action: 'move', hint: 'move', help: 'move into or out of a thread' },
+  { key: 'u', action: 'unread', hint: 'unread', help: 'mark as unread from this message on' },
+  { key: 'l', action: 'remind', hint: 'remind me', help: 'set a reminder' },
+  { key: 'x', action: 'drop', hint: 'discard', help: 'discard an unsent message', of: 'unsent' },
 ];
 
 /** Its hint is always there. */
-export const deleteKey = { key: 'd', hint: 'delete', help: 'delete it, for yourself or for everyone' };
+export const deleteKey = { key: 'd', hint: 'delete', help: 'delete for yourself or for everyone' };
 
 const actions: ReadonlyMap<string, MessageAction> = new Map<string, MessageAction>([
   ...messageKeys.map(({ key, action }) => [key, action] as const),

@@ -40,7 +40,7 @@ export class LoginPage {
     const { redraw } = parts;
     const name = { label: 'Username' };
     const known = [name, { label: 'Password', secret: true }];
-    const fresh = [...known, { label: 'Once more', secret: true }];
+    const fresh = [...known, { label: 'Confirm password', secret: true }];
     this.forms = {
       known: new Form(known, {
         redraw,
@@ -60,15 +60,15 @@ export class LoginPage {
   get hints(): readonly Hint[] {
     if (this.step) {
       return [
-        ['Enter', 'go on'],
-        ['Esc', 'start again'],
+        ['Enter', 'continue'],
+        ['Esc', 'start over'],
         ['^C', 'quit'],
       ];
     }
     if (this.outside.isOpen) return this.outside.hints;
-    const other = this.isNew ? 'log in instead' : 'create an account';
+    const other = this.isNew ? 'sign in instead' : 'create an account';
     return [
-      ['Enter', 'go on'],
+      ['Enter', 'continue'],
       ['Tab', 'next'],
       ['^T', other],
       ['^C', 'quit'],
@@ -95,7 +95,7 @@ export class LoginPage {
     const title = (text: string, isHere: boolean) => ({ text: ` ${text} `, bold: isHere, inverse: isHere });
     rows.push([
       { text: ' ' },
-      title('Log in', !this.isNew),
+      title('Sign in', !this.isNew),
       { text: '  ' },
       title('Create an account', this.isNew),
       { text: '  ^T', dim: true },
@@ -104,16 +104,17 @@ export class LoginPage {
     if (this.why !== undefined) {
       rows.push(...wrap(this.why, columns - 2).map((line) => row(` ${line}`, { tone: 'bad' })), row(''));
     }
-    const doing = this.isNew ? 'Creating the account …' : 'Logging in …';
+    const doing = this.isNew ? 'Creating your account…' : 'Signing in…';
     const { rows: fields, cursor } = this.form().view(columns, doing);
     const before = rows.length;
-    const rules = 'A username has 1 to 32 of letters, digits, . _ -; a password at least 8 characters.';
+    const rules =
+      'Usernames can have up to 32 letters, numbers, periods, underscores and hyphens. Passwords need at least 8 characters.';
     const help = this.isNew ? wrap(rules, columns - 2).map((line) => row(` ${line}`, { dim: true })) : [];
     const servers = wrap(`Server: ${printable(this.parts.client.servers.join(', '))}`, columns - 2);
     const codeHint = this.step?.codes
-      ? ' Your app shows it. Without your phone, enter one of your recovery codes.'
+      ? ' Enter the code from your authenticator app, or a recovery code.'
       : ' Enter one of your recovery codes.';
-    const hint = this.step ? codeHint : ' No account yet? Ctrl-T creates one.';
+    const hint = this.step ? codeHint : ' No account yet? Press Ctrl-T to create one.';
     const offers = this.step ? [] : this.outside.offers.map((line) => row(cut(line, columns)));
     const way = this.isNew ? [] : [...wrap(hint, columns - 2).map((line) => row(line)), ...offers, row('')];
     rows.push(...fields, row(''), ...way, ...help, ...servers.map((line) => row(` ${line}`, { dim: true })));
@@ -144,13 +145,15 @@ export class LoginPage {
     });
     if (!isStep(outcome)) await onLoggedIn(outcome.saved);
     else if (outcome.setup) {
-      throw new Error(`This service needs a second factor. ${program} login ${outcome.username} sets it up.`);
+      throw new Error(
+        `This workspace requires two-factor authentication. To set it up, run: ${program} login ${outcome.username}`,
+      );
     } else this.step = outcome;
   }
 
   private async signUp(username: string, password: string, again: string): Promise<void> {
     const { client, deviceName, requireWritable, onLoggedIn } = this.parts;
-    if (password !== again) throw new FieldError(1, 'The two passwords differ.');
+    if (password !== again) throw new FieldError(1, "The passwords don't match.");
     const name = typedUsername(username);
     let created = false;
     const onCreated = () => (created = true);
@@ -164,7 +167,7 @@ export class LoginPage {
         await onLoggedIn(saved);
       } catch (error) {
         if (!created) throw error;
-        const next = 'The account was created. Press Ctrl-T and log in.';
+        const next = 'Your account was created. Press Ctrl-T to sign in.';
         throw new Error(`${sentence(error)} ${next}`, { cause: error });
       }
     });
@@ -181,7 +184,7 @@ export class LoginPage {
       if (isPassword) throw new FieldError(1, sentence(error), { cause: error });
       if (error.reason !== 'UNREACHABLE') throw error;
       const { program } = this.parts;
-      const how = `Start one with ${program} serve, or name one with ${program} chat --server HOST:PORT`;
+      const how = `Start a server with "${program} serve", or connect to another one with "${program} chat --server HOST:PORT".`;
       throw new Error(`${sentence(error)} ${how}`, { cause: error });
     }
   }

@@ -57,7 +57,7 @@ export class SsoLogin {
 
   /** What the page for logging in says about it. */
   get offers(): readonly string[] {
-    return this.ways.map(({ name }, i) => ` Alt-${i + 1} signs you in through ${printable(name)}.`);
+    return this.ways.map(({ name }, i) => ` Press Alt-${i + 1} to sign in with ${printable(name)}.`);
   }
 
   /** Returns whether the key is for this. */
@@ -79,10 +79,12 @@ export class SsoLogin {
     if (problem !== '')
       rows.push(...wrap(problem, columns - 2).map((line) => row(` ${line}`, { tone: 'bad' })));
     else if (code) {
-      rows.push(...lines('Sign in in the browser. If none has opened, open this address on any device:'));
-      rows.push(row(''), ...lines(printable(code.url)), row(''), ...lines('and type this code:'), row(''));
+      rows.push(
+        ...lines("Finish signing in with your browser. If it didn't open, go to this address on any device:"),
+      );
+      rows.push(row(''), ...lines(printable(code.url)), row(''), ...lines('Then enter this code:'), row(''));
       rows.push(row(` ${printable(code.code)}`, { bold: true }));
-    } else rows.push(...lines('Asking the server …'));
+    } else rows.push(...lines('Contacting the server…'));
     return { rows, cursor: undefined };
   }
 

@@ -58,18 +58,18 @@ it('does not tell that nodes are up when it cannot know', async () => {
   };
   const toned = () => rows().flatMap((spans) => spans.filter(({ tone }) => tone === 'good'));
   await eventually('it shows the nodes', () => text().some((line) => line.includes('node5')));
-  expect(text().join('\n')).toContain('now 2 more');
+  expect(text().join('\n')).toContain('can survive 2 node failures');
   expect(toned()).toHaveLength(5);
 
   works = false;
   await look();
-  expect(text().join('\n')).toContain('as they were last seen');
+  expect(text().join('\n')).toContain('Last known state');
   expect(text().join('\n')).not.toMatch(/can survive|fault tolerance/);
   expect(text().some((line) => line.includes('node5'))).toBe(true);
   expect(toned()).toHaveLength(0);
 
   works = true;
   await look();
-  expect(text().join('\n')).toContain('now 2 more');
+  expect(text().join('\n')).toContain('can survive 2 node failures');
   panel.close();
 });

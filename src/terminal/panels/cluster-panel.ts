@@ -13,7 +13,7 @@ import { cut, fit, wrap } from '../render/text.js';
 import { sentence } from '../widgets/form.js';
 import type { Panel, PanelHost, View } from '../widgets/panel.js';
 
-const health = { healthy: 'up', 'no-quorum': 'no majority', unreachable: 'down' };
+const health = { healthy: 'up', 'no-quorum': 'no quorum', unreachable: 'down' };
 /** Milliseconds between two requests. */
 const pause = 2_000;
 /** Milliseconds after which a request fails if no server answers. */
@@ -50,9 +50,9 @@ export class ClusterPanel implements Panel {
     const rows: Row[] = [];
     if (problem !== undefined)
       rows.push(...wrap(problem, columns - 2).map((line) => row(` ${line}`, { tone: 'bad' })));
-    if (!status) return { rows: problem === undefined ? [row(' Asking …', { dim: true })] : rows };
+    if (!status) return { rows: problem === undefined ? [row(' Loading…', { dim: true })] : rows };
     const isStale = problem !== undefined;
-    const summary = isStale ? 'The nodes as they were last seen:' : faultTolerance(status);
+    const summary = isStale ? 'Last known state of the nodes:' : faultTolerance(status);
     rows.push(...wrap(summary, columns - 2).map((line) => row(` ${line}`, { bold: true })));
     for (const text of isStale ? [] : status.nodes.map(faultText))
       if (text !== undefined)

@@ -83,8 +83,8 @@ export class Panels {
           ? [{ key: 'n', label: 'notices', run: () => this.showNotices() }]
           : []),
         { key: 'f', label: 'search messages', run: () => this.showSearch() },
-        { key: 'g', label: 'groups', run: () => this.showGroups() },
-        { key: 't', label: 'threads that you follow', run: () => this.threads.showFollowed() },
+        { key: 'g', label: 'channels', run: () => this.showGroups() },
+        { key: 't', label: 'threads you follow', run: () => this.threads.showFollowed() },
         { key: 'i', label: 'activity', run: () => this.showActivity() },
         { key: 'm', label: 'saved messages', run: () => this.showSaved() },
         { key: 'l', label: 'scheduled messages', run: () => this.scheduled.showList() },
@@ -98,7 +98,7 @@ export class Panels {
         { key: 'h', label: 'quiet hours', run: () => this.showQuiet() },
         { key: 'd', label: 'devices', run: () => this.showSessions() },
         { key: 'c', label: 'cluster', run: () => this.showCluster() },
-        { key: 'o', label: 'log out', run: () => this.account.logOut() },
+        { key: 'o', label: 'sign out', run: () => this.account.logOut() },
         { key: 'q', label: 'quit', run: () => this.parts.quit() },
       ]),
     );

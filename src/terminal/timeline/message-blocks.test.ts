@@ -60,7 +60,7 @@ it('shows messages with their time, broken into rows below each other, and the d
     message(2, 'mine\nlines', { senderId: 'A', sender: 'ann', createTime: noon + day }),
   ];
   expect(shown({ messages })).toEqual([
-    ' The beginning.',
+    ' Start of the conversation.',
     '─ Tuesday, 24 November 2026 ──',
     ' 12:00 ben: a text that is ',
     '       longer than one row',
@@ -143,12 +143,12 @@ it('says that messages follow, and does not show after them what is sent later',
     hasNewer: true,
     pending: [entry('sending')],
   };
-  expect(shown(snapshot)).toEqual([' 12:00 ben: one', '       more messages follow …']);
+  expect(shown(snapshot)).toEqual([' 12:00 ben: one', '       more messages below…']);
 });
 
 it('says why nothing could be loaded', () => {
   const problem = { message: 'No server can be reached.' } as TimelineSnapshot['problem'];
-  expect(shown({ problem, hasOlder: true })[0]).toBe(' Messages cannot be loaded: No');
+  expect(shown({ problem, hasOlder: true })[0]).toBe(" Can't load messages: No ");
 });
 
 it('finds where a message would be that is gone', () => {
@@ -216,7 +216,7 @@ it('marks messages that mention the reader', () => {
 
 it('shows nothing of a group that the reader is no longer in', () => {
   const rows = shown({ messages: [message(1, 'secret')], left: true }, { columns: 60 });
-  expect(rows.join('')).toMatch(/^ You are no longer in this group/);
+  expect(rows.join('')).toMatch(/^ You're no longer in this channel/);
   expect(rows.join('')).not.toContain('secret');
 });
 

@@ -97,7 +97,7 @@ export class MessageBlocks {
       this.add(idOf(message), () => this.message(message, i));
     });
     if (hasNewer && messages.length > 0)
-      this.add('bottom', () => [row('       more messages follow …', { dim: true })]);
+      this.add('bottom', () => [row('       more messages below…', { dim: true })]);
     else {
       for (const entry of pending) this.add(entry.key, () => this.entry(entry));
       for (const entry of snapshot.changes ?? [])
@@ -171,19 +171,21 @@ export class MessageBlocks {
     const { hasOlder, loading, messages, problem, pending } = this.snapshot;
     const { columns } = this.options;
     if (problem) {
-      const text = `Messages cannot be loaded: ${printable(problem.message)}`;
+      const text = `Can't load messages: ${printable(problem.message)}`;
       return wrap(text, columns - 1).map((line) => row(` ${line}`, { tone: 'bad' }));
     }
     if (!hasOlder || (messages.length === 0 && !loading)) {
       const empty = messages.length === 0 && pending.length === 0;
-      return [row(empty ? ' No messages yet: write the first one.' : ' The beginning.', { dim: true })];
+      return [
+        row(empty ? ' No messages yet. Send the first one.' : ' Start of the conversation.', { dim: true }),
+      ];
     }
     // Empty while there are older messages, because adding rows here would move the visible ones.
-    return messages.length === 0 ? [row(' Loading …', { dim: true })] : [];
+    return messages.length === 0 ? [row(' Loading…', { dim: true })] : [];
   }
 
   private left(): readonly Row[] {
-    const text = 'You are no longer in this group: you left it, somebody removed you, or it was deleted.';
+    const text = "You're no longer in this channel. You left, you were removed, or the channel was deleted.";
     return wrap(text, this.options.columns - 2).map((line) => row(` ${line}`, { bold: true }));
   }
 
@@ -226,7 +228,7 @@ export class MessageBlocks {
       ? '(deleted account)'
       : printable(withNames(message, this.nameOf).sender);
     const tone = senderId === accountId ? ('own' as const) : undefined;
-    const hidden = message.deleted ? '(deleted)' : isFolded ? '(blocked: Enter shows it)' : undefined;
+    const hidden = message.deleted ? '(deleted)' : isFolded ? '(blocked, press Enter to show)' : undefined;
     const writer = { text: name, bold: hidden === undefined || message.deleted, tone };
     const text = textOf(message);
     const body = this.body(message, writer, hidden ?? text, hidden !== undefined, called);
@@ -260,7 +262,7 @@ export class MessageBlocks {
   private refusedChange({ key, change, problem }: ChangeEntry): readonly Row[] {
     const { selected, columns } = this.options;
     const lines = (text: string) => wrap(printable(text, true), Math.max(8, columns - indent));
-    const why = `Not saved: ${problem?.message ?? ''} Choose this and press Enter.`;
+    const why = `Not saved: ${problem?.message ?? ''} Choose this line and press Enter to review.`;
     const rows = [
       ...lines(`Your ${changeText(change)}`).map((line) => row(line)),
       ...lines(why).map((line) => row(line, { tone: 'bad' })),
@@ -282,7 +284,9 @@ export class MessageBlocks {
     const files = fileRows(entry.files ?? [], width, entry.sentBytes);
     const content = entry.text === '' ? joined(body, files, width) : [...body, ...files];
     const urgency = entry.content?.type === 'urgent' ? [row('! urgent', { dim: true })] : [];
-    const notes = entry.followsUrgent ? wrap('Urgent message sent. Its files follow.', width) : [];
+    const notes = entry.followsUrgent
+      ? wrap('Urgent message sent. Its files are sent separately.', width)
+      : [];
     const after = [...urgency, ...notes.map((line) => row(line, { dim: true }))];
     const rows = marked(time, [...before, ...content, ...after], selected === entry.key ? '▌' : ' ');
     if (!entry.problem || (entry.state === 'sending' && !isRefused)) return rows;

@@ -76,10 +76,10 @@ export function fileRows(
 }
 
 const waitingNotes = {
-  edit: 'edit waits',
-  react: 'reaction waits',
-  vote: 'vote waits',
-  delete: 'deletion waits',
+  edit: 'edit pending',
+  react: 'reaction pending',
+  vote: 'vote pending',
+  delete: 'deletion pending',
 };
 
 /** What stands below a text: reactions, own ones underlined, and what was done to it. */
@@ -95,7 +95,7 @@ export function rowsAfter(
     ...(call === undefined ? [] : [call]),
     ...(editTime === undefined ? [] : ['edited']),
     ...(pinned ? ['pinned'] : []),
-    ...(alsoToGroup ? ['in the thread and the group'] : []),
+    ...(alsoToGroup ? ['also sent to the channel'] : []),
     ...(isRead ? ['read'] : []),
     ...new Set(waiting.map(({ kind }) => waitingNotes[kind])),
   ];

@@ -25,7 +25,7 @@ export function conversationView(
   if (open.search.isOpen && focus === 'messages') {
     const { rows: field, cursor } = open.search.view(messages.columns);
     const status: Span = { text: open.search.status === '' ? '' : ` ─ ${open.search.status}` };
-    const line = rule([{ text: 'find here', bold: true }, status], messages.columns);
+    const line = rule([{ text: 'search here', bold: true }, status], messages.columns);
     const place = cursor && { ...cursor, row: messages.rows + 1 + cursor.row };
     return { rows: [...blank, ...part.rows, line, ...field], columns: messages.columns, cursor: place };
   }
@@ -58,8 +58,8 @@ function lineOf(open: OpenConversation, focus: Focus, time: Time | undefined): R
         ? ''
         : dayName(time);
   const isLoading = loading && messages.length > 0 && !open.scroll.followsEnd;
-  const after: Span[] = unseen === '' ? [] : [{ text: ` ─ ${unseen}, End`, bold: open.unseen > 0 }];
-  if (isLoading) after.push({ text: ' ─ loading …', dim: true });
+  const after: Span[] = unseen === '' ? [] : [{ text: ` ─ ${unseen} (End)`, bold: open.unseen > 0 }];
+  if (isLoading) after.push({ text: ' ─ loading…', dim: true });
   const { closedBecause, company } = open;
   if (closedBecause !== undefined) return [{ text: closedBecause, bold: true }, ...after];
   if (company !== '') after.unshift({ text: ` ─ ${company}`, dim: true });

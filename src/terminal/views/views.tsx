@@ -45,7 +45,7 @@ export function Root({ app, hasColors, placeCursor }: ViewDependencies): ReactNo
     if (isSmall || !(app.workspace ?? app.login)) placeCursor(undefined);
   });
   const paint = { hasColors, placeCursor };
-  if (isSmall) return <Text>{cut('Too small a window', columns)}</Text>;
+  if (isSmall) return <Text>{cut('Window too small', columns)}</Text>;
   if (app.workspace)
     return <WorkspaceView workspace={app.workspace} layout={app.workspace.layout} {...paint} />;
   if (app.login) return <LoginView page={app.login} columns={columns} rows={rows} {...paint} />;
@@ -222,9 +222,9 @@ function listRows(
   const { lines, marks, focus, open } = workspace.navigation;
   const { loaded, hasMore } = workspace.data.model.getSnapshot();
   if (lines.length === 0) {
-    if (!loaded) return [row(' Loading …', { dim: true })];
+    if (!loaded) return [row(' Loading…', { dim: true })];
     const lines = wrap('No conversations yet.', columns - 1).map((line) => row(` ${line}`));
-    return [...lines, row(' n finds people', { dim: true }), row(' g shows groups', { dim: true })];
+    return [...lines, row(' n: find people', { dim: true }), row(' g: find channels', { dim: true })];
   }
   // A heading stands wherever the folder changes.
   const items = lines.flatMap((line, at) =>
@@ -245,20 +245,19 @@ function listRows(
     const shownLine = isSeen ? { ...line, unread: 0, mentions: 0, counted: 0 } : line;
     return lineRow(shownLine, columns, { isHere: at === marks.at, isOpen, hasFocus });
   });
-  return hasMore ? [...shown, row(' more …', { dim: true })] : shown;
+  return hasMore ? [...shown, row(' more…', { dim: true })] : shown;
 }
 
 function welcome(workspace: Workspace, columns: number): readonly Row[] {
   const { waiting, refused } = workspace.data.model.getSnapshot();
   const lines: Row[] = [
     row(''),
-    ...wrap('Choose a conversation, or find people with n, groups with g.', columns - 3).map((line) =>
-      row(`  ${line}`, { dim: true }),
+    ...wrap('Choose a conversation, or press n to find people or g to find channels.', columns - 3).map(
+      (line) => row(`  ${line}`, { dim: true }),
     ),
   ];
   if (waiting > 0) lines.push(row(`  Waiting to be sent: ${waiting}`));
-  if (refused > 0)
-    lines.push(row(`  Refused: ${refused}; they are marked with ! on the left.`, { tone: 'bad' }));
+  if (refused > 0) lines.push(row(`  Not sent: ${refused} (marked with ! in the list)`, { tone: 'bad' }));
   return lines;
 }
 

@@ -67,7 +67,7 @@ export class ChoicePanel implements Panel {
   /** If there are too few rows, a page of the text and the choices around the marked one are shown. */
   view(columns: number, height: number): View {
     const said = this.busy
-      ? ['One moment …']
+      ? ['One moment…']
       : this.problem === undefined
         ? []
         : wrap(this.problem, columns - 2);
@@ -79,7 +79,7 @@ export class ChoicePanel implements Panel {
     this.page = { top, height: room, isCut: lines.length > room };
     const text = lines.slice(top, top + room);
     const rows: Row[] = text.map((line) => row(` ${line}`));
-    if (text.length > 0) rows.push(row(this.page.isCut ? ' PgUp PgDn: more text' : '', { dim: true }));
+    if (text.length > 0) rows.push(row(this.page.isCut ? ' PgUp PgDn: scroll for more' : '', { dim: true }));
     const { part, from } = around(choices, this.at, Math.max(1, height - below - rows.length));
     part.forEach(({ key, label }, i) => {
       const isHere = from + i === this.at;

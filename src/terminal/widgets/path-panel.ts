@@ -74,7 +74,7 @@ export class PathPanel extends FormPanel {
       void this.complete();
       return true;
     }
-    if (name === 'escape' && this.form.busy) this.stop.abort(new Error('Cancelled.'));
+    if (name === 'escape' && this.form.busy) this.stop.abort(new Error('Canceled.'));
     this.isOther = name === 'alt+enter';
     return super.onKey(this.isOther ? enter : key);
   }
@@ -86,7 +86,7 @@ export class PathPanel extends FormPanel {
   }
 
   close(): void {
-    this.stop.abort(new Error('Cancelled.'));
+    this.stop.abort(new Error('Canceled.'));
   }
 
   private async complete(): Promise<void> {

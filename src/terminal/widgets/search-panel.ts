@@ -132,7 +132,7 @@ export class SearchPanel<T> implements Panel {
   view(columns: number, height: number): View {
     const label = ` ${this.options.label}: `;
     const typed = cut(printable(this.field.text), Math.max(1, columns - label.length - 1));
-    const { help = '* matches any characters, ? one character' } = this.options;
+    const { help = 'Use * for any characters and ? for one character.' } = this.options;
     const rows: Row[] = [
       [{ text: label, bold: true }, { text: typed }],
       row(cut(` ${help}`, columns), { dim: true }),
@@ -174,10 +174,10 @@ export class SearchPanel<T> implements Panel {
   private said(): readonly [text: string, look?: Look] {
     const { nothing, whole, remark } = this.options;
     if (this.problem !== undefined) return [this.problem, { tone: 'bad' }];
-    if (this.busy) return ['One moment …'];
+    if (this.busy) return ['One moment…'];
     if (whole?.is(this.text)) return [whole.says, { bold: true }];
     if (this.found.length > 0) return [remark?.() ?? ''];
-    if (this.loading) return ['Looking …', { dim: true }];
+    if (this.loading) return ['Searching…', { dim: true }];
     return [typeof nothing === 'string' ? nothing : nothing()];
   }
 

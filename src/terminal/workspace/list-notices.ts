@@ -40,7 +40,7 @@ export function startListNotices({ client, model, say }: ListNoticesDependencies
       (await client.listSessions({ signal })).filter(({ isNew, current }) => isNew && !current).slice(0, 1),
     changed: 'devicesChanged',
     keyOf: ({ id }) => id,
-    announce: (session) => say(`New device: ${describe(session)}. Was that you? Ctrl-O, d`, 'bad'),
+    announce: (session) => say(`New sign-in: ${describe(session)}. Not you? Ctrl-O, then d.`, 'bad'),
   });
   follow({
     load: async (signal) =>
@@ -49,7 +49,7 @@ export function startListNotices({ client, model, say }: ListNoticesDependencies
     keyOf: ({ id }) => id,
     announce: (_, { length }) => {
       const what = length === 1 ? 'A scheduled message was' : `${length} scheduled messages were`;
-      say(`${what} not sent: Ctrl-O, then l.`, 'bad');
+      say(`${what} not sent. Press Ctrl-O, then l.`, 'bad');
     },
   });
   follow({
@@ -57,7 +57,7 @@ export function startListNotices({ client, model, say }: ListNoticesDependencies
     changed: 'remindersChanged',
     keyOf: reminderTag,
     announce: (_, { length }) =>
-      say(`${length === 1 ? 'A reminder is' : `${length} reminders are`} due: Ctrl-O, then e.`),
+      say(`${length === 1 ? 'A reminder is' : `${length} reminders are`} due. Press Ctrl-O, then e.`),
   });
   follow({
     load: async (signal) => InteractionClient.of(client).listEphemeral({ signal }),
@@ -65,6 +65,6 @@ export function startListNotices({ client, model, say }: ListNoticesDependencies
     // A bot can replace the text of a reply.
     keyOf: ({ id, text }) => `${id} ${text}`,
     announce: ({ bot, text }) =>
-      say(printable(`Only you see this (Ctrl-O, then b): ${bot}: ${text.slice(0, 200)}`)),
+      say(printable(`Only visible to you (Ctrl-O, then b): ${bot}: ${text.slice(0, 200)}`)),
   });
 }

@@ -28,7 +28,7 @@ export class UrgentNotice {
       clock: client.clock,
       ring: ({ sender }) => {
         ring();
-        say(`Alt-A shows an urgent message from ${printable(sender)}.`, 'bad');
+        say(`Press Alt-A to view an urgent message from ${printable(sender)}.`, 'bad');
       },
     });
   }
@@ -54,9 +54,9 @@ export class UrgentNotice {
       const pending = await UrgentClient.of(client).listPending({ signal });
       const latest = pending.at(-1);
       if (latest) show(latest.message);
-      else say('No urgent message waits for you.');
+      else say('You have no urgent messages to acknowledge.');
       if (pending.length > 1)
-        say(`${pending.length} urgent messages wait: press Alt-A again after this one.`);
+        say(`${pending.length} urgent messages are waiting. Press Alt-A again for the next one.`);
     } catch (error) {
       if (!signal.aborted) say(sentence(error), 'bad');
     }

@@ -56,7 +56,7 @@ export class WorkspaceData {
   get connection(): ConnectionText {
     const { connection } = this.model.getSnapshot();
     if (connection.state !== 'connected') {
-      const text = connection.state === 'ended' ? 'ended' : `${connection.state} …`;
+      const text = connection.state === 'ended' ? 'disconnected' : `${connection.state}…`;
       return { text, short: text, isGood: false };
     }
     const server = printable(connection.server);

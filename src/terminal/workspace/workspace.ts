@@ -300,9 +300,9 @@ export class Workspace {
       const { conversations } = this.data.model.getSnapshot();
       const title = conversations.find(({ id }) => id === change.conversationId)?.title;
       const where = title ? `the end of the conversation with ${printable(title)}` : 'holdfast outbox';
-      this.say(`A change was not saved: see ${where}.`, 'bad');
+      this.say(`A change wasn't saved. See ${where}.`, 'bad');
     } else if (change.kind === 'delete')
-      this.say(change.forEveryone ? 'It is deleted for everyone.' : 'It is deleted for you.');
+      this.say(change.forEveryone ? 'Deleted for everyone.' : 'Deleted for you.');
   }
 
   private onSearchKey(key: Key): boolean {

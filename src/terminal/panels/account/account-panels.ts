@@ -29,13 +29,13 @@ export class AccountPanels {
     const { session, people } = this.parts;
     const name = printable(people.fullName(session.saved.username));
     this.host.show(
-      new ChoicePanel(this.host, 'Settings', `You are ${name}.`, [
-        { key: 'n', label: 'set your name and status', run: () => this.showProfile() },
-        { key: 'v', label: 'what others see of you', run: () => this.showPrivacy() },
-        { key: 'p', label: 'change the password', run: () => this.showPassword() },
-        { key: 'b', label: 'people you block', run: () => this.showBlocked() },
-        { key: 'o', label: 'log out', run: () => this.logOut() },
-        { key: 'd', label: 'delete the account', run: () => this.showDeletion() },
+      new ChoicePanel(this.host, 'Settings', `Signed in as ${name}.`, [
+        { key: 'n', label: 'edit profile', run: () => this.showProfile() },
+        { key: 'v', label: 'privacy', run: () => this.showPrivacy() },
+        { key: 'p', label: 'change password', run: () => this.showPassword() },
+        { key: 'b', label: 'blocked people', run: () => this.showBlocked() },
+        { key: 'o', label: 'sign out', run: () => this.logOut() },
+        { key: 'd', label: 'delete account', run: () => this.showDeletion() },
       ]),
     );
   }
@@ -64,12 +64,12 @@ export class AccountPanels {
       },
     });
     const text =
-      'While you hide what you read, you do not see what others have read. Some groups require it from everybody.';
+      "Choose what other people can see. If you hide your read receipts, you won't see anyone else's. Some channels require read receipts from everyone.";
     this.host.show(
-      new ChoicePanel(this.host, 'What others see of you', text, () => [
-        choice('o', 'hidePresence', 'that you are online'),
-        choice('w', 'hideTyping', 'that you are writing'),
-        choice('r', 'hideReading', 'what you have read'),
+      new ChoicePanel(this.host, 'Privacy', text, () => [
+        choice('o', 'hidePresence', 'online status'),
+        choice('w', 'hideTyping', 'typing indicator'),
+        choice('r', 'hideReading', 'read receipts'),
       ]),
     );
   }
@@ -80,17 +80,17 @@ export class AccountPanels {
     const [profile] = await session.client.people.getProfiles([accountId]);
     this.host.show(
       new FormPanel(this.host, {
-        title: 'Your name and status',
-        text: `Others see and find you by this name, beside @${printable(username)}. Both may stay empty.`,
+        title: 'Edit profile',
+        text: `Your name appears next to @${printable(username)}, and people can search for it. Both fields are optional.`,
         fields: [
           { label: 'Name', value: profile?.displayName ?? '' },
           { label: 'Status', value: profile?.status ?? '' },
         ],
-        doing: 'Saving it …',
+        doing: 'Saving…',
         submit: async ([displayName = '', status = '']) => {
           people.learn([await session.client.people.setProfile({ displayName, status })]);
           this.host.close();
-          say(`You are shown as ${printable(people.fullName(username))} now.`);
+          say(`You now appear as ${printable(people.fullName(username))}.`);
         },
       }),
     );
@@ -100,19 +100,19 @@ export class AccountPanels {
     const { session, say } = this.parts;
     this.host.show(
       new FormPanel(this.host, {
-        title: 'Change the password',
-        text: 'This logs out all your other devices.',
+        title: 'Change password',
+        text: 'This signs you out on all your other devices.',
         fields: [
-          { label: 'Old password', secret: true },
+          { label: 'Current password', secret: true },
           { label: 'New password', secret: true },
-          { label: 'Once more', secret: true },
+          { label: 'Confirm password', secret: true },
         ],
-        doing: 'Changing it …',
+        doing: 'Saving…',
         submit: async ([oldPassword = '', newPassword = '', again]) => {
-          if (newPassword !== again) throw new Error('The two new passwords differ: nothing was done.');
+          if (newPassword !== again) throw new Error("The new passwords don't match. Nothing was changed.");
           await session.client.changePassword({ oldPassword, newPassword });
           this.host.close();
-          say('Your password is changed; all your other devices are logged out.');
+          say('Password changed. Your other devices were signed out.');
         },
       }),
     );
@@ -123,10 +123,10 @@ export class AccountPanels {
     const name = printable(session.saved.username);
     this.host.show(
       new FormPanel(this.host, {
-        title: 'Delete the account',
-        text: `This deletes the account ${name} for ever, and others can use its name. They keep the messages that you have sent. If you have no password, leave the field empty.`,
+        title: 'Delete account',
+        text: `This permanently deletes the account ${name}, and someone else can take the username. Other people keep the messages you sent. If you don't have a password, leave the field empty.`,
         fields: [{ label: 'Password', secret: true }],
-        doing: 'Deleting it …',
+        doing: 'Deleting…',
         submit: async ([password = '']) => {
           await this.parts.leave(async () => {
             await session.client.deleteAccount(password);

@@ -18,8 +18,8 @@ export class SessionsPanel implements Panel {
   readonly title = 'Devices';
   readonly hints: readonly Hint[] = [
     ['↑↓', 'choose'],
-    ['x', 'log it out'],
-    ['o', 'log out all others'],
+    ['x', 'sign out'],
+    ['o', 'sign out all others'],
     ['y', 'that was me'],
     ['Esc', 'back'],
   ];
@@ -65,15 +65,15 @@ export class SessionsPanel implements Panel {
     const { items, problem, chosen } = this.list;
     const rows: Row[] = [];
     if (problem !== undefined) rows.push(row(cut(` ${problem}`, columns), { tone: 'bad' }));
-    if (!items && problem === undefined) rows.push(row(' Loading …', { dim: true }));
+    if (!items && problem === undefined) rows.push(row(' Loading…', { dim: true }));
     rows.push(...this.list.rows(columns, Math.max(1, height - 4), textOf));
     if (this.asking) {
       const question =
         this.asking === 'others'
-          ? ' Log out everywhere else? o: yes, any other key: no'
+          ? ' Sign out all other devices? Press o to confirm.'
           : chosen?.current
-            ? ' Log out here? x: yes, any other key: no'
-            : ' Log it out? x: yes, any other key: no';
+            ? ' Sign out here? Press x to confirm.'
+            : ' Sign out that device? Press x to confirm.';
       rows.push(row(''), row(cut(question, columns), { bold: true }));
     }
     return { rows };
@@ -105,8 +105,8 @@ export class SessionsPanel implements Panel {
 
 function textOf(session: Session): string {
   const { createTime, useTime, current, isNew = false } = session;
-  const mark = current ? '  (this one)' : isNew ? '  (new)' : '';
-  const used = current ? '' : `, used ${dateAndTime(useTime).slice(0, 10)}`;
+  const mark = current ? '  (this device)' : isNew ? '  (new)' : '';
+  const used = current ? '' : `, last used ${dateAndTime(useTime).slice(0, 10)}`;
   return `${dateAndTime(createTime)}  ${describe(session)}${used}${mark}`;
 }
 

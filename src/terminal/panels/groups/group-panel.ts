@@ -27,9 +27,9 @@ export function askHistory(
     return;
   }
   host.show(
-    new ChoicePanel(host, 'What may they read?', '', [
-      { key: 'n', label: 'what is written from now on', run: () => go(false) },
-      { key: 'e', label: 'everything that you may read', run: () => go(true) },
+    new ChoicePanel(host, 'Which messages can they see?', '', [
+      { key: 'n', label: 'only new messages', run: () => go(false) },
+      { key: 'e', label: 'all the messages you can see', run: () => go(true) },
     ]),
   );
 }

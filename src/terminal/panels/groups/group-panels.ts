@@ -55,9 +55,9 @@ export class GroupPanels {
   showGroups(): void {
     const { panelOpener: host } = this.navigation;
     host.show(
-      new ChoicePanel(host, 'Groups', '', [
-        { key: 'f', label: 'find and join an open group, or use an invite link', run: () => this.showOpen() },
-        { key: 'n', label: 'new group', run: () => this.showNew('') },
+      new ChoicePanel(host, 'Channels', '', [
+        { key: 'f', label: 'browse public channels, or use an invite link', run: () => this.showOpen() },
+        { key: 'n', label: 'new channel', run: () => this.showNew('') },
       ]),
     );
   }
@@ -131,7 +131,7 @@ export class GroupPanels {
         : [
             {
               key: 'g',
-              label: `new group with ${printable(this.navigation.people.fullName(person))}`,
+              label: `new channel with ${printable(this.navigation.people.fullName(person))}`,
               run: () => this.showNew(person),
             },
             {
@@ -157,10 +157,14 @@ export class GroupPanels {
       run: () => host.show(new InvitationsPanel(host, parts)),
     };
     const tell = { key: 'n', label: 'notifications', run: () => this.showNotifications(conversation) };
-    const set = { key: 's', label: 'settings', run: () => host.show(new GroupSettingsPanel(host, parts)) };
+    const set = {
+      key: 's',
+      label: 'channel settings',
+      run: () => host.show(new GroupSettingsPanel(host, parts)),
+    };
     const banned = { key: 'b', label: 'banned people', run: () => this.showBanned(parts) };
-    const leave = { key: 'l', label: 'leave the group', run: () => this.askLeave(parts) };
-    const remove = { key: 'd', label: 'delete the group', run: () => this.askDelete(parts) };
+    const leave = { key: 'l', label: 'leave channel', run: () => this.askLeave(parts) };
+    const remove = { key: 'd', label: 'delete channel', run: () => this.askDelete(parts) };
     return [
       members,
       ...(rights.add ? [add, invite] : []),
@@ -233,7 +237,7 @@ export class GroupPanels {
             close();
             say(`${username} is a member again.`);
           };
-          const choices = [{ key: 'a', label: 'add to the group again', run }];
+          const choices = [{ key: 'a', label: 'add back to the channel', run }];
           const name = printable(parts.people.fullName(username));
           host.show(new ChoicePanel(host, `${name} · banned`, '', choices));
         },
@@ -248,9 +252,9 @@ export class GroupPanels {
       host.show(
         new FormPanel(host, {
           title: 'Add people',
-          text: 'Usernames with spaces between them.',
+          text: 'Enter usernames, separated by spaces.',
           fields: [{ label: 'People' }],
-          doing: 'Adding them …',
+          doing: 'Adding…',
           submit: async ([text = '']) => {
             const teams = TeamClient.of(client);
             const teamNames = new Set((await teams.list()).map(({ name }) => name));
@@ -267,7 +271,7 @@ export class GroupPanels {
                 ...(await teams.addToGroup({ name, conversationId: conversation.id, allHistory })),
               );
             host.close();
-            say(usernames.length === 1 ? 'One person is added.' : `${usernames.length} people are added.`);
+            say(usernames.length === 1 ? 'Added 1 person.' : `Added ${usernames.length} people.`);
           },
         }),
       ),
@@ -277,22 +281,27 @@ export class GroupPanels {
   private askLeave({ client, conversation, say }: GroupPanelDependencies): void {
     const heir =
       conversation.group.role === 'owner'
-        ? ' If you are the only owner, the moderator who has been in it for longest becomes one, or a member if there is none.'
+        ? " If you're the only owner, the longest-standing moderator becomes the owner. If there are no moderators, a member does."
         : '';
-    this.ask(`Leave ${titleOf(conversation)}?`, `You can no longer read it.${heir}`, 'leave it', async () => {
-      const owner = await client.groups.leave(conversation.id);
-      this.navigation.closeConversation(conversation.id);
-      const left = `You have left ${titleOf(conversation)}.`;
-      say(owner === undefined ? left : `${left} ${printable(owner)} owns it now.`);
-    });
+    this.ask(
+      `Leave ${titleOf(conversation)}?`,
+      `You'll lose access to its messages.${heir}`,
+      'leave channel',
+      async () => {
+        const owner = await client.groups.leave(conversation.id);
+        this.navigation.closeConversation(conversation.id);
+        const left = `You left ${titleOf(conversation)}.`;
+        say(owner === undefined ? left : `${left} ${printable(owner)} is now the owner.`);
+      },
+    );
   }
 
   private askDelete({ client, conversation, say }: GroupPanelDependencies): void {
-    const text = 'All its messages are deleted for everybody, for ever.';
-    this.ask(`Delete ${titleOf(conversation)}?`, text, 'delete it', async () => {
+    const text = 'This permanently deletes the channel and all its messages for everyone.';
+    this.ask(`Delete ${titleOf(conversation)}?`, text, 'delete channel', async () => {
       await client.groups.delete(conversation.id);
       this.navigation.closeConversation(conversation.id);
-      say(`${titleOf(conversation)} is deleted.`);
+      say(`Deleted ${titleOf(conversation)}.`);
     });
   }
 
@@ -305,7 +314,7 @@ export class GroupPanels {
     };
     host.show(
       new ChoicePanel(host, title, text, [
-        { key: 'n', label: 'no', run: () => host.back() },
+        { key: 'n', label: 'cancel', run: () => host.back() },
         { key: 'y', label: `yes, ${label}`, run },
       ]),
     );

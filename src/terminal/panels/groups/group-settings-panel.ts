@@ -10,9 +10,9 @@ import type { GroupConversation, GroupPanelDependencies } from './group-panel.js
 
 /** What the setting means, and the one that Enter changes it to. */
 const receipts = {
-  off: { text: 'not shown', next: 'optional' },
-  optional: { text: 'shown, but not for people who hide it', next: 'required' },
-  required: { text: 'shown, for everybody', next: 'off' },
+  off: { text: 'off', next: 'optional' },
+  optional: { text: 'optional (people can hide theirs)', next: 'required' },
+  required: { text: 'required for everyone', next: 'off' },
 } as const;
 
 /** The settings of a group that the person may change. Enter changes those that have a few values. */
@@ -23,7 +23,7 @@ export class GroupSettingsPanel extends ChoicePanel {
     private readonly opener: PanelOpener,
     private readonly parts: Omit<GroupPanelDependencies, 'say'>,
   ) {
-    super(opener, 'Settings of the group', '', () => this.settings());
+    super(opener, 'Channel settings', '', () => this.settings());
     this.conversation = parts.conversation;
   }
 
@@ -46,46 +46,46 @@ export class GroupSettingsPanel extends ChoicePanel {
       { key: 'h', label: `handle: ${handle}`, run: () => this.write('handle', 'Handle', handle) },
       {
         key: 'i',
-        label: `who comes in: ${join === 'open' ? 'everybody who finds it' : 'who is added or invited'}`,
+        label: `visibility: ${join === 'open' ? 'public' : 'private'}`,
         run: () => this.change({ join: join === 'open' ? 'invited' : 'open' }),
       },
       {
         key: 'r',
-        label: `newcomers read: ${history === 'all' ? 'what is written now, too' : 'from their joining on'}`,
+        label: `history for new members: ${history === 'all' ? 'all messages sent while this is on' : 'since joining'}`,
         run: () => this.change({ history: history === 'all' ? 'sinceJoining' : 'all' }),
       },
       {
         key: 'w',
-        label: `who writes: ${people[posting]}`,
+        label: `who can post: ${people[posting]}`,
         run: () => this.change({ posting: other(posting) }),
       },
       {
         key: 'a',
-        label: `who adds people: ${people[adding]}`,
+        label: `who can add people: ${people[adding]}`,
         run: () => this.change({ adding: other(adding) }),
       },
       {
         key: 's',
-        label: `who has read a message: ${receipts[readReceipts].text}`,
+        label: `read receipts: ${receipts[readReceipts].text}`,
         run: () => this.change({ readReceipts: receipts[readReceipts].next }),
       },
       {
         key: 'b',
-        label: `every new message begins a topic, with a title: ${group.topics ? 'yes' : 'no'}`,
+        label: `start a titled topic with every new message: ${group.topics ? 'yes' : 'no'}`,
         run: () => this.change({ topics: !group.topics }),
       },
       ...(join === 'open'
         ? [
             {
               key: 'v',
-              label: `can be read before joining: ${group.preview ? 'yes' : 'no'}`,
+              label: `preview before joining: ${group.preview ? 'yes' : 'no'}`,
               run: () => this.change({ preview: !group.preview }),
             },
           ]
         : []),
       {
         key: 'd',
-        label: `messages are deleted: ${group.retentionDays ? `after ${retentionText(group)}` : 'as the service does'}`,
+        label: `delete messages after: ${group.retentionDays ? retentionText(group) : 'workspace default'}`,
         run: () => this.writeDays(),
       },
     ];
@@ -95,12 +95,12 @@ export class GroupSettingsPanel extends ChoicePanel {
     const { retentionDays = 0 } = this.conversation.group;
     this.opener.show(
       new FormPanel(this.opener, {
-        title: 'Messages are deleted after some days',
-        text: 'For everyone, and for good. 0: when the service does it.',
+        title: 'Delete messages automatically',
+        text: 'Messages older than this are permanently deleted for everyone. Enter 0 to use the workspace default.',
         fields: [{ label: 'Days', value: String(retentionDays) }],
-        doing: 'Changing it …',
+        doing: 'Saving…',
         submit: async ([text = '']) => {
-          if (!/^\d{1,5}$/.test(text.trim())) throw new Error('Give a number of days, such as 30.');
+          if (!/^\d{1,5}$/.test(text.trim())) throw new Error('Enter a number of days, such as 30.');
           await this.change({ retentionDays: Number(text.trim()) });
           this.opener.back(this);
         },
@@ -117,10 +117,10 @@ export class GroupSettingsPanel extends ChoicePanel {
   private write(setting: 'title' | 'topic' | 'handle', label: string, value: string): void {
     this.opener.show(
       new FormPanel(this.opener, {
-        title: `${label} of the group`,
-        text: setting === 'title' ? '' : 'It may be empty.',
+        title: `Channel ${label.toLowerCase()}`,
+        text: setting === 'title' ? '' : 'You can leave this empty.',
         fields: [{ label, value }],
-        doing: 'Changing it …',
+        doing: 'Saving…',
         submit: async ([text = '']) => {
           await this.change({
             [setting]: setting === 'handle' ? text.trim().replace(/^#/, '') : text.trim(),

@@ -61,9 +61,8 @@ export class InvitationsPanel implements Panel {
   view(columns: number, height: number): View {
     const { items, problem, chosen } = this.list;
     if (problem !== undefined) return { rows: [row(cut(` ${problem}`, columns), { tone: 'bad' })] };
-    if (!items) return { rows: [row(' Loading …', { dim: true })] };
-    if (items.length === 0)
-      return { rows: [row(' There are none. n creates one: a link, with which others join.')] };
+    if (!items) return { rows: [row(' Loading…', { dim: true })] };
+    if (items.length === 0) return { rows: [row(' No invite links yet. Press n to create one.')] };
     const link = wrap(chosen?.link ?? '', columns - 2).map((line) => row(` ${line}`, { bold: true }));
     const rows = this.list.rows(columns, Math.max(1, height - link.length - 1), textOf);
     return { rows: [...rows, row(''), ...link] };
@@ -87,10 +86,10 @@ export class InvitationsPanel implements Panel {
       void this.list.load();
     };
     this.host.show(
-      new ChoicePanel(this.host, 'Whom does the link let in?', '', [
-        { key: 'o', label: 'one person, within a week', run: () => create(1, 7 * day) },
-        { key: 'e', label: 'everybody who has it, for a week', run: () => create(0, 7 * day) },
-        { key: 'm', label: 'everybody who has it, for a month', run: () => create(0, month) },
+      new ChoicePanel(this.host, 'Who can use the link?', '', [
+        { key: 'o', label: 'one person (expires in a week)', run: () => create(1, 7 * day) },
+        { key: 'e', label: 'anyone with the link (expires in a week)', run: () => create(0, 7 * day) },
+        { key: 'm', label: 'anyone with the link (expires in a month)', run: () => create(0, month) },
       ]),
     );
   }
@@ -106,5 +105,5 @@ export class InvitationsPanel implements Panel {
 
 function textOf({ expireTime, uses, maxUses, creator }: Invitation): string {
   const used = maxUses === 0 ? `${uses} joined` : `${uses} of ${maxUses} joined`;
-  return `until ${dateAndTime(expireTime)} · ${used} · ${printable(creator)}`;
+  return `expires ${dateAndTime(expireTime)} · ${used} · ${printable(creator)}`;
 }

@@ -8,12 +8,12 @@ import type { PanelHost } from '../../widgets/panel.js';
 import type { GroupPanelDependencies } from './group-panel.js';
 
 const choices: Readonly<Record<MemberAction, { readonly key: string; readonly label: string }>> = {
-  write: { key: 'w', label: 'write to this person alone' },
-  owner: { key: 'o', label: 'make an owner, who may do everything' },
-  moderator: { key: 'm', label: 'make a moderator' },
-  member: { key: 'p', label: 'make a plain member' },
-  remove: { key: 'x', label: 'remove from the group' },
-  ban: { key: 'b', label: 'remove and ban: only a moderator can let them back in' },
+  write: { key: 'w', label: 'send a direct message' },
+  owner: { key: 'o', label: 'make owner (full control of the channel)' },
+  moderator: { key: 'm', label: 'make moderator' },
+  member: { key: 'p', label: 'make regular member' },
+  remove: { key: 'x', label: 'remove from channel' },
+  ban: { key: 'b', label: 'remove and ban (only a moderator can add them back)' },
 };
 
 /** What the person may do with one member of a group. */
@@ -47,20 +47,18 @@ export class MemberPanel extends ChoicePanel {
       }
       if (action === 'remove' || action === 'ban') {
         await client.groups.removeMember({ conversationId, username, ban: action === 'ban' });
-        say(`${name} is ${action === 'ban' ? 'banned' : 'removed'}.`);
+        say(`${name} was ${action === 'ban' ? 'banned' : 'removed'}.`);
       } else {
         await client.groups.setRole({ conversationId, username, role: action });
-        say(`${name} is ${roleTexts[action]} now.`);
+        say(`${name} is now ${roleTexts[action]}.`);
       }
       host.close();
     };
     const allowed = memberActions(group.role, member, accountId === me);
-    const what = allowed.length === 0 ? 'There is nothing that you may change here.' : '';
+    const what = allowed.length === 0 ? "You don't have permission to change this member." : '';
     super(host, `${name} · ${role}`, what, [
       ...allowed.map((action) => ({ ...choices[action], run: () => run(action) })),
-      ...(accountId === me
-        ? []
-        : [{ key: 'i', label: 'ignore: block this person', run: () => block(username) }]),
+      ...(accountId === me ? [] : [{ key: 'i', label: 'block this person', run: () => block(username) }]),
     ]);
   }
 }

@@ -27,11 +27,11 @@ export class MembersPanel extends SearchPanel<Member> {
       title: banned ? `Banned from ${name}` : `Members of ${name}: ${group.memberCount}`,
       hints: [
         ['↑↓', 'choose'],
-        ['Enter', banned ? 'let back in' : 'write, change'],
+        ['Enter', banned ? 'add back' : 'options'],
         ['Esc', 'back'],
       ],
       label: 'Name',
-      nothing: banned ? 'Nobody with such a name is banned.' : 'No member has such a name.',
+      nothing: banned ? 'No banned people found.' : 'No members found.',
       load: async (request, options) => {
         const query = { ...request, text: textOfPattern(request.pattern), conversationId, banned };
         return people.with(client.groups.listMembers(query, options), ({ accountId }) => [accountId]);

@@ -25,10 +25,10 @@ export class NewGroupPanel extends FormPanel {
     // The same for each attempt, so that a lost answer does not lead to two groups.
     const clientGroupId = client.random.id();
     super(host, {
-      title: 'New group',
-      text: 'People: usernames with spaces between them. A handle, such as ops, lets people write #ops; it may stay empty.',
+      title: 'New channel',
+      text: 'Separate usernames with spaces. The handle is an optional short name: with "ops", people can refer to the channel as #ops.',
       fields: [{ label: 'Title' }, { label: 'People', value: people }, { label: 'Handle' }],
-      doing: 'Creating it …',
+      doing: 'Creating…',
       submit: async ([title = '', others = '', name = '']) => {
         const handle = name.trim().replace(/^#/, '');
         const usernames = namesIn(others);

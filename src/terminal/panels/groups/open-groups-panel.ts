@@ -12,7 +12,7 @@ function isInvitation(text: string): boolean {
 }
 
 function textOf({ handle, title, memberCount, joined, readReceipts }: GroupSummary): string {
-  const seen = readReceipts === 'required' ? ' · shows who has read what' : '';
+  const seen = readReceipts === 'required' ? ' · read receipts required' : '';
   return `#${handle} · ${memberCount}${joined ? ' · joined' : ''}${seen} · ${title}`;
 }
 
@@ -30,14 +30,14 @@ export class OpenGroupsPanel extends SearchPanel<GroupSummary> {
     },
   ) {
     super(host, {
-      title: 'Open groups: handle, members, title',
+      title: 'Browse channels (handle · members · title)',
       hints: [
         ['↑↓', 'choose'],
         ['Enter', 'join'],
         ['Esc', 'back'],
       ],
       label: 'Name or invite link',
-      nothing: 'There is no such open group.',
+      nothing: 'No public channels found.',
       load: (request, options) =>
         client.groups.list({ ...request, text: textOfPattern(request.pattern) }, options),
       nameOf: ({ handle }) => handle,
@@ -53,7 +53,7 @@ export class OpenGroupsPanel extends SearchPanel<GroupSummary> {
       },
       whole: {
         is: isInvitation,
-        says: 'Enter joins with this invite link.',
+        says: 'Press Enter to join with this invite link.',
         choose: async (invitation, later) => {
           const group = await client.groups.join({ invitation });
           onJoined(group, later());

@@ -35,13 +35,14 @@ export class ActivityPanel extends SearchPanel<ActivityItem> {
       title: 'Activity',
       hints: [
         ['↑↓', 'choose'],
-        ['Enter', 'go there'],
+        ['Enter', 'go to message'],
         ['Esc', 'back'],
       ],
-      label: 'With',
-      help: 'Urgent messages, mentions, replies and keyword hits in your groups.',
-      nothing: 'There are none.',
-      remark: () => (incomplete ? 'Keyword hits may be missing: search is not fully available.' : ''),
+      label: 'Filter',
+      help: 'Urgent messages, mentions, replies and keyword matches in your channels.',
+      nothing: 'No activity found.',
+      remark: () =>
+        incomplete ? "Some keyword matches may be missing because search isn't fully available." : '',
       load: async ({ text, ...request }, options) => {
         for (let pageToken = request.pageToken ?? ''; ;) {
           const page = await calls.list({ ...request, pageToken }, options);

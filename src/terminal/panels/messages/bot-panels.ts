@@ -44,7 +44,7 @@ export async function showEphemeral(host: PanelOpener, parts: Parts, at = 0): Pr
     }
     const { id, conversationId, bot, text, buttons } = reply;
     host.show(
-      new ChoicePanel(host, 'Only you see this', printable(`${bot}: ${text}`, true), [
+      new ChoicePanel(host, 'Only visible to you', printable(`${bot}: ${text}`, true), [
         ...buttonChoices(host, parts, { conversationId, ephemeralId: id }, buttons),
         {
           key: 'x',

@@ -41,8 +41,8 @@ export class EmojiPanel extends SearchPanel<NamedEmoji> {
         ['Esc', 'back'],
       ],
       label: 'Emoji',
-      help: 'A word, such as heart, or the emoji itself',
-      nothing: 'No emoji is called so.',
+      help: 'Type a name, such as heart, or paste an emoji.',
+      nothing: 'No emoji found.',
       load: async ({ pattern }) => {
         all ??= allEmoji(client);
         const found = findEmoji(await all, textOfPattern(pattern), usualEmoji);
@@ -54,7 +54,7 @@ export class EmojiPanel extends SearchPanel<NamedEmoji> {
       choose: ({ emoji }) => choose(emoji),
       whole: {
         is: (text) => /\p{Extended_Pictographic}|\p{Regional_Indicator}|\u20e3/u.test(text),
-        says: 'Enter reacts with it.',
+        says: 'Press Enter to add this reaction.',
         choose,
       },
     });

@@ -35,7 +35,7 @@ export class FilePanels {
     const { closedBecause, draft } = open;
     const isEditing = draft.purpose !== undefined && draft.purpose.kind !== 'reply';
     if (closedBecause !== undefined || isEditing) {
-      this.parts.say(closedBecause ?? 'First finish or cancel editing.', 'bad');
+      this.parts.say(`Can't send files: ${closedBecause ?? 'finish or cancel your edit first'}.`, 'bad');
       return;
     }
     askBeforeMentioningAll(this.host, open, () => this.askForFiles(open));
@@ -45,10 +45,10 @@ export class FilePanels {
     this.host.show(
       new PathPanel(this.host, {
         title: `Send files to ${open.title}`,
-        text: 'Files on this machine, also several. What you have written goes with them. Pictures lose private details; with Alt-Enter they keep them, and everybody here can see where they were taken.',
+        text: "Enter the paths of one or more files. Any message you've typed is sent with them. Private metadata is removed from images. Press Alt-Enter to keep it, which lets everyone here see where they were taken.",
         label: 'Files',
-        other: 'keep private details',
-        doing: () => 'Reading them …',
+        other: 'keep metadata',
+        doing: () => 'Reading files…',
         submit: async (paths, { isOther }) => {
           await this.send(open, paths, isOther ? { keepDetails: true } : {});
           this.host.close();
@@ -70,11 +70,11 @@ export class FilePanels {
       new PathPanel(this.host, {
         title: files.length === 1 ? 'Download this file' : 'Download these files',
         text: printable(filesText(files)),
-        label: 'To',
+        label: 'Save to',
         value: files.length === 1 ? typedPath(nameToSave(plainFileName(first))) : './',
-        doing: () => `Downloading … ${fileSize(done)} of ${fileSize(size)}. Esc cancels.`,
+        doing: () => `Downloading ${fileSize(done)} of ${fileSize(size)}… Press Esc to cancel.`,
         submit: async ([to], { signal }) => {
-          if (to === undefined) throw new Error('Give a name or a folder.');
+          if (to === undefined) throw new Error('Enter a file name or a folder.');
           done = 0;
           const onRead = (bytes: number) => {
             const before = Math.floor((done / size) * 100);
@@ -94,8 +94,8 @@ export class FilePanels {
     paths: readonly string[],
     details: { readonly keepDetails?: boolean },
   ): Promise<void> {
-    if (paths.length === 0) throw new Error('Give the path of a file.');
-    if (paths.length > maxFiles) throw new Error(`A message has at most ${maxFiles} files.`);
+    if (paths.length === 0) throw new Error('Enter the path of a file.');
+    if (paths.length > maxFiles) throw new Error(`A message can have up to ${maxFiles} files.`);
     const { session, stateFolder } = this.parts;
     const copies = new FileCopies(stateFolder, session.saved.accountId);
     const files: WaitingFile[] = [];
@@ -126,7 +126,7 @@ export class FilePanels {
     { signal, onRead }: { readonly signal: AbortSignal; readonly onRead: (bytes: number) => void },
   ): Promise<void> {
     const isFolder = to.endsWith('/') || (await stat(to).catch(() => undefined))?.isDirectory();
-    if (!isFolder && files.length > 1) throw new Error('Give a folder for several files.');
+    if (!isFolder && files.length > 1) throw new Error('To download several files, enter a folder.');
     const paths = isFolder
       ? savePaths(
           to,

@@ -32,22 +32,22 @@ export class ForwardPanel extends FormPanel {
     const { client, outbox } = session;
     super(host, {
       title: 'Forward',
-      text: 'To whom? A username, or a group as the list shows it, such as #ops or # Night shift.',
+      text: 'Enter a username, or a channel as it appears in your list, such as #ops or # Night shift.',
       fields: [{ label: 'To' }],
-      doing: 'One moment …',
+      doing: 'Forwarding…',
       submit: async ([typed = '']) => {
         const name = typedUsername(typed);
-        if (name === '') throw new Error('Give a name.');
+        if (name === '') throw new Error('Enter a username or a channel.');
         const target = await placeCalled(client, name);
         const { key } = await outbox.add({ target, text, forward: { conversationId, seq } });
         const to = printable(name);
         const stop = outbox.on((event) => {
           if (event.type === 'refused' && event.entry.key === key)
-            say(`Not forwarded to ${to}: ${printable(event.entry.problem?.message ?? '')}`, 'bad');
+            say(`Couldn't forward to ${to}: ${printable(event.entry.problem?.message ?? '')}`, 'bad');
           if (!outbox.entries.some((entry) => entry.key === key && entry.state !== 'refused')) stop();
         });
         host.close();
-        say(`It is on its way to ${to}.`);
+        say(`Forwarding to ${to}.`);
       },
     });
   }
@@ -59,8 +59,9 @@ async function placeCalled(client: ChatClient, name: string): Promise<OutboxTarg
   try {
     if (!isGroup) return { username: (await client.getAccount(name, { patience })).username };
     const found = await findGroup(client, name, { patience });
-    if (found.group?.readOnly) throw new Error('This group is read-only.');
-    if (found.group && !rightsIn(found.group).post) throw new Error('Only moderators write in this group.');
+    if (found.group?.readOnly) throw new Error('This channel is read-only.');
+    if (found.group && !rightsIn(found.group).post)
+      throw new Error('Only moderators can post in this channel.');
     return targetOfConversation(found);
   } catch (error) {
     // Without a server, the outbox waits for one.

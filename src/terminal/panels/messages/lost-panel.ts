@@ -63,10 +63,10 @@ export class LostPanel implements Panel {
     if (this.isBusy) return;
     this.isBusy = true;
     this.top = 0;
-    this.status = 'One moment …';
+    this.status = 'One moment…';
     try {
       await action();
-      this.status = this.lost.getSnapshot().length > 0 ? 'These cannot be sent again:' : 'Done.';
+      this.status = this.lost.getSnapshot().length > 0 ? "These messages couldn't be sent again:" : 'Done.';
     } catch (error) {
       this.status = sentence(error);
     }

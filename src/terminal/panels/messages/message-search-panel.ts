@@ -34,12 +34,12 @@ export class MessageSearchPanel extends SearchPanel<SearchHit> {
       title: 'Search messages',
       hints: [
         ['↑↓', 'choose'],
-        ['Enter', 'go there'],
+        ['Enter', 'go to message'],
         ['Esc', 'back'],
       ],
-      label: 'Words',
+      label: 'Search',
       help: '"exact words"  -not  begin*  a OR b  from:ben  in:#ops  after:2026-11  has:file',
-      nothing: () => remark || (query === '' ? 'Finds words and parts of words.' : 'Nothing was found.'),
+      nothing: () => remark || (query === '' ? 'Search for words or parts of words.' : 'No messages found.'),
       remark: () => remark,
       load: async ({ text, pageSize, pageToken }, options) => {
         const asked = searchMessages(client, { query: text, pageSize, pageToken }, options);

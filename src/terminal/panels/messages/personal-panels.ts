@@ -92,8 +92,8 @@ export class PersonalPanels {
         'Another device has a newer draft',
         cut(printable(other.text), 1_000),
         [
-          { key: 'u', label: 'use it, in the place of yours', run: use },
-          { key: 'k', label: 'keep yours, on all devices', run: keep },
+          { key: 'u', label: 'replace my draft with this one', run: use },
+          { key: 'k', label: 'keep my draft on all devices', run: keep },
           { key: 'n', label: 'decide later', run: close },
         ],
       ),
@@ -109,8 +109,8 @@ export class PersonalPanels {
     const isThere = line.section === section;
     try {
       await PersonalClient.of(session.client).setSection(id, isThere ? 'main' : section);
-      const state = section === 'pinned' ? 'pinned' : 'archived';
-      say(isThere ? `${line.title} is not ${state} any more.` : `${line.title} is ${state}.`);
+      const [done, undone] = section === 'pinned' ? ['Pinned', 'Unpinned'] : ['Archived', 'Unarchived'];
+      say(`${isThere ? undone : done} ${line.title}.`);
     } catch (error) {
       say(sentence(error), 'bad');
     }
@@ -129,7 +129,7 @@ export class PersonalPanels {
     const { session, say } = this.parts;
     await PersonalClient.of(session.client).markAllRead();
     this.navigation.panelOpener.back();
-    say('Everything is marked as read.');
+    say('Marked everything as read.');
   }
 
   async markUnread(): Promise<void> {
@@ -143,7 +143,7 @@ export class PersonalPanels {
     try {
       await model.settleReading();
       await PersonalClient.of(session.client).markUnread(id);
-      say(`${line.title} is marked as unread.`);
+      say(`Marked ${line.title} as unread.`);
     } catch (error) {
       say(sentence(error), 'bad');
     }

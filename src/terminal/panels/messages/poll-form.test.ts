@@ -17,7 +17,7 @@ it.each([
   [' ,,a,b', 'question'],
   ['q,maybe,a,b', 'Type y'],
   ['q,,a,', 'at least 2'],
-  ['q,,a,a', 'the same'],
+  ['q,,a,a', 'must be different'],
 ])('refuses the fields %s', (values, problem) => {
   expect(() => pollFrom(values.split(','), undefined)).toThrow(problem);
 });

@@ -10,7 +10,7 @@ import { around } from '../../widgets/panel.js';
 import type { PanelHost, View } from '../../widgets/panel.js';
 
 const firstOption = 2;
-const help = 'Enter in an empty option finishes.';
+const help = 'To finish, press Enter on an empty option.';
 
 /** The form for a new poll, or for changing the one `before`. */
 export class PollForm extends FormPanel {
@@ -20,25 +20,25 @@ export class PollForm extends FormPanel {
     save: (poll: PollInput) => Promise<void> | void,
   ) {
     super(host, {
-      title: before ? 'Edit the poll' : 'New poll',
+      title: before ? 'Edit poll' : 'New poll',
       text: help,
       fields: [
         { label: 'Question', value: before?.question ?? '' },
-        { label: 'One choice (y/N)', value: before?.single ? 'y' : '' },
+        { label: 'Single choice (y/N)', value: before?.single ? 'y' : '' },
         ...Array.from({ length: pollLimits.maxOptions }, (_, at) => ({
           label: `Option ${at + 1}`,
           value: before?.options[at]?.text ?? '',
           submitsIfEmpty: true,
         })),
       ],
-      doing: 'Saving it …',
+      doing: 'Saving…',
       submit: async (values) => save(pollFrom(values, before)),
     });
   }
 
   /** The fields scroll, so that the cursor and a problem are visible on a small screen. */
   override view(columns: number, height = Infinity): View {
-    const { rows, cursor } = this.form.view(columns, 'Saving it …');
+    const { rows, cursor } = this.form.view(columns, 'Saving…');
     const count = this.form.values.length;
     const below = [
       ...rows.slice(count),
@@ -52,18 +52,19 @@ export class PollForm extends FormPanel {
 /** Votes follow a text that has moved to another field, and stay with one that is reworded in its own. */
 export function pollFrom(values: readonly string[], before: PollInput | undefined): PollInput {
   const [question = '', single = '', ...texts] = values.map((value) => value.trim());
-  if (question === '') throw new FieldError(0, 'Write a question.');
-  if (!/^(y|yes|n|no)?$/i.test(single)) throw new FieldError(1, 'Type y for one choice, or n for several.');
+  if (question === '') throw new FieldError(0, 'Enter a question.');
+  if (!/^(y|yes|n|no)?$/i.test(single))
+    throw new FieldError(1, 'Type y for single choice, or n for multiple choice.');
   const earlier = before?.options ?? [];
   const unchanged = texts.map((text, at) => [earlier[at], ...earlier].find((one) => one?.text === text));
   const options = texts.flatMap((text, at) => {
     if (text === '') return [];
-    if (texts.indexOf(text) < at) throw new FieldError(firstOption + at, 'Two options are the same.');
+    if (texts.indexOf(text) < at) throw new FieldError(firstOption + at, 'Each option must be different.');
     const reworded = unchanged.includes(earlier[at]) ? undefined : earlier[at];
     return { id: (unchanged[at] ?? reworded)?.id ?? 0, text };
   });
   if (options.length < pollLimits.minOptions)
-    throw new FieldError(firstOption + texts.indexOf(''), `Write at least ${pollLimits.minOptions} options.`);
+    throw new FieldError(firstOption + texts.indexOf(''), `Enter at least ${pollLimits.minOptions} options.`);
   const poll: PollInput = { type: 'poll', question, options, single: /^y/i.test(single) };
   checkText(fallbackText(poll));
   return poll;

@@ -25,10 +25,10 @@ export class ReactionPanel extends ChoicePanel {
     };
     const offered = [...new Set([...reactions.map(({ emoji }) => emoji), ...usualEmoji])].slice(0, 9);
     const choices = offered.map((emoji, i): Choice => {
-      const label = isOwn(emoji) ? `${emoji}  take it back` : emoji;
+      const label = isOwn(emoji) ? `${emoji}  remove` : emoji;
       return { key: String(i + 1), label, run: () => toggle(emoji) };
     });
-    const others = { key: '+', label: 'another one: type a word, such as heart', run: () => void search() };
+    const others = { key: '+', label: 'search for another emoji', run: () => void search() };
     super(host, 'React', '', [...choices, others]);
     this.search = search;
   }

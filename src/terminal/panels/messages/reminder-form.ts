@@ -21,7 +21,7 @@ export function reminderForm(
     title: 'Remind me',
     text: timeExamples,
     fields: [{ label: 'When' }],
-    doing: 'Setting it …',
+    doing: 'Saving…',
     submit: async ([typed = '']) => {
       const remindTime = timeIn(typed);
       await ReminderClient.of(session.client).set({ conversationId, seq, remindTime });

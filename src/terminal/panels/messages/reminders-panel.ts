@@ -26,15 +26,15 @@ export class RemindersPanel extends SearchPanel<Reminder> {
         new ChoicePanel(host, 'Reminder', cut(textOf(reminder), 400), [
           ...(message && !message.deleted
             ? [
-                { key: 'g', label: 'go there', run: () => goTo(message) },
+                { key: 'g', label: 'go to message', run: () => goTo(message) },
                 {
                   key: 't',
-                  label: 'change the time',
+                  label: 'reschedule',
                   run: () => host.show(reminderForm(host, parts, reminder)),
                 },
               ]
             : []),
-          { key: 'x', label: due ? 'done' : 'cancel it', run: remove },
+          { key: 'x', label: due ? 'mark as done' : 'cancel reminder', run: remove },
           { key: 'n', label: 'back', run: () => host.back() },
         ]),
       );
@@ -43,11 +43,11 @@ export class RemindersPanel extends SearchPanel<Reminder> {
       title: 'Reminders',
       hints: [
         ['↑↓', 'choose'],
-        ['Enter', 'go there, done'],
+        ['Enter', 'options'],
         ['Esc', 'back'],
       ],
-      label: 'With',
-      nothing: 'There are none. Choose a message and press l.',
+      label: 'Filter',
+      nothing: 'No reminders found. To set one, choose a message and press l.',
       load: async ({ pattern }, options) => {
         const text = textOfPattern(pattern) || pattern.replace('*', '');
         return {

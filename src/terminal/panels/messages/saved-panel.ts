@@ -42,13 +42,13 @@ export class SavedPanel extends SearchPanel<SavedMessage> {
       const remove = async () => {
         await calls.saveMessage({ conversationId, seq, remove: true });
         host.close();
-        say('It is no longer saved.');
+        say('Removed from saved messages.');
       };
       const time = message ? `${dateAndTime(message.createTime)}  ` : '';
       host.show(
         new ChoicePanel(host, 'Saved message', cut(`${time}${textOf(saved)}`, 400), [
-          ...(message ? [{ key: 'g', label: 'go there', run: () => goTo(saved) }] : []),
-          { key: 'x', label: 'remove it from the list', run: remove },
+          ...(message ? [{ key: 'g', label: 'go to message', run: () => goTo(saved) }] : []),
+          { key: 'x', label: 'remove from saved messages', run: remove },
           { key: 'n', label: 'back', run: () => host.back() },
         ]),
       );
@@ -57,11 +57,11 @@ export class SavedPanel extends SearchPanel<SavedMessage> {
       title: 'Saved messages',
       hints: [
         ['↑↓', 'choose'],
-        ['Enter', 'go there, remove'],
+        ['Enter', 'options'],
         ['Esc', 'back'],
       ],
-      label: 'With',
-      nothing: 'There are none. In the messages, s saves the chosen one.',
+      label: 'Filter',
+      nothing: 'No saved messages found. To save one, choose a message and press s.',
       load: async ({ pattern }, options) => {
         // There are 1,000 at most.
         const all = await allPages((page) =>

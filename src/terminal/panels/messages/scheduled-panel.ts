@@ -23,7 +23,7 @@ export class ScheduledPanel implements Panel {
   readonly title = 'Scheduled messages';
   readonly hints: readonly Hint[] = [
     ['↑↓', 'choose'],
-    ['Enter', 'send now, change the time, cancel'],
+    ['Enter', 'send now, reschedule or cancel'],
     ['Esc', 'back'],
   ];
   private readonly list: LoadedList<ScheduledMessage>;
@@ -51,10 +51,12 @@ export class ScheduledPanel implements Panel {
     const { items, problem } = this.list;
     const lines = (text: string) => wrap(text, columns - 2).map((line) => ` ${line}`);
     if (problem !== undefined) return { rows: lines(problem).map((line) => row(line, { tone: 'bad' })) };
-    if (!items) return { rows: [row(' Loading …', { dim: true })] };
+    if (!items) return { rows: [row(' Loading…', { dim: true })] };
     if (items.length === 0)
       return {
-        rows: lines('There are none. Write a text, and Ctrl-S sends it later.').map((line) => row(line)),
+        rows: lines('No scheduled messages. To schedule one, type a message and press Ctrl-S.').map((line) =>
+          row(line),
+        ),
       };
     return { rows: this.list.rows(columns, height, (message) => this.textOf(message)) };
   }
@@ -65,7 +67,7 @@ export class ScheduledPanel implements Panel {
 
   private textOf(message: ScheduledMessage): string {
     const { refusal, sending, sendTime, text } = message;
-    const when = refusal ? 'Not sent' : sending ? 'Sending …' : dateAndTime(sendTime);
+    const when = refusal ? 'Not sent' : sending ? 'Sending…' : dateAndTime(sendTime);
     return `${when}  ${this.parts.placeOf(message)}: ${printable(text.replace(/\s+/g, ' '))}`;
   }
 }

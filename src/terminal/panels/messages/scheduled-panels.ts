@@ -39,7 +39,7 @@ export class ScheduledPanels {
     const { editor, draft, closedBecause } = open;
     const { say } = this.parts;
     if (editor.text.trim() === '') this.showList();
-    else if (draft.purpose && draft.purpose.kind !== 'reply') say('An edit cannot be sent later.', 'bad');
+    else if (draft.purpose && draft.purpose.kind !== 'reply') say("Edits can't be scheduled.", 'bad');
     else if (closedBecause === undefined) askBeforeMentioningAll(this.host, open, () => this.askTime(open));
     else say(`Not scheduled: ${closedBecause}.`, 'bad');
   }
@@ -89,16 +89,16 @@ export class ScheduledPanels {
       draft.purpose = undefined;
       open.alsoToGroup = false;
       draft.edited();
-      this.done(`Scheduled for ${dateAndTime(sendTime)}. Ctrl-S lists it.`);
+      this.done(`Scheduled for ${dateAndTime(sendTime)}. Press Ctrl-S to view it.`);
     };
     const fields = [{ label: 'When' }, ...(beginsTopic ? [{ label: 'Title' }] : [])];
-    const about = `It is sent to ${open.title} also if you are offline then. ${timeExamples}`;
+    const about = `Your message will be sent to ${open.title} even if you're offline. ${timeExamples}`;
     this.host.show(
       new FormPanel(this.host, {
         title: 'Send later',
         text: about,
         fields,
-        doing: 'Scheduling it …',
+        doing: 'Scheduling…',
         submit,
       }),
     );
@@ -108,11 +108,11 @@ export class ScheduledPanels {
     const { id, sendTime, refusal, text } = message;
     const sendNow = async () => {
       await this.calls.update(id, { sendTime: 'now' });
-      this.done(`It is on its way to ${place}.`);
+      this.done(`Sending to ${place} now.`);
     };
     const cancel = async () => {
-      if (!(await this.calls.cancel(id))) throw new Error('It was already sent or cancelled.');
-      this.done('It is cancelled.');
+      if (!(await this.calls.cancel(id))) throw new Error('This message was already sent or canceled.');
+      this.done('Scheduled message canceled.');
     };
     const state = refusal ? `Not sent: ${printable(refusal.message)}` : dateAndTime(sendTime);
     this.host.show(
@@ -122,9 +122,9 @@ export class ScheduledPanels {
         `${state}\n${cut(printable(text), 1_000)}`,
         [
           // Enter twice must not send it.
-          { key: 't', label: 'change the time', run: () => this.askNewTime(message) },
+          { key: 't', label: 'reschedule', run: () => this.askNewTime(message) },
           { key: 's', label: 'send now', run: sendNow },
-          { key: 'x', label: 'cancel it', run: cancel },
+          { key: 'x', label: 'cancel message', run: cancel },
         ],
       ),
     );
@@ -138,10 +138,10 @@ export class ScheduledPanels {
     const fields = [{ label: 'When' }];
     this.host.show(
       new FormPanel(this.host, {
-        title: 'Change the time',
+        title: 'Reschedule message',
         text: timeExamples,
         fields,
-        doing: 'Changing it …',
+        doing: 'Saving…',
         submit,
       }),
     );

@@ -27,13 +27,13 @@ export class ThreadPanels {
   ) {}
 
   showFollowed(): void {
-    const nothing = 'There are none. In the messages of a group, t opens the thread of the chosen one.';
-    this.showList({ title: 'Threads that you follow', query: {}, nothing });
+    const nothing = 'No threads found. To start one, choose a message in a channel and press t.';
+    this.showList({ title: 'Threads you follow', query: {}, nothing });
   }
 
   showOfGroup(conversationId: string): void {
-    const nothing = 'There are none. In the messages, t opens the thread of the chosen one.';
-    this.showList({ title: 'Threads of the group', query: { conversationId }, nothing });
+    const nothing = 'No threads found. To start one, choose a message and press t.';
+    this.showList({ title: 'Threads in this channel', query: { conversationId }, nothing });
   }
 
   /** `showGroup`: shows what can be done with the thread's group. */
@@ -48,15 +48,15 @@ export class ThreadPanels {
     const follow = async () => {
       await model.threads.follow(name, { leave });
       navigation.closePanel();
-      say(leave ? 'You no longer follow this thread.' : 'You follow this thread.');
+      say(leave ? 'You unfollowed this thread.' : "You're following this thread.");
     };
     const choices: readonly Choice[] = [
-      { key: 'f', label: leave ? 'stop following it' : 'follow it', run: follow },
+      { key: 'f', label: leave ? 'unfollow thread' : 'follow thread', run: follow },
       ...(root && this.mayChange(open, root)
-        ? [{ key: 't', label: 'change its title', run: () => this.askTitle(root) }]
+        ? [{ key: 't', label: 'rename thread', run: () => this.askTitle(root) }]
         : []),
-      { key: 'b', label: 'back to the group', run: () => navigation.leaveThread() },
-      { key: 'g', label: 'about the group', run: showGroup },
+      { key: 'b', label: 'back to channel', run: () => navigation.leaveThread() },
+      { key: 'g', label: 'channel details', run: showGroup },
     ];
     const text = [threadName(root), ...(thread ? [threadSummary(thread)] : [])].join('\n');
     navigation.showPanel(new ChoicePanel(navigation.panelOpener, 'Thread', text, choices));
@@ -68,18 +68,18 @@ export class ThreadPanels {
     const { session, say } = this.parts;
     const { conversationId, seq } = message;
     if (!this.mayChange(open, message)) {
-      say('Its author and the moderators can move a message.');
+      say('Only the author or a moderator can move this message.');
       return;
     }
     const move = async (threadSeq: number) => {
       await session.client.threads.move({ conversationId, seq, threadSeq });
       navigation.closePanel();
-      say(threadSeq === 0 ? 'It is in the conversation now.' : 'It is in the thread now.');
+      say(threadSeq === 0 ? 'Moved to the main conversation.' : 'Moved to the thread.');
     };
     const toListed = () =>
       this.showList({
-        ...{ title: 'Move it into this thread', query: { conversationId } },
-        nothing: 'No thread has begun before this message.',
+        ...{ title: 'Move to a thread', query: { conversationId } },
+        nothing: 'No threads found that started before this message.',
         offers: ({ thread }) => thread.seq < seq && thread.seq !== message.threadSeq,
         choose: async ({ thread }) => move(thread.seq),
       });
@@ -88,10 +88,16 @@ export class ThreadPanels {
       .messages.findLast((one) => one.seq < seq && !one.event && !one.deleted);
     const choices: readonly Choice[] = [
       ...(above && !open.thread
-        ? [{ key: 'a', label: `below the message above: ${threadName(above)}`, run: () => move(above.seq) }]
+        ? [
+            {
+              key: 'a',
+              label: `to the thread of the message above: ${threadName(above)}`,
+              run: () => move(above.seq),
+            },
+          ]
         : []),
-      { key: 't', label: 'into a thread from the list', run: toListed },
-      ...(message.threadSeq ? [{ key: 'c', label: 'into the conversation', run: () => move(0) }] : []),
+      { key: 't', label: 'to a thread from the list', run: toListed },
+      ...(message.threadSeq ? [{ key: 'c', label: 'to the main conversation', run: () => move(0) }] : []),
     ];
     navigation.showPanel(
       new ChoicePanel(navigation.panelOpener, 'Move this message', threadName(message), choices),
@@ -107,7 +113,7 @@ export class ThreadPanels {
     const { navigation } = this;
     navigation.showPanel(
       new FormPanel(navigation.panelOpener, {
-        ...{ title: 'Title of the thread', text: '', doing: 'Changing it …' },
+        ...{ title: 'Rename thread', text: '', doing: 'Saving…' },
         fields: [{ label: 'Title', value }],
         submit: async ([title = '']) => {
           await this.parts.session.client.threads.setTitle({ conversationId, threadSeq, title });

@@ -52,8 +52,8 @@ export class ThreadsPanel extends SearchPanel<ListedThread> {
         ['↑↓ Enter', 'choose'],
         ['Esc', 'back'],
       ],
-      label: 'With',
-      help: 'Words of its title, or of its first message.',
+      label: 'Filter',
+      help: 'Filter threads by title or first message.',
       load: async ({ text, pageToken: first = '', pageSize }, options) => {
         // What was just read here is not listed as new.
         await model.settleReading();

@@ -9,7 +9,7 @@ export const timeExamples = 'For example: 30m, 17:00, tomorrow 9:00, monday 9:00
 export function timeIn(typed: string): Time {
   const now = serverClock.time();
   const time = typedTime(typed, now);
-  if (time === undefined) throw new FieldError(0, 'This is not a time.');
-  if (time <= now) throw new FieldError(0, 'This time has passed.');
+  if (time === undefined) throw new FieldError(0, "That isn't a valid time.");
+  if (time <= now) throw new FieldError(0, 'Choose a time in the future.');
   return time;
 }

@@ -21,7 +21,7 @@ export function showUrgentPanel(host: PanelOpener, message: Message, options: Ur
   const { urgent, accountId, moderates, say } = options;
   const isOwn = message.senderId === accountId;
   const isOpen = message.content?.type === 'urgent' && message.content.state === 'open';
-  let lines: readonly string[] = ['Loading …'];
+  let lines: readonly string[] = ['Loading…'];
   const load = async () => {
     lines = await Promise.all([urgent.get(message), urgent.timeline(message)]).then(
       detailLines,
@@ -35,11 +35,9 @@ export function showUrgentPanel(host: PanelOpener, message: Message, options: Ur
     if (content?.type === 'urgent') say(`Urgent message: ${urgentSummary(content)}.`);
   };
   const choices = (): readonly Choice[] => [
-    ...(isOpen && !isOwn ? [{ key: 'a', label: 'acknowledge it', run: change('acknowledge') }] : []),
+    ...(isOpen && !isOwn ? [{ key: 'a', label: 'acknowledge', run: change('acknowledge') }] : []),
     { key: 'r', label: 'refresh', run: load },
-    ...(isOpen && (isOwn || moderates)
-      ? [{ key: 'c', label: 'cancel the notifications', run: change('cancel') }]
-      : []),
+    ...(isOpen && (isOwn || moderates) ? [{ key: 'c', label: 'stop alerting', run: change('cancel') }] : []),
     // As choices, the lines scroll.
     ...lines.map((label) => ({ key: ' ', label, run: load })),
   ];
@@ -52,7 +50,7 @@ function detailLines([details, timeline]: readonly [UrgentDetails, UrgentTimelin
   const { urgent, nextStepTime, recipients } = details;
   const next = nextStepTime === undefined ? '' : `, next step at ${clockTime(nextStepTime)}`;
   return [
-    `State: ${urgentSummary(urgent)}${next}`,
+    `Status: ${urgentSummary(urgent)}${next}`,
     ...recipients.map((one) => recipientLine(one, clockTime)),
     ...timelineLines(timeline, clockTime),
   ];

@@ -49,10 +49,10 @@ export class DrillNotice {
     try {
       const isOpen = await DrillClient.of(this.client).answer({ signal: this.closing.signal });
       this.isPending = false;
-      this.say(isOpen ? 'You have acknowledged the drill.' : 'The drill is over.');
+      this.say(isOpen ? 'You acknowledged the drill.' : 'The drill is over.');
     } catch {
       if (!this.closing.signal.aborted)
-        this.say('The acknowledgement failed. To try again, press Ctrl-O, then y.', 'bad');
+        this.say("Couldn't acknowledge the drill. To try again, press Ctrl-O, then y.", 'bad');
     }
   }
 

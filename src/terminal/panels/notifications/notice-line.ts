@@ -50,7 +50,7 @@ export class NoticeLine {
     };
     host.show(
       new ChoicePanel(host, 'Notices', all.map((one) => cut(noticeText(one), 400)).join('\n\n'), [
-        ...(message ? [{ key: 'g', label: 'go to the message', run: () => goTo(message) }] : []),
+        ...(message ? [{ key: 'g', label: 'go to message', run: () => goTo(message) }] : []),
         { key: 'x', label: all.length > 1 ? 'dismiss the first' : 'dismiss', run: dismiss(all.slice(0, 1)) },
         ...(all.length > 1 ? [{ key: 'a', label: 'dismiss all', run: dismiss(all) }] : []),
         { key: 'n', label: 'back', run: () => host.back() },

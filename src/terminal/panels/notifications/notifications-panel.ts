@@ -16,15 +16,15 @@ type Level = Notifications['level'];
 
 const hour = 3_600_000;
 const levels: Readonly<Record<Level, string>> = {
-  all: 'everything',
+  all: 'all messages',
   mentions: 'mentions',
   none: 'nothing',
 };
 const times = [
-  { key: 'h', label: 'for an hour', time: hour },
+  { key: 'h', label: 'for 1 hour', time: hour },
   { key: 'e', label: 'for 8 hours', time: 8 * hour },
-  { key: 'd', label: 'for a day', time: 24 * hour },
-  { key: 'w', label: 'for a week', time: 168 * hour },
+  { key: 'd', label: 'for 1 day', time: 24 * hour },
+  { key: 'w', label: 'for 1 week', time: 168 * hour },
   { key: 'a', label: 'until you change it', time: undefined },
 ];
 
@@ -52,7 +52,12 @@ export class NotificationsPanel extends ChoicePanel {
       await client.setNotifications(conversation, chosen);
       host.close();
       const until = chosen?.until === undefined ? '' : `, until ${dateAndTime(chosen.until)}`;
-      say(`You are notified of ${levels[chosen?.level ?? normalLevel(conversation)]}${until}.`);
+      const current = chosen?.level ?? normalLevel(conversation);
+      say(
+        current === 'none'
+          ? `Conversation muted${until}.`
+          : `You'll be notified about ${levels[current]}${until}.`,
+      );
     };
     const askTime = (level: Level) => {
       const choices = times.map(({ key, label, time: length }) => ({
@@ -66,7 +71,7 @@ export class NotificationsPanel extends ChoicePanel {
     const usual = normalLevel(conversation);
     const until = ends === undefined ? '' : `, until ${dateAndTime(ends)}`;
     const choices = offered.map((level) => {
-      const label = level === 'none' ? 'nothing: mute it' : levels[level];
+      const label = level === 'none' ? 'nothing (mute)' : levels[level];
       return {
         key: level === 'none' ? 'n' : level.charAt(0),
         label: level === usual ? `${label} (default)` : label,
@@ -75,9 +80,9 @@ export class NotificationsPanel extends ChoicePanel {
     });
     const hours = {
       key: 'q',
-      label: `quiet hours here: ${conversationQuietText(quiet, conversation.id)}`,
+      label: `quiet hours for this conversation: ${conversationQuietText(quiet, conversation.id)}`,
       run: () => host.show(new ConversationQuietPanel(host, { quiet, say, conversation })),
     };
-    super(host, 'Notify me of', `Now: ${levels[now]}${until}.`, [...choices, hours]);
+    super(host, 'Notify me about', `Current setting: ${levels[now]}${until}.`, [...choices, hours]);
   }
 }

@@ -16,7 +16,7 @@ import type { PanelOpener } from '../../widgets/panel.js';
 type Parts = { readonly quiet: OwnQuietHours; readonly say: (text: string) => void };
 
 const hour = 3_600_000;
-const example = 'Such as 22:00-7:00, or with days: mon-fri 22:00-7:00 sat,sun 0:00-24:00.';
+const example = 'For example, "22:00-7:00" or "mon-fri 22:00-7:00 sat,sun 0:00-24:00".';
 
 /** When messages notify the person of nothing, on all devices, and what comes through. */
 export class QuietPanel extends ChoicePanel {
@@ -25,19 +25,19 @@ export class QuietPanel extends ChoicePanel {
     const until = async (time: number) => {
       await update({ until: time });
       host.close();
-      say(`It is quiet until ${endText(time)}.`);
+      say(`Notifications are paused until ${endText(time)}.`);
     };
     const now = (): readonly Choice[] => {
       const time = serverClock.time();
       const end = quiet.end(time);
       const morning = nextMorning(time);
       if (end !== undefined) {
-        const label = `notify me again: it is quiet until ${endText(end)}`;
+        const label = `resume notifications (paused until ${endText(end)})`;
         return [{ key: 'e', label, run: async () => update({ end: true }) }];
       }
       return [
-        { key: 'h', label: 'be quiet for an hour', run: async () => until(time + hour) },
-        { key: 't', label: `be quiet until ${endText(morning)}`, run: async () => until(morning) },
+        { key: 'h', label: 'pause notifications for 1 hour', run: async () => until(time + hour) },
+        { key: 't', label: `pause notifications until ${endText(morning)}`, run: async () => until(morning) },
       ];
     };
     const askList = (title: string, text: string, known: readonly string[], set: ListChange) => {
@@ -53,7 +53,7 @@ export class QuietPanel extends ChoicePanel {
         host.back();
       };
       host.show(
-        new FormPanel(host, { title, text, fields: [{ label: title, value }], doing: 'Saving it …', submit }),
+        new FormPanel(host, { title, text, fields: [{ label: title, value }], doing: 'Saving…', submit }),
       );
     };
     super(
@@ -67,33 +67,38 @@ export class QuietPanel extends ChoicePanel {
           ...now(),
           {
             key: 'w',
-            label: `each week: ${hours.length === 0 ? 'never' : hoursText(hours)}`,
+            label: `weekly schedule: ${hours.length === 0 ? 'none' : hoursText(hours)}`,
             run: () => askHours(host, quiet, hours, (next) => ({ hours: next })),
           },
           {
             key: 'p',
-            label: `people who come through: ${listText(names)}`,
+            label: `people who can still notify you: ${listText(names)}`,
             run: () =>
-              askList('People', 'Usernames, with commas between them.', names, (addPeople, removePeople) => {
+              askList('People', 'Enter usernames, separated by commas.', names, (addPeople, removePeople) => {
                 return { addPeople, removePeople };
               }),
           },
           {
             key: 'o',
-            label: `words that come through: ${listText(words)}`,
+            label: `keywords that still notify you: ${listText(words)}`,
             run: () =>
-              askList('Words', 'Whole words, with commas between them.', words, (addWords, removeWords) => {
-                return { addWords, removeWords };
-              }),
+              askList(
+                'Keywords',
+                'Enter whole words, separated by commas.',
+                words,
+                (addWords, removeWords) => {
+                  return { addWords, removeWords };
+                },
+              ),
           },
           {
             key: 'm',
-            label: `messages that mention you: ${mentions ? 'come through' : 'silent'}`,
+            label: `mentions: ${mentions ? 'still notify you' : 'silent'}`,
             run: async () => update({ mentions: !mentions }),
           },
           {
             key: 'g',
-            label: `urgent messages: ${urgent ? 'come through' : 'silent'}`,
+            label: `urgent messages: ${urgent ? 'still notify you' : 'silent'}`,
             run: async () => update({ urgent: !urgent }),
           },
         ];
@@ -117,30 +122,35 @@ export class ConversationQuietPanel extends ChoicePanel {
       say(text);
     };
     const known = ownHours(quiet, id);
-    super(host, 'Quiet hours here', `Now: ${conversationQuietText(quiet, id)}.`, [
-      {
-        key: 'y',
-        label: 'your own quiet hours',
-        run: async () => set(undefined, 'Your own quiet hours apply here.'),
-      },
-      {
-        key: 'n',
-        label: 'never quiet',
-        run: async () => set([], 'This conversation notifies you at any time.'),
-      },
-      {
-        key: 'o',
-        label: 'other hours',
-        run: () => askHours(host, quiet, known ?? [], (hours) => ({ conversation: { id, hours } })),
-      },
-    ]);
+    super(
+      host,
+      'Quiet hours for this conversation',
+      `Current setting: ${conversationQuietText(quiet, id)}.`,
+      [
+        {
+          key: 'y',
+          label: 'default (your usual quiet hours)',
+          run: async () => set(undefined, 'Your usual quiet hours apply to this conversation.'),
+        },
+        {
+          key: 'n',
+          label: 'none (always notify)',
+          run: async () => set([], 'This conversation has no quiet hours.'),
+        },
+        {
+          key: 'o',
+          label: 'custom hours',
+          run: () => askHours(host, quiet, known ?? [], (hours) => ({ conversation: { id, hours } })),
+        },
+      ],
+    );
   }
 }
 
 export function conversationQuietText(quiet: OwnQuietHours, id: string): string {
   const hours = ownHours(quiet, id);
   if (!hours) return 'default';
-  return hours.length === 0 ? 'never' : hoursText(hours);
+  return hours.length === 0 ? 'none' : hoursText(hours);
 }
 
 function ownHours(quiet: OwnQuietHours, id: string): readonly WeeklyHours[] | undefined {
@@ -156,17 +166,17 @@ function askHours(
   const { timeZone } = quiet.getSnapshot();
   const submit = async ([typed = '']: readonly string[]) => {
     const hours = typed.trim() === '' ? [] : parseHours(typed);
-    if (!hours) throw new FieldError(0, `These are no times. ${example}`);
+    if (!hours) throw new FieldError(0, `These times aren't valid. ${example}`);
     const zone = timeZone === '' ? { timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone } : {};
     await quiet.update({ ...zone, ...wishOf(hours) });
     host.back();
   };
   host.show(
     new FormPanel(host, {
-      title: 'Quiet each week',
-      text: `${example} Empty: never.${timeZone === '' ? '' : ` Time zone: ${printable(timeZone)}.`}`,
+      title: 'Weekly quiet hours',
+      text: `${example} Leave it empty for no quiet hours.${timeZone === '' ? '' : ` Time zone: ${printable(timeZone)}.`}`,
       fields: [{ label: 'Times', value: hoursText(known) }],
-      doing: 'Saving it …',
+      doing: 'Saving…',
       submit,
     }),
   );

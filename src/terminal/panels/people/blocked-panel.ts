@@ -30,11 +30,11 @@ export function askBlock(
     say(`${name} is blocked.`);
   };
   const text =
-    'Their messages, invitations and mentions no longer reach you. In groups, their messages are folded. They are not told.';
+    "You won't get their messages, invitations or mentions. In channels, their messages are collapsed. They won't be told that you blocked them.";
   host.show(
     new ChoicePanel(host, `Block ${name}?`, text, [
-      { key: 'n', label: 'no', run: () => host.back() },
-      { key: 'y', label: 'yes, block them', run },
+      { key: 'n', label: 'cancel', run: () => host.back() },
+      { key: 'y', label: 'block', run },
     ]),
   );
 }
@@ -51,14 +51,14 @@ export class BlockedPanel extends SearchPanel<BlockedPerson> {
     const finds = ({ accountId, username }: BlockedPerson, text: string) =>
       isFoundBy(text, { username, displayName: people.of(accountId)?.displayName });
     super(host, {
-      title: 'People you block',
+      title: 'Blocked people',
       hints: [
         ['↑↓', 'choose'],
         ['Enter', 'unblock'],
         ['Esc', 'back'],
       ],
       label: 'Name',
-      nothing: 'You block nobody with such a name.',
+      nothing: 'No blocked people found.',
       load: async ({ pattern }, options) => {
         // There are 1,000 at most.
         const all = await allPages((page) =>

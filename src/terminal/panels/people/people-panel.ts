@@ -49,14 +49,14 @@ export class PeoplePanel extends SearchPanel<Found> {
   ) {
     let groups: readonly Conversation[] | undefined;
     super(host, {
-      title: 'Find people and groups',
+      title: 'Find people and channels',
       hints: [
         ['↑↓', 'choose'],
-        ['Enter', 'write'],
+        ['Enter', 'open'],
         ['Esc', 'back'],
       ],
       label: 'Name',
-      nothing: 'Nobody has such a name, and none of your groups.',
+      nothing: 'No people or channels of yours match this name.',
       load: async ({ pattern, text, ...page }, options) => {
         if (text !== '') groups ??= await listOwnGroups(client, options);
         const own = page.pageToken ? [] : (groups ?? []).filter((group) => matches(group, text));

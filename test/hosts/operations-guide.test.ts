@@ -9,11 +9,10 @@ import { itLong } from '../testkit/runner/how-often.js';
 import { eagerPacking, expectSurvival } from './survival.js';
 
 it('knows each configuration of the guide: start a new one below, then list it here', () => {
-  const configurations = guideBlocks.filter(({ language }) => language !== 'sh');
+  // A `text` block shows output.
+  const configurations = guideBlocks.filter(({ language }) => !['sh', 'text'].includes(language));
   expect(configurations.map(({ heading, language }) => `${heading}: ${language}`).sort()).toEqual([
-    'Between the nodes: text', // Output, not a configuration.
     'Hand-written peers: json',
-    'Messages lost in a conflict: text', // Output, not a configuration.
     'Prometheus: yaml',
     'Public certificates: json',
     'Retention: json',
@@ -21,8 +20,6 @@ it('knows each configuration of the guide: start a new one below, then list it h
     'Reverse proxy: nginx',
     'Set up a server: json',
     'Set up: json',
-    'Sites: text', // Output, not a configuration.
-    'When DNS fails: text', // Output, not a configuration.
   ]);
 });
 

@@ -22,12 +22,12 @@ const sections = pages
   .flatMap((page) => page.split(/^## /m))
   .map((text) => [text.slice(0, text.indexOf('\n')), text] as const);
 
-/** All code blocks of these pages. */
+/** All code blocks of these pages, without the indentation that they have inside a list. */
 export const guideBlocks: readonly GuideBlock[] = sections.flatMap(([heading, section]) =>
-  [...section.matchAll(/^ *```(\w*)\n(.*?)^ *```/gms)].map(([, language = '', text = '']) => ({
+  [...section.matchAll(/^( *)```(\w*)\n(.*?)^ *```/gms)].map(([, indent = '', language = '', text = '']) => ({
     heading,
     language,
-    text,
+    text: text.replaceAll(new RegExp(`^${indent}`, 'gm'), ''),
   })),
 );
 

@@ -35,7 +35,7 @@ describeOnBed('a wrong clock (G13)', () => {
       expect(Math.abs(Date.parse(date ?? '') - Date.now())).toBeLessThan(600_000);
     await expect
       .poll(async () => statusOn(right), slowly)
-      .toContain('The clock on node2 is off by +365 d, so the node is using the time');
+      .toContain("The clock of node2 is off by +365 d, so it uses the majority's time");
     expect(await metricOf(wrong, 'holdfast_clock_offset_seconds')).toBeCloseTo(year / 1_000, -2);
     await expect.poll(() => wrong.log).toContain("clock differs from the majority's");
 
@@ -73,7 +73,7 @@ describeOnBed('a wrong clock (G13)', () => {
       expect(await firstSession()).toBe('Unauthenticated SESSION_EXPIRED');
     }
     expect(server.log).toContain('admin confirm-date');
-    expect(await holdfast('status')).toContain('jumped by +365 d');
+    expect(await holdfast('status')).toContain('has jumped by +365 d');
     await expect(confirm(Date.now())).rejects.toThrow("This date doesn't match the server's clock");
     expect(await confirm(Date.now() + year)).toContain('will be deleted');
     expect(await firstSession()).toBe('Unauthenticated SESSION_ENDED');

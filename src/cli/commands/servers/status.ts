@@ -9,6 +9,7 @@ import { programName } from '../../../platform/text/program-name.js';
 import { statusJson } from '../../json/chat-json.js';
 import { backupScheduleLines } from '../../output/backup-lines.js';
 import { table } from '../../output/lines.js';
+import { keepReleasedStatusTexts } from '../../output/released-status-texts.js';
 import { faultToleranceLine } from '../../output/released-texts.js';
 import { terminalOr } from '../../output/terminal-or.js';
 import { openSocket, withServerOptions } from '../../session/admin-session.js';
@@ -169,6 +170,7 @@ folder.
     .action(
       act<ServerOptions>(async (session, _, options) => {
         const status = await read(session, options);
+        keepReleasedStatusTexts();
         const head = ['node', 'role', 'health', 'gRPC', 'web', 'Raft', 'version', 'revision', 'database'];
         const lines = `${table([head, ...status.nodes.map((node) => row(node, status))])}\n${faultToleranceLine(status)}${recovery(status)}${upgrade(status)}${packed(status)}${disks(status)}${differences(status)}`;
         const warnings = status.nodes.flatMap(nodeWarnings).map((text) => printable(text));

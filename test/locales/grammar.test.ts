@@ -20,8 +20,8 @@ afterEach(() => {
 
 it('German speaks to its reader in the right case', () => {
   clientMessages.use('de', readCatalogue('client', 'de'));
-  expect(event('me', 'created', 'ben', 'cleo')).toBe('Du hast die Gruppe mit ben und cleo erstellt');
-  expect(event('ben', 'created', 'cleo', 'me')).toBe('ben hat die Gruppe mit cleo und dir erstellt');
+  expect(event('me', 'created', 'ben', 'cleo')).toBe('Du hast den Channel mit ben und cleo erstellt');
+  expect(event('ben', 'created', 'cleo', 'me')).toBe('ben hat den Channel mit cleo und dir erstellt');
   expect(event('ben', 'added', 'me', 'cleo')).toBe('ben hat dich und cleo hinzugefügt');
   expect([joined('me'), joined('ben', 'me'), joined('dudu')]).toEqual([
     'Du bist beigetreten',

@@ -19,7 +19,9 @@ it('stops mail on POST alone, because programs that check mail open all links', 
     const response = await fetch(`http://127.0.0.1:${port}/mail/${path}`, { method });
     return `${response.status} ${/<p>([^<]*)/.exec(await response.text())?.[1] ?? ''}`;
   };
-  expect(await call('de/account.secret', 'GET')).toBe('200 Keine Post mehr über ungelesene Nachrichten?');
+  expect(await call('de/account.secret', 'GET')).toBe(
+    '200 Keine E-Mails mehr über ungelesene Nachrichten erhalten?',
+  );
   expect(stopped).toEqual([]);
   expect(await call('en/account.secret', 'POST')).toContain("200 You're unsubscribed.");
   expect(await call('en/account.secret?a=b', 'POST')).toContain('200 This link is no longer valid');

@@ -1,5 +1,5 @@
-# Alert rules for Prometheus (rule_files). What each one means, and what to do: docs/admin/monitoring.md.
-# `up` needs the job that scrapes the nodes' web ports to be called holdfast.
+# Alert rules for Prometheus (rule_files). For what each alert means and what to do, see docs/admin/monitoring.md.
+# The job that scrapes the nodes' web ports must be named holdfast, because HoldfastNodeDown selects it by name.
 groups:
   - name: holdfast
     rules:
@@ -10,7 +10,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ $labels.instance }} does not answer; its log says why it has ended, if it has'
+          summary: '{{ $labels.instance }} is not responding. If it has exited, its log says why.'
       - alert: HoldfastNoMajority
         expr: >-
           holdfast_node_healthy == 0
@@ -18,7 +18,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ $labels.instance }} reaches no majority and refuses calls'
+          summary: '{{ $labels.instance }} cannot reach a majority of the nodes and is rejecting requests'
       - alert: HoldfastNoFaultTolerated
         expr: >-
           holdfast_faults_tolerated_max > 0 and holdfast_faults_tolerated_now == 0
@@ -26,7 +26,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'One more failed node stops the service'
+          summary: 'No fault tolerance: the next node failure stops the cluster'
       - alert: HoldfastFaultsToleratedLow
         expr: >-
           holdfast_faults_tolerated_now < holdfast_faults_tolerated_max
@@ -34,7 +34,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'Fewer nodes may fail than with all of them up'
+          summary: 'The cluster can survive fewer node failures than usual'
       - alert: HoldfastSiteCritical
         expr: >-
           holdfast_sites > 1 and holdfast_sites_critical_now > 0
@@ -42,7 +42,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'The loss of one site would stop the service: "holdfast status" names it'
+          summary: 'Losing one site would stop the cluster. Run "holdfast status" to see which site.'
       - alert: HoldfastNodeDiverged
         expr: >-
           max(holdfast_nodes_diverged) > 0
@@ -50,7 +50,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'The data of a node differs from that of the others: "holdfast status" says which one'
+          summary: 'One node has different data from the others. Run "holdfast status" to see which node.'
       - alert: HoldfastCriticalCondition
         expr: >-
           max(holdfast_conditions_critical) > 0
@@ -58,7 +58,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'A node has damaged data or another critical condition: "holdfast status" names it and the remedy'
+          summary: 'A node has damaged data or another critical condition. Run "holdfast status" for details and what to do.'
       - alert: HoldfastUnderReplicated
         expr: >-
           holdfast_files_under_replicated + holdfast_packs_under_replicated > 0
@@ -66,7 +66,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ $labels.instance }} lacks copies of files or old messages'
+          summary: '{{ $labels.instance }} is missing copies of files or old messages'
       - alert: HoldfastPeerLinkBroken
         expr: >-
           holdfast_peer_links_broken > 0
@@ -74,7 +74,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ $labels.instance }} cannot reach a running node: "holdfast status" names the address'
+          summary: '{{ $labels.instance }} cannot reach a running node. Run "holdfast status" to see the address.'
       - alert: HoldfastRaftPortBlocked
         expr: >-
           holdfast_raft_port_blocked > 0
@@ -82,7 +82,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'The other nodes cannot reach the Raft port of {{ $labels.instance }}: check its firewall'
+          summary: 'The other nodes cannot reach the Raft port of {{ $labels.instance }}. Check its firewall.'
       - alert: HoldfastClockWrong
         expr: >-
           holdfast_clock_offset_seconds != 0
@@ -90,7 +90,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'The clock of {{ $labels.instance }} is off by {{ $value }} s'
+          summary: 'The clock on {{ $labels.instance }} is off by {{ $value }} s'
       - alert: HoldfastClockUnconfirmed
         expr: >-
           holdfast_clock_confirmed == 0
@@ -98,7 +98,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }} is not sure of the time, and deletes nothing for its age'
+          summary: '{{ $labels.instance }} cannot confirm the time and has paused age-based deletion'
       - alert: HoldfastFilesRefused
         expr: >-
           sum by (instance, reason) (increase(holdfast_refusals_total{reason=~"FILES_FULL|FILES_UNAVAILABLE"}[10m])) > 0
@@ -106,7 +106,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }} refuses files; its log names the cause'
+          summary: '{{ $labels.instance }} is rejecting files. See its log for the cause.'
       - alert: HoldfastInternalErrors
         expr: >-
           increase(holdfast_refusals_total{reason="INTERNAL"}[5m]) > 0
@@ -114,7 +114,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'Calls fail for a flaw of the program, see the log of {{ $labels.instance }}'
+          summary: 'Requests to {{ $labels.instance }} are failing with internal errors. See its log.'
       - alert: HoldfastUnavailable
         expr: >-
           sum by (instance) (rate(holdfast_calls_total{status="UNAVAILABLE"}[5m])) > 0.05 * sum by (instance) (rate(holdfast_calls_total[5m]))
@@ -122,7 +122,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'More than 5 % of the calls to {{ $labels.instance }} end with UNAVAILABLE'
+          summary: 'More than 5% of requests to {{ $labels.instance }} are failing with UNAVAILABLE'
       - alert: HoldfastUnknownOutcomes
         expr: >-
           increase(holdfast_commits_total{outcome="unknown"}[5m]) > 10
@@ -130,7 +130,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'The outcome of commits of {{ $labels.instance }} is not known'
+          summary: '{{ $labels.instance }} cannot tell whether some of its commits succeeded'
       - alert: HoldfastSlowSends
         expr: >-
           histogram_quantile(0.99, sum by (instance, le) (rate(holdfast_call_seconds_bucket{method="SendMessage"}[5m]))) > 1
@@ -138,7 +138,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'One of 100 messages takes more than 1 s'
+          summary: 'More than 1% of messages take over 1 s to send'
       - alert: HoldfastSlowStore
         expr: >-
           histogram_quantile(0.99, sum by (instance, le) (rate(holdfast_commit_batch_seconds_bucket[5m]))) > 0.5
@@ -146,7 +146,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'Writing takes more than 0.5 s: a slow disk or network'
+          summary: 'More than 1% of database writes take over 0.5 s. Check for a slow disk or network.'
       - alert: HoldfastCommitsWaiting
         expr: >-
           holdfast_commits_waiting > 2000
@@ -154,7 +154,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'More is written than the store of {{ $labels.instance }} takes'
+          summary: 'Writes are queuing up on {{ $labels.instance }} because the database cannot keep up'
       - alert: HoldfastFeedLag
         expr: >-
           holdfast_feed_lag_seconds > 5
@@ -162,7 +162,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'Subscribers of {{ $labels.instance }} are told late'
+          summary: '{{ $labels.instance }} is delivering events to subscribers late'
       - alert: HoldfastDiskAlmostFull
         expr: >-
           holdfast_disk_free_bytes < 1073741824
@@ -170,7 +170,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'The disk of {{ $labels.instance }} is almost full: files will be refused'
+          summary: 'The disk on {{ $labels.instance }} is almost full, and new files will soon be rejected'
       - alert: HoldfastSpaceLow
         expr: >-
           holdfast_store_space_level == 1
@@ -178,7 +178,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'Less than 30 % of the room is left'
+          summary: 'The database has less than 30% of its space left'
       - alert: HoldfastSpaceFull
         expr: >-
           holdfast_store_space_level == 2
@@ -186,7 +186,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'There is no room: messages and accounts are refused'
+          summary: 'The database is full and is rejecting new messages and accounts'
       - alert: HoldfastLeaderChanges
         expr: >-
           increase(holdfast_leader_changes_total[15m]) > 3
@@ -194,7 +194,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'The leader changes again and again'
+          summary: 'The cluster leader is changing frequently'
       - alert: HoldfastEventLoopDelay
         expr: >-
           nodejs_eventloop_lag_p99_seconds > 0.25
@@ -202,7 +202,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }} has more to do than one core can'
+          summary: '{{ $labels.instance }} has more work than one CPU core can handle'
       - alert: HoldfastMemory
         expr: >-
           nodejs_heap_size_used_bytes + nodejs_external_memory_bytes > 1.5e9
@@ -210,7 +210,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'The program takes more than 1.5 GB, the store not counted'
+          summary: 'Holdfast is using more than 1.5 GB of memory, not counting the database'
       - alert: HoldfastPasswordsGuessed
         expr: >-
           sum(increase(holdfast_refusals_total{reason=~"LOGIN_DELAYED|LOGINS_TOO_MANY|CODES_PAUSED"}[10m])) > 50
@@ -218,7 +218,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'Somebody tries passwords'
+          summary: 'Someone may be trying to guess passwords'
       - alert: HoldfastLimitsReached
         expr: >-
           sum by (instance, reason) (increase(holdfast_refusals_total{reason=~"CALLS_TOO_MANY|SENDS_TOO_MANY|SEARCHES_TOO_MANY|STREAMS_TOO_MANY|EXCHANGES_TOO_MANY|SUBSCRIPTIONS_TOO_MANY|ACCOUNTS_TOO_MANY|ADDITIONS_TOO_MANY|REPORTS_TOO_MANY|SEND_QUEUE_FULL|PASSWORD_QUEUE_FULL|UPLOADS_TOO_MANY|UPLOAD_SLOW|FILE_SPACE_USED|MAIL_CODES_TOO_MANY|BOT_TOO_FAST"}[10m])) > 100
@@ -226,7 +226,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }} refuses calls with {{ $labels.reason }}'
+          summary: '{{ $labels.instance }} is rejecting requests with {{ $labels.reason }}'
       - alert: HoldfastOverloaded
         expr: >-
           increase(holdfast_refusals_total{reason="SERVER_OVERLOADED"}[2m]) > 0
@@ -234,7 +234,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }} is overloaded and refuses calls'
+          summary: '{{ $labels.instance }} is overloaded and is rejecting requests'
       - alert: HoldfastSlowReaders
         expr: >-
           increase(holdfast_refusals_total{reason="SUBSCRIBER_SLOW"}[10m]) > 20
@@ -242,7 +242,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'Many subscribers do not read what they are sent'
+          summary: 'Many subscribers are too slow to read their events'
       - alert: HoldfastConnections
         expr: >-
           holdfast_connections > 8000
@@ -250,7 +250,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }} nears its limit of connections (10,000 by default)'
+          summary: '{{ $labels.instance }} is close to its connection limit (10,000 by default)'
       - alert: HoldfastCertificateOverdue
         expr: >-
           holdfast_acme_overdue_certificates > 0
@@ -266,7 +266,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'The {{ $labels.kind }} certificate of {{ $labels.instance }} expires soon'
+          summary: 'The {{ $labels.kind }} certificate on {{ $labels.instance }} expires soon'
       - alert: HoldfastCertificateExpired
         expr: >-
           (holdfast_certificate_expiry_timestamp_seconds > 0) < time()
@@ -274,7 +274,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'The {{ $labels.kind }} certificate of {{ $labels.instance }} has expired'
+          summary: 'The {{ $labels.kind }} certificate on {{ $labels.instance }} has expired'
       - alert: HoldfastBackupOld
         expr: >-
           time() - (max without (instance) (holdfast_backup_last_success_timestamp_seconds) > 0) > (1.25 * (max without (instance) (holdfast_backup_interval_seconds) > 0) or max without (instance) (holdfast_backup_interval_seconds) + 7 * 86400)
@@ -282,7 +282,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'The last good backup is {{ $value | humanizeDuration }} old'
+          summary: 'The last successful backup is {{ $value | humanizeDuration }} old'
       - alert: HoldfastBackupNeverSucceeded
         expr: >-
           max without (instance) (holdfast_backup_interval_seconds) > 0 and max without (instance) (holdfast_backup_last_success_timestamp_seconds) == 0
@@ -298,4 +298,4 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'Backups fail: "holdfast admin last-backup" says why'
+          summary: 'Backups are failing. Run "holdfast admin last-backup" to see why.'

@@ -179,10 +179,10 @@ async function acceptsEtcd() {
 /** Resolves to the path of an etcd in `folder`, or where src/platform/tools/provide-etcd.ts puts it. Throws like provideStrace. */
 export async function fetchEtcd(folder, isWanted = (_version) => true) {
   const { provideEtcd: provideProgram } = await compiled('provide-etcd.js');
-  const onFetch = () => process.stderr.write('holdfast: fetching etcd …\n');
+  const onFetch = () => process.stderr.write('holdfast: downloading etcd …\n');
   const isSound = await acceptsEtcd();
   const accepts = (version) => isSound(version) && isWanted(version);
-  const onProgress = (await compiled('print-progress.js')).printProgress('holdfast: fetching etcd');
+  const onProgress = (await compiled('print-progress.js')).printProgress('holdfast: downloading etcd');
   return provideProgram({ accepts, onFetch, onProgress, folder });
 }
 

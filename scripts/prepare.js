@@ -43,7 +43,7 @@ if (event === 'postpack') {
   // which npm deletes (pacote, lib/git.js).
   const { version } = JSON.parse(readFileSync(manifest, 'utf8'));
   fail(
-    `npm can't install from a git URL globally: run npm pack GIT-URL, then npm install --global ./holdfast-${version}.tgz`,
+    `npm cannot install Holdfast globally from a git URL. Run npm pack GIT-URL, then npm install --global ./holdfast-${version}.tgz`,
   );
 } else if (isWritable()) {
   // npm leaves them out when it is told to omit them.
@@ -51,9 +51,12 @@ if (event === 'postpack') {
   const missing = tools.find((name) => !existsSync(join(root, 'node_modules', name)));
   if (missing === undefined) compile();
   else if (event === 'prepack') setUp();
-  else process.stderr.write(`holdfast: not compiled, as ${missing} is not installed: run npm run setup\n`);
+  else
+    process.stderr.write(
+      `holdfast: skipped the build because ${missing} is not installed. Run npm run setup.\n`,
+    );
   if (event === 'prepack' || isTemporary) leaveOutScripts();
 } else if (!existsSync(join(root, 'dist', 'program', 'main.js'))) {
   // `npx` prepares a clone, too, whoever it belongs to.
-  fail('this clone is not set up yet: its owner has to run npm run setup');
+  fail('this clone has not been set up yet. Ask its owner to run npm run setup.');
 }

@@ -35,7 +35,7 @@ function run(command, args) {
   if (result.error) fail(`could not run ${command}: ${result.error.message}`);
   if (result.status !== 0) {
     process.stderr.write(result.stdout + result.stderr);
-    fail(`${command} ${args.join(' ')} failed (exit status ${result.status}); its output is above`);
+    fail(`${command} ${args.join(' ')} failed with exit status ${result.status}. See its output above.`);
   }
 }
 
@@ -78,7 +78,7 @@ function alone(action) {
   mkdirSync(stamps, { recursive: true });
   const lock = join(stamps, 'lock');
   for (let waits = 0; !take(lock); waits += 1) {
-    if (waits === 0) process.stderr.write('holdfast: waiting for another set-up of this clone …\n');
+    if (waits === 0) process.stderr.write('holdfast: waiting for another setup of this clone to finish …\n');
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 200);
   }
   const release = () => rmSync(lock, { force: true });
@@ -112,7 +112,7 @@ export function checkNodeVersion() {
   const [major, minor] = version.split('.').map(Number);
   if (major > 22 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19)) return;
   fail(
-    `the build tools do not support Node.js ${version}: install 22.12 or newer, or 20.19 or a later 20.x (https://nodejs.org)`,
+    `the build tools do not support Node.js ${version}. Install 22.12 or newer, or a 20.x release from 20.19 on (https://nodejs.org).`,
   );
 }
 
@@ -172,12 +172,12 @@ export function compile() {
     run(process.execPath, [bundler, join(root, 'dist')]);
   });
   const page = [...pageSources, 'package-lock.json', 'scripts/build-web.js', 'scripts/licences.js'];
-  step('web', 'building the page', page, 'dist-web', () => {
+  step('web', 'building the web app', page, 'dist-web', () => {
     try {
       buildWeb();
     } catch (error) {
       process.stderr.write(`${error.message}\n`);
-      fail('the page in web/ could not be built; the reason is above');
+      fail('could not build the web app in web/. See the error above.');
     }
   });
   step('manual', 'building the manual', manualSources, 'dist-help', () => {

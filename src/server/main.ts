@@ -62,7 +62,10 @@ export async function serve(options: ServeOptions): Promise<void> {
       await new PkiFolder(join(config.serverData, config.cluster.nodeId))
         .removeAuthorities()
         .catch((err: unknown) =>
-          createLogger(options.env).error({ err }, "this removed node cannot delete the CA's key"),
+          createLogger(options.env).error(
+            { err },
+            "this node was removed from the cluster, but could not delete its copy of the CA's key",
+          ),
         );
     throw error;
   }
@@ -114,7 +117,8 @@ async function serveWith(config: Config, options: ServeOptions): Promise<void> {
 function requireSetUp({ cluster, raftTls, serverData }: Config): void {
   if (!cluster?.managed || !raftTls || existsSync(raftTls.cert)) return;
   throw new StartError(
-    `${serverData} has no data of ${cluster.nodeId} that this user can read: check "server_data", or run "holdfast join", with --replace ${cluster.nodeId} if the data is lost`,
+    `${serverData} has no data for ${cluster.nodeId} that this user can read. Check "server_data", or run "holdfast join". ` +
+      `If the node's data is lost, add --replace ${cluster.nodeId}.`,
   );
 }
 
@@ -170,7 +174,7 @@ async function offerOwnership(
     return code && pageLink(server, 'signup', code);
   } catch (error) {
     if (isRefusal(error, 'UPGRADE_UNFINISHED')) return later;
-    logger.warn({ err: error }, 'the link for the first owner cannot be created now');
+    logger.warn({ err: error }, 'could not create the link for the first owner');
     return undefined;
   }
 }
@@ -190,13 +194,16 @@ async function offerLater(
 }
 
 function ownerLines(link: string): string {
-  return `This service has no owner yet. The first person who opens this link becomes its owner:\n  ${link}\n`;
+  return `This workspace has no owner yet. The first person to open this link becomes its owner:\n  ${link}\n`;
 }
 
 /** Names a command instead of a link, because the output may be kept in a log. Empty if the store does not answer. */
 async function ownerHint(server: HoldfastServer, words: string): Promise<string> {
   if (await server.chat.invitations.hasOwner().catch(() => true)) return '';
-  return `This service has no owner yet. To become its owner, run this on this machine and open the link that it prints:\n  ${programName()} admin invite --role owner${words}\n`;
+  return (
+    'This workspace has no owner yet. ' +
+    `To become its owner, run this command on this machine and open the link it prints:\n  ${programName()} admin invite --role owner${words}\n`
+  );
 }
 
 /**
@@ -212,14 +219,14 @@ async function registrationOf(server: HoldfastServer): Promise<string | null> {
 
 /** Warns an operator who makes the ports reachable for others. */
 function openLine(server: string): string {
-  return `  Everybody who can reach these ports can create an account. To change this, use ${programName()} admin registration${server}\n`;
+  return `  Anyone who can reach these ports can create an account. To change this, use ${programName()} admin registration${server}\n`;
 }
 
 function waitingLine({ nodeId, peers, managed }: ClusterConfig, { awaitRestore }: DataLayout): string {
   if (managed)
-    return `Holdfast ${nodeId} is starting; it serves once a majority of its cluster is up${awaitRestore ? ' and has data' : ''}.\n`;
+    return `Holdfast ${nodeId} is starting. It will be ready once a majority of its cluster is up${awaitRestore ? ' and has data' : ''}.\n`;
   const needed = Math.floor(Object.keys(peers).length / 2) + 1;
-  return `Holdfast ${nodeId} is starting; it serves once ${needed} of ${Object.keys(peers).join(', ')} are up${awaitRestore ? ' and have data' : ''}.\n`;
+  return `Holdfast ${nodeId} is starting. It will be ready once ${needed} of ${Object.keys(peers).join(', ')} are up${awaitRestore ? ' and have data' : ''}.\n`;
 }
 
 async function banner(
@@ -235,16 +242,11 @@ async function banner(
   ]);
   const where = (data: string) =>
     `  gRPC  ${listening.server}${(config.tls ?? config.acme) ? '  with TLS' : ''}\n  web   ${listening.web}\n  data  ${data}\n${registration === 'open' ? openLine(words) : ''}${owner}Stop it with Ctrl-C.\n`;
-  if (!config.cluster) return `Holdfast is running, as a single server.\n${where(config.serverData)}`;
+  if (!config.cluster) return `Holdfast is running as a single server.\n${where(config.serverData)}`;
   const { nodeId, peers } = config.cluster;
   const { faultsToleratedMax, faultsToleratedNow, nodes } = await cluster.status();
   const size = config.cluster.managed ? nodes.length : Object.keys(peers).length;
-  return (
-    `Holdfast ${nodeId} is running, in a cluster of ${size} ${size === 1 ? 'node' : 'nodes'}.\n` +
-    `  ${tolerates(faultsToleratedMax)} when all are up, ${faultsToleratedNow} more now\n` +
-    `  raft  ${peers[nodeId] ?? ''}\n` +
-    where(join(config.serverData, nodeId))
-  );
+  return `Holdfast ${nodeId} is running in a cluster of ${size} ${size === 1 ? 'node' : 'nodes'}.\n  ${tolerates(faultsToleratedMax)} when all are up (${faultsToleratedNow} right now)\n  raft  ${peers[nodeId] ?? ''}\n${where(join(config.serverData, nodeId))}`;
 }
 
 /** The same information as one line of JSON. */
@@ -293,7 +295,7 @@ async function closeInTime(
 ): Promise<void> {
   const end = () => forceExit(signal);
   const late = setTimeout(() => {
-    logger.error('stopping takes too long: the program ends now');
+    logger.error('shutdown is taking too long, so the server is exiting now');
     end();
   }, limit);
   try {
@@ -301,7 +303,7 @@ async function closeInTime(
   } catch (error) {
     logger.error(
       { err: error },
-      'the data could not be closed in time, but all acknowledged data is safe; the program ends now',
+      'the database could not be closed in time, so the server is exiting now. All acknowledged data is safe.',
     );
     // Node.js would wait for hanging threads.
     process.once('exit', end);

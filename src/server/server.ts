@@ -323,7 +323,7 @@ export class HoldfastServer implements ServerContext {
     } catch (error) {
       logger.warn(
         { err: error },
-        'holdfast admin cannot be used on this machine: the data folder does not support sockets',
+        'holdfast admin cannot be used on this machine because the data folder does not support sockets',
       );
     }
   }
@@ -384,7 +384,7 @@ export class HoldfastServer implements ServerContext {
       },
       async (error) => {
         if (!isPassing(error) || this.stopping) throw error;
-        this.options.logger.warn({ err: error }, 'the store does not answer yet');
+        this.options.logger.warn({ err: error }, 'the database is not responding yet');
         await sleep(startPause);
       },
     );
@@ -399,7 +399,7 @@ export class HoldfastServer implements ServerContext {
         backups.note({ kind: 'operator', name: by }, time),
       );
     } catch (error) {
-      logger.warn({ err: error }, 'the last backup could not be recorded, so administrators do not see it');
+      logger.warn({ err: error }, 'could not record the last backup, so admins will not see it');
     }
   }
 
@@ -491,7 +491,7 @@ function createAdmission({ config, logger }: ServerOptions, cluster: Cluster): A
     roundTrip: () =>
       Math.max(0, ...(cluster.cachedNode?.roundTrips ?? []).map((one) => one.milliseconds ?? 0)),
     onChange: (overloaded) => {
-      if (overloaded) logger.warn('the server is overloaded and refuses some calls');
+      if (overloaded) logger.warn('the server is overloaded and is rejecting some requests');
       else logger.info('the server is no longer overloaded');
     },
   });
@@ -515,10 +515,10 @@ async function listening(key: string, port: number, listen: () => Promise<number
   } catch (cause) {
     const text = errorMessage(cause);
     if (text.includes('EADDRNOTAVAIL')) {
-      throw new StartError('host: is not an address of this machine: choose another one', { cause });
+      throw new StartError('host: is not an address of this machine. Choose another address.', { cause });
     }
     const reason = text.includes('EADDRINUSE')
-      ? 'is taken by another program: end that one, or choose another port'
+      ? 'is in use by another program. Stop that program, or choose another port.'
       : `cannot be used: ${text}`;
     throw new StartError(`${key} ${port} ${reason}`, { cause });
   }

@@ -58,7 +58,7 @@ it(
       certificates: [{ name, shared: true, failures: 0, error: null, retry_time: null }],
       http_error: null,
     });
-    expect((await certs('renew', 'other.test')).err).toContain("is not among this server's names");
+    expect((await certs('renew', 'other.test')).err).toContain("is not one of this server's names");
     expect((await stat(join(folder, 'data/public-certificates', `${name}.pem`))).mode & 0o777).toBe(0o600);
 
     await pebble.program.kill();
@@ -92,7 +92,9 @@ itLong(
       90_000,
       250,
     );
-    expect(await status()).toMatch(/no certificate yet[^]+next attempt[^]+end the program that has the port/);
+    expect(await status()).toMatch(
+      /no certificate yet[^]+next attempt[^]+stop the program that is using the port/,
+    );
     expect(server.log).toContain(`port ${pebble.httpPort} cannot be opened`);
     expect(await shown()).toBeUndefined();
     other.close();

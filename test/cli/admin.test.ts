@@ -169,7 +169,7 @@ holdfast: FILE: nothing was created, because the table has mistakes
     const absent = await shell.run(args);
     expect([absent.status, absent.err]).toEqual([
       1,
-      `holdfast: no server is running with the data in ${data}: start it, or name the configuration of another server with --config\n`,
+      `holdfast: no server is running with the data in ${data}. Start it, or use --config to specify another server's configuration.\n`,
     ]);
     await mkdir(data);
     await chmod(data, 0o000);

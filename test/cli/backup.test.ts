@@ -108,14 +108,14 @@ it('backup and restore copy a server while people write, into a cluster, and tha
     [['backup', missing, fresh], 1, `there is no data in ${join(folder, 'fresh')}`],
     [['backup', missing, from, '--node-id', 'a'], 2, '--node-id'],
     [['backup', '--verify', alone, from], 2, 'takes no configuration'],
-    [['backup', '--verify', files.cut], 1, `${files.cut} is cut off: its end is missing`],
-    [['restore', files.cut, fresh], 1, `${files.cut} is cut off: its end is missing`],
+    [['backup', '--verify', files.cut], 1, `${files.cut} is truncated: the end of the file is missing`],
+    [['restore', files.cut, fresh], 1, `${files.cut} is truncated: the end of the file is missing`],
     [['restore', files.flipped, fresh], 1, `${files.flipped} is damaged: `],
-    [['restore', files.foreign, fresh], 1, `${files.foreign} is not a backup of Holdfast`],
+    [['restore', files.foreign, fresh], 1, `${files.foreign} is not a Holdfast backup`],
     [['restore', files.zipped, fresh], 1, `${files.zipped} is compressed: unpack it first`],
     [['import', files.zipped, fresh, '--dry-run'], 1, `${files.zipped} is compressed: unpack it first`],
     [['import', alone, fresh], 1, `${alone} is a backup: use holdfast restore`],
-    [['restore', alone, from], 1, 'is in use by another server: stop that one first'],
+    [['restore', alone, from], 1, 'is in use by another server. Stop that server first.'],
     [['restore', missing, fresh], 1, `${missing} cannot be read`],
   ];
   for (const [args, status, expected] of cases) {
@@ -132,7 +132,7 @@ it('backup and restore copy a server while people write, into a cluster, and tha
   const taken = await refusal(['restore', alone, from]);
   expect(taken).toMatchObject({
     status: 1,
-    message: expect.stringContaining('only into an empty one') as string,
+    message: expect.stringContaining('only restore into an empty server') as string,
   });
   expect((await shell.run(['backup', join(folder, 'stopped'), from])).status).toBe(0);
 

@@ -22,7 +22,7 @@ it('makes certificates, shows them, and overwrites none', async () => {
 
   expect(await shell.run(init)).toMatchObject({
     status: 1,
-    err: `holdfast: ${dir}/ca.pem is there already: nothing was made, as it is never overwritten\n`,
+    err: `holdfast: ${dir}/ca.pem already exists and will not be overwritten. No certificates were created.\n`,
   });
   const further = await shell.run(['--json', 'certs', 'node', 'gamma.test', '--dir', dir]);
   expect(JSON.parse(further.out)).toEqual({

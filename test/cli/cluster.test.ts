@@ -72,7 +72,7 @@ it('runs a cluster, says what it tolerates, goes on without a node, and continue
   const startPort = await freeStartPort(offsets);
   const launcher = Launcher.start(data, startPort);
   await launcher.says('The cluster can survive 1 node failure.');
-  await launcher.says('The first person who opens this link becomes its owner:');
+  await launcher.says('The first person to open this link becomes its owner:');
   expect(launcher.output).toMatch(new RegExp(`http://localhost:${startPort - 808}/#/signup/\\S+`));
   const servers = ['--server', `localhost:${startPort + 1}`];
   const shell = new CommandLine(join(folder, 'home'), '');
@@ -105,7 +105,10 @@ it('runs a cluster, says what it tolerates, goes on without a node, and continue
   const members = async () => (await shell.run(['node', 'list', config, '--node-id', 'node1'])).out;
   await expect.poll(async () => (await members()).match(/voter {2}up/g)).toHaveLength(3);
   const unknown = await shell.run(['node', 'list', config, '--node-id', 'node9']);
-  expect([unknown.status, unknown.err]).toEqual([2, expect.stringContaining('node9 is not among the peers')]);
+  expect([unknown.status, unknown.err]).toEqual([
+    2,
+    expect.stringContaining('node9 is not one of the peers'),
+  ]);
 
   const nodes = processTree(launcher.pid).slice(1);
   const second = await nodeProcess(launcher.pid, 1);
@@ -135,8 +138,8 @@ it('says why so many nodes end that no majority can come up, and ends', async ()
   const launcher = Launcher.start(join(folder, 'nodes'), startPort);
   expect(await launcher.ended()).toBe(1);
   // The last output can arrive after the exit.
-  await launcher.says('holdfast: no majority can start:');
-  await launcher.says(`node2: port ${startPort + 1} is taken by another program: end that one`);
+  await launcher.says('holdfast: too few nodes could start to form a majority:');
+  await launcher.says(`node2: port ${startPort + 1} is in use by another program. Stop that program`);
 }, 60_000);
 
 it('goes on without one node that cannot start, and says why', async () => {
@@ -144,7 +147,7 @@ it('goes on without one node that cannot start, and says why', async () => {
   const other = createServer().listen(startPort + 2, 'localhost');
   onTestFinished(() => void other.close());
   const launcher = Launcher.start(join(await temporaryFolder(), 'nodes'), startPort);
-  await launcher.says(`port ${startPort + 2} is taken by another program`);
+  await launcher.says(`port ${startPort + 2} is in use by another program`);
   await launcher.says('No fault tolerance');
   expect(await launcher.interrupt()).toBe(0);
 });

@@ -11,7 +11,7 @@ it('a single server with a damaged database names a way back that works', async 
   await writeFile(database, bytes.toString('latin1').replaceAll('hello', 'hellm'), 'latin1');
 
   const finding = `the database ${database} is damaged: its records do not match their checksum`;
-  const steps = `move everything in ${at('old')} to another folder`;
+  const steps = `Move everything in ${at('old')} to another folder`;
   const served = await shell.start(['serve', config]);
   expect(served.status).toBe(1);
   for (const part of [finding, steps, 'restore BACKUP CONFIG.json']) expect(served.err).toContain(part);

@@ -16,7 +16,7 @@ it('checks a single server while it runs, and while it is stopped with invalid s
 
   const running = await doctor('--strict');
   expect(running.status).toBe(1);
-  expect(running.out).toMatch(/^WARNING +backup +No backup is known\.\n +→ Run "holdfast backup"/m);
+  expect(running.out).toMatch(/^WARNING +backup +No backup has been recorded\.\n +→ Run "holdfast backup"/m);
   expect(running.out).toMatch(/^ok +url .* is served by Holdfast\.$/m);
 
   expect((await shell.start(['backup', join(folder, 'backup'), configPath])).status).toBe(0);

@@ -37,13 +37,13 @@ it('init makes a service by invitation, can be repeated, and takes a backup', { 
   expect((await signUp('--invitation', first)).err).toContain('INVITATION_ENDED');
   expect(await signUp('--invitation', second)).toMatchObject({ status: 0 });
   expect(ownerLink(await node.init('--json'))).toBeNull();
-  expectRefusal(await node.init('--node-id', 'other'), 'has the data of the node alpha');
+  expectRefusal(await node.init('--node-id', 'other'), 'contains the data of node alpha');
 
   const backup = join(node.dir, 'all.backup');
   succeeded(await node.run('admin', 'registration', 'closed'));
   succeeded(await node.command('backup', backup, node.configPath));
   const other = await ManagedCluster.start(1);
-  expectRefusal(await node.join(await other.token()), 'belongs to another cluster');
+  expectRefusal(await node.join(await other.token()), 'belongs to a different cluster');
   const [target] = other.nodes as [ManagedNode];
   succeeded(await target.command('restore', backup, target.configPath));
   expect(succeeded(await target.run('admin', 'accounts'))).toMatch(/ann.*owner/);
@@ -53,7 +53,7 @@ it('init makes a service by invitation, can be repeated, and takes a backup', { 
   await rm(join(node.folder, 'etcd'), { recursive: true });
   await expect(node.start()).rejects.toThrow('the data of alpha is missing');
   await rm(node.folder, { recursive: true });
-  expectRefusal(await node.init(), 'belongs to a cluster whose data is not in');
+  expectRefusal(await node.init(), "is for an existing cluster, but the node's data is missing from");
 });
 
 it('a refused join leaves no member, and repeating it costs no further use', { timeout }, async () => {
@@ -66,7 +66,7 @@ it('a refused join leaves no member, and repeating it costs no further use', { t
   const node = await cluster.newNode();
   const token = await cluster.token('--uses', '1');
   expectRefusal(await node.join(token.slice(0, -9)), 'token');
-  expectRefusal(await node.join(token, '--peer-port', String(first.ports.peer)), 'is taken');
+  expectRefusal(await node.join(token, '--peer-port', String(first.ports.peer)), 'is in use');
   await rm(secret);
   expectRefusal(await node.join(token), `"calls.turn_secret_file" needs the file ${secret}`);
   expect(existsSync(node.configPath)).toBe(false);
@@ -86,7 +86,7 @@ it('a refused join leaves no member, and repeating it costs no further use', { t
   expect(
     succeeded(await node.command('join', '--token-file', join(folder, 'token'), ...node.flags)),
   ).toContain('is running');
-  expectRefusal(await node.init(), 'has joined a cluster already');
+  expectRefusal(await node.init(), 'has already joined a cluster');
   expectRefusal(await first.run('node', 'add', 'node3', '127.0.0.1:1'), 'with a token');
   const policy = async () => (await fetch(first.webAddress)).headers.get('content-security-policy');
   await expect.poll(policy).toContain(node.webAddress);

@@ -441,9 +441,9 @@ it('every command prints one object a line with --json, and nothing else', async
     'node2 is not a member. One that has not started yet is: remove it by its address, localhost:1.\n',
   ]);
   const third = await shell.run(['node', 'add', ...own, 'node3', 'localhost:3']);
-  expect(third.err).toContain('the member at localhost:1 has not been started yet: start it, or remove it');
+  expect(third.err).toContain('the member at localhost:1 has not been started yet. Start it, or remove it');
   expect((await shell.run(['node', 'add', ...own, 'no de', 'localhost:3'])).err).toContain(
-    'is not a node id',
+    'is not a valid node ID',
   );
   await walk('node remove', [...own, 'localhost:1'], ['removed', 'advice']);
   const tree = processTree(cluster.child.pid ?? 0);

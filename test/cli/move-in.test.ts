@@ -54,7 +54,9 @@ it('moves a team in after a dry run and the word of the administrator, and names
     zipOf(mattermostExport({ user: [{ username, email: 'i@example.com' }] }));
   await run(await called('ida.n'), '--same', 'ida.n=ida', '--yes');
   const renamed = await called('ida.roth');
-  expect((await run(renamed, '--yes')).err).toContain('imported as ida: add --renamed OLD=ida.roth');
+  expect((await run(renamed, '--yes')).err).toContain(
+    'imported as ida. If this is the same person, add --renamed OLD=ida.roth',
+  );
   expect(objects((await run(renamed, '--renamed', 'ida.n=ida.roth', '--yes', '--json')).out)).toMatchObject([
     { people: [{ name: 'ida.roth', username: 'ida', result: 'there', renamed_from: 'ida.n' }] },
   ]);
@@ -71,7 +73,7 @@ it('moves a team in after a dry run and the word of the administrator, and names
     'own.jsonl': '{"type":"header"}',
   });
   const refusals = {
-    'cut.zip': 'cut.zip: is a zip file that is damaged or cut off',
+    'cut.zip': 'cut.zip: is a damaged or incomplete zip file',
     'flipped.zip': 'flipped.zip: users.json: is damaged in the zip file',
     'day.zip': 'day.zip: deck/2020-09-15.json: line 2 is not valid JSON',
     'cut.jsonl': 'cut.jsonl: line 3: is not valid JSON',

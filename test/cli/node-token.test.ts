@@ -21,7 +21,10 @@ it('a token is made, used up, listed, revoked and audited', { timeout: 300_000 }
 
   for (const node of [beta, gamma, beta]) succeeded(await node.join(token));
   const refused = await delta.join(token);
-  expect([refused.status, refused.stderr]).toEqual([1, expect.stringContaining('the token is used up')]);
+  expect([refused.status, refused.stderr]).toEqual([
+    1,
+    expect.stringContaining('the token has no uses left'),
+  ]);
   expect(await json('node', 'token', '--list')).toEqual([
     { tokens: [{ ...info, uses: 2, max_uses: 2, pending_nodes: ['beta', 'gamma'] }] },
   ]);

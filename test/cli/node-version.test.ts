@@ -12,7 +12,7 @@ function callUnder(version: string, name: string): [number | null, string] {
 }
 
 it.each(['18.20.4', '20.18.3', '21.0.0', '21.7.3', '22.0.0', '22.11.0'])('refuses Node.js %s', (version) => {
-  const line = new RegExp(`^holdfast: .*not support Node.js ${version}: install 22.12 or newer.*\n$`);
+  const line = new RegExp(`^holdfast: .*not support Node.js ${version}. Install 22.12 or newer.*\n$`);
   // `npm install` in a clone only compiles.
   for (const name of ['setUp', 'compile'])
     expect(callUnder(version, name)).toEqual([1, expect.stringMatching(line)]);

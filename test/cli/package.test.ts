@@ -30,8 +30,8 @@ async function etcdBuild(version: string, license = true): Promise<string> {
 }
 
 it.each([
-  [['3.5.16'], true, 'can answer with old data'],
-  [['unknown'], true, 'does not identify itself as etcd'],
+  [['3.5.16'], true, 'can return stale data after a leader change'],
+  [['unknown'], true, 'does not appear to be etcd'],
   [['3.5.36', '3.5.37'], true, 'one build for each minor version'],
   [['3.5.36'], false, 'license'],
 ])('packs no etcd %j (license: %s)', async (versions, license, message) => {
@@ -70,7 +70,7 @@ itLong(
       JSON.stringify({ port: 0, web_port: 0, server_data: nodeData, distributed_mode: true, peers }),
     );
     const doctor = shell.spawn(process.execPath, [program, 'doctor', '--config', node, '--node-id', 'a']);
-    expect((await doctor.ended()).out).toContain('.setup/etcd/3.6/etcd is suitable');
+    expect((await doctor.ended()).out).toContain('.setup/etcd/3.6/etcd is supported');
     const server = shell.spawn(process.execPath, [program, '--json', 'serve', config]);
     await server.shows('"event":"serving"');
     const { server_address: address, web_address: page } = JSON.parse(server.out) as Record<string, string>;

@@ -44,13 +44,13 @@ it('backups pass through pipes and age, and bad ones change nothing', async () =
   encrypter.addRecipient(recipient);
   const cases: [string | Buffer, string[], string][] = [
     ['', [], 'is empty'],
-    [plain.slice(0, -10), [], 'is cut off'],
+    [plain.slice(0, -10), [], 'is truncated'],
     [plain.replace('"program":"', '$&x'), [], 'is damaged'],
     [gzipSync(plain), [], 'is compressed'],
     [sealed, [], 'is encrypted'],
     [sealed, ['--identity', at('wrong')], 'wrong key'],
     [sealed, ['--identity', at('none')], 'cannot be read'],
-    [sealed.subarray(0, -1), ['--identity', key], 'damaged or cut off'],
+    [sealed.subarray(0, -1), ['--identity', key], 'damaged or truncated'],
     [Buffer.from(await encrypter.encrypt(gzipSync(plain))), ['--identity', key], 'is compressed'],
   ];
   for (const [input, flags, text] of cases)
@@ -89,7 +89,7 @@ it('a repeated restore keeps to its snapshot, and a damaged snapshot names an ol
   const second = await snapshot(target, 2);
   const restore = async (name: string, ...flags: string[]): Promise<Outcome> =>
     shell.run(['--json', 'restore', at('backups'), await newConfig(name), '--identity', key, ...flags]);
-  expect(await restore('half', '--snapshot', second)).toEqual(refused('another file'));
+  expect(await restore('half', '--snapshot', second)).toEqual(refused('a different file'));
   expect(jsonOf(await restore('half'))).toMatchObject({ snapshot: first, resumed: true });
   expect(jsonOf(await restore('half'))).toMatchObject({ snapshot: first, already: true });
 

@@ -103,7 +103,7 @@ itLong(
     expect(rebuilt.position).toEqual(survivor.position);
     expect(rebuilt.members.map(({ name }) => name)).toEqual(['node1', 'node2']);
     await rm(join(second.dataFolder, 'etcd', 'member', 'wal'), { recursive: true });
-    await expect(openSurvivor(second)).rejects.toThrow(/damaged.*use another node, or a backup/);
+    await expect(openSurvivor(second)).rejects.toThrow(/damaged.*Use another node or a backup/);
   },
   180_000,
 );

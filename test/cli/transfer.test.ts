@@ -120,11 +120,11 @@ describe('export and import', () => {
       [['import', missing, to], 1, `${missing} cannot be read`],
       [['import', folder, to], 1, `${folder} is not a regular file`],
       [['import', '-', to], 2, 'standard input'],
-      [['import', cut, to], 1, `${cut} is cut off: its end is missing`],
-      [['import', altered, to], 1, `${altered} is damaged: its checksum does not match its lines`],
-      [['import', newer, to], 1, `${newer} was made by a newer Holdfast`],
-      [['import', foreign, to], 1, `${foreign} is not an export of Holdfast`],
-      [['import', file, from], 1, 'the server has data already: import only into an empty one'],
+      [['import', cut, to], 1, `${cut} is truncated: the end of the file is missing`],
+      [['import', altered, to], 1, `${altered} is damaged: its checksum does not match its content`],
+      [['import', newer, to], 1, `${newer} was created by a newer version of Holdfast`],
+      [['import', foreign, to], 1, `${foreign} is not a Holdfast export`],
+      [['import', file, from], 1, 'this server already has data. You can only import into an empty server.'],
       [['import', file, wrong], 2, 'prot: is not a known key'],
       [['import'], 2, "missing required argument 'file'"],
     ];
@@ -159,7 +159,7 @@ describe('export and import', () => {
     const refused = await shell.run(['import', file, from]);
     expect([refused.status, refused.err]).toEqual([
       1,
-      expect.stringContaining('is in use by another server: stop that one'),
+      expect.stringContaining('is in use by another server. Stop that server'),
     ]);
     await server.stop();
     expect((await shell.run(['import', file, await config('new')])).status).toBe(0);
@@ -190,14 +190,14 @@ describe('an import that is cut off', () => {
     const server = await ServerProcess.launch(folder, { config: { server_data: join(folder, 'new') } });
     expect(await server.ended()).toBe(1);
     expect(server.log).toMatch(
-      /^holdfast: an import or a restore into .* was interrupted: run it again with the same file first$/m,
+      /^holdfast: an import or restore into .* was interrupted\. Finish it first by running it again with the same file\.$/m,
     );
     const early = await shell.run(['export', join(folder, 'copy'), to]);
     expect([early.status, early.err]).toEqual([1, expect.stringContaining('was interrupted')]);
     const other = join(folder, 'other.jsonl');
     await writeBigExport(other, 1, 1);
     const wrong = await shell.run(['import', other, to]);
-    expect([wrong.status, wrong.err]).toEqual([1, expect.stringContaining('the import of another file')]);
+    expect([wrong.status, wrong.err]).toEqual([1, expect.stringContaining('an import of a different file')]);
     const again = await shell.run(['--json', 'import', file, to]);
     expect(JSON.parse(again.out)).toMatchObject({ already: false, resumed: true, messages: 30_000 });
     const copy = await shell.run(['export', join(folder, 'copy'), to]);
@@ -278,7 +278,7 @@ it('a cluster takes the data of a server alone while its nodes run, and gives it
   const exported = await shell.run(['export', copy, ...own]);
   expect(exported.out).toContain('3 messages');
   const refused = await shell.run(['import', copy, ...own]);
-  expect([refused.status, refused.err]).toEqual([1, expect.stringContaining('has data already')]);
+  expect([refused.status, refused.err]).toEqual([1, expect.stringContaining('already has data')]);
   await node.stop();
   const stopped = await shell.run(['export', join(folder, 'late'), ...own]);
   expect([stopped.status, stopped.err]).toEqual([0, expect.stringContaining('may be out of date')]);

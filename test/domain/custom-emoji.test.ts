@@ -135,8 +135,5 @@ it.each(Object.entries(exported))('imports the emoji of %s with their reactions,
   expect((await chat.emoji.list(ann)).items).toEqual([]);
   const [first, second] = [await move(chat, folder), await move(chat, folder)];
   expect([first.notes, total(first, 'reactions', 'added')]).toEqual([['Custom emoji: 2 new.'], 1]);
-  expect([second.notes, total(second, 'reactions', 'added')]).toEqual([
-    ['Custom emoji: 2 there already.'],
-    0,
-  ]);
+  expect([second.notes, total(second, 'reactions', 'added')]).toEqual([['Custom emoji: 2 already here.'], 0]);
 });

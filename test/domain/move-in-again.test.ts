@@ -51,9 +51,11 @@ it('gives nothing to an account or a group that only has the same name', async (
   });
   const path = await folderOf(slackTeam({ [deck]: [said(1, 'UJ', '<@UI> in <#G1>')] }));
   const before = await exportText(store);
-  await expect(move(chat, path)).rejects.toThrow('who some of the people are');
-  await expect(move(chat, path, { same: ['ida=nobody'] })).rejects.toThrow('there is no account nobody');
-  await expect(move(chat, path, { same: ['idda'] })).rejects.toThrow('nobody who is called idda');
+  await expect(move(chat, path)).rejects.toThrow('whether they are the same people');
+  await expect(move(chat, path, { same: ['ida=nobody'] })).rejects.toThrow(
+    'the account nobody, given in --same, does not exist',
+  );
+  await expect(move(chat, path, { same: ['idda'] })).rejects.toThrow('no one named idda');
   expect(await exportText(store)).toBe(before);
 
   await move(chat, path, { same: ['jon=john'], separate: ['*'] });
@@ -63,7 +65,7 @@ it('gives nothing to an account or a group that only has the same name', async (
   expect(seen.deck?.lines).toEqual(['john: @ida-slack in #bridge-slack']);
   // The decision stays, and nothing else is taken for it.
   await move(chat, path, { same: ['*'] });
-  await expect(move(chat, path, { same: ['ida'] })).rejects.toThrow('was imported as ida-slack before');
+  await expect(move(chat, path, { same: ['ida'] })).rejects.toThrow('was already imported as ida-slack');
   expect(Object.keys(await seenBy(chat, stranger))).toEqual(['Ours']);
   const log = await chat.auditLog.list(operator, {
     pageSize: 50,
@@ -83,7 +85,7 @@ it("does not take the people of a second Mattermost server for the first one's",
     folderOf({ 'import.jsonl': { type: 'user', user: { username: 'ida', email } } });
   await move(chat, await exportOf('ida@one.example'));
   const second = await exportOf('ida@two.example');
-  await expect(move(chat, second, { same: ['*'] })).rejects.toThrow('who some of the people are');
+  await expect(move(chat, second, { same: ['*'] })).rejects.toThrow('whether they are the same people');
   const report = await move(chat, second, { source: 'two', separate: ['ida'] });
   expect(report.people.map(({ outcome }) => outcome.username)).toEqual(['ida-two']);
 });

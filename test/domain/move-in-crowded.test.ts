@@ -10,5 +10,5 @@ it('refuses a channel with more members than a group can have, also in a dry run
     'channels.json': JSON.stringify([{ id: 'C1', name: 'deck', members }]),
   });
   for (const dryRun of [true, false])
-    await expect(move(chat, path, { dryRun })).rejects.toThrow('deck has more than the 50,000 members');
+    await expect(move(chat, path, { dryRun })).rejects.toThrow('deck has more than 50,000 members');
 });

@@ -86,10 +86,12 @@ it('asks for the former name if the account does not tell it', async () => {
   await move(chat, await exportWith('ann', 1), { same: ['ann=boss'] });
   const path = await exportWith('zoe', 2);
   await expect(move(chat, path, { same: ['zoe=boss'] })).rejects.toThrow('--renamed OLD=zoe');
-  await expect(move(chat, path, { renamed: ['an=zoe'] })).rejects.toThrow('no earlier import had an');
-  await expect(move(chat, path, { renamed: ['jon=zoe'] })).rejects.toThrow('still has somebody');
+  await expect(move(chat, path, { renamed: ['an=zoe'] })).rejects.toThrow(
+    'an, given in --renamed, was not part of any earlier import',
+  );
+  await expect(move(chat, path, { renamed: ['jon=zoe'] })).rejects.toThrow('is still in the export');
   await expect(move(chat, path, { renamed: ['ann=jon'], separate: ['zoe'] })).rejects.toThrow(
-    "can't be changed",
+    'cannot be changed',
   );
   await move(chat, path, { renamed: ['ann=zoe'] });
   await expect(move(chat, path)).rejects.toThrow('--renamed OLD=zoe');
@@ -101,7 +103,7 @@ it('does not bring a deleted account back under a new name', async () => {
   await move(chat, await exportWith('ann', 1));
   await chat.administration.delete(operator, { username: 'ann', freeName: true });
   const path = await exportWith('zoe', 2);
-  await expect(move(chat, path)).rejects.toThrow('an account that was deleted');
+  await expect(move(chat, path)).rejects.toThrow('a deleted account');
   expect(total(await move(chat, path, { renamed: ['ann=zoe'] }), 'messages', 'added')).toBe(0);
 });
 

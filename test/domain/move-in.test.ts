@@ -328,7 +328,7 @@ it('fetches files only from the server that it is told, and saves no error page 
   await move(chat, path, { dryRun: true, download });
   expect(asked).toEqual([]);
   await expect(move(chat, path, { download, pauses: [0] })).rejects.toThrow(
-    /^[^?]*does not hand out files now/,
+    /^[^?]*is not serving files right now/,
   );
   isDown = false;
   const report = await move(chat, path, { download });

@@ -110,7 +110,7 @@ it('keeps the messages in the store while no majority has their pack', async () 
   const { store, contents, id, packerOn, finish } = await start(false);
   const alone = new MemoryContents(contents.pieces);
   alone.beforePut = () => {
-    throw new BlobError('UNAVAILABLE', 'too few nodes can store the file now');
+    throw new BlobError('UNAVAILABLE', 'too few nodes are available to store the file');
   };
   const packer = packerOn(store, alone);
   await expect(packer.survey()).rejects.toThrow('too few nodes');

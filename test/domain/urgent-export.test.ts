@@ -47,7 +47,7 @@ it.each(Object.entries(features))('%s needs version 6, and survives an import', 
   expect(text).toContain(mark);
   expect(linesOf(text)[0]).toMatchObject({ version: 6 });
   const older = sealed(linesOf(text.replace('"version":6', '"version":5')));
-  await expect(importText(copy, older)).rejects.toThrow('is not a line of this format');
+  await expect(importText(copy, older)).rejects.toThrow('has an invalid format');
   await importText(copy, text);
   expect(bodyOf(await exportText(copy))).toEqual(bodyOf(text));
 });
@@ -60,7 +60,7 @@ it('an urgent token needs version 7, and survives an import', async () => {
   expect(text).toContain('"urgent":true');
   expect(linesOf(text)[0]).toMatchObject({ version: 7 });
   const older = sealed(linesOf(text.replace('"version":7', '"version":6')));
-  await expect(importText(copy, older)).rejects.toThrow('is not a line of this format');
+  await expect(importText(copy, older)).rejects.toThrow('has an invalid format');
   await importText(copy, text);
   expect(bodyOf(await exportText(copy))).toEqual(bodyOf(text));
 });

@@ -32,7 +32,7 @@ it('stops a node for good whose data is not what the others have, and the others
   await cluster.closeNode('node3');
   expect(await cluster.refusal('node3')).toMatchObject({
     code: 'DIVERGED',
-    message: expect.stringContaining('replace node3 as a member') as string,
+    message: expect.stringContaining('replace the member node3') as string,
   });
   await putSurely(client, 'k', 'again');
   expect(await get(cluster.get('node2').client, 'k')).toBe('again');

@@ -116,7 +116,7 @@ it('erases the database of every member within a day, across absences and restar
   clock.now += day;
   await nextChecks();
   expect(conditions()).toEqual([
-    "Deleted data is still in etcd's database on node1, because the node does not reach a majority.",
+    "Deleted data is still in etcd's database on node1, because the node cannot reach a majority.",
   ]);
 });
 
@@ -146,10 +146,10 @@ it('notices only real deletions, and says what keeps it from erasing', async () 
   const defragment = vi.spyOn(client, 'defragment').mockRejectedValue(new Error('input/output error'));
   const padding = vi.spyOn(client, 'txnBytes');
   clock.now += 7 * day;
-  await overdue('database and log on node1, because its disk has no space');
+  await overdue('database and log on node1, because the disk has no space');
   others[0] = { id: 'other', diskFreeBytes: 1_000_000n };
   free.mockResolvedValue(2 ** 40);
-  await overdue('because its defragmentation fails');
+  await overdue('because defragmentation is failing');
   await nextChecks();
   expect(defragment).toHaveBeenCalledOnce();
   defragment.mockRestore();

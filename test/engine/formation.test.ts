@@ -24,7 +24,7 @@ it('forms a cluster of five, started at once', async () => {
     return named.size === 1 && statuses.filter(({ member }) => member?.leads).length === 1;
   });
   // Nothing of an ordinary start is worth a warning, but that the machine is slow or its etcd has known faults.
-  const slow = /that are up: start|took too long|overloaded|slow fdatasync|quorum is not active/;
+  const slow = /running nodes to form\. Start|took too long|overloaded|slow fdatasync|quorum is not active/;
   const { member } = await cluster.get('node1').status();
   const flaw = flawOf(member?.version ?? '');
   expect(cluster.log.find('warn', '').filter((line) => !slow.test(line))).toEqual(
@@ -37,7 +37,7 @@ it('begins with a majority, and takes in the others when they come', async () =>
   const early = ['node1', 'node2'].map((id) => cluster.startNode(id));
   await eventually('it is said who is missing', () => cluster.log.find('warn', 'start node').length === 2);
   expect(cluster.log.find('warn', 'start node')).toContain(
-    'a new cluster begins with 3 nodes that are up: start node3, node4, node5',
+    'a new cluster needs 3 running nodes to form. Start node3, node4, node5.',
   );
   for (const id of ['node1', 'node2']) expect(cluster.get(id).state.name).toBe('forming');
   await Promise.all([...early, cluster.startNode('node3')]);
@@ -67,7 +67,7 @@ it('never begins anew with a member that has lost its data', async () => {
   // While others run, they know it.
   expect(await cluster.refusal('node3')).toMatchObject({
     code: 'DATA_LOST',
-    message: expect.stringContaining('replace node3 as a member') as string,
+    message: expect.stringContaining('replace the member node3') as string,
   });
   await cluster.closeNode('node3');
   await Promise.all(['node1', 'node2'].map((id) => cluster.closeNode(id)));

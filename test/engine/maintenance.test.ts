@@ -87,7 +87,7 @@ it('warns, is full, and takes writes again once something is deleted, without a 
   }
   expect(pids(cluster)).toEqual(before);
   // Each change is told once by each node. etcd has warnings of its own, such as that a buffer is full.
-  const told = ['has reached', 'is full', 'has space again'].flatMap((text) => [
+  const told = ['has reached', 'is full', 'has free space again'].flatMap((text) => [
     ...cluster.log.find('warn', `the database ${text}`),
     ...cluster.log.find('info', `the database ${text}`),
   ]);

@@ -115,7 +115,7 @@ itLong('replaces two dead members of five, one after the other', async () => {
     if (id === 'node4') {
       await expect(membership.replace('node5')).rejects.toMatchObject({
         code: 'UNSAFE',
-        message: expect.stringContaining('one node is replaced at a time') as string,
+        message: expect.stringContaining('only one node can be replaced at a time') as string,
       });
     }
     await cluster.startNode(id);
@@ -161,11 +161,12 @@ it('refuses to remove what the quorum needs', async () => {
   const { membership } = cluster.get('node1');
   await expect(membership.remove('node2')).rejects.toMatchObject({
     code: 'UNSAFE',
-    message: 'without node2, 1 of 2 members would be up, and 2 are needed: start another one first',
+    message:
+      'without node2, only 1 of 2 members would be up, and a majority needs 2. Start another member first.',
   });
   await expect(membership.replace('node2')).rejects.toMatchObject({
     code: 'UNSAFE',
-    message: 'node2 is up: stop it before it is replaced',
+    message: 'node2 is still running. Stop it before you replace it.',
   });
   await expect(membership.replace('node9')).rejects.toMatchObject({ code: 'NO_SUCH_MEMBER' });
   expect(await membership.list()).toHaveLength(3);
@@ -175,7 +176,7 @@ it('refuses to remove what the quorum needs', async () => {
   expect(await membership.remove('node2')).toBe(true);
   await expect(membership.remove('node1')).rejects.toMatchObject({
     code: 'UNSAFE',
-    message: 'node1 is the last voting member: it cannot be removed',
+    message: 'node1 cannot be removed because it is the last voting member',
   });
   await putSurely(cluster.get('node1').client, 'k', 'v');
 });

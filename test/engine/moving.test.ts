@@ -42,18 +42,18 @@ it('moves a folder only where that is needed, and never lets its original run ag
   const { peers } = moved;
   const [one = '', two = ''] = spare;
   await copy('node2');
-  await refuses('node2', moved, 'a majority runs without this node');
+  await refuses('node2', moved, 'a majority of the cluster is already running without this node');
   await cluster.startNode('node2');
-  await refuses('node2', moved, 'node2 already runs at');
+  await refuses('node2', moved, 'node2 is already running at');
   await cluster.closeNode('node3');
   await putSurely(cluster.get('node2').client, 'last', 'kept');
   await copy('node2');
   await cluster.closeNode('node1');
   await refuses('node2', { ...moved, peers: { ...peers, node1: one, node3: two } }, 'holdfast recover');
-  await refuses('node2', { ...moved, peers: { ...peers, node4: one } }, 'are not those of the cluster');
+  await refuses('node2', { ...moved, peers: { ...peers, node4: one } }, 'do not match the cluster');
 
   const starting = cluster.startNode('node2', moved);
-  await eventually('it waits', () => cluster.log.find('warn', 'has kept its own').length > 0);
+  await eventually('it waits', () => cluster.log.find('warn', 'still has its original address').length > 0);
   await cluster.startNode('node1', { peers });
   await starting;
   await known('node2', address);
@@ -63,7 +63,7 @@ it('moves a folder only where that is needed, and never lets its original run ag
   // The original starts while nobody can tell it of the move.
   for (const id of ['node2', 'node1']) await cluster.closeNode(id);
   await cluster.startNode('node2');
-  await refuses('node1', { peers }, 'an old copy of its folder runs at');
+  await refuses('node1', { peers }, 'an old copy of its data folder is still running at');
   await cluster.closeNode('node2');
   await cluster.startNode('node1', { peers });
   await refuses('node2', { peers }, `node2 has moved to ${address}`);

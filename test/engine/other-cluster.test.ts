@@ -48,7 +48,7 @@ it('a folder of an earlier cluster of the same nodes does not get into the new o
   expect((await cluster.get('node1').status()).member?.clusterId).toBe((await record()).clusterId);
   expect(await cluster.refusal('node3')).toMatchObject({
     code: 'EARLIER_CLUSTER',
-    message: expect.stringContaining(`${folder} is of an earlier cluster of these nodes`) as string,
+    message: expect.stringContaining(`${folder} belongs to an earlier cluster of these nodes`) as string,
   });
   await cluster.closeNode('node3');
   // As it says.

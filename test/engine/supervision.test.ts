@@ -83,7 +83,7 @@ describe('a member', () => {
     const cluster = await EngineCluster.create(1);
     const address = cluster.peers.node1 ?? '';
     const { port } = parseAddress(address) ?? { port: 0 };
-    const message = `the Raft port ${address} is taken by another program: end that one, or change the port`;
+    const message = `the Raft port ${address} is in use by another program. Stop that program, or choose another port.`;
     const occupy = async () => {
       const other = createServer();
       await new Promise<void>((resolve) => other.listen(port, '127.0.0.1', resolve));
@@ -108,7 +108,7 @@ describe('a member', () => {
     await writeFile(join(cluster.nodeFolder('node1'), 'etcd', 'member', 'snap', 'db'), 'x'.repeat(70_000));
     expect(await cluster.refusal('node1')).toMatchObject({
       code: 'START_FAILED',
-      message: expect.stringMatching(/^etcd in \S+ does not start: exit status \d+: .*invalid/) as string,
+      message: expect.stringMatching(/^etcd in \S+ failed to start \(exit status \d+: .*invalid/) as string,
     });
   });
 
@@ -168,7 +168,7 @@ describe('a member whose node is killed', () => {
     expect(await isAlive(orphan)).toBe(true);
     const engine = await cluster.startNode('node1');
     expect(await isAlive(orphan)).toBe(false);
-    expect(cluster.log.find('warn', 'an earlier run of this node left')).toHaveLength(1);
+    expect(cluster.log.find('warn', 'left over from an earlier run of this node')).toHaveLength(1);
     await engine.whenServing();
     // Another program that works in the folder is not touched.
     expect(await findMembers(cluster.nodeFolder('node1'), 'node2')).toEqual([]);

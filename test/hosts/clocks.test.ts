@@ -37,7 +37,7 @@ describeOnBed('a wrong clock (G13)', () => {
       .poll(async () => statusOn(right), slowly)
       .toContain("The clock of node2 is off by +365 d, so it uses the majority's time");
     expect(await metricOf(wrong, 'holdfast_clock_offset_seconds')).toBeCloseTo(year / 1_000, -2);
-    await expect.poll(() => wrong.log).toContain("clock differs from the majority's");
+    await expect.poll(() => wrong.log).toContain('clock differs from the majority of the nodes');
 
     await cluster.node(2).host.destroy();
     await wrong.kill();
@@ -77,7 +77,7 @@ describeOnBed('a wrong clock (G13)', () => {
     await expect(confirm(Date.now())).rejects.toThrow("This date doesn't match the server's clock");
     expect(await confirm(Date.now() + year)).toContain('will be deleted');
     expect(await firstSession()).toBe('Unauthenticated SESSION_ENDED');
-    await expect.poll(() => server.log).toContain('the clock is confirmed again');
+    await expect.poll(() => server.log).toContain('the clock is trusted again');
     await server.stop();
     await server.start();
     expect(await holdfast('status')).not.toContain('jumped');

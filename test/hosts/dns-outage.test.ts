@@ -49,15 +49,15 @@ describeOnBed('a cluster whose nodes know each other by name', () => {
 
     // Open links need no DNS, but a node that restarts needs new ones.
     await dns.fail('refuse');
-    await logged('so this node uses its last known address, 10.0.0.1');
-    expect(hosts.map(logOf).join()).not.toContain('etcd reaches');
+    await logged('so this node is using its last known address, 10.0.0.1');
+    expect(hosts.map(logOf).join()).not.toContain('etcd is using the other nodes');
     await nodes.get(gamma)?.kill();
     await start(gamma);
-    await logged('etcd reaches the other nodes at their last known addresses');
+    await logged("etcd is using the other nodes' last known addresses");
     await works(gamma);
     const doctor = await site.shell(gamma, 'holdfast doctor || true');
     expect(doctor).toMatch(/alpha\.example does not resolve.*last known address, 10\.0\.0\.1/s);
-    expect(doctor).toContain('Outbound: this node reaches both ports of alpha, beta.');
+    expect(doctor).toContain('Outbound: this node can reach both ports on alpha, beta.');
 
     await dns.fail('silent');
     await Promise.all([...nodes.values()].map(async (node) => node.kill()));
@@ -66,7 +66,7 @@ describeOnBed('a cluster whose nodes know each other by name', () => {
 
     await dns.answer();
     await logged('the name alpha.example resolves again');
-    await logged('etcd uses DNS again');
+    await logged('etcd is using DNS again');
     await works(gamma);
   }, 600_000);
 });

@@ -51,6 +51,6 @@ describeOnBed('holdfast doctor', () => {
     const outbound = ['Raft', 'peer'].map((port) => `cannot reach the ${port} port of node1`);
     await expect
       .poll(async () => doctorOn(second, 'server', 'ports', 'clocks'), slowly)
-      .toEqual(lines('SERVER_STOPPED', 'OK', ...outbound, 'SKIPPED Inbound', 'clock agrees with node3'));
+      .toEqual(lines('SERVER_STOPPED', 'OK', ...outbound, 'SKIPPED Inbound', 'clock is in sync with node3'));
   }, 400_000);
 });

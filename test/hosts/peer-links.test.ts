@@ -64,9 +64,9 @@ describeOnBed('nodes that serve clients on localhost only', () => {
     await expect
       .poll(async () => statusOn(third), slowly)
       .toMatch(
-        /node3 cannot reach node1 at node1\.example:8888 \(no answer in time\).*node3 has no copy of 1 file and 1 pack/s,
+        /node3 cannot reach node1 at node1\.example:8888 \(timed out\).*node3 has no copy of 1 file and 1 pack/s,
       );
-    expect(third.log).toContain('node2 answers on its Raft port, but not at node2.example:8888');
+    expect(third.log).toContain('node2 responds on its Raft port, but not at node2.example:8888');
 
     for (const { host } of [first, second]) await bed.heal(third.host, host, 8888);
     await expect.poll(async () => (await piecesOn(third)).length, slowly).toBeGreaterThanOrEqual(2);
@@ -90,7 +90,7 @@ describeOnBed('nodes that serve clients on localhost only', () => {
     await (await second.host.launch([process.execPath, '-e', proxy])).printed(/up/);
     await cluster.network.open();
     await Promise.all([first.start(), second.start()]);
-    expect(second.log).toMatch(/port 8888 belongs to .*, so the other nodes use \d+/);
+    expect(second.log).toMatch(/port 8888 is in use by .*, so the other nodes will use port \d+/);
     const ann = await joinSurely(first.client, 'ann');
     await first.client.conversations.createGroup({ title: 'Ops', clientGroupId: 'ops' }, ann);
     await upload(first, ann, 'one');

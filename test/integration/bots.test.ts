@@ -84,7 +84,7 @@ it('a webhook takes JSON and forms whatever their type says, and answers as Slac
     /^400 invalid_payload: line 3, column 2: comma expected/,
   );
   expect(await answerTo(url, Buffer.from('{\n"text": "ü"}', 'latin1'))).toBe(
-    '400 invalid_payload: line 2: the body is not in UTF-8',
+    '400 invalid_payload: line 2: the body is not valid UTF-8',
   );
   expect(await answerTo(url, '{}')).toMatch(/^400 missing_text_or_fallback_or_attachments/);
   for (const depth of [90_000, 200_000])

@@ -85,9 +85,9 @@ it('lets a backup read what is in the bucket', async () => {
 });
 
 it.each([
-  [{ accessKey: 'nobody' }, 'files.s3.access_key: is not known to the store'],
-  [{ secretKey: 'guessed' }, 'files.s3.secret_key: does not belong to the access key'],
-  [{ bucket: 'nowhere' }, 'files.s3.bucket: nowhere does not exist: create it, or name another one'],
+  [{ accessKey: 'nobody' }, 'files.s3.access_key: is not recognized by the S3 service'],
+  [{ secretKey: 'guessed' }, 'files.s3.secret_key: does not match the access key'],
+  [{ bucket: 'nowhere' }, 'files.s3.bucket: nowhere does not exist (create it, or use another bucket)'],
 ])('names the wrong setting %j at the start, and never a secret', async (change, line) => {
   const s3 = { ...(await minio().newBucket()), retire: false, ...change };
   const logger = new TestLog();
@@ -131,7 +131,7 @@ it('logs that the bucket is full, and that it works again', async () => {
   expect(logger.find('warn', 'is full or over its quota')).toHaveLength(1);
   proxy.heal();
   await put();
-  expect(logger.find('info', 'the bucket works again')).toHaveLength(1);
+  expect(logger.find('info', 'the bucket is working again')).toHaveLength(1);
 });
 
 it('starts without the store, which may be back soon', async () => {
@@ -140,5 +140,5 @@ it('starts without the store, which may be back soon', async () => {
   const disk = await DiskBlobs.open(await temporaryFolder());
   const s3 = { ...(await minio().newBucket()), retire: false, endpoint: `http://127.0.0.1:${port}` };
   await open(s3, disk, { logger: log });
-  await expect.poll(() => log.find('warn', `http://127.0.0.1:${port} cannot be used now`)).toHaveLength(1);
+  await expect.poll(() => log.find('warn', `http://127.0.0.1:${port} is unavailable`)).toHaveLength(1);
 });

@@ -48,7 +48,7 @@ it('takes a closed single server to a cluster and back by the steps that the ref
     ['cluster', '--data', data],
   ]) {
     const { status, err } = await shell.start(args);
-    expect([status, err]).toEqual([1, expect.stringContaining('has the data of a single server')]);
+    expect([status, err]).toEqual([1, expect.stringContaining('contains data from a single server')]);
   }
   expect(await readdir(data)).toEqual(names);
 
@@ -78,12 +78,12 @@ it('takes a closed single server to a cluster and back by the steps that the ref
   await expectSameService(second);
 
   const later = joinPath(folder, 'cluster.backup');
-  expect((await run('backup', later, ...asNode)).err).toContain("also has a single server's data");
+  expect((await run('backup', later, ...asNode)).err).toContain('also contains data from a single server');
   await Promise.all(nodes.map((node) => node.kill()));
   const aside = async (name: string) => rename(joinPath(data, name), joinPath(folder, name));
   for (const name of await readdir(data)) if (name !== 'lost+found' && name !== 'node1') await aside(name);
   expect((await shell.start(['serve', single.configPath])).err).toContain(
-    'has the data of node1 of a cluster',
+    'contains data from cluster node node1',
   );
   await aside('node1');
   const empty = await ServerProcess.launch(folder, { config: { server_data: data, await_restore: true } });

@@ -26,7 +26,7 @@ it('ends with a status and a reason when LMDB cannot go on, and has all that was
     if ((await refusalOf(send)) === 'not refused') acknowledged.push(text);
   }
   expect(await ended).toBe(1);
-  expect(server.log).toMatch(/^holdfast: nothing can be written to .* any more: .*Input\/output error/m);
+  expect(server.log).toMatch(/^holdfast: the server can no longer write to .* \(.*Input\/output error/m);
   const again = connect((await ServerProcess.start(folder)).address);
   const request = { target, afterSeq: 0n, pageSize: 200 };
   const { messages } = await again.messages.listMessages(request, await login(again, 'ann'));

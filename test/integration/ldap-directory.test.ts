@@ -78,7 +78,7 @@ it('proves people by their passwords, with names and groups as real directories 
   expect(await directory.hasPeople()).toBe(true);
   expect(await new LdapDirectory(slapd.settings({ filter: '(uid=none)' })).hasPeople()).toBe(false);
   const misspelt = new LdapDirectory(slapd.settings({ base: `ou=peple,${base}` }));
-  await expect(misspelt.hasPeople()).rejects.toThrow('no entry with the name in base');
+  await expect(misspelt.hasPeople()).rejects.toThrow('cannot find the entry given in base');
   // An unknown authority, and no encryption at all.
   const unsafe: Partial<LdapSettings>[] = [
     { ca: undefined },

@@ -141,7 +141,7 @@ itLong.each(['running', 'restarted'])(
       await Promise.all(cluster.nodes.map(async (node) => node.kill()));
       await Promise.all(cluster.nodes.map(async (node) => node.launch()));
       const allWait = () =>
-        cluster.nodes.every(({ log }) => log.includes('once the restore or import has finished'));
+        cluster.nodes.every(({ log }) => log.includes('waiting for a restore or import to finish'));
       await eventually('all nodes wait for the import', allWait, long);
     };
     const unfinishedUntilPacked = storeOver(store, {

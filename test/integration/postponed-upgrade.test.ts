@@ -17,7 +17,7 @@ import { ServerProcess } from '../testkit/server/server-process.js';
 import { setSchema } from '../testkit/store/set-schema.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
-const warning = 'the upgrade of the data is postponed';
+const warning = 'the data upgrade is postponed';
 
 /** A data folder with schema 5, and a folder with its packs. */
 async function oldData() {

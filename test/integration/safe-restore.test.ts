@@ -124,7 +124,7 @@ itLong(
     const second = await launch('node2', { port, web_port: webPort });
     await eventually(
       'both wait',
-      () => [first, second].every(({ log }) => log.includes('restore or import has finished')),
+      () => [first, second].every(({ log }) => log.includes('waiting for a restore or import to finish')),
       60_000,
     );
     await expectUnavailable(old, port, webPort);

@@ -56,15 +56,15 @@ describe('starting', () => {
     const host = '127.0.0.1';
     expect(await failure(folder, { host, port })).toEqual({
       status: 1,
-      line: `holdfast: port ${port} is taken by another program: end that one, or choose another port\n`,
+      line: `holdfast: port ${port} is in use by another program. Stop that program, or choose another port.\n`,
     });
-    expect((await failure(folder, { host, web_port: port })).line).toContain(`web_port ${port} is taken`);
+    expect((await failure(folder, { host, web_port: port })).line).toContain(`web_port ${port} is in use`);
     const foreign = joinPath(folder, 'foreign');
     await mkdir(foreign);
     await writeFile(joinPath(foreign, 'thesis.txt'), 'do not touch');
     const refused = await failure(folder, { server_data: foreign });
     expect(refused.status).toBe(1);
-    expect(refused.line).toContain('something other than a Holdfast store');
+    expect(refused.line).toContain('something other than a Holdfast database');
     expect(await readdir(foreign)).toEqual(['thesis.txt']);
     const first = await ServerProcess.start(folder);
     const second = await failure(folder, {});

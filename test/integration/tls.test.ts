@@ -120,8 +120,11 @@ it('speaks gRPC, and HTTPS over HTTP/2 and HTTP/1.1, and nothing in plain text',
   }
 
   for (const [url, line] of [
-    [webAddress.replace('https', 'http'), 'this port speaks HTTPS: begin the address with https://\n'],
-    [`http://${address}`, 'this port speaks gRPC, and only with TLS\n'],
+    [
+      webAddress.replace('https', 'http'),
+      'this port only accepts HTTPS. Use an address that starts with https://\n',
+    ],
+    [`http://${address}`, 'this port only accepts gRPC over TLS\n'],
   ] as const) {
     const answer = await fetch(url);
     expect([answer.status, await answer.text()]).toEqual([400, line]);
@@ -272,7 +275,7 @@ it('takes another certificate when its files change and on SIGHUP, under open st
   await copyFile(next.cert, files.cert);
 
   server.signal('SIGHUP');
-  await told('the certificate files were read again and have not changed');
+  await told('reloaded the certificate files, which have not changed');
   expect(await seen()).toEqual([nextPrint, nextPrint]);
   await send('after');
   expect(texts).toEqual(Array(2).fill(['before', 'renewed', 'after']));

@@ -81,7 +81,7 @@ it('a new server has no such backup, nor has one that was upgraded before', asyn
   }
 });
 
-it('data that cannot be backed up is not upgraded, and a line says why', async () => {
+it('data that could not be backed up is not upgraded, and a line says why', async () => {
   const texts = Array.from({ length: 300 }, (_, i) => `${i} ${'x'.repeat(16_000)}`);
   const { folder } = await oldData(texts);
   const place = await temporaryFolder();
@@ -93,13 +93,13 @@ it('data that cannot be backed up is not upgraded, and a line says why', async (
   expect(await full.ended()).toBe(1);
   const path = join(disk, 'data', backup);
   expect(full.log).toContain(
-    `holdfast: the data needs an upgrade, but cannot be backed up to ${path} first: ENOSPC: no space left on device`,
+    `holdfast: the data needs an upgrade, but could not be backed up to ${path} first: ENOSPC: no space left on device`,
   );
 
   // What is in the way of it.
   await mkdir(join(folder, `${backup}.part`));
   const database = await readFile(join(folder, 'data.mdb'));
-  await expect(startServer({ server_data: folder })).rejects.toThrow('cannot be backed up');
+  await expect(startServer({ server_data: folder })).rejects.toThrow('could not be backed up');
   expect(await schemaIn(folder)).toBe(1);
   expect((await readFile(join(folder, 'data.mdb'))).length).toBe(database.length);
 });

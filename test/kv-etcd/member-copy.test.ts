@@ -163,7 +163,7 @@ itLong(
       );
     await catchUp();
     const log = await readMemberLog(folder);
-    expect(() => [...log.requestsAfter(0)]).toThrow('does not continue');
+    expect(() => [...log.requestsAfter(0)]).toThrow('there is a gap');
 
     const copies: MemberCopy[] = [];
     const read = async () =>

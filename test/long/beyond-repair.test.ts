@@ -20,7 +20,10 @@ it('neither a second copy nor a removed node is repaired (G15)', { timeout: 400_
   for (const damage of [() => undefined, () => deleteFile(copy.folder, 'database')]) {
     damage();
     await copy.launch();
-    expect([await copy.ended(), copy.log]).toEqual([1, expect.stringContaining('node2 already runs at')]);
+    expect([await copy.ended(), copy.log]).toEqual([
+      1,
+      expect.stringContaining('node2 is already running at'),
+    ]);
   }
   expect(succeeded(await a.run('node', 'list'))).toBe(before);
   expect(b.log).not.toContain('old copy');

@@ -87,7 +87,7 @@ describeOnBed('the pods of the Helm chart', () => {
     await first.expectProbe('/readyz', 503);
     const others = [await second.start(), await third.start()];
     for (const one of [server, ...others])
-      await expect.poll(() => one.log, polling).toContain('nothing but TLS');
+      await expect.poll(() => one.log, polling).toContain('now use only TLS');
     for (const pod of [first, second, third]) await pod.expectProbe('/readyz');
     await first.exec('admin registration invited');
     expect(await first.exec('admin invite --role owner')).toContain('https://chat.example.org/');
@@ -120,7 +120,7 @@ describeOnBed('the pods of the Helm chart', () => {
     const empty = await create(0);
     const refused = await empty.start();
     expect(await refused.ended()).not.toBe(0);
-    expect(refused.log).toContain('its data is not here');
+    expect(refused.log).toContain('its data is missing');
     await second.exec('node replace /etc/holdfast/config.json --node-id chat-1 chat-0');
     await empty.start();
     await empty.expectProbe('/readyz');

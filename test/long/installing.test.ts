@@ -86,7 +86,9 @@ it(
     const prefix = await temporaryFolder();
     const { status, said } = run(prefix, 'npm', 'install', '--global', '--prefix', prefix, made().url);
     expect(status).toBe(1);
-    expect(said).toMatch(/holdfast: npm can't install from a git URL globally: run npm pack GIT-URL, then/);
+    expect(said).toMatch(
+      /holdfast: npm cannot install Holdfast globally from a git URL\. Run npm pack GIT-URL, then/,
+    );
     expect(await readdir(prefix, { recursive: true })).toEqual(['lib']);
   },
   limit,

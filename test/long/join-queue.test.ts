@@ -13,7 +13,7 @@ it('a learner that never starts gives way, and joins later', { timeout: 600_000 
   await requestAdmission({ files, nodes: parseJoinToken(token).nodes, signal, onWait: () => undefined });
 
   await next.start();
-  expect(cluster.nodes[0]?.log).toContain('was removed so that others can join');
+  expect(cluster.nodes[0]?.log).toContain('was removed to let other nodes join');
   await late.start();
   await late.awaitVote();
   expect(await late.members()).toEqual(['late', 'next', 'node1']);

@@ -21,9 +21,11 @@ it('recover moves to a new address although it is killed after every step, and c
   const config = await readFile(node.configPath);
   const address = `127.0.0.2:${String(await freePorts(1))}`;
   const words = ['recover', node.configPath, '--address', address];
-  expect((await node.command(...words, '--yes')).stderr).toContain('node1 still runs');
+  expect((await node.command(...words, '--yes')).stderr).toContain('node1 is still running');
   await node.kill();
-  expect((await node.command(...words, '--yes', '--from', home)).stderr).toContain('no readable folder');
+  expect((await node.command(...words, '--yes', '--from', home)).stderr).toContain(
+    'does not contain a readable data folder',
+  );
 
   const steps = joinPath(home, 'steps');
   await writeFile(steps, '');
@@ -45,7 +47,7 @@ it('recover moves to a new address although it is killed after every step, and c
       await sendFile(node, ann, 'meanwhile');
       await Promise.all([node.kill(), lost.kill()]);
     } else if (step.includes('before-recovery')) {
-      expect((await node.command('serve', node.configPath)).stderr).toContain('run "holdfast recover" again');
+      expect((await node.command('serve', node.configPath)).stderr).toContain('Run "holdfast recover" again');
     }
   }
   expect(taken).toContain('before-recovery');

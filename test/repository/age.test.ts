@@ -28,7 +28,7 @@ it.each([[[]], [['--armor']]])('reads what age writes with the options %j', asyn
   expect((await concat(decryptStream(chunks, [identity, ...identities]))).equals(input)).toBe(true);
   await expect(concat(decryptStream(chunks, [identity]))).rejects.toThrow('wrong key');
   for (const length of [20, 100, 100_000])
-    await expect(concat(decryptStream([file.subarray(0, length)], identities))).rejects.toThrow('cut off');
+    await expect(concat(decryptStream([file.subarray(0, length)], identities))).rejects.toThrow('truncated');
 });
 
 it('says what to do with a file that has a passphrase', async () => {

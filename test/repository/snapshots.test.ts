@@ -103,7 +103,7 @@ it('changed recipients read the whole next snapshot, and their order changes not
   expect(await snapshotText(target, name, key)).toBe(await source.backup());
   expect((await source.write(target, { recipients: recipients.toReversed() })).writtenObjects).toBe(1);
   await expect(snapshotText(target, old, await generateX25519Identity())).rejects.toThrow(
-    `wrong key: snapshot ${old} needs the private key of ${recipient.slice(0, 14)}…`,
+    `wrong key: snapshot ${old} needs the private key for ${recipient.slice(0, 14)}…`,
   );
   await expect(source.write(target, { recipients: [] })).rejects.toMatchObject({ code: 'BAD_KEY' });
 });
@@ -166,7 +166,7 @@ it('the key reveals a manifest that was rewritten with valid checksums', async (
   const { snapshot, objects } = await readManifest(target, name);
   const shorter = { snapshot: { ...snapshot, objects: objects.length - 1 }, objects: objects.slice(1) };
   await target.put(manifestPath(name), encodeManifest(shorter));
-  await expect(snapshotText(target, name)).rejects.toThrow('its manifest was changed');
+  await expect(snapshotText(target, name)).rejects.toThrow('its manifest was modified');
   await expect(chooseSnapshot(target, '../other')).rejects.toMatchObject({ code: 'NO_SNAPSHOT' });
 });
 
@@ -176,7 +176,7 @@ it('a bad write, file or record makes no snapshot', async () => {
   const put = vi.spyOn(target, 'put').mockImplementation(async (name, bytes) => {
     await new MemoryTarget(target.files).put(name, name.endsWith('.age') ? bytes.toReversed() : bytes);
   });
-  await expect(source.write(target)).rejects.toThrow('does not return what was just written');
+  await expect(source.write(target)).rejects.toThrow('did not return the data that was just written');
   put.mockRestore();
   const contents = { read: () => inOrder([Buffer.alloc(100)]) };
   await expect(source.write(target, { contents })).rejects.toMatchObject({ code: 'CORRUPT' });
@@ -204,11 +204,11 @@ it('the comparison finds another file, a further row, and a changed row', async 
   const compare = () => compareRestored(chunksOf(text), source.store, source.contents);
   await compare();
   const other = { read: () => inOrder([Buffer.alloc(100)]) };
-  await expect(compareRestored(chunksOf(text), source.store, other)).rejects.toThrow('the file of line');
+  await expect(compareRestored(chunksOf(text), source.store, other)).rejects.toThrow('the file on line');
   await source.put([{ key: tables.task.key('more'), value: Buffer.from('x') }]);
   await expect(compare()).rejects.toThrow('number of rows');
   await source.addMessages('first', 2, 1);
-  await expect(compare()).rejects.toThrow('the row of line 3');
+  await expect(compare()).rejects.toThrow('the row on line 3');
 });
 
 it('scratch folders of failed and killed runs are removed, but not one in use', async () => {

@@ -41,7 +41,9 @@ it('a target that cannot be used says why', async () => {
     join(await temporaryFolder(), 'file'),
   ];
   await writeFile(file, '');
-  await expect(source.write(new FolderTarget(file))).rejects.toThrow('a file is in the place of a folder');
+  await expect(source.write(new FolderTarget(file))).rejects.toThrow(
+    'part of the path is a file, not a folder',
+  );
   await expect(source.write(new S3Target({ ...bucket, bucket: 'absent' }))).rejects.toThrow('NoSuchBucket');
   const refused = new S3Target({ ...bucket, accessKey: 'mistyped', secretKey: 'mistyped' });
   await expect(source.write(refused)).rejects.toThrow('InvalidAccessKeyId');

@@ -84,7 +84,7 @@ itLong(
         texts.unshift('after the first backup');
         await node.stop();
       } else if (step === `rename ${data}/before-cluster/data/data.mdb\n`) {
-        expect((await node.command('serve', node.configPath)).stderr).toContain('run "holdfast init" again');
+        expect((await node.command('serve', node.configPath)).stderr).toContain('Run "holdfast init" again');
       }
     }
     expect(texts).toHaveLength(2);

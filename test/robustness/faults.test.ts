@@ -103,7 +103,7 @@ it('a server alone whose disk or file descriptors fail refuses, says why, and go
   for (let i = 0; i < 3; i += 1) expect(await ann.send()).toBe('Unavailable OUTCOME_UNKNOWN');
   await expect
     .poll(() => server.log)
-    .toMatch(/"level":50.*cannot be written to .*Input\/output error; check its disk/);
+    .toMatch(/"level":50.*cannot be written \(.*Input\/output error\)\. Check the disk/);
   await repair();
   await ann.sendsAgain();
   await ann.expectKept();
@@ -144,24 +144,24 @@ it('a node whose member finds a failing disk, or no memory, says why, and goes o
   const repair = await failDisk(first);
   // It may have been started again before the call has ended: then it is done.
   expect(await ann.send()).toMatch(/^Unavailable |^not refused$/);
-  await eventually('etcd has ended', () => member() !== first);
+  await eventually('etcd exited', () => member() !== first);
   await repair();
   await ann.sendsAgain();
-  expect(node.log).toMatch(/etcd has ended \(exit status 1: .*input\/output error\); it is started again/);
+  expect(node.log).toMatch(/etcd exited \(exit status 1: .*input\/output error\) and will be restarted/);
   await ann.expectKept();
 
   const second = member();
   expect(second).toBeGreaterThan(0);
   // Less than it has mapped already: the next memory, or thread, that it asks the kernel for, it does not get.
   execFileSync('prlimit', ['--pid', String(second), '--as=1000000']);
-  await eventually('etcd has ended', async () => {
+  await eventually('etcd exited', async () => {
     await ann.send(16_000);
     return member() !== second;
   });
   await ann.sendsAgain();
   // Now and then, etcd dies of a segmentation fault before it can name the lack of memory.
   expect(node.log).toMatch(
-    /etcd has ended .*(out of memory|allocate memory|pthread_create failed|SIGSEGV).*; it is started again/,
+    /etcd exited .*(out of memory|allocate memory|pthread_create failed|SIGSEGV).* and will be restarted/,
   );
   await ann.expectKept();
 
@@ -203,8 +203,8 @@ itLong(
 
     const filler = joinPath('/proc', String(third.pid), 'root', own, 'filler');
     await expect(writeFile(filler, Buffer.alloc(160 << 20))).rejects.toMatchObject({ code: 'ENOSPC' });
-    const full = /"level":40.*etcd has ended \(.*no space left on device.*\); it is started again/;
-    await eventually('etcd has ended', async () => {
+    const full = /"level":40.*etcd exited \(.*no space left on device.*\) and will be restarted/;
+    await eventually('etcd exited', async () => {
       await ann.send(10_000);
       return full.test(third.log);
     });
@@ -224,12 +224,12 @@ itLong(
     const member = () => processTree(third.pid).find((pid) => pid !== third.pid) ?? 0;
     const before = member();
     const repair = await failDisk(before);
-    await eventually('etcd has ended', async () => {
+    await eventually('etcd exited', async () => {
       await ann.send();
       return member() !== before;
     });
     await repair();
-    const reason = /etcd has ended \(exit status 1: .*input\/output error\); it is started again/;
+    const reason = /etcd exited \(exit status 1: .*input\/output error\) and will be restarted/;
     await eventually('it says why', () => reason.test(third.log));
     await ann.sendsAgain();
     await eventually('it takes part again', async () => (await health()) === NodeHealth.HEALTHY);

@@ -306,7 +306,10 @@ itLong(
     await load.progress();
     // Under its old name it is refused: it would vote against what it has acknowledged.
     await lost.launch();
-    expect([await lost.ended(), lost.log]).toEqual([1, expect.stringContaining('or replace node5')]);
+    expect([await lost.ended(), lost.log]).toEqual([
+      1,
+      expect.stringContaining('or replace the member node5'),
+    ]);
 
     const replaced = await node('replace', 'node5');
     expect([replaced.status, replaced.err]).toEqual([0, expect.stringContaining('can still pose as a node')]);
@@ -314,7 +317,7 @@ itLong(
     const tooEarly = await node('replace', 'node4');
     expect([tooEarly.status, tooEarly.err]).toEqual([
       1,
-      expect.stringContaining('one node is replaced at a time'),
+      expect.stringContaining('only one node can be replaced at a time'),
     ]);
     const votes = async (id: string) => {
       const { nodes } = await untilAvailable(() => cluster.node(0).client.cluster.getStatus({}, load.caller));

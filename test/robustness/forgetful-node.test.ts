@@ -52,7 +52,7 @@ async function expectRefusal(cause: string): Promise<void> {
   await eventually('c responds', async () => (await c.run('status')).status === 0);
   await b.launch();
   await logged(b, 'node1 must be running with intact data');
-  expect(b.log).toContain(`node2 does not vote or serve, because ${cause}`);
+  expect(b.log).toContain(`node2 is out of service because ${cause}`);
   expect((await problems(b)).slice(0, 2)).toEqual(['NODE_DAMAGED', 'REPAIR_BLOCKED']);
   expect((await c.run('status')).stdout).toMatch(/^node2 .* damaged /m);
   for (const { output } of [b, c]) expect(output).not.toContain('is running');
@@ -94,7 +94,7 @@ itLong(
 
     await a.start();
     expect(await textsAt(a, ann)).toEqual(texts);
-    await logged(c, 'The cluster has lost acknowledged writes');
+    await logged(c, 'The cluster lost acknowledged writes');
     expect(await problems(c)).toContain('DATA_CONFLICT');
     const lines = succeeded(await a.run('node', 'lost-messages', '--json'))
       .trim()
@@ -104,8 +104,6 @@ itLong(
       'lost two',
     ]);
     succeeded(await a.run('node', 'lost-messages', '--discard', '--yes'));
-    await expect
-      .poll(async () => (await c.run('status')).stdout)
-      .not.toContain('has lost acknowledged writes');
+    await expect.poll(async () => (await c.run('status')).stdout).not.toContain('lost acknowledged writes');
   },
 );

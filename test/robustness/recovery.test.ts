@@ -55,7 +55,9 @@ itLong(
     const report = JSON.parse(succeeded(await recover())) as RecoveryReport;
     expect(report).toMatchObject({ newest: 'node1', missing_files: [], already: false });
     expect(await chunksIn(joinPath(minio.folder, bucket), kept)).toHaveLength(2);
-    expect((await first.join(oldToken, '--after-recovery')).stderr).toContain('no node of the cluster');
+    expect((await first.join(oldToken, '--after-recovery')).stderr).toContain(
+      'could not connect to any node',
+    );
     expect(await NodeFolder.look(first.folder)).toBeDefined();
     await first.start();
     expect((await second.command('recover', second.configPath, '--yes')).stderr).toContain(
@@ -77,7 +79,7 @@ itLong(
 
     const token = await cluster.token();
     expect((await second.join(token)).stderr).toContain('--after-recovery');
-    expect((await second.join(token, '--after-recovery')).stderr).toContain('node2 still runs');
+    expect((await second.join(token, '--after-recovery')).stderr).toContain('node2 is still running');
     await second.stop();
     const abandoned = joinPath(recoveryFolder(dirname(second.folder), 'node2'), 'node2');
     await cp(second.folder, abandoned, {
@@ -198,7 +200,7 @@ itLong(
     expect(await backUp('beside')).toMatchObject({ messages: 1, source: 'node3' });
     const elsewhere = joinPath(home, 'intact');
     await rename(intact.dataFolder, elsewhere);
-    expect((await recover('--yes')).stderr).toMatch(/neither its database nor its log.*--from/);
+    expect((await recover('--yes')).stderr).toMatch(/no consistent state can be read.*--from/);
     expect(JSON.parse(succeeded(await recover('--from', elsewhere, '--yes', '--json')))).toMatchObject({
       ...{ source: 'node3', salvaged: null },
       survivors: [

@@ -24,7 +24,7 @@ it('a removed node is refused on every port between nodes, and is not restarted'
   expect([await gone.ended(), gone.log]).toEqual(removal);
   expect(await new PkiFolder(gone.folder).readAuthority()).toBeUndefined();
 
-  await logged(rest, '(CA) has begun');
+  await logged(rest, 'started rotating the certificate authority');
   const making = await beta.run('node', 'token');
   expect([making.status, making.stderr]).toEqual([0, expect.stringContaining('Waiting for the cluster')]);
   await awaitRotation(rest, old);
@@ -61,7 +61,7 @@ itLong(
     // The cluster has no majority without the absent node.
     await Promise.all([gamma.kill(), added.kill()]);
     await absent.start();
-    expect(absent.log).toContain('has missed a rotation');
+    expect(absent.log).toContain('missed a rotation');
     await awaitRotation([absent], old);
     expect(await portsAccepting(absent, old, alpha)).toEqual([]);
     const again = await dead.command('serve', dead.configPath);
@@ -71,7 +71,7 @@ itLong(
 );
 
 itLong(
-  'a revoked token loses its certificate, and a rotation that would pause the chat says that it waits',
+  'a revoked token loses its certificate, and a rotation that would briefly interrupt the workspace says that it waits',
   async () => {
     const cluster = await ManagedCluster.start(1, { search: false });
     const [node] = cluster.nodes;
@@ -80,14 +80,14 @@ itLong(
     succeeded(await stranger.join(token));
     succeeded(await node.run('node', 'token', '--revoke', token));
     await logged([node], 'CA_ROTATION_WAITING');
-    expect((await node.run('doctor')).stdout).toContain('would pause the chat');
+    expect((await node.run('doctor')).stdout).toContain('would briefly interrupt the workspace');
     expect(await portsAccepting(node, old, stranger)).toEqual(['raft']);
 
     await cluster.add();
     await cluster.add();
     await awaitRotation([node], old);
     expect(await portsAccepting(node, old, stranger)).toEqual([]);
-    await logged([node], 'CA_ROTATION_WAITING has ended');
+    await logged([node], 'CA_ROTATION_WAITING is resolved');
     expect((await stranger.command('serve', stranger.configPath)).status).toBe(2);
   },
   600_000,

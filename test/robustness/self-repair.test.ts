@@ -47,7 +47,7 @@ async function expectRepair(node: TestNode, cause: string, damage: () => unknown
   await node.stop();
   await damage();
   await node.start();
-  expect(node.log).toContain(`${node.id} does not vote or serve, because ${cause}`);
+  expect(node.log).toContain(`${node.id} is out of service because ${cause}`);
   await expectWhole(node);
   expect(await memberIdOf(node)).not.toBe(before);
 }
@@ -59,7 +59,7 @@ it('a node finds a changed value in its database before it serves, and repairs i
     writeFileSync(databaseOf(node), content.replaceAll('as it was written', 'as it was WRITTEN'), 'latin1');
   });
   // The configuration of the others stays right throughout.
-  for (const { log } of three().cluster.nodes) expect(log).not.toContain('set \\"peers\\"');
+  for (const { log } of three().cluster.nodes) expect(log).not.toContain('Update \\"peers\\"');
 });
 
 itLong(
@@ -88,7 +88,7 @@ it('a node that keeps needing repairs reports its disk, and waits for "node repa
   });
   deleteFile(node.dataFolder, 'member');
   await node.launch();
-  await logged(cluster.node(0), 'node3 keeps needing repairs');
+  await logged(cluster.node(0), 'node3 has needed repeated repairs');
   const { out } = await run(cluster.node(0), 'status');
   expect(out).toMatch(/^node3 .* damaged /m);
   expect(out).toContain('its disk is probably failing');

@@ -67,7 +67,7 @@ it('a server alone takes older data to its own schema, and an older one refuses 
     withoutSessions: false,
     onChecked: () => undefined,
   });
-  await expect(restoring).rejects.toThrow('was made by a newer Holdfast');
+  await expect(restoring).rejects.toThrow('was created by a newer version of Holdfast');
   const restored = await newer(['restore', before, empty]);
   expect([restored.status, restored.err]).toEqual([0, '']);
 });

@@ -33,6 +33,6 @@ it('shows the last good backup and the last failure in Administration', async ()
   await page.getByRole('link', named('admin.parts.servers')).click();
   await page.getByText(pattern('admin.lastBackup')).waitFor();
   await page
-    .getByText(pattern('admin.backupFailed', { error: /.*a file is in the place of a folder.*/ }))
+    .getByText(pattern('admin.backupFailed', { error: /.*part of the path is a file, not a folder.*/ }))
     .waitFor();
 });

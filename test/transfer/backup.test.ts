@@ -383,25 +383,25 @@ describe('a file is refused', () => {
   });
 
   it.each([
-    ['is empty', () => '', 'is not a backup of Holdfast'],
-    ['is a picture', () => Buffer.from([0x89, 0x50, 0x4e, 0x47, 0, 0xff]), 'is not a backup of Holdfast'],
+    ['is empty', () => '', 'is not a Holdfast backup'],
+    ['is a picture', () => Buffer.from([0x89, 0x50, 0x4e, 0x47, 0, 0xff]), 'is not a Holdfast backup'],
     [
       'is an export',
       () => '{"type":"header","format":"holdfast-export","version":1}\n',
-      'is not a backup of Holdfast',
+      'is not a Holdfast backup',
     ],
-    ['is one endless line', () => 'x'.repeat(1_000_000), 'is not a backup of Holdfast'],
+    ['is one endless line', () => 'x'.repeat(1_000_000), 'is not a Holdfast backup'],
     [
       'is in a newer format',
       () => sample.replace('"version":1', '"version":3'),
-      'was made by a newer Holdfast: use the newer version',
+      'was created by a newer version of Holdfast. Use that version or a later one.',
     ],
     [
       'has newer data',
       () => sample.replace(/"schema":\d/, '"schema":9'),
-      'was made by a newer Holdfast: use the newer version',
+      'was created by a newer version of Holdfast. Use that version or a later one.',
     ],
-    ['goes on after its end', () => `${sample}[]\n`, /^is damaged: line \d+ follows the last one$/],
+    ['goes on after its end', () => `${sample}[]\n`, /^is damaged: line \d+ comes after the end marker$/],
   ])('when it %s', async (_, file, expected) => {
     expect((await refusal(file())).message).toMatch(expected);
   });

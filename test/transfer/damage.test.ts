@@ -50,7 +50,7 @@ describe('a file is refused', () => {
     }
     expect([...codes].sort()).toEqual(['FOREIGN', 'TRUNCATED']);
     const [first = ''] = lines;
-    expect((await refusal(`${first}\n`)).message).toBe('is cut off: its end is missing');
+    expect((await refusal(`${first}\n`)).message).toBe('is truncated: the end of the file is missing');
   });
 
   it('when a bit of it is another, whichever that is', async () => {
@@ -82,49 +82,45 @@ describe('a file is refused', () => {
   });
 
   it.each([
-    ['is empty', () => '', 'is not an export of Holdfast'],
-    [
-      'is a picture',
-      () => Buffer.from([0x89, 0x50, 0x4e, 0x47, 0, 0xff, 0xfe]),
-      'is not an export of Holdfast',
-    ],
+    ['is empty', () => '', 'is not a Holdfast export'],
+    ['is a picture', () => Buffer.from([0x89, 0x50, 0x4e, 0x47, 0, 0xff, 0xfe]), 'is not a Holdfast export'],
     [
       'is other JSON lines',
       () => '{"type":"header","format":"other","version":1}\n',
-      'is not an export of Holdfast',
+      'is not a Holdfast export',
     ],
-    ['is one endless line', () => 'x'.repeat(1_000_000), 'is not an export of Holdfast'],
+    ['is one endless line', () => 'x'.repeat(1_000_000), 'is not a Holdfast export'],
     [
       'is of a newer program',
       () => text.replace('"version":1', '"version":8'),
-      'was made by a newer Holdfast, in version 8 of the format: use the newer version',
+      'was created by a newer version of Holdfast (export format 8). Use that version or a later one.',
     ],
-    ['goes on after its end', () => `${text}{}\n`, 'is damaged: line 20 follows the last one'],
-    ['is there twice', () => text + text, 'is damaged: line 20 follows the last one'],
+    ['goes on after its end', () => `${text}{}\n`, 'is damaged: line 20 comes after the end marker'],
+    ['is there twice', () => text + text, 'is damaged: line 20 comes after the end marker'],
     [
       'has the last line of another file',
       () => text.replace(/"sha256":"./, (found) => (found.endsWith('0') ? '"sha256":"1' : '"sha256":"0')),
-      'is damaged: its checksum does not match its lines',
+      'is damaged: its checksum does not match its content',
     ],
     [
       'has a last line that counts otherwise',
       () => text.replace('"messages":5', '"messages":6'),
-      'is damaged: its last line gives different counts',
+      'is damaged: its content does not match the totals in its last line',
     ],
     [
       'has another text',
       () => text.replace('vier', 'five'),
-      'is damaged: its checksum does not match its lines',
+      'is damaged: its checksum does not match its content',
     ],
     [
       'has an endless line',
       () => `${lines[0] ?? ''}\n${'x'.repeat(1_000_000)}`,
-      'is damaged: line 2 has no end',
+      'is damaged: line 2 is too long',
     ],
     [
       'has a field that is not known',
       () => text.replace('"text":"one"', '"text":"one","color":"red"'),
-      /^is damaged: line \d+ is not a line of this format$/,
+      /^is damaged: line \d+ has an invalid format$/,
     ],
   ])('when it %s', async (_, file, expected) => {
     const { message } = await refusal(file());

@@ -71,6 +71,6 @@ it('a pending restore that fails after its claim names a way out', async () => {
   const config = { ...readConfig(undefined, {}, undefined), serverData: folder };
   const pending = { nodeId: 'node1', sha256: 'f', withoutSessions: false };
   await expect(finishRestore(store, config, pending, { info: () => undefined })).rejects.toThrow(
-    'empty the data folders of all nodes',
+    'empty the data folders on all nodes',
   );
 });

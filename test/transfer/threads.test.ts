@@ -48,13 +48,13 @@ it('an export whose threads do not agree with its messages is refused', async ()
   const replacing = async (from: string | RegExp, to: string) => refusal((line) => line.replace(from, to));
   expect(text).toContain('"type":"draft"');
   expect(await refusal((line) => line)).toBe('taken');
-  expect(await replacing('"version":4', '"version":3')).toBe('is not a line of this format');
-  expect(await replacing('"thread":5', '"thread":3')).toBe('is an answer in no possible thread');
-  expect(await replacing('"thread":5', '"thread":1')).toBe('is an answer in no possible thread');
-  expect(await replacing(/"turn":\d+/, '"turn":1')).toBe('does not say what is in the thread');
-  expect(await replacing(/"turn":\d+/, '"turn":0')).toBe('does not say what is in the thread');
-  expect(await replacing(/.*"type":"(thread|followers)".*/, '')).toBe('does not say what is in the group');
+  expect(await replacing('"version":4', '"version":3')).toBe('has an invalid format');
+  expect(await replacing('"thread":5', '"thread":3')).toBe('is a reply in an invalid thread');
+  expect(await replacing('"thread":5', '"thread":1')).toBe('is a reply in an invalid thread');
+  expect(await replacing(/"turn":\d+/, '"turn":1')).toBe("does not match the thread's content");
+  expect(await replacing(/"turn":\d+/, '"turn":0')).toBe("does not match the thread's content");
+  expect(await replacing(/.*"type":"(thread|followers)".*/, '')).toBe("does not match the channel's content");
   expect(await replacing('"followers":[[2,', '"followers":[[9,')).toBe(
-    'names people or messages that are not there',
+    'refers to people or messages that do not exist',
   );
 });

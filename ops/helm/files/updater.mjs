@@ -65,7 +65,7 @@ async function run([server, tokenFile, readyFile, namespace, name]) {
   };
   for (let previous; ; await sleep(interval)) {
     const line = await step(request, namespace, name, Date.now()).catch(
-      (error) => `cannot update, and will retry: ${error.cause?.message ?? error.message}`,
+      (error) => `the update failed and will be retried: ${error.cause?.message ?? error.message}`,
     );
     await (line === upToDate ? writeFile(readyFile, '') : rm(readyFile, { force: true }));
     if (line !== previous) process.stdout.write(`${line}\n`);

@@ -22,7 +22,7 @@
   "raft_tls" (dict "cert" "/etc/holdfast-peer/tls.crt" "key" "/etc/holdfast-peer/tls.key" "ca" "/etc/holdfast-peer/ca.crt")
 }}
 {{- range concat (keys $fixed) (list "node" "tls" "acme") }}
-  {{- if hasKey $.Values.config . }}{{ fail (printf "remove config.%s: the chart decides this key" .) }}{{ end }}
+  {{- if hasKey $.Values.config . }}{{ fail (printf "remove config.%s: the chart sets this key itself" .) }}{{ end }}
 {{- end }}
 {{- toPrettyJson (merge $fixed .Values.config (dict "host" "0.0.0.0" "web_addresses" (list $url))) }}
 {{- end }}

@@ -1,6 +1,6 @@
 {{- if .Values.ingress.enabled }}
 {{- if not .Values.config.trusted_proxies }}
-  {{- fail "set config.trusted_proxies to the ingress controller's network, or all people share the limits of one address" }}
+  {{- fail "set config.trusted_proxies to the ingress controller's network. Otherwise, all users share the rate limits of a single IP address." }}
 {{- end }}
 {{- $host := (urlParse .Values.url).hostname }}
 apiVersion: networking.k8s.io/v1

@@ -4,7 +4,7 @@
   {{- range $live.metadata.managedFields }}
     {{- if eq .operation "Apply" }}
       {{- $patch := `{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}` }}
-      {{- fail (printf "run this once, which restarts no pod, then upgrade again: kubectl --namespace %s patch statefulset %s --patch '%s'" $.Release.Namespace $.Release.Name $patch) }}
+      {{- fail (printf "run this command once, then upgrade again. It does not restart any pods: kubectl --namespace %s patch statefulset %s --patch '%s'" $.Release.Namespace $.Release.Name $patch) }}
     {{- end }}
   {{- end }}
 {{- end -}}
@@ -62,7 +62,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: holdfast
-          image: {{ required "set image to the one that you have built from ops/Containerfile" .Values.image | quote }}
+          image: {{ required "set image to the image that you built from ops/Containerfile" .Values.image | quote }}
           args: ["serve", "/etc/holdfast/config.json", "--node-id", "$(POD_NAME)"]
           env:
             - name: POD_NAME

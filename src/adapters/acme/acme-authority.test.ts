@@ -29,7 +29,7 @@ it.each([
   [500, {}, 0],
 ])('reports status %d with %o at once, with the time to wait', async (status, headers, retryAfter) => {
   const order = orderAt((_, response) => response.writeHead(status, headers).end('{"detail":"not now"}'));
-  await expect(order).rejects.toMatchObject({ message: 'the CA refused: not now', retryAfter });
+  await expect(order).rejects.toMatchObject({ message: 'the CA rejected the request: not now', retryAfter });
 });
 
 it('refuses a response that is too large', async () => {

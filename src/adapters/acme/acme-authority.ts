@@ -39,7 +39,10 @@ export class AcmeAuthority implements CertificateAuthority {
       });
       const finished = await poll(client, session, order, ['pending', 'ready', 'processing']);
       if (finished.status !== 'valid')
-        throw new AcmeError('REFUSED', `the CA refused: ${detailOf(finished.error, 'the order is invalid')}`);
+        throw new AcmeError(
+          'REFUSED',
+          `the CA rejected the order: ${detailOf(finished.error, 'the order is invalid')}`,
+        );
       return { chain: await withRetries(session, async () => client.getCertificate(finished)), key };
     });
   }
@@ -88,7 +91,7 @@ async function validate(
     return authorization?.challenges.find(({ type }) => type === 'http-01');
   };
   const challenge = await readChallenge();
-  if (!challenge) throw new AcmeError('REFUSED', 'the CA offers no HTTP-01 challenge');
+  if (!challenge) throw new AcmeError('REFUSED', 'the CA does not offer an HTTP-01 challenge');
   await publish({
     token: challenge.token,
     keyAuthorization: await client.getChallengeKeyAuthorization(challenge),
@@ -96,7 +99,7 @@ async function validate(
   // The CA may have returned the order of a node that died after this step.
   if (challenge.status === 'pending') await client.completeChallenge(challenge);
   if ((await poll(client, session, order, ['pending'])).status !== 'invalid') return;
-  const detail = detailOf((await readChallenge())?.error, 'it gives no reason');
+  const detail = detailOf((await readChallenge())?.error, 'no reason given');
   throw new AcmeError('VALIDATION', `the CA could not validate the name: ${detail}`);
 }
 

@@ -54,7 +54,7 @@ interceptors.response.use(
     const limited = status === 429 || type === `${problemPrefix}rateLimited`;
     throw new AcmeError(
       type === `${problemPrefix}unauthorized` ? 'UNAUTHORIZED' : 'REFUSED',
-      `the CA refused: ${detailOf(response.data, `HTTP status ${status}`)}`,
+      `the CA rejected the request: ${detailOf(response.data, `HTTP status ${status}`)}`,
       {
         retryAfter: limited && session.retryAfter === 0 ? rateLimitDelay : session.retryAfter,
         // Let's Encrypt reads from replicas, which may not have a new order or certificate yet.

@@ -27,7 +27,7 @@ export async function withDirectory<T>(
   let client: Client | undefined;
   let socket: Socket | undefined;
   const end = setTimeout(() => {
-    socket?.destroy(new DirectoryError('the directory is too slow'));
+    socket?.destroy(new DirectoryError('the LDAP server timed out'));
   }, patience * answers);
   try {
     // Read for each connection, because certificates are replaced.
@@ -42,35 +42,37 @@ export async function withDirectory<T>(
       // The library connects again when a connection is lost. That one would be neither encrypted nor authenticated.
       createConnection: ((port: number, at: string) => {
         sockets += 1;
-        if (sockets > 1) throw new DirectoryError('the directory has closed the connection');
+        if (sockets > 1) throw new DirectoryError('the LDAP server closed the connection');
         return (socket = guarded(connect(port, at)));
       }) as typeof connect,
       createSecureConnection: ((...options: Parameters<typeof connectTls>) => {
         sockets += protocol === 'ldaps:' ? 1 : 0;
-        if (sockets > 1) throw new DirectoryError('the directory has closed the connection');
+        if (sockets > 1) throw new DirectoryError('the LDAP server closed the connection');
         return (socket = guarded(connectTls(...options)));
       }) as typeof connectTls,
     });
     if (protocol === 'ldap:' && tls === 'starttls') {
       await client.startTLS({ ...trust }).catch((cause: unknown) => {
         if (!(cause instanceof ResultCodeError)) throw cause;
-        throw new DirectoryError('the directory refuses to encrypt the connection (StartTLS)', { cause });
+        throw new DirectoryError('the LDAP server refused to encrypt the connection (StartTLS)', { cause });
       });
     }
     // Without a password, a directory would take it for an anonymous bind, and report success.
     if (bindDn !== undefined) {
-      if (!isPassword(password)) throw new DirectoryError('there is no password for the directory');
+      if (!isPassword(password)) throw new DirectoryError('no password is configured for bind_dn');
       await client.bind(bindDn, password).catch((cause: unknown) => {
         if (!(cause instanceof InvalidCredentialsError)) throw cause;
-        throw new DirectoryError('the directory refuses bind_dn or its password', { cause });
+        throw new DirectoryError('the LDAP server rejected bind_dn or its password', { cause });
       });
     }
     return await act(client);
   } catch (cause) {
     if (cause instanceof DirectoryError) throw cause;
     if (cause instanceof NoSuchObjectError)
-      throw new DirectoryError('the directory has no entry with the name in base or group_base', { cause });
-    throw new DirectoryError('the directory cannot be used', { cause });
+      throw new DirectoryError('the LDAP server cannot find the entry given in base or group_base', {
+        cause,
+      });
+    throw new DirectoryError('the LDAP request failed', { cause });
   } finally {
     clearTimeout(end);
     await client?.unbind().catch(() => undefined);
@@ -90,7 +92,7 @@ function guarded<S extends Socket>(socket: S): S {
     if (name !== 'data') return emit(name, ...values);
     bytes += (values[0] as Buffer).length;
     try {
-      if (bytes > mostBytes) throw new DirectoryError('the directory has sent too much');
+      if (bytes > mostBytes) throw new DirectoryError("the LDAP server's response is too large");
       return emit(name, ...values);
     } catch (error) {
       socket.destroy(error as Error);

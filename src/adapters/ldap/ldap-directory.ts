@@ -66,7 +66,7 @@ export class LdapDirectory implements Directory {
     if (name === '' || name.length > longestName || !isPassword(password)) return undefined;
     const { attributes } = this.settings;
     // A flood of logins must not reach the directory.
-    if (this.gate.waiting >= mostWaiting) throw new DirectoryError('too many people are signing in');
+    if (this.gate.waiting >= mostWaiting) throw new DirectoryError('too many people are signing in at once');
     return this.gate.run(async () =>
       withDirectory(this.settings, 2, async (client) => {
         const isNamed = new EqualityFilter({ attribute: attributes.username, value: name });
@@ -74,14 +74,14 @@ export class LdapDirectory implements Directory {
         const [entry] = found;
         if (!entry) return undefined;
         if (found.length > 1)
-          throw new DirectoryError(`the directory has several people of one ${attributes.username}`);
+          throw new DirectoryError(`more than one LDAP entry has the same ${attributes.username}`);
         // Directories ignore spaces and the width of letters. Wrong passwords are counted by name, so only one spelling counts.
         const spellings = valuesOf(entry, attributes.username).map((one) =>
           one.trim().normalize().toLowerCase(),
         );
         if (spellings.length === 0)
           throw new DirectoryError(
-            `the directory shows no ${attributes.username}: name the attribute as it does, and let the service read it`,
+            `the LDAP entry has no ${attributes.username} attribute. Check the attribute's spelling, and that the service account can read it.`,
           );
         if (!spellings.includes(name.toLowerCase())) return undefined;
         const person = this.personOf(entry);
@@ -174,7 +174,9 @@ export class LdapDirectory implements Directory {
     const { id } = this.settings.attributes;
     const [value] = buffersOf(entry, id);
     if (!value || value.length === 0)
-      throw new DirectoryError(`the directory shows no ${id}: the service must be able to read it`);
+      throw new DirectoryError(
+        `the LDAP entry has no ${id} attribute. Check that the service account can read it.`,
+      );
     if (isGuid(id)) return value.toString('hex');
     // Different bytes must not become the same text.
     const isText = isUtf8(value) && !/\p{Cc}/u.test(value.toString());

@@ -11,7 +11,7 @@ export class StatusError extends OutageError {
     origin: string,
     readonly status: number,
   ) {
-    super(`${origin} answers ${status}`);
+    super(`${origin} returned HTTP ${status}`);
   }
 }
 
@@ -46,7 +46,7 @@ export function boundedFetch({ time, bytes }: FetchLimits, send: Fetch = fetch):
       return new Response(isEmpty ? null : body, { status, statusText, headers });
     } catch (error) {
       if (error instanceof OutageError) throw error;
-      throw new OutageError(`${new URL(url).origin} does not answer`, { cause: error });
+      throw new OutageError(`${new URL(url).origin} is not responding`, { cause: error });
     }
   };
 }
@@ -58,7 +58,7 @@ async function readWithin({ body }: Response, most: number): Promise<Uint8Array<
   // Leaving the loop cancels the rest.
   for await (const part of body as unknown as AsyncIterable<Uint8Array>) {
     length += part.length;
-    if (length > most) throw new OutageError(`an answer has more than ${most} bytes`);
+    if (length > most) throw new OutageError(`the response is larger than ${most} bytes`);
     parts.push(part);
   }
   return new Uint8Array(Buffer.concat(parts));

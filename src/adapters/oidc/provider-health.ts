@@ -25,14 +25,17 @@ export class ProviderHealth {
     const { provider, logger } = this;
     this.counts[outcome] += 1;
     if (outcome === 'down') {
-      if (!this.isDown) logger.warn({ err: error, provider }, 'a provider of sign-ins does not answer');
+      if (!this.isDown) logger.warn({ err: error, provider }, 'an identity provider is not responding');
       this.isDown = true;
       return;
     }
     if (outcome === 'failed')
-      logger.warn({ err: error, provider }, 'a sign-in failed: its answer is not valid');
+      logger.warn(
+        { err: error, provider },
+        "a sign-in failed because the identity provider's response is invalid",
+      );
     if (outcome === 'ok' && this.isDown) {
-      logger.info({ provider }, 'the provider of sign-ins answers again');
+      logger.info({ provider }, 'the identity provider is responding again');
       this.isDown = false;
     }
   }

@@ -4,6 +4,6 @@ import type { ClientRequest } from 'node:http';
 export function onSwitchedProtocol(request: ClientRequest, fail: (error: Error) => void): void {
   request.on('upgrade', (_, socket) => {
     socket.destroy();
-    fail(new Error('the other side has switched to another protocol'));
+    fail(new Error('the remote server switched to another protocol'));
   });
 }

@@ -51,7 +51,7 @@ export class HookPost implements HookClient {
     };
     return new Promise((resolve, reject) => {
       const request = (protocol === 'https:' ? httpsRequest : httpRequest)(url, options, resolve);
-      const silence = () => Object.assign(new Error('the receiver is silent'), { code: 'ETIMEDOUT' });
+      const silence = () => Object.assign(new Error('the receiver timed out'), { code: 'ETIMEDOUT' });
       const timer = setTimeout(() => request.destroy(silence()), this.patience);
       request.on('error', reject);
       onSwitchedProtocol(request, reject);

@@ -28,7 +28,8 @@ export async function boxesIn(source: ByteSource, from: number, to: number): Pro
         : short;
     const body = at + (isLong ? 16 : 8);
     const end = at + length;
-    if (end < body || (end > to && to < source.size)) throw new FormatError(`box ${type} has a wrong size`);
+    if (end < body || (end > to && to < source.size))
+      throw new FormatError(`box ${type} has an invalid size`);
     boxes.push({ type, start: at, body, end: Math.min(end, to) });
     at = end;
   }
@@ -70,7 +71,7 @@ export class Fields {
   }
 
   skip(length: number): this {
-    if (length > this.left) throw new FormatError('a box ends too early');
+    if (length > this.left) throw new FormatError('a box is truncated');
     this.at += length;
     return this;
   }

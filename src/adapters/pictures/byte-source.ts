@@ -29,9 +29,9 @@ export class ByteSource {
   /** Throws FormatError if the content has fewer bytes. */
   async bytes(at: number, length: number): Promise<Buffer> {
     this.reads += 1;
-    if (this.reads > maxReads || length > maxBytes) throw new FormatError('this has too many parts');
+    if (this.reads > maxReads || length > maxBytes) throw new FormatError('the file has too many parts');
     if (this.reads % patience === 0) await yieldToEventLoop();
-    if (at < 0 || length < 0 || at + length > this.size) throw new FormatError('this ends too early');
+    if (at < 0 || length < 0 || at + length > this.size) throw new FormatError('the file is truncated');
     const from = at - this.start;
     if (from >= 0 && from + length <= this.window.length) return this.window.subarray(from, from + length);
     await this.load(at, length);

@@ -64,7 +64,7 @@ async function cleanIsoMedia(
     const meta = boxes.find((box) => box.type === 'meta');
     if (meta) return { type, ...(await cleanHeif(source, changes, meta)) };
   }
-  if (!movie) throw new FormatError('this has neither a picture nor a video');
+  if (!movie) throw new FormatError('the file contains no image or video');
   const { width, height, hasPicture } = movie;
   return { type: hasPicture ? type : 'audio/mp4', width, height };
 }

@@ -106,7 +106,7 @@ class DecoderProcess {
     });
     this.child.on('message', (answer: DecoderResponse) => this.waiting.get(answer.id)?.settle(answer));
     this.child.once('error', () => this.end('could not be started'));
-    this.child.once('exit', (status, signal) => this.end(`has ended (${signal ?? status ?? '?'})`));
+    this.child.once('exit', (status, signal) => this.end(`exited (${signal ?? status ?? '?'})`));
   }
 
   get pid(): number | undefined {
@@ -137,7 +137,7 @@ class DecoderProcess {
           settle(outcome);
         },
       });
-      if (this.ended) this.end('has ended');
+      if (this.ended) this.end('exited');
       // If it can't be sent, the process has ended.
       else this.child.send({ id, job }, () => undefined);
     });
@@ -166,6 +166,6 @@ class DecoderProcess {
     // Programs that it has started can still run.
     this.kill();
     for (const { settle } of this.waiting.values())
-      settle(new DecoderError(`the process that decodes pictures ${how}`));
+      settle(new DecoderError(`the image decoder process ${how}`));
   }
 }

@@ -180,7 +180,7 @@ export class FilePictures implements Pictures {
   private warn(error: unknown): void {
     if (this.isWarned) return;
     this.isWarned = true;
-    this.logger.warn({ err: error }, 'this server cannot make previews of pictures');
+    this.logger.warn({ err: error }, 'this server cannot create image previews');
   }
 }
 

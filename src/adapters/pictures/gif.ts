@@ -34,7 +34,7 @@ export async function cleanGif(source: ByteSource, changes: Changes): Promise<Pi
       break;
     }
   }
-  if (shown.width === 0 || shown.height === 0) throw new FormatError('this GIF has no size');
+  if (shown.width === 0 || shown.height === 0) throw new FormatError('the GIF has no dimensions');
   return shown;
 }
 

@@ -27,7 +27,8 @@ export async function itemsIn(source: ByteSource, list: Box): Promise<Item[]> {
   for (const entry of entries) {
     const fields = await contentOfBox(source, entry);
     const own = fields.number(1);
-    if (entry.type !== 'infe' || own < 2) throw new FormatError('this list of items has an old form');
+    if (entry.type !== 'infe' || own < 2)
+      throw new FormatError('the item list uses an unsupported older format');
     const id = fields.skip(3).number(own === 2 ? 2 : 4);
     const type = fields.skip(2).text(4);
     items.push({ id, type, typeAt: entry.body + fields.at - 4, end: entry.end });

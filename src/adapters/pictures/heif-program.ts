@@ -1,9 +1,10 @@
 import type { PictureLogger } from './picture-logger.js';
 
 const missing =
-  'photos in HEIC, the format of iPhones, are sent as files without a preview: install heif-dec or heif-convert (Debian: the package libheif-examples)';
+  'HEIC photos (the iPhone format) will be sent as files without a preview. ' +
+  'To get previews, install heif-dec or heif-convert (on Debian, the libheif-examples package).';
 const failing =
-  'a photo in HEIC could not be read: if that happens to all, install the decoder (Debian, Ubuntu: the package libheif-plugin-libde265)';
+  'could not read a HEIC photo. If this happens with every HEIC photo, install the decoder (on Debian and Ubuntu, the libheif-plugin-libde265 package).';
 
 /** The program that reads HEIC. It can be installed while the server runs. */
 export class HeifProgram {

@@ -21,7 +21,7 @@ export async function cleanHeif(source: ByteSource, changes: Changes, meta: Box)
   const boxes = await boxesIn(source, meta.body + 4, meta.end);
   const find = (type: string) => {
     const box = boxes.find((one) => one.type === type);
-    if (!box) throw new FormatError(`this picture has no ${type}`);
+    if (!box) throw new FormatError(`the image has no ${type} box`);
     return box;
   };
   for (const box of boxes) if (!needed.has(box.type)) await empty(changes, box);
@@ -32,7 +32,8 @@ export async function cleanHeif(source: ByteSource, changes: Changes, meta: Box)
   const thumbnails = new Set(references.filter(({ box }) => box.type === 'thmb').map(({ from }) => from));
   const isPrivate = ({ id, type }: Item) => !pictures.has(type) || thumbnails.has(id);
   const removed = new Set(items.filter(isPrivate).map(({ id }) => id));
-  if (removed.has(main) || !items.some(({ id }) => id === main)) throw new FormatError('this has no picture');
+  if (removed.has(main) || !items.some(({ id }) => id === main))
+    throw new FormatError('the file contains no image');
   for (const { id, typeAt, end } of items) {
     // Programs ignore items of unknown types. The item's name follows its type.
     if (removed.has(id)) await changes.replace(typeAt, typeAt + 4, Buffer.from('free'));
@@ -69,10 +70,10 @@ async function placesOf(
       const length = fields.number(lengthSize);
       if (!ids.has(id)) continue;
       if (isElsewhere || method > 1 || length === 0) {
-        throw new FormatError('this picture has private details in an unknown place');
+        throw new FormatError('the image stores metadata in an unknown location');
       }
       const from = base + offset + (method === 1 ? (data?.body ?? NaN) : 0);
-      if (!(from + length <= source.size)) throw new FormatError('an item is not in the file');
+      if (!(from + length <= source.size)) throw new FormatError('an item points outside the file');
       places.push({ from, to: from + length });
     }
   }

@@ -68,7 +68,7 @@ export async function cleanJpeg(source: ByteSource, changes: Changes): Promise<P
     isScan = marker === startOfScan;
     at = end;
   }
-  if (width === 0) throw new FormatError('this has no picture');
+  if (width === 0) throw new FormatError('the file contains no image');
   return turned(width, height, orientation);
 }
 

@@ -38,11 +38,11 @@ export async function cleanMovie(
   boxes: readonly Box[],
 ): Promise<Movie> {
   const movie = boxes.find(({ type }) => type === 'moov');
-  if (!movie) throw new FormatError('this video has no description');
+  if (!movie) throw new FormatError('the video has no movie header');
   await erasePlaces(source, changes, movie);
   const parts = await clean(source, changes, movie);
   const header = parts.find(({ type }) => type === 'mvhd');
-  if (!header) throw new FormatError('this description is compressed');
+  if (!header) throw new FormatError("the video's movie header is compressed");
   await wipeTimes(source, changes, header);
   const tracks: Track[] = [];
   for (const part of parts) if (part.type === 'trak') tracks.push(await readTrack(source, part));
@@ -50,7 +50,7 @@ export async function cleanMovie(
   const isFragmented = parts.some(({ type }) => type === 'mvex');
   for (const track of tracks) {
     if (kept.has(track.handler)) await cleanTrack(source, changes, track, gone);
-    else if (isFragmented) throw new FormatError('this video has private details in each part');
+    else if (isFragmented) throw new FormatError('the video has metadata in every fragment');
     else {
       for (const { from, to } of await samplesOf(source, track)) changes.erase(from, to);
       await empty(changes, track.box);
@@ -184,6 +184,6 @@ async function inside(source: ByteSource, boxes: readonly Box[], type: string): 
 
 function part(boxes: readonly Box[], type: string): Box {
   const box = boxes.find((one) => one.type === type);
-  if (!box) throw new FormatError(`this video has no ${type}`);
+  if (!box) throw new FormatError(`the video has no ${type} box`);
   return box;
 }

@@ -25,7 +25,7 @@ async function typesOfOthers(source: ByteSource): Promise<number[]> {
   const meta = (await boxesIn(source, 0, source.size)).find(({ type }) => type === 'meta');
   const boxes = meta ? await boxesIn(source, meta.body + 4, meta.end) : [];
   const [main, list] = ['pitm', 'iinf'].map((name) => boxes.find(({ type }) => type === name));
-  if (!main || !list) throw new FormatError('this has no picture');
+  if (!main || !list) throw new FormatError('the file contains no image');
   const references = await referencesIn(source, boxes);
   const parts = new Map(
     references.filter(({ box }) => box.type === 'dimg').map(({ from, to }) => [from, to]),

@@ -19,7 +19,7 @@ const needed = new Set(
 export async function cleanPng(source: ByteSource, changes: Changes): Promise<PictureSize> {
   const { size } = source;
   const header = await source.bytes(8, 16);
-  if (header.toString('latin1', 4, 8) !== 'IHDR') throw new FormatError('this PNG has no header');
+  if (header.toString('latin1', 4, 8) !== 'IHDR') throw new FormatError('the PNG has no header');
   const [width, height] = [header.readUInt32BE(8), header.readUInt32BE(12)];
   let orientation = 1;
   for (let at = 8; at < size;) {
@@ -29,7 +29,7 @@ export async function cleanPng(source: ByteSource, changes: Changes): Promise<Pi
     }
     const start = await source.bytes(at, 8);
     const type = start.toString('latin1', 4, 8);
-    if (!/^[A-Za-z]{4}$/.test(type)) throw new FormatError('this is not a chunk of a PNG');
+    if (!/^[A-Za-z]{4}$/.test(type)) throw new FormatError('the PNG has an invalid chunk');
     // A picture that was cut off ends in the middle of a chunk.
     const end = Math.min(at + 12 + start.readUInt32BE(), size);
     if (type === 'eXIf') {
@@ -38,7 +38,7 @@ export async function cleanPng(source: ByteSource, changes: Changes): Promise<Pi
       else await changes.replace(at, end, exifChunk(orientation));
     } else if (!needed.has(type)) {
       // Decoders may not ignore chunks with a capital letter.
-      if (/^[A-Z]/.test(type)) throw new FormatError(`this PNG has an unknown chunk ${type}`);
+      if (/^[A-Z]/.test(type)) throw new FormatError(`the PNG has an unknown chunk, ${type}`);
       changes.remove(at, end);
     }
     at = end;

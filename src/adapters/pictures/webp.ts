@@ -37,7 +37,7 @@ export async function cleanWebp(source: ByteSource, changes: Changes): Promise<P
     } else if (!needed.has(type)) changes.remove(at, end);
     at = end;
   }
-  if (!shown) throw new FormatError('this WebP has no picture');
+  if (!shown) throw new FormatError('the WebP file contains no image');
   if (flags) {
     const value = (flags.value & ~(xmpFlag | exifFlag)) | (orientation === 1 ? 0 : exifFlag);
     await changes.replace(flags.at, flags.at + 1, Buffer.from([value]));
@@ -53,14 +53,14 @@ async function checkFrame(source: ByteSource, from: number, to: number): Promise
   for (let at = from; at + 8 <= to;) {
     const start = await source.bytes(at, 8);
     if (!neededInFrame.has(start.toString('latin1', 0, 4)))
-      throw new FormatError('a frame of this WebP has an unknown part');
+      throw new FormatError('a WebP frame has an unknown chunk');
     const length = start.readUInt32LE(4);
     at += 8 + length + (length % 2);
   }
 }
 
 function sizeIn(type: string, chunk: Buffer): PictureSize {
-  if (chunk.length < 10) throw new FormatError('this WebP ends too early');
+  if (chunk.length < 10) throw new FormatError('the WebP file is truncated');
   if (type === 'VP8X') return { width: chunk.readUIntLE(4, 3) + 1, height: chunk.readUIntLE(7, 3) + 1 };
   if (type === 'VP8 ')
     return { width: chunk.readUInt16LE(6) & 0x3fff, height: chunk.readUInt16LE(8) & 0x3fff };

@@ -113,7 +113,7 @@ export class PushPost implements PushPoster {
           answer.destroy();
         });
       });
-      const end = () => call.destroy(new Error('the service is silent'));
+      const end = () => call.destroy(new Error('the push service timed out'));
       const timer = setTimeout(end, this.options.patience ?? defaultPatience);
       call.on('error', reject);
       onSwitchedProtocol(call, reject);

@@ -97,7 +97,7 @@ export class WebPush implements PushServices {
     if (!this.isContactChecked && contact !== undefined && !isPublicContact(contact))
       logger.warn(
         { contact },
-        'iPhones and Safari may get no notifications, because the push contact has no public domain: set push.contact to mailto:NAME@DOMAIN',
+        'iPhones and Safari may not receive notifications because the push contact has no public domain. Set push.contact to mailto:NAME@DOMAIN.',
       );
     this.isContactChecked = true;
   }
@@ -106,7 +106,7 @@ export class WebPush implements PushServices {
   private warn(origin: string, details: object): void {
     if (this.warned.has(origin) || this.warned.size >= 1_000) return;
     this.warned.add(origin);
-    this.options.logger.warn({ origin, ...details }, 'a push service does not take notifications');
+    this.options.logger.warn({ origin, ...details }, 'a push service is not accepting notifications');
   }
 }
 

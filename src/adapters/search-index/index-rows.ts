@@ -59,7 +59,8 @@ export class IndexRows {
     this.db = new Database(path);
     this.db.exec(settings);
     const found = this.one('PRAGMA user_version')?.user_version;
-    if (found !== 0 && found !== format) throw new Error(`the search index has the format ${found ?? '?'}`);
+    if (found !== 0 && found !== format)
+      throw new Error(`the search index has an unsupported format (${found ?? '?'})`);
     this.isNew = found === 0;
     if (this.isNew) this.db.exec(`BEGIN; ${tables} COMMIT;`);
   }

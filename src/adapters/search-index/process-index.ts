@@ -127,7 +127,7 @@ class IndexProcess {
         resolve();
       };
       this.child.once('error', () => end('could not be started'));
-      this.child.once('exit', (status, signal) => end(`has ended (${signal ?? status ?? '?'})`));
+      this.child.once('exit', (status, signal) => end(`exited (${signal ?? status ?? '?'})`));
     });
   }
 
@@ -146,7 +146,7 @@ class IndexProcess {
     const late = setTimeout(() => this.child.kill('SIGKILL'), patience);
     const answered = new Promise<IndexJobResponse>((settle) => {
       this.waiting.set(id, settle);
-      if (this.ended) this.end('has ended');
+      if (this.ended) this.end('exited');
       // If it can't be sent, the process has ended.
       else this.child.send({ id, job }, () => undefined);
     });
@@ -170,6 +170,6 @@ class IndexProcess {
 
   private end(how: string): void {
     this.ended = true;
-    for (const [id, settle] of this.waiting) settle({ id, error: `the process of the search index ${how}` });
+    for (const [id, settle] of this.waiting) settle({ id, error: `the search index process ${how}` });
   }
 }

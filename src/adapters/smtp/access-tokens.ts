@@ -11,9 +11,9 @@ const renewAfter = 0.9;
 
 /** What an operator can do about the errors of RFC 6749, section 5.2. */
 const remedies: ReadonlyMap<unknown, string> = new Map([
-  ['invalid_client', 'check client_id and client_secret, which may have expired'],
-  ['unauthorized_client', 'check client_id and what the application is permitted'],
-  ['invalid_grant', 'the refresh token has expired or was revoked: get a new one'],
+  ['invalid_client', 'check client_id, and check that client_secret is correct and has not expired'],
+  ['unauthorized_client', "check client_id and the application's permissions"],
+  ['invalid_grant', 'the refresh token has expired or was revoked; get a new one'],
   ['invalid_scope', 'check scope'],
 ]);
 
@@ -85,7 +85,9 @@ export class AccessTokens {
     let text = reason;
     for (const secret of [clientSecret, this.refreshToken]) if (secret) text = text.replaceAll(secret, '…');
     const line = text.replace(/\p{Cc}+/gu, ' ').slice(0, 500);
-    return new Error(`mail.oauth2: no access token from ${new URL(tokenUrl).origin}: ${line}`, { cause });
+    return new Error(`mail.oauth2: could not get an access token from ${new URL(tokenUrl).origin}: ${line}`, {
+      cause,
+    });
   }
 }
 

@@ -68,7 +68,7 @@ export class Sending {
     const failed = new Promise<never>((_, reject) => {
       this.onStop = reject;
       connection.on('error', reject);
-      connection.on('end', () => reject(new Error('the mail server has closed the connection')));
+      connection.on('end', () => reject(new Error('the mail server closed the connection')));
     });
     failed.catch(() => undefined);
     try {
@@ -175,7 +175,9 @@ function ownName(domain: string): string {
 function outcomeOf(error: Failure, isReady: boolean): MailOutcome {
   const { responseCode = 0, response, message, command, originalCode } = error;
   const why =
-    originalCode === 'ERR_SSL_WRONG_VERSION_NUMBER' ? 'it speaks no TLS there: check tls and port' : message;
+    originalCode === 'ERR_SSL_WRONG_VERSION_NUMBER'
+      ? 'the mail server does not use TLS on this port; check tls and port'
+      : message;
   return { result: resultOf(responseCode, response ?? '', command, isReady), answer: response ?? why };
 }
 

@@ -5,6 +5,7 @@ import { RepositoryError } from '../../data/repository/repository-error.js';
 import { snapshotBefore } from '../../data/repository/series.js';
 import type { Target } from '../../data/repository/target.js';
 import { TransferError } from '../../data/store-io/transfer-error.js';
+import { withPeriod } from '../../platform/text/with-period.js';
 import type { EarlierBackup } from '../../server/backup/restore-data.js';
 import { CliError, exitStatus } from '../errors/cli-error.js';
 import { openBackupFile, readIdentities, requireKey } from './backup-file.js';
@@ -85,8 +86,8 @@ async function withSnapshot<T>(
     const { snapshots } = await listSnapshots(target).catch(() => ({ snapshots: [] }));
     const older = snapshotBefore(snapshots, snapshot);
     const subject = cause instanceof TransferError ? `snapshot ${snapshot.name} ` : '';
-    const advice = older ? `; try an older one with --snapshot ${older.name}` : '';
-    throw new CliError(exitStatus.refused, `${subject}${cause.message}${advice}`, { cause });
+    const advice = older ? ` Try an older snapshot with --snapshot ${older.name}` : '';
+    throw new CliError(exitStatus.refused, `${subject}${withPeriod(cause.message)}${advice}`, { cause });
   }
 }
 

@@ -71,8 +71,8 @@ describe('CertificateFolder', () => {
     const folder = await newFolder();
     await folder.init([['alpha.example']]);
     const before = await readFile(join(folder.path, 'ca.key'), 'utf8');
-    await expect(folder.init([['beta.example']])).rejects.toThrow(/ca\.pem is there already/);
-    await expect(folder.addNode(['ALPHA.example'])).rejects.toThrow(/alpha\.example\.pem is there already/);
+    await expect(folder.init([['beta.example']])).rejects.toThrow(/ca\.pem already exists/);
+    await expect(folder.addNode(['ALPHA.example'])).rejects.toThrow(/alpha\.example\.pem already exists/);
     expect(await readFile(join(folder.path, 'ca.key'), 'utf8')).toBe(before);
     expect(await readdir(folder.path)).toHaveLength(4);
   });

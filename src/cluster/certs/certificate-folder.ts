@@ -47,10 +47,12 @@ export class CertificateFolder {
     for (const names of nodes) requireNames(names);
     const files = nodes.map(([first = '']) => first.toLowerCase());
     const twice = files.find((name, at) => files.indexOf(name) !== at);
-    if (twice !== undefined) throw new CertificateError(`${twice} is named twice`);
+    if (twice !== undefined) throw new CertificateError(`${twice} is listed twice`);
     const found = await this.present(['ca', ...files]);
     if (found !== undefined) {
-      throw new CertificateError(`${found} is there already: nothing was made, as it is never overwritten`);
+      throw new CertificateError(
+        `${found} already exists and will not be overwritten. No certificates were created.`,
+      );
     }
     const now = new Date();
     const name = `Holdfast authority ${now.toISOString().slice(0, 10)}`;
@@ -68,7 +70,9 @@ export class CertificateFolder {
     const [first = ''] = names;
     const found = await this.present([first.toLowerCase()]);
     if (found !== undefined) {
-      throw new CertificateError(`${found} is there already: move it away first, as it is never overwritten`);
+      throw new CertificateError(
+        `${found} already exists and will not be overwritten. Move it somewhere else first.`,
+      );
     }
     return this.issue(await this.authority(), names, days);
   }
@@ -90,7 +94,7 @@ export class CertificateFolder {
     const { until } = factsOf(this.authorityPath, authority.certificate);
     if (until.getTime() <= Date.now()) {
       throw new CertificateError(
-        `${this.authorityPath} has expired on ${dateOf(until)}: make a new authority`,
+        `${this.authorityPath} expired on ${dateOf(until)}. Create a new certificate authority (CA).`,
       );
     }
     return authority;
@@ -148,16 +152,17 @@ function factsOf(path: string, pem: string): CertificateFacts {
 }
 
 function requireDays(days: number): void {
-  if (days < 1) throw new CertificateError('a certificate is valid for at least one day');
+  if (days < 1) throw new CertificateError('a certificate must be valid for at least one day');
 }
 
 function requireNames(names: readonly string[]): void {
   const [first] = names;
   if (first === undefined) throw new CertificateError('a node needs at least one name or address');
-  if (first.toLowerCase() === 'ca') throw new CertificateError('ca is the name of the authority itself');
+  if (first.toLowerCase() === 'ca')
+    throw new CertificateError('the name "ca" is reserved for the certificate authority (CA)');
   for (const name of names) {
     if (isIP(name) === 0 && !hostName.test(name)) {
-      throw new CertificateError(`${JSON.stringify(name)} is no host name and no IP address`);
+      throw new CertificateError(`${JSON.stringify(name)} is not a valid host name or IP address`);
     }
   }
 }
@@ -186,7 +191,7 @@ async function create(path: string, text: string, mode: number): Promise<void> {
   } catch (cause) {
     const there = (cause as NodeJS.ErrnoException).code === 'EEXIST';
     const reason = there
-      ? 'is there already, and is never overwritten'
+      ? 'already exists and will not be overwritten'
       : `cannot be written: ${errorMessage(cause)}`;
     throw new CertificateError(`${path} ${reason}`, { cause });
   }

@@ -51,6 +51,6 @@ it('renews after a year, and only with the authority that has issued the certifi
 it("refuses another node's certificate", async () => {
   const [own, other] = [await initIn(2030), await initIn(2030)];
   await expect(own.writeCertificate((await other.readCertificate()) ?? '')).rejects.toThrow(
-    'is not for the key',
+    'does not match the key',
   );
 });

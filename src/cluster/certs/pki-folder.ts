@@ -76,7 +76,7 @@ export class PkiFolder {
     const before = (await this.readCertificate()) ?? '';
     const { certificate = before, trusted } = credentials;
     if (!isTrusted(certificate, trusted))
-      throw new Error('none of the new authorities has issued the certificate');
+      throw new Error('the certificate was not issued by any of the new CAs');
     const current = await this.readTrusted();
     if (!isTrusted(certificate, current)) await this.writeTrusted(current + trusted);
     await this.writeCertificate(certificate);
@@ -102,7 +102,7 @@ export class PkiFolder {
   /** Throws if the certificate is for another key. */
   async writeCertificate(certificate: string): Promise<void> {
     if (!new X509Certificate(certificate).checkPrivateKey(createPrivateKey(await readFile(this.files.key))))
-      throw new Error(`the new certificate is not for the key ${this.files.key}`);
+      throw new Error(`the new certificate does not match the key ${this.files.key}`);
     await update(this.files.cert, certificate);
   }
 

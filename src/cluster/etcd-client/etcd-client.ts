@@ -229,7 +229,7 @@ export class EtcdClient {
 
   private requireOpen(method: string, signal: AbortSignal | undefined): void {
     if (this.closed) throw new EtcdError('NOT_SENT', `etcd ${method}: the client is closed`);
-    if (signal?.aborted) throw new EtcdError('NOT_SENT', `etcd ${method}: given up before it began`);
+    if (signal?.aborted) throw new EtcdError('NOT_SENT', `etcd ${method}: canceled before it was sent`);
   }
 }
 
@@ -252,7 +252,7 @@ function metadataOf(requireLeader: boolean | undefined): Metadata {
 }
 
 function noAnswer(method: string): EtcdError {
-  return new EtcdError('OUTCOME_UNKNOWN', `etcd ${method}: no answer`);
+  return new EtcdError('OUTCOME_UNKNOWN', `etcd ${method}: no response`);
 }
 
 function canceled({ compactRevision, cancelReason }: WatchResponse): EtcdError {

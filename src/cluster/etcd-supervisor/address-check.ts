@@ -22,7 +22,7 @@ export type AddressCheckOptions = {
 type Views = ReadonlyMap<string, ClusterView>;
 
 export const recoverAdvice =
-  'make a new cluster from one folder with "holdfast recover" (docs/admin/recovery.md)';
+  'create a new cluster from one node\'s data folder with "holdfast recover" (docs/admin/recovery.md)';
 
 /**
  * Resolves when the member may start. One that has moved waits, without a time limit, for a member that has not. Throws
@@ -36,12 +36,12 @@ export async function awaitSafeStart(options: AddressCheckOptions): Promise<void
       warnAt = Infinity;
       logger.warn(
         {},
-        `this node has a new address, and waits for a member that has kept its own (${unmoved(folder.record, configured).join(', ')}): ` +
-          `start one, and check the firewall and the certificates; if all have moved, ${recoverAdvice}`,
+        `this node's address has changed, so it is waiting for a member that still has its original address (${unmoved(folder.record, configured).join(', ')}). ` +
+          `Start one of them, and check the firewall and certificates. If every node has moved, ${recoverAdvice}.`,
       );
     }
     await sleep(interval, undefined, { signal }).catch(() => undefined);
-    if (signal?.aborted) throw new EngineError('CLOSED', 'the engine was closed while it started');
+    if (signal?.aborted) throw new EngineError('CLOSED', 'the node was stopped during startup');
   }
 }
 
@@ -62,7 +62,7 @@ export async function checkAddresses(options: AddressCheckOptions): Promise<bool
     const recorded = record.peers[id] ?? address;
     const isConfirmed = members.some((member) => member.name === id && member.address === address);
     if (recorded !== address && views.has(recorded) && !isConfirmed)
-      throw refusal(record, id, address, `${id} still responds there`);
+      throw refusal(record, id, address, `${id} is still responding at its old address`);
   }
   return !isMoving(record, configured) || mayMove(record, configured, views);
 }
@@ -110,14 +110,15 @@ export function findSuccessor(
 export function superseded({ record, path }: AddressCheckOptions['folder'], address: string): EngineError {
   return new EngineError(
     'DUPLICATE',
-    `${record.nodeId} has moved to ${address}, and ${path} is an old copy of its folder that must never run again: move it away`,
+    `${record.nodeId} has moved to ${address}, so ${path} is an old copy of its data folder and must never be started again. Move it somewhere else.`,
   );
 }
 
 export function stillRuns({ nodeId, peers }: FolderRecord): EngineError {
   return new EngineError(
     'DUPLICATE',
-    `${nodeId} already runs at ${peers[nodeId] ?? ''}, and a copy of its folder must not run beside it: keep that node, and move this copy away`,
+    `${nodeId} is already running at ${peers[nodeId] ?? ''}, and a copy of its data folder must not run at the same time. ` +
+      'Keep that node, and move this copy somewhere else.',
   );
 }
 
@@ -129,7 +130,8 @@ function refuseRunningCopies(record: FolderRecord, views: Views): void {
     if (!copy) continue;
     throw new EngineError(
       'DUPLICATE',
-      `${copy.name} has moved, but an old copy of its folder runs at ${address}: stop that one and move its folder away, then start this node again`,
+      `${copy.name} has moved, but an old copy of its data folder is still running at ${address}. ` +
+        'Stop that copy and move its folder somewhere else, then start this node again.',
     );
   }
 }
@@ -140,14 +142,14 @@ function mayMove(record: FolderRecord, configured: Peers, views: Views): boolean
   const refuse = (reason: string, advice: string): EngineError =>
     refusal(record, nodeId, address, reason, advice);
   const replace = `replace ${nodeId} (docs/admin/failures.md)`;
-  if (memberId === undefined) throw refuse('this node has never served', replace);
+  if (memberId === undefined) throw refuse('this node has never been part of the running cluster', replace);
   if (Object.values(peers).includes(address))
     throw refuse('the new address belongs to another member', 'choose another port');
   // A copy that was left behind would take a former address for old news.
   if (vacated.some((one) => one.memberId === memberId && one.address === address))
-    throw refuse('a node cannot return to an address that it has left', replace);
+    throw refuse('a node cannot go back to an address it used before', replace);
   const anchors = unmoved(record, configured);
-  if (anchors.length === 0) throw refuse('no member has kept its address', recoverAdvice);
+  if (anchors.length === 0) throw refuse('no member still has its original address', recoverAdvice);
   const members = [...views.values()].flatMap((view) => view.members);
   const learners = new Set(members.filter(({ learner }) => learner).map((member) => member.address));
   const voters = (addresses: readonly string[]): number =>
@@ -155,7 +157,7 @@ function mayMove(record: FolderRecord, configured: Peers, views: Views): boolean
   const up = anchors.filter((one) => views.has(one));
   // A move that has begun may be committed already, and must be finished.
   if (voters(up) > voters(Object.values(peers)) / 2 && !claimed.includes(address))
-    throw refuse('a majority runs without this node', replace);
+    throw refuse('a majority of the cluster is already running without this node', replace);
   return up.length > 0;
 }
 
@@ -175,7 +177,7 @@ function refusal(
 ): EngineError {
   return new EngineError(
     'PEERS_DIFFER',
-    `in "${record.origin ? 'node.address' : 'peers'}", ${id} is ${address} instead of ${record.peers[id] ?? ''}, but ${reason}: ` +
-      `correct the configuration${advice === undefined ? '' : `, or ${advice}`}`,
+    `"${record.origin ? 'node.address' : 'peers'}" lists ${id} at ${address} instead of ${record.peers[id] ?? ''}, but ${reason}. ` +
+      `Correct the configuration${advice === undefined ? '' : `, or ${advice}`}.`,
   );
 }

@@ -34,7 +34,7 @@ export async function planToJoin(options: AdmissionPlanOptions): Promise<StartPl
     await folder.update({ peers });
     return planToResume(peers);
   } catch (error) {
-    if (signal.aborted) throw new EngineError('CLOSED', 'the engine was closed while it started');
+    if (signal.aborted) throw new EngineError('CLOSED', 'the node was stopped during startup');
     throw error;
   }
 }

@@ -15,12 +15,16 @@ it('takes the newest', () => {
 });
 
 it('refuses one that can answer with old data, but keeps nobody from the data that it has', () => {
-  expect(() => choose(['3.5.16'])).toThrow(refusal('PROGRAM_TOO_OLD', 'can answer with old data'));
+  expect(() => choose(['3.5.16'])).toThrow(
+    refusal('PROGRAM_TOO_OLD', 'can return stale data after a leader change'),
+  );
   expect(choose(['3.5.16'], { data: { by: undefined } })).toEqual([
     '3.5.16',
-    expect.stringMatching(/can answer with old data .*install etcd 3\.5\.36 .*node by node/),
+    expect.stringMatching(
+      /can return stale data after a leader change.*one node at a time, install etcd 3\.5\.36 /,
+    ),
   ]);
-  expect(choose(['3.4.23'], { data: { by: undefined } })[1]).toContain('can lose events');
+  expect(choose(['3.4.23'], { data: { by: undefined } })[1]).toContain('lose events');
 });
 
 it('goes to 3.6 once this node and the others have run 3.5.26 or newer', () => {
@@ -38,17 +42,17 @@ it('goes to 3.6 once this node and the others have run 3.5.26 or newer', () => {
   expect(() => choose(['3.6.14'], { data: { by: '3.5.16' } })).toThrow(
     refusal(
       'PROGRAM_TOO_NEW',
-      "this node's data is of 3.5.16): run every node with etcd 3.5.26 or a newer 3.5 first",
+      "this node's data was written by 3.5.16). First run every node with etcd 3.5.26 or a newer 3.5, then upgrade",
     ),
   );
   expect(() => choose(['3.6.14'], { others: ['3.5.30', '3.4.23'] })).toThrow(
-    refusal('PROGRAM_TOO_NEW', 'a node runs 3.4.23'),
+    refusal('PROGRAM_TOO_NEW', 'another node runs 3.4.23'),
   );
 });
 
 it('says which one the cluster needs when it has gone on', () => {
   expect(() => choose(['3.5.30'], { data: { by: '3.5.30' }, cluster: '3.6.0' })).toThrow(
-    refusal('PROGRAM_TOO_OLD', "the cluster runs etcd 3.6, which 3.5.30 at /etcd can't join"),
+    refusal('PROGRAM_TOO_OLD', 'the cluster runs etcd 3.6, so etcd 3.5.30 at /etcd cannot join it'),
   );
 });
 
@@ -61,7 +65,7 @@ it.each<Partial<Surroundings>>([
   expect(choose(['3.7.1', '3.6.14', '3.5.30'], around)[0]).toBe('3.6.14');
   expect(choose(['3.7.1', '3.5.30'], around)[0]).toBe('3.5.30');
   expect(() => choose(['3.7.1'], around)).toThrow(
-    refusal('PROGRAM_TOO_NEW', 'run every node with etcd 3.6.11 or a newer 3.6 first'),
+    refusal('PROGRAM_TOO_NEW', 'First run every node with etcd 3.6.11 or a newer 3.6,'),
   );
 });
 
@@ -73,7 +77,7 @@ it('goes to 3.7 from 3.6.11, and restarts with the minor version that it has', (
 it('goes back by one minor version at most', () => {
   expect(choose(['3.5.30'], { data: { by: '3.6.14' }, cluster: '3.5.0' })[0]).toBe('3.5.30');
   for (const around of [{ data: { by: '3.7.1' } }, { others: ['3.7.1'] }])
-    expect(() => choose(['3.5.30'], around)).toThrow(refusal('PROGRAM_TOO_OLD', 'install etcd 3.7'));
+    expect(() => choose(['3.5.30'], around)).toThrow(refusal('PROGRAM_TOO_OLD', 'Install etcd 3.7'));
 });
 
 it("runs the cluster's own version beside a member that has skipped one", () => {
@@ -92,10 +96,10 @@ it('restarts a member with the version that it has run beside an older patch rel
 
 it.each([
   ['3.4.45', /^no longer gets security or bug fixes, and /],
-  ['3.5.34', /^can fail to start after a power cut.* leader is removed$/],
+  ['3.5.34', /^can fail to start if it loses power.* leader is removed$/],
   ['3.5.35', /^can return stale data if the leader is removed$/],
-  ['3.6.14', /power cut/],
-  ['3.7.1', /power cut/],
+  ['3.6.14', /loses power/],
+  ['3.7.1', /loses power/],
 ])('warns about %s, but founds a cluster with it', (version, flaw) => {
   expect(flawOf(version)).toMatch(flaw);
   expect(choose([version])).toEqual([version, expect.stringContaining(flawOf(version) ?? '?')]);

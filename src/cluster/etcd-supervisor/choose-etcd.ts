@@ -45,7 +45,7 @@ const baseMinor = 5;
 /** Faults that need a rare event, so they cause a warning and no refusal. */
 const lesserFlaws = [
   [maintained, 'no longer gets security or bug fixes'],
-  [durableSnapshots, 'can fail to start after a power cut that follows a catch-up'],
+  [durableSnapshots, 'can fail to start if it loses power just after catching up'],
   [safeLeaderRemoval, 'can return stale data if the leader is removed'],
 ] as const;
 
@@ -63,8 +63,8 @@ export function chooseEtcd(found: readonly EtcdProgram[], around: Surroundings):
     const which = found.map(({ version, path }) => `${version} at ${path}`).join(', ');
     throw new EngineError(
       'PROGRAM_TOO_NEW',
-      `etcd ${which} would move the cluster to a new minor version: install etcd 3.${current}, ` +
-        'or set etcd_program to upgrade (docs/admin/upgrade.md#upgrade-etcd)',
+      `etcd ${which} would upgrade the cluster to a new minor version. ` +
+        `Install etcd 3.${current}, or set etcd_program if you want to upgrade (docs/admin/upgrade.md#upgrade-etcd).`,
     );
   }
   const by = around.data?.by;
@@ -79,11 +79,14 @@ export function chooseEtcd(found: readonly EtcdProgram[], around: Surroundings):
   const { path, version } = program;
   const serious = seriousFlawOf(version);
   if (serious !== undefined && !around.data) {
-    throw new EngineError('PROGRAM_TOO_OLD', `etcd ${version} at ${path} ${serious}: ${install}`);
+    throw new EngineError(
+      'PROGRAM_TOO_OLD',
+      `etcd ${version} at ${path} ${serious}. To fix this, ${install}.`,
+    );
   }
   const flaw = flawOf(version);
   const warning =
-    flaw === undefined ? undefined : `etcd ${version} at ${path} ${flaw}: ${install}, node by node`;
+    flaw === undefined ? undefined : `etcd ${version} at ${path} ${flaw}. On one node at a time, ${install}.`;
   return { program, warning };
 }
 
@@ -96,8 +99,8 @@ export function flawOf(version: string): string | undefined {
 
 function seriousFlawOf(version: string): string | undefined {
   if (!has(version, wholeWatches))
-    return 'can lose events, so that people miss messages, and answer with old data';
-  return has(version, freshReads) ? undefined : 'can answer with old data after a change of leader';
+    return 'can return stale data and lose events, which makes people miss messages';
+  return has(version, freshReads) ? undefined : 'can return stale data after a leader change';
 }
 
 /** The minor version that the operator has moved this member or its cluster to. Infinity for a new cluster. */
@@ -115,12 +118,12 @@ function versionsInUse({ data, others, cluster }: Surroundings): VersionInUse[] 
   const inUse = others.map((version): VersionInUse => ({
     source: 'member',
     version,
-    description: `a node runs ${version}`,
+    description: `another node runs ${version}`,
   }));
   // A cluster gets beyond the base version only after all members have run the newer one.
   const isImplied = data?.by === undefined && minorOf(cluster ?? oldestSupported) > baseMinor;
   if (data && !isImplied) {
-    const description = `this node's data is of ${data.by ?? 'an unknown version'}`;
+    const description = `this node's data was written by ${data.by ?? 'an unknown version'}`;
     inUse.push({ source: 'data', version: data.by ?? oldestSupported, description });
   }
   // A new cluster reports 3.0 until its leader has heard from every member.
@@ -144,7 +147,7 @@ function mayFollow(candidate: string, { source, version }: VersionInUse): boolea
 function assertNotTooOld({ path, version }: EtcdProgram, inUse: readonly VersionInUse[]): void {
   const cluster = inUse.find(({ source }) => source === 'cluster');
   if (cluster && minorOf(version) < minorOf(cluster.version)) {
-    const message = `${cluster.description}, which ${version} at ${path} can't join: install that one here`;
+    const message = `${cluster.description}, so etcd ${version} at ${path} cannot join it. Install the cluster's version on this machine.`;
     throw new EngineError('PROGRAM_TOO_OLD', message);
   }
   // One member that is too far ahead of its cluster must not keep the others from starting.
@@ -153,8 +156,8 @@ function assertNotTooOld({ path, version }: EtcdProgram, inUse: readonly Version
   if (!ahead) return;
   throw new EngineError(
     'PROGRAM_TOO_OLD',
-    `etcd ${version} at ${path} would skip a minor version (${ahead.description}): ` +
-      `install etcd 3.${minorOf(ahead.version)} here, or 3.${minorOf(ahead.version) - 1} while other nodes run an older one`,
+    `etcd ${version} at ${path} would skip a minor version (${ahead.description}). ` +
+      `Install etcd 3.${minorOf(ahead.version)} on this machine, or 3.${minorOf(ahead.version) - 1} if other nodes still run an older version.`,
   );
 }
 
@@ -166,7 +169,7 @@ function tooNew(programs: readonly EtcdProgram[], inUse: readonly VersionInUse[]
   const next = minorOf(version) + (source === 'cluster' || has(version, handsOver) ? 1 : 0);
   const which = programs.map((program) => `${program.version} at ${program.path}`).join(', ');
   const message =
-    `etcd ${which} can't be used yet (${description}): run every node with etcd ` +
-    `3.${next}.${handsOver[next] ?? 0} or a newer 3.${next} first, then change them one after the other`;
+    `etcd ${which} cannot be used yet (${description}). ` +
+    `First run every node with etcd 3.${next}.${handsOver[next] ?? 0} or a newer 3.${next}, then upgrade them one at a time.`;
   return new EngineError('PROGRAM_TOO_NEW', message);
 }

@@ -27,25 +27,25 @@ async function check(folders: Folders, cluster: DataLayout['cluster'], awaitRest
 
 it.each<[Folders, DataLayout['cluster'], string]>([
   [{ data: 'single' }, node1, 'start all nodes with "await_restore": true'],
-  [{ '.': 'single' }, node1, 'has the data of a single server'],
-  [{ 'data/node1': 'single' }, node1, 'has the data of a single server'],
-  [{ data: 'node' }, node1, 'is the folder of node1 itself'],
-  [{ 'data/holdfast/node1': 'node' }, node1, 'the data of node1 is in'],
-  [{ node1: 'node' }, node1, 'the data of node1 is in'],
+  [{ '.': 'single' }, node1, 'contains data from a single server'],
+  [{ 'data/node1': 'single' }, node1, 'contains data from a single server'],
+  [{ data: 'node' }, node1, 'is the subfolder for node node1'],
+  [{ 'data/holdfast/node1': 'node' }, node1, 'the data for node1 is in'],
+  [{ node1: 'node' }, node1, 'the data for node1 is in'],
   [
     { 'data/node1': 'node' },
     { nodeId: 'a', peers: { a: 'a:1', b: 'b:1', c: 'c:1' } },
-    'go back to those ids',
+    'Go back to those IDs',
   ],
   [
     { 'data/node1': 'node' },
     { nodeId: 'node2', peers: { ...peers, node1: 'b:1', node2: 'a:1' } },
-    'go back to those ids',
+    'Go back to those IDs',
   ],
-  [{ 'data/node1': 'node' }, undefined, 'which a single server takes only from a backup'],
-  [{ data: 'node' }, undefined, 'which a single server takes only from a backup'],
-  [{ 'data/holdfast': 'single' }, undefined, 'correct "server_data"'],
-  [{ '.': 'single' }, undefined, 'correct "server_data"'],
+  [{ 'data/node1': 'node' }, undefined, 'To move it to a single server, use a backup'],
+  [{ data: 'node' }, undefined, 'To move it to a single server, use a backup'],
+  [{ 'data/holdfast': 'single' }, undefined, 'Correct "server_data"'],
+  [{ '.': 'single' }, undefined, 'Correct "server_data"'],
 ])('refuses %j for %j', async (folders, cluster, message) => {
   await expect(check(folders, cluster)).rejects.toThrow(message);
 });
@@ -65,6 +65,6 @@ it('accepts new, late, added and replaced nodes, and those that wait for a resto
 it('only warns if both a cluster and a single server have data', async () => {
   const both = { data: 'single', 'data/node1': 'node' } as const;
   for (const nodeId of ['node1', 'node2'])
-    expect(await check(both, { nodeId, peers })).toContain("also has a single server's data");
-  expect(await check(both, undefined)).toContain('also has the data of a cluster (node1)');
+    expect(await check(both, { nodeId, peers })).toContain('also contains data from a single server');
+  expect(await check(both, undefined)).toContain('also contains data from a cluster (node1)');
 });

@@ -20,7 +20,7 @@ export type LayoutSettings = { readonly folder: string; readonly awaitRestore: s
 
 type FoundNode = { readonly path: string; readonly record: FolderRecord };
 
-const ifObsolete = 'if that data is obsolete, move it elsewhere instead';
+const ifObsolete = 'If you no longer need that data, move it somewhere else instead.';
 const configKeys: LayoutSettings = { folder: '"server_data"', awaitRestore: '"await_restore": true' };
 
 /** The `server_data` in which `recover` builds a node's new folder. */
@@ -35,7 +35,7 @@ export async function refuseInterruptedRecovery({ serverData, cluster }: DataLay
   if ((await nodesIn(folder)).length > 0)
     throw new FolderError(
       'FOREIGN',
-      `the recovery in ${folder} was interrupted: run "holdfast recover" again to finish, or delete that folder`,
+      `the recovery in ${folder} was interrupted. Run "holdfast recover" again to finish it, or delete that folder.`,
     );
 }
 
@@ -51,7 +51,7 @@ export async function checkDataLayout(
   if (!cluster && (await MarkedFolder.formatOf(serverData)) === conversionFormat)
     throw new FolderError(
       'FOREIGN',
-      `${serverData} is being converted to a cluster: run "holdfast init" again to finish`,
+      `${serverData} is being converted to a cluster. Run "holdfast init" again to finish the conversion.`,
     );
   const nodes = await nodesIn(serverData);
   const hasSingle = await hasSingleData(serverData);
@@ -69,11 +69,11 @@ export async function checkDataLayout(
   }
   if (!hasSingle || nodes.length === 0) return undefined;
   return cluster
-    ? `${serverData} also has a single server's data, which this cluster neither serves nor backs up: ` +
-        `unless it has been restored here, back it up with "distributed_mode": false; ` +
-        `then move it away: holdfast.json, data.mdb*, and the other files and folders that no node uses`
-    : `${serverData} also has the data of a cluster (${nodes.map(({ record }) => record.nodeId).join(', ')}), ` +
-        `which this single server neither serves nor backs up, and which may be newer`;
+    ? `${serverData} also contains data from a single server, which this cluster does not serve or back up. ` +
+        'Unless you have already restored that data into this cluster, back it up with "distributed_mode": false. ' +
+        'Then move it somewhere else: holdfast.json, data.mdb*, and any other files and folders that no node uses.'
+    : `${serverData} also contains data from a cluster (${nodes.map(({ record }) => record.nodeId).join(', ')}). ` +
+        'That data may be newer, and this single server does not serve it or back it up.';
 }
 
 async function findNodeProblem(
@@ -84,7 +84,7 @@ async function findNodeProblem(
 ): Promise<string | undefined> {
   const own = await NodeFolder.look(serverData);
   if (own)
-    return `${serverData} is the folder of ${own.nodeId} itself: set ${settings.folder} to ${dirname(serverData)}`;
+    return `${serverData} is the subfolder for node ${own.nodeId}. Set ${settings.folder} to its parent folder, ${dirname(serverData)}`;
   // Such a node serves no empty store, or joins a cluster that already runs here.
   if (awaitRestore === true || siblings.some(({ record }) => !couldFoundAnother(peers, record)))
     return undefined;
@@ -92,19 +92,19 @@ async function findNodeProblem(
   if (sibling) {
     const members = Object.entries(sibling.record.peers).map(([id, address]) => `${id} at ${address}`);
     return (
-      `${sibling.path} has the data of a cluster of ${members.join(', ')}, and the configured nodes would start an empty one: ` +
-      `go back to those ids and addresses, and change members with "holdfast node"; ${ifObsolete}`
+      `${sibling.path} contains data from a cluster with other members (${members.join(', ')}), and the configured nodes would start a new, empty cluster. ` +
+      `Go back to those IDs and addresses, then use "holdfast node" to change the members. ${ifObsolete}`
     );
   }
   const nearby = await foldersNear(serverData);
   const single = await findSingle([serverData, ...nearby]);
   if (single !== undefined) {
     return (
-      `${single} has the data of a single server, which a cluster takes only from a backup: ` +
-      `(1) with the server stopped and its old configuration ("distributed_mode": false), run "holdfast backup FILE CONFIG.json"; ` +
+      `${single} contains data from a single server. To move it into a cluster, use a backup: ` +
+      '(1) stop the server, and run "holdfast backup FILE CONFIG.json" with its old configuration ("distributed_mode": false); ' +
       `(2) start all nodes with ${settings.awaitRestore}; ` +
-      `(3) with the cluster's configuration, run "holdfast restore FILE CONFIG.json --node-id ${Object.keys(peers)[0] ?? ''}"; ` +
-      `to join a cluster that has the data already, (2) is enough; ${ifObsolete}`
+      `(3) run "holdfast restore FILE CONFIG.json --node-id ${Object.keys(peers)[0] ?? ''}" with the cluster's configuration. ` +
+      `To join a cluster that already has the data, you only need step 2. ${ifObsolete}`
     );
   }
   for (const folder of nearby) {
@@ -112,7 +112,7 @@ async function findNodeProblem(
       ({ record }) => peers[record.nodeId] === record.peers[record.nodeId],
     );
     if (node)
-      return `the data of ${node.record.nodeId} is in ${node.path}: set ${settings.folder} to ${folder}; ${ifObsolete}`;
+      return `the data for ${node.record.nodeId} is in ${node.path}. Set ${settings.folder} to ${folder}. ${ifObsolete}`;
   }
   return undefined;
 }
@@ -125,16 +125,16 @@ async function findSingleProblem(
   const node = nodes[0]?.record ?? (await NodeFolder.look(serverData));
   if (node) {
     return (
-      `${serverData} has the data of ${node.nodeId} of a cluster, which a single server takes only from a backup: ` +
-      `(1) while the cluster runs with its old configuration ("distributed_mode": true), run "holdfast backup FILE CONFIG.json --node-id ${node.nodeId}"; ` +
+      `${serverData} contains data from cluster node ${node.nodeId}. To move it to a single server, use a backup: ` +
+      `(1) while the cluster is running with its old configuration ("distributed_mode": true), run "holdfast backup FILE CONFIG.json --node-id ${node.nodeId}"; ` +
       `(2) stop all nodes, and move everything out of ${settings.folder}; ` +
-      `(3) with this configuration, run "holdfast restore FILE CONFIG.json", and start the server`
+      '(3) run "holdfast restore FILE CONFIG.json" with this configuration, and start the server.'
     );
   }
   const single = await findSingle(await foldersNear(serverData));
   return (
     single &&
-    `the server's data is in ${single}, not in ${serverData}: correct ${settings.folder}; ${ifObsolete}`
+    `the server's data is in ${single}, not in ${serverData}. Correct ${settings.folder}. ${ifObsolete}`
   );
 }
 

@@ -101,7 +101,7 @@ export class DivergenceCheck {
       .map(async (voter) => {
         if (voter.leads) await sleep(leaderDelay);
         if (await peers.answers(voter.address, this.call())) return voter;
-        throw new Error(`${voter.name} does not respond`);
+        throw new Error(`${voter.name} is not responding`);
       });
     const other = await Promise.any(responding).catch(() => undefined);
     if (!other) return 'open';
@@ -138,7 +138,7 @@ export class DivergenceCheck {
     if (different.length === 0) return known.length === voters ? 'agreed' : 'open';
     if (isOutvoted(own, different, voters)) return 'outvoted';
     const names = different.map(({ name }) => name).join(', ');
-    this.options.logger.error({}, `the data of ${names} differs from this node's`);
+    this.options.logger.error({}, `the data on ${names} differs from the data on this node`);
     const sharing = (hash: number) => known.filter((one) => one.hash === hash).length;
     return different.some(({ hash }) => sharing(hash) > sharing(own.hash)) ? 'outnumbered' : 'open';
   }

@@ -29,12 +29,12 @@ export async function refuseEarlierCluster(path: string, options: EarlierCluster
     if (performance.now() - began > patience) {
       throw new EngineError(
         'EARLIER_CLUSTER',
-        `${path} is of an earlier cluster of these nodes: in the one that runs, ${record.nodeId} has not started yet; ` +
-          `move the folder away, and ${record.nodeId} joins it with an empty one`,
+        `${path} belongs to an earlier cluster of these nodes, and ${record.nodeId} has not joined the current cluster yet. ` +
+          `Move the folder somewhere else, so that ${record.nodeId} can join with an empty one.`,
       );
     }
     await sleep(interval, undefined, { signal }).catch(() => undefined);
-    if (signal.aborted) throw new EngineError('CLOSED', 'the engine was closed while it started');
+    if (signal.aborted) throw new EngineError('CLOSED', 'the node was stopped during startup');
   }
 }
 

@@ -57,13 +57,13 @@ export class EngineError extends Error {
 export function dataLost(nodeId: string): EngineError {
   return new EngineError(
     'DATA_LOST',
-    `${nodeId} is a member of a running cluster and its data is not here: bring its folder back, ` +
-      `or replace ${nodeId} as a member on another node, and start it again`,
+    `${nodeId} is a member of a running cluster, but its data is missing. ` +
+      `Put its data folder back, or replace the member ${nodeId} from another node and then start this node again.`,
   );
 }
 
 /** `address`: HOST:PORT of this machine. */
 export function portTaken(address: string, cause?: unknown): EngineError {
-  const message = `the Raft port ${address} is taken by another program: end that one, or change the port`;
+  const message = `the Raft port ${address} is in use by another program. Stop that program, or choose another port.`;
   return new EngineError('PORT_TAKEN', message, { cause });
 }

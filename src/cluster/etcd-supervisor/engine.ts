@@ -219,14 +219,15 @@ export class Engine {
       // At the start, the versions of the other members are checked as well.
       chooseEtcd(programs, { data: dataOf(folder), others: [] });
       const orphans = await endOrphans(folder.path, nodeId, 10_000);
-      if (orphans.length > 0) logger.warn({ orphans }, 'ended an etcd that an earlier run of this node left');
+      if (orphans.length > 0)
+        logger.warn({ orphans }, 'stopped an etcd process left over from an earlier run of this node');
       const difference = describeDifference(folder.record.peers, { ...folder.record.peers, ...peers });
       if (difference !== undefined) {
         if (await isRemoved(folder.record, client)) throw removed(folder.path);
         await checkAddresses({ folder, configured: peers, client, logger });
         logger.warn(
           {},
-          `the configuration has new addresses (${difference}): each counts once its node has started there`,
+          `the configuration has new addresses (${difference}). Each one takes effect when its node starts at that address.`,
         );
       }
       const socket = await SocketAddress.open(folder.path);
@@ -288,7 +289,7 @@ export class Engine {
    */
   async whenServing(): Promise<MemberStatus> {
     for (;;) {
-      if (this.end.signal.aborted) throw new EngineError('CLOSED', 'the engine is closed');
+      if (this.end.signal.aborted) throw new EngineError('CLOSED', 'the node has been stopped');
       if (this.current.name === 'stopped' && this.current.failure) throw this.current.failure;
       const { member } = await this.status();
       if (member?.hasLeader) return member;
@@ -355,7 +356,7 @@ export class Engine {
     });
     this.member = member;
     member.onState((state) => this.enter(state));
-    if (this.end.signal.aborted) throw new EngineError('CLOSED', 'the engine was closed while it started');
+    if (this.end.signal.aborted) throw new EngineError('CLOSED', 'the node was stopped during startup');
     if (this.halted) throw this.halted;
     await member.start().catch((error: unknown) => {
       throw this.halted ?? error;
@@ -375,7 +376,7 @@ export class Engine {
     await this.folder.markDiverged().catch((error: unknown) => {
       this.options.logger.error(
         { err: error },
-        "the divergence of this node's data could not be recorded in its folder",
+        "could not record in the data folder that this node's data has diverged",
       );
     });
     const { memberId } = this.folder.record;
@@ -384,7 +385,7 @@ export class Engine {
       await noteDiverged(this.client, memberId, call).catch((error: unknown) => {
         this.options.logger.warn(
           { err: error },
-          "the other nodes could not be told that this node's data differs",
+          "could not tell the other nodes that this node's data has diverged",
         );
       });
     }
@@ -397,7 +398,7 @@ export class Engine {
   private async yieldToCopy(failure: EngineError, supersededAt: string | undefined): Promise<void> {
     await Promise.all([this.member?.kill(), this.addressMove.close(), this.reconciler.close()]);
     await this.folder.noteMove({ supersededAt }).catch((err: unknown) => {
-      this.options.logger.error({ err }, 'this folder could not be marked as an old copy');
+      this.options.logger.error({ err }, 'could not mark this data folder as an old copy');
     });
     this.enter({ name: 'stopped', failure });
   }
@@ -413,7 +414,7 @@ export class Engine {
   /** Called by `TlsMove`. */
   private async listenWithTls(): Promise<void> {
     await handOver(this.client, this.peers, 3_000, this.end.signal);
-    this.restartMember('it goes on with TLS');
+    this.restartMember('switching to TLS');
   }
 
   /** Path of the etcd program to run. */
@@ -512,8 +513,8 @@ export class Engine {
 
 function diverged(nodeId: string, folder: string): EngineError {
   const message =
-    `the data of ${nodeId} in ${folder} differs from that of the other nodes, so it is not served: check this machine's disk and ` +
-    `memory, replace ${nodeId} as a member on another node, and start it again with an empty folder`;
+    `the data of ${nodeId} in ${folder} differs from the other nodes' data, so it will not be served. ` +
+    `Check this machine's disk and memory, replace the member ${nodeId} from another node, and then start this node with an empty folder.`;
   return new EngineError('DIVERGED', message);
 }
 

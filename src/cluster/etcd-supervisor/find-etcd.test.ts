@@ -46,7 +46,7 @@ describe('finding etcd', () => {
 
   it.each([
     ['exit 3', 'NO_PROGRAM', 'cannot be run'],
-    ['echo hello', 'NO_PROGRAM', 'does not identify itself as etcd'],
+    ['echo hello', 'NO_PROGRAM', 'does not appear to be etcd'],
     ['echo "etcd Version: 3.3.27"', 'PROGRAM_TOO_OLD', 'older than 3.4'],
   ])('refuses "%s" in one line', async (script, code, text) => {
     const { program } = await fake(script);

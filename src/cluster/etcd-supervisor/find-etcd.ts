@@ -7,7 +7,7 @@ import { EngineError } from './engine-error.js';
 import { compareVersions, parseVersion } from './etcd-version.js';
 
 export const install =
-  'install etcd 3.5.36 or a newer 3.5, or the latest 3.6 or 3.7 if the cluster runs that (docs/admin/install.md#etcd)';
+  'install etcd 3.5.36 or a newer 3.5, or the latest 3.6 or 3.7 if your cluster already uses that version (docs/admin/install.md#etcd)';
 
 export type EtcdProgram = {
   /** Absolute path. */
@@ -53,8 +53,8 @@ export async function findEtcd({ configured, path }: FindEtcdOptions): Promise<E
   throw new EngineError(
     'NO_PROGRAM',
     configured === undefined
-      ? `etcd is neither on PATH nor fetched by the set-up: ${install}`
-      : `etcd: ${configured} is not a program that can be run: correct the path, or ${install}`,
+      ? `etcd is not on PATH and was not downloaded during setup. To fix this, ${install}.`
+      : `etcd: ${configured} is not an executable program. Correct the path, or ${install}.`,
   );
 }
 
@@ -107,14 +107,21 @@ async function versionOf(program: string): Promise<string> {
     output = await run(program, '--version');
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message.split('\n')[0] : String(cause);
-    throw new EngineError('NO_PROGRAM', `${program} cannot be run (${reason ?? ''}): ${install}`, { cause });
+    throw new EngineError(
+      'NO_PROGRAM',
+      `${program} cannot be run (${reason ?? ''}). To fix this, ${install}.`,
+      { cause },
+    );
   }
   const [, version] = /etcd Version: (\d+\.\d+\.\S+)/i.exec(output) ?? [];
   if (version === undefined) {
-    throw new EngineError('NO_PROGRAM', `${program} does not identify itself as etcd: ${install}`);
+    throw new EngineError('NO_PROGRAM', `${program} does not appear to be etcd. To fix this, ${install}.`);
   }
   if (!(parseVersion(version).minor >= 4)) {
-    throw new EngineError('PROGRAM_TOO_OLD', `etcd ${version} at ${program} is older than 3.4: ${install}`);
+    throw new EngineError(
+      'PROGRAM_TOO_OLD',
+      `etcd ${version} at ${program} is older than 3.4. To fix this, ${install}.`,
+    );
   }
   return version;
 }

@@ -65,7 +65,7 @@ export async function planToBegin(options: FormationOptions): Promise<StartPlan>
       await sleep(interval, undefined, { signal });
     }
   } catch (error) {
-    if (signal.aborted) throw new EngineError('CLOSED', 'the engine was closed while it started');
+    if (signal.aborted) throw new EngineError('CLOSED', 'the node was stopped during startup');
     throw error;
   } finally {
     await stopListening();
@@ -148,12 +148,12 @@ class Forming {
     this.different.set(id, difference);
     this.options.logger.warn(
       {},
-      `${id} is configured with different peers than this node: there, ${difference}`,
+      `${id} is configured with different peers than this node. In its configuration, ${difference}.`,
     );
     if (this.different.size < this.majority) return;
     throw new EngineError(
       'PEERS_DIFFER',
-      `most nodes are configured with different peers (${difference}): make them the same on all nodes`,
+      `most nodes are configured with different peers (${difference}). Use the same "peers" on all nodes.`,
     );
   }
 
@@ -161,7 +161,7 @@ class Forming {
     if (this.told || performance.now() - this.began < this.patience) return;
     this.told = true;
     const missing = this.others.filter(([id]) => !this.fresh.has(id)).map(([id]) => id);
-    const message = `a new cluster begins with ${this.majority} nodes that are up: start ${missing.join(', ')}`;
+    const message = `a new cluster needs ${this.majority} running nodes to form. Start ${missing.join(', ')}.`;
     this.options.logger.warn({ missing }, message);
   }
 }
@@ -176,8 +176,7 @@ function judge({ members }: ClusterView, { nodeId, peers }: FormationOptions): V
   if (difference !== undefined) {
     return new EngineError(
       'PEERS_DIFFER',
-      `the configured peers differ from the members of the running cluster (${difference}): ` +
-        `correct the configuration, or add this node as a member first`,
+      `the configured peers differ from the members of the running cluster (${difference}). Correct the configuration, or add this node as a member first.`,
     );
   }
   if (members.some(({ address, started }) => address === peers[nodeId] && started)) {

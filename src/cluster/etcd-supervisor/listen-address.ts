@@ -104,8 +104,8 @@ export async function raftListenAddress(
   if (source !== undefined && further.length === 0) return { host: source, port, loopback: host };
   throw new EngineError(
     'START_FAILED',
-    `${name} is ${host} on this machine, and no single address leads to the other nodes: ` +
-      'check the names in "peers", or set "raft_host" to the address at which the others reach this node',
+    `${name} resolves to ${host} on this machine, and Holdfast cannot tell which local address to use for the other nodes. ` +
+      'Check the names in "peers", or set "raft_host" to the address that the other nodes use to reach this one.',
   );
 }
 

@@ -178,8 +178,8 @@ export class Maintenance {
     if (raised && !this.corrupt) {
       this.options.logger.error(
         { alarms },
-        'etcd has found that the data of its members differs, and accepts no more writes: replace the node whose data differs, ' +
-          'then end the alarm (docs/admin/failures.md)',
+        'etcd has stopped accepting writes because its members have different data. ' +
+          'Replace the node whose data differs, then clear the alarm (docs/admin/failures.md).',
       );
     }
     this.corrupt = raised;
@@ -203,16 +203,16 @@ export class Maintenance {
 
   private report(space: SpaceStatus): void {
     const { logger } = this.options;
-    const percent = `${Math.round((100 * space.sizeBytes) / space.quotaBytes)} %`;
+    const percent = `${Math.round((100 * space.sizeBytes) / space.quotaBytes)}%`;
     if (space.level === 'full') {
-      logger.warn({ space }, `the database is full (${percent} of its quota): only deleting is possible`);
+      logger.warn({ space }, `the database is full (${percent} of its quota) and only accepts deletions`);
     } else if (space.level === 'warn') {
       logger.warn(
         { space },
-        `the database has reached ${percent} of its quota: delete data, or raise the quota`,
+        `the database has reached ${percent} of its quota. Delete data, or raise the quota.`,
       );
     } else {
-      logger.info({ space }, `the database has space again (${percent} of its quota)`);
+      logger.info({ space }, `the database has free space again (${percent} of its quota is used)`);
     }
   }
 

@@ -147,7 +147,7 @@ export class Member {
     else
       this.options.logger.error(
         {},
-        'etcd does not end, as its disk does not answer: the node ends without it',
+        'etcd cannot be stopped because its disk is not responding. The node is exiting without waiting for it.',
       );
     if (name !== 'stopped') this.enter({ name: 'stopped' });
   }
@@ -193,7 +193,7 @@ export class Member {
       const reason = this.changing ?? describeExit(exit);
       this.enter({ name: 'restarting', reason, attempt });
       if (this.changing === undefined)
-        this.options.logger.warn({ attempt, delay }, `etcd has ended (${reason}); it is started again`);
+        this.options.logger.warn({ attempt, delay }, `etcd exited (${reason}) and will be restarted`);
       this.changing = undefined;
       // The time for checking the files is part of the delay.
       const rest = Math.max(0, ended + delay - performance.now());
@@ -258,17 +258,15 @@ export class Member {
     if (exit.reason.includes('has already been bootstrapped')) return dataLost(basename(folder));
     const damage = await this.inspect(exit, true);
     if (damage) return damage;
-    const what = late ? `has not started within ${this.timing.start / 1_000} s` : 'does not start';
-    const message =
-      `etcd in ${folder} ${what}: ${describeExit(exit)}; ` +
-      `if its data is damaged, run "holdfast node repair" and start it again`;
+    const what = late ? `did not start within ${this.timing.start / 1_000} s` : 'failed to start';
+    const message = `etcd in ${folder} ${what} (${describeExit(exit)}). If its data is damaged, run "holdfast node repair" and start the node again.`;
     return new EngineError('START_FAILED', message);
   }
 
   /** A verdict that cannot be reached or stored stops the member too, because etcd might drop the evidence. */
   private async inspect(exit: MemberExit, isFirstStart: boolean): Promise<EngineError | undefined> {
     return this.options.inspect?.(exit, isFirstStart).catch((cause: unknown) => {
-      const message = `etcd has ended (${describeExit(exit)}), and its files cannot be checked: ${String(cause)}`;
+      const message = `etcd exited (${describeExit(exit)}), and its files could not be checked: ${String(cause)}`;
       return new EngineError('START_FAILED', message, { cause });
     });
   }
@@ -288,7 +286,7 @@ export class Member {
 export function removed(folder: string): EngineError {
   return new EngineError(
     'REMOVED',
-    `this node was removed from its cluster: delete ${folder}, which still has a copy of the data; to use this machine again, add it as a new node`,
+    `this node was removed from its cluster. Delete ${folder}, which still contains a copy of the data. To use this machine again, add it as a new node.`,
   );
 }
 
@@ -298,5 +296,5 @@ function isPassing({ reason }: MemberExit): boolean {
 }
 
 function closed(): EngineError {
-  return new EngineError('CLOSED', 'the engine was closed while it started');
+  return new EngineError('CLOSED', 'the node was stopped during startup');
 }

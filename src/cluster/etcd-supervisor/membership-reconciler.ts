@@ -89,13 +89,13 @@ export class MembershipReconciler {
     } else if (change !== undefined) {
       logger.warn(
         { peers },
-        `the cluster's members have changed (${change}): set "peers" to them on every node`,
+        `the cluster's members have changed (${change}). Update "peers" on every node to match.`,
       );
     }
     await this.options.move?.step();
     if (!leads) return;
     for (const { name } of await membership.promoteReady()) {
-      logger.info({ node: name }, `${name} has caught up and votes now`);
+      logger.info({ node: name }, `${name} has caught up and is now a voting member`);
     }
   }
 }

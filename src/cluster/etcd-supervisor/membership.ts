@@ -75,13 +75,16 @@ export class Membership {
     const there = members.find((member) => member.address === address);
     if (there && (there.name === nodeId || there.name === '')) return there;
     if (there) {
-      throw new EngineError('MEMBER_EXISTS', `${address} is the address of ${there.name}: use another one`);
+      throw new EngineError(
+        'MEMBER_EXISTS',
+        `${address} is already used by ${there.name}. Choose another address.`,
+      );
     }
     const named = members.find(({ name }) => name === nodeId);
     if (named) {
       throw new EngineError(
         'MEMBER_EXISTS',
-        `${nodeId} is a member at ${named.address}: remove it first, or replace it`,
+        `${nodeId} is already a member at ${named.address}. Remove it first, or replace it.`,
       );
     }
     // While the cluster changes to TLS (`TlsMove`), new members start without it, as the others did.
@@ -94,7 +97,7 @@ export class Membership {
     );
     const member = await added();
     if (member) return member;
-    throw new EngineError('UNSAFE', `${address} was added and has been removed by somebody else meanwhile`);
+    throw new EngineError('UNSAFE', `${address} was added, but someone else has since removed it`);
   }
 
   /**
@@ -120,7 +123,7 @@ export class Membership {
     // An interrupted call has already removed the old member.
     if (!target && newAddress !== undefined) return this.add(which, newAddress);
     if (!target) {
-      const message = `there is no member ${which}: give the address too, if it is to be added`;
+      const message = `there is no member named ${which}. To add it, specify its address too.`;
       throw new EngineError('NO_SUCH_MEMBER', message);
     }
     const address = newAddress ?? target.address;
@@ -140,7 +143,7 @@ export class Membership {
   ): Promise<void> {
     const health = await this.probe(members);
     if (health.some(({ id, up }) => id === target.id && up)) {
-      throw new EngineError('UNSAFE', `${name} is up: stop it before it is replaced`);
+      throw new EngineError('UNSAFE', `${name} is still running. Stop it before you replace it.`);
     }
     await this.requireSafe(members, target);
     await this.requireAddable(health, target);
@@ -166,15 +169,17 @@ export class Membership {
     if (target.learner) return;
     const rest = members.filter(({ id, learner }) => id !== target.id && !learner);
     if (rest.length === 0) {
-      throw new EngineError('UNSAFE', `${target.name} is the last voting member: it cannot be removed`);
+      throw new EngineError(
+        'UNSAFE',
+        `${target.name} cannot be removed because it is the last voting member`,
+      );
     }
     const up = (await this.probe(rest)).filter((member) => member.up).length;
     const majority = Math.floor(rest.length / 2) + 1;
     if (up >= majority) return;
     throw new EngineError(
       'UNSAFE',
-      `without ${target.name || target.id}, ${up} of ${rest.length} members would be up, and ${majority} are needed: ` +
-        `start another one first`,
+      `without ${target.name || target.id}, only ${up} of ${rest.length} members would be up, and a majority needs ${majority}. Start another member first.`,
     );
   }
 
@@ -187,9 +192,9 @@ export class Membership {
     const joining = others.find(({ learner }) => learner);
     if (joining) {
       const what = joining.started
-        ? `${joining.name} still catches up: wait until it votes`
-        : `the member at ${joining.address} has not been started yet: start it, or remove it by this address`;
-      throw new EngineError('UNSAFE', `one node is replaced at a time, and ${what}`);
+        ? `${joining.name} is still catching up. Wait until it becomes a voting member.`
+        : `the member at ${joining.address} has not been started yet. Start it, or remove it using that address.`;
+      throw new EngineError('UNSAFE', `only one node can be replaced at a time, and ${what}`);
     }
     const down = others.filter(({ up }) => !up);
     if (down.length === 0) return;
@@ -198,10 +203,10 @@ export class Membership {
     const able = has(version, addsBesideDead);
     if (able && others.length - down.length >= majority) return;
     const names = down.map(({ name, id }) => name || id).join(', ');
-    const hint = able ? '' : ` (etcd ${version} asks for this; 3.5.30 and newer don't)`;
+    const hint = able ? '' : ` This is required by etcd ${version}, but not by 3.5.30 or newer.`;
     throw new EngineError(
       'UNSAFE',
-      `${names} is down too: start it, or remove it, before ${target.name || target.id} is replaced${hint}`,
+      `${names} is also down. Start or remove it before you replace ${target.name || target.id}.${hint}`,
     );
   }
 
@@ -232,9 +237,11 @@ export class Membership {
         if (performance.now() > end) {
           const reason =
             cause.code === 'UNHEALTHY'
-              ? 'a member is down: start it, or remove it'
+              ? 'a member is down. Start it or remove it.'
               : await this.whyTooManyLearners();
-          throw new EngineError('UNSAFE', `etcd refuses to change the members now; ${reason}`, { cause });
+          throw new EngineError('UNSAFE', `etcd cannot change the members right now because ${reason}`, {
+            cause,
+          });
         }
         await sleep(500);
       }
@@ -245,8 +252,8 @@ export class Membership {
     const learners = (await this.members(true)).filter(({ learner }) => learner);
     const unstarted = learners.find(({ started }) => !started);
     return unstarted
-      ? `the member at ${unstarted.address} has not been started yet: start it, or remove it by this address`
-      : 'another member still catches up: wait until it votes';
+      ? `the member at ${unstarted.address} has not been started yet. Start it, or remove it using that address.`
+      : 'another member is still catching up. Wait until it becomes a voting member.';
   }
 
   private async members(linearizable: boolean): Promise<ClusterMember[]> {
@@ -305,10 +312,10 @@ function requireAddress(address: string): void {
   if (parseAddress(address)) return;
   throw new EngineError(
     'BAD_PEERS',
-    `${address} is no Raft address: HOST:PORT with a port from 1 to 65535 is one`,
+    `${address} is not a valid Raft address. Use HOST:PORT with a port from 1 to 65535.`,
   );
 }
 
 function toEngineError(cause: EtcdError): EngineError {
-  return new EngineError('UNAVAILABLE', `the cluster does not answer: ${cause.message}`, { cause });
+  return new EngineError('UNAVAILABLE', `the cluster is not responding: ${cause.message}`, { cause });
 }

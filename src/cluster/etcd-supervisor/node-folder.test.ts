@@ -44,14 +44,14 @@ describe("a node's folder", () => {
   });
 
   it.each([
-    ['{"format":"holdfast-node","version":2}', 'VERSION', 'newer Holdfast'],
+    ['{"format":"holdfast-node","version":2}', 'VERSION', 'newer version of Holdfast'],
     ['{"format":"holdfast-lmdb","version":1}', 'FOREIGN', 'something other'],
     ['{"format":"holdfast-node","version":1}', 'FOREIGN', 'something other'],
     ['thesis', 'FOREIGN', 'something other'],
     [
       '{"format":"holdfast-node","version":1,"nodeId":"node2","peers":{}}',
       'FOREIGN',
-      'is of node node2, not of node1',
+      'belongs to node node2, not node1',
     ],
   ])('is refused, untouched, with the marker %s', async (text, code, message) => {
     const { path, marker, open } = await setUp();

@@ -62,7 +62,7 @@ const kind: FolderKind<FolderRecord> = {
     vacated: z.array(z.object({ memberId: z.string(), address: z.string() })).optional(),
     supersededAt: z.string().optional(),
   }),
-  noun: 'the data of a node of a Holdfast cluster',
+  noun: "a Holdfast cluster node's data",
 };
 
 export type OpenNodeFolderOptions = {
@@ -201,18 +201,18 @@ function requireManaged(
   if (!known?.origin || known.nodeId !== nodeId)
     throw new FolderError(
       'FOREIGN',
-      `neither "holdfast init" nor "holdfast join" has set up ${nodeId} in ${path}`,
+      `${nodeId} has not been set up in ${path}. Run "holdfast init" or "holdfast join" first.`,
     );
   if (known.peers[nodeId] !== peers[nodeId] && !(allowMoves && hasData))
     throw new EngineError(
       'PEERS_DIFFER',
-      `the cluster knows ${nodeId} at ${known.peers[nodeId] ?? ''}: set "node.address" to that again, or replace the node`,
+      `the cluster expects ${nodeId} at ${known.peers[nodeId] ?? ''}. Change "node.address" back to that address, or replace the node.`,
     );
   // The first node would found a second cluster.
   if (!hasData && !allowLoss && known.clusterId !== undefined)
     throw new EngineError(
       'DATA_LOST',
-      `the data of ${nodeId} is missing in ${path}: bring it back, or move the folder away and run "holdfast join" with --replace ${nodeId}`,
+      `the data of ${nodeId} is missing from ${path}. Put it back, or move the folder somewhere else and run "holdfast join" with --replace ${nodeId}.`,
     );
   return known;
 }
@@ -237,7 +237,7 @@ async function agree(
   if (known.nodeId !== nodeId) {
     throw new FolderError(
       'FOREIGN',
-      `data folder ${path} is of node ${known.nodeId}, not of ${nodeId}: don't rename it`,
+      `data folder ${path} belongs to node ${known.nodeId}, not ${nodeId}. A node's folder must not be renamed.`,
     );
   }
   const began = known.tls ?? known.tlsHere ?? false;
@@ -251,8 +251,8 @@ async function agree(
   if (!fits) {
     throw new EngineError(
       'TLS_DIFFERS',
-      `the nodes of the cluster that ${path} belongs to began ${began ? 'with "tls" or "raft_tls"' : 'without "tls"'}, and the others look for ` +
-        `this one so: configure it ${began ? 'with' : 'without'}, or export the data and import it into a new cluster`,
+      `${path} belongs to a cluster that was created ${began ? 'with "tls" or "raft_tls"' : 'without "tls"'}, and the other nodes expect the same from this node. ` +
+        `Configure it ${began ? 'with' : 'without'} TLS, or export the data and import it into a new cluster.`,
     );
   }
   const ids = (list: Peers): string => Object.keys(list).sort().join();
@@ -264,8 +264,8 @@ async function agree(
     return { ...known, peers: { ...peers, [nodeId]: known.peers[nodeId] ?? '' } };
   throw new EngineError(
     'PEERS_DIFFER',
-    `the configured peers are not those of the cluster that ${path} belongs to (${difference}): ` +
-      `correct the configuration; the members of a running cluster are changed by adding and removing them`,
+    `the configured peers do not match the cluster that ${path} belongs to (${difference}). Correct the configuration. ` +
+      'To change the members of a running cluster, use "holdfast node add" and "holdfast node remove".',
   );
 }
 

@@ -24,7 +24,7 @@ export async function endOrphans(folder: string, nodeId: string, deadline: numbe
       if (performance.now() > end) {
         throw new EngineError(
           'START_FAILED',
-          `an old etcd of this node, process ${pid}, does not end: end it`,
+          `an old etcd process for this node (PID ${pid}) is still running and could not be stopped. Stop it manually.`,
         );
       }
       await sleep(20);

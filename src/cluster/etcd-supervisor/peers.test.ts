@@ -31,12 +31,12 @@ describe('peers', () => {
   });
 
   it.each([
-    [{}, 'node1', 'peers', 'must name'],
-    [good, 'node3', 'peers', 'does not name this node, node3; it names node1, node2'],
-    [{ ...good, node3: 'LOCALHOST:1' }, 'node1', 'peers.node3', 'has the Raft address of node1'],
+    [{}, 'node1', 'peers', 'must list'],
+    [good, 'node3', 'peers', 'does not include this node, node3. It lists node1, node2.'],
+    [{ ...good, node3: 'LOCALHOST:1' }, 'node1', 'peers.node3', 'has the same Raft address as node1'],
     [{ ...good, node3: 'localhost' }, 'node1', 'peers.node3', 'must be HOST:PORT'],
-    [{ ...good, '../x': 'localhost:3' }, 'node1', 'peers.../x', 'is not a node id'],
-    [{ ...good, 'a,b': 'localhost:3' }, 'node1', 'peers.a,b', 'is not a node id'],
+    [{ ...good, '../x': 'localhost:3' }, 'node1', 'peers.../x', 'is not a valid node ID'],
+    [{ ...good, 'a,b': 'localhost:3' }, 'node1', 'peers.a,b', 'is not a valid node ID'],
   ])('%j for %s: %s %s', (peers, nodeId, key, problem) => {
     const found = findPeersProblem(peers, nodeId);
     expect(found?.key).toBe(key);

@@ -12,7 +12,7 @@ const nodeIdPattern = /^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/;
 const addressPattern = /^(?:\[([0-9A-Fa-f:.]+)\]|([A-Za-z0-9._-]+)):(\d{1,5})$/;
 
 export const nodeIdProblem =
-  'is not a node id: use 1 to 63 letters, digits, ".", "_" and "-", a letter or digit first';
+  'is not a valid node ID. Use 1 to 63 letters, digits, ".", "_" and "-", starting with a letter or digit.';
 
 export function isNodeId(text: string): boolean {
   return nodeIdPattern.test(text);
@@ -42,12 +42,12 @@ export function findPeersProblem(peers: Peers, nodeId: string): PeersProblem | u
     if (!address) return { key, problem: `must be HOST:PORT with a port from 1 to 65535, not "${text}"` };
     const same = formatAddress(address).toLowerCase();
     const owner = owners.get(same);
-    if (owner !== undefined) return { key, problem: `has the Raft address of ${owner}, ${text}` };
+    if (owner !== undefined) return { key, problem: `has the same Raft address as ${owner}, ${text}` };
     owners.set(same, id);
   }
-  if (owners.size === 0) return { key: 'peers', problem: 'must name the Raft address of each node' };
+  if (owners.size === 0) return { key: 'peers', problem: 'must list the Raft address of each node' };
   if (!Object.hasOwn(peers, nodeId)) {
-    const problem = `does not name this node, ${nodeId}; it names ${Object.keys(peers).join(', ')}`;
+    const problem = `does not include this node, ${nodeId}. It lists ${Object.keys(peers).join(', ')}.`;
     return { key: 'peers', problem };
   }
   return undefined;

@@ -42,7 +42,7 @@ export class TlsMove {
     if (!own) return;
     if (!members.some(hasPlain)) {
       await folder.noteTls({ tls: true });
-      logger.info({}, 'the members of the cluster speak nothing but TLS with each other now');
+      logger.info({}, "the cluster's members now use only TLS with each other");
       return;
     }
     // The members' URLs must not change while a new member joins with them.

@@ -103,7 +103,7 @@ export class ClusterLauncher {
     const link = this.offered ? undefined : this.processes.get(this.plan.nodes[0]?.id ?? '')?.ownerLink;
     if (link === undefined) return;
     this.offered = true;
-    const line = `This service has no owner yet. The first person who opens this link becomes its owner:\n  ${link}`;
+    const line = `This workspace has no owner yet. The first person to open this link becomes its owner:\n  ${link}`;
     if (this.drawn) screen.persist(line);
     else this.tell(line, { owner_link: link });
   }
@@ -130,7 +130,9 @@ export class ClusterLauncher {
     const [reason = ''] = reasons;
     const each = failures.map(({ id, failure }) => `${id}: ${failure}`).join('\n  ');
     throw new ClusterError(
-      reasons.size === 1 ? `no majority can start: ${reason}` : `no majority can start:\n  ${each}`,
+      reasons.size === 1
+        ? `too few nodes could start to form a majority: ${reason}`
+        : `too few nodes could start to form a majority:\n  ${each}`,
     );
   }
 

@@ -48,5 +48,5 @@ it('has as many lines whatever the nodes do, the last of which tells the keys', 
     renderPage(rows(healthy), { tls: false, folder: '/x' }, { colours: false, columns: 100, ca: undefined });
   const counts = [5, 4, 3, 2].map((healthy) => page(healthy).split('\n').length);
   expect(new Set(counts).size).toBe(1);
-  expect(page(4)).toMatch(/Ctrl-C stops all; 1 to 5 starts a node that has ended\.\n$/);
+  expect(page(4)).toMatch(/Press Ctrl-C to stop all nodes, or 1 to 5 to restart a stopped node\.\n$/);
 });

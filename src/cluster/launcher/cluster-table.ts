@@ -42,13 +42,13 @@ export function renderPage(
 ): string {
   return [
     '',
-    `Holdfast, ${rows.length} nodes on this machine, data and logs (nodeN.log) in ${plan.folder}`,
+    `Holdfast is running ${rows.length} nodes on this machine. Data and logs (nodeN.log): ${plan.folder}`,
     '',
     renderTable(rows, colours, plan, columns),
     '',
     faultsLine(countFaults(rows)),
-    ...(ca === undefined ? [] : [`Clients need --ca ${ca}`]),
-    `Ctrl-C stops all; 1 to ${rows.length} starts a node that has ended.`,
+    ...(ca === undefined ? [] : [`Connect clients with --ca ${ca}`]),
+    `Press Ctrl-C to stop all nodes, or 1 to ${rows.length} to restart a stopped node.`,
     '',
   ].join('\n');
 }

@@ -30,10 +30,12 @@ async function ensure(mirror: string): Promise<string> {
 
 it('installs the pinned version where nodes find it, and shows progress', async () => {
   const { env } = await startEtcdMirror(pinnedRelease.version);
-  expect(await ensure(env.HOLDFAST_ETCD_MIRROR)).toMatch(/^fetching etcd …\nfetching etcd: .* of .* MB\n/);
+  expect(await ensure(env.HOLDFAST_ETCD_MIRROR)).toMatch(
+    /^downloading etcd …\ndownloading etcd: .* of .* MB\n/,
+  );
   expect(await findEtcd({ path: '' })).toMatchObject([{ version: pinnedRelease.version }]);
 });
 
 it('says why it goes on with an old etcd', async () => {
-  expect(await ensure('off')).toMatch(/trying the old etcd 3\.4\.30.*HOLDFAST_ETCD_MIRROR is off/);
+  expect(await ensure('off')).toMatch(/trying the older etcd 3\.4\.30.*HOLDFAST_ETCD_MIRROR is off/);
 });

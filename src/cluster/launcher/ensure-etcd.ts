@@ -21,11 +21,17 @@ export async function ensureEtcd(
   const accepts = (version: string) => has(version, freshReads);
   if (found && accepts(found.version)) return;
   try {
-    const onFetch = (): void => void output.write('fetching etcd …\n');
-    await provideEtcd({ accepts, onFetch, onProgress: printProgress('fetching etcd', output), env, signal });
+    const onFetch = (): void => void output.write('downloading etcd …\n');
+    await provideEtcd({
+      accepts,
+      onFetch,
+      onProgress: printProgress('downloading etcd', output),
+      env,
+      signal,
+    });
   } catch (error) {
     if (signal.aborted) return;
     if (!found || !(error instanceof ProvideError)) throw error;
-    output.write(`trying the old etcd ${found.version}, because a newer ${error.message}\n`);
+    output.write(`trying the older etcd ${found.version} because a newer ${error.message}\n`);
   }
 }

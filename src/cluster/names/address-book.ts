@@ -62,7 +62,7 @@ export class AddressBook {
       return new AddressBook(path, new Map(Object.entries(names)), options);
     } catch (err) {
       if ((err as NodeJS.ErrnoException).code !== 'ENOENT')
-        options.logger?.warn({ err }, `${path} cannot be read, so this start depends on DNS`);
+        options.logger?.warn({ err }, `${path} cannot be read, so the node needs working DNS to start`);
       return new AddressBook(path, new Map(), options);
     }
   }
@@ -153,7 +153,7 @@ export class AddressBook {
       const giveUp = () => {
         if (this.pending.get(name)?.result !== result) return;
         late = true;
-        this.noteFailure(name, 'no response in time');
+        this.noteFailure(name, 'timed out');
         settle();
       };
       // After a pause of this process, a response may be waiting behind the timer.
@@ -188,7 +188,7 @@ export class AddressBook {
     this.failing.add(name);
     this.options.logger?.warn(
       {},
-      `the name ${name} does not resolve (${reason}), so this node uses its last known address, ${addresses.join(', ')}: check DNS`,
+      `the name ${name} does not resolve (${reason}), so this node is using its last known address, ${addresses.join(', ')}. Check DNS.`,
     );
   }
 

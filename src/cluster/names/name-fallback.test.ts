@@ -77,7 +77,7 @@ it('restarts etcd only when it lacks a link to a node that is up', async () => {
 
   link(route, 'b', false);
   await settle();
-  expect(events).toEqual(['it continues with the last known addresses']);
+  expect(events).toEqual(['switching to the last known addresses']);
   expect((await launch()).proxy).toBeDefined();
 });
 
@@ -92,7 +92,7 @@ it('returns to DNS once all names resolve and the cluster can spare the member',
 
   silent.clear();
   await eventually('etcd is restarted', () => events.length > 1);
-  expect(events.slice(0, 2)).toEqual(['hand over', 'it continues with DNS']);
+  expect(events.slice(0, 2)).toEqual(['hand over', 'switching back to DNS']);
   expect(await launch()).toMatchObject({ proxy: undefined, flags: [] });
-  expect(dns.log).toContain('info: etcd uses DNS again');
+  expect(dns.log).toContain('info: etcd is using DNS again');
 });

@@ -73,7 +73,7 @@ export class NameFallback {
       run: async () => this.check(),
       onError: (err, failures) => {
         if (failures === 1)
-          logger.warn({ err }, "the nodes' addresses cannot be saved, so the next start may depend on DNS");
+          logger.warn({ err }, "could not save the nodes' addresses, so the next start may need working DNS");
       },
     });
   }
@@ -101,8 +101,8 @@ export class NameFallback {
     if (proxied) {
       this.proxy = await SocksProxy.open(book.lookup);
       this.waitingSince = performance.now();
-      logger.warn({}, 'etcd reaches the other nodes at their last known addresses until their names resolve');
-    } else if (this.process?.proxied) logger.info({}, 'etcd uses DNS again');
+      logger.warn({}, "etcd is using the other nodes' last known addresses until their names resolve again");
+    } else if (this.process?.proxied) logger.info({}, 'etcd is using DNS again');
     const links = new Set<unknown>();
     this.process = { proxied, links };
     this.misses = 0;
@@ -169,7 +169,7 @@ export class NameFallback {
     if (this.job.closed || this.process?.links !== links) return;
     this.misses = up.length > links.size && up.some(isFailing) ? this.misses + 1 : 0;
     // A node that has just come up may not be connected yet.
-    if (this.misses === 2) restart('it continues with the last known addresses');
+    if (this.misses === 2) restart('switching to the last known addresses');
   }
 
   /** The nodes take turns, and wait while the cluster has no member to spare. */
@@ -185,13 +185,13 @@ export class NameFallback {
     if (!mayRestart || performance.now() < this.waitingSince + turn * this.timing.stagger) return;
     this.waitingSince = performance.now();
     await handOver();
-    if (!this.job.closed && this.process === process) restart('it continues with DNS');
+    if (!this.job.closed && this.process === process) restart('switching back to DNS');
   }
 
   /** Only TCP, because an etcd without DNS refuses every certificate. */
   private async accepts({ host, port }: Member): Promise<boolean> {
     const socket = connect({ host, port, lookup: this.options.book.lookup });
-    const timer = setTimeout(() => socket.destroy(new Error('no response in time')), probeTimeout);
+    const timer = setTimeout(() => socket.destroy(new Error('timed out')), probeTimeout);
     try {
       await once(socket, 'connect');
       return true;

@@ -52,7 +52,7 @@ export async function* readBackup(
   let piece: { readonly entry: BackupEntry; readonly size: number; readonly blocks: Buffer[] } | undefined;
   for await (const bytes of readLines(chunks, { lineBytes: backupLineBytes, foreign })) {
     number += 1;
-    if (trailer) throw damaged(number, 'follows the last one');
+    if (trailer) throw damaged(number, 'comes after the end marker');
     const value = parse(bytes, number);
     if (!header) {
       header = readHeader(value);
@@ -62,11 +62,11 @@ export async function* readBackup(
       const block = readBlock(value, number);
       if (block) piece.blocks.push(block);
       else if (piece.entry.kind.table === packTables.pack)
-        throw damaged(number, 'leaves out packed messages');
+        throw damaged(number, 'is missing packed messages');
       else tally.addUnreadable();
       const { entry, blocks, size } = piece;
       const length = blocks.reduce((sum, one) => sum + one.length, 0);
-      if (length > size) throw damaged(number, 'has more bytes than its file');
+      if (length > size) throw damaged(number, "has more content than the file's declared size");
       if (block && length < size) continue;
       piece = undefined;
       // It could not be read to its end.
@@ -99,14 +99,14 @@ export async function checkBackup(chunks: AsyncIterable<Uint8Array>): Promise<Ch
 }
 
 function foreign(): TransferError {
-  return new TransferError('FOREIGN', 'is not a backup of Holdfast');
+  return new TransferError('FOREIGN', 'is not a Holdfast backup');
 }
 
 function parse(bytes: Uint8Array, number: number): unknown {
   try {
     return JSON.parse(utf8.decode(bytes));
   } catch {
-    throw number === 1 ? foreign() : damaged(number, 'is not JSON');
+    throw number === 1 ? foreign() : damaged(number, 'is not valid JSON');
   }
 }
 
@@ -116,19 +116,23 @@ function readHeader(value: unknown): BackupHeader {
   const newer =
     (typeof version === 'number' && version > backupVersion) ||
     (typeof schema === 'number' && schema > newestSchema);
-  if (newer) throw new TransferError('NEWER', 'was made by a newer Holdfast: use the newer version');
+  if (newer)
+    throw new TransferError(
+      'NEWER',
+      'was created by a newer version of Holdfast. Use that version or a later one.',
+    );
   const parsed = backupHeader.safeParse(value);
-  if (!parsed.success) throw damaged(1, 'is not a header of this format');
+  if (!parsed.success) throw damaged(1, 'is not a valid header');
   return parsed.data;
 }
 
 function readEntry(value: unknown, line: number): BackupEntry {
   const parsed = backupEntry.safeParse(value);
-  if (!parsed.success) throw damaged(line, 'is not a line of this format');
+  if (!parsed.success) throw damaged(line, 'has an invalid format');
   const [key, stored] = parsed.data.map((text) => Buffer.from(text, 'base64'));
   try {
     const kind = key && kindOf(key);
-    if (!key || !kind?.part || !stored) throw damaged(line, 'has a key of an unknown kind');
+    if (!key || !kind?.part || !stored) throw damaged(line, 'has an unknown key type');
     recordOf(kind, key, stored);
     return { key, value: stored, kind, line };
   } catch (cause) {
@@ -140,7 +144,7 @@ function readEntry(value: unknown, line: number): BackupEntry {
 /** Undefined if the content could not be read when the backup was made. */
 function readBlock(value: unknown, line: number): Buffer | undefined {
   const parsed = backupBlock.safeParse(value);
-  if (!parsed.success) throw damaged(line, 'is not a part of a file');
+  if (!parsed.success) throw damaged(line, 'is not a valid block of file content');
   return parsed.data === null ? undefined : Buffer.from(parsed.data, 'base64');
 }
 
@@ -155,13 +159,16 @@ function follows(entry: BackupEntry, before: BackupEntry): boolean {
 
 function readTrailer(value: unknown, number: number, expected: BackupTrailer): BackupTrailer {
   const parsed = backupTrailer.safeParse(value);
-  if (!parsed.success) throw damaged(number, 'is not a line of this format');
+  if (!parsed.success) throw damaged(number, 'has an invalid format');
   const { data: trailer } = parsed;
   if (trailer.sha256 !== expected.sha256) {
-    throw new TransferError('DAMAGED', 'is damaged: its checksum does not match its lines');
+    throw new TransferError('DAMAGED', 'is damaged: its checksum does not match its content');
   }
   if (JSON.stringify(trailer) !== JSON.stringify(expected)) {
-    throw new TransferError('DAMAGED', 'is damaged: its last line gives a different number of lines');
+    throw new TransferError(
+      'DAMAGED',
+      'is damaged: the number of lines does not match the total in its last line',
+    );
   }
   return trailer;
 }

@@ -84,10 +84,7 @@ async function writeEntries(
     if (next.done) {
       await flush(line);
       if (next.value.trailer.sha256 !== checked.trailer.sha256) {
-        throw new TransferError(
-          'DAMAGED',
-          'was changed while it was restored: start again with an empty server',
-        );
+        throw new TransferError('DAMAGED', 'changed during the restore. Start over with an empty server.');
       }
       return;
     }

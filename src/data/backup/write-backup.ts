@@ -59,7 +59,7 @@ async function write(moment: Moment, options: BackupOptions): Promise<BackupTrai
   if (await importUnfinished(moment)) {
     throw new TransferError(
       'UNFINISHED',
-      'an import or a restore into this data was interrupted: run it again with the same file first',
+      'an earlier import or restore was interrupted. Finish it first by running it again with the same file.',
     );
   }
   const reader = new MomentReader(moment, wait, pageSize);
@@ -82,7 +82,7 @@ async function write(moment: Moment, options: BackupOptions): Promise<BackupTrai
       signal?.throwIfAborted();
       for (const { key, value } of entries) {
         const kind = kindOf(key);
-        if (!kind) throw corrupt('a stored key is of no kind that this program knows');
+        if (!kind) throw corrupt('the database contains a key type that this version does not recognize');
         if (kind.part !== part) continue;
         await out.add(JSON.stringify([base64(key), base64(value)]), { key, value, kind });
         if (kind.table === packTables.pack)

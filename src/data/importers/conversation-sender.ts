@@ -212,7 +212,7 @@ export class ConversationSender {
     const unsent = () => batch.filter(({ id }) => !this.has(id));
     let parts = unsent();
     for (let i = 0; parts.length > 0; i += 1) {
-      if (i === attempts) throw new PlanError(`${label} is too busy: run the same command again`);
+      if (i === attempts) throw new PlanError(`${label} is too busy right now. Run the same command again.`);
       const { log } = this;
       if (log.isGroup) await this.create();
       const { stored, late, unpinned } = await log.append(parts);

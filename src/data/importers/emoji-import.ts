@@ -22,10 +22,10 @@ export type ImportedEmoji = {
 
 /** The refusals that leave one emoji out, and do not stop the import. */
 const refusals = new Map<unknown, string>([
-  ['EMOJI_NAME_INVALID', 'names that are not possible here'],
-  ['EMOJI_NAME_TAKEN', 'names of standard emoji'],
-  ['EMOJI_PICTURE_INVALID', 'unusable pictures'],
-  ['EMOJI_TOO_MANY', 'more than the service can have'],
+  ['EMOJI_NAME_INVALID', 'invalid name'],
+  ['EMOJI_NAME_TAKEN', 'same name as a standard emoji'],
+  ['EMOJI_PICTURE_INVALID', 'invalid image'],
+  ['EMOJI_TOO_MANY', "over the workspace's emoji limit"],
   ['UPGRADE_UNFINISHED', 'the servers need an upgrade'],
   ['UNIMPLEMENTED', 'the servers need an upgrade'],
 ]);
@@ -46,7 +46,7 @@ export async function importEmoji(
       return { why };
     });
     if (typeof outcome === 'string') names.set(given, name);
-    const label = typeof outcome === 'string' ? outcome : `left out (${outcome.why})`;
+    const label = typeof outcome === 'string' ? outcome : `skipped (${outcome.why})`;
     counts.set(label, (counts.get(label) ?? 0) + 1);
   }
   const summary = Array.from(counts, ([label, count]) => `${count} ${label}`).join(', ');
@@ -56,15 +56,15 @@ export async function importEmoji(
 async function importOne(
   { name, path }: SourceEmoji,
   { target, sourceName: source, files, owner, dryRun }: EmojiImportOptions,
-): Promise<'new' | 'there already' | { readonly why: string }> {
+): Promise<'new' | 'already here' | { readonly why: string }> {
   if (!owner) return { why: 'the export has no people' };
   const request = { source, name, ownerId: owner.accountId };
-  if ((await target.emoji({ ...request, fileId: '' })).existed) return 'there already';
+  if ((await target.emoji({ ...request, fileId: '' })).existed) return 'already here';
   const file = { key: `emoji ${name}`, name, path };
-  if (files.obstacle(file)) return { why: 'unusable pictures' };
+  if (files.obstacle(file)) return { why: 'invalid image' };
   if (dryRun) return 'new';
   const stored = await files.store(file, owner);
-  if ('why' in stored) return { why: 'unusable pictures' };
+  if ('why' in stored) return { why: 'invalid image' };
   await target.emoji({ ...request, fileId: stored.fileId });
   return 'new';
 }

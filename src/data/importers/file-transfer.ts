@@ -100,7 +100,7 @@ export class FileTransfer {
     // The message leaves out the address, which has the secret of the whole export.
     const fail = (cause: unknown): never => {
       throw new DownloadError(
-        `${download ?? ''} does not hand out files now: run the same command again later`,
+        `${download ?? ''} is not serving files right now. Run the same command again later.`,
         { cause },
       );
     };

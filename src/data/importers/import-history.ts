@@ -71,11 +71,11 @@ export async function importHistory(
   const { dryRun, signal, download, pauses, closed } = options;
   const sourceName = options.source ?? source.program.toLowerCase();
   if (!source.rekey && options.renamed?.length)
-    throw new PlanError(`--renamed does not apply: ${source.program}'s export knows people by their ids`);
+    throw new PlanError(`--renamed is not needed, because ${source.program} exports identify people by ID`);
   const crowded = source.channels.find(({ members }) => new Set(members).size > maxMembers);
   if (crowded)
     throw new PlanError(
-      `${crowded.name} has more than the ${maxMembers.toLocaleString('en')} members that a group can have: take some out of it in the export`,
+      `${crowded.name} has more than ${maxMembers.toLocaleString('en')} members, the limit for a channel. Remove some of them from the export.`,
     );
   const byName = await planPeople(target, sourceName, read.people, options);
   const planned = source.rekey
@@ -84,7 +84,9 @@ export async function importHistory(
   const maxBytes = byName.maxFileBytes;
   if (planned.some(isUndecided)) options.onUndecided?.(planned.filter(isUndecided));
   if (!dryRun && planned.some(isUndecided))
-    throw new PlanError('it is not known yet who some of the people are');
+    throw new PlanError(
+      'some usernames already exist here. Use --same or --separate to say whether they are the same people.',
+    );
   const people = dryRun
     ? planned
     : await createPeople(target, sourceName, planned, (part) => options.onProgress('people', part));

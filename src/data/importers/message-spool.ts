@@ -80,7 +80,7 @@ export class MessageSpool {
       }
     } catch (cause) {
       throw new SpoolError(
-        `${tmpdir()} has no room for sorting the messages: name another folder in TMPDIR`,
+        `${tmpdir()} does not have enough space to sort the messages. Set TMPDIR to another folder.`,
         { cause },
       );
     }
@@ -92,7 +92,7 @@ export class MessageSpool {
     let rest = '';
     for (let at = start; at < end && this.fd !== undefined;) {
       const read = readSync(this.fd, buffer, 0, Math.min(readBytes, end - at), at);
-      if (read === 0) throw new SpoolError('the temporary file with the sorted messages was cut off');
+      if (read === 0) throw new SpoolError('the temporary file of sorted messages was truncated');
       at += read;
       const lines = (rest + decoder.write(buffer.subarray(0, read))).split('\n');
       rest = lines.pop() ?? '';

@@ -64,8 +64,8 @@ export async function planPeople(
   for (const draft of drafts) if (draft.username === '') rename(draft);
   const called = (name: string) => {
     const draft = drafts.find(({ username, person }) => fold(username) === fold(name) || person.key === name);
-    if (!draft) throw new PlanError(`the export has nobody who is called ${name}`);
-    if (draft.isNamed) throw new PlanError(`${name} is named twice in --same and --separate`);
+    if (!draft) throw new PlanError(`there is no one named ${name} in the export`);
+    if (draft.isNamed) throw new PlanError(`${name} appears more than once in --same and --separate`);
     draft.isNamed = true;
     return draft;
   };
@@ -87,12 +87,14 @@ export async function planPeople(
       ({ maxFileBytes } = reply);
       for (const [i, { person, name, sameAs, isNamed }] of asked.entries()) {
         const [request, outcome] = [requests[i], reply.outcomes[i]];
-        if (!request || !outcome) throw new Error('the server has not answered for everybody');
+        if (!request || !outcome) throw new Error("the server's response is missing some people");
         planned.set(person, { person, name, request, outcome, isNamed });
         if (outcome.state === 'missing')
-          throw new PlanError(`there is no account ${sameAs} here, which --same names`);
+          throw new PlanError(`the account ${sameAs}, given in --same, does not exist`);
         if (outcome.state === 'other' && sameAs !== '')
-          throw new PlanError(`${name} was imported as ${outcome.username} before, which can't be changed`);
+          throw new PlanError(
+            `${name} was already imported as ${outcome.username}, and this cannot be changed`,
+          );
       }
     }
     const known = [...planned.values()].filter(({ outcome }) =>
@@ -134,7 +136,7 @@ export async function createPeople(
       const outcome = outcomes[i];
       if (!outcome || (outcome.accountId === '' && outcome.state !== 'deleted'))
         throw new PlanError(
-          `the account ${one.outcome.username} has changed meanwhile: run the same command again`,
+          `the account ${one.outcome.username} changed during the import. Run the same command again.`,
         );
       // A call that was repeated finds what its first attempt has made. A renamed person is known under either name.
       created.push({

@@ -72,7 +72,7 @@ async function readArchive(archive: Archive, sink: SourceSink): Promise<Source> 
   const [root] = roots;
   if (roots.length > 1)
     throw new SourceError(
-      `has several exports, in ${roots.map((one) => one || './').join(' and ')}: import one folder at a time`,
+      `contains more than one export, in ${roots.map((one) => one || './').join(' and ')}. Import one folder at a time.`,
     );
   if (root !== undefined) return readSlack(archive, root, sink);
   const lines = archive.names.filter((name) =>
@@ -80,7 +80,7 @@ async function readArchive(archive: Archive, sink: SourceSink): Promise<Source> 
   );
   const file = lines.length === 1 ? lines[0] : lines.find((name) => /(?:^|\/)import\.jsonl$/.test(name));
   if (file !== undefined) return readMattermost(archive, file, sink);
-  throw new SourceError("has neither Slack's channels.json nor Mattermost's import.jsonl");
+  throw new SourceError("does not contain Slack's channels.json or Mattermost's import.jsonl");
 }
 
 class Collector implements SourceSink {

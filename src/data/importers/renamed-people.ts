@@ -53,7 +53,7 @@ export async function findRenames(
   const questions = all.flatMap(({ person: { key }, outcome, formerKeys }) => {
     if (byAddress.has(key) && !proven.has(key)) return whoIs(key, [outcome], formerKeys?.[0]);
     return partlyKnown.has(key) && incomplete.has(key)
-      ? `${key} was imported under further names: add --renamed OLD=${key} for each name in earlier exports`
+      ? `${key} was also imported under other usernames. Add --renamed OLD=${key} for each username they had in earlier exports.`
       : [];
   });
   if (questions.length > 0) throw new PlanError(questions.join('; '));
@@ -86,11 +86,13 @@ class RenameFinder {
     for (const formerKey of stated) {
       const earlier = await this.lookUp(one, formerKey);
       if (!wasImported(earlier))
-        throw new PlanError(`no earlier import had ${formerKey}, whom --renamed names`);
+        throw new PlanError(`${formerKey}, given in --renamed, was not part of any earlier import`);
       if (wasImported(outcome) && outcome.accountId !== earlier.accountId)
-        throw new PlanError(`${name} was imported as ${outcome.username} before, which can't be changed`);
+        throw new PlanError(
+          `${name} was already imported as ${outcome.username}, and this cannot be changed`,
+        );
       if (isNamed && outcome.accountId !== earlier.accountId)
-        throw new PlanError(`--renamed gives ${name} another account than --same or --separate`);
+        throw new PlanError(`--renamed maps ${name} to a different account than --same or --separate does`);
       outcome = earlier;
     }
     const guessed = await this.guessKey(one, outcome);
@@ -128,7 +130,7 @@ class RenameFinder {
     const people = [{ ...request, key, mark: '', sameAs: '' }];
     const [outcome] = (await this.target.people({ source: this.source, people, validateOnly: true }))
       .outcomes;
-    if (!outcome) throw new Error('the server has not answered for everybody');
+    if (!outcome) throw new Error("the server's response is missing some people");
     return outcome;
   }
 }
@@ -138,10 +140,11 @@ function parseRenames(renamed: readonly string[], keys: ReadonlySet<string>): Fo
   for (const pair of renamed) {
     const [former = '', present = ''] = pair.toLowerCase().split('=');
     if (!keys.has(present))
-      throw new PlanError(`the export has nobody who is called ${present}: write --renamed OLD=NEW`);
-    if (keys.has(former)) throw new PlanError(`the export still has somebody who is called ${former}`);
+      throw new PlanError(`there is no one named ${present} in the export. Use the form --renamed OLD=NEW.`);
+    if (keys.has(former))
+      throw new PlanError(`${former} cannot be an old username, because it is still in the export`);
     if ([...stated.values()].flat().includes(former))
-      throw new PlanError(`a name of ${pair} is twice in --renamed`);
+      throw new PlanError(`the old username in ${pair} appears more than once in --renamed`);
     stated.set(present, [...(stated.get(present) ?? []), former]);
   }
   return stated;
@@ -154,17 +157,18 @@ function requireDistinct(people: readonly PlannedPerson[]): void {
       const other = owners.get(key);
       if (other !== undefined)
         throw new PlanError(
-          `${other} and ${person.key} can't both have been ${key}: name one in --renamed ${key}=NEW`,
+          `${other} and ${person.key} both match the earlier username ${key}. Choose one with --renamed ${key}=NEW.`,
         );
       owners.set(key, person.key);
     }
 }
 
 function whoIs(key: string, accounts: readonly ImportedAccount[], formerKey = 'OLD'): string {
-  const names = accounts.map(({ username }) => username || 'an account that was deleted').join(' and ');
+  const names = accounts.map(({ username }) => username || 'a deleted account').join(' and ');
   return (
-    `${key} has the mail address of somebody who was imported as ${names}: add --renamed ${formerKey}=${key} ` +
-    `with that person's name in the first export, or --separate ${key} if this is somebody else`
+    `${key} has the same email address as someone who was imported as ${names}. ` +
+    `If this is the same person, add --renamed ${formerKey}=${key}, using their username from the first export. ` +
+    `Otherwise, add --separate ${key}.`
   );
 }
 

@@ -71,7 +71,7 @@ export async function* decryptWith(decrypter: Decrypter, chunks: Chunks): AsyncG
     yield* plain;
   } catch (cause) {
     if (cause === sourceError || cause instanceof RepositoryError) throw cause;
-    throw new RepositoryError('DAMAGED', 'the encrypted backup is damaged or cut off', { cause });
+    throw new RepositoryError('DAMAGED', 'the encrypted backup is damaged or truncated', { cause });
   } finally {
     // Not awaited: a read of a pipe may be pending.
     source.return(undefined).catch(() => undefined);
@@ -84,8 +84,8 @@ function wrongKey(types: readonly string[]): RepositoryError {
   return new RepositoryError(
     'WRONG_KEY',
     isNative
-      ? 'wrong key: the backup is encrypted to another key'
-      : `the backup is encrypted ${other}, which is not supported: decrypt it first with age --decrypt`,
+      ? 'wrong key: the backup was encrypted with a different key'
+      : `the backup is encrypted ${other}, which is not supported. Decrypt it first with age --decrypt.`,
   );
 }
 
@@ -104,7 +104,7 @@ async function* binaryForm(chunks: Chunks): AsyncGenerator<Uint8Array> {
       if (/^age-encryption\.org\/v[2-9]\n/.test(rest))
         throw new RepositoryError(
           'NEWER',
-          'the backup has a newer age format: decrypt it first with age --decrypt',
+          'the backup uses a newer age format. Decrypt it first with age --decrypt.',
         );
       form = rest.startsWith(armorStart) ? 'armor' : 'binary';
       if (form === 'binary') {

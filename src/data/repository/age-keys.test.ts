@@ -13,12 +13,12 @@ it('reads key files as editors and shells save them', () => {
 });
 
 it.each([
-  ['has no key', ''],
-  ['has no key', `# ${one}`],
-  ['has only a public key', recipient],
-  ['has a key that is mistyped', one.slice(0, -1)],
+  ['contains no key', ''],
+  ['contains no key', `# ${one}`],
+  ['contains only a public key', recipient],
+  ['contains a mistyped or incomplete key', one.slice(0, -1)],
   ['needs an age plugin', 'AGE-PLUGIN-YUBIKEY-1QQ'],
-  ['has an SSH key', '-----BEGIN OPENSSH PRIVATE KEY-----'],
+  ['contains an SSH key', '-----BEGIN OPENSSH PRIVATE KEY-----'],
   ['is itself encrypted', 'age-encryption.org/v1\n-> scrypt'],
 ])('says that a key file %s', (reason, text) => {
   expect(() => parseIdentities(Buffer.from(text))).toThrow(`the key file ${reason}`);

@@ -4,12 +4,12 @@ import { isAgeFile } from './age-file.js';
 import { RepositoryError } from './repository-error.js';
 
 const sshKey = /^(?:ssh-|ecdsa-|sk-|-----BEGIN [A-Z ]*PRIVATE KEY)/;
-const unsupported = 'which is not supported: use a key from age-keygen';
+const unsupported = 'which is not supported. Use a key from age-keygen.';
 
 /** Why nothing can be encrypted to this text; completes "the recipient …". Never repeats the text. */
 export function recipientProblem(text: string): string | undefined {
   if (/AGE-(?:SECRET-KEY|PLUGIN)-/i.test(text))
-    return 'is a private key, which must not be on a server: use the public key that age-keygen -y prints';
+    return 'is a private key, which must not be stored on a server. Use the public key, which age-keygen -y prints.';
   if (sshKey.test(text)) return `is an SSH key, ${unsupported}`;
   // Bech32 data has no '1'. The library can encrypt to some hardware keys, but a restore could not decrypt.
   if (/^age1(?!pq1)[a-z0-9-]{1,20}1[a-z0-9]{58,}$/.test(text)) return `needs an age plugin, ${unsupported}`;
@@ -18,14 +18,14 @@ export function recipientProblem(text: string): string | undefined {
     return undefined;
   } catch {
     return text.startsWith('age1')
-      ? 'is mistyped or incomplete: copy it again from age-keygen -y'
-      : 'is not an age public key, which begins with age1';
+      ? 'is mistyped or incomplete. Copy it again from the output of age-keygen -y.'
+      : 'is not an age public key. Public keys start with age1.';
   }
 }
 
 /** The private keys in a key file. Other lines only matter if it has none. Throws BAD_KEY. */
 export function parseIdentities(bytes: Buffer): readonly string[] {
-  if (isAgeFile(bytes)) throw badKey('is itself encrypted: decrypt it first with age --decrypt');
+  if (isAgeFile(bytes)) throw badKey('is itself encrypted. Decrypt it first with age --decrypt.');
   const lines = textOf(bytes)
     .split(/[\r\n]/)
     .map((line) => line.trim());
@@ -33,11 +33,11 @@ export function parseIdentities(bytes: Buffer): readonly string[] {
   const identities = candidates.filter(isIdentity);
   if (identities.length > 0) return identities;
   const has = (pattern: RegExp): boolean => lines.some((line) => pattern.test(line));
-  if (candidates.length > 0) throw badKey('has a key that is mistyped or incomplete');
+  if (candidates.length > 0) throw badKey('contains a mistyped or incomplete key');
   if (has(/^AGE-PLUGIN-/)) throw badKey(`needs an age plugin, ${unsupported}`);
-  if (has(sshKey)) throw badKey(`has an SSH key, ${unsupported}`);
+  if (has(sshKey)) throw badKey(`contains an SSH key, ${unsupported}`);
   const found = has(/^age1/) ? 'only a public key' : 'no key';
-  throw badKey(`has ${found}: the private key is a line that begins with AGE-SECRET-KEY-`);
+  throw badKey(`contains ${found}. It needs a private key, which is a line that starts with AGE-SECRET-KEY-`);
 }
 
 function isIdentity(text: string): boolean {

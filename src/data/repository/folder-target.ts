@@ -12,10 +12,10 @@ const syncEvery = 1_024 * 1_024;
 
 const reasons: Readonly<Record<string, string>> = {
   EACCES: 'permission denied',
-  EDQUOT: 'the disk quota is used up',
-  EEXIST: 'a file is in the place of a folder',
+  EDQUOT: 'disk quota exceeded',
+  EEXIST: 'part of the path is a file, not a folder',
   ENOSPC: 'the disk is full',
-  ENOTDIR: 'a file is in the place of a folder',
+  ENOTDIR: 'part of the path is a file, not a folder',
   EROFS: 'the file system is read-only',
 };
 

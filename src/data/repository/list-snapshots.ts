@@ -1,3 +1,4 @@
+import { withPeriod } from '../../platform/text/with-period.js';
 import { parseManifestPath, timeOfName } from './layout.js';
 import { readSummary } from './manifest.js';
 import type { SnapshotInfo } from './manifest.js';
@@ -57,7 +58,7 @@ export async function chooseSnapshot(target: Target, name?: string): Promise<Cho
     const choices = current.map(describeChoice).join(' or ');
     throw new RepositoryError(
       'AMBIGUOUS',
-      `more than one service has written to ${target.location}: choose ${choices}`,
+      `${target.location} contains backups from more than one workspace. Choose ${choices}.`,
     );
   }
   const [snapshot] = current;
@@ -66,18 +67,20 @@ export async function chooseSnapshot(target: Target, name?: string): Promise<Cho
     throw broken?.error ?? new RepositoryError('NO_SNAPSHOT', `${target.location} has no snapshots`);
   if (broken && timeOfName(broken.name) >= timeOfName(snapshot.name)) {
     const { code, message } = broken.error;
-    throw new RepositoryError(code, `${message}; --snapshot ${snapshot.name} chooses an earlier one`);
+    throw new RepositoryError(
+      code,
+      `${withPeriod(message)} To use an earlier snapshot, add --snapshot ${snapshot.name}`,
+    );
   }
   const later = snapshots.findLast(({ series, time }) => series !== snapshot.series && time > snapshot.time);
   const warning =
     later &&
-    `snapshot ${later.name} is later than ${snapshot.name}, but comes from a service without messages; ` +
-      `--snapshot ${later.name} chooses it`;
+    `snapshot ${later.name} is newer than ${snapshot.name}, but comes from a workspace with no messages. To use it anyway, add --snapshot ${later.name}`;
   return { snapshot, warning };
 }
 
 function describeChoice({ name, counts, since, generation }: SnapshotInfo): string {
-  const service = generation > 0 ? 'a restored or recovered service' : 'a service';
+  const service = generation > 0 ? 'a restored or recovered workspace' : 'a service';
   const start = new Date(since).toISOString().slice(0, 16).replace('T', ' ');
-  return `--snapshot ${name} (of ${service} that began here ${start} UTC; messages: ${counts.messages.toLocaleString('en')})`;
+  return `--snapshot ${name} (from ${service}, backed up here since ${start} UTC; messages: ${counts.messages.toLocaleString('en')})`;
 }

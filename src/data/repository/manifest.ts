@@ -109,7 +109,7 @@ export async function readManifest(target: Target, name: string): Promise<Manife
       sha256: line[3],
     });
   }
-  if (objects.length < snapshot.objects) throw problem(target, name, 'TRUNCATED', 'is cut off');
+  if (objects.length < snapshot.objects) throw problem(target, name, 'TRUNCATED', 'is truncated');
   if (sha256(rest) !== hash) throw problem(target, name, 'DAMAGED', 'is damaged');
   return { snapshot, objects };
 }
@@ -125,8 +125,13 @@ async function readStart(target: Target, name: string, maxBytes: number): Promis
   const value = parseJson(bytes.toString('utf8', 0, Math.min(second, summaryBytes)));
   const stated = z.object({ format: z.literal(format), version: count }).safeParse(value).data;
   if (stated && stated.version > version)
-    throw problem(target, name, 'NEWER', 'was made by a newer Holdfast: use the newer version');
-  if (third === 0) throw problem(target, name, 'TRUNCATED', 'is cut off');
+    throw problem(
+      target,
+      name,
+      'NEWER',
+      'was created by a newer version of Holdfast. Use that version or a later one.',
+    );
+  if (third === 0) throw problem(target, name, 'TRUNCATED', 'is truncated');
   const parsed = firstLine.safeParse(value).data;
   const isIntact = bytes
     .subarray(second, third)

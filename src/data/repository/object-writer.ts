@@ -84,5 +84,8 @@ export async function putVerified(target: Target, path: string, bytes: Uint8Arra
   await target.put(path, bytes);
   const stored = await target.get(path, bytes.length + 1);
   if (stored && sha256(stored) === hash) return hash;
-  throw new RepositoryError('TARGET', `${target.location} does not return what was just written to ${path}`);
+  throw new RepositoryError(
+    'TARGET',
+    `${target.location} did not return the data that was just written to ${path}`,
+  );
 }

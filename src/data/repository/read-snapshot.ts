@@ -71,7 +71,7 @@ class SnapshotReader {
     }
     const trailer = this.tally.trailer();
     if (!isDeepStrictEqual(trailer.counts, this.manifest.snapshot.counts))
-      throw this.damaged('its manifest gives other numbers than its rows');
+      throw this.damaged('the totals in its manifest do not match its rows');
     this.text += `${JSON.stringify(trailer)}\n`;
     yield this.take();
   }
@@ -93,11 +93,11 @@ class SnapshotReader {
     const { value } = await this.decrypted('root').next();
     const root = rootObject.safeParse(parseJson(value?.toString() ?? '')).data;
     if (root?.name !== snapshot.name || root.sha256 !== hashOfObjects(objects.slice(0, -1)))
-      throw this.damaged('its manifest was changed');
+      throw this.damaged('its manifest was modified');
     if (Number(root.header.schema) > newestSchema || Number(root.header.version) > backupVersion)
       throw new RepositoryError(
         'NEWER',
-        `snapshot ${snapshot.name} was made by a newer Holdfast: use the newer version`,
+        `snapshot ${snapshot.name} was created by a newer version of Holdfast. Use that version or a later one.`,
       );
     return root.header;
   }
@@ -135,9 +135,13 @@ class SnapshotReader {
         throw this.damaged(`${object.path} cannot be decrypted`, cause);
       const { name, recipients } = this.manifest.snapshot;
       const keys = recipients.map((start) => `${start}…`).join(' or ');
-      throw new RepositoryError('WRONG_KEY', `wrong key: snapshot ${name} needs the private key of ${keys}`, {
-        cause,
-      });
+      throw new RepositoryError(
+        'WRONG_KEY',
+        `wrong key: snapshot ${name} needs the private key for ${keys}`,
+        {
+          cause,
+        },
+      );
     }
   }
 
@@ -151,7 +155,7 @@ class SnapshotReader {
 function rowOf(line: SegmentLine): Row {
   const key = Buffer.from(line[0], 'base64');
   const kind = kindOf(key);
-  if (!kind) throw new Error('a key is of an unknown kind');
+  if (!kind) throw new Error('unknown key type');
   return { key, value: Buffer.from(line[1], 'base64'), kind, line };
 }
 

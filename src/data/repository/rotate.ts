@@ -161,8 +161,8 @@ async function manifestUnlessGone(target: Target, name: string): Promise<Manifes
   } catch (cause) {
     if (!isUnreadable(cause)) throw cause;
     if (cause.code === 'NO_SNAPSHOT') return undefined;
-    const advice = cause.code === 'NEWER' ? '' : ': put back a copy of that file, or delete it';
-    throw new RepositoryError(cause.code, `old backups are not removed, because ${cause.message}${advice}`, {
+    const advice = cause.code === 'NEWER' ? '' : '. Restore that file from a copy, or delete it.';
+    throw new RepositoryError(cause.code, `old backups were not removed because ${cause.message}${advice}`, {
       cause,
     });
   }

@@ -48,5 +48,5 @@ export async function isLive(target: Target, run: Run): Promise<boolean> {
 }
 
 export function superseded(): RepositoryError {
-  return new RepositoryError('SUPERSEDED', 'this backup was given up, because a later one has overtaken it');
+  return new RepositoryError('SUPERSEDED', 'this backup was canceled because a newer one took over');
 }

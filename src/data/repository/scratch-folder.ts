@@ -15,7 +15,7 @@ export async function withScratchFolder<T>(parent: string, use: (folder: string)
   for (const name of await readdir(parent).catch(() => []))
     if (name.startsWith(prefix)) await removeAbandoned(join(parent, name)).catch(() => undefined);
   const folder = await mkdtemp(join(parent, prefix)).catch((cause: unknown) => {
-    throw new RepositoryError('TARGET', `no scratch folder can be created in ${parent}`, { cause });
+    throw new RepositoryError('TARGET', `could not create a temporary folder in ${parent}`, { cause });
   });
   let lock: FolderLock | undefined;
   try {

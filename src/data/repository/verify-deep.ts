@@ -57,10 +57,12 @@ export async function verifyDeep(options: DeepOptions): Promise<CheckedBackup> {
     } catch (cause) {
       if (!(cause instanceof BlobError || cause instanceof StoreError)) throw cause;
       const isFull = cause.code === 'FULL' || cause.code === 'OUT_OF_SPACE';
-      const reason = isFull ? 'there is too little space; TMPDIR chooses another folder' : cause.message;
+      const reason = isFull
+        ? 'not enough disk space. Set TMPDIR to a folder with more space.'
+        : cause.message;
       throw new RepositoryError(
         isFull ? 'TARGET' : 'MISMATCH',
-        `the trial restore in ${scratch} failed: ${reason}`,
+        `the test restore in ${scratch} failed: ${reason}`,
         { cause },
       );
     } finally {
@@ -80,12 +82,12 @@ export async function compareRestored(
   for await (const entry of readBackup(backup)) {
     const { value: row } = await rows.next();
     if (!row || Buffer.compare(row.key, entry.key) !== 0 || !isRestoredValue(entry, row.value))
-      throw mismatch(`the row of line ${entry.line}`);
+      throw mismatch(`the row on line ${entry.line}`);
     if (entry.content && !(await isRestoredContent(entry, contents)))
-      throw mismatch(`the file of line ${entry.line}`);
+      throw mismatch(`the file on line ${entry.line}`);
     if (entry.kind.table === packTables.index) await decodeSideRows(row, store, contents);
   }
-  if (!(await rows.next()).done) throw mismatch('its number of rows');
+  if (!(await rows.next()).done) throw mismatch('the number of rows');
 }
 
 async function* rowsOf(store: Pick<Store, 'read'>): AsyncGenerator<Entry, undefined> {
@@ -134,5 +136,5 @@ async function decodeSideRows(
 }
 
 function mismatch(what: string): RepositoryError {
-  return new RepositoryError('MISMATCH', `the trial restore differs from the backup in ${what}`);
+  return new RepositoryError('MISMATCH', `the test restore does not match the backup: ${what} is different`);
 }

@@ -45,8 +45,8 @@ export async function readObject(target: Target, manifest: Manifest, object: Sto
   const hash = sha256(bytes);
   if (hash === object.sha256) return bytes;
   const other = manifest.objects.find((one) => one.sha256 === hash);
-  if (other) throw problem('SWAPPED', `was swapped: it has the content of ${other.path}`);
+  if (other) throw problem('SWAPPED', `was swapped: it contains the data of ${other.path}`);
   if (bytes.length < object.size)
-    throw problem('TRUNCATED', `is cut off: it has ${bytes.length} of ${object.size} bytes`);
+    throw problem('TRUNCATED', `is truncated: it has ${bytes.length} of ${object.size} bytes`);
   throw problem('DAMAGED', 'is damaged: its checksum does not match');
 }

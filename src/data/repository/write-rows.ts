@@ -52,7 +52,7 @@ async function* objectsOf(dependencies: RowDependencies, tally: BackupTally): As
     for await (const { entries } of reader.pages(part.range)) {
       for (const { key, value, revision } of entries) {
         const kind = kindOf(key);
-        if (!kind) throw corrupt('a stored key is of no kind that this program knows');
+        if (!kind) throw corrupt('the database contains a key type that this version does not recognize');
         if (kind.part !== part) continue;
         if (last && Buffer.compare(last, key) >= 0) throw corrupt('stored keys are out of order');
         last = key;

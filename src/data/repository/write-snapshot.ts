@@ -97,10 +97,7 @@ async function planRun(moment: Moment, { target, now, wait }: SnapshotOptions): 
   const time = Math.floor(now());
   const reader = new MomentReader(moment, wait, pageSize);
   if (await importUnfinished(reader))
-    throw new TransferError(
-      'UNFINISHED',
-      'an import or a restore into this data is unfinished: finish it first',
-    );
+    throw new TransferError('UNFINISHED', 'an earlier import or restore has not finished. Finish it first.');
   const { revision } = await reader.read([]);
   const incarnation = await readRow(reader, tables.incarnation.at());
   const series = seriesOf(incarnation?.record.id ?? '');

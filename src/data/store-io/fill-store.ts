@@ -68,7 +68,7 @@ export async function claimStore(
   if (resumed && !own) {
     throw new TransferError(
       'OTHER_IMPORT',
-      `the import of another file into this server was interrupted: finish that one, or start with an empty server`,
+      'an import of a different file into this server was interrupted. Finish that import, or start over with an empty server.',
     );
   }
   if (!resumed) await requireEmpty(store, noun, wait);
@@ -120,5 +120,8 @@ async function requireEmpty(store: Store, noun: Filling['noun'], wait: Wait): Pr
     store.read(ranges.map((range) => ({ ...range, limit: 1 }))),
   );
   if (results.every((entries) => entries.length === 0)) return;
-  throw new TransferError('NOT_EMPTY', `the server has data already: ${noun} only into an empty one`);
+  throw new TransferError(
+    'NOT_EMPTY',
+    `this server already has data. You can only ${noun} into an empty server.`,
+  );
 }

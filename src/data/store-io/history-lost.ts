@@ -9,7 +9,7 @@ export function orHistoryLost(cause: unknown): unknown {
   if (!(cause instanceof StoreError) || cause.code !== 'COMPACTED') return cause;
   return new TransferError(
     'HISTORY_LOST',
-    'the cluster has run short of space meanwhile, and has dropped the data of the moment when this began: try again',
+    'the cluster ran low on space and discarded the point-in-time view that was being read. Try again.',
     { cause },
   );
 }

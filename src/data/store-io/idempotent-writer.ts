@@ -43,14 +43,14 @@ export class IdempotentWriter {
       missing = await this.missing(missing);
       if (missing.length === 0) return;
     }
-    throw new StoreError('UNKNOWN_OUTCOME', 'whether the store has taken what was written stays unknown');
+    throw new StoreError('UNKNOWN_OUTCOME', 'could not confirm that the database accepted a write');
   }
 
   /** Deletes entries in one partition, if they exist, in as many commits as the limits require. */
   async remove(entries: readonly NewEntry[]): Promise<void> {
     const writes = entries.map(({ key }) => ({ type: 'delete' as const, key }));
     for (let i = 0; i < attempts; i += 1) if (await this.commit([], writes)) return;
-    throw new StoreError('UNKNOWN_OUTCOME', 'whether the store has removed an entry stays unknown');
+    throw new StoreError('UNKNOWN_OUTCOME', 'could not confirm that the database removed an entry');
   }
 
   /** Deletes an entry unless it has changed since it was read. */
@@ -59,7 +59,7 @@ export class IdempotentWriter {
       if (await this.commit([{ key, revision }], [{ type: 'delete', key }])) return;
       if ((await this.read([key]))[0]?.[0]?.revision !== revision) return;
     }
-    throw new StoreError('UNKNOWN_OUTCOME', 'whether the store has removed an entry stays unknown');
+    throw new StoreError('UNKNOWN_OUTCOME', 'could not confirm that the database removed an entry');
   }
 
   /** Deletes the texts of messages. */
@@ -85,7 +85,7 @@ export class IdempotentWriter {
       }
       if (writes.length === 0 || (await this.commit(checks, writes))) return;
     }
-    throw new StoreError('UNKNOWN_OUTCOME', 'whether the store has deleted a text stays unknown');
+    throw new StoreError('UNKNOWN_OUTCOME', "could not confirm that the database deleted a message's text");
   }
 
   private async missing(entries: readonly NewEntry[]): Promise<readonly NewEntry[]> {
@@ -124,6 +124,6 @@ export class IdempotentWriter {
 function conflict(): TransferError {
   return new TransferError(
     'CONFLICT',
-    'someone else is writing to the data that is imported into: start again with an empty server',
+    'something else wrote to the database during the import. Start over with an empty server.',
   );
 }

@@ -53,7 +53,7 @@ export class ImportMarker {
       }
       if (now?.revision !== this.stored?.revision) throw new TakenOverError();
     }
-    throw new StoreError('UNKNOWN_OUTCOME', 'whether the store has noted the import stays unknown');
+    throw new StoreError('UNKNOWN_OUTCOME', 'could not confirm that the database recorded the import');
   }
 
   /** Ignores the result. The caller reads the marker again to see whether this has worked. */

@@ -23,11 +23,11 @@ export async function* readLines(
       number += 1;
     }
     rest = bytes.subarray(start);
-    if (rest.length > lineBytes) throw number === 1 ? foreign() : damaged(number, 'has no end');
+    if (rest.length > lineBytes) throw number === 1 ? foreign() : damaged(number, 'is too long');
   }
   if (rest.length > 0 || number === 1) throw number === 1 ? foreign() : truncated();
 }
 
 export function truncated(): TransferError {
-  return new TransferError('TRUNCATED', 'is cut off: its end is missing');
+  return new TransferError('TRUNCATED', 'is truncated: the end of the file is missing');
 }

@@ -46,8 +46,10 @@ export function orPackMissing(cause: unknown): unknown {
   if (!(cause instanceof UnreadablePack)) return cause;
   return new TransferError(
     'PACK_MISSING',
-    'a file with old messages cannot be read on this machine: wait until holdfast status shows no files to copy, then try again; ' +
-      'if this has taken hours, raise packing.keep_replaced_hours; if no node has the file, see "Lost files and packs" in docs/admin/failures.md',
+    'a pack of old messages cannot be read on this machine. ' +
+      'Wait until holdfast status shows no files left to copy, then try again. ' +
+      'If this command ran for hours, raise packing.keep_replaced_hours. ' +
+      'If no node has the pack, see "Lost files and packs" in docs/admin/failures.md.',
     { cause },
   );
 }

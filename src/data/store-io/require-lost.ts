@@ -10,7 +10,7 @@ export function requireLost(cause: unknown): void {
   if (cause.code === 'MISSING') return;
   throw new TransferError(
     'FILES_UNREACHABLE',
-    `uploaded files cannot be read: ${cause.message}; try again later`,
+    `uploaded files cannot be read: ${cause.message}. Try again later.`,
     {
       cause,
     },

@@ -26,7 +26,7 @@ export class FolderError extends Error {
 }
 
 export function folderInUse(folder: string, cause?: unknown): FolderError {
-  const message = `data folder ${folder} is in use by another server: stop that one first`;
+  const message = `data folder ${folder} is in use by another server. Stop that server first.`;
   return new FolderError('IN_USE', message, { cause });
 }
 
@@ -37,7 +37,7 @@ export function folderNotLocked(folder: string, reason: string, cause: unknown):
 /** EPERM and EACCES, as LMDB and as Node.js tell them. */
 const foreign = new Set<unknown>([1, 13, 'EPERM', 'EACCES']);
 export const notOwn =
-  'it belongs to another user; give the whole folder to the user who runs the server, with chown -R';
+  'it belongs to another user. Use chown -R to give the whole folder to the user who runs the server.';
 
 /** Whether an error says that a file belongs to another user. */
 export function isForeign(error: unknown): boolean {

@@ -44,6 +44,6 @@ async function lockTemporaryFolder(name: string): Promise<Release> {
   const path = join(tmpdir(), `${name}-${process.getuid?.() ?? 0}`);
   await makeFolder(path);
   const owner = await OwnerSocket.acquire(path);
-  if (!owner) throw new Error(`no socket can be created in ${path}`);
+  if (!owner) throw new Error(`could not create a socket in ${path}`);
   return () => owner.release();
 }

@@ -149,8 +149,8 @@ function unwritable(path: string, cause: unknown): FolderError {
   const { code } = cause as NodeJS.ErrnoException;
   const isFile = code === 'EEXIST' || code === 'ENOTDIR';
   const message = errorMessage(cause);
-  const advice = isForeign(cause) ? '; if it belongs to another user, give it to this one with chown -R' : '';
-  const reason = isFile ? 'it is a file, or in one' : message + advice;
+  const advice = isForeign(cause) ? '. If it belongs to another user, change its owner with chown -R.' : '';
+  const reason = isFile ? 'part of the path is a file, not a folder' : message + advice;
   return new FolderError('UNWRITABLE', `data folder ${path} cannot be written: ${reason}`, { cause });
 }
 
@@ -165,7 +165,7 @@ async function readMarker<Content extends object>(
   const foreign = (cause?: unknown) =>
     new FolderError(
       'FOREIGN',
-      `data folder ${path} contains something other than ${kind.noun}: choose another folder`,
+      `data folder ${path} contains something other than ${kind.noun}. Choose another folder.`,
       { cause },
     );
   try {
@@ -175,7 +175,7 @@ async function readMarker<Content extends object>(
     if (version > kind.version) {
       throw new FolderError(
         'VERSION',
-        `data folder ${path} was made by a newer Holdfast: use the newer version`,
+        `data folder ${path} was created by a newer version of Holdfast. Use that version or a later one.`,
       );
     }
     return kind.content.parse(marker);

@@ -2,6 +2,6 @@
 export function whyUnreadable(cause: unknown): string {
   const { code, message } = cause as NodeJS.ErrnoException;
   if (code === 'ENOENT') return 'there is no such file';
-  if (code === 'EACCES') return 'this user may not read it';
+  if (code === 'EACCES') return 'permission denied';
   return code === 'EISDIR' ? 'it is a folder' : message.replaceAll('\n', ' ');
 }

@@ -5,12 +5,12 @@ import { printProgress } from './print-progress.js';
 
 it('gives up on a server that never responds', async () => {
   const url = await serveHttp(() => undefined);
-  await expect(download(url, { idleTimeout: 50 })).rejects.toThrow('no data for 0.05 s');
+  await expect(download(url, { idleTimeout: 50 })).rejects.toThrow('no data received for 0.05 s');
 });
 
 it.each([
-  [{ idleTimeout: 100 }, 'no data for 0.1 s'],
-  [{ timeout: 100 }, 'not complete after 0.1 s'],
+  [{ idleTimeout: 100 }, 'no data received for 0.1 s'],
+  [{ timeout: 100 }, 'timed out after 0.1 s'],
   [{ maxBytes: 3 }, 'larger than 3 bytes'],
 ])('ends an unfinished download at %j', async (limit, reason) => {
   const url = await serveHttp((_request, response) => response.write('start'));

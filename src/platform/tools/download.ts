@@ -20,8 +20,12 @@ export async function download(
 ): Promise<Buffer> {
   const end = new AbortController();
   const abort = (reason: string): void => end.abort(new Error(reason));
-  const idle = setTimeout(abort, idleTimeout, `no data for ${idleTimeout / 1_000} s; check the network`);
-  const deadline = setTimeout(abort, timeout, `not complete after ${timeout / 1_000} s`);
+  const idle = setTimeout(
+    abort,
+    idleTimeout,
+    `no data received for ${idleTimeout / 1_000} s; check the network`,
+  );
+  const deadline = setTimeout(abort, timeout, `timed out after ${timeout / 1_000} s`);
   const cancel = (): void => end.abort();
   signal?.addEventListener('abort', cancel);
   try {

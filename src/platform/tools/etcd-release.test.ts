@@ -58,7 +58,7 @@ it.each(['x64', 'arm64'])("trusts the pinned checksum for Linux on %s, not the m
 
 it.each([
   [`${sha256('other')}  ${archive}\n`, 'damaged or altered'],
-  ['<html>Sign in to this network</html>', `has no checksum of ${archive}`],
+  ['<html>Sign in to this network</html>', `has no checksum for ${archive}`],
 ])('installs nothing if SHA256SUMS is %j', async (sums, reason) => {
   mirror.files.set('SHA256SUMS', Buffer.from(sums));
   await expect(provide()).rejects.toThrow(reason);
@@ -66,7 +66,7 @@ it.each([
 });
 
 it('refuses an archive without the program, and a version that is not acceptable', async () => {
-  await expect(provide({}, { accepts: () => false })).rejects.toThrow('will not do');
+  await expect(provide({}, { accepts: () => false })).rejects.toThrow('is not supported');
   const other = mirror.files.get(archive.replace('amd64', 'arm64')) ?? Buffer.alloc(0);
   mirror.files.set(archive, other);
   await expect(provide({ checksums: { [archive]: sha256(other) } })).rejects.toThrow('does not contain');
@@ -81,7 +81,7 @@ it('names the file that a mirror lacks', async () => {
 it('says in one line what to do without a connection', async () => {
   const env = { HOLDFAST_ETCD_MIRROR: await serveHttp(({ socket }) => socket.destroy()) };
   await expect(provide({}, { env })).rejects.toThrow(
-    /^etcd is missing .*127\.0\.0\.1.*check the network.*install etcd .*HOLDFAST_ETCD_MIRROR.*$/,
+    /^etcd is not installed .*127\.0\.0\.1.*check the network.*Install etcd .*HOLDFAST_ETCD_MIRROR.*$/,
   );
 });
 

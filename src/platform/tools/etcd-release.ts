@@ -33,7 +33,7 @@ export async function downloadRelease(
   options: DownloadOptions,
 ): Promise<Buffer> {
   if (!['linux', 'darwin'].includes(platform) || !['x64', 'arm64'].includes(arch))
-    throw new Error(`only for Linux and macOS on x64 and arm64, not for ${platform} on ${arch}`);
+    throw new Error(`only available for Linux and macOS on x64 and arm64, not for ${platform} on ${arch}`);
   const base = `${mirrorOf(env)}/v${version}`;
   const name = `etcd-v${version}-${platform}-${arch === 'x64' ? 'amd64' : arch}`;
   const format = platform === 'linux' ? 'tar.gz' : 'zip';
@@ -67,5 +67,5 @@ async function publishedChecksum(
   const list = (await download(url, { signal })).toString();
   for (const [, checksum = '', name] of list.matchAll(/^([\da-f]{64}) [ *](?:\.\/)?(\S+)/gm))
     if (name === file) return checksum;
-  throw new Error(`${url} has no checksum of ${file}`);
+  throw new Error(`${url} has no checksum for ${file}`);
 }

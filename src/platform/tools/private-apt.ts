@@ -98,7 +98,7 @@ export class PrivateApt {
     const names = [field('VERSION_CODENAME'), ...suiteNames];
     const found = [...(await this.run('--print-uris', 'update')).matchAll(/'(\S+)\/dists\/([^/']+)\//g)];
     const sources = new Set(found.flatMap(([, uri = '', suite]) => (names.includes(suite) ? [uri] : [])));
-    if (sources.size === 0) throw new Error("apt has no source of Debian's packages");
+    if (sources.size === 0) throw new Error('apt has no Debian package source configured');
     return [...sources];
   }
 }
@@ -121,7 +121,7 @@ export async function execute(
   } catch (cause) {
     signal?.throwIfAborted();
     const { code, stderr = '' } = cause as NodeJS.ErrnoException & { readonly stderr?: string };
-    if (code === 'ENOENT') throw new Error(`${command} is not on this machine`, { cause });
+    if (code === 'ENOENT') throw new Error(`${command} is not installed`, { cause });
     const reason = stderr.trim().split('\n').at(-1) ?? '';
     throw new Error(`${command} failed: ${reason === '' ? `exit status ${code ?? '?'}` : reason}`, { cause });
   }

@@ -79,7 +79,7 @@ it('says in one line what to do where there is no apt', async () => {
   vi.stubEnv('PATH', tools);
   const refused = provideEtcd({ folder: home, accepts });
   await expect(refused).rejects.toThrow(
-    /^etcd is missing .*apt-get is not on this machine.*: install etcd .*$/,
+    /^etcd is not installed .*apt-get is not installed.*\. Install etcd .*$/,
   );
 });
 
@@ -87,5 +87,5 @@ it('says what is wrong with the folder when it cannot be written', async () => {
   await fakeApt();
   await writeFile(join(home, 'file'), '');
   const refused = provideEtcd({ folder: join(home, 'file'), accepts });
-  await expect(refused).rejects.toThrow(/^etcd is missing .*not a directory.*install etcd/);
+  await expect(refused).rejects.toThrow(/^etcd is not installed .*not a directory.*Install etcd/);
 });

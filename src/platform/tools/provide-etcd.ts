@@ -14,7 +14,7 @@ import { unpackPackages } from './unpack-packages.js';
 const suites = ['sid', 'trixie', undefined];
 
 const advice =
-  'install etcd 3.5.36 or newer (https://etcd.io/docs/v3.5/install/) and have it on PATH, or set HOLDFAST_ETCD_MIRROR to a mirror of its releases';
+  'Install etcd 3.5.36 or newer (https://etcd.io/docs/v3.5/install/) and add it to PATH, or set HOLDFAST_ETCD_MIRROR to a mirror of the etcd releases.';
 
 const releaseCopyright = `etcd (https://github.com/etcd-io/etcd), copyright The etcd Authors.
 Licensed under the Apache License, Version 2.0, whose text is in Holdfast's file LICENSE.
@@ -85,13 +85,16 @@ export async function provideEtcd({
       return await install(target, { program, copyright: releaseCopyright }, accepts);
     } catch (cause) {
       const debian = [...reasons].join('; ');
-      throw new Error(`etcd's release: ${errorMessage(cause)}. Debian's package: ${debian}`, { cause });
+      throw new Error(`etcd release: ${errorMessage(cause)}. Debian package: ${debian}`, { cause });
     }
   } catch (cause) {
     signal?.throwIfAborted();
-    throw new ProvideError(`etcd is missing and could not be fetched (${errorMessage(cause)}): ${advice}`, {
-      cause,
-    });
+    throw new ProvideError(
+      `etcd is not installed and could not be downloaded (${errorMessage(cause)}). ${advice}`,
+      {
+        cause,
+      },
+    );
   }
 }
 
@@ -120,7 +123,7 @@ async function install(
     await writeFile(fetched, program);
     await chmod(fetched, 0o755);
     const version = await versionOf(fetched);
-    if (!accepts(version)) throw new Error(`etcd ${version} will not do`);
+    if (!accepts(version)) throw new Error(`etcd ${version} is not supported`);
     await writeFile(join(folder, 'copyright'), copyright);
     // Renaming is atomic, so concurrent installations always leave a complete file.
     await rename(fetched, path);
@@ -132,6 +135,6 @@ async function install(
 
 async function versionOf(program: string): Promise<string> {
   const [, version] = /^etcd Version: (\S+)/m.exec(await execute(program, ['--version'])) ?? [];
-  if (version === undefined) throw new Error(`${program} does not say that it is etcd`);
+  if (version === undefined) throw new Error(`${program} does not appear to be etcd`);
   return version;
 }

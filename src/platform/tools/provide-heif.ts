@@ -39,7 +39,7 @@ export async function provideHeif({
   try {
     const files = await unpack(work, signal);
     const [name] = names.filter((one) => files.some((file) => file.endsWith(`/usr/bin/${one}`)));
-    if (name === undefined) throw new Error('the package has no program that reads HEIC');
+    if (name === undefined) throw new Error('the package does not include a HEIC decoder');
     await mkdir(join(work, 'bin'));
     await writeFile(join(work, 'bin', name), wrapper(work, files, name));
     await chmod(join(work, 'bin', name), 0o755);

@@ -121,7 +121,7 @@ export class Acme {
       this.httpError = '';
     };
     const onError = (error: unknown) => {
-      const text = `port ${settings.httpPort} cannot be opened, so the CA cannot validate names here: ${whyClosed(error)}`;
+      const text = `port ${settings.httpPort} cannot be opened, so the CA cannot validate domain names on this machine: ${whyClosed(error)}`;
       if (text !== this.httpError) logger.warn(text);
       this.httpError = text;
     };
@@ -167,9 +167,9 @@ export class Acme {
           this.storeErrors.delete(name);
         },
         onError: (err, failures) => {
-          this.storeErrors.set(name, `the store cannot be used: ${messageOf(err)}`);
+          this.storeErrors.set(name, `the database is unavailable: ${messageOf(err)}`);
           if (failures === 10)
-            logger.warn({ err, domain: name }, 'this node cannot renew its certificate now');
+            logger.warn({ err, domain: name }, 'this node cannot renew its certificate right now');
         },
       });
       job.wake();
@@ -258,7 +258,7 @@ export class Acme {
 
 function whyClosed(error: unknown): string {
   const { code } = error as NodeJS.ErrnoException;
-  const forward = 'or forward port 80 to another "acme.http_port"';
-  if (code === 'EADDRINUSE') return `end the program that has the port, ${forward}`;
+  const forward = 'or change "acme.http_port" and forward port 80 to it';
+  if (code === 'EADDRINUSE') return `stop the program that is using the port, ${forward}`;
   return code === 'EACCES' ? `give the server CAP_NET_BIND_SERVICE, ${forward}` : messageOf(error);
 }

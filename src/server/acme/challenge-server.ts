@@ -41,7 +41,7 @@ export function createChallengeServer({
       const body = await keyAuthorization(token);
       return body === undefined ? [404, 'no such challenge\n'] : [200, body];
     } catch {
-      return [503, 'this node cannot reach the store\n'];
+      return [503, 'this node cannot reach the database\n'];
     }
   }
 

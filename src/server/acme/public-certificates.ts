@@ -52,7 +52,10 @@ export class PublicCertificates implements ServerCertificates {
         byName.set(name, parseCertificate(name, { key: pem.slice(0, start), chain: pem.slice(start) }));
       } catch (err) {
         if ((err as NodeJS.ErrnoException).code !== 'ENOENT')
-          logger.warn({ err, domain: name }, 'the cached certificate cannot be used; the store has a copy');
+          logger.warn(
+            { err, domain: name },
+            'the cached certificate cannot be used, but the database has a copy',
+          );
       }
     }
     return new PublicCertificates(options, byName, byName.get(sharedName) ?? (await placeholder(names)));
@@ -96,7 +99,7 @@ export class PublicCertificates implements ServerCertificates {
       this.uncached.delete(name);
     } catch (err) {
       this.uncached.add(name);
-      if (isNew) logger.warn({ err, domain: name }, 'the certificate cannot be cached on disk yet');
+      if (isNew) logger.warn({ err, domain: name }, 'could not cache the certificate on disk yet');
     }
   }
 }

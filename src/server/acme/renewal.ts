@@ -141,7 +141,7 @@ export class Renewal {
       return { issued: await this.askAuthority(hold, signal) };
     } catch (error) {
       if (closing.aborted) return undefined;
-      logger.warn({ domain: name, reason: messageOf(error) }, 'no public certificate was issued');
+      logger.warn({ domain: name, reason: messageOf(error) }, 'could not get a public certificate');
       return { error };
     } finally {
       clearInterval(heartbeat);

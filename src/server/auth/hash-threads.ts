@@ -55,7 +55,7 @@ class HashThread {
     this.worker.on('error', (error) => this.settle({ error }));
     this.worker.on('exit', () => {
       this.ended = true;
-      this.settle({ error: new Error('a thread that hashes passwords has ended') });
+      this.settle({ error: new Error('a password hashing thread exited') });
     });
   }
 

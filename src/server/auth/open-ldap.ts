@@ -11,7 +11,7 @@ export async function openLdap(settings: LdapSettings | undefined): Promise<Dire
     return new LdapDirectory(settings);
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message : String(cause);
-    throw new StartError(`sign_in.ldap.filter cannot be used: ${reason}`, { cause });
+    throw new StartError(`sign_in.ldap.filter is not valid: ${reason}`, { cause });
   }
 }
 
@@ -25,13 +25,13 @@ export async function reportLdap(
 ): Promise<void> {
   const { name } = directory;
   try {
-    if (await directory.hasPeople()) logger.info({ directory: name }, 'the directory answers');
+    if (await directory.hasPeople()) logger.info({ directory: name }, 'connected to the LDAP server');
     else
       logger.warn(
         { directory: name },
-        'the directory finds nobody, so nobody can sign in with it: check base and filter of sign_in.ldap',
+        'the LDAP search found no people, so no one can sign in with LDAP. Check base and filter in sign_in.ldap.',
       );
   } catch (error) {
-    logger.warn({ directory: name, err: error }, 'nobody can sign in with the directory now');
+    logger.warn({ directory: name, err: error }, 'LDAP sign-in is currently unavailable');
   }
 }

@@ -272,7 +272,7 @@ export class ClusterBackend implements Backend, Cluster {
 
   async start(beforeAnnouncing?: (store: Store) => Promise<void>): Promise<Store> {
     await this.trust.prepare();
-    if (this.end.signal.aborted) throw new StoreError('CLOSED', 'the node was stopped while it started');
+    if (this.end.signal.aborted) throw new StoreError('CLOSED', 'the node was stopped during startup');
     this.conditions.watch(() => this.trust.conditions);
     this.conditions.watch(() => nameConditions(this.settings.nodeId, this.engine.names.fallingBack));
     await this.repair.startEngine();

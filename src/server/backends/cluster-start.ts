@@ -20,7 +20,7 @@ const lateAfter = 15_000;
 export function admissionClient(nodeFolder: string, logger: Pick<Logger, 'warn'>): RequestAdmission {
   return async (nodes, signal) => {
     const { requestAdmission } = await import('../enrolment/request-admission.js');
-    const onWait = (reason: string): void => logger.warn({}, `this node waits to join: ${reason}`);
+    const onWait = (reason: string): void => logger.warn({}, `this node is waiting to join: ${reason}`);
     return requestAdmission({ files: pkiFiles(nodeFolder), nodes, signal, onWait }).catch(
       (cause: unknown) => {
         throw cause instanceof JoinError ? new EngineError('REMOVED', cause.message, { cause }) : cause;
@@ -44,7 +44,7 @@ export async function awaitCondition(
 ): Promise<void> {
   const late = performance.now() + lateAfter;
   while (!(await retryStore(signal, async () => condition(performance.now() > late)))) {
-    if (signal.aborted) throw new StoreError('CLOSED', 'the node was stopped while it started');
+    if (signal.aborted) throw new StoreError('CLOSED', 'the node was stopped during startup');
     await sleep(checkInterval);
   }
 }
@@ -59,7 +59,8 @@ export async function awaitTime(
   if (clock.known) return;
   logger.warn(
     { clock: new Date() },
-    'this node serves once it has compared its clock with the others: check the network, and that the certificates are valid by this clock',
+    'this node cannot serve until it has compared its clock with the other nodes. ' +
+      "Check the network, and check that the certificates are valid according to this machine's clock.",
   );
   await awaitCondition(signal, () => clock.known);
 }

@@ -51,9 +51,10 @@ const upgradePostponed: Condition = {
   severity: 'warning',
   nodeId,
   message:
-    'The data could not be upgraded at the last start. Features that need the new schema are off, and a copy of the data folder is enough to sign in.',
+    'The data could not be upgraded at the last start. ' +
+    'Features that need the new schema are turned off, and anyone with a copy of the data folder could use it to sign in.',
   remedy:
-    'Fix the cause that the log names, such as a full disk or an unreachable bucket, and restart the server.',
+    'Fix the cause shown in the log, such as a full disk or an unreachable bucket, and restart the server.',
 };
 
 /** A single server with the embedded store. */
@@ -85,7 +86,7 @@ export class StandaloneBackend implements Backend, Cluster {
       ({ message, cause }) =>
         explainDamage(config, cause) ??
         new StartError(
-          `nothing can be written to ${config.serverData} any more: ${message}; check its disk, then start the server again`,
+          `the server can no longer write to ${config.serverData} (${message}). Check the disk, then start the server again.`,
         ),
     );
   }
@@ -111,19 +112,17 @@ export class StandaloneBackend implements Backend, Cluster {
     try {
       if (await importUnfinished(store)) {
         throw new StartError(
-          `an import or a restore into ${config.serverData} was interrupted: run it again with the same file first`,
+          `an import or restore into ${config.serverData} was interrupted. Finish it first by running it again with the same file.`,
         );
       }
       await tryUpgrade(store, config, logger);
       await store.holdReserve();
-      await store.watchForDamage((err) =>
-        logger.warn({ err }, 'the database cannot be checked for damage now'),
-      );
+      await store.watchForDamage((err) => logger.warn({ err }, 'could not check the database for damage'));
       if (store.erasureWaits) {
         const { bytes, bytesAvailable } = await store.size();
         logger.warn(
           { bytes, bytesAvailable },
-          'deleted data is still on the disk: it is erased once there is space for a second copy of the data',
+          'deleted data is still on the disk. It will be erased once there is enough free space for a second copy of the database.',
         );
       }
       const backend = new StandaloneBackend(
@@ -247,7 +246,7 @@ async function tryUpgrade(
   try {
     await upgrade(store, config, logger);
   } catch (error) {
-    logger.warn({ err: error, schema }, 'the upgrade of the data is postponed to the next start');
+    logger.warn({ err: error, schema }, 'the data upgrade is postponed until the next start');
   }
 }
 
@@ -262,7 +261,7 @@ async function upgrade(store: Store, config: Config, logger: Pick<Logger, 'info'
   const { backUpBeforeUpgrade } = await import('../backup/upgrade-backup.js');
   const backup = await backUpBeforeUpgrade(store, config, logger);
   await raiseSchema(store);
-  logger.info({ backup }, 'the data was upgraded; restore this backup to go back to the earlier version');
+  logger.info({ backup }, 'the data was upgraded. To go back to the previous version, restore this backup.');
 }
 
 /** Logs that the disk fails, but not for every call. */
@@ -272,7 +271,7 @@ function faultLog(folder: string, logger: Pick<Logger, 'error'>): (error: Error)
     const now = performance.now();
     if (now < silentUntil) return;
     silentUntil = now + faultPause;
-    const message = `new data cannot be written to ${folder}, and is refused: ${error.message}; check its disk`;
+    const message = `new data is being rejected because ${folder} cannot be written (${error.message}). Check the disk.`;
     logger.error({ err: error }, message);
   };
 }

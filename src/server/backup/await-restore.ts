@@ -36,15 +36,13 @@ export async function awaitRestore(
     if (state !== undefined && !warned) {
       if (!config.cluster) {
         throw new StartError(
-          `"await_restore" is set, and ${config.serverData} has no accounts: correct "server_data", ` +
-            `or run "holdfast restore FILE CONFIG.json" first`,
+          `"await_restore" is set, but ${config.serverData} has no accounts. Correct "server_data", or run "holdfast restore FILE CONFIG.json" first.`,
         );
       }
       logger.warn(
         state === 'empty' && config.awaitRestore
-          ? `"await_restore" is set, so this node serves once the cluster has data: ` +
-              `run "holdfast restore FILE CONFIG.json --node-id ${config.cluster.nodeId}" on one node`
-          : 'this node serves once the restore or import has finished: if that was interrupted, run it again',
+          ? `"await_restore" is set, so this node is waiting for data. Run "holdfast restore FILE CONFIG.json --node-id ${config.cluster.nodeId}" on one node.`
+          : 'this node is waiting for a restore or import to finish. If it was interrupted, run it again.',
       );
       warned = true;
     }

@@ -27,7 +27,7 @@ export async function awaitSchema(
     if (schema <= current) return;
     if (performance.now() > until) {
       throw new StartError(
-        `the file has schema ${schema}, and the cluster supports up to ${current}: upgrade every node to this version first`,
+        `the file uses schema ${schema}, but the cluster only supports up to ${current}. Upgrade every node to this version first.`,
       );
     }
     await delay(interval);

@@ -29,6 +29,7 @@ import {
 } from '../../platform/folder/marked-folder.js';
 import { replaceFile } from '../../platform/folder/replace-file.js';
 import { syncFolder } from '../../platform/folder/sync-folder.js';
+import { withPeriod } from '../../platform/text/with-period.js';
 import type { Store } from '../../storage/kv/store.js';
 import { DataFolder, databaseIn } from '../../storage/lmdb/data-folder.js';
 import { LmdbMoment } from '../../storage/lmdb/lmdb-moment.js';
@@ -82,7 +83,7 @@ export async function finishConversion(
 ): Promise<void> {
   const { serverData } = config;
   const { backup, marker, data } = pathsIn(serverData);
-  logger.info({ backup }, "the single server's data is restored into the cluster");
+  logger.info({ backup }, "restoring the single server's data into the cluster");
   try {
     await archiveData(serverData);
     const open = () => createReadStream(backup);
@@ -97,8 +98,8 @@ export async function finishConversion(
     await syncFolder(serverData);
   } catch (cause) {
     throw new StartError(
-      `the cluster cannot take over ${backup}: ${(cause as Error).message}; fix this and start again, ` +
-        `or run a single server on the unchanged data in ${data}`,
+      `${backup} could not be restored into the cluster: ` +
+        `${withPeriod((cause as Error).message)} Fix this and start again, or run a single server on the original data in ${data}.`,
       { cause },
     );
   }
@@ -120,7 +121,10 @@ async function retireServer({ config, configPath, note }: ConversionOptions): Pr
   const { archive, backup, data, marker } = pathsIn(serverData);
   const lock = await DataFolder.open(serverData, false).catch((cause: unknown) => {
     if (!(cause instanceof FolderError) || cause.code !== 'IN_USE') throw cause;
-    throw new StartError(`a server is running on ${serverData}: stop it, then run this again`, { cause });
+    throw new StartError(
+      `a server is running with the data in ${serverData}. Stop it, then run this command again.`,
+      { cause },
+    );
   });
   try {
     await requireConvertible(single);
@@ -138,9 +142,12 @@ async function retireServer({ config, configPath, note }: ConversionOptions): Pr
     } catch (cause) {
       await rm(backup, { force: true });
       const { message } = cause as Error;
-      throw new StartError(`the single server is unchanged, because its data cannot be copied: ${message}`, {
-        cause,
-      });
+      throw new StartError(
+        `the single server's data could not be copied, so nothing was changed: ${message}`,
+        {
+          cause,
+        },
+      );
     }
     await replaceFile(marker, `${JSON.stringify({ format: conversionFormat, version: 1 })}\n`);
   } finally {
@@ -153,13 +160,14 @@ async function requireConvertible(config: Config): Promise<void> {
   const { serverData } = config;
   const { archive, data } = pathsIn(serverData);
   const mixed = await checkDataLayout(config);
-  if (mixed !== undefined) throw new StartError(`${mixed}: move one of them away`);
+  if (mixed !== undefined) throw new StartError(`${mixed} Move one of the two somewhere else.`);
   if (await hasAccounts(data))
-    throw new StartError(`${archive} has the data of an earlier conversion: move it away`);
+    throw new StartError(`${archive} contains data from an earlier conversion. Move it somewhere else.`);
   const files = join(serverData, filesFolder);
   if (existsSync(files) && (await stat(files)).dev !== (await stat(serverData)).dev) {
     throw new StartError(
-      `${files} is a volume of its own, which a node needs at another path: back up, and restore into a new cluster (docs/admin/backup.md#restore)`,
+      `${files} is a separate volume, and a cluster node needs it at a different path. ` +
+        'Create a backup, and restore it into a new cluster instead (docs/admin/backup.md#restore).',
     );
   }
 }
@@ -176,14 +184,14 @@ async function backUp(
     if ((await moment.count(tables.account.range())) === 0) return;
     const rows = await moment.count(partitions.conversation.all());
     if (rows * etcdRowBytes > quota * usableQuota)
-      throw new Error(`${rows} rows need more than "store_quota_bytes" allows (docs/admin/scale.md)`);
+      throw new Error(`${rows} rows need more space than "store_quota_bytes" allows (docs/admin/scale.md)`);
     const { s3 } = config.files;
     const incarnation = s3 && (await readRow(moment, tables.incarnation.at()));
     if (incarnation)
       note(
-        `The cluster gets a new folder in the bucket. Delete ${s3.prefix}${incarnation.record.id}/ there when you delete ${archiveName}.`,
+        `The cluster will use a new folder in the bucket. When you delete ${archiveName}, also delete ${s3.prefix}${incarnation.record.id}/ from the bucket.`,
       );
-    note('From now on, new people need an invitation.');
+    note('From now on, new users need an invitation.');
     note(`Backing up the single server to ${path} …`);
     await replaceFile(path, async (file) => {
       const write = async (text: string) => file.writeFile(text);
@@ -196,10 +204,10 @@ async function backUp(
   }
   const { unreadable = 0 } = (await checkBackup(createReadStream(path))).trailer.counts;
   if (unreadable > 0)
-    note(`Warning: ${unreadable} chunks of uploaded files were lost before, and stay missing.`);
+    note(`Warning: ${unreadable} chunks of uploaded files were already lost and cannot be copied.`);
   const [{ size }, { bavail, bsize }] = await Promise.all([stat(path), statfs(path)]);
   const lacking = size + 2 * fileReserve - bavail * bsize;
-  if (lacking > 0) throw new Error(`its disk needs ${Math.ceil(lacking / 2 ** 20)} MiB more`);
+  if (lacking > 0) throw new Error(`the disk needs ${Math.ceil(lacking / 2 ** 20)} MiB more free space`);
 }
 
 async function hasAccounts(folder: string): Promise<boolean> {

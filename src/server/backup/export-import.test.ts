@@ -3,6 +3,6 @@ import { BlobError } from '../../storage/blobs/blob-store.js';
 import { exitStatusOf } from './export-import.js';
 
 it('a restore or an import whose files do not fit is refused, and does not crash', () => {
-  expect(exitStatusOf(new BlobError('FULL', 'the disk has no space for further files'))).toBe(1);
+  expect(exitStatusOf(new BlobError('FULL', 'the disk has no space for more files'))).toBe(1);
   expect(exitStatusOf(new TypeError('a bug'))).toBeUndefined();
 });

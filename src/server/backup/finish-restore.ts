@@ -5,6 +5,7 @@ import { checkBackup } from '../../data/backup/read-backup.js';
 import { claimStore } from '../../data/store-io/fill-store.js';
 import { TakenOverError } from '../../data/store-io/import-marker.js';
 import { retry } from '../../platform/retry/retry.js';
+import { withPeriod } from '../../platform/text/with-period.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Store } from '../../storage/kv/store.js';
 import type { Config } from '../config/config.js';
@@ -24,7 +25,7 @@ export async function claimForRestore(
   { sha256 }: PendingRestore,
 ): Promise<void> {
   const { mark, backup } = pendingPaths(config.serverData);
-  await runStep(backup, `to start without it, delete it and ${mark}`, async () =>
+  await runStep(backup, `To start without this backup, delete it and ${mark}`, async () =>
     claimStore(store, { noun: 'restore', sha256, random: randomBytes, wait }),
   );
 }
@@ -38,11 +39,11 @@ export async function finishRestore(
 ): Promise<void> {
   const { backup } = pendingPaths(config.serverData);
   if (!existsSync(backup)) return;
-  logger.info({ backup }, 'the backup is restored into the cluster');
+  logger.info({ backup }, 'restoring the backup into the cluster');
   const open = (): AsyncIterable<Uint8Array> => createReadStream(backup);
   // From the claim on, the cluster serves with this backup or not at all.
   const advice =
-    'fix this and start again, or empty the data folders of all nodes and run "holdfast restore" again';
+    'Fix this and start again, or empty the data folders on all nodes and run "holdfast restore" again.';
   await runStep(backup, advice, async () =>
     applyBackup(store, config, { open, checked: await checkBackup(open()), withoutSessions }),
   );
@@ -57,6 +58,8 @@ async function runStep(backup: string, advice: string, step: () => Promise<unkno
     });
   } catch (cause) {
     if (cause instanceof TakenOverError) return;
-    throw new StartError(`${backup} cannot be restored: ${(cause as Error).message}; ${advice}`, { cause });
+    throw new StartError(`${backup} cannot be restored: ${withPeriod((cause as Error).message)} ${advice}`, {
+      cause,
+    });
   }
 }

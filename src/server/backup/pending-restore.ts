@@ -45,9 +45,12 @@ export async function readPendingRestore(serverData: string): Promise<PendingRes
     return schema.parse(JSON.parse(await readFile(mark, 'utf8')));
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
-    throw new StartError(`${mark} cannot be read: run "holdfast restore" again, as the server's user`, {
-      cause,
-    });
+    throw new StartError(
+      `${mark} cannot be read. Run "holdfast restore" again as the user who runs the server.`,
+      {
+        cause,
+      },
+    );
   }
 }
 

@@ -9,10 +9,10 @@ export function restoreAdvice({ serverData, backup }: Config, { isReadable }: Da
   const source = backup ? shellWord(targetName(backup)) : 'BACKUP';
   const command = `"${programName()} restore ${source} CONFIG.json${backup ? ' --identity KEY_FILE' : ''}"`;
   // A service manager that restarts the server would start an empty one as soon as the folder is empty.
-  const steps = `Stop the service, check its disk, move everything in ${serverData} to another folder, and run ${command}`;
-  const newest = backup ? ', which takes the newest scheduled backup' : '';
+  const steps = `Stop the server and check its disk. Move everything in ${serverData} to another folder, then run ${command}`;
+  const newest = backup ? ' to restore the latest scheduled backup' : '';
   const salvage = isReadable
-    ? ` To keep the latest data with the damaged records instead, first run "${programName()} backup", and restore its result.`
+    ? ` If you would rather keep the latest data, including the damaged records, run "${programName()} backup" first and restore that backup.`
     : '';
   return `${steps}${newest}.${salvage} See "Damaged database" in docs/admin/storage.md.`;
 }

@@ -92,7 +92,7 @@ export class RestoreGate implements Store {
     // A caller that reads the marker has its own response to it.
     if (requests.some((request) => 'key' in request && tables.importMarker.has(request.key))) return snapshot;
     if (state === 'partial' || markerRevision > snapshot.revision)
-      throw new StoreError('UNAVAILABLE', 'a restore or an import has not finished');
+      throw new StoreError('UNAVAILABLE', 'a restore or import has not finished');
     return snapshot;
   }
 

@@ -30,14 +30,17 @@ export async function inspectServer(config: Config): Promise<ServerState> {
   await checkDataLayout(config);
   const record = await NodeFolder.readRecord(folder);
   if (managed && !record?.origin)
-    throw new StartError(`${folder} has no node: run "holdfast init" with --await-restore first`);
+    throw new StartError(
+      `no node has been set up in ${folder}. Run "holdfast init" with --await-restore first.`,
+    );
   const ids = Object.keys(managed && record ? record.peers : cluster.peers);
   const isJoining = record?.origin?.command === 'join' && record.memberId === undefined;
   if (ids.length === 1 && !isJoining) return 'stopped-alone';
   const started = await Promise.all(ids.map(async (id) => NodeFolder.look(join(serverData, id))));
   if (!managed && !started.some(Boolean)) return 'new-peer';
   throw new StartError(
-    `${nodeId} does not run on this machine, and its cluster has been started before: start a majority of the nodes, or begin again with empty folders`,
+    `${nodeId} is not running on this machine, and its cluster has been started before. ` +
+      'Start a majority of the nodes, or start over with empty data folders.',
   );
 }
 

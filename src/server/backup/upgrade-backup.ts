@@ -4,6 +4,7 @@ import { newestSchema } from '../../chat/store-access/schema.js';
 import { writeBackup } from '../../data/backup/write-backup.js';
 import { replaceFile } from '../../platform/folder/replace-file.js';
 import { errorMessage } from '../../platform/text/error-message.js';
+import { withPeriod } from '../../platform/text/with-period.js';
 import type { Store } from '../../storage/kv/store.js';
 import { withBlobs } from '../blobs/with-blobs.js';
 import type { Config } from '../config/config.js';
@@ -25,7 +26,7 @@ export async function backUpBeforeUpgrade(
 ): Promise<string> {
   const { serverData: folder } = config;
   const path = join(folder, `before-schema-${newestSchema}.backup`);
-  logger.info({ backup: path }, 'the data is backed up before its upgrade');
+  logger.info({ backup: path }, 'backing up the data before upgrading it');
   try {
     await replaceFile(path, async (file) => {
       const write = async (text: string) => {
@@ -48,7 +49,7 @@ export async function backUpBeforeUpgrade(
     return path;
   } catch (cause) {
     throw new StartError(
-      `the data needs an upgrade, but cannot be backed up to ${path} first: ${errorMessage(cause)}; fix this, then start again`,
+      `the data needs an upgrade, but could not be backed up to ${path} first: ${withPeriod(errorMessage(cause))} Fix this, then start again.`,
       { cause },
     );
   }

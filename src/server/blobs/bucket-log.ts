@@ -14,8 +14,8 @@ const warnInterval = 60_000;
 
 const consequences: Readonly<Record<S3Operation, string>> = {
   read: 'files and packed messages in the bucket cannot be read',
-  write: 'the bucket takes no new files',
-  delete: 'deleted files stay in the bucket for now',
+  write: 'new files cannot be stored in the bucket',
+  delete: 'deleted files will stay in the bucket for now',
 };
 
 /** Logs why the bucket cannot be used, but not for every request, and when it works again. */
@@ -40,7 +40,7 @@ export class BucketLog {
   }
 
   succeed(operation: S3Operation): void {
-    if (this.failing.delete(operation)) this.logger.info({ operation }, 'the bucket works again');
+    if (this.failing.delete(operation)) this.logger.info({ operation }, 'the bucket is working again');
   }
 }
 
@@ -50,20 +50,20 @@ function explain(error: unknown, s3: S3Settings): string {
   if (isFull(error)) return `bucket: ${bucket} is full or over its quota`;
   if (error instanceof CredentialsError) return `web_identity: ${error.message}`;
   if (error instanceof ForeignResponse && error.status === 413)
-    return `endpoint: a proxy at ${endpoint} refuses large requests: let it accept 8 MiB`;
-  if (!(error instanceof S3Error)) return `endpoint: ${endpoint} cannot be used now: ${messageOf(error)}`;
+    return `endpoint: a proxy at ${endpoint} rejects large requests (it must allow 8 MiB)`;
+  if (!(error instanceof S3Error)) return `endpoint: ${endpoint} is unavailable: ${messageOf(error)}`;
   if ('webIdentity' in s3 && error.awaitsKeys)
-    return `web_identity: the store refuses the role: ${error.message}`;
+    return `web_identity: the S3 service rejected the role: ${error.message}`;
   const reasons: Readonly<Record<string, string>> = {
-    InvalidAccessKeyId: 'access_key: is not known to the store',
-    SignatureDoesNotMatch: 'secret_key: does not belong to the access key',
+    InvalidAccessKeyId: 'access_key: is not recognized by the S3 service',
+    SignatureDoesNotMatch: 'secret_key: does not match the access key',
     ExpiredToken: 'session_token: has expired',
     InvalidToken: 'session_token: is not valid for the access key',
     InvalidTokenId: 'session_token: is not valid for the access key',
-    AccessDenied: `access_key: may not list, read, write and delete objects in ${bucket}`,
-    NoSuchBucket: `bucket: ${bucket} does not exist: create it, or name another one`,
+    AccessDenied: `access_key: needs permission to list, read, write and delete objects in ${bucket}`,
+    NoSuchBucket: `bucket: ${bucket} does not exist (create it, or use another bucket)`,
     AuthorizationHeaderMalformed: `region: the bucket is not in ${region}`,
-    PermanentRedirect: `region: the bucket is not in ${region}, or has another endpoint`,
+    PermanentRedirect: `region: the bucket is not in ${region}, or uses a different endpoint`,
   };
-  return reasons[error.code] ?? `endpoint: ${endpoint} answers ${error.message}`;
+  return reasons[error.code] ?? `endpoint: ${endpoint} returned ${error.message}`;
 }

@@ -35,7 +35,7 @@ export class ChunkClient {
     try {
       for await (const answer of answers) yield fromBinary(ReadPieceResponseSchema, answer as Buffer).data;
     } catch (cause) {
-      throw new BlobError('MISSING', `a piece could not be read from ${node.address}`, { cause });
+      throw new BlobError('MISSING', `could not read a file chunk from ${node.address}`, { cause });
     } finally {
       answers.cancel();
     }
@@ -53,7 +53,7 @@ export class ChunkClient {
       await act();
     } catch (cause) {
       const isFull = (cause as Partial<ServiceError>).code === status.RESOURCE_EXHAUSTED;
-      throw new BlobError(isFull ? 'FULL' : 'UNAVAILABLE', 'another node could not copy a piece', {
+      throw new BlobError(isFull ? 'FULL' : 'UNAVAILABLE', 'another node could not copy a file chunk', {
         cause,
       });
     }

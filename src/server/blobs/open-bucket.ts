@@ -39,7 +39,7 @@ export async function openBucket(parts: BucketDependencies): Promise<ToBucket | 
   });
   void bucket.check();
   const where = s3.retire
-    ? 'files move from a bucket to the disks of the nodes'
+    ? "moving files from the bucket to the nodes' disks"
     : 'files are stored in a bucket';
   logger.info({ bucket: s3.bucket }, where);
   const places = { disk, nodes, bucket, isMyTurn: leads };

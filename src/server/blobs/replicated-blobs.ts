@@ -160,7 +160,7 @@ export class ReplicatedBlobs implements BlobStore {
     }
     if (at >= to) return;
     const cause = new AggregateError(causes);
-    throw new BlobError('MISSING', `no node that answers has piece ${chunk.name}`, { cause });
+    throw new BlobError('MISSING', `no reachable node has chunk ${chunk.name}`, { cause });
   }
 
   /** Throws UNAVAILABLE. */
@@ -263,7 +263,7 @@ async function* checked(
     const isWhole = block.length === Math.min(blockBytes, chunk.size - number * blockBytes);
     // The last block that is asked for can be a part of one. Its node has checked it.
     if (isWhole && !isBlock(chunk, number, block))
-      throw new BlobError('MISSING', `the copy of piece ${chunk.name} is damaged`);
+      throw new BlobError('MISSING', `the copy of chunk ${chunk.name} is damaged`);
     number += 1;
     yield block.subarray(skip);
     skip = 0;
@@ -275,5 +275,5 @@ function isCode(error: unknown, code: BlobErrorCode): error is BlobError {
 }
 
 function tooFew(cause?: unknown): BlobError {
-  return new BlobError('UNAVAILABLE', 'too few nodes can store the file now', { cause });
+  return new BlobError('UNAVAILABLE', 'too few nodes are available to store the file', { cause });
 }

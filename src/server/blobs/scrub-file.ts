@@ -39,7 +39,10 @@ export class ScrubFile implements ScrubProgress {
       this.failing = false;
     } catch (err) {
       if (!this.failing)
-        this.logger.warn({ err }, 'the check of files cannot save its progress, so a restart will repeat it');
+        this.logger.warn(
+          { err },
+          'the file integrity check cannot save its progress, so it will repeat work after a restart',
+        );
       this.failing = true;
     }
   }

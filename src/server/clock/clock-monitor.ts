@@ -88,10 +88,13 @@ export class ClockMonitor {
 
 function messageOf(state: ClockReading['state']): string {
   return {
-    confirmed: 'the clock is confirmed again',
-    outvoted: "this machine's clock differs from the majority's, whose time is used instead: check NTP",
+    confirmed: 'the clock is trusted again',
+    outvoted:
+      "this machine's clock differs from the majority of the nodes, so their time is being used instead. Check NTP.",
     unconfirmed:
-      'no majority of the nodes confirms the time, so nothing is deleted for its age: check the other nodes and their clocks',
-    jumped: `the clock has jumped, so nothing is deleted for its age: set the clock, or if it is right, run "${programName()} admin confirm-date YYYY-MM-DD" with today's date`,
+      'the time is not confirmed by a majority of the nodes, so age-based deletion is paused. Check the other nodes and their clocks.',
+    jumped:
+      'the clock has jumped, so age-based deletion is paused. Correct the clock. ' +
+      `If it is already correct, run "${programName()} admin confirm-date YYYY-MM-DD" with today's date.`,
   }[state];
 }

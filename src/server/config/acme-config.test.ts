@@ -22,7 +22,7 @@ it.each([
   [{ url: undefined }, 'needs a "url"'],
   [{ url: 'http://chat.test' }, 'needs a "url"'],
   [{ url: 'https://192.0.2.1' }, 'a domain name'],
-  [{ acme: { directory: 'http://a.test' } }, 'begins with https://'],
+  [{ acme: { directory: 'http://a.test' } }, 'starts with https://'],
   [{ acme: { email: 'ops' } }, 'must be an email address'],
   [{ distributed_mode: true, peers: { a: 'localhost:9888' } }, 'needs a separate "peer_port"'],
 ])('refuses %j', async (settings, message) => {

@@ -19,7 +19,7 @@ export type AcmeConfig = {
 export const letsEncrypt = 'https://acme-v02.api.letsencrypt.org/directory';
 
 const portForm = { error: 'must be a whole number from 1 to 65535' };
-const directoryForm = 'must be a URL that begins with https://';
+const directoryForm = 'must be a URL that starts with https://';
 
 export const acmeSchema = section(
   {
@@ -28,7 +28,7 @@ export const acmeSchema = section(
     ca: filled.optional(),
     http_port: bare(z.int(portForm).min(1, portForm).max(65_535, portForm)).default(80),
   },
-  'must be {}, or have settings such as {"email": "…"}',
+  'must be an object, such as {} or {"email": "…"}',
 );
 
 type Settings = {

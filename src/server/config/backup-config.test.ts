@@ -30,14 +30,17 @@ it.each<[string, object]>([
   ['either "folder" or "s3"', { folder, s3 }],
   ['overlaps "server_data"', { folder: '/srv/data/backups' }],
   ['overlaps "server_data"', { folder: '/srv' }],
-  ['a bucket goes into "s3"', { folder: 's3://chat' }],
-  ['includes the objects of "files.s3"', { s3 }],
-  ['is plain text', { s3: { ...s3, endpoint: 'http://s3.example' } }],
+  ['For a bucket, use "s3"', { folder: 's3://chat' }],
+  ['overlaps the location in "files.s3"', { s3 }],
+  ['is not encrypted', { s3: { ...s3, endpoint: 'http://s3.example' } }],
   ['HOLDFAST_BACKUP_S3_ACCESS_KEY', { s3: { ...bucket, prefix: 'b' } }],
   ['1 to 20 public keys', { folder, recipients: [] }],
-  ['whole public key', { folder, recipients: [recipient.replace(/.$/, (end) => (end === 'q' ? 'p' : 'q'))] }],
   [
-    'as age-keygen prints it',
+    'complete age public key',
+    { folder, recipients: [recipient.replace(/.$/, (end) => (end === 'q' ? 'p' : 'q'))] },
+  ],
+  [
+    'as printed by age-keygen',
     { folder, recipients: ['age1tag1qgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqydpmt7j'] },
   ],
   ['time of day', { folder, time_utc: '24:00' }],
@@ -48,7 +51,7 @@ it.each<[string, object]>([
 
 it('never repeats a private key, even in a syntax error', () => {
   for (const text of [`{"backup":{"recipients":["${identity}"]}}`, `{"backup": ${identity}}`])
-    expect(() => ConfigFile.parse('c.json', text)).toThrow(/^(?!.*AGE-SECRET).*has a private key/);
+    expect(() => ConfigFile.parse('c.json', text)).toThrow(/^(?!.*AGE-SECRET).*contains a private key/);
 });
 
 it('has its own variables for a bucket', () => {

@@ -21,8 +21,10 @@ export type BackupConfig = {
 const hoursForm = { error: 'must be a number of hours from 0.001 to 168' };
 const timeForm = { error: 'must be a time of day, such as "03:00"' };
 // No message repeats the value, which may be a secret.
-const recipientForm = { error: 'must be a whole public key of age, "age1…", as age-keygen prints it' };
-const recipientsForm = { error: 'must be a list of 1 to 20 public keys, ["age1…"]; age-keygen makes one' };
+const recipientForm = { error: 'must be a complete age public key ("age1…"), as printed by age-keygen' };
+const recipientsForm = {
+  error: 'must be a list of 1 to 20 public keys, such as ["age1…"]. Create a key with age-keygen.',
+};
 
 function count(min: number): z.ZodType<number> {
   const form = { error: `must be a whole number from ${min} to 1000` };
@@ -49,7 +51,7 @@ export const backupSchema = section(
         weekly: count(0).default(4),
         monthly: count(0).default(0),
       },
-      'must be {"last": …, "daily": …, "weekly": …, "monthly": …}, or some of them',
+      'must be an object with one or more of "last", "daily", "weekly" and "monthly"',
     ).prefault({}),
   },
   'must be {"folder": "…", "recipients": ["age1…"]}',
@@ -97,13 +99,13 @@ function readTarget(
   if (/^(\w+:\/\/|~)/.test(folder))
     throw source.error(
       ['backup', 'folder'],
-      'must be a path, such as /var/backups/holdfast; a bucket goes into "s3"',
+      'must be a path, such as /var/backups/holdfast. For a bucket, use "s3" instead.',
     );
   const [own, data] = [join(resolve(folder), '/'), join(resolve(others.server_data), '/')];
   if (own.startsWith(data) || data.startsWith(own))
     throw source.error(
       ['backup', 'folder'],
-      'overlaps "server_data", so both would be lost together: choose another folder',
+      'overlaps "server_data", so the data and its backups could be lost together. Choose another folder.',
     );
   return { folder: resolve(folder) };
 }
@@ -120,7 +122,7 @@ function readBucket(
   if (protocol === 'http:' && !isLocalHost(hostname) && !insecure)
     throw source.error(
       ['backup', 's3', 'endpoint'],
-      'is plain text: use https://, or allow it with "insecure": true',
+      'is not encrypted. Use https://, or allow it with "insecure": true.',
     );
   // The reverse is safe: files stay in a folder with a random name below their prefix.
   if (
@@ -130,7 +132,7 @@ function readBucket(
   )
     throw source.error(
       ['backup', 's3', 'prefix'],
-      'includes the objects of "files.s3": choose another bucket, or a prefix such as "backups/"',
+      'overlaps the location in "files.s3". Choose another bucket, or a prefix such as "backups/".',
     );
   return { endpoint, bucket, region, prefix, pathStyle, ...readCredentials(source, s3, env, 'backup') };
 }

@@ -44,8 +44,8 @@ export function readCalls(
     at: ['calls', 'turn_secret_file'],
   });
   if (secret === undefined) {
-    const places = `in the file that turn_secret_file names, or in the environment as ${secretVariable}`;
-    throw source.error(['calls', 'turn_secret'], `is missing; give it here, ${places}`);
+    const places = `in a file named by turn_secret_file, or in the environment variable ${secretVariable}`;
+    throw source.error(['calls', 'turn_secret'], `is missing. Set it here, ${places}.`);
   }
   return { enabled, stun, turn: { urls: turn, secret, only } };
 }

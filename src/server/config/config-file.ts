@@ -15,18 +15,18 @@ export type KeyPath = readonly (string | number)[];
 
 /** Messages for frequent mistakes, by the parser's error code. */
 const mistakes: Readonly<Record<string, string>> = {
-  InvalidSymbol: 'is neither a key nor a value: keys and text stand in plain quotes, "like this"',
-  PropertyNameExpected: 'stands where a key in quotes is expected',
-  ValueExpected: 'stands where a value is expected',
-  ColonExpected: 'stands where a colon is expected, after a key',
-  CommaExpected: 'has no comma before it',
-  CloseBraceExpected: 'is the end, and a } is missing',
-  CloseBracketExpected: 'is the end, and a ] is missing',
-  EndOfFileExpected: 'stands after the end of the configuration',
-  UnexpectedEndOfComment: 'begins a comment without an end',
+  InvalidSymbol: 'is not a valid key or value. Put keys and text in straight double quotes, "like this".',
+  PropertyNameExpected: 'was found where a quoted key is expected',
+  ValueExpected: 'was found where a value is expected',
+  ColonExpected: 'was found where a colon is expected after a key',
+  CommaExpected: 'needs a comma before it',
+  CloseBraceExpected: 'is the end of the file, but a closing } is missing',
+  CloseBracketExpected: 'is the end of the file, but a closing ] is missing',
+  EndOfFileExpected: 'comes after the end of the configuration',
+  UnexpectedEndOfComment: 'starts a comment that is never closed',
   UnexpectedEndOfString: 'has no closing quote',
-  InvalidCharacter: 'has a tab or a line end within a text',
-  InvalidEscapeCharacter: 'has a single backslash: write it twice, "C:\\\\folder"',
+  InvalidCharacter: 'contains a tab or line break inside a string',
+  InvalidEscapeCharacter: 'contains a single backslash. Write it twice, as in "C:\\\\folder".',
 };
 
 /** Version 0.1.0 has these keys, and takes the last of repeated ones. Its configurations have to keep working. */
@@ -57,7 +57,8 @@ export class ConfigFile {
 
   /** `name`: for messages. Throws ConfigError. */
   static parse(name: string, text: string): ConfigFile {
-    if (text.trim() === '') throw new ConfigError(`${name}: is empty; {} is one without settings`);
+    if (text.trim() === '')
+      throw new ConfigError(`${name}: is empty. To use the default settings, write {} in the file.`);
     const errors: ParseError[] = [];
     const root = parseTree(text, errors, { allowTrailingComma: true });
     const file = new ConfigFile(name, text, root);
@@ -92,8 +93,8 @@ export class ConfigFile {
     const offset = this.text.search(/AGE-SECRET-KEY-(PQ-)?1\w/i);
     if (offset < 0) return;
     throw new ConfigError(
-      `${this.name}: ${this.line(offset)}: has a private key, which must not be on a server: ` +
-        '"backup.recipients" takes the public key, which "age-keygen -y KEYFILE" prints',
+      `${this.name}: ` +
+        `${this.line(offset)}: contains a private key, which must not be stored on a server. "backup.recipients" needs the public key, which "age-keygen -y KEYFILE" prints.`,
     );
   }
 
@@ -105,7 +106,10 @@ export class ConfigFile {
       const key = name ? String(name.value) : index;
       if (path.length === 0 && mayRepeat.has(String(key))) continue;
       if (seen.has(key))
-        throw this.error([...path, key], `stands again in ${this.line(child.offset)}: make one of the two`);
+        throw this.error(
+          [...path, key],
+          `appears again on ${this.line(child.offset)}. Merge the two entries.`,
+        );
       seen.add(key);
       this.refuseRepeatedKeys(value, [...path, key]);
     }
@@ -127,7 +131,7 @@ export class ConfigFile {
   private malformed({ error, offset, length }: ParseError): ConfigError {
     const found = this.text.slice(offset, offset + Math.max(1, length)).split(/[\r\n]/, 1)[0] ?? '';
     const shown = found.trim() === '' ? 'this' : found.slice(0, 40);
-    const mistake = mistakes[printParseErrorCode(error)] ?? 'is not what JSON allows here';
+    const mistake = mistakes[printParseErrorCode(error)] ?? 'is not allowed here';
     return new ConfigError(`${this.name}: is not valid JSON: ${this.line(offset)}: ${shown} ${mistake}`);
   }
 }

@@ -18,30 +18,30 @@ export function section<T extends z.ZodRawShape>(shape: T, form: string) {
     error: (issue) => {
       if (issue.code !== 'unrecognized_keys') return form;
       const [near] = nearest(String(issue.keys[0]), Object.keys(shape));
-      return `is not a known key${near === undefined ? '' : `; is "${near}" meant?`}`;
+      return `is not a known key${near === undefined ? '' : `. Did you mean "${near}"?`}`;
     },
   });
 }
 
 /** Text that is not empty, without characters that wrong encodings or single backslashes cause. */
 export const filled = z
-  .string({ error: 'must be text' })
+  .string({ error: 'must be a string' })
   .min(1, { error: 'must not be empty' })
   .refine((text) => !/[\p{Cc}\uFFFD]/u.test(text), {
-    error: 'contains an invalid character; write a backslash twice, "C:\\\\folder"',
+    error: 'contains an invalid character. Write each backslash twice, as in "C:\\\\folder".',
   });
 
 /** A URL of the page. */
 export const webAddress = filled
   .trim()
   .refine((text) => /^https?:\/\/./.test(text) && URL.canParse(text), {
-    error: ({ input }) => `must be a URL, such as http://HOST:PORT, and is "${String(input)}"`,
+    error: ({ input }) => `must be a URL such as http://HOST:PORT, not "${String(input)}"`,
     abort: true,
   })
   // The page and its calls use paths directly below `/`.
   .refine(isOrigin, {
     error: ({ input }) =>
-      `must end after the host and port, because the page is not served below a path, and is "${String(input)}"`,
+      `must not include a path, because the web app is always served at the root. The value is "${String(input)}".`,
   });
 
 /** Whether the URL has nothing after its host and port. */

@@ -5,6 +5,7 @@ import type { RetentionLimits } from '../../features/retention/retention.js';
 import { pkiFiles } from '../../cluster/certs/pki-files.js';
 import type { PeerTls } from '../../cluster/etcd-supervisor/peer-client.js';
 import { isNodeId, nodeIdProblem } from '../../cluster/etcd-supervisor/peers.js';
+import { withPeriod } from '../../platform/text/with-period.js';
 import { acmeSchema, readAcme } from './acme-config.js';
 import type { AcmeConfig } from './acme-config.js';
 import { backupSchema, readBackup } from './backup-config.js';
@@ -132,7 +133,7 @@ const raftAddress = z
   .refine((text) => isPort(text.slice(text.lastIndexOf(':') + 1)), {
     error: 'must have a port from 1 to 65535',
   });
-const nodeName = z.string({ error: 'must be text' }).refine(isNodeId, { error: nodeIdProblem });
+const nodeName = z.string({ error: 'must be a string' }).refine(isNodeId, { error: nodeIdProblem });
 const node = section(
   { id: nodeName, address: raftAddress },
   'must be {"id": "alpha", "address": "alpha.example:9888"}',
@@ -140,18 +141,18 @@ const node = section(
 const peers = z.record(nodeName, raftAddress, {
   error: ({ code }) =>
     code === 'invalid_key'
-      ? "is not a node id: use letters, digits, '.', '_' and '-'"
-      : 'must name a Raft address for each node, {"node1": "host:9888", …}',
+      ? "is not a valid node ID. Use only letters, digits, '.', '_' and '-'."
+      : 'must list a Raft address for each node, such as {"node1": "host:9888", …}',
 });
 const clientAddress = filled
   .trim()
   .refine((text) => /:\d{1,5}$/.test(text) && isOrigin(`http://${text.replace(/^https?:\/\//, '')}`), {
-    error: ({ input }) => `must be HOST:PORT, and is "${String(input)}"`,
+    error: ({ input }) => `must be HOST:PORT, not "${String(input)}"`,
   });
 const addresses = z.array(clientAddress, { error: 'must be a list of addresses' });
 const tls = section(
   { cert: filled, key: filled, ca: filled.optional() },
-  'must name files, {"cert": "…", "key": "…", "ca": "…"}',
+  'must list the certificate files, as in {"cert": "…", "key": "…", "ca": "…"}',
 );
 
 const retention = section(
@@ -166,7 +167,7 @@ const retention = section(
       z.int({ error: 'must be a whole number of messages' }).min(1, { error: 'must be at least 1' }),
     ).optional(),
   },
-  'must be {"max_age_days": …, "max_messages": …}, or one of them',
+  'must be an object with "max_age_days", "max_messages" or both',
 );
 
 /** Each key needs a description in scripts/docs/config-keys.js, for the manual. */
@@ -273,7 +274,7 @@ export function parseConfig(source: ConfigFile, env: Environment, nodeId?: strin
       : readCluster(source, file, nodeId, raftPort, env),
   };
   if (config.port !== 0 && config.port === config.webPort) {
-    throw source.error(['web_port'], `is the same as port, ${config.port}; choose another one`);
+    throw source.error(['web_port'], `is the same as port (${config.port}). Choose a different port.`);
   }
   if (file.node && (config.peerPort === 0 || config.peerPort === config.port))
     throw source.error(['peer_port'], 'must be a fixed port that differs from "port"');
@@ -299,7 +300,10 @@ function readTls(
   distributed: boolean,
 ): TlsConfig {
   if (distributed && ca === undefined) {
-    throw source.error([name, 'ca'], 'is missing; the nodes of a cluster use it to identify each other');
+    throw source.error(
+      [name, 'ca'],
+      'is missing. The nodes in a cluster need it to authenticate each other.',
+    );
   }
   return { cert: resolve(cert), key: resolve(key), ca: ca === undefined ? undefined : resolve(ca) };
 }
@@ -325,11 +329,14 @@ function readManagedNode(
 ): ClusterConfig {
   for (const key of ['peers', 'raft_tls'] as const)
     if (file[key])
-      throw source.error([key], 'comes from the cluster if "node" is set: remove one of the two');
+      throw source.error(
+        [key],
+        'cannot be used with "node", because the node gets its peers from the cluster. Remove one of the two.',
+      );
   if (file.distributed_mode === false)
     throw source.error(['distributed_mode'], 'cannot be false if "node" is set');
   if (nodeId !== undefined && nodeId !== id)
-    throw new ConfigError(`--node-id: this is the configuration of ${id}, not of ${nodeId}`);
+    throw new ConfigError(`--node-id: this configuration is for ${id}, not ${nodeId}`);
   const own = { nodeId: id, peers: { [id]: address } };
   return {
     ...own,
@@ -352,19 +359,22 @@ function readCluster(
   if (file.distributed_mode !== true) {
     // A single server keeps acknowledged data on one disk only, so a forgotten key must not start one.
     if (file.peers && file.distributed_mode === undefined) {
-      throw source.error(['distributed_mode'], 'is missing; true for a cluster of the peers, or false');
+      throw source.error(
+        ['distributed_mode'],
+        'is missing. Set it to true to run a cluster of the listed peers, or false to run a single server.',
+      );
     }
     if (nodeId === undefined) return undefined;
-    throw source.error(['distributed_mode'], `must be true for --node-id ${nodeId}`);
+    throw source.error(['distributed_mode'], `must be true to use --node-id ${nodeId}`);
   }
   const { peers } = file;
   if (!peers || Object.keys(peers).length === 0) {
-    throw source.error(['peers'], 'is missing; it names a Raft address for each node');
+    throw source.error(['peers'], 'is missing. It must list a Raft address for each node.');
   }
   const known = Object.keys(peers).join(', ');
-  if (nodeId === undefined) throw new ConfigError(`--node-id: is missing; it is one of ${known}`);
+  if (nodeId === undefined) throw new ConfigError(`--node-id: is missing. Use one of ${known}.`);
   const own = peers[nodeId];
-  if (own === undefined) throw new ConfigError(`--node-id: ${nodeId} is not among the peers ${known}`);
+  if (own === undefined) throw new ConfigError(`--node-id: ${nodeId} is not one of the peers (${known})`);
   if (raftPort === 0) throw new ConfigError('environment: RAFT_PORT: must be a whole number from 1 to 65535');
   const address = raftPort === undefined ? own : own.replace(/\d+$/, String(raftPort));
   const all = { ...peers, [nodeId]: address };
@@ -400,7 +410,7 @@ function parseFile(source: ConfigFile): z.infer<typeof fileSchema> {
   if (parsed.success) return parsed.data;
   const { path, message } = firstProblem(parsed.error.issues, []);
   const missing = valueAt(source.content, path) === undefined && message.startsWith('must ');
-  throw source.error(path, missing ? `is missing; it ${message}` : message);
+  throw source.error(path, missing ? `is missing. It ${withPeriod(message)}` : message);
 }
 
 function valueAt(content: unknown, path: KeyPath): unknown {

@@ -31,19 +31,19 @@ const flag = bare(z.boolean({ error: 'must be true or false' }));
 
 export const bucketFields = {
   endpoint: filled.trim().refine(isEndpoint, {
-    error: 'must be the URL of an S3-compatible store, such as https://s3.example',
+    error: 'must be the URL of an S3-compatible service, such as https://s3.example',
   }),
   bucket: filled.trim().regex(/^[A-Za-z0-9][A-Za-z0-9._-]{2,62}$/, { error: 'must be the name of a bucket' }),
   region: filled.trim().default('us-east-1'),
   ...credentialFields,
   prefix: z
-    .string({ error: 'must be text' })
+    .string({ error: 'must be a string' })
     .trim()
-    .regex(/^([A-Za-z0-9._-]+\/?)*$/, { error: "may have letters, digits, '.', '_', '-' and '/' only" })
+    .regex(/^([A-Za-z0-9._-]+\/?)*$/, { error: "can only contain letters, digits, '.', '_', '-' and '/'" })
     .default(''),
   path_style: flag.default(true),
 };
-export const bucketForm = 'must name a bucket, {"endpoint": "…", "bucket": "…", …}';
+export const bucketForm = 'must describe a bucket, as in {"endpoint": "…", "bucket": "…", …}';
 
 const s3Schema = section({ ...bucketFields, retire: flag.default(false) }, bucketForm);
 

@@ -14,7 +14,7 @@ export const ldapSchema = section(
     name: filled.trim().default('LDAP'),
     url: filled
       .trim()
-      .refine(isDirectory, { error: 'must be ldaps://HOST or ldap://HOST, with a port if need be' }),
+      .refine(isDirectory, { error: 'must be ldaps://HOST or ldap://HOST, with an optional port' }),
     tls: z.enum(['starttls', 'none'], { error: 'must be "starttls" or "none"' }).default('starttls'),
     ca: filled.optional(),
     bind_dn: filled.optional(),
@@ -32,7 +32,7 @@ export const ldapSchema = section(
         id: attribute.default('entryUUID'),
         groups: attribute.default('memberOf'),
       },
-      'must name attributes, {"username": "uid", …}',
+      'must be an object of attribute names, such as {"username": "uid", …}',
     ).prefault({}),
     group_base: filled.optional(),
     groups: z
@@ -49,9 +49,12 @@ export const ldapSchema = section(
               .regex(/^@?[A-Za-z0-9._-]{1,32}$/, { error: 'must be the name of a team, such as "@oncall"' })
               .optional(),
           },
-          'must be {"role": …, "group": …, "team": …}, or some of them',
+          'must be an object with one or more of "role", "group" and "team"',
         ),
-        { error: 'must say what groups mean, {"admins": {"role": "administrator"}, …}' },
+        {
+          error:
+            'must map directory groups to roles, channels or teams, as in {"admins": {"role": "administrator"}, …}',
+        },
       )
       .default({}),
     new_accounts: bare(z.boolean({ error: 'must be true or false' })).default(true),
@@ -59,7 +62,7 @@ export const ldapSchema = section(
       z.int({ error: 'must be a whole number of people' }).min(1, { error: 'must be at least 1' }),
     ).default(20),
   },
-  'must name a directory, {"url": "ldaps://…", "base": "…", …}',
+  'must describe an LDAP directory, as in {"url": "ldaps://…", "base": "…", …}',
 );
 
 const passwordVariable = 'HOLDFAST_LDAP_PASSWORD';
@@ -79,12 +82,15 @@ export function readLdap(
     at: at('password_file'),
   });
   if (bindDn !== undefined && password === undefined) {
-    const places = `in the file that password_file names, or in the environment as ${passwordVariable}`;
-    throw source.error(at('password'), `is missing; give it here, ${places}`);
+    const places = `in a file named by password_file, or in the environment variable ${passwordVariable}`;
+    throw source.error(at('password'), `is missing. Set it here, ${places}.`);
   }
   const { protocol, hostname } = new URL(url);
   if (protocol === 'ldap:' && tls === 'none' && !/^(localhost|127\.[\d.]+|\[::1\])$/.test(hostname))
-    throw source.error(at('tls'), 'must not be "none": others could read the passwords on their way');
+    throw source.error(
+      at('tls'),
+      'must not be "none", because passwords would cross the network unencrypted',
+    );
   return {
     ...{ name, url, tls, bindDn, password, base, filter },
     rules: rulesOf(given.groups),

@@ -29,7 +29,7 @@ export type LimitsConfig = {
   readonly slowReader: number;
 };
 
-const countForm = { error: 'must be a whole number from 1, or false' };
+const countForm = { error: 'must be a whole number of at least 1, or false' };
 const count = z.int(countForm).min(1, countForm);
 const rate = section(
   { burst: bare(count), per_minute: bare(count) },

@@ -46,7 +46,7 @@ export const mailSchema = section(
     from: filled
       .trim()
       .refine((text) => mailAddress(/^[^<>"]*<([^<>]+)>$/.exec(text)?.[1] ?? text) !== undefined, {
-        error: 'must be an e-mail address, such as chat@example.org or Holdfast <chat@example.org>',
+        error: 'must be an email address, such as chat@example.org or Holdfast <chat@example.org>',
       }),
     after_hours: bare(
       z
@@ -56,7 +56,7 @@ export const mailSchema = section(
     ).default(4),
     page: webAddress.optional(),
   },
-  'must name a mail server and a sender, {"host": "…", "from": "…", …}',
+  'must specify a mail server and a sender, as in {"host": "…", "from": "…", …}',
 );
 
 /** Throws ConfigError. */
@@ -68,10 +68,10 @@ export function readMail(
   if (given.oauth2 && user === undefined)
     throw source.error(
       ['mail', 'user'],
-      'is missing; with oauth2, it is the address of the mailbox that sends',
+      'is missing. With oauth2, set it to the address of the sending mailbox.',
     );
   if (given.oauth2 && (given.password ?? given.password_file) !== undefined)
-    throw source.error(['mail', 'oauth2'], 'replaces the password; remove one of the two');
+    throw source.error(['mail', 'oauth2'], 'cannot be used together with a password. Remove one of the two.');
   const oauth2 = given.oauth2 && readOAuth2(source, given.oauth2, env);
   const password = findSecret(source, {
     environment: env.HOLDFAST_MAIL_PASSWORD,
@@ -84,7 +84,7 @@ export function readMail(
   if (user !== undefined && tls === 'none' && !loopback.test(host)) {
     throw source.error(
       ['mail', 'tls'],
-      `must not be "none" with a ${oauth2 ? 'token' : 'password'}: others could read it on its way`,
+      `must not be "none", because the ${oauth2 ? 'token' : 'password'} would cross the network unencrypted`,
     );
   }
   const usualPort = { starttls: 587, tls: 465, none: 25 }[tls];
@@ -131,7 +131,7 @@ function variableOf(key: string): string {
 }
 
 function missing(key: string): string {
-  return `is missing; give it here, in the file that ${key}_file names, or in the environment as ${variableOf(key)}`;
+  return `is missing. Set it here, in a file named by ${key}_file, or in the environment variable ${variableOf(key)}.`;
 }
 
 function isTokenUrl(text: string): boolean {

@@ -55,7 +55,10 @@ it.each([
   [{ web_identity: {} }, 'token_file: is missing'],
   [{ web_identity: { token_file: 't' } }, 'sts_endpoint: is missing'],
   [{ web_identity: { token_file: 't', sts_endpoint: 'sts' } }, 'sts_endpoint: must be a URL'],
-  [{ web_identity: { token_file: 't', sts_endpoint: 'http://s3.example' } }, 'sts_endpoint: is plain text'],
+  [
+    { web_identity: { token_file: 't', sts_endpoint: 'http://s3.example' } },
+    'sts_endpoint: is not encrypted',
+  ],
 ])('refuses %j', async (s3, message) => {
   await expect(read(s3)).rejects.toThrow(message);
 });

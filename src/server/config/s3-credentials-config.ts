@@ -48,7 +48,10 @@ export function readCredentials(
   const [access, secret, token] = names.map((name) => readKey(source, owner, s3, name, env));
   if (access ?? secret ?? token) {
     if (s3.web_identity)
-      throw source.error([owner, 's3', 'web_identity'], 'cannot be combined with keys or a session token');
+      throw source.error(
+        [owner, 's3', 'web_identity'],
+        'cannot be combined with access keys or a session token',
+      );
     if (!access || !secret) throw missingKey(source, owner, access ? 'secret_key' : 'access_key');
     const keys = { accessKey: access.value, secretKey: secret.value, sessionToken: token?.value };
     const keyFiles = { accessKey: access.file, secretKey: secret.file, sessionToken: token?.file };
@@ -79,7 +82,7 @@ function readKey(
 function missingKey(source: ConfigFile, owner: Owner, name: KeyName): Error {
   return source.error(
     [owner, 's3', name],
-    `is missing; give it here, in the file that ${name}_file names, or in the environment as ${variableOf(owner, name)}`,
+    `is missing. Set it here, in a file named by ${name}_file, or in the environment variable ${variableOf(owner, name)}.`,
   );
 }
 
@@ -92,7 +95,7 @@ function readWebIdentity(source: ConfigFile, owner: Owner, s3: Settings, env: En
   const wrong = (key: string, message: string): Error =>
     source.error([owner, 's3', 'web_identity', key], message);
   const missing = (key: string, variable: string): Error =>
-    wrong(key, `is missing; give it here, or in the environment as ${variable}`);
+    wrong(key, `is missing. Set it here, or in the environment variable ${variable}.`);
   const tokenFile = written.token_file ?? given(env.AWS_WEB_IDENTITY_TOKEN_FILE);
   if (tokenFile === undefined) throw missing('token_file', 'AWS_WEB_IDENTITY_TOKEN_FILE');
   const store = new URL(s3.endpoint);
@@ -106,7 +109,7 @@ function readWebIdentity(source: ConfigFile, owner: Owner, s3: Settings, env: En
   if (!isSafe(new URL(stsEndpoint), store))
     throw wrong(
       'sts_endpoint',
-      'is plain text, so others on the network can read the credentials: use https://',
+      'is not encrypted, so others on the network could read the credentials. Use https://',
     );
   const roleArn = written.role_arn ?? given(env.AWS_ROLE_ARN);
   if (roleArn === undefined && aws !== undefined) throw missing('role_arn', 'AWS_ROLE_ARN');

@@ -25,9 +25,9 @@ function readSecret(source: ConfigFile, at: KeyPath, path: string): string {
   try {
     text = readFileSync(path, 'utf8').trim();
   } catch (cause) {
-    throw source.error(at, `names ${path}, which cannot be read: ${whyUnreadable(cause)}`);
+    throw source.error(at, `points to ${path}, which cannot be read: ${whyUnreadable(cause)}`);
   }
   // The message must not show what is in the file.
   if (/^[\x20-\x7e]+$/.test(text)) return text;
-  throw source.error(at, `names ${path}, which must have the key alone in it`);
+  throw source.error(at, `points to ${path}, which must contain only the secret`);
 }

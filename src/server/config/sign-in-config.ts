@@ -25,39 +25,44 @@ const meaning = section(
       .optional(),
     group: filled
       .trim()
-      .regex(/^#?[A-Za-z0-9._-]{1,32}$/, { error: 'must be the handle of a group, such as "#ops"' })
+      .regex(/^#?[A-Za-z0-9._-]{1,32}$/, { error: 'must be a channel handle, such as "#ops"' })
       .optional(),
   },
-  'must be {"role": "administrator", "group": "#HANDLE", "team": "@NAME"}, or some of them',
+  'must be an object with one or more of these: {"role": "administrator", "group": "#HANDLE", "team": "@NAME"}',
 );
 
 const provider = section(
   {
     id: filled.regex(/^[a-z0-9][a-z0-9-]{0,31}$/, {
-      error: 'must have small letters, digits and dashes only, because it becomes a part of addresses',
+      error: 'must contain only lowercase letters, digits and dashes, because it is used in URLs',
     }),
     name: filled.trim().max(40, { error: 'must have at most 40 characters' }),
     issuer: filled.trim().refine(isIssuer, {
-      error: 'must be an https URL without a query (http only for a provider on this machine)',
+      error:
+        'must be an https URL without a query string (http is only allowed for a provider on this machine)',
     }),
     client_id: filled.trim(),
     client_secret: filled.optional(),
     client_secret_file: filled.optional(),
     scopes: z
       .array(
-        filled.regex(/^\S+$/, { error: 'must not contain spaces: write ["openid", "profile"]' }),
+        filled.regex(/^\S+$/, {
+          error: 'must not contain spaces. List each scope separately, as in ["openid", "profile"].',
+        }),
         listForm,
       )
       .refine((scopes) => scopes.includes('openid'), { error: 'must contain "openid"' })
       .default(['openid', 'profile', 'email']),
     parameters: z
-      .record(filled, filled, { error: 'must be an object of texts, such as {"prompt": "select_account"}' })
+      .record(filled, filled, {
+        error: 'must be an object with string values, such as {"prompt": "select_account"}',
+      })
       .default({}),
     username_claim: filled.optional(),
     groups_claim: filled.optional(),
     missing_groups: z.enum(['unknown', 'none'], { error: 'must be "unknown" or "none"' }).default('unknown'),
     groups: z
-      .record(filled, meaning, { error: 'must be an object with the names of groups at the provider' })
+      .record(filled, meaning, { error: "must be an object whose keys are the provider's group names" })
       .default({}),
     admit: z.array(filled, listForm).default([]),
     new_accounts: flag.optional(),
@@ -80,7 +85,9 @@ export const signInSchema = section(
 
 /** Google's parameter `hd` only chooses what its form suggests. Its claim of that name is what counts. */
 const openToAll =
-  'is missing, so everybody with a Google account could join: write "groups_claim": "hd" and "admit": ["YOUR-DOMAIN"], or "new_accounts": true if you mean that';
+  'is missing, so anyone with a Google account could join. ' +
+  'To limit access to your domain, set "groups_claim": "hd" and "admit": ["YOUR-DOMAIN"]. ' +
+  'To allow everyone, set "new_accounts": true.';
 
 const secretVariable = 'HOLDFAST_CLIENT_SECRET_';
 /** Parameters that make a sign-in safe. */
@@ -103,7 +110,7 @@ export function readSignIn(
   if (passwords === 'owners' && providers.length === 0 && !ldap)
     throw source.error(
       ['sign_in', 'passwords'],
-      'is "owners", but nobody else could sign in: name a provider',
+      'is "owners", so no one else could sign in. Add a provider.',
     );
   const seen = new Set<string>();
   return {
@@ -112,7 +119,7 @@ export function readSignIn(
     providers: providers.map((given, i) => {
       const at = ['sign_in', 'providers', i] as const;
       const { id, name, issuer, scopes, parameters, groups, admit } = given;
-      if (seen.has(id)) throw source.error([...at, 'id'], `is "${id}", as for an earlier provider`);
+      if (seen.has(id)) throw source.error([...at, 'id'], `"${id}" is already used by another provider`);
       seen.add(id);
       const fixed = Object.keys(parameters).find((key) => ownParameters.has(key));
       if (fixed !== undefined) throw source.error([...at, 'parameters', fixed], 'is set by Holdfast itself');
@@ -120,7 +127,7 @@ export function readSignIn(
       if (needsGroups && given.groups_claim === undefined)
         throw source.error(
           [...at, 'groups_claim'],
-          'is missing; it names the claim with the groups, often "groups"',
+          'is missing. Set it to the claim that lists a person\'s groups, usually "groups".',
         );
       if (
         new URL(issuer).hostname === 'accounts.google.com' &&

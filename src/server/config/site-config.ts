@@ -4,7 +4,7 @@ import type { ConfigFile } from './config-file.js';
 
 const namePattern = /^[\p{L}\p{N}][\p{L}\p{M}\p{N}._-]{0,62}$/u;
 const nameForm = "must be a name of up to 63 letters, digits, '.', '_' and '-'";
-const form = { error: 'must be a name, or a name for each node, {"node1": "berlin", …}' };
+const form = { error: 'must be a site name, or one name per node, as in {"node1": "berlin", …}' };
 
 export const siteSchema = z.union([z.string(form), z.record(z.string(), z.unknown())]);
 
@@ -22,7 +22,7 @@ export function readSites(
   const ids = Object.keys(peers);
   for (const [id, name] of Object.entries(typeof site === 'string' ? { [nodeId]: site } : (site ?? {}))) {
     const path = typeof site === 'string' ? ['site'] : ['site', id];
-    if (!ids.includes(id)) throw source.error(path, `is not among the peers ${ids.join(', ')}`);
+    if (!ids.includes(id)) throw source.error(path, `is not one of the peers (${ids.join(', ')})`);
     if (typeof name !== 'string' || !namePattern.test(name)) throw source.error(path, nameForm);
     sites.set(id, name);
   }

@@ -55,7 +55,7 @@ export async function diagnose(request: LocalConfigRequest, timeout: number): Pr
   const context = config && (await openContext(config, request.env.PATH, timeout));
   const run = async (check: Check): Promise<Finding[]> => {
     if (check.run === checkConfiguration && problems.length > 0) return problems;
-    if (!context) return [skipped('Not checked', 'the configuration cannot be used')];
+    if (!context) return [skipped('Not checked', 'the configuration is not valid')];
     if (check.isForClusters && !context.config.cluster)
       return [skipped('Not checked', 'this is a single server')];
     const invalid = check.needs?.find((key) => ignored.includes(key));
@@ -65,8 +65,8 @@ export async function diagnose(request: LocalConfigRequest, timeout: number): Pr
       ? [
           failure(
             'CHECK_FAILED',
-            `The check has failed: ${findings.reason}.`,
-            'Fix the other findings, and run it again.',
+            `This check could not finish: ${findings.reason}.`,
+            'Fix the other problems, then run "holdfast doctor" again.',
           ),
         ]
       : findings;

@@ -26,19 +26,19 @@ export class Admissions {
     const own = members.find(({ id }) => id === memberId);
     if (own?.started)
       throw new JoinError(
-        `${nodeId} has run before and its data is not here: bring its folder back, or join with --replace ${nodeId} and an empty folder`,
+        `${nodeId} has run before, but its data is missing. Put its data folder back, or join with --replace ${nodeId} and an empty folder.`,
       );
     if (own)
       return evicted
-        ? wait('the cluster is removing the member of an earlier start')
+        ? wait('the cluster is removing a member left over from an earlier start')
         : admitted(nodeId, own, members);
     if (memberId !== undefined && !evicted)
       throw new JoinError(
-        `${nodeId} has been removed from the cluster: join with a new token and an empty folder`,
+        `${nodeId} has been removed from the cluster. Join again with a new token and an empty folder.`,
       );
     if (!isPending(enrolment, now())) throw notEnrolled();
     const ahead = members.find((one) => one.learner && one.address !== address && one.id !== replaces);
-    if (ahead) return wait(`nodes join one at a time, and it is the turn of ${ahead.name || ahead.address}`);
+    if (ahead) return wait(`nodes join one at a time, and ${ahead.name || ahead.address} goes first`);
     try {
       const member = await this.addLearner(
         enrolment,
@@ -72,7 +72,7 @@ export class Admissions {
   private async record({ key, nodeId, address }: EnrolmentRecord, member: ClusterMember): Promise<void> {
     const { store, membership, now, logger } = this.context;
     if (member.started)
-      throw new JoinError(`${address} is the address of ${member.name}: join with another one`);
+      throw new JoinError(`${address} is already used by ${member.name}. Join with another address.`);
     try {
       await store.change((state) => {
         const enrolment = find(state, key);
@@ -85,7 +85,10 @@ export class Admissions {
       if (error instanceof JoinError) await membership.remove(member.id);
       throw error;
     }
-    logger.info({ node: nodeId, address }, `${nodeId} is admitted, and votes once it has caught up`);
+    logger.info(
+      { node: nodeId, address },
+      `${nodeId} has been admitted, and will become a voting member once it has caught up`,
+    );
   }
 }
 
@@ -108,6 +111,6 @@ function wait(reason: string): Admission {
 
 function notEnrolled(): JoinError {
   return new JoinError(
-    'the enrolment of this node has expired or been revoked: run "holdfast join" again with a new token',
+    'this node\'s enrollment has expired or been revoked. Run "holdfast join" again with a new token.',
   );
 }

@@ -55,8 +55,10 @@ export class AuthorityCatchUp {
   get conditions(): Condition[] {
     const { nodeId } = this.dependencies;
     if (this.unconfirmed.length === 0) return [];
-    const message = `${nodeId} has missed a rotation of the certificate authority (CA), according to ${this.unconfirmed.join(', ')}. It can only rejoin once two nodes that it knows agree on the new CA.`;
-    const remedy = `Start the other nodes. If ${nodeId} knows too few of them, replace it.`;
+    const message =
+      `${nodeId} missed a rotation of the certificate authority (CA), according to ${this.unconfirmed.join(', ')}. ` +
+      'Before it can rejoin, two nodes that it already knows must confirm the new CA.';
+    const remedy = `Start the other nodes. If fewer than two of the nodes that ${nodeId} knows are left, replace it.`;
     return [{ id: 'CA_OUTDATED', severity: 'critical', nodeId, message, remedy }];
   }
 
@@ -107,7 +109,7 @@ export class AuthorityCatchUp {
     await folder.adopt(offer);
     logger.info(
       {},
-      'this node has missed a rotation of the certificate authority (CA), and has a new certificate now',
+      'this node missed a rotation of the certificate authority (CA), and has now received a new certificate',
     );
     return true;
   }

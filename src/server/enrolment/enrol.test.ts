@@ -55,7 +55,7 @@ async function enrolAt(...nodes: string[]) {
 }
 
 it.each([
-  ['another authority', { signer: foreign, shown: foreign }, 'for another cluster'],
+  ['a different CA', { signer: foreign, shown: foreign }, 'for another cluster'],
   ['the pinned authority, which has not signed its certificate', { signer: foreign }, 'for another cluster'],
   ["another machine's certificate", { name: 'gamma.example' }, 'is for another name'],
 ])('sends nothing to a server that shows %s', async (_, options, problem) => {
@@ -71,8 +71,8 @@ it('passes over nodes that are dead or cut off', async () => {
       throw new ConnectError('', Code.Unavailable);
     },
   });
-  await expect(enrolAt(dead)).rejects.toThrow(`${dead}: the connection is refused`);
-  await expect(enrolAt(cutOff.address)).rejects.toThrow('without a majority');
+  await expect(enrolAt(dead)).rejects.toThrow(`${dead}: connection refused`);
+  await expect(enrolAt(cutOff.address)).rejects.toThrow('cannot reach a majority');
   expect((await enrolAt(dead, cutOff.address, (await startNode()).address)).certificate).toBe('issued');
 });
 

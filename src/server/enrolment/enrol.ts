@@ -50,9 +50,10 @@ const maxClockDifference = 10_000;
 export async function enrol(options: EnrolOptions): Promise<Enrolment> {
   const { token, nodeId, address, peerPort, publicKey, replace = '', listenHost, signal } = options;
   const raftPort = parseAddress(address)?.port;
-  if (raftPort === undefined) throw new JoinError(`${address} is not HOST:PORT with a port from 1 to 65535`);
+  if (raftPort === undefined)
+    throw new JoinError(`${address} is not a valid address. Use HOST:PORT with a port from 1 to 65535.`);
   if (raftPort === peerPort)
-    throw new JoinError(`the Raft port and the peer port are both ${peerPort}: choose two ports`);
+    throw new JoinError(`the Raft port and the peer port are both ${peerPort}. Choose two different ports.`);
   const listener = new ProbeListener();
   const request = {
     secret: token.secret,
@@ -69,7 +70,8 @@ export async function enrol(options: EnrolOptions): Promise<Enrolment> {
       const { outcome } = await client.enrol({ ...request, validateOnly }, signal && { signal });
       if (outcome.case === 'enrolled') return outcome.value;
       throw new JoinError(
-        outcome.value ?? "the cluster's response is unknown: install its version of Holdfast",
+        outcome.value ??
+          'the cluster sent a response that this version does not understand. Install the same version of Holdfast as the cluster.',
       );
     });
   try {
@@ -99,22 +101,24 @@ export function findWarnings(cluster: Machine & Pick<Enrolled, 'members'>, own: 
   const warnings: string[] = [];
   if (own.version !== cluster.version)
     warnings.push(
-      `this machine has Holdfast ${own.version} and the cluster ${cluster.version}: install the same version everywhere`,
+      `this machine runs Holdfast ${own.version}, but the cluster runs ${cluster.version}. Install the same version everywhere`,
     );
   // An unknown version gives NaN.
   if (Math.abs(parseVersion(own.etcdVersion).minor - parseVersion(cluster.etcdVersion).minor) > 0)
     warnings.push(
-      `this machine has etcd ${own.etcdVersion} and the cluster ${cluster.etcdVersion}: install the same minor version everywhere`,
+      `this machine has etcd ${own.etcdVersion}, but the cluster runs ${cluster.etcdVersion}. Install the same minor version everywhere`,
     );
   const ahead = own.time - cluster.time;
   if (Math.abs(ahead) > maxClockDifference)
     warnings.push(
-      `this machine's clock is ${Math.round(Math.abs(ahead) / 1_000)} s ${ahead > 0 ? 'ahead of' : 'behind'} the cluster's: turn on time synchronisation`,
+      `this machine's clock is ${Math.round(Math.abs(ahead) / 1_000)} s ${ahead > 0 ? 'ahead of' : 'behind'} the cluster's. ` +
+        'Turn on time synchronization (NTP)',
     );
   const down = cluster.members.find(({ up }) => !up);
   if (down && !has(cluster.etcdVersion, addsBesideDead))
     warnings.push(
-      `${down.nodeId} is down, and etcd ${cluster.etcdVersion} admits no node meanwhile: start it, or run "holdfast node remove ${down.nodeId}" on a node`,
+      `${down.nodeId} is down, and etcd ${cluster.etcdVersion} does not admit new nodes while a member is down. ` +
+        `Start it, or run "holdfast node remove ${down.nodeId}" on another node`,
     );
   return warnings;
 }
@@ -125,7 +129,7 @@ async function requireReachable({ nodeId, address, peerAddress }: JoinMember): P
       (await dial(port, AbortSignal.timeout(connectTimeout))).destroy();
     } catch (cause) {
       throw new JoinError(
-        `this machine cannot reach ${nodeId} at ${port} (${describeFailure(cause)}): check the name and the firewall`,
+        `this machine cannot reach ${nodeId} at ${port} (${describeFailure(cause)}). Check the host name and the firewall.`,
         { cause },
       );
     }
@@ -142,6 +146,7 @@ async function requireAcceptedSource(
   const host = hostOf(prober.address);
   if (isAcceptedSource(source, await resolveHost(host))) return;
   throw new JoinError(
-    `connections from ${nodeId} arrive from ${source} instead of ${host}, which etcd refuses: use addresses of one network, without NAT between the nodes`,
+    `connections from ${nodeId} come from ${source} instead of ${host}, so etcd will reject them. ` +
+      'Use addresses on the same network, with no NAT between the nodes.',
   );
 }

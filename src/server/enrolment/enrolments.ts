@@ -18,7 +18,7 @@ import { isAcceptedSource, resolveHost } from './reachability.js';
 const enrolmentLifetime = 7 * 86_400_000;
 const maxEnrolments = 200;
 const maxAddressLength = 260;
-const newToken = 'make a new one with "holdfast node token" on a node of the cluster';
+const newToken = 'Create a new one by running "holdfast node token" on a cluster node.';
 
 /** Gives certificates to the machines that show a token. */
 export class Enrolments {
@@ -59,7 +59,7 @@ export class Enrolments {
     const { others, replaced } = await this.record(await store.read(), request);
     if (request.schema < (await schema()))
       throw new JoinError(
-        `this machine's Holdfast is too old for the cluster's data: install version ${version}`,
+        `this machine's version of Holdfast is too old for the cluster's data. Install version ${version}.`,
       );
     if (replaced && (await isUp(replaced))) throw stillRunning(replaced);
     await requireReachable(request, source);
@@ -93,7 +93,7 @@ export class Enrolments {
     const isRepeated = earlier?.nodeId === nodeId && earlier.address === address;
     if (earlier && isMember(earlier)) {
       if (!isRepeated)
-        throw new JoinError(`this machine is a member already, as ${earlier.nodeId} at ${earlier.address}`);
+        throw new JoinError(`this machine is already a member, as ${earlier.nodeId} at ${earlier.address}`);
       return { enrolment: earlier, others: members.filter(({ id }) => id !== earlier.memberId) };
     }
     const replaced = replace === '' ? undefined : members.find(({ name }) => name === replace);
@@ -106,13 +106,14 @@ export class Enrolments {
         : earlier.replaces !== undefined && (!replaced || replaced.id === earlier.replaces))
     )
       return { enrolment: earlier, others, replaced };
-    if (now >= token.expires) throw new JoinError(`the token has expired: ${newToken}`);
+    if (now >= token.expires) throw new JoinError(`the token has expired. ${newToken}`);
     // Anybody can name a public key, so only the same token at the same address may correct an enrolment for free.
     const isPaid = earlier?.tokenId === token.id && earlier.address === address;
-    if (!isPaid && token.uses >= token.maxUses) throw new JoinError(`the token is used up: ${newToken}`);
+    if (!isPaid && token.uses >= token.maxUses)
+      throw new JoinError(`the token has no uses left. ${newToken}`);
     if (replace !== '' && !replaced)
       throw new JoinError(
-        `the cluster has no node ${replace} to replace: "holdfast node list" shows its nodes`,
+        `the cluster has no node named ${replace} to replace. Run "holdfast node list" to see its nodes.`,
       );
     requireUnique(request, others);
     // The probe shows that the caller has this address now, so it supersedes an abandoned enrolment there.
@@ -120,10 +121,10 @@ export class Enrolments {
     const rival = kept.find((one) => same(one.nodeId, nodeId) && !(replaced && one.memberId === replaced.id));
     if (rival)
       throw new JoinError(
-        `the machine at ${rival.address} is joining as ${rival.nodeId} already: choose another node id, or revoke the token ${rival.tokenId}`,
+        `the machine at ${rival.address} is already joining as ${rival.nodeId}. Choose another node ID, or revoke token ${rival.tokenId}.`,
       );
     if (kept.length >= maxEnrolments)
-      throw new JoinError('too many machines have joined without starting: revoke their tokens');
+      throw new JoinError('too many machines have joined but never started. Revoke their tokens.');
     if (!isPaid) token.uses += 1;
     const enrolment = {
       key,
@@ -140,15 +141,15 @@ export class Enrolments {
 }
 
 export function stillRunning({ name }: ClusterMember): JoinError {
-  return new JoinError(`${name} is running, and only a dead node can be replaced: stop it, and join again`);
+  return new JoinError(`${name} is still running, so it cannot be replaced. Stop it, then join again.`);
 }
 
 function authenticate({ tokens }: JoinState, secret: Uint8Array): TokenRecord {
   // The time that a comparison of hashes takes reveals nothing about a secret.
   const hash = hashSecret(secret);
   const token = tokens.find((one) => one.hash === hash);
-  if (!token) throw new JoinError(`the cluster does not know this token: ${newToken}`);
-  if (token.revoked) throw new JoinError(`the token has been revoked: ${newToken}`);
+  if (!token) throw new JoinError(`the cluster does not recognize this token. ${newToken}`);
+  if (token.revoked) throw new JoinError(`the token has been revoked. ${newToken}`);
   return token;
 }
 
@@ -158,7 +159,7 @@ function requireWellFormed({ nodeId, address, peerPort, publicKey, replace, prob
   const port = address.length <= maxAddressLength ? parseAddress(address)?.port : undefined;
   if (port === undefined) throw new JoinError('the address must be HOST:PORT with a port from 1 to 65535');
   if (peerPort < 1 || peerPort > 65_535 || peerPort === port)
-    throw new JoinError('the peer port must be from 1 to 65535, and differ from the Raft port');
+    throw new JoinError('the peer port must be from 1 to 65535 and different from the Raft port');
   if (!isNodePublicKey(publicKey)) throw new JoinError("the node's key must be a public P-256 key");
   if (probe.length !== nonceBytes) throw new JoinError(`the probe must have ${nonceBytes} bytes`);
 }
@@ -167,14 +168,14 @@ function requireUnique({ nodeId, address }: EnrolRequest, members: readonly Clus
   const named = members.find(({ name }) => same(name, nodeId));
   if (named)
     throw new JoinError(
-      `the cluster has a node ${named.name} already: choose another node id, or add --replace ${named.name} if that machine is dead`,
+      `the cluster already has a node named ${named.name}. Choose another node ID, or add --replace ${named.name} if that machine is gone for good.`,
     );
   const there = members.find((member) => same(member.address, address));
   if (!there) return;
   throw new JoinError(
     there.name === ''
-      ? `a node at ${address} was admitted and has not started: try again in a minute, when the cluster has removed it`
-      : `${address} is the address of ${there.name}: choose another one, or add --replace ${there.name} if that machine is dead`,
+      ? `a node at ${address} was admitted but never started. Try again in a minute, after the cluster has removed it.`
+      : `${address} is already used by ${there.name}. Choose another address, or add --replace ${there.name} if that machine is gone for good.`,
   );
 }
 
@@ -182,17 +183,15 @@ async function requireReachable({ address, peerPort, probe }: EnrolRequest, sour
   const host = hostOf(address);
   const resolved = await resolveHost(host);
   if (resolved.length === 0)
-    throw new JoinError(
-      `the cluster cannot resolve the name ${host}: add it to the DNS, or give an IP address`,
-    );
+    throw new JoinError(`the cluster cannot resolve the name ${host}. Add it to DNS, or use an IP address.`);
   if (resolved.some((one) => one === '0.0.0.0' || one === '::'))
     throw new JoinError(
-      `${host} is not the address of a machine: give the one at which the other nodes reach this one`,
+      `${host} is not the address of a specific machine. Use the address that the other nodes can reach this machine at.`,
     );
   if (!isAcceptedSource(source, resolved)) {
     const shown = resolved.includes(host) ? host : `${host} (${resolved.join(', ')})`;
     throw new JoinError(
-      `this machine's connections reach the cluster from ${source} instead of ${shown}, which etcd refuses: give the address that they come from`,
+      `this machine's connections reach the cluster from ${source} instead of ${shown}, so etcd will reject them. Use the address that they come from.`,
     );
   }
   const ports = [address, formatAddress({ host, port: peerPort })];
@@ -200,7 +199,7 @@ async function requireReachable({ address, peerPort, probe }: EnrolRequest, sour
   const closed = ports.flatMap((port, i) => (problems[i] === undefined ? [] : `${port} (${problems[i]})`));
   if (closed.length > 0)
     throw new JoinError(
-      `the cluster cannot reach this machine at ${closed.join(' and ')}: check the address and the firewall`,
+      `the cluster cannot reach this machine at ${closed.join(' and ')}. Check the address and the firewall.`,
     );
 }
 

@@ -34,7 +34,7 @@ const requestTimeout = 45_000;
 const maxResponseBytes = 4 * 1_024 ** 2;
 
 const statusReasons: Partial<Record<Code, string>> = {
-  [Code.Unavailable]: 'it is starting, stopping or without a majority',
+  [Code.Unavailable]: 'it is starting, stopping, or cannot reach a majority',
   [Code.DeadlineExceeded]: 'no response',
 };
 
@@ -90,7 +90,7 @@ export async function askByKey<T>(
   const certificate = socket.getPeerX509Certificate();
   if (certificate && keyFingerprint(certificate.publicKey) === key) return askOver(socket, address, request);
   socket.destroy();
-  throw new Error(`${address} has another key`);
+  throw new Error(`${address} presented a different key`);
 }
 
 /** Takes the pinned authority from a server's chain. Anybody can show it, so this connection carries nothing. */
@@ -100,7 +100,7 @@ async function fetchAuthority(node: string, pin: string, signal: AbortSignal): P
   socket.destroy();
   const issuer = issuerCertificate && new X509Certificate(issuerCertificate.raw);
   if (!issuer || keyFingerprint(issuer.publicKey) !== pin)
-    throw new ForeignAuthorityError('it has another authority');
+    throw new ForeignAuthorityError('it uses a different CA');
   return issuer.toString();
 }
 
@@ -162,7 +162,7 @@ function summarise(failures: ReadonlyMap<string, unknown>): JoinError {
   const errors = [...failures.values()];
   if (errors.filter((error) => error instanceof ForeignAuthorityError).length > errors.length / 2) {
     return new JoinError(
-      'the token is for another cluster, or the authority has been rotated since: join with a new token',
+      'the token is for another cluster, or the certificate authority (CA) was rotated after it was created. Join with a new token.',
     );
   }
   const list = [...failures]
@@ -170,7 +170,7 @@ function summarise(failures: ReadonlyMap<string, unknown>): JoinError {
     .sort()
     .join('; ');
   return new UnreachableError(
-    `no node of the cluster can be used (${list}): check that they run, and that this machine reaches these ports`,
+    `could not connect to any node in the cluster (${list}). Check that the nodes are running, and that this machine can reach these ports.`,
   );
 }
 

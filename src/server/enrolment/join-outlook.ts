@@ -20,7 +20,7 @@ export async function readJoinOutlook(
   const expired = enrolments.filter((one) => one.memberId === undefined && !isPending(one, now));
   const misused = tokens
     .filter(({ hasStrays }) => hasStrays)
-    .map(({ id }) => ({ key: id, name: `a machine that has used the join token ${id}` }));
+    .map(({ id }) => ({ key: id, name: `a machine that used join token ${id}` }));
   return {
     admitted: new Map(
       enrolments.flatMap((one) => (one.memberId === undefined ? [] : [[one.memberId, holder(one)]])),

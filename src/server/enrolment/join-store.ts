@@ -68,7 +68,7 @@ export class JoinStore {
       const issuer = await new AuthorityStore(this.client).issuer();
       if (!issuer)
         throw new JoinError(
-          'the cluster is rotating its certificate authority (CA), which revokes all tokens: create a new one with "holdfast node token"',
+          'the cluster is rotating its certificate authority (CA), which revokes all tokens. Create a new token with "holdfast node token".',
         );
       const { state, guard } = await this.load();
       const before = JSON.stringify(state);
@@ -78,7 +78,7 @@ export class JoinStore {
       const txn = { compare: [issuer.guard, guard], success: [put(stateKey, after)] };
       if ((await this.client.txn(txn, { deadline })).succeeded) return result;
     }
-    throw new JoinError('too many machines are joining at once: try again');
+    throw new JoinError('too many machines are joining at once. Try again.');
   }
 
   /** `guard`: fails a transaction if the state has changed. `serializable`: asks no other member, and may be behind. */

@@ -33,13 +33,13 @@ export function formatJoinToken({ pin, secret, nodes }: JoinToken): string {
 export function parseJoinToken(text: string): JoinToken {
   const word = text.replaceAll(/\s/g, '');
   if (word === '')
-    throw new JoinError('the token is empty: "holdfast node token" on a node of the cluster prints one');
+    throw new JoinError('the token is empty. To get one, run "holdfast node token" on a cluster node.');
   if (prefix.startsWith(word)) throw truncated();
   if (!word.startsWith(prefix)) {
     throw new JoinError(
       /^holdfast\d+_/.test(word)
-        ? 'the token is from a newer version of Holdfast: install that version on this machine'
-        : `this is not a join token, which begins with ${prefix}: "holdfast node token" on a node of the cluster prints one`,
+        ? 'the token is from a newer version of Holdfast. Install that version on this machine.'
+        : `this is not a join token (join tokens start with ${prefix}). To get one, run "holdfast node token" on a cluster node.`,
     );
   }
   const encoded = word.slice(prefix.length);
@@ -72,9 +72,9 @@ function checksum(body: Uint8Array): Buffer {
 }
 
 function truncated(): JoinError {
-  return new JoinError('the token is incomplete: copy all of it');
+  return new JoinError('the token is incomplete. Copy the whole token and try again.');
 }
 
 function damaged(): JoinError {
-  return new JoinError('the token has a wrong or extra character: copy it again');
+  return new JoinError('the token has a wrong or extra character. Copy it again.');
 }

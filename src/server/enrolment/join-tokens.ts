@@ -33,11 +33,11 @@ export class JoinTokens {
   ): Promise<{ token: string; info: TokenInfo }> {
     const { store, membership, peerAddress, now } = this.context;
     if (lifetime <= 0 || lifetime > maxLifetimeDays * 86_400_000)
-      throw new JoinError(`a token's lifetime must be from a second to ${maxLifetimeDays} days`);
+      throw new JoinError(`a token's lifetime must be between 1 second and ${maxLifetimeDays} days`);
     if (maxUses < 1 || maxUses > maxUsesLimit)
       throw new JoinError(`a token can have 1 to ${maxUsesLimit} uses`);
     const nodes = (await membership.current()).flatMap((member) => peerAddress(member) ?? []);
-    if (nodes.length === 0) throw new JoinError('no node has announced its peer port yet: try again');
+    if (nodes.length === 0) throw new JoinError('no node has announced its peer port yet. Try again.');
     const secret = randomBytes(secretBytes);
     const created = now();
     const record = {
@@ -53,7 +53,7 @@ export class JoinTokens {
       // Ended tokens stay while there is room, so that a refusal can say how they ended.
       if (state.tokens.length >= maxTokens) state.tokens = this.active(state);
       if (state.tokens.length >= maxTokens)
-        throw new JoinError(`the cluster has ${maxTokens} tokens already: revoke one`);
+        throw new JoinError(`the cluster already has ${maxTokens} tokens. Revoke one first.`);
       state.tokens.push(record);
       return {
         token: formatJoinToken({ pin: keyFingerprint(certificate), secret, nodes }),
@@ -75,7 +75,9 @@ export class JoinTokens {
     const find = ({ tokens }: JoinState): TokenRecord => {
       const token = tokens.find((one) => one.id === id);
       if (token) return token;
-      throw new JoinError('the cluster has no such token: "holdfast node token --list" shows the ids');
+      throw new JoinError(
+        'the cluster has no token with that ID. Run "holdfast node token --list" to see the IDs.',
+      );
     };
     // A node that dies here leaves an entry too many, never a change without one.
     if (!find(await store.read()).revoked) await audit({ action: 'join-token.revoke', tokenId: id });

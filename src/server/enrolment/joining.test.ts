@@ -144,7 +144,7 @@ describe('enrolment', () => {
     };
     const results = await Promise.all(machines.map((one) => one.enrol().then(() => 'enrolled', String)));
     expect(results.filter((one) => one === 'enrolled')).toHaveLength(2);
-    expect(results.filter((one) => one.includes('used up'))).toHaveLength(3);
+    expect(results.filter((one) => one.includes('no uses left'))).toHaveLength(3);
     expect(audit).toHaveBeenCalledTimes(3);
     expect(members.size).toBe(2);
   });
@@ -153,7 +153,7 @@ describe('enrolment', () => {
     const { beta, machine } = await setUp(1);
     await beta.enrol();
     await expect((await machine('other')).enrol({ publicKey: beta.request.publicKey })).rejects.toThrow(
-      'used up',
+      'no uses left',
     );
   });
 
@@ -176,18 +176,18 @@ describe('enrolment', () => {
     await gamma.enrol();
     const before = etcd.contents;
     const cases: [Partial<EnrolRequest>, string][] = [
-      [{ nodeId: '../x' }, 'not a node id'],
-      [{ nodeId: 'Alpha' }, 'has a node alpha already'],
-      [{ nodeId: 'gamma' }, 'is joining as gamma'],
-      [{ address: 'ALPHA.example:9888' }, 'is the address of alpha'],
+      [{ nodeId: '../x' }, 'not a valid node ID'],
+      [{ nodeId: 'Alpha' }, 'already has a node named alpha'],
+      [{ nodeId: 'gamma' }, 'is already joining as gamma'],
+      [{ address: 'ALPHA.example:9888' }, 'is already used by alpha'],
       [{ address: '*.example:9888' }, 'HOST:PORT'],
-      [{ address: gamma.request.address }, 'another machine or program'],
-      [{ peerPort: await freeStartPort([0]) }, 'connection is refused'],
+      [{ address: gamma.request.address }, 'a different machine or program'],
+      [{ peerPort: await freeStartPort([0]) }, 'connection refused'],
       [{ peerPort: 70_000 }, 'peer port'],
       [{ publicKey: 'x' }, 'P-256'],
       [{ schema: 5 }, 'too old'],
-      [{ replace: 'old' }, 'old is running'],
-      [{ replace: 'nobody' }, 'no node nobody'],
+      [{ replace: 'old' }, 'old is still running'],
+      [{ replace: 'nobody' }, 'no node named nobody'],
     ];
     for (const [changes, problem] of cases) await expect(beta.enrol(changes)).rejects.toThrow(problem);
     await expect(beta.enrol({}, '192.0.2.7')).rejects.toThrow('from 192.0.2.7 instead of 127.0.0.1');
@@ -197,7 +197,7 @@ describe('enrolment', () => {
 
   it('probes nothing for an unknown, expired or revoked token', async () => {
     const { beta, pass, revoke, node } = await setUp();
-    await expect(beta.enrol({ secret: randomBytes(16) })).rejects.toThrow('does not know this token');
+    await expect(beta.enrol({ secret: randomBytes(16) })).rejects.toThrow('does not recognize this token');
     await pass(hour);
     await expect(beta.enrol()).rejects.toThrow('has expired');
     expect(await node().tokens.list()).toEqual([]);
@@ -260,7 +260,7 @@ describe('admission', () => {
     down.add('old');
     await beta.enrol({ nodeId: 'old', replace: 'old' });
     down.clear();
-    await expect(beta.admit()).rejects.toThrow('old is running');
+    await expect(beta.admit()).rejects.toThrow('old is still running');
     down.add('old');
     await expect(beta.admit()).rejects.toThrow('revoked');
     await beta.enrol({ nodeId: 'old', replace: 'old' });
@@ -317,7 +317,7 @@ describe('what joins mean for a rotation', () => {
 
   it.each([
     [true, []],
-    [false, [expect.stringContaining('has used the join token')]],
+    [false, [expect.stringContaining('used join token')]],
   ])(
     'after a revocation, if the machine is admitted (%s), asks for it because of %j',
     async (isAdmitted, lapsed) => {

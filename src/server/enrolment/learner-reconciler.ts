@@ -24,8 +24,9 @@ export class LearnerReconciler {
     const now = this.elapsed();
     this.watched ??= { id: learner.id, since: now, lastUp: now };
     if (await isUp(learner)) this.watched.lastUp = now;
-    if (now - this.watched.lastUp >= downTimeout) await this.evict(learner, 'does not respond');
-    else if (now - this.watched.since >= catchUpTimeout) await this.evict(learner, 'does not catch up');
+    if (now - this.watched.lastUp >= downTimeout) await this.evict(learner, 'stopped responding');
+    else if (now - this.watched.since >= catchUpTimeout)
+      await this.evict(learner, 'did not catch up in time');
   }
 
   private async evict({ id, name, address, started }: ClusterMember, reason: string): Promise<void> {
@@ -43,7 +44,7 @@ export class LearnerReconciler {
     await membership.remove(id);
     logger.warn(
       { address },
-      `the joining node ${name || address} ${reason}, and was removed so that others can join`,
+      `the joining node ${name || address} ${reason}, so it was removed to let other nodes join`,
     );
   }
 }

@@ -24,7 +24,7 @@ export async function probePort(address: string, nonce: Uint8Array): Promise<str
   try {
     socket = addAbortSignal(signal, await dial(address, signal));
     socket.write(challenge(nonce));
-    return (await receives(socket, confirmation)) ? undefined : 'another machine or program responds there';
+    return (await receives(socket, confirmation)) ? undefined : 'a different machine or program responded';
   } catch (error) {
     return describeFailure(error);
   } finally {
@@ -49,8 +49,8 @@ export class ProbeListener {
     } catch (cause) {
       const problem =
         (cause as NodeJS.ErrnoException).code === 'EADDRINUSE'
-          ? 'is taken by another program: end that one, or choose another port'
-          : `cannot be opened on this machine (${describeFailure(cause)}): check the address`;
+          ? 'is in use by another program. Stop that program, or choose another port.'
+          : `cannot be opened on this machine (${describeFailure(cause)}). Check the address.`;
       throw new JoinError(`port ${port} ${problem}`, { cause });
     }
     this.servers.push(server);

@@ -10,15 +10,15 @@ export const connectTimeout = 8_000;
 const reasons: Readonly<Record<string, string>> = {
   ENOTFOUND: 'the name does not resolve',
   EAI_AGAIN: 'the name does not resolve',
-  ECONNREFUSED: 'the connection is refused',
-  ECONNRESET: 'the connection was closed',
-  EHOSTUNREACH: 'there is no route',
-  ENETUNREACH: 'there is no route',
+  ECONNREFUSED: 'connection refused',
+  ECONNRESET: 'connection closed',
+  EHOSTUNREACH: 'no route to host',
+  ENETUNREACH: 'no route to host',
   ETIMEDOUT: 'no response',
   ABORT_ERR: 'no response',
-  CERT_HAS_EXPIRED: "its certificate has expired by this machine's clock",
+  CERT_HAS_EXPIRED: "its certificate has expired, according to this machine's clock",
   ERR_TLS_CERT_ALTNAME_INVALID: 'its certificate is for another name',
-  ERR_SSL_WRONG_VERSION_NUMBER: 'another program responds there',
+  ERR_SSL_WRONG_VERSION_NUMBER: 'a different program responded',
 };
 
 /** A few words on why a connection has failed. */

@@ -33,7 +33,8 @@ export async function requestAdmission({ files, nodes, signal, onWait }: Admissi
     if (outcome.case === 'admitted') return outcome.value.peers;
     if (outcome.case !== 'wait')
       throw new JoinError(
-        outcome.value ?? "the cluster's response is unknown: install its version of Holdfast",
+        outcome.value ??
+          'the cluster sent a response that this version does not understand. Install the same version of Holdfast as the cluster.',
       );
     if (outcome.value !== reason) onWait(outcome.value);
     reason = outcome.value;

@@ -7,15 +7,15 @@ export function erasureOverdue(nodeId: string, place: string, obstacle: string |
   return {
     ...{ id: 'ERASURE_OVERDUE', severity: 'warning', nodeId },
     message: `Deleted data is still in ${place}${obstacle === undefined ? '' : `, because ${obstacle}`}.`,
-    remedy: `Erasure continues by itself once the cause is fixed. ${manual}`,
+    remedy: `Erasure resumes automatically once the cause is fixed. ${manual}`,
   };
 }
 
 export function indexNotErased(nodeId: string): Condition {
   return {
     ...{ id: 'INDEX_NOT_ERASED', severity: 'warning', nodeId },
-    message: 'The search index cannot be updated, so it may still contain words of deleted messages.',
-    remedy: 'The log names the cause. Fix it, or stop the server and empty its folder "search".',
+    message: 'The search index cannot be updated, so it may still contain words from deleted messages.',
+    remedy: 'Fix the cause shown in the log, or stop the server and empty its "search" folder.',
   };
 }
 
@@ -23,7 +23,7 @@ export function filesNotErased(nodeId: string, jobs: readonly string[]): Conditi
   return {
     ...{ id: 'FILES_NOT_ERASED', severity: 'warning', nodeId },
     message: `Packs and uploaded files may still contain deleted data, because these background jobs keep failing: ${jobs.join(', ')}.`,
-    remedy: `The log names the cause. Erasure continues by itself once it is fixed. ${manual}`,
+    remedy: `Fix the cause shown in the log. Erasure then resumes automatically. ${manual}`,
   };
 }
 
@@ -31,7 +31,7 @@ export function filesNotErased(nodeId: string, jobs: readonly string[]): Conditi
 export function oldCopyKept(nodeId: string, names: readonly string[]): Condition {
   return {
     ...{ id: 'OLD_COPY_KEPT', severity: 'warning', nodeId },
-    message: `The data folder has old copies of the data, from which deleted messages are never erased: ${names.join(', ')}.`,
+    message: `The data folder contains old copies of the data, and deleted messages are never erased from them: ${names.join(', ')}.`,
     remedy: `Delete them once you have a newer backup, or move them to your backups. ${manual}`,
   };
 }

@@ -30,8 +30,8 @@ const entriesPerRun = 100;
 const keptLogFiles = 2;
 /** Normal steps. After a long stop they are late at first, so they are reported only once they take `stepTimeout`. */
 const steps = {
-  compaction: 'the history is not compacted yet, which a running backup can delay',
-  turn: 'its defragmentation is waiting for the other nodes',
+  compaction: 'the history has not been compacted yet (a running backup can delay this)',
+  turn: 'defragmentation is waiting for the other nodes',
   purge: 'etcd has not purged its old log files yet',
 };
 const stepTimeout = 3_600_000;
@@ -86,7 +86,7 @@ export class MemberErasure {
       interval: this.pace.poll,
       run: async () => this.run(),
       onError: (err) => {
-        const obstacle = 'its etcd member has no majority, refuses writes, or is failing';
+        const obstacle = 'its etcd member cannot reach a majority, is rejecting writes, or is failing';
         this.obstacles = { database: obstacle, log: obstacle };
         options.logger.debug({ err }, 'the erasure of deleted data was interrupted');
       },
@@ -121,7 +121,7 @@ export class MemberErasure {
       await this.folder
         .removeAbandoned(now())
         .catch((err: unknown) =>
-          logger.warn({ err }, "etcd's abandoned files, which may hold deleted data, cannot be removed"),
+          logger.warn({ err }, "could not remove etcd's leftover files, which may contain deleted data"),
         );
       const status = await memberStatus(engine.client, this.call);
       await this.noteDatabaseFile(ledger, status);
@@ -130,7 +130,7 @@ export class MemberErasure {
         const database = await this.eraseDatabase(ledger, status);
         this.obstacles = { database, log: await this.eraseLog(ledger) };
       } else {
-        const obstacle = 'the node does not reach a majority';
+        const obstacle = 'the node cannot reach a majority';
         this.obstacles = { database: obstacle, log: obstacle };
       }
     } finally {
@@ -193,13 +193,13 @@ export class MemberErasure {
     const compacted = await this.folder.compactedRevision();
     if (compacted < oldest.upTo) return steps.compaction;
     if ((await this.folder.freeBytes()) < status.inUseBytes + copyMargin)
-      return 'its disk has no space for a second copy of the database';
+      return 'the disk has no space for a second copy of the database';
     const attempt: NonNullable<typeof last> = { compacted };
     this.defragmentation = attempt;
     engine.maintenance.requestDefragmentation((err) => {
       attempt.ended = now();
       if (err !== undefined) {
-        attempt.failure = 'its defragmentation fails';
+        attempt.failure = 'defragmentation is failing';
         if (!last) logger.warn({ err }, "deleted data could not be erased from etcd's database yet");
       }
       this.job.wake();

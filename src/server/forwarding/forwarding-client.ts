@@ -154,7 +154,7 @@ export class ForwardingClient {
   /** Ends the stream at once, without waiting for outstanding answers. */
   cancel(): void {
     this.stream.cancel();
-    this.finish(new Error('the other node does not answer'));
+    this.finish(new Error('the other node is not responding'));
   }
 
   private finish(error?: Error): void {
@@ -173,7 +173,7 @@ export class ForwardingClient {
     if (this.waiting.size === 0 || this.state === 'proving') return;
     this.inVain += 1;
     if (this.inVain > looksInVain) {
-      for (const { reject } of this.waiting.values()) reject(givenUp("the leader's node does not answer"));
+      for (const { reject } of this.waiting.values()) reject(givenUp('the leader is not responding'));
       this.waiting.clear();
     } else if (this.state === 'open' && this.silence >= lookInterval) this.write({});
   }
@@ -218,7 +218,7 @@ export class ForwardingClient {
     this.inVain = 0;
     if (this.state === 'proving') {
       const expected = proofOf(this.secret, 'taker', this.nonce, nonce);
-      if (!isProof(proof, expected)) throw new Error('the other side is no node of this cluster');
+      if (!isProof(proof, expected)) throw new Error('the remote server is not a node in this cluster');
       this.write({ proof: proofOf(this.secret, 'giver', this.nonce, nonce) });
       this.state = 'open';
     }
@@ -257,14 +257,14 @@ export class ForwardingClient {
 }
 
 function notSent(): StoreError {
-  return new StoreError('UNAVAILABLE', "the commit was not sent: the leader's node takes none");
+  return new StoreError('UNAVAILABLE', 'the commit was not sent: the leader is not accepting commits');
 }
 
 function givenUp(reason: string): StoreError {
-  return new StoreError('UNKNOWN_OUTCOME', `the replicated store: a commit was given up: ${reason}`);
+  return new StoreError('UNKNOWN_OUTCOME', `the replicated store: a commit was abandoned: ${reason}`);
 }
 
 function lost(cause: Error | undefined): StoreError {
-  const message = "the replicated store: the connection to the leader's node was lost during a commit";
+  const message = 'the replicated store: the connection to the leader was lost during a commit';
   return new StoreError('UNKNOWN_OUTCOME', message, { cause });
 }

@@ -93,13 +93,13 @@ export class ForwardingHandler {
   private async carryOut(forwarded: ForwardedCommit): Promise<void> {
     let outcome: CommitResult | StoreError;
     try {
-      if (this.leaving) throw new StoreError('UNAVAILABLE', 'the node takes no more commits');
+      if (this.leaving) throw new StoreError('UNAVAILABLE', 'the node is no longer accepting commits');
       outcome = await this.store.commit(decodeCommit(forwarded), forwarded.expires);
     } catch (error) {
       outcome =
         error instanceof StoreError
           ? error
-          : new StoreError('UNKNOWN_OUTCOME', 'a commit has failed', { cause: error });
+          : new StoreError('UNKNOWN_OUTCOME', 'a commit failed', { cause: error });
     }
     // The commits of a batch end together, so their outcomes are sent in one message.
     if (this.outcomes.length === 0) setImmediate(() => this.tellOutcomes());

@@ -48,7 +48,7 @@ export class LeaderLink implements LeaderNode {
   }
 
   async commit(commit: Commit, options: ForwardOptions): Promise<CommitResult> {
-    if (!this.line) throw new StoreError('UNAVAILABLE', "there is no connection to the leader's node");
+    if (!this.line) throw new StoreError('UNAVAILABLE', 'there is no connection to the leader');
     return this.line.commit(commit, options);
   }
 

@@ -88,7 +88,8 @@ export class PeerListener {
     const free = await this.open(raftHost, 0);
     this.logger.warn(
       {},
-      `port ${port} belongs to a proxy or another program, so the other nodes use ${free} until the next start: if a firewall is between them, set "peer_port"`,
+      `port ${port} is in use by a proxy or another program, so the other nodes will use port ${free} until the next restart. ` +
+        'If there is a firewall between the nodes, set "peer_port".',
     );
     return free;
   }

@@ -23,5 +23,5 @@ it('logs a condition once when it begins and once when it ends, also that of ano
   own.pop();
   conditions.log();
   conditions.log();
-  expect(lines).toEqual(['error Broken. Fix it.', 'warn Slow. Wait.', 'info A has ended on one']);
+  expect(lines).toEqual(['error Broken. Fix it.', 'warn Slow. Wait.', 'info A is resolved on one']);
 });

@@ -55,7 +55,7 @@ export class Conditions {
       this.logger[level]({ condition: id, node: nodeId }, `${message} ${remedy}`);
     }
     for (const [key, { id, nodeId }] of this.logged) {
-      if (!current.has(key)) this.logger.info({ ended: id, node: nodeId }, `${id} has ended on ${nodeId}`);
+      if (!current.has(key)) this.logger.info({ ended: id, node: nodeId }, `${id} is resolved on ${nodeId}`);
     }
     this.logged = current;
   }

@@ -375,7 +375,7 @@ export class WebServer {
       if (!(await sendManualFile(request, path, response, hold)))
         sendText(response, 404, 'The manual has not been built. Run "npm run setup".');
     } else if (!this.page.answer(request, path, response)) {
-      const missing = path === '/' ? 'the page was not built: run npm run setup' : 'there is nothing here';
+      const missing = path === '/' ? 'the web app has not been built. Run npm run setup.' : 'not found';
       const place = redirectForGuess(path);
       if (place === undefined) sendText(response, 404, missing);
       else {

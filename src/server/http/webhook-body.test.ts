@@ -20,7 +20,7 @@ it('takes the field payload of a multipart form', async () => {
   const bodyOf = async () => Buffer.from(await new Response(form).arrayBuffer());
   form.append('token', 'x');
   const without = await bodyOf();
-  expect(() => payloadIn(without)).toThrow('the form has no field called payload');
+  expect(() => payloadIn(without)).toThrow('the form has no field named payload');
   form.append('payload', '{"text": "a & b"}');
   expect(payloadIn(await bodyOf())).toEqual({ text: 'a & b' });
 });

@@ -28,7 +28,7 @@ function partCalledPayload(body: string): string {
     if (headEnd >= 0 && /; ?name="?payload"?(?:;|\r|$)/.test(part.slice(0, headEnd)))
       return part.slice(headEnd + 4);
   }
-  throw new PayloadError('the form has no field called payload');
+  throw new PayloadError('the form has no field named payload');
 }
 
 function textOf(bytes: Buffer): string {
@@ -37,7 +37,7 @@ function textOf(bytes: Buffer): string {
   } catch (error) {
     if (!(error instanceof EncodingError)) throw error;
     const [line = ''] = /^line \d+: /.exec(error.message) ?? [];
-    throw new PayloadError(`${line}the body is not in UTF-8`);
+    throw new PayloadError(`${line}the body is not valid UTF-8`);
   }
 }
 

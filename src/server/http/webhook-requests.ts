@@ -109,7 +109,7 @@ export async function handleWebhook(
 function optionsIn(query: string) {
   const fields = new URLSearchParams(query);
   const thread = fields.get('thread') ?? '';
-  if (!/^\d{0,15}$/.test(thread)) throw new PayloadError('thread must be the number of a message');
+  if (!/^\d{0,15}$/.test(thread)) throw new PayloadError('thread must be a message number');
   return { key: fields.get('key') ?? '', thread: Number(thread) };
 }
 

@@ -61,7 +61,11 @@ export class LeaderPlacement {
     if (to === undefined || this.policy.isCoolingDown(now())) return;
     this.policy.noteAttempt(now());
     const time = (id: string): string => `${Math.round(quorumTime(topology, id))} ms`;
-    await this.transfer(to, 'distance', `it reaches a majority in ${time(to)}, this node in ${time(nodeId)}`);
+    await this.transfer(
+      to,
+      'distance',
+      `it reaches a majority in ${time(to)}, compared with ${time(nodeId)} for this node`,
+    );
   }
 
   /** Hands over at once, to the node that is nearest to a majority without this one. */
@@ -71,7 +75,7 @@ export class LeaderPlacement {
     const [to] = await this.eligible(without(topology(), nodeId), member);
     if (reason === 'blocked') await this.transfer(to, reason, "this node's Raft port is blocked");
     // Otherwise etcd chooses a successor when it stops.
-    else if (to !== undefined) await this.transfer(to, reason, 'this node stops');
+    else if (to !== undefined) await this.transfer(to, reason, 'this node is stopping');
   }
 
   /** Nearest first. Also learns of the attempts of earlier leaders. */
@@ -91,7 +95,11 @@ export class LeaderPlacement {
     const moved = await transfer(to);
     this.transfers[reason][moved ? 'moved' : 'failed'] += 1;
     const successor = to ?? 'another node';
-    if (moved) logger.info({ to, reason }, `leadership has moved to ${successor}: ${why}`);
-    else logger.warn({ to, reason }, `leadership could not move to ${successor}, although ${why}`);
+    if (moved) logger.info({ to, reason }, `leadership moved to ${successor} because ${why}`);
+    else
+      logger.warn(
+        { to, reason },
+        `could not transfer leadership to ${successor} (reason for the transfer: ${why})`,
+      );
   }
 }

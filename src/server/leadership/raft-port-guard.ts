@@ -59,11 +59,11 @@ export class RaftPortGuard {
     this.confirmations = port === 'blocked' ? this.confirmations + 1 : 0;
     if (port === 'blocked' && !this.blocked) {
       this.blocked = true;
-      logger.warn({}, "the other nodes cannot reach this node's Raft port: check the firewall");
+      logger.warn({}, "the other nodes cannot reach this node's Raft port. Check the firewall.");
     } else if (port === 'open' && this.blocked) {
       this.blocked = false;
       this.last.restart = -Infinity;
-      logger.info({}, "the other nodes reach this node's Raft port again");
+      logger.info({}, "the other nodes can reach this node's Raft port again");
     }
   }
 
@@ -79,7 +79,7 @@ export class RaftPortGuard {
       // An election may have ended during the check, and one lost packet can fail a probe.
       if (await this.dependencies.reachesQuorum()) return;
       this.last.restart = now();
-      logger.warn({}, 'etcd is started again, so that it sends over connections of its own');
+      logger.warn({}, 'restarting etcd so that it uses outgoing connections to the other nodes');
       restartMember();
     }
   }

@@ -14,7 +14,7 @@ export function addAcmeMetrics(registry: Registry, acme: Acme | undefined): void
   const gauges = [
     {
       name: 'holdfast_acme_expiry_timestamp_seconds',
-      help: 'When a public certificate expires; 0 if there is none. The scope is url or node',
+      help: 'Unix time when a public certificate expires, or 0 if there is none. The scope label is url or node',
       labelNames: ['name', 'scope'],
       read: (status: CertificateStatus) => status.expireTime / 1_000,
     },

@@ -12,17 +12,17 @@ export function addBackupMetrics(
   const gauges = [
     {
       name: 'holdfast_backup_last_success_timestamp_seconds',
-      help: 'Time of the last good backup; 0 if there is none. With a schedule, only backups into its target count',
+      help: 'Unix time of the last successful backup, or 0 if there is none. If backups are scheduled, only backups to the scheduled target count',
       read: async () => ((await backups.lastSuccessTime()) ?? 0) / 1_000,
     },
     {
       name: 'holdfast_backup_interval_seconds',
-      help: 'Configured time between backups; 0 without a schedule',
+      help: 'Configured time between backups, or 0 if none are scheduled',
       read: () => (config?.interval ?? 0) / 1_000,
     },
     {
       name: 'holdfast_backup_failures',
-      help: 'Consecutive failed attempts at a scheduled backup, on all nodes',
+      help: 'Consecutive failed scheduled backups, across all nodes',
       read: () => backups.schedule?.failures ?? 0,
     },
   ];

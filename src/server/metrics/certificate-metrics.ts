@@ -27,14 +27,14 @@ export function addCertificateMetrics(registry: Registry, sources: CertificateSo
   const gauges = [
     {
       name: 'holdfast_certificate_expiry_timestamp_seconds',
-      help: 'When a certificate expires; 0 if there is none. The kind is acme, tls, tls_ca, node (raft_tls, or from init and join) or node_ca',
+      help: 'Unix time when a certificate expires, or 0 if there is none. The kind label is acme, tls, tls_ca, node (from raft_tls, init or join) or node_ca',
       labelNames: ['kind'],
       read: (all: readonly Expiry[]) =>
         all.length > 0 ? Math.min(...all.map((one) => one.until)) / 1_000 : 0,
     },
     {
       name: 'holdfast_certificate_expiring',
-      help: '1 in the last 14 days of a certificate, or in the last quarter of a short lifetime',
+      help: '1 if a certificate expires within 14 days or, for a short-lived certificate, is in the last quarter of its lifetime',
       labelNames: ['kind'],
       read: (all: readonly Expiry[]) => Number(all.some(isExpiring)),
     },

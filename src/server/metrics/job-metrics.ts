@@ -7,20 +7,20 @@ import type { JobObserver, JobOutcome } from '../../platform/jobs/job.js';
 export class JobMetrics implements JobObserver {
   private readonly runs = new Counter({
     name: 'holdfast_job_runs_total',
-    help: "Finished runs of background jobs by outcome: ok, error, skipped (usually another node's turn)",
+    help: "Completed background job runs by outcome: ok, error or skipped (usually because it was another node's turn)",
     labelNames: ['job_name', 'outcome'] as const,
     registers: [],
   });
   private readonly seconds = new Histogram({
     name: 'holdfast_job_run_seconds',
-    help: 'Duration of the runs of background jobs, without skipped runs',
+    help: 'Duration of background job runs, excluding skipped runs',
     labelNames: ['job_name'] as const,
     buckets: [0.01, 0.1, 1, 10, 60, 600, 3_600],
     registers: [],
   });
   private readonly lastSuccess = new Gauge({
     name: 'holdfast_job_last_success_timestamp_seconds',
-    help: 'Unix time at which a background job last succeeded on this node; 0: not since its start',
+    help: 'Unix time when a background job last succeeded on this node, or 0 if it has not succeeded since the node started',
     labelNames: ['job_name'] as const,
     registers: [],
   });

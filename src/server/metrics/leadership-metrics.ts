@@ -9,7 +9,7 @@ export function addLeadershipMetrics(
 ): void {
   new Counter({
     name: 'holdfast_leader_transfers_total',
-    help: 'Attempts of this node to hand over leadership, by reason and outcome',
+    help: 'Attempts by this node to transfer leadership, by reason and outcome',
     labelNames: ['reason', 'outcome'],
     registers: [registry],
     collect() {
@@ -21,7 +21,7 @@ export function addLeadershipMetrics(
   });
   new Gauge({
     name: 'holdfast_raft_port_blocked',
-    help: '1 if this node has found that the other nodes cannot reach its Raft port',
+    help: '1 if this node has detected that the other nodes cannot reach its Raft port',
     registers: [registry],
     collect() {
       this.set(leadership?.isRaftPortBlocked ? 1 : 0);

@@ -24,73 +24,73 @@ type Figure<T> = {
 const figures: readonly Figure<NodeStatus>[] = [
   {
     name: 'holdfast_store_bytes',
-    help: 'Bytes that the database takes on the disk',
+    help: 'Size of the database on disk, in bytes',
     of: ({ databaseBytes }) => Number(databaseBytes ?? 0n),
   },
   {
     name: 'holdfast_store_bytes_in_use',
-    help: 'Bytes of the database that hold data; the rest is free for new data',
+    help: 'Bytes of the database that are in use. The rest is available for new data',
     of: ({ databaseBytesInUse }) => Number(databaseBytesInUse ?? 0n),
   },
   {
     name: 'holdfast_store_space_level',
-    help: 'How much room is left: 0 enough, 1 less than 30 %, 2 none: only deleting is possible',
+    help: 'Free space in the database: 0 means enough, 1 means less than 30%, and 2 means full (only deletions are accepted)',
     of: ({ space }) => Math.max(0, (space ?? 0) - SpaceLevel.OK),
   },
   {
     name: 'holdfast_store_revision',
-    help: 'The last revision of the store that this node has applied',
+    help: 'Latest store revision that this node has applied',
     of: ({ appliedRevision }) => Number(appliedRevision ?? 0n),
   },
   {
     name: 'holdfast_disk_free_bytes',
-    help: 'Free bytes on the disk with the data. New files are refused below 256 MiB',
+    help: 'Free bytes on the data disk. New files are rejected below 256 MiB',
     of: ({ diskFreeBytes }) => Number(diskFreeBytes ?? 0n),
   },
   {
     name: 'holdfast_file_bytes_missing',
-    help: 'Bytes of files that this node still has to copy from the others',
+    help: 'Bytes of files that this node still has to copy from other nodes',
     of: ({ missingFileBytes }) => Number(missingFileBytes ?? 0n),
   },
   {
     name: 'holdfast_files_under_replicated',
-    help: 'Files of which this node should have a copy and has none',
+    help: 'Files that this node should have a copy of but does not',
     of: ({ underReplicatedFiles = 0 }) => underReplicatedFiles,
   },
   {
     name: 'holdfast_packs_under_replicated',
-    help: 'Packs of old messages of which this node should have a copy and has none',
+    help: 'Packs of old messages that this node should have a copy of but does not',
     of: ({ underReplicatedPacks = 0 }) => underReplicatedPacks,
   },
   {
     name: 'holdfast_peer_links_broken',
-    help: 'Nodes whose Raft port this node reaches, but not their port for files',
+    help: 'Nodes that this node can reach on their Raft port but not on their peer port, which carries files',
     of: ({ brokenLinks = [] }) => brokenLinks.length,
   },
   {
     name: 'holdfast_clock_offset_seconds',
-    help: "How far this machine's clock is ahead of the trusted time; 0 up to 2 s",
+    help: "How far this machine's clock is ahead of the trusted time. Differences of up to 2 s are reported as 0",
     of: ({ clockOffsetMs }) => Number(clockOffsetMs ?? 0n) / 1_000,
   },
   {
     name: 'holdfast_clock_confirmed',
-    help: '1 while the time is confirmed, 0 while nothing is deleted for its age',
+    help: '1 if the time is confirmed, or 0 if it is not and age-based deletion is paused',
     of: ({ clockState }) =>
       clockState === ClockState.CONFIRMED || clockState === ClockState.OUTVOTED ? 1 : 0,
   },
   {
     name: 'holdfast_search_messages_missing',
-    help: 'Messages that this node still has to read into its search index',
+    help: 'Messages that this node still has to add to its search index',
     of: ({ unindexedMessages }) => Number(unindexedMessages ?? 0n),
   },
   {
     name: 'holdfast_node_healthy',
-    help: '1 while this node reaches a majority, 0 while it does not',
+    help: '1 if this node can reach a majority of the nodes, otherwise 0',
     of: ({ health }) => (health === NodeHealth.HEALTHY ? 1 : 0),
   },
   {
     name: 'holdfast_node_leader',
-    help: '1 on the node that leads, 0 on the others',
+    help: '1 if this node is the leader, otherwise 0',
     of: ({ role }) => (role === NodeRole.LEADER ? 1 : 0),
   },
 ];
@@ -98,32 +98,32 @@ const figures: readonly Figure<NodeStatus>[] = [
 const clusterFigures: readonly Figure<ClusterStatus>[] = [
   {
     name: 'holdfast_faults_tolerated_now',
-    help: 'How many more nodes may fail now, as this node sees it',
+    help: 'Number of additional node failures that the cluster can survive right now, as seen by this node',
     of: ({ faultsToleratedNow }) => faultsToleratedNow,
   },
   {
     name: 'holdfast_faults_tolerated_max',
-    help: 'How many nodes may fail when all are up',
+    help: 'Number of node failures that the cluster can survive when all nodes are up',
     of: ({ faultsToleratedMax }) => faultsToleratedMax,
   },
   {
     name: 'holdfast_nodes',
-    help: 'Nodes of the cluster',
+    help: 'Number of nodes in the cluster',
     of: ({ nodes }) => nodes.length,
   },
   {
     name: 'holdfast_nodes_healthy',
-    help: 'Nodes that this node finds healthy',
+    help: 'Number of nodes that this node considers healthy',
     of: ({ nodes }) => nodes.filter(({ health }) => health === NodeHealth.HEALTHY).length,
   },
   {
     name: 'holdfast_nodes_diverged',
-    help: "Nodes that have stopped because their data differs from the others'; all nodes while etcd's alarm CORRUPT prevents writing",
+    help: "Nodes that have stopped because their data differs from the other nodes. Counts every node while etcd's CORRUPT alarm blocks writes",
     of: ({ nodes }) => nodes.filter(({ diverged }) => diverged).length,
   },
   {
     name: 'holdfast_conditions_critical',
-    help: 'Critical health conditions of all nodes, such as damaged data',
+    help: 'Critical health conditions across all nodes, such as damaged data',
     of: ({ nodes }) =>
       nodes
         .flatMap(({ conditions = [] }) => conditions)
@@ -131,22 +131,22 @@ const clusterFigures: readonly Figure<ClusterStatus>[] = [
   },
   {
     name: 'holdfast_sites',
-    help: 'Sites that the nodes name',
+    help: 'Number of distinct sites configured on the nodes',
     of: ({ sites = [] }) => sites.length,
   },
   {
     name: 'holdfast_sites_critical',
-    help: 'Sites whose loss stops the service even if all other nodes are up',
+    help: 'Sites whose loss would stop the cluster even if all other nodes were up',
     of: ({ sites = [] }) => sites.filter(({ loss }) => loss === SiteLoss.NOT_SURVIVED).length,
   },
   {
     name: 'holdfast_sites_critical_now',
-    help: 'Sites whose loss would stop the service now',
+    help: 'Sites whose loss would stop the cluster right now',
     of: ({ sites = [] }) => sites.filter(({ lossNow }) => lossNow === SiteLoss.NOT_SURVIVED).length,
   },
   {
     name: 'holdfast_nodes_without_site',
-    help: 'Nodes whose site is unknown, and which can make further sites critical',
+    help: 'Nodes with an unknown site. More sites may be critical, depending on where these nodes are',
     of: ({ nodes }) => nodes.filter(({ site }) => !site).length,
   },
 ];
@@ -166,7 +166,7 @@ export function addNodeMetrics(registry: Registry, cluster: Cluster): void {
   addSiteMetrics(registry, cluster);
   new Counter({
     name: 'holdfast_leader_changes_total',
-    help: 'Elections of a leader that this node has seen since it started',
+    help: 'Leader elections that this node has seen since it started',
     registers: [registry],
     collect() {
       this.reset();
@@ -175,7 +175,7 @@ export function addNodeMetrics(registry: Registry, cluster: Cluster): void {
   });
   const quota = new Gauge({
     name: 'holdfast_store_quota_bytes',
-    help: 'Maximum size of the database in bytes; 0: the size of the disk',
+    help: 'Maximum size of the database in bytes, or 0 if it is only limited by the disk',
     registers: [registry],
   });
   quota.set(cluster.quotaBytes);
@@ -185,7 +185,7 @@ export function addNodeMetrics(registry: Registry, cluster: Cluster): void {
 export function addLimitMetrics(registry: Registry, limits: RequestLimits, admission?: Admission): void {
   new Gauge({
     name: 'holdfast_overloaded',
-    help: '1 while this node refuses calls that would wait too long',
+    help: '1 while this node is overloaded and rejects requests that would wait too long',
     registers: [registry],
     collect() {
       this.set(admission?.overloaded ? 1 : 0);
@@ -201,7 +201,7 @@ export function addLimitMetrics(registry: Registry, limits: RequestLimits, admis
   });
   new Gauge({
     name: 'holdfast_connections',
-    help: 'Open connections to both ports of this node',
+    help: 'Open connections to this node, across both ports',
     registers: [registry],
     collect() {
       this.set(limits.open.connections);
@@ -209,7 +209,7 @@ export function addLimitMetrics(registry: Registry, limits: RequestLimits, admis
   });
   new Gauge({
     name: 'holdfast_call_memory_bytes',
-    help: 'Approximate bytes of incomplete requests and unread answers',
+    help: 'Approximate bytes held for incomplete requests and unread responses',
     registers: [registry],
     collect() {
       this.set(limits.memory.bytes);
@@ -217,7 +217,7 @@ export function addLimitMetrics(registry: Registry, limits: RequestLimits, admis
   });
   new Counter({
     name: 'holdfast_call_memory_cut_off_total',
-    help: 'Connections that were closed because they used most of the memory for calls',
+    help: 'Connections that were closed for using most of the memory set aside for requests',
     registers: [registry],
     collect() {
       this.reset();
@@ -259,7 +259,7 @@ function addGauges<T>(
 function addSiteMetrics(registry: Registry, cluster: Pick<Cluster, 'cachedNode'>): void {
   new Gauge({
     name: 'holdfast_node_site_info',
-    help: 'Always 1; the label names the site of this node',
+    help: "Always 1. The label gives this node's site",
     labelNames: ['site'],
     registers: [registry],
     collect() {
@@ -269,7 +269,7 @@ function addSiteMetrics(registry: Registry, cluster: Pick<Cluster, 'cachedNode'>
   });
   new Gauge({
     name: 'holdfast_peer_round_trip_seconds',
-    help: 'Shortest round trip of the last minute to each node that this one reaches',
+    help: 'Shortest round-trip time to each reachable node in the last minute',
     labelNames: ['peer'],
     registers: [registry],
     collect() {

@@ -3,12 +3,16 @@ import type { Registry } from 'prom-client';
 import type { Cluster } from '../status/cluster.js';
 
 const figures = [
-  { name: 'holdfast_packed_messages', of: 'messages', help: 'Old messages that are in packs' },
-  { name: 'holdfast_pack_bytes', of: 'bytes', help: 'Bytes of all packs, on each node or in the bucket' },
+  { name: 'holdfast_packed_messages', of: 'messages', help: 'Old messages stored in packs' },
+  {
+    name: 'holdfast_pack_bytes',
+    of: 'bytes',
+    help: 'Total size of all packs in bytes, as stored on each node or in the bucket',
+  },
   {
     name: 'holdfast_messages_to_pack',
     of: 'waiting',
-    help: 'Messages that are due to be packed, and still take space in the database',
+    help: 'Messages that are due to be packed and still take up space in the database',
   },
 ] as const;
 

@@ -9,7 +9,7 @@ export function addSignInMetrics(registry: Registry, providers: readonly Watched
   if (providers.length === 0) return;
   const calls = new Counter({
     name: 'holdfast_sign_in_provider_calls_total',
-    help: 'Calls to a provider of sign-ins by outcome: ok, down (no valid answer), denied (the person may not, or gave up), failed',
+    help: 'Requests to an identity provider by outcome: ok, down (no valid response), denied (the person was rejected or canceled) or failed',
     labelNames: ['provider', 'outcome'],
     registers: [registry],
     collect() {
@@ -22,7 +22,7 @@ export function addSignInMetrics(registry: Registry, providers: readonly Watched
   });
   const up = new Gauge({
     name: 'holdfast_sign_in_provider_up',
-    help: '0 if the last call to a provider of sign-ins got no valid answer',
+    help: '0 if the last request to an identity provider got no valid response',
     labelNames: ['provider'],
     registers: [registry],
     collect() {

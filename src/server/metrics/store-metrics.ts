@@ -19,25 +19,25 @@ const forwardedOutcomes = {
 export class StoreMetrics {
   private readonly commits = new Counter({
     name: 'holdfast_commits_total',
-    help: 'Finished commits of this node by outcome: ok, conflict (retried with current data), unknown, error',
+    help: 'Completed commits on this node by outcome: ok, conflict (retried with current data), unknown or error',
     labelNames: ['outcome'] as const,
     registers: [],
   });
   private readonly conversationCommits = new Counter({
     name: 'holdfast_conversation_commits_total',
-    help: 'Commits of this node to conversations by outcome: applied, conflict (the head had changed), unknown',
+    help: 'Commits to conversations on this node by outcome: applied, conflict (the conversation had changed) or unknown',
     labelNames: ['outcome'] as const,
     registers: [],
   });
   private readonly forwarded = new Counter({
     name: 'holdfast_forwarded_operations_total',
-    help: "Operations that this node has forwarded to the leader's node by outcome: answered, declined, unknown",
+    help: 'Operations that this node forwarded to the leader, by outcome: answered, declined or unknown',
     labelNames: ['outcome'] as const,
     registers: [],
   });
   private readonly commitSeconds = new Histogram({
     name: 'holdfast_commit_seconds',
-    help: 'Duration of commits, from the request to the acknowledgement that they are durable',
+    help: 'Time from requesting a commit until it is acknowledged as durable',
     buckets: seconds,
     registers: [],
   });
@@ -54,13 +54,13 @@ export class StoreMetrics {
   });
   private readonly batchSeconds = new Histogram({
     name: 'holdfast_commit_batch_seconds',
-    help: 'Duration of batches of commits in the store',
+    help: 'Time that the store takes to write a batch of commits',
     buckets: seconds,
     registers: [],
   });
   private readonly feedRevision = new Gauge({
     name: 'holdfast_feed_revision',
-    help: 'Last revision of the store whose changes this node has passed to its subscribers',
+    help: 'Latest store revision that this node has delivered to its subscribers',
     registers: [],
   });
   private readonly feedLag: Gauge;
@@ -73,7 +73,7 @@ export class StoreMetrics {
     const lag = () => this.lag();
     this.feedLag = new Gauge({
       name: 'holdfast_feed_lag_seconds',
-      help: 'Seconds since the oldest durable commit of this node that its feed has not delivered yet; 0: none',
+      help: "Age in seconds of this node's oldest durable commit that its change feed has not delivered yet, or 0 if there is none",
       registers: [],
       collect() {
         this.set(lag());

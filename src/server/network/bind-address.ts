@@ -56,15 +56,15 @@ async function requireSafeEndpoint(endpoint: string): Promise<void> {
   const found = await lookup(hostOf(hostname)).catch(() => undefined);
   if (!found || isLoopback(found.address)) return;
   throw new ConfigError(
-    `files.s3.endpoint: ${endpoint} is plain text, so others on the network can read all files: ` +
-      'use https://, or allow it with "insecure": true',
+    `files.s3.endpoint: ${endpoint} is not encrypted, so others on the network could read all files. Use https://, or allow it with "insecure": true.`,
   );
 }
 
 function unsafe(key: string, host: string): ConfigError {
   return new ConfigError(
-    `${key}: ${host} can be reached from other machines, and without "tls" others on the network can read and change the traffic: ` +
-      `set "tls" (${programName()} certs init makes certificates), or allow it with "insecure": true`,
+    `${key}: ` +
+      `${host} can be reached from other machines, and without "tls", others on the network could read and change the traffic. ` +
+      `Set "tls" (create certificates with ${programName()} certs init), or allow it with "insecure": true.`,
   );
 }
 

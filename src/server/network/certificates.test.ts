@@ -52,11 +52,7 @@ it('keeps what it has while the files do not fit together, are gone, or have exp
   await certificates.reload();
   expect(certificates.current).toBe(before);
   expect(told).toEqual([]);
-  const reasons = [
-    'is not the key of the certificate',
-    'is not a private key in PEM format',
-    'has expired on',
-  ];
+  const reasons = ['does not match the certificate', 'is not a private key in PEM format', 'expired on'];
   expect(log).toHaveLength(reasons.length);
   for (const [at, reason] of reasons.entries()) {
     expect(log[at]).toContain('"level":50');

@@ -83,13 +83,11 @@ export class Certificates {
     try {
       const next = await readTlsFiles(this.files, this.section);
       if (isSame(next, used)) {
-        logger.info('the certificate files were read again and have not changed');
+        logger.info('reloaded the certificate files, which have not changed');
         return;
       }
       if (next.until.getTime() <= Date.now() && used.until.getTime() > Date.now()) {
-        throw new Error(
-          `${this.section}.cert: ${this.files.cert} has expired on ${next.until.toISOString()}`,
-        );
+        throw new Error(`${this.section}.cert: ${this.files.cert} expired on ${next.until.toISOString()}`);
       }
       for (const listener of this.listeners) listener(next);
       this.used = next;
@@ -99,7 +97,7 @@ export class Certificates {
     } catch (err) {
       logger.error(
         { err, until: used.until },
-        'the new certificate cannot be used; the previous one stays in use',
+        'the new certificate cannot be used, so the previous one stays in use',
       );
     }
   }
@@ -135,7 +133,7 @@ export class Certificates {
     if (found && (found.mode & constants.S_IROTH) !== 0) {
       this.logger.warn(
         { key },
-        'every user of this machine can read the key file: restrict it with chmod 600',
+        'every user on this machine can read the key file. Restrict it with chmod 600.',
       );
     }
   }
@@ -145,9 +143,12 @@ export class Certificates {
     const { cert } = this.files;
     const left = until.getTime() - Date.now();
     if (left <= 0)
-      this.logger.error({ cert, until }, 'the certificate has expired: clients and other nodes refuse it');
+      this.logger.error(
+        { cert, until },
+        'the certificate has expired, so clients and other nodes will reject it',
+      );
     else if (left < soon * day)
-      this.logger.warn({ cert, until }, 'the certificate expires soon: replace its files');
+      this.logger.warn({ cert, until }, 'the certificate expires soon. Replace the certificate files.');
   }
 }
 

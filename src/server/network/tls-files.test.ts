@@ -43,10 +43,10 @@ describe('readTlsFiles', () => {
       [{ cert: files.key }, `tls.cert: ${files.key} is not a certificate in PEM format`],
       [{ cert: garbage }, `tls.cert: ${garbage} is not a certificate in PEM format`],
       [{ key: files.cert }, `tls.key: ${files.cert} is not a private key in PEM format`],
-      [{ key: await fileWith(locked.toString()) }, 'is locked with a passphrase'],
-      [{ key: other.key }, `tls.key: ${other.key} is not the key of the certificate ${files.cert}`],
+      [{ key: await fileWith(locked.toString()) }, 'is protected by a passphrase'],
+      [{ key: other.key }, `tls.key: ${other.key} does not match the certificate ${files.cert}`],
       [{ ca: garbage }, `tls.ca: ${garbage} is not a certificate in PEM format`],
-      [{ ca: other.ca }, `tls.cert: ${files.cert} is not signed by any of the authorities in ${other.ca}`],
+      [{ ca: other.ca }, `tls.cert: ${files.cert} is not signed by any CA in ${other.ca}`],
     ];
     for (const [wrong, expected] of cases) {
       const reading = readTlsFiles({ ...files, ...wrong });

@@ -35,7 +35,7 @@ export async function readTlsFiles({ cert, key, ca }: TlsConfig, section = 'tls'
   const chain = parse(`${section}.cert`, cert, certBytes);
   const [own] = chain as [X509Certificate];
   if (!own.checkPrivateKey(privateKey(`${section}.key`, key, keyBytes))) {
-    throw new ConfigError(`${section}.key: ${key} is not the key of the certificate ${cert}`);
+    throw new ConfigError(`${section}.key: ${key} does not match the certificate ${cert}`);
   }
   try {
     createSecureContext({ cert: certBytes, key: keyBytes });
@@ -45,13 +45,12 @@ export async function readTlsFiles({ cert, key, ca }: TlsConfig, section = 'tls'
   if (ca !== undefined && caBytes) {
     const authorities = parse(`${section}.ca`, ca, caBytes);
     const signed = chain.some((one) => authorities.some((authority) => isIssuer(authority, one)));
-    if (!signed)
-      throw new ConfigError(`${section}.cert: ${cert} is not signed by any of the authorities in ${ca}`);
+    if (!signed) throw new ConfigError(`${section}.cert: ${cert} is not signed by any CA in ${ca}`);
     // Certificates without this list are valid for every use, although the type says that the list always exists.
     const uses = own.keyUsage as readonly string[] | undefined;
     if (uses && !uses.includes(clientUsage)) {
       throw new ConfigError(
-        `${section}.cert: ${cert} is valid for servers only: the nodes of a cluster need one that is valid for clients too`,
+        `${section}.cert: ${cert} is only valid for server authentication. Cluster nodes need a certificate that is also valid for client authentication.`,
       );
     }
   }
@@ -113,7 +112,7 @@ function privateKey(name: string, path: string, bytes: Buffer): KeyObject {
   } catch (cause) {
     const locked = /^(-----BEGIN|Proc-Type:).*ENCRYPTED/m.test(bytes.toString());
     const reason = locked
-      ? 'is locked with a passphrase: use one without'
+      ? 'is protected by a passphrase. Use a key without a passphrase.'
       : 'is not a private key in PEM format';
     throw new ConfigError(`${name}: ${path} ${reason}`, { cause });
   }

@@ -34,7 +34,7 @@ export function createTlsServer(certificates: ServerCertificates, take: (socket:
     noDelay: true,
   };
   const server = createServer(options, take);
-  return explaining(renewing(server, certificates), 'this port speaks gRPC, and only with TLS');
+  return explaining(renewing(server, certificates), 'this port only accepts gRPC over TLS');
 }
 
 /** For browsers: HTTP/2, and HTTP/1.1 for clients without it. */
@@ -58,7 +58,7 @@ export function createHttpsServer(
   const server = createSecureServer(options, answer);
   return explaining(
     renewing(server, certificates),
-    'this port speaks HTTPS: begin the address with https://',
+    'this port only accepts HTTPS. Use an address that starts with https://',
   );
 }
 

@@ -91,7 +91,10 @@ async function describeSurvivor({ cluster }: Config, survivor: Survivor): Promis
 function explainMissingPack(cause: unknown): never {
   if (!(cause instanceof TransferError) || cause.code !== 'PACK_MISSING') throw cause;
   const message =
-    'a file with old messages cannot be read here or from a node that answers: if the cluster still works, use a node that runs; otherwise start the other nodes that are left, and check the bucket if there is one; if the file is lost, "holdfast recover" saves the rest';
+    'a pack of old messages cannot be read from this machine or any reachable node. ' +
+    'If the cluster still works, run this command on a running node. ' +
+    'Otherwise, start the remaining nodes, and check the bucket if you use one. ' +
+    'If the pack is lost, "holdfast recover" can save everything else.';
   throw new TransferError('PACK_MISSING', message, { cause });
 }
 

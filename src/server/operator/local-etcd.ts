@@ -12,7 +12,7 @@ export async function openLocalEtcd(serverData: string, nodeId: string): Promise
   const folder = join(serverData, nodeId);
   await access(join(folder, socketName)).catch((cause: unknown) => {
     throw new StartError(
-      `${nodeId} does not run on this machine, or belongs to another user: no socket in ${folder}`,
+      `${nodeId} is not running on this machine, or is running as another user (no socket found in ${folder})`,
       { cause },
     );
   });
@@ -29,7 +29,7 @@ export async function openLocalEtcd(serverData: string, nodeId: string): Promise
 
 export function notResponding(nodeId: string, cause: unknown): StartError {
   return new StartError(
-    `${nodeId} does not answer: it has to run together with a majority of the cluster's nodes`,
+    `${nodeId} is not responding. Make sure that it and a majority of the cluster's nodes are running.`,
     { cause },
   );
 }

@@ -37,7 +37,7 @@ class OperatorMembership extends Membership {
     // Waits out an election, and says why if there is no majority.
     await this.current();
     const repair = await this.repairs.cancel(which).catch((cause: unknown) => {
-      throw new EngineError('UNAVAILABLE', 'the repairs cannot be read', { cause });
+      throw new EngineError('UNAVAILABLE', 'the list of repairs cannot be read', { cause });
     });
     return (await super.remove(repair?.address ?? which)) || repair !== undefined;
   }
@@ -54,7 +54,9 @@ export async function withMembership<T>(
   const config = readLocalConfig(request);
   const { serverData, cluster } = config;
   if (!cluster)
-    throw new ConfigError("a single server has no members: name a node's configuration with --config");
+    throw new ConfigError(
+      "this is a single server, not a cluster. Use --config to specify a cluster node's configuration.",
+    );
   const peers = await openPeerClient(config, join(serverData, cluster.nodeId));
   const { client, close } = await openLocalEtcd(serverData, cluster.nodeId);
   try {
@@ -65,8 +67,8 @@ export async function withMembership<T>(
   } catch (cause) {
     if (!(cause instanceof EngineError) || cause.code !== 'UNAVAILABLE') throw cause;
     const message =
-      `the cluster does not answer through ${cluster.nodeId}, and this needs a majority of the nodes: bring the others back, ` +
-      `or if they are lost for good, make a new cluster from a survivor with "${programName()} recover"`;
+      `the cluster is not responding through ${cluster.nodeId}, and this command needs a majority of the nodes. ` +
+      `Start the other nodes. If they are gone for good, create a new cluster from a surviving node with "${programName()} recover".`;
     throw new EngineError('UNAVAILABLE', message, { cause });
   } finally {
     await close();

@@ -55,14 +55,14 @@ async function tryToConnect(path: string): Promise<void> {
 
 function notRunning(folder: string, cause: unknown): StartError {
   return new StartError(
-    `no server is running with the data in ${folder}: start it, or name the configuration of another server with --config`,
+    `no server is running with the data in ${folder}. Start it, or use --config to specify another server's configuration.`,
     { cause },
   );
 }
 
 function foreign(folder: string, cause: unknown): StartError {
   return new StartError(
-    `the data in ${folder} belongs to another user: run this command with sudo, or as the user who runs the server`,
+    `the data in ${folder} belongs to another user. Run this command with sudo, or as the user who runs the server.`,
     { cause },
   );
 }

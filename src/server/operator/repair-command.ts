@@ -27,14 +27,14 @@ export async function repairNode(request: LocalConfigRequest): Promise<RepairOut
   const config = readLocalConfig(request);
   if (!config.cluster)
     throw new ConfigError(
-      'a single server has no other nodes to repair it from: restore a backup (docs/admin/backup.md)',
+      'a single server has no other nodes to repair it from. Restore a backup instead (docs/admin/backup.md).',
     );
   const { nodeId } = config.cluster;
   const folder = join(config.serverData, nodeId);
   const record = await NodeFolder.readRecord(folder);
   if (!record)
     throw new StartError(
-      `${folder} has no node that this user can read: use sudo, or if the folder is lost, replace the node (docs/admin/failures.md)`,
+      `${folder} has no node data that this user can read. Use sudo, or replace the node if its data is lost (docs/admin/failures.md).`,
     );
   const { missing } = await askOtherMembers(record, await openPeerClient(config, folder));
   if (missing) {
@@ -54,7 +54,7 @@ export async function repairNode(request: LocalConfigRequest): Promise<RepairOut
     if (damage ?? rejoining) continue;
     if (memberId !== before) return { nodeId, state: 'repaired' };
     throw new StartError(
-      `${nodeId} has not been repaired, because the other nodes have lost their majority: try again`,
+      `${nodeId} was not repaired because the other nodes lost their majority. Try again.`,
     );
   }
   return { nodeId, state: 'repairing' };

@@ -59,6 +59,6 @@ export function peerKeyOf(session: Http2Session | undefined): string | undefined
 
 /** Without `ca`, Node.js would trust the public authorities and NODE_EXTRA_CA_CERTS. */
 function contextOf({ cert, key, ca }: NodeCertificate): Record<keyof NodeCertificate, Buffer> {
-  if (!ca) throw new Error("mutual TLS needs the cluster's authority");
+  if (!ca) throw new Error("mutual TLS needs the cluster's CA certificate");
   return { cert, key, ca };
 }

@@ -72,7 +72,7 @@ const take = (calls: NodeClient, address: string) =>
 it.each([
   [{ nodeId: 'n1' }, 'A different node responded'],
   [{ clusterId: 'c2' }, 'A different node responded'],
-  [{ nodeId: 'n1', older: true }, 'n1 answers at this address'],
+  [{ nodeId: 'n1', older: true }, 'n1 responded at this address'],
 ])('takes no response of %j for that of the recipient', async (other, reason) => {
   await expect(take(open().calls, `${host}:${await startNode(other)}`)).rejects.toThrow(reason);
 });
@@ -93,7 +93,7 @@ it.each([true, false])('identifies a node anew on each connection (older: %s)', 
   await eventually('the other node is recognised', async () => {
     const outcome = await take(calls, address).then(() => 'taken', String);
     expect(outcome).not.toBe('taken');
-    return outcome.includes('n1 answers at this address');
+    return outcome.includes('n1 responded at this address');
   });
 });
 

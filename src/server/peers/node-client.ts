@@ -175,14 +175,14 @@ export class NodeClient {
     const { bytes, named } = await this.send(connection, method, node, request, time);
     // Nodes up to 0.3.0 ignore the recipient and do not name themselves, so only the connection tells who has answered.
     if (named || (verified?.named === false && verified === connection.verified)) return bytes;
-    throw new Error(`the response from ${node.address} may not be that of ${node.nodeId}`);
+    throw new Error(`could not verify that the response from ${node.address} came from ${node.nodeId}`);
   }
 
   /** Like `ask` without the probe before it, which needs the current secrets. Only for methods that 0.3.0 lacks. */
   async askNamed(method: DescMethod, node: NodeAddress, request: Buffer, time: number): Promise<Buffer> {
     const { bytes, named } = await this.send(this.connection(node), method, node, request, time);
     if (named) return bytes;
-    throw new Error(`the response from ${node.address} may not be that of ${node.nodeId}`);
+    throw new Error(`could not verify that the response from ${node.address} came from ${node.nodeId}`);
   }
 
   /** Reads a stream of answers, which may take `time` milliseconds. */
@@ -206,7 +206,7 @@ export class NodeClient {
     const response = fromBinary(GetNodeResponseSchema, bytes);
     if (response.node?.id !== node.nodeId) {
       connection.verified = undefined;
-      throw new Error(`${response.node?.id ?? 'another program'} answers at this address`);
+      throw new Error(`${response.node?.id ?? 'another program'} responded at this address`);
     }
     const channel = connection.client.getChannel();
     if (!connection.verified && channel.getConnectivityState(false) === connectivityState.READY) {

@@ -207,7 +207,7 @@ export class PeerMonitor {
 
   private noteReachable(state: PeerState, node: NodeAddress): void {
     const { logger, onReachable } = this.dependencies;
-    if (state.broken) logger.info({}, `${node.nodeId} can be reached again, at ${node.address}`);
+    if (state.broken) logger.info({}, `${node.nodeId} is reachable again at ${node.address}`);
     const isBack = state.reachable === false;
     state.endpoint = node;
     state.reachable = true;
@@ -224,7 +224,8 @@ export class PeerMonitor {
     if (lasting && !state.broken) {
       logger.warn(
         {},
-        `${lasting.nodeId} answers on its Raft port, but not at ${lasting.address} (${lasting.reason}): files and old messages cannot be copied until this node reaches that address`,
+        `${lasting.nodeId} responds on its Raft port, but not at ${lasting.address} (${lasting.reason}). ` +
+          'Files and old messages cannot be copied until this node can reach that address.',
       );
     }
     state.broken = lasting;
@@ -261,6 +262,6 @@ export class PeerMonitor {
 /** grpc-js wraps the system's error in sentences of its own. */
 function reasonOf(error: unknown): string {
   const { message, details = message } = error as Error & { readonly details?: string };
-  if (details.startsWith('Deadline exceeded')) return 'no answer in time';
+  if (details.startsWith('Deadline exceeded')) return 'timed out';
   return details.replace(/^.*Last error: (Error: )?/, '').replace(/\.? *(Resolution note:.*)?$/s, '');
 }

@@ -56,8 +56,8 @@ export class ProcessTokens {
   /** Call this only while the node has a majority, without which no announcement succeeds. */
   conditionsOf(nodeId: string): Condition[] {
     if (!this.isRequired || !this.directory.hasFailedToAnnounce) return [];
-    const message = `${nodeId} could not record its start in the store, so the other nodes refuse its requests for files, presence and calls.`;
-    const remedy = 'If the store is full, make room in it. The node keeps trying.';
+    const message = `${nodeId} could not register itself in the database at startup, so the other nodes reject its requests for files, presence and calls.`;
+    const remedy = 'If the database is full, free up space. The node keeps retrying.';
     return [{ id: 'NODE_UNANNOUNCED', severity: 'warning', nodeId, message, remedy }];
   }
 

@@ -48,7 +48,7 @@ export async function connectWithPsk(socket: Socket, secret: string): Promise<TL
       reject(new Error(reason, { cause }));
     };
     const refuse = (cause?: Error): void => fail("the TLS handshake with the cluster's key failed", cause);
-    const timer = setTimeout(() => fail('no answer in time'), handshakeTimeout).unref();
+    const timer = setTimeout(() => fail('timed out'), handshakeTimeout).unref();
     secure.on('error', refuse).once('secureConnect', () => {
       clearTimeout(timer);
       // TLS 1.3 reports an accepted key as a resumed session.

@@ -125,7 +125,7 @@ it('serves callers with and without the authority on a port with a certificate',
   const port = await startNode(undefined, certificates);
   expect(await echo(port)).toBe(text);
   expect(await echo(port, { secret: 'not used' }, certificates.current.ca)).toBe(text);
-  expect(await (await fetch(`http://${host}:${port}`)).text()).toContain('only with TLS');
+  expect(await (await fetch(`http://${host}:${port}`)).text()).toContain('only accepts gRPC over TLS');
 });
 
 it('keeps a caller waiting until the starting node has read the secret', async () => {

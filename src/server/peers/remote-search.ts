@@ -21,7 +21,7 @@ export async function searchRemoteIndexes(
   const ask = async (node: NodeAddress): Promise<IndexResponse> => {
     const answer = await calls.ask(NodeService.method.searchIndex, node, bytes, longest);
     const found = JSON.parse(fromBinary(SearchIndexResponseSchema, answer).answer) as IndexResponse;
-    if (found.behind.length > 0) throw new Error('its index is being built, too');
+    if (found.behind.length > 0) throw new Error('its search index is also still being built');
     return found;
   };
   // Some may be down, or older than this version.

@@ -48,7 +48,7 @@ export class SecretReconciler {
       });
     if (step === 'use') await secrets.write(stored, { holders, previous: current }, next);
     if (step === 'retire' && (await secrets.write(stored, { holders })))
-      logger.info({}, "the nodes' secrets have been replaced");
+      logger.info({}, "the nodes' secrets have been rotated");
   }
 
   private stepFor(
@@ -79,7 +79,7 @@ export class SecretReconciler {
     if (older.length > 0 && !this.warned)
       logger.warn(
         {},
-        `a removed node still knows the nodes' secrets: to have them replaced, upgrade ${older.join(', ')}`,
+        `a removed node still knows the nodes' secrets. Upgrade ${older.join(', ')} so that the secrets can be rotated.`,
       );
     this.warned = older.length > 0;
     return older.length > 0;

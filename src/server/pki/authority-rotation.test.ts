@@ -156,7 +156,9 @@ describe('a rotation', () => {
     expect(await store.issuer()).toBeUndefined();
     down.add('c');
     expect(await run(30)).toMatchObject({ step: 'trust', done: [] });
-    expect(await waitsFor()).toBe('c is down, so restarting another node would lose the majority');
+    expect(await waitsFor()).toBe(
+      'c is down, so restarting another node would leave the cluster without a majority',
+    );
     expect([...etcd.entries.keys()]).toEqual(['p/authority', 'p/keys']);
     down.clear();
     await finish();
@@ -263,9 +265,9 @@ describe('a rotation begins by itself', () => {
   });
 
   it.each([
-    ['abc', '', '', 'would pause the chat'],
-    ['abcde', 'b', '', 'b is down, so restarting another node would lose the majority'],
-    ['abcd', '', 'b', 'once all nodes run a version after 0.4.0'],
+    ['abc', '', '', 'would briefly interrupt the workspace'],
+    ['abcde', 'b', '', 'b is down, so restarting another node would leave the cluster without a majority'],
+    ['abcd', '', 'b', 'once all nodes run a version newer than 0.4.0'],
   ])(
     'not in %s without its last node, if "%s" is down and "%s" older',
     async (names, dead, older, reason) => {

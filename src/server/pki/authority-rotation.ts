@@ -133,7 +133,7 @@ export class AuthorityRotation {
     };
     const also = [deletePrefix(joinPrefix), ...forgetStrays];
     const hasBegun = await store.write(revision, { rotation: begun }, also, [joins.guard]);
-    if (hasBegun) logger.info({}, 'the rotation of the certificate authority (CA) has begun');
+    if (hasBegun) logger.info({}, 'started rotating the certificate authority (CA)');
     return hasBegun;
   }
 

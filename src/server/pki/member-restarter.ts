@@ -32,7 +32,7 @@ export class MemberRestarter implements RestartableMember {
       if (!(await isSafe(await this.findUnavailable()))) return;
       const before = engine.state;
       if (before.name !== 'running') return;
-      engine.restartMember("the cluster's authority is being replaced");
+      engine.restartMember("the cluster's CA is being replaced");
       while (engine.state === before || engine.state.name !== 'running')
         await sleep(50, undefined, { signal });
       this.trusted = trusted;

@@ -129,12 +129,12 @@ export class NodePki {
     if (certificates.current.until.getTime() <= now()) {
       logger.error(
         {},
-        `this node cannot renew its expired certificate: check the clock, or empty its data folder and run holdfast join with --replace ${nodeId}`,
+        `this node cannot renew its expired certificate. Check the clock, or empty the node's data folder and run holdfast join with --replace ${nodeId}.`,
       );
     } else if (!namesHost(certificates.current.cert.toString(), host)) {
       logger.error(
         {},
-        `this node cannot make a certificate for ${host} without the key of its authority: give it its old address, replace it, or use holdfast recover`,
+        `this node cannot create a certificate for ${host} without the CA's key. Go back to its old address, replace the node, or use holdfast recover.`,
       );
     }
     this.job.start();
@@ -218,7 +218,7 @@ export class NodePki {
     if (!(await this.rotation.begin(stored, census, true))) return;
     this.job.wake();
     await this.audit(census.strays).catch((err: unknown) =>
-      logger.warn({ err }, 'the rotation of the CA is missing in the audit log'),
+      logger.warn({ err }, 'could not record the CA rotation in the audit log'),
     );
   }
 
@@ -276,10 +276,7 @@ export class NodePki {
   private report(err: unknown): void {
     const isNews = !isOutage(err) && String(err) !== this.lastWarning;
     if (isNews) this.lastWarning = String(err);
-    this.dependencies.logger[isNews ? 'warn' : 'debug'](
-      { err },
-      "this node's certificates cannot be updated now",
-    );
+    this.dependencies.logger[isNews ? 'warn' : 'debug']({ err }, "could not update this node's certificates");
   }
 }
 

@@ -28,15 +28,20 @@ export function findRestartObstacle(
     return hasSpare || !isAutomatic
       ? undefined
       : {
-          reason: 'restarting one of fewer than three nodes would pause the chat',
-          remedy: `To accept that pause, run ${byHand}.`,
+          reason:
+            'the cluster has fewer than three nodes, so restarting one would briefly interrupt the workspace',
+          remedy: `To rotate anyway, run ${byHand}.`,
         };
   const isDown = `${down.join(', ')} ${down.length === 1 ? 'is' : 'are'} down`;
   const remedy = `Start or remove ${down.join(', ')}.`;
-  if (!hasSpare) return { reason: `${isDown}, so restarting another node would lose the majority`, remedy };
+  if (!hasSpare)
+    return {
+      reason: `${isDown}, so restarting another node would leave the cluster without a majority`,
+      remedy,
+    };
   return members.every(({ publicKey }) => publicKey !== undefined)
     ? undefined
-    : { reason: `${isDown} and could not rejoin, as some nodes still run 0.4.0`, remedy };
+    : { reason: `${isDown} and would be unable to rejoin while some nodes still run 0.4.0`, remedy };
 }
 
 /** Why no rotation may begin by itself now. It would revoke all tokens and unfinished joins. */
@@ -46,14 +51,14 @@ export function findStartObstacle(census: Census, down: readonly string[]): Obst
   if (pending.length > 0)
     return {
       reason: `${names} ${pending.length === 1 ? 'has' : 'have'} joined but not started yet`,
-      remedy: `Start ${names}, or revoke the token that "holdfast node token --list" shows.`,
+      remedy: `Start ${names}, or find the join token with "holdfast node token --list" and revoke it.`,
     };
   const obstacle = findRestartObstacle(census, down, true);
   if (obstacle) return obstacle;
   const older = census.members.filter(({ publicKey }) => publicKey === undefined).map(({ name }) => name);
   if (older.length > 0)
     return {
-      reason: 'it only starts by itself once all nodes run a version after 0.4.0',
+      reason: 'it only starts automatically once all nodes run a version newer than 0.4.0',
       remedy: `Upgrade ${older.join(', ')}, or run ${byHand}.`,
     };
   if (freshToken === undefined) return undefined;
@@ -65,8 +70,8 @@ export function findStartObstacle(census: Census, down: readonly string[]): Obst
 
 export function unexplainedStall(names: readonly string[]): Obstacle {
   return {
-    reason: `it makes no progress on ${names.join(', ')}`,
-    remedy: 'Check the log there, the free space, and the connections between the nodes.',
+    reason: `it is making no progress on ${names.join(', ')}`,
+    remedy: 'Check the log and free disk space there, and the connections between the nodes.',
   };
 }
 
@@ -78,7 +83,7 @@ export function rotationWaiting(nodeId: string, strays: readonly string[], obsta
       : 'The Raft ports still accept the old certificates.';
   return {
     ...{ id: 'CA_ROTATION_WAITING', severity: 'warning', nodeId },
-    message: `${exposure} The rotation of the certificate authority (CA) is waiting, because ${obstacle.reason}.`,
+    message: `${exposure} The certificate authority (CA) rotation is on hold because ${obstacle.reason}.`,
     remedy: obstacle.remedy,
   };
 }

@@ -74,16 +74,12 @@ export class CutOffMonitor {
       return new Job({ name, observer, interval, firstDelay: 0, run, onError });
     };
     this.jobs = [
-      job('public_name', resolveInterval, 'the name in "url" cannot be resolved', async () => {
+      job('public_name', resolveInterval, 'the host name in "url" cannot be resolved', async () => {
         const records = await ownRecords(config, listening);
         this.cache = { ...this.cache, records: records.toSorted() };
       }),
-      job('address_cache', saveInterval, 'the addresses of the nodes cannot be saved', async () =>
-        this.save(),
-      ),
-      job('web_port', checkInterval, 'the web port cannot be opened again', async () =>
-        this.check(listening),
-      ),
+      job('address_cache', saveInterval, "could not save the nodes' addresses", async () => this.save()),
+      job('web_port', checkInterval, 'could not reopen the web port', async () => this.check(listening)),
     ];
     for (const one of this.jobs) one.start();
   }
@@ -118,7 +114,10 @@ export class CutOffMonitor {
     if (refuses === this.isRefusing) return;
     if (refuses) {
       await web.port.pause(unlistedAddresses(listening, records));
-      logger.warn({}, 'the web port is closed until this node is ready, so that visitors reach another one');
+      logger.warn(
+        {},
+        'the web port is closed until this node is ready, so that browsers connect to another node',
+      );
     } else {
       await web.port.resume();
       logger.info({}, 'the web port is open again');

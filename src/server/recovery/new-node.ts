@@ -35,7 +35,7 @@ export async function planNode(config: NodeConfig, flags: NewNodeFlags, oldPeers
   const own = { nodeId, peers: { [nodeId]: node.address }, listenHost, peerTls: {} };
   const listen = await raftListenAddress(own).catch((cause: unknown) => {
     throw new StartError(
-      `the name ${listenHost ?? node.host} does not resolve: give this machine's name with --address`,
+      `the name ${listenHost ?? node.host} does not resolve. Specify this machine's name with --address.`,
       { cause },
     );
   });
@@ -78,7 +78,7 @@ export async function planConfig(
   await Promise.all([path, dirname(path)].map(async (one) => access(one, constants.W_OK))).catch(
     (cause: unknown) => {
       throw new StartError(
-        `${file.path} cannot be written: put ${JSON.stringify(settingsOf(node, file)).slice(1, -1)} there, then run this again`,
+        `${file.path} cannot be written. Add ${JSON.stringify(settingsOf(node, file)).slice(1, -1)} to it yourself, then run this command again.`,
         { cause },
       );
     },

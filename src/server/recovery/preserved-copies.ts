@@ -47,18 +47,21 @@ export class PreservedCopies {
 
   /** `only`: the name of one copy. Throws StartError. */
   static async find(config: Config, only?: string): Promise<PreservedCopies> {
-    if (!config.cluster) throw new StartError('only the nodes of a cluster preserve data after a conflict');
+    if (!config.cluster)
+      throw new StartError('this is a single server, and only cluster nodes preserve data after a conflict');
     const node = join(config.serverData, config.cluster.nodeId);
     const parent = join(node, conflictsFolder);
     const names = await listFolder(parent).catch((cause: unknown): string[] => {
       if (isForeign(cause))
-        throw new StartError(`${node} belongs to another user: run this command with sudo`, { cause });
+        throw new StartError(`${node} belongs to another user. Run this command with sudo.`, { cause });
       if ((cause as NodeJS.ErrnoException).code !== 'ENOENT') throw cause;
       if (existsSync(node)) return [];
-      throw new StartError(`${node} has no data of a node: run this command on the machine that has it`);
+      throw new StartError(
+        `${node} contains no node data. Run this command on the machine that has the data.`,
+      );
     });
     if (only !== undefined && !names.includes(only))
-      throw new StartError(`there is no preserved copy ${only} in ${parent}`);
+      throw new StartError(`there is no preserved copy named ${only} in ${parent}`);
     return new PreservedCopies(config, parent, only === undefined ? names.toSorted() : [only]);
   }
 
@@ -79,7 +82,7 @@ export class PreservedCopies {
       withDataSource(config, options, async (now) => {
         if ((await incarnationOf(old)) !== (await incarnationOf(now)))
           throw new StartError(
-            `this node doesn't have the data of the cluster that ${folder} belongs to: wait until it has rejoined, or use --export`,
+            `this node does not have the data of the cluster that ${folder} came from. Wait until the node has rejoined, or use --export.`,
           );
         // Chunks are checked by their hashes, so each side can use those of the other.
         const blobs: Pick<BlobStore, 'read'> = {

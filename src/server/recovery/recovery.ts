@@ -87,13 +87,13 @@ export class Recovery {
     if (!existsSync(serverData)) throw this.noData();
     const lock = await FolderLock.acquire(serverData, 'recovery').catch((cause: unknown) => {
       if (!(cause instanceof FolderError) || cause.code !== 'IN_USE') throw cause;
-      throw new StartError(`another recovery is running in ${serverData}: wait until it ends`, { cause });
+      throw new StartError(`another recovery is running in ${serverData}. Wait for it to finish.`, { cause });
     });
     try {
       const report = existsSync(this.folder) ? undefined : await readReport(this.staged.folder);
       if (report && this.options.withoutSessions && report.sessions)
         throw new StartError(
-          'the interrupted recovery keeps sessions: finish it without --no-sessions, then repeat it with that',
+          'an interrupted recovery was started without --no-sessions. Finish it without that option, then run it again with --no-sessions.',
         );
       if (report) await this.install();
       const outcome = report ? { report, already: false } : await this.recoverIfNeeded();
@@ -102,11 +102,14 @@ export class Recovery {
     } catch (cause) {
       if (!(cause instanceof BlobError) || cause.code !== 'UNAVAILABLE') throw cause;
       const advice = this.options.config.files.s3
-        ? ', without "files.s3" if the bucket is lost for good'
+        ? ' If the bucket is gone for good, remove "files.s3" from the configuration first.'
         : '';
-      throw new StartError(`files cannot be collected (${cause.message}): run this again${advice}`, {
-        cause,
-      });
+      throw new StartError(
+        `files could not be collected (${cause.message}). Run this command again.${advice}`,
+        {
+          cause,
+        },
+      );
     } finally {
       await lock.release();
     }
@@ -122,7 +125,7 @@ export class Recovery {
       const staysAlone = survivors.isWholeCluster && record.peers[node.id] === node.address;
       const earlier = staysAlone ? await this.findSameRecovery(node) : undefined;
       if (earlier) return { report: earlier, already: true };
-      note('Looking for survivors …');
+      note('Looking for surviving nodes …');
       await survivors.find();
       const plan = await this.plan(node, survivors);
       this.options.show(plan.report, survivors);
@@ -141,7 +144,9 @@ export class Recovery {
     const { config, withoutSessions } = this.options;
     const earlier = await readReport(this.folder);
     if (!earlier)
-      throw new StartError(`${id} is a majority by itself, so there is nothing to recover: start it`);
+      throw new StartError(
+        `${id} is a majority on its own, so there is nothing to recover. Start it normally.`,
+      );
     return (withoutSessions && earlier.sessions) || peerPort !== config.peerPort ? undefined : earlier;
   }
 
@@ -226,7 +231,7 @@ export class Recovery {
     // A chunk is damaged before its end, or a survivor has gone.
     const agreed = new Set(planned.missing_files.map(({ id }) => id));
     if (report.missing_files.some(({ id }) => !agreed.has(id))) {
-      options.note('More files are missing than it seemed.');
+      options.note('More files are missing than first reported.');
       options.show(report, survivors);
       await options.confirm(report);
     }
@@ -261,7 +266,7 @@ export class Recovery {
       if (((error as Error).cause as NodeJS.ErrnoException | undefined)?.code !== 'EADDRNOTAVAIL')
         throw error;
       throw new StartError(
-        `${listen.host} is not an address of this machine: give its own with --address, or correct "raft_host"`,
+        `${listen.host} is not an address of this machine. Specify this machine's address with --address, or correct "raft_host".`,
         { cause: error },
       );
     });
@@ -269,7 +274,7 @@ export class Recovery {
 
   private noData(): StartError {
     return new StartError(
-      `${this.folder} has no data of a node that this user can read: run this on a survivor, as the server's user or with sudo`,
+      `${this.folder} has no node data that this user can read. Run this command on a surviving node, with sudo or as the user who runs the server.`,
     );
   }
 }

@@ -136,13 +136,14 @@ export class Survivors {
       // Whether a cluster of one node needs a recovery depends on what is asked for.
       if (members.length > 0 && this.isMajority(names))
         throw new StartError(
-          `a majority is reachable (${names.join(', ')}), so there is nothing to recover: start ${nodeId} if it is stopped${this.isOwnIntact ? '' : ', so that it repairs itself'}, and replace dead machines (docs/admin/failures.md)`,
+          `a majority is reachable (${names.join(', ')}), so there is nothing to recover. ` +
+            `Start ${nodeId} if it is stopped${this.isOwnIntact ? '' : ', so that it repairs itself'}, and replace any failed machines (docs/admin/failures.md).`,
         );
       const led = up.find(({ hasLeader }) => hasLeader);
       if (!led) return members;
       if (performance.now() > end)
         throw new StartError(
-          `${led.name} still reaches a majority, so there is nothing to recover: check this machine's network`,
+          `${led.name} can still reach a majority, so there is nothing to recover. Check this machine's network connection.`,
         );
       await sleep(interval);
     }
@@ -154,7 +155,9 @@ export class Survivors {
     const revision = current instanceof Survivor ? current.position.revision : undefined;
     if (current instanceof Survivor) await current.close();
     if (revision !== this.own?.position.revision)
-      throw new StartError(`the data of ${this.record.nodeId} has changed meanwhile: run this again`);
+      throw new StartError(
+        `the data on ${this.record.nodeId} changed during the recovery. Run this command again.`,
+      );
   }
 
   async close(): Promise<void> {
@@ -197,7 +200,8 @@ export class Survivors {
     await this.addOtherFolders();
     if (!this.best && own instanceof UnsalvageableError)
       throw new StartError(
-        `${own.message}. If a majority of the nodes is intact, start this one, and it repairs itself. To recover here, give a copy of another node's folder with --from`,
+        `${own.message} If a majority of the nodes is intact, start this node and it will repair itself. ` +
+          "To recover on this machine, use --from with a copy of another node's data folder.",
         {
           cause: own,
         },
@@ -214,7 +218,7 @@ export class Survivors {
     for (const path of this.options.from) {
       const found = await foldersIn(resolve(path));
       if (found.length === 0)
-        throw new StartError(`--from: ${path} has no readable folder of a node of this cluster`);
+        throw new StartError(`--from: ${path} does not contain a readable data folder from this cluster`);
       for (const [place, record] of found) folders.set(place, record);
     }
     folders.delete(await realpath(this.folder));
@@ -279,7 +283,8 @@ export function mayBeOtherCluster({ state }: Pick<Copy, 'state'>): boolean {
 export function secondCluster(others: readonly Pick<Copy, 'nodeId' | 'place'>[]): StartError {
   const names = others.map(({ nodeId, place }) => `${nodeId} (${place})`).join(', ');
   return new StartError(
-    `this could create a second live cluster, because ${names} may belong to a working or already recovered one: ` +
-      'run "holdfast status" there, and join that cluster if it works. If you are sure that there is none, add --allow-second-cluster',
+    `this could create a second live cluster, because ${names} may belong to a cluster that is still working or has already been recovered. ` +
+      'Run "holdfast status" there, and join that cluster if it works. ' +
+      'If you are sure that no such cluster exists, add --allow-second-cluster.',
   );
 }

@@ -91,7 +91,8 @@ export async function awaitRepair(wait: RepairWait): Promise<{ learnerId: string
   if (isMoving(folder.record, configured))
     throw new EngineError(
       'DUPLICATE',
-      `${folder.path} is a damaged or old copy of the folder of ${nodeId}, which must not run at a new address: move it away, and replace the node (docs/admin/failures.md)`,
+      `${folder.path} is a damaged or old copy of the data folder of ${nodeId}, and must not be started at a new address. ` +
+        'Move it somewhere else, and replace the node (docs/admin/failures.md).',
     );
   let notice: RepairNotice | undefined;
   const began = performance.now();
@@ -126,7 +127,7 @@ export async function awaitRepair(wait: RepairWait): Promise<{ learnerId: string
       else if (performance.now() - lastWord > (isAccepted ? silence.accepted : silence.usual))
         throw isAccepted ? abandoned(folder.path) : removed(folder.path);
     }
-    throw new EngineError('CLOSED', 'the engine was closed while it started');
+    throw new EngineError('CLOSED', 'the node was stopped during startup');
   } finally {
     await stopListening();
   }
@@ -136,14 +137,15 @@ export async function awaitRepair(wait: RepairWait): Promise<{ learnerId: string
 function abandoned(folder: string): EngineError {
   return new EngineError(
     'START_FAILED',
-    `no node goes on with this node's repair: check that the others can reach its Raft port, or if it was removed from its cluster, delete ${folder}`,
+    'the other nodes have stopped repairing this node. Check that they can reach its Raft port. ' +
+      `If this node was removed from the cluster, delete ${folder}.`,
   );
 }
 
 function explainStall(notice: RepairNotice | undefined): string {
   return notice?.learnerId === undefined
-    ? 'no other node has taken it on; they need a leader, a version after 0.4.0, and access to the Raft port of this node'
-    : 'the other nodes disagree about the members, so one of them may be cut off';
+    ? "no other node has started the repair (they need a leader, a version newer than 0.4.0, and access to the damaged node's Raft port)"
+    : 'the other nodes disagree about who the members are, so one of them may be cut off';
 }
 
 function idsOf({ members }: ClusterView): string {

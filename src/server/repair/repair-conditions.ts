@@ -1,16 +1,17 @@
 import type { DamagedNode } from '../../cluster/etcd-supervisor/peer-client.js';
 import type { Damage } from '../../cluster/repair/repair-record.js';
+import { withPeriod } from '../../platform/text/with-period.js';
 import type { Condition } from '../health/conditions.js';
 
 const causes: Readonly<Record<Damage['kind'], string>> = {
   log: 'its Raft log is damaged',
   database: 'its database is damaged',
   missing: 'part of its data is missing',
-  crash: 'etcd crashes on its data',
+  crash: 'its data makes etcd crash',
   'rolled-back': 'its data folder is an old copy',
-  conflict: 'it has acknowledged writes that the cluster has lost',
-  diverged: 'its data differs from that of the other nodes',
-  requested: 'an operator has asked for a repair',
+  conflict: 'it has acknowledged writes that the rest of the cluster has lost',
+  diverged: "its data differs from the other nodes' data",
+  requested: 'an operator requested a repair',
 };
 
 /** The conditions that explain why a node takes no part in its cluster. */
@@ -33,14 +34,14 @@ export function damageConditions(node: DamagedNode, waiting?: string): Condition
   const { nodeId, diskFailing } = node;
   const damaged: Condition = {
     ...{ id: 'NODE_DAMAGED', severity: 'critical', nodeId },
-    message: `${nodeId} does not vote or serve, because ${describeDamage(node)}.${waiting === undefined ? '' : ` Its repair is waiting: ${waiting}.`}`,
+    message: `${nodeId} is out of service because ${describeDamage(node)}.${waiting === undefined ? '' : ` Its repair is on hold: ${withPeriod(waiting)}`}`,
     remedy: diskFailing
-      ? 'It waits for an operator.'
-      : 'It repairs itself while it runs and a majority of the nodes is healthy.',
+      ? 'It will not repair itself until an operator steps in.'
+      : 'Keep it running. It repairs itself as long as a majority of the nodes is healthy.',
   };
   const failing: Condition = {
     ...{ id: 'DISK_FAILING', severity: 'critical', nodeId },
-    message: `${nodeId} keeps needing repairs, so its disk is probably failing.`,
+    message: `${nodeId} has needed repeated repairs, so its disk is probably failing.`,
     remedy:
       'Replace the disk or the machine. To repair the node anyway, run "holdfast node repair" on its machine.',
   };
@@ -56,21 +57,22 @@ function describeMissing({ names, needed }: MissingNodes): string {
 }
 
 export function repairBlocked(nodeId: string, missing: MissingNodes): Condition {
-  const recover = 'make a new cluster from what is left with "holdfast recover" (docs/admin/recovery.md).';
+  const recover =
+    'create a new cluster from the remaining data with "holdfast recover" (docs/admin/recovery.md).';
   return {
     ...{ id: 'REPAIR_BLOCKED', severity: 'critical', nodeId },
     message: `${nodeId} cannot be repaired without a healthy majority: ${describeMissing(missing)}.`,
     remedy:
       missing.needed > missing.names.length
-        ? `Keep its files. Restore a backup, or ${recover}`
-        : `Start ${missing.names.join(', ')}, and keep every node's files. If too many are lost for good, ${recover}`,
+        ? `Do not delete its files. Restore a backup, or ${recover}`
+        : `Start ${missing.names.join(', ')}, and do not delete any node's files. If too many nodes are gone for good, ${recover}`,
   };
 }
 
 export function nodeRepairing(nodeId: string): Condition {
   return {
     ...{ id: 'NODE_REPAIRING', severity: 'warning', nodeId },
-    message: `${nodeId} is copying the data from the other nodes, and does not vote yet.`,
+    message: `${nodeId} is copying data from the other nodes and is not a voting member yet.`,
     remedy: 'Keep it and the other nodes running.',
   };
 }
@@ -80,30 +82,34 @@ export function nodeRepaired(nodeId: string, time: number): Condition {
     ...{ id: 'NODE_REPAIRED', severity: 'warning', nodeId },
     message: `${nodeId} had damaged or outdated data, and repaired itself at ${new Date(time).toISOString()}.`,
     remedy:
-      'Its log names the cause. Check its disk, unless you restored its folder. This warning ends after a day.',
+      'See its log for the cause. Check its disk, unless you restored its data folder yourself. This warning clears after a day.',
   };
 }
 
 export function nodeRolledBack(nodeId: string, witness: string): Condition {
   return {
     ...{ id: 'NODE_ROLLED_BACK', severity: 'warning', nodeId },
-    message: `${nodeId} has rejoined with an old copy of its folder, before ${witness} could warn it.`,
-    remedy: `Start the nodes that are down, because they may have writes that the cluster has lost, and make sure that no second copy of the folder runs. Restarting ${nodeId} ends this warning.`,
+    message: `${nodeId} rejoined with an old copy of its data folder before ${witness} could warn it.`,
+    remedy:
+      'Start any nodes that are down, because they may have writes that the cluster has lost. ' +
+      `Make sure that no second copy of the folder is running. Restart ${nodeId} to clear this warning.`,
   };
 }
 
 export function dataConflict(nodeId: string): Condition {
   return {
     ...{ id: 'DATA_CONFLICT', severity: 'critical', nodeId },
-    message: `The cluster has lost acknowledged writes, because it went on with an outdated node while ${nodeId} was away. ${nodeId} has preserved them.`,
-    remedy: `Once ${nodeId} serves, run "holdfast node lost-messages" on its machine to export them, and then again with --discard.`,
+    message:
+      `The cluster lost acknowledged writes because it continued with an outdated node while ${nodeId} was offline. ` +
+      `${nodeId} has kept a copy of those writes.`,
+    remedy: `Once ${nodeId} is back in service, run "holdfast node lost-messages" on its machine to export them. Then run it again with --discard.`,
   };
 }
 
 export function dataDisputed(nodeId: string, others: readonly string[]): Condition {
   return {
     ...{ id: 'DATA_DISPUTED', severity: 'critical', nodeId },
-    message: `The data of ${nodeId} differs from that of ${others.join(', ')}, and no majority shows which is right.`,
-    remedy: `Start all nodes, then restart ${[nodeId, ...others].join(', ')} one at a time. A node that a majority contradicts repairs itself.`,
+    message: `The data on ${nodeId} differs from the data on ${others.join(', ')}, and there is no majority to decide which is correct.`,
+    remedy: `Start all nodes, then restart ${[nodeId, ...others].join(', ')} one at a time. A node that disagrees with the majority will repair itself.`,
   };
 }

@@ -91,7 +91,7 @@ it('repairs one node at a time, whichever voter takes the next step', async () =
   expect(cluster.ids).toBe('a1 b1 c1 d2? e1');
   expect(Object.fromEntries(cluster.notices)).toEqual({
     d: { learnerId: 'd2' },
-    e: { waiting: 'd is repaired first' },
+    e: { waiting: 'd is being repaired first' },
   });
   cluster.promote('d');
   await cluster.run();

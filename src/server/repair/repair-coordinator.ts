@@ -91,7 +91,7 @@ export class RepairCoordinator {
           await this.tell(node, { learnerId: target.id });
         }
       } else if (target && isDamagedMember(node, target, stored)) {
-        await this.tell(node, { waiting: `${current.nodeId} is repaired first` });
+        await this.tell(node, { waiting: `${current.nodeId} is being repaired first` });
       }
     }
     if (current) await this.advance(stored, current, members);
@@ -122,7 +122,7 @@ export class RepairCoordinator {
     if (!(await this.isReplaceable(node, target, members))) return false;
     if (!(await this.dependencies.store.write(stored, { current: { nodeId, address, formerId: target.id } })))
       return false;
-    this.dependencies.logger.info({ node: nodeId }, `the repair of ${nodeId} has begun`);
+    this.dependencies.logger.info({ node: nodeId }, `started repairing ${nodeId}`);
     return true;
   }
 
@@ -166,7 +166,7 @@ export class RepairCoordinator {
     } else if (learner?.learner) {
       if (node) await this.tell(node, { learnerId });
     } else if ((await store.write(stored, { current: undefined })) && learner) {
-      logger.info({ node: nodeId }, `${nodeId} is repaired`);
+      logger.info({ node: nodeId }, `${nodeId} has been repaired`);
     }
   }
 
@@ -180,7 +180,7 @@ export class RepairCoordinator {
     try {
       await membership.requireReplaceable(members, target, node.nodeId);
       if (!(await isReachedByOthers(node.nodeId))) return true;
-      await this.tell(node, { waiting: `some nodes still reach a running member of ${node.nodeId}` });
+      await this.tell(node, { waiting: `some nodes can still reach a running instance of ${node.nodeId}` });
     } catch (error) {
       if (!(error instanceof EngineError) || error.code !== 'UNSAFE') throw error;
       await this.tell(node, { waiting: error.message });

@@ -70,7 +70,10 @@ export class SelfRepair implements DataGuard {
       ...{ name: 'self_repair', observer: dependencies.jobObserver, interval: 1_000 },
       run: async () => this.run(),
       onError: (err, failures) =>
-        dependencies.logger[failures === 1 ? 'error' : 'debug']({ err }, "this node's repair cannot go on"),
+        dependencies.logger[failures === 1 ? 'error' : 'debug'](
+          { err },
+          "this node's repair cannot continue",
+        ),
     });
   }
 
@@ -137,14 +140,14 @@ export class SelfRepair implements DataGuard {
       members.some(({ name, address }) => name === nodeId && address === addresses[nodeId]),
     );
     if (!hasSuccessor) return undefined;
-    return this.noteDamage({ kind: 'rolled-back', detail: 'the cluster has replaced its member since' });
+    return this.noteDamage({ kind: 'rolled-back', detail: 'the cluster has since replaced this member' });
   }
 
   /** Stops the member at once. `close` waits until the verdict is on disk. */
   async condemn(damage: Damage): Promise<void> {
     const { engine, logger } = this.dependencies;
     this.noteDamage(damage).catch((err: unknown) =>
-      logger.error({ err }, "this node's damage cannot be recorded"),
+      logger.error({ err }, 'could not record that this node is damaged'),
     );
     await engine.halt(failureOf(damage));
   }
@@ -220,7 +223,7 @@ export class SelfRepair implements DataGuard {
     const votes = member?.hasLeader === true && !member.learner;
     if (this.record.rejoining && !this.record.damage && votes) await this.finish();
     if (!files.isRepairRequested(path)) return;
-    fail(new EngineError('DAMAGED', 'an operator has asked for a repair'));
+    fail(new EngineError('DAMAGED', 'an operator requested a repair'));
   }
 
   /** The old data may be the only copy of some writes, so it stays until another node has said whether it is. */
@@ -272,14 +275,14 @@ export class SelfRepair implements DataGuard {
 }
 
 function failureOf(damage: Damage): EngineError {
-  return new EngineError('DAMAGED', `this node stops, because ${conditions.describeDamage(damage)}`);
+  return new EngineError('DAMAGED', `this node is stopping because ${conditions.describeDamage(damage)}`);
 }
 
 function beyondRepair(nodeId: string, path: string, { kind, detail }: Damage): EngineError {
   return new EngineError(
     'DATA_LOST',
-    `the data of ${nodeId} is ${kind === 'missing' ? 'missing' : 'damaged'} in ${path} (${detail}), and there is no other node to repair it from: ` +
-      'restore a backup (docs/admin/backup.md), or save what is left with "holdfast recover"',
+    `the data of ${nodeId} in ${path} is ${kind === 'missing' ? 'missing' : 'damaged'} (${detail}), and there is no other node to repair it from. ` +
+      'Restore a backup (docs/admin/backup.md), or save what is left with "holdfast recover".',
   );
 }
 

@@ -226,7 +226,7 @@ export class Witnesses {
       if (attempt < attempts) continue;
       this.dependencies.logger.warn(
         {},
-        `${node.nodeId} does not say whether this node's folder is an old copy`,
+        `could not check with ${node.nodeId} whether this node's data folder is an old copy`,
       );
       return;
     }
@@ -273,7 +273,7 @@ export class Witnesses {
     if (histories === 'prevails') return;
     const hasForgotten = isRolledBack(own, other.seen);
     if ((hasForgotten && isStarting) || isRewound(own, other.seen))
-      return this.condemn({ kind: 'rolled-back', detail: `${nodeId} has seen newer data on it` });
+      return this.condemn({ kind: 'rolled-back', detail: `${nodeId} has seen newer data from it` });
     // The member has caught up with a leader, so stopping it would protect nothing.
     if (hasForgotten) this.lateWitness = nodeId;
     if (isRewound(other, own.seen)) return;

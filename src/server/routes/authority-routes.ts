@@ -13,13 +13,14 @@ export const authorityRoutes: Routes<Chat> = [
     const { pki } = call.cluster;
     if (!pki)
       return {
-        refusal: 'This server was not set up by init or join: replace its certificate files yourself.',
+        refusal:
+          'This server was not set up with init or join, so you need to replace its certificate files yourself.',
       };
     const { step, unavailable, canLeaveOut } = await pki.progress();
     // A stolen machine that is still a member could return by its key.
     if (!step && unavailable.length > 0 && !canLeaveOut) {
       return {
-        refusal: `A rotation needs all members: first start ${unavailable.join(', ')}, or remove what is stolen or lost with holdfast node remove.`,
+        refusal: `All members must be up for a rotation. Start ${unavailable.join(', ')} first, or remove stolen or lost nodes with holdfast node remove.`,
       };
     }
     if (!step) await call.chat.joinAuditLog.writeRotation(operator);

@@ -15,11 +15,12 @@ export const certificateRoutes: readonly Route[] = [
   unary(method.renewCertificate, 'long', operatorOnly, async ({ acme }, { name, newAccount }) => {
     const names = acme?.status().certificates.map((certificate) => certificate.name) ?? [];
     if (!acme || !names.includes(name))
-      return { refusal: `${name} is not among this server's names: ${names.join(', ')}` };
+      return { refusal: `${name} is not one of this server's names: ${names.join(', ')}` };
     try {
       if (newAccount) await acme.replaceAccount();
     } catch (error) {
-      if (error instanceof AcmeError) return { refusal: `the account was not replaced: ${error.message}` };
+      if (error instanceof AcmeError)
+        return { refusal: `could not replace the ACME account: ${error.message}` };
       throw error;
     }
     await acme.renew(name);

@@ -30,7 +30,7 @@ async function run<T>(call: RequestContext<Chat>, work: Work<T>): Promise<T> {
   const { joining } = call.cluster;
   if (!joining)
     throw new JoinError(
-      'only a cluster that "holdfast init" has made uses tokens; with "peers" in the configuration, use "holdfast node add"',
+      'join tokens only work for clusters created with "holdfast init". This cluster is configured with "peers", so use "holdfast node add" instead.',
     );
   // Throws until the node serves, so that nobody joins a cluster whose data is still being restored.
   const { joinAuditLog } = call.chat;

@@ -82,7 +82,7 @@ export class RequestLog {
   private readonly tallies = new Map<string, Tally>();
   private readonly calls: Counter = new Counter({
     name: 'holdfast_calls_total',
-    help: 'Calls that have ended, by method and status',
+    help: 'Completed requests, by method and status',
     labelNames: ['method', 'status'] as const,
     registers: [this.registry],
     collect: () => {
@@ -94,14 +94,14 @@ export class RequestLog {
   });
   private readonly seconds = new Histogram({
     name: 'holdfast_call_seconds',
-    help: 'Duration of calls by method',
+    help: 'Request duration, by method',
     labelNames: ['method'] as const,
     buckets: [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5],
     registers: [this.registry],
   });
   private readonly running: Gauge = new Gauge({
     name: 'holdfast_calls_running',
-    help: 'Calls under way by method; Subscribe: open streams',
+    help: 'Requests in progress, by method. For Subscribe, this is the number of open streams',
     labelNames: ['method'] as const,
     registers: [this.registry],
     collect: () => {
@@ -111,14 +111,14 @@ export class RequestLog {
 
   private readonly refusals = new Counter({
     name: 'holdfast_refusals_total',
-    help: 'Calls that were refused, by reason (docs/api/errors.md)',
+    help: 'Rejected requests, by reason (docs/api/errors.md)',
     labelNames: ['reason'] as const,
     registers: [this.registry],
   });
 
   private readonly events: Counter = new Counter({
     name: 'holdfast_events_total',
-    help: 'Events sent to subscribers of this node; a message to a group counts once for each subscriber',
+    help: "Events sent to this node's subscribers. A channel message counts once per subscriber",
     registers: [this.registry],
     collect: () => {
       this.events.inc(this.newEvents);
@@ -128,7 +128,7 @@ export class RequestLog {
 
   readonly exchanges = new Gauge({
     name: 'holdfast_exchanges',
-    help: 'Open exchanges, each of which carries the calls and events of a client, by transport',
+    help: "Open exchanges, by transport. An exchange carries one client's requests and events",
     labelNames: ['transport'] as const,
     registers: [this.registry],
   });
@@ -179,12 +179,12 @@ export class RequestLog {
       return;
     }
     if (reason === 'INTERNAL') {
-      this.logger.error({ err: error, method }, 'a call failed');
+      this.logger.error({ err: error, method }, 'a request failed');
       return;
     }
     const now = performance.now();
     const due = now - this.warned >= warnInterval;
     if (due) this.warned = now;
-    this.logger[due ? 'warn' : 'debug']({ err: error, method, reason }, 'calls are refused');
+    this.logger[due ? 'warn' : 'debug']({ err: error, method, reason }, 'requests are being rejected');
   }
 }

@@ -18,10 +18,10 @@ export async function backUpNow(
 ): Promise<TakenSnapshot> {
   const { signal } = request;
   if (!readLocalConfig(request).backup)
-    throw new ConfigError('the configuration has no "backup": see docs/admin/scheduled-backups.md');
+    throw new ConfigError('the configuration has no "backup" section (docs/admin/scheduled-backups.md)');
   const socket = await findOperatorSocket(request).catch((cause: unknown) => {
     if (((cause as Error).cause as NodeJS.ErrnoException | undefined)?.code === 'EACCES') throw cause;
-    throw new StartError('the server is not running: start it, or use "holdfast backup FILE"', { cause });
+    throw new StartError('the server is not running. Start it, or use "holdfast backup FILE".', { cause });
   });
   const baseUrl = 'http://localhost';
   const sessionManager = new Http2SessionManager(
@@ -33,7 +33,7 @@ export async function backUpNow(
     const client = createClient(BackupService, createGrpcTransport({ baseUrl, sessionManager }));
     const response = await client.takeBackup({}, { signal }).catch((cause: unknown) => {
       signal.throwIfAborted();
-      throw new StartError('the server has stopped during the backup, or is of an older version', { cause });
+      throw new StartError('the server stopped during the backup, or runs an older version', { cause });
     });
     const { snapshot, error, target, time, writtenBytes, unreadable } = response;
     if (snapshot === '') throw new StartError(`no backup was taken: ${error}`);

@@ -47,7 +47,7 @@ const pollsPerRenewal = 5;
 /** An operator's request outlasts this many in a row, and so an election. */
 const maxStoreErrors = 4;
 const maxErrorLength = 500;
-const upgrading = 'backups begin once the upgrade of all servers is finished';
+const upgrading = 'backups will start once all servers have been upgraded';
 const stopping = 'the server is stopping';
 
 export class BackupJob {
@@ -119,7 +119,9 @@ export class BackupJob {
     } catch (error) {
       this.storeErrors += 1;
       if (this.storeErrors > maxStoreErrors)
-        this.refuseRequests('the store does not respond or is full; "holdfast backup FILE" may still work');
+        this.refuseRequests(
+          'the database is not responding or is full. "holdfast backup FILE" may still work.',
+        );
       throw error;
     }
     const requests = this.requests.splice(0);
@@ -198,8 +200,8 @@ export class BackupJob {
       [tables.importMarker.at(), tables.account.range().first(1)],
       { signal },
     );
-    if (saysUnfinished(marker)) return 'a restore or an import is not finished';
-    if (!account) return 'the service has no accounts yet';
+    if (saysUnfinished(marker)) return 'a restore or import has not finished';
+    if (!account) return 'the workspace has no accounts yet';
     return (await hasSchema(store, scheduleTable.sinceSchema, { signal })) ? undefined : upgrading;
   }
 
@@ -237,7 +239,7 @@ export class BackupJob {
     this.backoff = taken
       ? { failures: 0, until: -Infinity }
       : { failures: failures + 1, until: elapsed() + delay };
-    if (taken) logger.info(taken, 'a backup was taken');
+    if (taken) logger.info(taken, 'backup completed');
     if (error !== undefined)
       logger.warn({ target: targetName(config) }, taken ? error : `the backup failed: ${error}`);
   }

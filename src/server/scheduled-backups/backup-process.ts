@@ -122,7 +122,7 @@ async function takeSnapshot(config: ConfigWithBackup, target: Target): Promise<v
     if (unreadable > 0)
       await ask(
         'failed',
-        `${name} lacks parts of uploaded files that no server has (${unreadable}); it has everything else`,
+        `${name} is missing chunks of uploaded files that no server has (${unreadable}). Everything else was backed up.`,
       );
   } finally {
     await moment.close();
@@ -141,10 +141,10 @@ async function main(): Promise<void> {
       if (abandonedSeries.length > 0)
         await ask(
           'failed',
-          `old backups of another service (series ${abandonedSeries.join(', ')}) are not removed: see docs/admin/scheduled-backups.md`,
+          `old backups from another workspace (series ${abandonedSeries.join(', ')}) were not removed (docs/admin/scheduled-backups.md)`,
         );
     } catch (error) {
-      await ask('failed', `the rotation failed: ${errorMessage(error)}`);
+      await ask('failed', `removing old backups failed: ${errorMessage(error)}`);
     }
   }
   await ask('done');

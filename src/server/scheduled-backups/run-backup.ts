@@ -55,7 +55,7 @@ export async function runBackup(options: RunOptions): Promise<BackupOutcome> {
     };
     const onAbort = (): void => end((signal.reason as Error).message);
     const watchdog = setTimeout(
-      () => end(`no progress for ${stallTimeout / 1_000} s: the target may hang`),
+      () => end(`no progress for ${stallTimeout / 1_000} s, so the backup target may be stuck`),
       stallTimeout,
     );
     const services: NodeServices = {
@@ -77,9 +77,9 @@ export async function runBackup(options: RunOptions): Promise<BackupOutcome> {
       'message',
       (request: NodeRequest) => void respond(request).catch((error: unknown) => end(String(error))),
     );
-    child.on('error', ({ message }) => end(`its process cannot be started: ${message}`));
+    child.on('error', ({ message }) => end(`the backup process could not be started: ${message}`));
     child.on('exit', (status, killedBy) =>
-      end(`its process ended with ${killedBy ?? `status ${String(status)}`}`),
+      end(`the backup process exited with ${killedBy ?? `status ${String(status)}`}`),
     );
   });
 }

@@ -69,7 +69,7 @@ export class ScheduledBackups implements BackupScheduler {
     return {
       error: this.options.config.backup
         ? 'the server is not ready yet'
-        : 'the server was started without "backup" in its configuration: restart it',
+        : 'the server was started without "backup" in its configuration. Restart it to turn on scheduled backups.',
     };
   }
 

@@ -12,7 +12,8 @@ export async function initNode(setup: NodeSetup): Promise<Config> {
   const member = await setup.readMember();
   if (member?.origin?.command === 'join')
     throw new StartError(
-      `${node.id} has joined a cluster already: to begin another one, stop the node, move ${setup.folder} away, and remove "node" from ${configPath}`,
+      `${node.id} has already joined a cluster. ` +
+        `To create a new cluster, stop the node, move ${setup.folder} somewhere else, and remove "node" from ${configPath}.`,
     );
   const { draft, config } = await setup.plan();
   if (!member) {
@@ -36,6 +37,7 @@ async function refuseSecondCluster({ existing, folder, node, options }: NodeSetu
   if (existing.settings.node === undefined || options.flags.awaitRestore) return;
   if ((await NodeFolder.readRecord(folder))?.origin?.command === 'init') return;
   throw new StartError(
-    `${existing.path} belongs to a cluster whose data is not in ${folder}: bring it back, or run "holdfast join" with --replace ${node.id}; for a new cluster, remove "node" from that file`,
+    `${existing.path} is for an existing cluster, but the node's data is missing from ${folder}. ` +
+      `Put the data back, or run "holdfast join" with --replace ${node.id}. To create a new cluster, remove "node" from that file.`,
   );
 }

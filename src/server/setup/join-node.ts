@@ -44,7 +44,8 @@ export async function isOfCluster(folder: string, { pin }: JoinToken): Promise<b
 async function requireSameCluster({ folder, node }: NodeSetup, token: JoinToken): Promise<void> {
   if (await isOfCluster(folder, token)) return;
   throw new StartError(
-    `${node.id} belongs to another cluster than the token, or has missed a rotation: if its data is obsolete, stop the node and add --after-recovery, which moves ${folder} aside`,
+    `${node.id} belongs to a different cluster than the token, or has missed a CA rotation. ` +
+      `If you no longer need its data, stop the node and add --after-recovery, which moves ${folder} aside.`,
   );
 }
 
@@ -54,11 +55,11 @@ async function requireUsableData(setup: NodeSetup, config: Config): Promise<void
   if (!record) return;
   if (await isRemoved(record, new PeerClient(await openTransport(peerTlsOf(config)))))
     throw new StartError(
-      `${node.id} has been removed from its cluster: move ${folder} away, then run this again`,
+      `${node.id} has been removed from its cluster. Move ${folder} somewhere else, then run this command again.`,
     );
   if (record.diverged === true || !(await NodeFolder.look(folder)))
     throw new StartError(
-      `the data of ${node.id} is damaged: move ${folder} away, then run this with --replace ${node.id}`,
+      `the data of ${node.id} is damaged. Move ${folder} somewhere else, then run this command with --replace ${node.id}.`,
     );
 }
 
@@ -106,7 +107,8 @@ async function archiveUnusedServer(setup: NodeSetup, config: Config): Promise<vo
   const isUsed = format === singleServerFormat && (await hasAccounts(config));
   if (isUsed || (await setup.withServiceStopped(archive)))
     throw new StartError(
-      `${serverData} has a single server's accounts, which cannot be merged into a cluster: begin the cluster here with "holdfast init", or move the data away`,
+      `${serverData} contains a single server's accounts, which cannot be merged into a cluster. ` +
+        'Create the cluster on this machine with "holdfast init", or move the data somewhere else.',
     );
 }
 

@@ -32,7 +32,8 @@ export async function requireMovable(folder: string): Promise<void> {
     const found = await lstat(path).catch(() => undefined);
     if (found && (found.dev !== dev || found.isSymbolicLink()))
       throw new StartError(
-        `${path} is a link or a volume of its own, and cannot be moved aside: copy ${folder} with "cp -aL" into a new folder, and set "server_data" to that one`,
+        `${path} is a symbolic link or a separate volume, so it cannot be moved aside. ` +
+          `Copy ${folder} into a new folder with "cp -aL", and set "server_data" to the new folder.`,
       );
   }
 }
@@ -48,5 +49,7 @@ export async function lockStopped(folder: string): Promise<{ close(): Promise<vo
 }
 
 export function stillRuns(folder: string, cause?: unknown): StartError {
-  return new StartError(`${basename(folder)} still runs: stop this node, then run this again`, { cause });
+  return new StartError(`${basename(folder)} is still running. Stop it, then run this command again.`, {
+    cause,
+  });
 }

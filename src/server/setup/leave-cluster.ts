@@ -43,7 +43,7 @@ export async function leaveCluster({ flags, service, note }: SetupOptions, token
     // The configuration goes first: with `peers` and no folder, the node would help to found an empty cluster.
     await withoutPeers(existing, oldId).with({ node: { id, address } }).write(service?.gid);
     await keepFolder(folder, kept);
-    note(`The old folder is kept in ${kept}.`);
+    note(`The old data folder was moved to ${kept}.`);
   } finally {
     await lock.close();
   }
@@ -54,7 +54,9 @@ async function findNode(serverData: string): Promise<string | undefined> {
   for (const name of await listFolder(serverData).catch(() => []))
     if ((await NodeFolder.look(join(serverData, name)))?.nodeId === name) ids.push(name);
   if (ids.length > 1)
-    throw new StartError(`${ids.join(', ')} share ${serverData}: join with a new --dir for each node`);
+    throw new StartError(
+      `${ids.join(', ')} share ${serverData}. Join with a separate, new --dir for each node.`,
+    );
   return ids[0] === undefined ? undefined : join(serverData, ids[0]);
 }
 

@@ -25,7 +25,7 @@ export async function requireFreePorts(
   for (const wanted of ports) {
     const { host, port, option } = wanted;
     if (port !== 0 && ports.find((other) => other.port === port) !== wanted)
-      throw new StartError(`port ${port} would be used twice: choose another one with ${option}`);
+      throw new StartError(`port ${port} would be used twice. Choose another port with ${option}.`);
     const server = createServer((socket) => socket.destroy());
     try {
       await once(server.listen(port, host), 'listening');
@@ -34,16 +34,18 @@ export async function requireFreePorts(
       const { code, message } = cause as NodeJS.ErrnoException;
       if (code === 'EADDRINUSE')
         throw new StartError(
-          `port ${port} is taken by another program: stop that one, or choose another port with ${option}`,
+          `port ${port} is in use by another program. Stop that program, or choose another port with ${option}.`,
           { cause },
         );
       if (code === 'EADDRNOTAVAIL')
         throw new StartError(
-          `${host} is not an address of this machine: correct --address, or name the one to listen on with --raft-host and --host`,
+          `${host} is not an address of this machine. Correct --address, or specify the address to listen on with --raft-host and --host.`,
           { cause },
         );
       if (code !== 'EACCES') throw new StartError(`port ${port} cannot be used: ${message}`, { cause });
-      note(`Warning: this user may not open port ${port}. Allow it, or choose another port with ${option}.`);
+      note(
+        `Warning: this user is not allowed to open port ${port}. Grant the permission, or choose another port with ${option}.`,
+      );
     }
   }
 }
@@ -53,7 +55,7 @@ export async function requireFiles(settings: Settings): Promise<void> {
   for (const { key, path } of findFileSettings(settings))
     await access(path, constants.R_OK).catch((cause: unknown) => {
       throw new StartError(
-        `"${key}" needs the file ${path} on this machine (${whyUnreadable(cause)}): put it there, then run this again`,
+        `"${key}" needs the file ${path} on this machine (${whyUnreadable(cause)}). Put it there, then run this command again.`,
         { cause },
       );
     });
@@ -79,7 +81,7 @@ async function provideForService(env: Environment): Promise<string> {
   );
   const found = programs.find(({ path, version }) => !path.startsWith(ofUser) && accepts(version));
   if (found) return found.path;
-  const onFetch = (): void => void process.stderr.write('fetching etcd …\n');
+  const onFetch = (): void => void process.stderr.write('downloading etcd …\n');
   const umask = process.umask(0o022);
   try {
     return await provideEtcd({
@@ -87,7 +89,7 @@ async function provideForService(env: Environment): Promise<string> {
       folder,
       env,
       onFetch,
-      onProgress: printProgress('fetching etcd', process.stderr),
+      onProgress: printProgress('downloading etcd', process.stderr),
     });
   } finally {
     process.umask(umask);

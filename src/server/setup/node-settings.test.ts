@@ -52,8 +52,8 @@ it.each([
 it.each([
   [{}, '--url: is missing'],
   [{ url: `${url}/chat` }, 'without a path'],
-  [{ url: 'https://192.0.2.1' }, 'no public certificate'],
-  [{ url, cert: '/a' }, 'both or neither'],
+  [{ url: 'https://192.0.2.1' }, 'public certificates are not available'],
+  [{ url, cert: '/a' }, 'must be used together'],
 ])('refuses %j', async (flags, message) => {
   await expect(settingsFor(flags)).rejects.toThrow(message);
 });

@@ -42,7 +42,7 @@ export function nameNode({ address: given, nodeId }: NodeFlags, configured?: Par
   const parsed = parseAddress(text) ?? parseAddress(`${text}:${defaultRaftPort}`);
   if (!parsed || parsed.host === '0.0.0.0' || parsed.host === '::')
     throw new ConfigError(
-      `--address: must be the name or IP address at which other nodes reach this machine, such as alpha.example, and is "${given}"`,
+      `--address: "${given}" is not valid. Use the host name or IP address that other nodes can reach this machine at, such as alpha.example.`,
     );
   const host = parsed.host.replace(/\.$/, '');
   const address = formatAddress({ host, port: parsed.port });
@@ -57,11 +57,11 @@ export function nameNode({ address: given, nodeId }: NodeFlags, configured?: Par
 export function flagSettings(flags: NodeFlags, current: Settings): Settings {
   const { cert, key, proxy } = flags;
   if ((cert === undefined) !== (key === undefined))
-    throw new ConfigError('--cert and --key: give both or neither');
+    throw new ConfigError('--cert and --key must be used together');
   const url = webAddress.optional().safeParse(flags.url);
   if (!url.success)
     throw new ConfigError(
-      `--url: must be like https://chat.example.org, without a path, and is "${flags.url ?? ''}"`,
+      `--url: "${flags.url ?? ''}" is not valid. Use a URL without a path, such as https://chat.example.org`,
     );
   const tls =
     cert === undefined || key === undefined ? undefined : { cert: resolve(cert), key: resolve(key) };
@@ -71,7 +71,7 @@ export function flagSettings(flags: NodeFlags, current: Settings): Settings {
     ca: flags.acmeCa && resolve(flags.acmeCa),
     http_port: flags.acmeHttpPort,
   }).filter(([, value]) => value !== undefined);
-  if (tls && acme.length > 0) throw new ConfigError('--cert: cannot be combined with the options for ACME');
+  if (tls && acme.length > 0) throw new ConfigError('--cert: cannot be combined with the ACME options');
   return {
     url: url.data && new URL(url.data).origin,
     site: flags.site,
@@ -102,16 +102,16 @@ export function withNodeDefaults(
   // A cluster that was recovered from hand-written peers may have none.
   if (!url && needsUrl)
     throw new ConfigError(
-      '--url: is missing; it is the address that people open, such as https://chat.example.org',
+      '--url: is missing. Set it to the address that people will open, such as https://chat.example.org',
     );
   const isHttps = url?.protocol === 'https:';
   if (url && !isHttps && tls)
-    throw new ConfigError('--url: must begin with https:// if the node has a certificate');
+    throw new ConfigError('--url: must start with https:// if the node has a certificate');
   const proxies = Array.isArray(trusted) ? trusted.map(String) : [];
   const needsAcme = isHttps && !tls && proxies.length === 0;
   if (needsAcme && !isDomainName(url.hostname))
     throw new ConfigError(
-      `--url: no public certificate can be ordered for ${url.hostname}: use a domain name, or --cert and --key`,
+      `--url: public certificates are not available for ${url.hostname}. Use a domain name, or provide your own certificate with --cert and --key.`,
     );
   const everywhere = isIPv6(raftHost) ? '::' : '0.0.0.0';
   const localProxy = proxies.every(isLoopback) ? proxies[0] : undefined;

@@ -54,7 +54,9 @@ export class NodeSetup {
     const { settings } = existing;
     if (settings.peers !== undefined && settings.distributed_mode !== false)
       throw new StartError(
-        `${existing.path} belongs to a cluster with "peers", which stays as it is: change its members with "holdfast node add", or use another --dir; after "holdfast recover" on another node, join with --after-recovery`,
+        `${existing.path} is for a cluster configured with "peers", and was not changed. ` +
+          'Add members to that cluster with "holdfast node add", or use another --dir. ' +
+          'If you ran "holdfast recover" on another node, join with --after-recovery.',
       );
     const node = nameNode(flags, settings.node as Partial<NodeName> | undefined);
     const serverData = findServerData(flags.dir, settings.server_data);
@@ -65,7 +67,7 @@ export class NodeSetup {
     const listen = await raftListenAddress({ nodeId: node.id, peers, listenHost, peerTls: {} }).catch(
       (cause: unknown) => {
         throw new StartError(
-          `the name ${listenHost ?? node.host} does not resolve on this machine: correct it, or add it to DNS`,
+          `the name ${listenHost ?? node.host} does not resolve on this machine. Correct it, or add it to DNS.`,
           { cause },
         );
       },
@@ -179,7 +181,7 @@ export class NodeSetup {
     const folder = dirname(this.configPath);
     if ((await makeFolder(folder)) !== undefined && service) await chmod(folder, 0o755);
     await draft.write(service?.gid);
-    if (await this.isRunning()) note('Restart the node to apply its changed configuration.');
+    if (await this.isRunning()) note('Restart the node to apply the new configuration.');
   }
 }
 
@@ -204,7 +206,7 @@ async function refuseOtherNodes(serverData: string, { id, address }: NodeName): 
     const record = await NodeFolder.look(path);
     if (record?.nodeId !== name || (record.origin && name === id && record.peers[id] === address)) continue;
     throw new StartError(
-      `${path} has the data of the node ${name} at ${record.peers[name] ?? ''}: if that node is obsolete, stop it and move the folder away`,
+      `${path} contains the data of node ${name} at ${record.peers[name] ?? ''}. If you no longer need that node, stop it and move the folder somewhere else.`,
     );
   }
 }

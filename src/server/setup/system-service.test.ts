@@ -17,7 +17,7 @@ it('says what to do without root, the user or systemd', async () => {
   );
   const service = await find({ exists: (path) => !path.startsWith('/run') });
   expect(await service?.stop()).toBe(false);
-  await expect(service?.start()).rejects.toThrow('systemd does not run here');
+  await expect(service?.start()).rejects.toThrow('systemd is not running');
 });
 
 it('manages the unit of a node with hand-written peers, if that is installed', async () => {

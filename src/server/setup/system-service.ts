@@ -43,12 +43,12 @@ export class SystemService {
     if (!unitFolders.some((folder) => machine.exists(`${folder}/${unit}`))) return undefined;
     if (!machine.isRoot)
       throw new StartError(
-        'only root can set up the installed service: run this with sudo, or use a folder of your own with --dir FOLDER',
+        'only root can set up the installed service. Run this command with sudo, or use your own folder with --dir FOLDER.',
       );
     const id = (flag: string): Promise<number> => machine.run('id', flag, user).then(Number);
     const [uid, gid] = await Promise.all([id('-u'), id('-g')]).catch((cause: unknown) => {
       throw new StartError(
-        `the service's user "${user}" is missing: create it with "systemd-sysusers /opt/holdfast/ops/holdfast.sysusers.conf"`,
+        `the service user "${user}" does not exist. Create it with "systemd-sysusers /opt/holdfast/ops/holdfast.sysusers.conf".`,
         { cause },
       );
     });
@@ -104,7 +104,7 @@ export class SystemService {
     const line = await this.machine.run('journalctl', ...query).catch(() => '');
     const reason = line.trim().replace(/^holdfast: /, '');
     throw new StartError(
-      `the service has stopped${reason && ` (${reason})`}: see "journalctl -u ${this.name}"`,
+      `the service has stopped${reason && ` (${reason})`}. See "journalctl -u ${this.name}".`,
     );
   }
 
@@ -115,7 +115,7 @@ export class SystemService {
   private async systemctl(verb: string, ...options: string[]): Promise<string> {
     if (!this.hasSystemd)
       throw new StartError(
-        `systemd does not run here: start the server with "runuser -u ${user} -- holdfast serve ${servicePaths.config}"`,
+        `systemd is not running on this machine. Start the server with "runuser -u ${user} -- holdfast serve ${servicePaths.config}".`,
       );
     return this.machine.run('systemctl', verb, ...options, `${this.name}.service`).catch((cause: unknown) => {
       const [reason = ''] = ((cause as { stderr?: string }).stderr ?? '').split('\n');

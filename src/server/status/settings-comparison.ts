@@ -53,7 +53,7 @@ export class SettingsComparison {
     else
       logger.warn(
         {},
-        `settings differ between ${nodeId} and this node: ${now}; make them equal on all nodes`,
+        `settings differ between ${nodeId} and this node: ${now}. Use the same values on all nodes.`,
       );
   }
 

@@ -25,24 +25,25 @@ export class UnsalvageableError extends StartError {
   ) {
     const aside = join(folder, etcdFolder, setAsideName);
     const advice = existsSync(aside)
-      ? `. An unfinished repair has left older data in ${aside}: to try that, stop the node and move it to "member" beside it`
+      ? ` An unfinished repair left older data in ${aside}. To try that data, stop the node and rename that folder to "member".`
       : '';
     super(
-      `the data in ${folder} is damaged (${damage.detail}), and neither its database nor its log gives a consistent state: use another node, or a backup${advice}`,
+      `the data in ${folder} is damaged (${damage.detail}), and no consistent state can be read from its database or its log. ` +
+        `Use another node or a backup.${advice}`,
     );
   }
 }
 
 const saved: Readonly<Record<Salvage['basis'], string>> = {
-  'database-and-log': 'Its database and the readable rest of its log are used.',
-  database: "Only its database is used, so the writes that it hadn't applied yet are lost.",
-  log: 'Its data is rebuilt from its log.',
-  'part-of-database': 'Its database is used up to the damage, so all later writes are lost.',
+  'database-and-log': 'Its database and the readable part of its log will be used.',
+  database: 'Only its database will be used, so any writes that it had not applied yet are lost.',
+  log: 'Its data will be rebuilt from its log.',
+  'part-of-database': 'Its database will be used up to the point of damage, so all later writes are lost.',
 };
 
 const doubts: Partial<Readonly<Record<Damage['kind'], string>>> = {
-  'rolled-back': 'It is an old copy, which lacks writes that the node has acknowledged.',
-  conflict: "Its history has forked from the cluster's, so it lacks the cluster's writes since then.",
+  'rolled-back': 'It is an old copy, and is missing writes that the node acknowledged.',
+  conflict: "Its history has forked from the cluster's, so it is missing the cluster's later writes.",
 };
 
 /** Reads a node's folder, and salvages it if it is damaged. Throws UnsalvageableError, and like `MemberCopy.open`. */
@@ -54,7 +55,7 @@ export async function readFolderCopy(
   const dataFolder = join(folder, etcdFolder);
   const verdict: Damage | undefined =
     (await readDamage(folder)) ??
-    (record.diverged ? { kind: 'diverged', detail: 'it differs from that of the other nodes' } : undefined);
+    (record.diverged ? { kind: 'diverged', detail: "it differs from the other nodes' data" } : undefined);
   let damage = verdict ?? (await checkFiles(dataFolder));
   if (!damage) {
     try {
@@ -75,7 +76,9 @@ export async function readFolderCopy(
     throw new UnsalvageableError(folder, damage);
   }
   const values =
-    suspectsValues && basis !== 'log' ? 'Some values may be wrong, because it has no checksums.' : '';
+    suspectsValues && basis !== 'log'
+      ? 'Some values may be wrong, because the database has no checksums.'
+      : '';
   const loss = [saved[basis], values, doubts[damage.kind]].filter(Boolean).join(' ');
   return { copy, salvaged: { ...damage, basis, loss } };
 }

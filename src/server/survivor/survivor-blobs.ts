@@ -18,7 +18,7 @@ export class SurvivorBlobs implements Pick<BlobStore, 'read'> {
   /** Throws BlobError MISSING if nobody has the chunk, and UNAVAILABLE if the bucket or a node fails that may have it. */
   async *read(chunk: Chunk, from: number, to: number): AsyncGenerator<Uint8Array> {
     let at = from;
-    let failure = new BlobError('MISSING', `no node that answers has piece ${chunk.name}`);
+    let failure = new BlobError('MISSING', `no reachable node has chunk ${chunk.name}`);
     for await (const source of this.sources()) {
       try {
         for await (const bytes of source.read(chunk, at, to)) {
@@ -63,7 +63,7 @@ export class SurvivorBlobs implements Pick<BlobStore, 'read'> {
       // A node that hangs must not delay every further chunk.
       if (code === status.DEADLINE_EXCEEDED)
         this.nodes = this.nodes?.then((nodes) => [...nodes.filter((other) => other !== node), node]);
-      throw new BlobError('UNAVAILABLE', `${node.nodeId} has stopped answering`, { cause });
+      throw new BlobError('UNAVAILABLE', `${node.nodeId} stopped responding`, { cause });
     }
   }
 }

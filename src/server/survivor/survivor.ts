@@ -155,7 +155,9 @@ async function readFolderRecord(folder: string): Promise<FolderRecord> {
   });
   const record = await readMemberRecord(folder);
   if (!record)
-    throw new StartError(`${folder} has no data of a node: run this command on the machine that has it`);
+    throw new StartError(
+      `${folder} contains no node data. Run this command on the machine that has the data.`,
+    );
   return record;
 }
 
@@ -170,7 +172,7 @@ async function openCopy(
       if (!(cause instanceof StoreError) || cause.code !== 'UNAVAILABLE') throw cause;
       if (failures + 1 === attempts)
         throw new MemberWritesError(
-          `the node in ${folder} still takes writes, so it seems to have a majority`,
+          `the node in ${folder} is still accepting writes, so it appears to have a majority`,
           { cause },
         );
       await sleep(pause, undefined, { signal });
@@ -228,8 +230,8 @@ function toStartError(cause: unknown, folder: string): StartError {
 function explain(cause: Error & { readonly code?: unknown }, folder: string): string {
   if (cause instanceof SchemaError) return cause.message;
   if (isForeign(cause))
-    return `the data in ${folder} belongs to another user: run this command with sudo, or as the user who runs the server`;
+    return `the data in ${folder} belongs to another user. Run this command with sudo, or as the user who runs the server.`;
   if (String(cause.code).startsWith('SQLITE'))
-    return `a temporary copy of the data cannot be written (${cause.message}): set TMPDIR to a folder with enough space`;
-  return `the data in ${folder} cannot be read (${cause.message}): use another node, or a backup`;
+    return `could not write a temporary copy of the data (${cause.message}). Set TMPDIR to a folder with enough space.`;
+  return `the data in ${folder} cannot be read (${cause.message}). Use another node or a backup.`;
 }

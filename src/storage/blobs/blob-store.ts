@@ -119,5 +119,5 @@ export async function putCopy(
   const copy = await to.put(chunk.name, bytes);
   if (copy.size === chunk.size && Buffer.from(copy.hashes).equals(chunk.hashes)) return;
   await to.remove([chunk.name]);
-  throw new BlobError('MISSING', `the copy of piece ${chunk.name} is not whole`);
+  throw new BlobError('MISSING', `the copy of chunk ${chunk.name} is incomplete`);
 }

@@ -162,7 +162,7 @@ export class DiskBlobs implements BlobStore {
 
   private pathOf(name: string): string {
     // Names come from the store and from other nodes. None may lead out of the folder.
-    if (!chunkName.test(name)) throw new BlobError('MISSING', 'this is not the name of a piece');
+    if (!chunkName.test(name)) throw new BlobError('MISSING', 'invalid chunk name');
     return join(this.folder, name.slice(0, 2), name);
   }
 }
@@ -190,11 +190,11 @@ async function readBlock(file: FileHandle, chunk: Chunk, at: number, memory: Buf
 }
 
 function missing({ name }: Chunk, cause?: unknown): BlobError {
-  return new BlobError('MISSING', `piece ${name} is missing or damaged on this disk`, { cause });
+  return new BlobError('MISSING', `chunk ${name} is missing or damaged on this disk`, { cause });
 }
 
 function full(cause?: unknown): BlobError {
-  return new BlobError('FULL', 'the disk has no space for further files', { cause });
+  return new BlobError('FULL', 'the disk has no space for more files', { cause });
 }
 
 function isFull(cause: unknown): boolean {

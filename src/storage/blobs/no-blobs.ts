@@ -1,7 +1,7 @@
 import { BlobError } from './blob-store.js';
 import type { BlobStore } from './blob-store.js';
 
-const refuse = async () => Promise.reject(new BlobError('UNAVAILABLE', 'this server stores no files'));
+const refuse = async () => Promise.reject(new BlobError('UNAVAILABLE', 'this server does not store files'));
 
 /** For programs that use the domain without files. */
 export const noBlobs: BlobStore = {

@@ -34,7 +34,7 @@ export async function checkMemberFiles(
   );
   const from = depth === 'quick' && typeof applied === 'number' ? applied : 0;
   const log = await checkLog(dataFolder, from, depth).catch((error: unknown) => damageOf('log', error));
-  if (!log) return { damage: { kind: 'missing', detail: 'the Raft log is gone' } };
+  if (!log) return { damage: { kind: 'missing', detail: 'the Raft log is missing' } };
   if ('kind' in log) return { damage: log };
   if (log.problem !== undefined) return { damage: { kind: 'log', detail: log.problem } };
   if (typeof applied !== 'number') return { damage: applied };
@@ -71,7 +71,7 @@ async function checkKeys(database: BoltFile): Promise<void> {
 function damageOf(kind: 'log' | 'database', error: unknown): FileDamage {
   const { code, syscall } = error as NodeJS.ErrnoException;
   const name = kind === 'log' ? 'a log file' : 'the database file';
-  if (code === 'ENOENT') return { kind: 'missing', detail: `${name} is gone` };
+  if (code === 'ENOENT') return { kind: 'missing', detail: `${name} is missing` };
   if (code === 'EIO') return { kind, detail: `the disk cannot read ${name}` };
   if (syscall !== undefined) throw error;
   return { kind, detail: `${name} has an invalid page` };

@@ -154,7 +154,7 @@ async function withDatabase<T>(path: string, read: (database: BoltFile) => Promi
   const database = await BoltFile.open(path);
   try {
     const [outcome] = await Promise.allSettled([read(database)]);
-    if (await database.hasChanged()) throw new StoreError('UNAVAILABLE', 'etcd writes to its database');
+    if (await database.hasChanged()) throw new StoreError('UNAVAILABLE', 'etcd is writing to its database');
     if (outcome.status === 'fulfilled') return outcome.value;
     // Pages have no checksums, so a damaged offset shows as a read past the end.
     throw outcome.reason instanceof RangeError ? damaged(outcome.reason) : outcome.reason;

@@ -29,7 +29,7 @@ it("keeps the entries after its own snapshot, but not those that the leader's sn
 
 it('refuses a gap between the database and the log', async () => {
   await expect(keysAfter(3, { 0: segment(...three, snapshot(2n, 8n), entry(2n, 9n)) })).rejects.toThrow(
-    'does not continue',
+    'there is a gap',
   );
 });
 

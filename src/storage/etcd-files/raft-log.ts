@@ -101,7 +101,7 @@ export class RaftLog {
   *requestsAfter(applied: number): Generator<InternalRaftRequest> {
     const entries = this.entries.filter(({ index }) => index > applied);
     if (applied + entries.length < this.end.index)
-      throw new StoreError('CORRUPT', "etcd's log does not continue its database");
+      throw new StoreError('CORRUPT', "there is a gap between etcd's database and its log");
     for (const entry of entries) {
       const request = requestOf(entry);
       if (request) yield request;

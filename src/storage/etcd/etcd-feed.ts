@@ -49,7 +49,7 @@ export class EtcdFeed {
     await this.close();
     throw failure
       ? readError(failure)
-      : new StoreError('UNAVAILABLE', 'the replicated store: the member does not answer');
+      : new StoreError('UNAVAILABLE', 'the replicated store: the etcd member is not responding');
   }
 
   async *changes(after: Revision, signal: AbortSignal | undefined): AsyncGenerator<ChangeBatch> {

@@ -152,7 +152,7 @@ export class EtcdStore implements Store {
     if (first.revision >= atLeast) return first;
     // The leader's node can report a commit just before this member applies it.
     await this.feed.reach(atLeast, budgets.apply);
-    if (options.signal?.aborted) throw new StoreError('UNAVAILABLE', 'the wait for a read was given up');
+    if (options.signal?.aborted) throw new StoreError('UNAVAILABLE', 'a read was canceled or timed out');
     const second = await read(true);
     return second.revision >= atLeast ? second : read(false);
   }
@@ -232,7 +232,7 @@ export class EtcdStore implements Store {
     if (!signal) return await submit(commit);
     return new Promise((resolve, reject) => {
       const onAbort = () => {
-        reject(new StoreError('UNKNOWN_OUTCOME', 'the wait for a commit was given up'));
+        reject(new StoreError('UNKNOWN_OUTCOME', 'stopped waiting for a commit'));
       };
       signal.addEventListener('abort', onAbort, { once: true });
       submit(commit)
@@ -261,7 +261,7 @@ export class EtcdStore implements Store {
 
   private requireServing({ signal }: RequestOptions): void {
     if (this.closing) throw closed();
-    if (signal?.aborted) throw new StoreError('UNAVAILABLE', 'the call was given up before it began');
+    if (signal?.aborted) throw new StoreError('UNAVAILABLE', 'the request was canceled before it was sent');
     if (this.leader.lost) throw leaderless();
   }
 
@@ -293,7 +293,7 @@ export class EtcdStore implements Store {
         return result;
       } catch (cause) {
         const error = readError(cause);
-        if (givenUp()) throw new StoreError('UNAVAILABLE', 'the wait for a read was given up', { cause });
+        if (givenUp()) throw new StoreError('UNAVAILABLE', 'a read was canceled or timed out', { cause });
         if (this.leader.lost) throw leaderless(cause);
         if (!error.retryable || end - performance.now() < 2 * budgets.readPause) throw error;
       } finally {
@@ -335,7 +335,7 @@ function closed(): StoreError {
 }
 
 function leaderless(cause?: unknown): StoreError {
-  return new StoreError('UNAVAILABLE', 'the replicated store: no majority of the nodes is in reach', {
+  return new StoreError('UNAVAILABLE', 'the replicated store: a majority of the nodes cannot be reached', {
     cause,
   });
 }

@@ -139,7 +139,7 @@ export class GroupCommit {
     for (const pending of this.queue) {
       const { footprint } = pending;
       if (pending.expires - now < budgets.commitLeft) {
-        pending.reject(notSent('it waited too long for the commits before it'));
+        pending.reject(notSent('it timed out waiting for earlier commits'));
         continue;
       }
       full ||=

@@ -113,7 +113,7 @@ export class LeaderWatch {
     const now = performance.now();
     if (oldest && now - Math.max(oldest.since, this.lastAnswer) >= budgets.unanswered) {
       this.unanswered = true;
-      this.giveUp('nothing is answered');
+      this.giveUp('etcd is not responding');
     }
     const slow = oldest && now - oldest.since >= budgets.slow;
     if (!this.looking && (slow || this.doubtful)) void this.look(now);
@@ -142,7 +142,7 @@ export class LeaderWatch {
 
   private missLeader(now: number): void {
     this.leaderlessSince ??= now;
-    if (this.lost) this.giveUp('no majority of the nodes is in reach');
+    if (this.lost) this.giveUp('a majority of the nodes cannot be reached');
   }
 
   /** Sends a read that needs a majority. */

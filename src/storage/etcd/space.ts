@@ -28,7 +28,7 @@ export class Space {
 
   /** Throws OUT_OF_SPACE. */
   require(commit: Commit): void {
-    if (this.full() && !commit.reserve) throw outOfSpace('the remaining space is reserved for deleting');
+    if (this.full() && !commit.reserve) throw outOfSpace('the remaining space is reserved for deletions');
     if (this.alarmed && hasPuts(commit)) throw outOfSpace('the cluster has used up its quota');
   }
 
@@ -59,5 +59,5 @@ export class Space {
 }
 
 function outOfSpace(reason: string): StoreError {
-  return new StoreError('OUT_OF_SPACE', `the replicated store has no room: ${reason}`);
+  return new StoreError('OUT_OF_SPACE', `the replicated store is full: ${reason}`);
 }

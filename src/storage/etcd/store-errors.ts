@@ -17,7 +17,7 @@ const codes: Partial<Record<EtcdErrorCode, StoreErrorCode>> = {
  */
 export function commitError(cause: unknown, reason?: string): StoreError {
   if (reason !== undefined) {
-    return new StoreError('UNKNOWN_OUTCOME', `the replicated store: a commit was given up: ${reason}`, {
+    return new StoreError('UNKNOWN_OUTCOME', `the replicated store: a commit was abandoned: ${reason}`, {
       cause,
     });
   }

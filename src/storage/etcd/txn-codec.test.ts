@@ -99,7 +99,7 @@ describe('batches as transactions of etcd', () => {
         { ok: true, revision },
       ],
     });
-    expect(() => decodeBatch(encoded, 2)).toThrow('another number');
-    expect(() => decodeBatch(Buffer.alloc(0), 0)).toThrow('another number');
+    expect(() => decodeBatch(encoded, 2)).toThrow('wrong number');
+    expect(() => decodeBatch(Buffer.alloc(0), 0)).toThrow('wrong number');
   });
 });

@@ -55,7 +55,8 @@ export function decodeBatch(
   count: number,
 ): { readonly header: ResponseHeader; readonly results: readonly CommitResult[] } {
   const { header: stated, responses } = decodeBinary(TxnResponseSchema, answer);
-  if (!stated || responses.length !== count) throw new Error('etcd answered to another number of commits');
+  if (!stated || responses.length !== count)
+    throw new Error('etcd returned the wrong number of commit results');
   const header = toHeader(stated);
   const results = responses.map(({ response }) => ({
     ok: response.case === 'responseTxn' && response.value.succeeded,

@@ -129,5 +129,5 @@ export class ChangeRing {
 }
 
 function missing(after: Revision): StoreError {
-  return new StoreError('COMPACTED', `changes after revision ${after} are not kept any more`);
+  return new StoreError('COMPACTED', `changes after revision ${after} are no longer available`);
 }

@@ -105,7 +105,7 @@ export function decodeKey(key: Key): KeyPart[] {
 }
 
 function corrupt(): StoreError {
-  return new StoreError('CORRUPT', 'a key is not in the form that this program writes');
+  return new StoreError('CORRUPT', 'a key has an unrecognized format');
 }
 
 /** Maximum encoded size of a part. */
@@ -118,7 +118,7 @@ function mostBytes(part: KeyPart): number {
 
 function writeNumber(to: Buffer, at: number, value: number): number {
   if (!Number.isSafeInteger(value) || value < 0) {
-    throw new StoreError('INVALID', 'a number in a key is a safe integer from 0');
+    throw new StoreError('INVALID', 'a number in a key must be a non-negative safe integer');
   }
   to[at] = NUMBER;
   to[at + 1] = Math.floor(value / 2 ** 48);
@@ -126,7 +126,7 @@ function writeNumber(to: Buffer, at: number, value: number): number {
 }
 
 function writeText(to: Buffer, at: number, text: string): number {
-  if (text.includes('\0')) throw new StoreError('INVALID', 'text in a key has no NUL');
+  if (text.includes('\0')) throw new StoreError('INVALID', 'text in a key must not contain NUL');
   to[at] = TEXT;
   let ascii = 0;
   for (; ascii < text.length && text.charCodeAt(ascii) < 0x80; ascii += 1)

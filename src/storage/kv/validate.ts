@@ -7,8 +7,8 @@ function invalid(message: string): StoreError {
 }
 
 function validateKey(key: Key): number {
-  if (key.length === 0) throw invalid('a key is at least 1 byte');
-  if (key.length > limits.keyBytes) throw invalid(`a key is at most ${limits.keyBytes} bytes`);
+  if (key.length === 0) throw invalid('a key must be at least 1 byte');
+  if (key.length > limits.keyBytes) throw invalid(`a key must be at most ${limits.keyBytes} bytes`);
   return key.length;
 }
 
@@ -20,7 +20,7 @@ export function validateRange(range: KeyRange): number {
 /** Throws `INVALID` if a read is malformed or exceeds a limit. */
 export function validateRead(requests: readonly ReadRequest[]): void {
   if (requests.length > limits.readRequests)
-    throw invalid(`a read has at most ${limits.readRequests} requests`);
+    throw invalid(`a read must have at most ${limits.readRequests} requests`);
   for (const request of requests) {
     if ('key' in request) {
       validateKey(request.key);
@@ -29,7 +29,7 @@ export function validateRead(requests: readonly ReadRequest[]): void {
     validateRange(request);
     const limit = request.limit ?? limits.readEntries;
     if (!Number.isInteger(limit) || limit < 1 || limit > limits.readEntries) {
-      throw invalid(`a read's limit is a whole number from 1 to ${limits.readEntries}`);
+      throw invalid(`a read's limit must be a whole number from 1 to ${limits.readEntries}`);
     }
   }
 }
@@ -52,9 +52,9 @@ export function fitsInCommit({ checks, writes }: Commit): boolean {
 export function validateCommit({ checks, writes }: Commit): void {
   const operations = checks.length + writes.length;
   if (operations > limits.commitOperations) {
-    throw invalid(`a commit has at most ${limits.commitOperations} checks and writes`);
+    throw invalid(`a commit must have at most ${limits.commitOperations} checks and writes`);
   }
-  if (writes.length === 0) throw invalid('a commit has at least 1 write');
+  if (writes.length === 0) throw invalid('a commit must have at least 1 write');
   let bytes = 0;
   for (const check of checks) bytes += validateKey(check.key);
   for (const write of writes) {
@@ -65,9 +65,9 @@ export function validateCommit({ checks, writes }: Commit): void {
     bytes += validateKey(write.key);
     if (write.type === 'put') {
       if (write.value.length > limits.valueBytes)
-        throw invalid(`a value is at most ${limits.valueBytes} bytes`);
+        throw invalid(`a value must be at most ${limits.valueBytes} bytes`);
       bytes += write.value.length;
     }
   }
-  if (bytes > limits.commitBytes) throw invalid(`a commit has at most ${limits.commitBytes} bytes`);
+  if (bytes > limits.commitBytes) throw invalid(`a commit must have at most ${limits.commitBytes} bytes`);
 }

@@ -23,7 +23,7 @@ export class CommitQueue {
   async add(commit: Commit, signal?: AbortSignal): Promise<CommitResult> {
     return new Promise((resolve, reject) => {
       const onAbort = () => {
-        reject(new StoreError('UNKNOWN_OUTCOME', 'the wait for a commit was given up'));
+        reject(new StoreError('UNKNOWN_OUTCOME', 'stopped waiting for a commit'));
       };
       signal?.addEventListener('abort', onAbort, { once: true });
       const settled = () => signal?.removeEventListener('abort', onAbort);

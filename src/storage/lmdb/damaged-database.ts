@@ -12,8 +12,8 @@ export class DamagedDatabase extends FolderError {
     readonly isReadable = false,
   ) {
     const finding = `the database ${database} is damaged: ${damage}`;
-    const advice = `move everything in ${dirname(database)} to another folder, then restore a backup with "holdfast restore"`;
-    super('DAMAGED', `${finding}; ${advice} (docs/admin/storage.md#damaged-database)`);
+    const advice = `Move everything in ${dirname(database)} to another folder, then restore a backup with "holdfast restore"`;
+    super('DAMAGED', `${finding}. ${advice} (docs/admin/storage.md#damaged-database).`);
     this.finding = finding;
   }
 }

@@ -29,7 +29,7 @@ const kind: FolderKind<Content> = {
   format: singleServerFormat,
   version: 1,
   content: z.object({ data: z.boolean().optional() }),
-  noun: 'a Holdfast store',
+  noun: 'a Holdfast database',
 };
 
 /** The folder that contains a store. */
@@ -137,7 +137,9 @@ async function explainMarker(path: string, cause: unknown): Promise<unknown> {
   if (!(cause instanceof FolderError) || cause.code !== 'FOREIGN') return cause;
   if ((await MarkedFolder.formatOf(path)) !== undefined || !(await exists(databaseIn(path)))) return cause;
   const marker = JSON.stringify({ format: kind.format, version: kind.version });
-  const message = `${join(path, markerName)} is missing or damaged: if the folder has a Holdfast server's data, write ${marker} into that file; otherwise choose another folder`;
+  const message =
+    `${join(path, markerName)} is missing or damaged. ` +
+    `If this folder contains a Holdfast server's data, write ${marker} into that file. Otherwise, choose another folder.`;
   return new FolderError('FOREIGN', message, { cause });
 }
 

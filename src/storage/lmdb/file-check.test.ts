@@ -54,14 +54,14 @@ it.each([
   // Without the tree of free pages, whose root is written last and would give every truncation away.
   for (const meta of [0, bytes.readUInt32LE(48)]) bytes.fill(0xff, meta + 88, meta + 96);
   await writeFile(path, bytes.subarray(0, bytes.length >> 1));
-  expect(await findDamage(path)).toMatch(/^it has \d+ bytes/);
+  expect(await findDamage(path)).toMatch(/^it is only \d+ bytes/);
 });
 
 it('finds that such a file was truncated', async () => {
   const { path, bytes, pageSize } = await shortFile();
   for (const length of [bytes.length - 1, bytes.length - pageSize, bytes.length >> 1]) {
     await writeFile(path, bytes.subarray(0, length));
-    expect(await findDamage(path)).toMatch(`it has ${length} bytes of at least`);
+    expect(await findDamage(path)).toMatch(`it is only ${length} bytes long, but should be at least`);
   }
 });
 

@@ -102,11 +102,11 @@ async function checkTrees(walk: PageWalk, { main, free }: Meta): Promise<FileRep
 /** A count, then page numbers. Zero is a gap, and a negative number is the length of the run that follows. */
 function checkFreeList(walk: PageWalk, list: Buffer): void {
   const wordAt = (index: number) => {
-    if ((index + 1) * 8 > list.length) throw new Damage('its list of free pages is wrong');
+    if ((index + 1) * 8 > list.length) throw new Damage('its list of free pages is invalid');
     return Number(list.readBigInt64LE(index * 8));
   };
   const count = wordAt(0);
-  if (count < 0) throw new Damage('its list of free pages is wrong');
+  if (count < 0) throw new Damage('its list of free pages is invalid');
   for (let i = 1; i <= count; i += 1) {
     const entry = wordAt(i);
     if (entry > 0) walk.requireFree(entry, 1);
@@ -120,7 +120,7 @@ async function newestMeta(file: FileHandle): Promise<Meta> {
   const first = await readMeta(file, 0);
   const second = first && (await readMeta(file, first.pageSize));
   if (!first || second?.pageSize !== first.pageSize)
-    throw new Damage('it is no LMDB database, or its start is lost');
+    throw new Damage('it is not an LMDB database, or the start of the file is missing');
   const [newer, older] = second.transaction > first.transaction ? [second, first] : [first, second];
   // Transactions take turns at the two pages, and each writes a new root with its own number.
   const isInTurn = newer.transaction % 2 === (newer === first ? 0 : 1);
@@ -133,7 +133,7 @@ async function newestMeta(file: FileHandle): Promise<Meta> {
   const isOvertaken = root > 0 && olderRoot > root && !isUndone && (await isCurrent());
   const isRootless = newer.main.root === undefined && newer.transaction > 0;
   if (!isInTurn || isOvertaken || isRootless || newer.main.flags !== 0)
-    throw new Damage('its record of the last commit is wrong');
+    throw new Damage('its record of the last commit is invalid');
   return newer;
 }
 

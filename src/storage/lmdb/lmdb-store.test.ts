@@ -191,7 +191,7 @@ describe('lmdb: its folder', () => {
     await write(store, remove('b'));
     const moment = await LmdbMoment.open(folder);
     const { signal } = new AbortController();
-    await expect(store.erase(signal)).rejects.toThrow('a backup or an export is reading');
+    await expect(store.erase(signal)).rejects.toThrow('a backup or export is reading');
     expect(store.deletedSince).toBeDefined();
     await moment.close();
     await store.erase(signal);

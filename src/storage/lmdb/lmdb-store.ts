@@ -189,7 +189,7 @@ export class LmdbStore implements Store {
   async *changes(after: Revision, options: RequestOptions = {}): AsyncGenerator<ChangeBatch> {
     if (this.closing) throw closed();
     if (after > this.durable.revision)
-      throw new StoreError('INVALID', 'changes cannot be read from the future');
+      throw new StoreError('INVALID', 'changes were requested from a future revision');
     yield* this.ring.read(after, options.signal);
   }
 
@@ -230,7 +230,7 @@ export class LmdbStore implements Store {
       await this.betweenBatches(() => void (this.copy = copy));
       await copy.fill(signal);
       lock = await lockReadersOut(dirname(database));
-      if (!lock) throw new Error('a backup or an export is reading the database');
+      if (!lock) throw new Error('a backup or export is reading the database');
       await this.betweenBatches(async () => this.switchTo(copy, began));
     } finally {
       this.copy = undefined;
@@ -326,7 +326,7 @@ export class LmdbStore implements Store {
 
   /** Rejects all commits although a write is still running. The next commit reads what it has done. */
   private answerAll(): void {
-    const unknown = new StoreError('UNKNOWN_OUTCOME', 'the disk has not answered a write in time');
+    const unknown = new StoreError('UNKNOWN_OUTCOME', 'a disk write timed out');
     for (const { reject } of this.underWay) reject(unknown);
     this.queue.refuseAll(unanswered());
   }
@@ -344,7 +344,7 @@ export class LmdbStore implements Store {
   private requireOpen({ signal }: RequestOptions): void {
     if (this.closing) throw closed();
     if (this.failed) throw new StoreError('UNAVAILABLE', this.failed.message, { cause: this.failed });
-    if (signal?.aborted) throw new StoreError('UNAVAILABLE', 'the call was given up before it began');
+    if (signal?.aborted) throw new StoreError('UNAVAILABLE', 'the request was canceled before it started');
   }
 
   /**
@@ -436,7 +436,12 @@ export class LmdbStore implements Store {
     return pending.filter(({ commit, bytes, reject }) => {
       const fits = this.space.take(bytes, commit.reserve === true);
       if (!fits)
-        reject(new StoreError('OUT_OF_SPACE', 'the disk is nearly full: what is left is kept for deleting'));
+        reject(
+          new StoreError(
+            'OUT_OF_SPACE',
+            'the disk is nearly full, and the remaining space is reserved for deletions',
+          ),
+        );
       return fits;
     });
   }
@@ -471,7 +476,7 @@ async function inspect(database: string, accept: NonNullable<LmdbStoreOptions['a
 
 /** The error for commits of which nothing was written. */
 function unanswered(): StoreError {
-  return new StoreError('UNAVAILABLE', 'the disk does not answer a write');
+  return new StoreError('UNAVAILABLE', 'the disk is not responding to writes');
 }
 
 function closed(): StoreError {

@@ -95,7 +95,8 @@ export class PageWalk {
       }
     };
     if (tree.root !== undefined) await descend(tree.root, 0);
-    if (entries !== tree.entries) throw new Damage(`a table has ${entries} of its ${tree.entries} entries`);
+    if (entries !== tree.entries)
+      throw new Damage(`a table has ${entries} entries instead of ${tree.entries}`);
   }
 
   /** Call this after all trees have been visited. LMDB would overwrite these pages. */
@@ -105,7 +106,7 @@ export class PageWalk {
       first + count > this.layout.lastPage + 1 ||
       this.used.subarray(first, first + count).includes(1)
     )
-      throw new Damage('its list of free pages is wrong');
+      throw new Damage('its list of free pages is invalid');
   }
 
   /** Returns the number of entries. */
@@ -154,7 +155,9 @@ export class PageWalk {
     if (first + count > lastPage + 1) throw new Damage('it refers to a page that does not exist');
     // LMDB does not write pages that a transaction has taken and freed again, so only a used one must be in the file.
     if (first + count > this.used.length)
-      throw new Damage(`it has ${this.fileBytes} bytes of at least ${(first + count) * pageSize}`);
+      throw new Damage(
+        `it is only ${this.fileBytes} bytes long, but should be at least ${(first + count) * pageSize}`,
+      );
   }
 
   private async pause(): Promise<void> {

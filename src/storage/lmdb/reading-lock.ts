@@ -14,7 +14,7 @@ export async function lockToRead(folder: string): Promise<FolderLock> {
       inUse = asInUse(error);
     }
   }
-  const message = `data folder ${folder} is being read by ${lockNames.length} backups or exports, or its server is rewriting the database: try again`;
+  const message = `data folder ${folder} is being read by ${lockNames.length} backups or exports, or its server is rewriting the database. Try again later.`;
   throw new FolderError('IN_USE', message, { cause: inUse });
 }
 

@@ -65,6 +65,6 @@ export function describeFile([id, name, media, size, width, height, preview, kin
 
 export function attachedFile({ id, name, media, size, width, height, preview, kind }: About): AttachedFile {
   const file = [id, name, media, size, width ?? 0, height ?? 0, preview ? 1 : 0, ...(kind ? [kind] : [])];
-  if (!isAttachedFile(file)) throw new Error('this is no file');
+  if (!isAttachedFile(file)) throw new Error('this is not a file');
   return file;
 }

@@ -56,6 +56,6 @@ export const blockedLines = accountLines({
   problem({ account_id: accountId, people }, previous) {
     if (previous) return 'is out of order';
     const isOrdered = people.every(({ id }, i) => id > (people[i - 1]?.id ?? '') && id !== accountId);
-    return isOrdered ? undefined : 'is of people out of order';
+    return isOrdered ? undefined : 'lists people out of order';
   },
 });

@@ -37,14 +37,14 @@ export function serviceSection(fields: readonly ServiceField[]): Section {
     laterVersions: Object.fromEntries(
       later.map((version) => [version, (line: Line) => versionOfFields(line, fields) === version]),
     ),
-    title: 'the line about the service',
+    title: 'the workspace settings',
     schemas: [serviceLine.extend(shapeOf(fields)) as typeof serviceLine],
     read: (reader) => readServiceLine(reader, fields),
     toRows: (line) => [
       ...serviceRows(line),
       ...fieldsIn(line, fields).flatMap(([field, value]) => field.toRows(value)),
     ],
-    problem: (_, previous) => previous && 'follows the line about the service',
+    problem: (_, previous) => previous && 'comes after the workspace settings',
   });
 }
 

@@ -39,7 +39,7 @@ export class AccountOrder {
     if (line.type === 'thread_positions') return this.acceptPositions(line);
     const last = line.type === 'entry' ? this.lastEntry : (this.group?.conversation_id ?? '');
     if (line.conversation_id <= last || (line.type === 'entry' && this.group))
-      return 'is an entry out of order';
+      return 'is a conversation entry out of order';
     if (line.type === 'entry') this.lastEntry = line.conversation_id;
     else {
       this.group = line;
@@ -66,7 +66,7 @@ export class AccountOrder {
     const early = this.current?.last && this.current.part.endProblem?.(this.current.last);
     if (early !== undefined) return early;
     const missing = this.group && this.group.last_hidden !== this.lastHidden[1];
-    return missing ? 'comes before all hidden messages of a group' : undefined;
+    return missing ? "comes before the end of a channel's hidden messages" : undefined;
   }
 
   private acceptPositions({
@@ -75,19 +75,19 @@ export class AccountOrder {
   }: LineOf<'thread_positions'>): string | undefined {
     const roots = [this.lastThread, ...positions.map(([root]) => root)];
     this.lastThread = roots.at(-1) ?? 0;
-    return id === this.group?.conversation_id && ascends(roots) ? undefined : 'is of threads out of order';
+    return id === this.group?.conversation_id && ascends(roots) ? undefined : 'lists threads out of order';
   }
 
   private acceptHidden({ conversation_id: id, seqs, own }: LineOf<'hidden'>): string | undefined {
     const { group } = this;
     const known = group ? id === group.conversation_id : !isGroupId(id) && id <= this.lastEntry;
-    if (!known) return 'hides messages of a conversation without an entry';
+    if (!known) return 'hides messages in a conversation that has no entry';
     const [lastId, lastSeq] = this.lastHidden;
     const from = id === lastId ? lastSeq : 0;
-    if (id < lastId || !ascends([from, ...seqs])) return 'hides messages out of order';
+    if (id < lastId || !ascends([from, ...seqs])) return 'lists hidden messages out of order';
     const listed = new Set(seqs);
     if (!ascends([0, ...own]) || own.some((seq) => !listed.has(seq)))
-      return 'hides messages it does not list';
+      return 'hides messages that are not in its list';
     this.lastHidden = [id, seqs.at(-1) ?? 0];
     return undefined;
   }

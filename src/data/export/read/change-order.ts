@@ -27,19 +27,19 @@ export class ChangeOrder {
       const held = line.type === 'held_message';
       const after = held === this.held ? this.seq : 0;
       if (!this.complete || line.seq <= after || (this.held && !held)) return 'is a change out of order';
-      if (line.seq > lastSeq) return 'changes a message that is not there';
+      if (line.seq > lastSeq) return 'changes a message that does not exist';
       this.held = held;
       this.seq = line.seq;
       this.versions = line.versions;
       this.urgent = { recipients: -1, acknowledgement: -1 };
       if (held) return undefined;
       for (const { emoji, count } of line.reactions) this.reactions.set(emoji, count);
-      return this.reactions.size === line.reactions.length ? undefined : 'has an emoji twice';
+      return this.reactions.size === line.reactions.length ? undefined : 'lists the same emoji twice';
     }
-    if (line.seq !== this.seq) return 'is of another message';
+    if (line.seq !== this.seq) return 'belongs to a different message';
     if (line.type === 'version') {
       this.versions -= 1;
-      return this.versions < 0 ? 'is an earlier text too many' : undefined;
+      return this.versions < 0 ? "exceeds the message's number of earlier versions" : undefined;
     }
     if (line.type === 'recipients' || line.type === 'acknowledgement') {
       const position = line.type === 'recipients' ? line.step : line.number;

@@ -31,13 +31,13 @@ export class ConversationOrder {
     if (this.closed || parts.indexOf(part) < parts.indexOf(this.part)) return 'is out of order';
     this.part = part;
     if (urgentNumbersIn(line).some((number) => number >= this.memberIds.length))
-      return 'names people who are not there';
+      return 'refers to people who do not exist';
     if (isChangeLine(line)) return this.changes.accept(line, this.seq);
-    if (!this.changes.complete) return 'comes before all changes of a message';
+    if (!this.changes.complete) return "comes before the end of a message's changes";
     if (line.type === 'message') return this.acceptMessage(line);
     if (line.type === 'head') return this.end(line);
     if (line.type !== 'deleted' && line.type !== 'deletion') return 'is out of order';
-    if (line.seqs.some((seq) => seq > this.seq)) return 'deletes a message that is not there';
+    if (line.seqs.some((seq) => seq > this.seq)) return 'deletes a message that does not exist';
     if (line.type === 'deleted') return undefined;
     if (this.deletion > 0 && line.number !== this.deletion + 1) return 'is a deletion out of order';
     this.deletion = line.number;
@@ -47,7 +47,7 @@ export class ConversationOrder {
   private acceptMessage(line: LineOf<'message'>): string | undefined {
     if (line.seq !== this.seq + 1) return 'is a message out of order';
     const sender = this.memberIds.indexOf(line.sender_id);
-    if (sender < 0) return 'is a message of someone else';
+    if (sender < 0) return 'is a message from someone outside the conversation';
     this.seq = line.seq;
     this.counts[sender] = (this.counts[sender] ?? 0) + 1;
     this.lastTime = line.create_time;
@@ -66,6 +66,6 @@ export class ConversationOrder {
         ({ account_id, readable }) =>
           this.memberIds.includes(account_id) && (readable.at(-1) ?? 0) <= this.seq + 1,
       );
-    return same ? undefined : 'does not say what is in the conversation';
+    return same ? undefined : "does not match the conversation's content";
   }
 }

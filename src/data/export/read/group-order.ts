@@ -73,9 +73,9 @@ export class GroupOrder {
     const part = isChangeLine(line) ? 'change' : partOf[line.type];
     if (!part || this.closed || parts.indexOf(part) < parts.indexOf(this.part)) return 'is out of order';
     this.part = part;
-    if (!this.knows(urgentNumbersIn(line))) return 'names people who are not there';
+    if (!this.knows(urgentNumbersIn(line))) return 'refers to people who do not exist';
     if (isChangeLine(line)) return this.acceptChange(line);
-    if (!this.changes.complete) return 'comes before all changes of a message';
+    if (!this.changes.complete) return "comes before the end of a message's changes";
     if (line.type === 'member') return this.acceptMember(line);
     if (line.type === 'deleted_member') return this.acceptDeletedMember(line);
     if (line.type === 'invitation') return this.acceptInvitation(line);
@@ -108,7 +108,7 @@ export class GroupOrder {
     const bit = 1 << (number & 7);
     const byte = this.numbers[number >> 3] ?? 0;
     if (number > this.lastNumber || byte & bit)
-      return 'has the number of someone else, or none that was given';
+      return 'has a member number that is already used or was never assigned';
     this.numbers[number >> 3] = byte | bit;
     this.people += 1;
     return undefined;
@@ -119,30 +119,30 @@ export class GroupOrder {
     this.lastInvitation = id;
     this.invitations += 1;
     this.reach = Math.max(this.reach, readable.at(-1) ?? 0);
-    return this.knows([creator]) ? undefined : 'is of someone else';
+    return this.knows([creator]) ? undefined : 'refers to an unknown person';
   }
 
   private acceptMessage(line: LineOf<'group_message' | 'group_event'>): string | undefined {
     if (line.seq !== this.seq + 1) return 'is a message out of order';
     this.seq = line.seq;
     this.lastTime = line.create_time;
-    if (!this.knows([line.sender])) return 'is a message of someone else';
+    if (!this.knows([line.sender])) return 'is a message from an unknown person';
     const named = line.type === 'group_event' ? line.members : line.mentions;
     if (
       line.type === 'group_message' &&
       line.teams?.some(({ members }) => members.some((one) => !named.includes(one)))
     )
-      return 'has a team with people whom it does not mention';
+      return 'lists team members that the message does not mention';
     if (line.type === 'group_message' && !line.teams && named.length > 100) return 'mentions too many people';
     return this.knows(named) && new Set(named).size === named.length
       ? undefined
-      : 'names people who are not there';
+      : 'refers to people who do not exist';
   }
 
   private acceptChange(line: ChangeLine): string | undefined {
     const pinner = line.type === 'changed_message' && line.pinned ? [line.pinned.by] : [];
     const people = line.type === 'reaction' ? [line.number] : pinner;
-    return this.knows(people) ? this.changes.accept(line, this.seq) : 'names people who are not there';
+    return this.knows(people) ? this.changes.accept(line, this.seq) : 'refers to people who do not exist';
   }
 
   private acceptReport({ seq, reports }: LineOf<'report'>): string | undefined {
@@ -150,11 +150,11 @@ export class GroupOrder {
     this.reported = seq;
     const reporters = reports.map(({ reporter }) => reporter);
     const known = this.knows(reporters) && new Set(reporters).size === reporters.length;
-    return known ? undefined : 'is a report of someone else';
+    return known ? undefined : 'is a report from an unknown person';
   }
 
   private acceptDeletion({ number, seqs }: LineOf<'deletion'>): string | undefined {
-    if (seqs.some((seq) => seq > this.seq)) return 'deletes a message that is not there';
+    if (seqs.some((seq) => seq > this.seq)) return 'deletes a message that does not exist';
     if (this.deletion > 0 && number !== this.deletion + 1) return 'is a deletion out of order';
     this.deletion = number;
     return undefined;
@@ -172,7 +172,7 @@ export class GroupOrder {
       // Lines before the messages may not refer to messages that do not exist yet. Otherwise they could
       // reveal or hide future ones.
       this.reach <= this.seq;
-    return same ? undefined : 'does not say what is in the group';
+    return same ? undefined : "does not match the channel's content";
   }
 
   private knows(numbers: readonly number[]): boolean {

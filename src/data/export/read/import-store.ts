@@ -83,7 +83,7 @@ async function writeLines(
   }
   await flush();
   if (end !== checked.trailer.sha256) {
-    throw new TransferError('DAMAGED', 'was changed while it was imported: start again with an empty server');
+    throw new TransferError('DAMAGED', 'changed during the import. Start over with an empty server.');
   }
 }
 

@@ -29,8 +29,8 @@ export class LineOrder {
       this.version = line.version;
       return undefined;
     }
-    if (!this.version) return 'is no header';
-    if (versionOf(line) > this.version) return 'is not a line of this format';
+    if (!this.version) return 'is not a header';
+    if (versionOf(line) > this.version) return 'has an invalid format';
     if (isCoreLine(line)) return this.acceptCoreLine(line);
     const part = partOf(line);
     if (part.kind === 'section') return this.acceptSection(part, line);
@@ -58,7 +58,7 @@ export class LineOrder {
   ): string | undefined {
     const { account } = this;
     const isOwn = account && !this.accountsDone && account.id === line.account_id;
-    return this.afterConversations() ?? (isOwn ? accept(account) : 'is of another account');
+    return this.afterConversations() ?? (isOwn ? accept(account) : 'belongs to another account');
   }
 
   private acceptSection(part: Section, line: Line): string | undefined {
@@ -69,12 +69,12 @@ export class LineOrder {
 
   /** Returns a problem if a section has begun. */
   private afterSection(): string | undefined {
-    return this.section && `follows ${this.section.part.title}`;
+    return this.section && `comes after ${this.section.part.title}`;
   }
 
   /** Returns a problem if the files or a section have begun. */
   private afterConversations(): string | undefined {
-    return this.afterSection() ?? (this.file && 'follows the files');
+    return this.afterSection() ?? (this.file && 'comes after the files');
   }
 
   private acceptFile({ id, size }: LineOf<'file'>): string | undefined {
@@ -87,9 +87,9 @@ export class LineOrder {
 
   private acceptContent({ file_id: id, data }: LineOf<'content'>): string | undefined {
     const { file } = this;
-    if (!file || file.id !== id || file.left === 0) return 'is content of no file';
+    if (!file || file.id !== id || file.left === 0) return 'is file content that belongs to no file';
     file.left = data === null ? 0 : file.left - Buffer.byteLength(data, 'base64');
-    return file.left < 0 ? 'is more than the content of its file' : undefined;
+    return file.left < 0 ? "has more content than the file's declared size" : undefined;
   }
 
   private endFile(): string | undefined {
@@ -125,13 +125,17 @@ export class LineOrder {
       return undefined;
     }
     if (line.type === 'deleted_group' || line.type === 'unopened') {
-      this.conversation = { id: line.id, closed: true, accept: () => 'belongs to what has no messages' };
+      this.conversation = {
+        id: line.id,
+        closed: true,
+        accept: () => 'belongs to a conversation that cannot have messages',
+      };
       return undefined;
     }
     this.conversation = new GroupOrder(line);
     // The handle of a deleted group may belong to another group now.
     const handle = line.deleted ? '' : line.handle.toLowerCase();
-    if (this.handles.has(handle)) return 'is a group with the handle of another one';
+    if (this.handles.has(handle)) return 'is a channel with a duplicate handle';
     if (handle !== '') this.handles.add(handle);
     return undefined;
   }

@@ -25,7 +25,7 @@ export async function* readExport(chunks: AsyncIterable<Uint8Array>): AsyncGener
   let ended = false;
   for await (const bytes of readLines(chunks, { lineBytes, foreign })) {
     number += 1;
-    if (ended) throw damaged(number, 'follows the last one');
+    if (ended) throw damaged(number, 'comes after the end marker');
     const line = parse(bytes, number);
     const wrong = order.accept(line);
     if (wrong !== undefined) throw damaged(number, wrong);
@@ -57,14 +57,14 @@ function parse(bytes: Uint8Array, number: number): Line {
   try {
     value = JSON.parse(utf8.decode(bytes));
   } catch {
-    throw number === 1 ? foreign() : damaged(number, 'is not JSON');
+    throw number === 1 ? foreign() : damaged(number, 'is not valid JSON');
   }
   if (number === 1) requireFormat(value);
   const parsed = exportLine.safeParse(value);
   if (parsed.success) return parsed.data;
   const [issue] = parsed.error.issues;
   const field = issue?.path.join('.');
-  throw damaged(number, field ? `has a malformed ${field}` : 'is not a line of this format');
+  throw damaged(number, field ? `has a malformed ${field}` : 'has an invalid format');
 }
 
 function requireFormat(value: unknown): void {
@@ -74,20 +74,20 @@ function requireFormat(value: unknown): void {
   if (typeof version === 'number' && version > formatVersion) {
     throw new TransferError(
       'NEWER',
-      `was made by a newer Holdfast, in version ${version} of the format: use the newer version`,
+      `was created by a newer version of Holdfast (export format ${version}). Use that version or a later one.`,
     );
   }
 }
 
 function checkTrailer(found: Trailer, actual: Trailer): void {
   if (found.sha256 !== actual.sha256) {
-    throw new TransferError('DAMAGED', 'is damaged: its checksum does not match its lines');
+    throw new TransferError('DAMAGED', 'is damaged: its checksum does not match its content');
   }
   if (JSON.stringify(found) !== JSON.stringify(actual)) {
-    throw new TransferError('DAMAGED', 'is damaged: its last line gives different counts');
+    throw new TransferError('DAMAGED', 'is damaged: its content does not match the totals in its last line');
   }
 }
 
 function foreign(): TransferError {
-  return new TransferError('FOREIGN', 'is not an export of Holdfast');
+  return new TransferError('FOREIGN', 'is not a Holdfast export');
 }

@@ -25,14 +25,14 @@ export class ThreadOrder {
     if (line.type === 'group_event' || line.thread !== undefined) this.bar(seq);
     if (line.type === 'group_event') return undefined;
     const { thread, title, also_to_group: alsoToGroup } = line;
-    if (text === null && (title ?? alsoToGroup)) return 'has more than a deleted message keeps';
+    if (text === null && (title ?? alsoToGroup)) return 'is a deleted message that still has content';
     if (thread === undefined) {
       if (title !== undefined) this.expected.add(seq);
-      return alsoToGroup ? 'is no answer in a thread' : undefined;
+      return alsoToGroup ? 'is not a reply in a thread' : undefined;
     }
     // The root of a deleted answer may have been moved into another thread since.
     if (thread >= seq || title !== undefined || (text !== null && this.isBarred(thread)))
-      return 'is an answer in no possible thread';
+      return 'is a reply in an invalid thread';
     if (text !== null) this.expected.add(thread);
     return undefined;
   }
@@ -47,17 +47,17 @@ export class ThreadOrder {
       this.lastRoot = seq;
       this.roots.add(seq);
       if (this.expected.delete(seq) !== turn > 0 || this.turns.has(turn))
-        return 'does not say what is in the thread';
+        return "does not match the thread's content";
       if (turn > 0) this.turns.add(turn);
       return undefined;
     }
     const [root, number] = this.lastFollower;
     const numbers = line.followers.map(([one]) => one);
     if (!this.roots.has(seq) || seq < root || !ascends([seq === root ? number : 0, ...numbers]))
-      return 'is of followers out of order';
+      return 'lists followers out of order';
     this.lastFollower = [seq, numbers.at(-1) ?? 0];
     const isKnown = line.followers.every(([one, since]) => one <= lastNumber && since <= lastSeq);
-    return isKnown ? undefined : 'names people or messages that are not there';
+    return isKnown ? undefined : 'refers to people or messages that do not exist';
   }
 
   private bar(seq: number): void {

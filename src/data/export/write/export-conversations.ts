@@ -77,7 +77,7 @@ async function* exportConversation(
       counts[sender] = count;
       lastTime = createTime;
       if (senderId === undefined || ordinal !== count) {
-        throw corrupt(`message ${seq} of conversation ${id} is not numbered as it should be`);
+        throw corrupt(`message ${seq} in conversation ${id} has the wrong number`);
       }
       yield {
         type: 'message',

@@ -48,7 +48,7 @@ export async function* exportStore(
   if (await importUnfinished(moment)) {
     throw new TransferError(
       'UNFINISHED',
-      'an import or a restore into this data was interrupted: run it again with the same file first',
+      'an earlier import or restore was interrupted. Finish it first by running it again with the same file.',
     );
   }
   try {

@@ -77,7 +77,7 @@ function parseLine(line: string): Fields {
   } catch (cause) {
     throw cause instanceof SourceError
       ? cause
-      : new SourceError('is not valid JSON, or is cut off', { cause });
+      : new SourceError('is not valid JSON, or is truncated', { cause });
   }
 }
 
@@ -100,7 +100,7 @@ class MattermostReader {
     const type = keyIn(line, 'type');
     if (type === 'version') {
       if (numberIn(line, 'version') !== 1)
-        throw new SourceError("is not of version 1 of Mattermost's bulk export");
+        throw new SourceError("is not in version 1 of Mattermost's bulk export format");
       return;
     }
     // A line that is only counted can have any content.
@@ -115,8 +115,8 @@ class MattermostReader {
     else if (type === 'direct_post')
       this.thread(this.chat(keysIn(fields, 'channel_members'), ''), fields, place, false);
     else if (['post', 'direct_post', 'channel', 'user'].some((name) => isFields(line[name])))
-      throw new SourceError(`has the type "${type}", which does not fit what is in it`);
-    else this.sink.other(others.get(type) ?? `lines of the unknown type "${type}"`);
+      throw new SourceError(`has the type "${type}", which does not match its content`);
+    else this.sink.other(others.get(type) ?? `lines with the unknown type "${type}"`);
   }
 
   source(): Source {

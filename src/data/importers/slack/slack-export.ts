@@ -47,7 +47,7 @@ const peopleFiles = ['users.json', 'org_users.json'];
 const otherFiles = [
   ['canvases.json', 'canvases'],
   ['lists.json', 'lists'],
-  ['huddle_transcripts.json', 'transcripts of huddles'],
+  ['huddle_transcripts.json', 'huddle transcripts'],
 ] as const;
 /** Where tools such as slackdump put a file: `__uploads/ID/NAME` or `[CHANNEL/]attachments/ID-NAME`. */
 const uploadPath = /^__uploads\/([^/]+)|^(?:[^/]+\/)?attachments\/(F[A-Z\d]+)-/;
@@ -79,7 +79,7 @@ export async function readSlack(archive: Archive, root: string, sink: SourceSink
     return list.map((one, i) => at(`${root}${file}, entry ${i + 1}`, () => read(fieldsOf(one))));
   };
   if (peopleFiles.every((file) => archive.size(root + file) === undefined))
-    throw new SourceError(`${root}users.json is missing, which says who the people are`);
+    throw new SourceError(`${root}users.json, which lists the people in the export, is missing`);
   const authors = new Authors();
   const own = entriesOf('users.json', (user) => authors.list(user, false));
   // Beside the people of a workspace, the list of the organization adds those of other workspaces.
@@ -87,7 +87,7 @@ export async function readSlack(archive: Archive, root: string, sink: SourceSink
   const further = entriesOf('org_users.json', (user) => authors.list(user, own.length > 0));
   const people = [...own, ...further.filter(({ key }) => !ownKeys.has(key))];
   const workspaces = foldersWithLists(archive.names, root).filter((folder) => folder !== root);
-  for (const folder of workspaces) sink.other(`the folder ${folder}, which needs an import of its own`);
+  for (const folder of workspaces) sink.other(`the folder ${folder}, which must be imported separately`);
   // The channels at the top of an Enterprise Grid's export may be public to only some of its workspaces.
   const isShared = workspaces.length > 0;
   const listed = lists.flatMap(([file, kind]) =>
@@ -99,7 +99,9 @@ export async function readSlack(archive: Archive, root: string, sink: SourceSink
     program: 'Slack',
     emoji: readSlackEmoji(archive, root, sink),
     notes: isShared
-      ? ['Public channels become private: the export does not say which workspaces could read them.']
+      ? [
+          'Public channels are imported as private, because the export does not say which Slack workspaces could read them.',
+        ]
       : [],
     people,
     channels: listed.map(({ channel }) => channel),
@@ -139,7 +141,7 @@ async function readDays(
   for (const one of listed) {
     // Their messages could not be told apart, and those of a private channel might become public.
     if ((byFolder.get(one.folder) ?? one).channel.key !== one.channel.key)
-      throw new SourceError(`two channels are called ${one.folder}`);
+      throw new SourceError(`two channels are named ${one.folder}`);
     byFolder.set(one.folder, one).set(one.channel.key, one);
   }
   const byGarbled = new Map<string, Listed | undefined>();

@@ -99,7 +99,7 @@ export function timeIn(fields: Fields, name: string): number {
   if (text === '') return 0;
   const [, seconds, fraction = ''] = /^(\d{1,10})(?:\.(\d{1,6}))?$/.exec(text) ?? [];
   const time = Number(seconds) * 1e6 + Number(fraction.padEnd(6, '0'));
-  if (!Number.isSafeInteger(time)) throw new SourceError(`"${name}" is not a time as Slack writes it`);
+  if (!Number.isSafeInteger(time)) throw new SourceError(`"${name}" is not a Slack timestamp`);
   return time;
 }
 

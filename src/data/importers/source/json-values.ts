@@ -100,7 +100,7 @@ export function parseList(bytes: Buffer): readonly unknown[] {
   try {
     value = JSON.parse(text);
   } catch (cause) {
-    throw new SourceError(`${lineOfMistake(text)}is not valid JSON, or is cut off`, { cause });
+    throw new SourceError(`${lineOfMistake(text)}is not valid JSON, or is truncated`, { cause });
   }
   if (!Array.isArray(value)) throw new SourceError('is not a JSON list');
   return value;

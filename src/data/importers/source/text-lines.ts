@@ -21,10 +21,9 @@ export async function* textLines(
     } catch (cause) {
       const [before = ''] = (chunk?.toString() ?? '').split('\ufffd', 1);
       const line = count + before.split('\n').length;
-      throw new SourceError(
-        `line ${line}: is in an encoding that is neither UTF-8 nor UTF-16: save it as UTF-8`,
-        { cause },
-      );
+      throw new SourceError(`line ${line}: is not encoded as UTF-8 or UTF-16. Save the file as UTF-8.`, {
+        cause,
+      });
     }
   };
   for await (const chunk of chunks) {

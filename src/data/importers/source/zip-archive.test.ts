@@ -9,5 +9,5 @@ it('refuses a zip file that counts fewer files than it has, instead of reading a
   const end = bytes.lastIndexOf(Buffer.from('504b0506', 'hex'));
   for (const at of [8, 10]) bytes.writeUInt16LE(1, end + at);
   await writeFile(path, bytes);
-  await expect(openZip(path)).rejects.toThrow('has more files than it says');
+  await expect(openZip(path)).rejects.toThrow('more files than its index reports');
 });

@@ -34,7 +34,7 @@ export async function openZip(path: string): Promise<Archive> {
   } catch (cause) {
     closeSync(fd);
     if (cause instanceof SourceError) throw cause;
-    throw new SourceError('is a zip file that is damaged or cut off: download it again', { cause });
+    throw new SourceError('is a damaged or incomplete zip file. Download it again.', { cause });
   }
 }
 
@@ -50,14 +50,16 @@ async function readDirectory(fd: number): Promise<ReadonlyMap<string, Entry>> {
     const method = entry.compressionMethod;
     if (entry.isEncrypted() || (method !== stored && method !== deflated))
       throw new SourceError(
-        `${name}: is encrypted, or packed in an unusual way: unpack the zip file, and give its folder`,
+        `${name}: is encrypted or uses an unsupported compression method. Extract the zip file, and import the folder instead.`,
       );
     const { relativeOffsetOfLocalHeader: offset, compressedSize: packed, uncompressedSize: size } = entry;
     entries.set(name, { offset, packed, size, crc: entry.crc32, deflated: method === deflated });
   }
   // macOS counts the entries of a zip file only up to 65,535, and then begins again. yauzl's types are wrong about the cursor.
   if (readAt(fd, Number(zip.readEntryCursor), directoryEntry.length).equals(directoryEntry))
-    throw new SourceError('has more files than it says: unpack the zip file, and give its folder');
+    throw new SourceError(
+      'contains more files than its index reports. Extract the zip file, and import the folder instead.',
+    );
   return entries;
 }
 
@@ -168,5 +170,5 @@ function readAt(fd: number, position: number, length: number): Buffer {
 }
 
 function damaged(place: string, cause?: unknown): SourceError {
-  return new SourceError(`${place}is damaged in the zip file: download it again`, { cause });
+  return new SourceError(`${place}is damaged in the zip file. Download the export again.`, { cause });
 }

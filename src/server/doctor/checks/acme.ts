@@ -9,14 +9,14 @@ import { dateOf } from './expiry.js';
 export async function checkAcme({ acme, now }: CheckContext): Promise<Finding[]> {
   const state = await acme;
   if (!state) return [];
-  if (state instanceof Unavailable) return [skipped('Certificates from ACME', state.reason)];
+  if (state instanceof Unavailable) return [skipped('ACME certificates', state.reason)];
   const findings = state.certificates.map((certificate) => judge(certificate, now));
   if (state.httpError !== '')
     findings.push(
       warning(
         'ACME_PORT_CLOSED',
-        `The port for challenges is not open (${state.httpError}).`,
-        'Free it, or forward port 80 to acme.http_port (docs/admin/tls.md).',
+        `The ACME challenge port is not open (${state.httpError}).`,
+        'Free up the port, or forward port 80 to acme.http_port (docs/admin/tls.md).',
       ),
     );
   return findings;
@@ -25,18 +25,18 @@ export async function checkAcme({ acme, now }: CheckContext): Promise<Finding[]>
 function judge({ name, shared, expireTime, renewTime, error }: PublicCertificate, now: number): Finding {
   const what = `The ACME certificate for ${name}`;
   const why = error === '' ? '' : ` (${error})`;
-  const advice = `The authority must reach port 80 at every address of ${name}. Then run "holdfast certs renew".`;
+  const advice = `Make sure the certificate authority (CA) can reach port 80 at every address of ${name}. Then run "holdfast certs renew".`;
   if (expireTime === 0)
     return shared
       ? failure('ACME_NOT_ISSUED', `${what} has not been issued${why}.`, advice)
-      : skipped(what, `there is none, and a node needs none for its own name${why}`);
+      : skipped(what, `not issued, but a certificate for the node's own name is optional${why}`);
   if (now > expireTime)
     return failure('CERTIFICATE_EXPIRED', `${what} expired on ${dateOf(expireTime)}${why}.`, advice);
   const isOverdue = now > (renewTime + expireTime) / 2;
   return error !== '' || isOverdue
     ? warning(
         'ACME_NOT_RENEWED',
-        `${what} expires on ${dateOf(expireTime)}, and has not been renewed${why}.`,
+        `${what} expires on ${dateOf(expireTime)} and has not been renewed${why}.`,
         advice,
       )
     : ok(`${what} is valid until ${dateOf(expireTime)}.`);

@@ -1,5 +1,6 @@
 import { stat } from 'node:fs/promises';
 import type { BackupSchedule } from '../../../model/types.js';
+import { withPeriod } from '../../../platform/text/with-period.js';
 import { describeSchedule, emptyRecord } from '../../scheduled-backups/schedule-record.js';
 import type { CheckContext } from '../check-context.js';
 import { ok, skipped, warning } from '../finding.js';
@@ -10,7 +11,7 @@ const day = 86_400_000;
 /** As on the page for administrators. */
 const maxAge = 7 * day;
 const advice = 'Run "holdfast backup", and schedule backups (docs/admin/scheduled-backups.md).';
-const retryAdvice = 'Run "holdfast backup --now", and fix what it reports.';
+const retryAdvice = 'Run "holdfast backup --now", and fix any problems it reports.';
 
 export async function checkBackup({ config, stored, now }: CheckContext): Promise<Finding[]> {
   const facts = await stored;
@@ -26,22 +27,22 @@ export async function checkBackup({ config, stored, now }: CheckContext): Promis
       ...(isProbed ? await judgeFolder(target.folder, config.serverData) : []),
     ];
   }
-  if (lastBackup === undefined) return [warning('BACKUP_NONE', 'No backup is known.', advice)];
+  if (lastBackup === undefined) return [warning('BACKUP_NONE', 'No backup has been recorded.', advice)];
   return now - lastBackup > maxAge
     ? [warning('BACKUP_OLD', `The last backup is ${Math.floor((now - lastBackup) / day)} days old.`, advice)]
-    : [ok(`The last backup is of ${utc(lastBackup)}.`)];
+    : [ok(`The last backup was taken at ${utc(lastBackup)}.`)];
 }
 
 function judgeSchedule({ target, overdue, failures, lastSuccess, lastFailure }: BackupSchedule): Finding[] {
   const findings: Finding[] = [];
   if (lastSuccess) {
-    const message = `The last good backup is of ${whenAndWhere(lastSuccess)}.`;
+    const message = `The last successful backup was taken at ${whenAndWhere(lastSuccess)}.`;
     findings.push(
-      overdue ? warning('BACKUP_OLD', `${message} The next is overdue.`, retryAdvice) : ok(message),
+      overdue ? warning('BACKUP_OLD', `${message} The next one is overdue.`, retryAdvice) : ok(message),
     );
   } else findings.push(warning('BACKUP_NONE', `No backup to ${target} has succeeded yet.`, retryAdvice));
   if (lastFailure) {
-    const message = `attempt failed ${whenAndWhere(lastFailure)}: ${lastFailure.error}.`;
+    const message = `attempt failed at ${whenAndWhere(lastFailure)}: ${withPeriod(lastFailure.error)}`;
     findings.push(
       failures > 0
         ? warning('BACKUP_FAILED', `The last ${message}`, retryAdvice)
@@ -55,8 +56,10 @@ function judgeSchedule({ target, overdue, failures, lastSuccess, lastFailure }: 
 async function judgeFolder(folder: string, serverData: string): Promise<Finding[]> {
   const found = await Promise.all([stat(folder), stat(serverData)]).catch(() => undefined);
   if (!found || found[0].dev !== found[1].dev) return [];
-  const message = `${folder} is on the same disk as the data, so both would be lost together.`;
-  return [warning('BACKUP_LOCAL', message, "Mount another machine's storage there, or use a bucket.")];
+  const message = `${folder} is on the same disk as the data, so a disk failure would destroy both.`;
+  return [
+    warning('BACKUP_LOCAL', message, 'Mount storage from another machine at that path, or use a bucket.'),
+  ];
 }
 
 function whenAndWhere({ time, nodeId }: { readonly time: number; readonly nodeId: string }): string {

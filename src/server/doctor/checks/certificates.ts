@@ -43,7 +43,7 @@ async function checkFiles(
       failure(
         'CERTIFICATE_UNUSABLE',
         material.reason,
-        `Check the path and its permissions. If they are right: ${replace}`,
+        `Check the path and its permissions. If they are correct: ${replace}`,
       ),
     ];
   const certificate = new X509Certificate(material.cert);
@@ -52,7 +52,7 @@ async function checkFiles(
       files.cert,
       certificate,
       now,
-      isManaged ? 'Check the clock, and restart the node, which renews it.' : replace,
+      isManaged ? 'Check the clock, then restart the node to renew the certificate.' : replace,
     ),
   ];
   if (
@@ -62,7 +62,7 @@ async function checkFiles(
     findings.push(
       failure(
         'CERTIFICATE_WRONG_NAME',
-        `${files.cert} is not for ${host}, so other nodes refuse it.`,
+        `${files.cert} is not valid for ${host}, so other nodes will reject it.`,
         replace,
       ),
     );
@@ -73,10 +73,10 @@ async function checkFiles(
     .filter((authority) => certificate.checkIssued(authority))
     .map((authority) =>
       judgeExpiry(
-        `The authority in ${files.ca ?? ''}`,
+        `The CA certificate in ${files.ca ?? ''}`,
         authority,
         now,
-        'Change to a new authority (docs/admin/tls.md).',
+        'Switch to a new certificate authority (docs/admin/tls.md).',
       ),
     );
   return issuers.some(({ level }) => level === 'ok') ? findings : [...findings, ...issuers];

@@ -8,7 +8,7 @@ import { Unavailable } from '../probes/attempt.js';
 
 /** Milliseconds, as between running nodes. */
 const tolerance = 2_000;
-const useNtp = 'Turn on NTP on the machine whose clock is wrong: "timedatectl set-ntp true".';
+const useNtp = 'Turn on NTP on the machine with the wrong clock: run "timedatectl set-ntp true".';
 
 /** What the nodes say of their clocks. Without that, compares this machine's clock with the others' Raft ports. */
 export async function checkClocks(context: CheckContext): Promise<Finding[]> {
@@ -22,7 +22,7 @@ export async function checkClocks(context: CheckContext): Promise<Finding[]> {
     return orOk(
       nodes.flatMap(judge),
       nodes.length > 1
-        ? `The clocks of ${nodes.map(({ id }) => id).join(', ')} agree.`
+        ? `The clocks on ${nodes.map(({ id }) => id).join(', ')} are in sync.`
         : 'The clock has not jumped.',
     );
   const raft = await context.raft;
@@ -30,24 +30,26 @@ export async function checkClocks(context: CheckContext): Promise<Finding[]> {
     response === 'forming' ? [] : [{ id, offset: response.clockOffset }],
   );
   if (offsets.length === 0)
-    return [skipped('Not checked', status instanceof Unavailable ? status.reason : 'no other node responds')];
+    return [
+      skipped('Not checked', status instanceof Unavailable ? status.reason : 'no other node is responding'),
+    ];
   const findings = offsets
     .filter(({ offset }) => Math.abs(offset) > tolerance)
     .map(({ id, offset }) =>
-      warning('CLOCK_OFF', `The clock of ${id} is ${describe(offset)} this machine's.`, useNtp),
+      warning('CLOCK_OFF', `The clock on ${id} is ${describe(offset)} this machine's clock.`, useNtp),
     );
-  return orOk(findings, `This machine's clock agrees with ${offsets.map(({ id }) => id).join(', ')}.`);
+  return orOk(findings, `This machine's clock is in sync with ${offsets.map(({ id }) => id).join(', ')}.`);
 }
 
 function judge({ id, clockState, clockOffsetMs }: Node): Finding[] {
   const offset = describe(Number(clockOffsetMs));
   if (clockState === ClockState.OUTVOTED)
-    return [warning('CLOCK_OFF', `The clock of ${id} is ${offset} the majority's.`, useNtp)];
+    return [warning('CLOCK_OFF', `The clock on ${id} is ${offset} the majority of the nodes.`, useNtp)];
   if (clockState === ClockState.UNCONFIRMED)
     return [
       warning(
         'CLOCK_UNCONFIRMED',
-        `No majority confirms the time of ${id}, so it deletes nothing for its age.`,
+        `The time on ${id} is not confirmed by a majority of the nodes, so it has paused age-based deletion.`,
         useNtp,
       ),
     ];
@@ -55,8 +57,8 @@ function judge({ id, clockState, clockOffsetMs }: Node): Finding[] {
     ? [
         failure(
           'CLOCK_JUMPED',
-          `The clock of ${id} has jumped, and is ${offset} the expected time.`,
-          'Set the clock, or if it is right, run "holdfast admin confirm-date YYYY-MM-DD".',
+          `The clock on ${id} has jumped and is ${offset} the expected time.`,
+          'Correct the clock. If it is already correct, run "holdfast admin confirm-date YYYY-MM-DD".',
         ),
       ]
     : [];

@@ -20,7 +20,7 @@ export type UsableConfig = {
 
 /** Without one of these, the rest would describe another server. */
 const essential = ['server_data', 'distributed_mode', 'peers', 'node'];
-const advice = 'The server does not start like this: correct it (docs/admin/configuration.md).';
+const advice = 'Correct the configuration, or the server will not start (docs/admin/configuration.md).';
 
 /** Leaves out invalid settings one by one, so that all of them are reported and the rest can be checked. */
 export function readUsableConfig(request: LocalConfigRequest): UsableConfig {
@@ -48,7 +48,9 @@ export async function checkConfiguration({ config, record, network }: CheckConte
     if (!(addresses instanceof Unavailable)) await requireSafeAddresses(config, addresses[0] ?? '');
     const unused = await checkDataLayout(config);
     if (unused !== undefined)
-      findings.push(warning('DATA_UNUSED', unused, 'Back up the unused data, and move it away.'));
+      findings.push(
+        warning('DATA_UNUSED', unused, 'Back up the unused data, then move it out of the data folder.'),
+      );
   } catch (error) {
     if (!(error instanceof ConfigError || error instanceof FolderError)) throw error;
     findings.push(failure('CONFIG_INVALID', error.message, advice));
@@ -60,8 +62,8 @@ export async function checkConfiguration({ config, record, network }: CheckConte
     findings.push(
       warning(
         'PEERS_DIFFER',
-        `"peers" does not name the members that this node knows: ${difference}.`,
-        'Make it match "holdfast node list" before the next start.',
+        `"peers" does not match the cluster members that this node knows about: ${difference}.`,
+        'Before the next start, update it to match "holdfast node list".',
       ),
     );
   return orOk(findings, 'The configuration is valid.');

@@ -11,17 +11,19 @@ export async function checkCopies({ config, status }: CheckContext): Promise<Fin
   if (known instanceof Unavailable) return [skipped('Not checked', known.reason)];
   const usesBucket = config.files.s3?.retire === false;
   const advice =
-    "The node copies them by itself: keep all nodes' disks until then. If the number does not fall, check ports, free space and its log.";
+    "The node copies them automatically. Keep every node's disk until it has finished. " +
+    "If the number does not go down, check the node's ports, free space and log.";
   const findings = known.nodes.flatMap((node) => {
     const { id, underReplicatedFiles: files, underReplicatedPacks: packs, missingFileBytes } = node;
-    if (node.health === NodeHealth.UNREACHABLE) return [skipped(`The copies of ${id}`, 'it cannot be asked')];
+    if (node.health === NodeHealth.UNREACHABLE)
+      return [skipped(`File copies on ${id}`, 'the node is unreachable')];
     if (node.checkingCopies)
-      return [skipped(`The copies of ${id}`, 'it has not compared them since its start')];
+      return [skipped(`File copies on ${id}`, 'the node has not finished checking them since it started')];
     if (files + packs > 0)
       return [
         warning(
           'COPIES_MISSING',
-          `${id} lacks copies (files: ${files}, packs of old messages: ${packs}).`,
+          `${id} is missing copies (files: ${files}, packs of old messages: ${packs}).`,
           advice,
         ),
       ];
@@ -37,7 +39,7 @@ export async function checkCopies({ config, status }: CheckContext): Promise<Fin
   });
   return orOk(
     [...findings, ...suspectLoss(known.nodes)],
-    usesBucket ? 'No node has files left to move to the bucket.' : 'Every node has its copies of all files.',
+    usesBucket ? 'No node has files left to move to the bucket.' : 'Every node has a copy of all files.',
   );
 }
 
@@ -49,8 +51,8 @@ function suspectLoss(nodes: readonly Node[]): Finding[] {
   return [
     warning(
       'COPIES_MAY_BE_LOST',
-      'Every node lacks copies, so some files or old messages may be on none of them.',
-      'If the nodes reach each other and the numbers stay, see "Lost files and packs" in docs/admin/failures.md.',
+      'Every node is missing copies, so some files or old messages may be lost.',
+      'If the nodes can reach each other and the numbers do not go down, see "Lost files and packs" in docs/admin/failures.md.',
     ),
   ];
 }

@@ -9,6 +9,6 @@ import type { Finding } from '../finding.js';
 export async function checkDatabase(config: Config): Promise<Finding[]> {
   const error = await DataFolder.check(config.serverData).catch((cause: unknown) => cause);
   if (!(error instanceof DamagedDatabase)) return [];
-  const message = `The server cannot start, because ${error.finding}.`;
+  const message = `The server cannot start because ${error.finding}.`;
   return [failure('DATABASE_DAMAGED', message, restoreAdvice(config, error))];
 }

@@ -14,7 +14,7 @@ const free = { low: 1_024 * mebibyte, full: 256 * mebibyte };
 /** Milliseconds. etcd recommends that 99 % of flushes take less. */
 const maxLatency = 10;
 const makeRoom =
-  'Make room or enlarge the disk, but delete nothing in the data folder (docs/admin/failures.md).';
+  'Free up space or enlarge the disk. Do not delete anything in the data folder (docs/admin/failures.md).';
 
 /** Measures this machine's disk, and adds what the nodes report of their disks and databases. */
 export async function checkDisk(context: CheckContext): Promise<Finding[]> {
@@ -37,24 +37,24 @@ async function measure({ disk, folder, network: { timeout } }: CheckContext): Pr
       failure(
         'DISK_UNWRITABLE',
         `${folder} cannot be written (${latency.reason}).`,
-        "Check its permissions, its free space and the kernel's log.",
+        'Check its permissions, the free disk space and the kernel log.',
       ),
     ];
-  const message = `Flushing a write takes ${latency.toFixed(1)} ms (median).`;
+  const message = `Flushing a write to disk takes ${latency.toFixed(1)} ms (median).`;
   return [
     space,
     latency > maxLatency
       ? warning(
           'DISK_SLOW',
           message,
-          `Every message waits for that. Use a disk that takes under ${maxLatency} ms, such as a local SSD.`,
+          `This delays every message. Use a disk that takes under ${maxLatency} ms, such as a local SSD.`,
         )
       : ok(message),
   ];
 }
 
 function judgeSpace(owner: string, bytes: number): Finding {
-  const message = `The disk of ${owner} has ${Math.floor(bytes / mebibyte).toLocaleString('en-US')} MiB free.`;
+  const message = `The disk for ${owner} has ${Math.floor(bytes / mebibyte).toLocaleString('en-US')} MiB free.`;
   if (bytes < free.full) return failure('DISK_FULL', message, makeRoom);
   return bytes < free.low ? warning('DISK_LOW', message, makeRoom) : ok(message);
 }
@@ -67,11 +67,11 @@ function judgeNode(
     return [
       failure(
         'DISK_FAILING',
-        `The disk of ${id} reports errors.`,
+        `The disk on ${id} is reporting errors.`,
         'Replace the disk (docs/admin/failures.md).',
       ),
     ];
-  if (fault === NodeFault.DISK_FULL) return [failure('DISK_FULL', `The disk of ${id} is full.`, makeRoom)];
+  if (fault === NodeFault.DISK_FULL) return [failure('DISK_FULL', `The disk on ${id} is full.`, makeRoom)];
   // Only the disk limits a single server's database.
   if (!cluster) return [];
   const findings =
@@ -80,8 +80,10 @@ function judgeNode(
       : [];
   const advice = 'Raise store_quota_bytes, or keep fewer messages (docs/admin/storage.md).';
   if (space === SpaceLevel.FULL)
-    findings.push(failure('DATABASE_FULL', `The database of ${id} is full, so sending is refused.`, advice));
+    findings.push(
+      failure('DATABASE_FULL', `The database on ${id} is full, so new messages are rejected.`, advice),
+    );
   if (space === SpaceLevel.LOW)
-    findings.push(warning('DATABASE_LOW', `The database of ${id} has used over 70 % of its quota.`, advice));
+    findings.push(warning('DATABASE_LOW', `The database on ${id} has used over 70% of its quota.`, advice));
   return findings;
 }

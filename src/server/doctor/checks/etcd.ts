@@ -8,7 +8,7 @@ import type { Finding } from '../finding.js';
 import { Unavailable } from '../probes/attempt.js';
 
 const advice =
-  'Install the same etcd on all nodes, at least 3.5.36, 3.6.15 or 3.7.2, and restart them one by one (docs/admin/upgrade.md).';
+  'Install the same etcd version on all nodes (at least 3.5.36, 3.6.15 or 3.7.2), and restart them one at a time (docs/admin/upgrade.md).';
 
 /** The etcd that the next start would choose, and the versions that the members run. */
 export async function checkEtcd(context: CheckContext): Promise<Finding[]> {
@@ -24,7 +24,7 @@ export async function checkEtcd(context: CheckContext): Promise<Finding[]> {
     const ids = running.filter(({ etcdserver }) => etcdserver === version).map(({ id }) => id);
     return flaw === undefined
       ? []
-      : [warning('ETCD_OLD', `etcd ${version} of ${ids.join(', ')} ${flaw}.`, advice)];
+      : [warning('ETCD_OLD', `etcd ${version} on ${ids.join(', ')} ${flaw}.`, advice)];
   });
   if (new Set(running.map(({ etcdserver }) => parseVersion(etcdserver).minor)).size > 1) {
     const list = running.map(({ id, etcdserver }) => `${id} ${etcdserver}`).join(', ');
@@ -39,7 +39,7 @@ export async function checkEtcd(context: CheckContext): Promise<Finding[]> {
     const { version, path: program } = choice.program;
     if (choice.warning !== undefined && version !== record?.etcd)
       findings.push(warning('ETCD_OLD', choice.warning, advice));
-    return orOk(findings, `etcd ${version} at ${program} is suitable.`);
+    return orOk(findings, `etcd ${version} at ${program} is supported.`);
   } catch (error) {
     if (!(error instanceof EngineError)) throw error;
     return [
@@ -47,7 +47,7 @@ export async function checkEtcd(context: CheckContext): Promise<Finding[]> {
       failure(
         'ETCD_UNUSABLE',
         error.message,
-        'Do that before the next start. If the server has another PATH, set etcd_program.',
+        'Fix this before the next start. If the server runs with a different PATH, set etcd_program.',
       ),
     ];
   }

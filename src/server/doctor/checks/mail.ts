@@ -19,14 +19,16 @@ export async function checkMail({ config: { mail }, network }: CheckContext): Pr
   const server = formatAddress(mail);
   if (!(outcome instanceof Unavailable) && outcome.result === 'accepted')
     return [
-      ok(`${server} accepts ${mail.user === undefined ? 'connections' : 'the login'}. No mail was sent.`),
+      ok(
+        `${server} accepts ${mail.user === undefined ? 'connections' : 'the credentials'}. No email was sent.`,
+      ),
     ];
   const reason = outcome instanceof Unavailable ? outcome.reason : outcome.answer;
   return [
     failure(
       'MAIL_FAILING',
-      `${server} cannot be used (${reason}).`,
-      'Check host, port, tls and the login under "mail", and that this machine may connect to that port (docs/admin/notifications.md).',
+      `The mail server ${server} is not working (${reason}).`,
+      'Check the host, port, tls and credentials under "mail", and make sure this machine can connect to that port (docs/admin/notifications.md).',
     ),
   ];
 }

@@ -32,7 +32,7 @@ export async function checkNames({
             (lastKnown === undefined ? '' : ` This node uses its last known address, ${lastKnown}.`),
           lastKnown === undefined
             ? 'Add it to DNS, or to /etc/hosts on every node.'
-            : 'Repair DNS, or add the name to /etc/hosts on every node.',
+            : 'Fix DNS, or add the name to /etc/hosts on every node.',
         ),
       ];
     // Nodes that share a machine have different ports, or different loopback addresses.
@@ -43,7 +43,7 @@ export async function checkNames({
       ? [
           failure(
             'NAME_MISDIRECTED',
-            `${name} resolves to ${shared}, which is this node and not ${twin.id}.`,
+            `${name} resolves to ${shared}, which is this node instead of ${twin.id}.`,
             'Correct it in DNS or /etc/hosts.',
           ),
         ]

@@ -22,7 +22,7 @@ export async function checkPorts(context: CheckContext): Promise<Finding[]> {
   const ids = context.others.map(({ id }) => id).join(', ');
   return ids === ''
     ? own
-    : [...own, ...orOk(probed.flat(), `Outbound: this node reaches both ports of ${ids}.`), ...inbound];
+    : [...own, ...orOk(probed.flat(), `Outbound: this node can reach both ports on ${ids}.`), ...inbound];
 }
 
 async function checkOwnPorts({ config, self, network, status }: CheckContext): Promise<Finding[]> {
@@ -31,7 +31,7 @@ async function checkOwnPorts({ config, self, network, status }: CheckContext): P
     return [
       known instanceof Unavailable
         ? skipped("This server's ports", known.reason)
-        : ok('The server has opened its ports.'),
+        : ok('The server is listening on its ports.'),
     ];
   const raftHost = config.cluster?.raftHost ?? self?.host;
   const ports = [
@@ -46,26 +46,26 @@ async function checkOwnPorts({ config, self, network, status }: CheckContext): P
       : [
           failure(
             'PORT_TAKEN',
-            `Another program listens on ${formatAddress({ host, port })}.`,
-            'End it ("ss -ltnp" names it), or choose another port.',
+            `Another program is listening on ${formatAddress({ host, port })}.`,
+            'Stop that program (find it with "ss -ltnp"), or choose another port.',
           ),
         ],
   );
-  return orOk((await Promise.all(findings)).flat(), "No other program listens on this server's ports.");
+  return orOk((await Promise.all(findings)).flat(), "This server's ports are free.");
 }
 
 async function checkRaftPort(member: Member, { network, raft, record }: CheckContext): Promise<Finding[]> {
-  const what = `the Raft port of ${member.id}, ${formatAddress(member)}`;
+  const what = `the Raft port of ${member.id} at ${formatAddress(member)}`;
   const [connection, responses] = await Promise.all([network.connect(member), raft]);
   if (connection instanceof Unavailable) return [closed(what, member, connection.reason)];
-  if (responses instanceof Unavailable) return [skipped(`Who responds on ${what}`, responses.reason)];
+  if (responses instanceof Unavailable) return [skipped(`The member on ${what}`, responses.reason)];
   const response = responses.get(member.id);
   if (response === undefined)
     return [
       failure(
         'RAFT_REFUSED',
-        `Outbound: ${what}, is open, but no member responds.`,
-        'Check that the node there is not stuck, and that both have certificates of the same authority, for their own names.',
+        `Outbound: ${what} is open, but no cluster member responds.`,
+        'Check that the other node is not stuck. Both nodes need certificates from the same CA, each valid for its own name.',
       ),
     ];
   return response === 'forming' || record?.clusterId === undefined || response.clusterId === record.clusterId
@@ -73,8 +73,8 @@ async function checkRaftPort(member: Member, { network, raft, record }: CheckCon
     : [
         failure(
           'OTHER_CLUSTER',
-          `Outbound: ${what}, belongs to another cluster.`,
-          'Correct its name in DNS, or replace the node (docs/admin/failures.md).',
+          `Outbound: ${what} belongs to another cluster.`,
+          'Correct its DNS record, or replace the node (docs/admin/failures.md).',
         ),
       ];
 }
@@ -87,7 +87,8 @@ async function checkPeerPort(member: Member, context: CheckContext): Promise<Fin
   const announced = record && (record.peer?.port ?? parseAddress(record.server)?.port);
   // Machines with the same Raft port usually have the same peer port too.
   const port = announced ?? (member.port === self?.port ? (config.peerPort ?? config.port) : 0);
-  if (port === 0) return [skipped(`The peer port of ${id}`, 'this node cannot look up its number now')];
+  if (port === 0)
+    return [skipped(`The peer port of ${id}`, 'this node cannot look up the port number right now')];
   const [connection, status] = await Promise.all([network.connect({ host, port }), context.status]);
   const nodes = respondingNodes(status);
   // The node may have found another way there.
@@ -95,7 +96,7 @@ async function checkPeerPort(member: Member, context: CheckContext): Promise<Fin
   const broken = nodes.find((node) => node.id === self?.id)?.brokenLinks.find(({ nodeId }) => nodeId === id);
   const reason = connection instanceof Unavailable ? connection.reason : broken?.reason;
   if (reason === undefined) return [];
-  const what = `the peer port of ${id}, ${announced === undefined ? 'presumably ' : ''}${formatAddress({ host, port })}`;
+  const what = `the peer port of ${id}${announced === undefined ? ', assumed to be' : ' at'} ${formatAddress({ host, port })}`;
   return [closed(what, { id, host, port }, reason)];
 }
 
@@ -103,7 +104,7 @@ function closed(what: string, { id, port }: Member, reason: string): Finding {
   return failure(
     'PORT_OUTBOUND',
     `Outbound: this node cannot reach ${what} (${reason}).`,
-    `Start ${id} if it is stopped. Otherwise allow TCP port ${port} from this machine to it.`,
+    `Start ${id} if it is stopped. Otherwise, allow connections from this machine to its TCP port ${port}.`,
   );
 }
 
@@ -115,31 +116,31 @@ async function checkInbound({ config, self, others, status }: CheckContext): Pro
     return [skipped('Inbound', 'this node is being repaired')];
   const findings = others.flatMap(({ id }) => {
     const node = respondingNodes(known).find((one) => one.id === id);
-    if (!node) return [skipped(`Inbound from ${id}`, 'it cannot be asked')];
+    if (!node) return [skipped(`Inbound from ${id}`, 'the node is unreachable')];
     const blocked = (what: string): Finding =>
       failure(
         'PORT_INBOUND',
         `Inbound: ${id} cannot reach this node's ${what}.`,
-        `Allow that TCP port from ${id} to this machine, and check what ${self.host} resolves to there.`,
+        `Allow connections from ${id} to that TCP port, and check what ${self.host} resolves to on ${id}.`,
       );
     const unknown = (port: string): Finding =>
-      skipped(`Inbound from ${id} to the ${port} port`, 'it cannot tell now');
+      skipped(`Inbound from ${id} to the ${port} port`, 'no result is available yet');
     const probe = known.raftProbes.find(({ nodeId }) => nodeId === id);
     const broken = node.brokenLinks.find(({ nodeId }) => nodeId === self.id);
     const found: Finding[] = [];
     if (!probe) found.push(unknown('Raft'));
-    else if (!probe.reachable) found.push(blocked(`Raft port, ${formatAddress(self)}`));
-    if (broken) found.push(blocked(`peer port, ${broken.address} (${broken.reason})`));
+    else if (!probe.reachable) found.push(blocked(`Raft port at ${formatAddress(self)}`));
+    if (broken) found.push(blocked(`peer port at ${broken.address} (${broken.reason})`));
     else if (!node.roundTrips.some(({ nodeId }) => nodeId === self.id)) {
       // A node that reaches neither port takes this one for stopped, and reports no broken link.
       const isCutOff = probe?.reachable === false && !node.settingsComparedWith.includes(self.id);
       found.push(
         isCutOff
-          ? blocked(`peer port, ${formatAddress({ ...self, port: config.peerPort ?? config.port })}`)
+          ? blocked(`peer port at ${formatAddress({ ...self, port: config.peerPort ?? config.port })}`)
           : unknown('peer'),
       );
     }
     return found;
   });
-  return orOk(findings, 'Inbound: all other nodes reach both ports of this one.');
+  return orOk(findings, 'Inbound: all other nodes can reach both ports on this node.');
 }

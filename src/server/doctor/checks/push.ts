@@ -15,7 +15,7 @@ const maxServices = 16;
 /** Connects to the push services of existing subscriptions, under the server's rules for addresses. Sends no request. */
 export async function checkPush({ config, stored, network }: CheckContext): Promise<Finding[]> {
   const { push, url, tls, webAddresses } = config;
-  if (!push) return [skipped('Not checked', 'push is turned off')];
+  if (!push) return [skipped('Not checked', 'push notifications are turned off')];
   const findings: Finding[] = [];
   // Without HTTPS no device subscribes.
   const isSecure = tls !== undefined || [url, ...webAddresses].some((page) => page?.startsWith('https:'));
@@ -23,7 +23,7 @@ export async function checkPush({ config, stored, network }: CheckContext): Prom
     findings.push(
       warning(
         'PUSH_CONTACT',
-        `iPhones and Safari may get no notifications: the contact ${push.contact} has no public domain.`,
+        `iPhones and Safari may not receive notifications because the push contact ${push.contact} has no public domain.`,
         'Set push.contact to mailto:NAME@DOMAIN.',
       ),
     );
@@ -32,7 +32,7 @@ export async function checkPush({ config, stored, network }: CheckContext): Prom
   const { pushOrigins } = facts;
   if (pushOrigins.length === 0) findings.push(skipped('Push services', 'no device has subscribed'));
   if (pushOrigins.length > maxServices)
-    findings.push(skipped('Further push services', `only the ${maxServices} most used are checked`));
+    findings.push(skipped('Other push services', `only the ${maxServices} most used are checked`));
   const rules = new AddressRules(push.allowed);
   const services = pushOrigins
     .slice(0, maxServices)
@@ -46,7 +46,7 @@ async function checkService(url: URL, rules: AddressRules, network: Network): Pr
     warning(
       'PUSH_UNREACHABLE',
       `${url.origin} cannot be reached (${reason}).`,
-      'Allow connections from this machine to it (docs/admin/notifications.md).',
+      'Allow outgoing connections from this machine to that service (docs/admin/notifications.md).',
     );
   const addresses = await network.resolve(hostOf(url.hostname));
   if (addresses instanceof Unavailable) return unreachable(addresses.reason);
@@ -54,8 +54,8 @@ async function checkService(url: URL, rules: AddressRules, network: Network): Pr
   if (allowed.length === 0)
     return warning(
       'PUSH_FORBIDDEN',
-      `${url.origin} has no address that the server may call.`,
-      'If the service is yours, add its address to push.allowed_addresses.',
+      `${url.origin} has no address that the server is allowed to connect to.`,
+      'If you run this push service yourself, add its address to push.allowed_addresses.',
     );
   // This machine may have only one of the two families.
   const probed = [4, 6].flatMap((family) => allowed.find((address) => isIP(address) === family) ?? []);

@@ -37,7 +37,7 @@ export async function checkServer(context: CheckContext): Promise<Finding[]> {
       failure(
         'SERVER_STOPPED',
         `No server is running with the data in ${folder}.`,
-        'Start it, or name another one with --config. If it ends by itself, its log says why.',
+        'Start the server, or use --config to check a different one. If it keeps exiting, its log says why.',
       ),
     ];
   if (status === waiting)
@@ -49,8 +49,8 @@ export async function checkServer(context: CheckContext): Promise<Finding[]> {
     return [
       failure(
         'SERVER_SILENT',
-        `It runs, but ${status.reason}.`,
-        "Read its log, and check the machine's load and disk.",
+        `The server is running, but ${status.reason}.`,
+        "Check the server's log, and the machine's load and disk.",
       ),
     ];
   // Conditions name causes, so they come first.
@@ -65,16 +65,19 @@ export async function checkServer(context: CheckContext): Promise<Finding[]> {
     findings.push(
       warning(
         'VERSIONS_DIFFER',
-        `The nodes run Holdfast ${[...versions].join(' and ')}.`,
+        `The nodes run different versions of Holdfast: ${[...versions].join(' and ')}.`,
         'Finish the upgrade (docs/admin/upgrade.md).',
       ),
     );
   return orOk(
     findings,
-    config.cluster
-      ? `All nodes are healthy; ${status.faultsToleratedNow} of ${status.nodes.length} may fail.`
-      : 'The server is running.',
+    config.cluster ? healthyMessage(status.faultsToleratedNow) : 'The server is running.',
   );
+}
+
+function healthyMessage(faults: number): string {
+  if (faults === 0) return 'All nodes are healthy, but the next node failure stops the cluster.';
+  return `All nodes are healthy. The cluster can survive ${faults} node ${faults === 1 ? 'failure' : 'failures'}.`;
 }
 
 /** The verdict of a stopped node, or what its next start would find in its files. */
@@ -103,21 +106,21 @@ function judge(node: Pick<Node, 'id' | 'health' | 'diverged'>, isCluster: boolea
     return [
       failure(
         'NODE_UNREACHABLE',
-        `${id} does not respond to this node.`,
-        'Run "holdfast doctor" on its machine, or replace it if it is lost (docs/admin/failures.md).',
+        `This node cannot reach ${id}.`,
+        'Run "holdfast doctor" on that machine. If the machine is gone for good, replace the node (docs/admin/failures.md).',
       ),
     ];
   return [
     isCluster
       ? failure(
           'NO_MAJORITY',
-          `${id} reaches no majority, and serves nobody.`,
-          'Start the other nodes and open their ports. If most are lost, see docs/admin/failures.md.',
+          `${id} cannot reach a majority of the nodes, so it is not serving requests.`,
+          'Start the other nodes, and make sure their ports are open. If most of them are gone for good, see docs/admin/failures.md.',
         )
       : failure(
           'STORE_UNAVAILABLE',
           'The server cannot use its database.',
-          'Read its log, and check its disk.',
+          "Check the server's log and disk.",
         ),
   ];
 }
@@ -125,7 +128,7 @@ function judge(node: Pick<Node, 'id' | 'health' | 'diverged'>, isCluster: boolea
 function diverged(id: string): Finding {
   return failure(
     'DATA_DIFFERS',
-    `The data of ${id} differs from that of the other nodes.`,
-    'Check its machine, and start the node so that it repairs itself (docs/admin/failures.md).',
+    `The data on ${id} differs from the data on the other nodes.`,
+    'Check that machine, then start the node so that it can repair itself (docs/admin/failures.md).',
   );
 }

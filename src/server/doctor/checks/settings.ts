@@ -12,8 +12,8 @@ export async function checkSettings({ status }: CheckContext): Promise<Finding[]
     differingSettings.map(({ key, nodeIds }) =>
       warning(
         'SETTING_DIFFERS',
-        `The setting ${key} of ${id} differs from that of ${nodeIds.join(', ')}.`,
-        'Make it equal in their configurations, and restart the changed nodes one by one.',
+        `The ${key} setting on ${id} is different from ${nodeIds.join(', ')}.`,
+        'Use the same value on all nodes, then restart the nodes you changed, one at a time.',
       ),
     ),
   );
@@ -26,9 +26,9 @@ export async function checkSettings({ status }: CheckContext): Promise<Finding[]
       continue;
     const why =
       health === NodeHealth.UNREACHABLE
-        ? 'it cannot be asked'
-        : 'it has not compared them yet, or runs 0.3.0 or older';
-    findings.push(skipped(`The settings of ${id}`, why));
+        ? 'the node is unreachable'
+        : 'the node has not compared settings yet, or runs version 0.3.0 or older';
+    findings.push(skipped(`Settings on ${id}`, why));
   }
-  return orOk(findings, 'The shared settings are equal on all nodes.');
+  return orOk(findings, 'The shared settings are the same on all nodes.');
 }

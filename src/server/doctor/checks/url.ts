@@ -20,7 +20,7 @@ export async function checkUrl(context: CheckContext): Promise<Finding[]> {
       failure(
         'NAME_UNRESOLVED',
         `${url.hostname} does not resolve (${addresses.reason}).`,
-        'Give it an A record for each node, or for the balancer (docs/admin/public-url.md).',
+        'Add a DNS A record for each node, or for the load balancer (docs/admin/public-url.md).',
       ),
     ];
   // `localhost` has two addresses, and a server listens on one.
@@ -40,7 +40,7 @@ async function checkAddress(url: URL, address: string, context: CheckContext): P
       failure(
         'URL_UNREACHABLE',
         `${where} cannot be reached from here (${response.reason}).`,
-        `Check that the server there runs and that port ${endpoint.port} is open, or remove the address from DNS.`,
+        `Check that the server at that address is running and that port ${endpoint.port} is open, or remove the address from DNS.`,
       ),
     ];
   const findings = [
@@ -60,8 +60,8 @@ async function checkChallengePort(host: string, { config, network }: CheckContex
     ? [
         warning(
           'ACME_PORT_CLOSED',
-          `Port 80 of ${host} cannot be reached from here (${connection.reason}).`,
-          'Open it: the authority checks it at each renewal.',
+          `Port 80 on ${host} cannot be reached from here (${connection.reason}).`,
+          'Open the port. The certificate authority (CA) connects to it for every renewal.',
         ),
       ]
     : [];
@@ -74,8 +74,8 @@ async function judgeCertificate(
   { config, network, now }: CheckContext,
 ): Promise<Finding[]> {
   if (!certificate) return [];
-  const what = `The certificate of ${where}`;
-  const expiry = judgeExpiry(what, certificate, now, 'Renew it there (docs/admin/tls.md).');
+  const what = `The certificate for ${where}`;
+  const expiry = judgeExpiry(what, certificate, now, 'Renew it on that machine (docs/admin/tls.md).');
   const dates = expiry.level === 'ok' ? [] : [expiry];
   if (distrust === undefined || expiry.level === 'error') return dates;
   const ca = config.tls?.ca === undefined ? undefined : await readFile(config.tls.ca).catch(() => undefined);
@@ -86,13 +86,14 @@ async function judgeCertificate(
     isPrivate
       ? warning(
           'CERTIFICATE_PRIVATE',
-          `${what} is from your own authority.`,
-          'Install the authority on every device, or use "acme" (docs/admin/tls.md).',
+          `${what} was issued by your own certificate authority (CA).`,
+          'Install the CA certificate on every device, or use "acme" (docs/admin/tls.md).',
         )
       : failure(
           'CERTIFICATE_UNTRUSTED',
-          `${what} is not accepted (${distrust}).`,
-          'It needs one for this name, with its chain (docs/admin/tls.md). If your devices trust a private authority, name its file in NODE_EXTRA_CA_CERTS.',
+          `${what} is not trusted (${distrust}).`,
+          'Install a certificate for this name, including its chain (docs/admin/tls.md). ' +
+            'If your devices trust a private CA, set NODE_EXTRA_CA_CERTS to its certificate file.',
         ),
   ];
 }
@@ -102,22 +103,24 @@ function judgeService(
   { status, ping }: WebResponse,
   { config, record }: CheckContext,
 ): Finding[] {
-  const advice = 'Correct the address in DNS, or the target of the proxy.';
+  const advice = "Correct the DNS record or the proxy's target.";
   if (!ping && status < 500)
-    return [failure('URL_OTHER_SERVICE', `${where} does not respond as Holdfast (HTTP ${status}).`, advice)];
+    return [
+      failure('URL_OTHER_SERVICE', `${where} does not appear to be Holdfast (HTTP ${status}).`, advice),
+    ];
   // A node that is not ready may not know its cluster yet.
   if (!ping?.ready)
     return [
       failure(
         'URL_NOT_READY',
-        `${where} responds, but cannot serve.`,
+        `${where} responds, but is not ready to serve requests.`,
         'Run "holdfast doctor" on the server behind that address.',
       ),
     ];
   const expected = config.cluster ? record?.clusterId && publicClusterId(record.clusterId) : '';
   if (expected === undefined)
-    return [skipped(`Whether ${where} is this cluster`, 'this node has not joined it yet')];
+    return [skipped(`Cluster identity of ${where}`, 'this node has not joined the cluster yet')];
   return ping.clusterId === expected
     ? []
-    : [failure('URL_OTHER_SERVICE', `${where} is another Holdfast service.`, advice)];
+    : [failure('URL_OTHER_SERVICE', `${where} belongs to a different Holdfast workspace.`, advice)];
 }

@@ -10,8 +10,8 @@ const reasons: Readonly<Record<string, string>> = {
   ENETUNREACH: 'no route',
   ENOTFOUND: 'no such name',
   EAI_AGAIN: 'no response from DNS',
-  EPROTO: 'the TLS handshake fails',
-  ERR_SSL_WRONG_VERSION_NUMBER: 'the port speaks no TLS',
+  EPROTO: 'TLS handshake failed',
+  ERR_SSL_WRONG_VERSION_NUMBER: 'the port does not use TLS',
 };
 
 /** Never throws, and returns after `timeout` milliseconds even if the work ignores its signal, which aborts in any case. */

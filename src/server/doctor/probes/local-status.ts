@@ -11,7 +11,7 @@ import { Unavailable, attempt } from './attempt.js';
 
 export const stopped = new Unavailable('the server is not running');
 /** etcd responds only once it has reached a majority after its start. */
-export const waiting = new Unavailable('the node waits for a majority');
+export const waiting = new Unavailable('the node is waiting for a majority');
 export const forbidden = new Unavailable('the data folder belongs to another user');
 
 export async function readLocalStatus(
@@ -61,6 +61,6 @@ async function ask<T>(
   sessionManager.abort();
   await socket.close();
   return status instanceof Unavailable && status !== waiting
-    ? new Unavailable(`the server gives no status (${status.reason})`)
+    ? new Unavailable(`the status request failed (${status.reason})`)
     : status;
 }

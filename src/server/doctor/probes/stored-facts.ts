@@ -29,7 +29,7 @@ export async function readStoredFacts(
 ): Promise<StoredFacts | Unavailable> {
   if (!cluster) return attempt(timeout, async () => readSingle(serverData));
   const facts = await attempt(timeout, async () => readNode(serverData, cluster.nodeId, timeout));
-  return facts instanceof Unavailable ? new Unavailable("this node's etcd cannot be read") : facts;
+  return facts instanceof Unavailable ? new Unavailable("this node's etcd database cannot be read") : facts;
 }
 
 async function readSingle(folder: string): Promise<StoredFacts> {

@@ -100,7 +100,7 @@ it('gives up when the store is silent or away, and says so', async () => {
   };
   proxy.blockRequests();
   await expectRefusals();
-  expect(faults.filter((error) => String(error).includes('has been silent'))).toHaveLength(4);
+  expect(faults.filter((error) => String(error).includes('has not responded for'))).toHaveLength(4);
   proxy.cut();
   expect(await patient.has(chunk)).toBe(true);
   await proxy.close();

@@ -170,5 +170,5 @@ export class S3Blobs implements BlobStore {
 
 /** Names come from the store and from other nodes. None may lead to other objects. */
 function requireName(name: string): void {
-  if (!chunkName.test(name)) throw new BlobError('MISSING', 'this is not the name of a piece');
+  if (!chunkName.test(name)) throw new BlobError('MISSING', 'invalid chunk name');
 }

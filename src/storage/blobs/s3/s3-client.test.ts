@@ -7,5 +7,5 @@ it('gives up a connection that does not come about', async () => {
   onTestFinished(() => lookup.mockRestore());
   const where = { endpoint: 'http://localhost:9', bucket: 'chat', prefix: '', pathStyle: true };
   const client = new S3Client({ ...where, region: 'a', accessKey: 'b', secretKey: 'c' }, { timeout: 20 });
-  await expect(client.call({ method: 'GET' })).rejects.toThrow('has been silent');
+  await expect(client.call({ method: 'GET' })).rejects.toThrow('has not responded for');
 });

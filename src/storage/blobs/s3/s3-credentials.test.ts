@@ -80,7 +80,7 @@ it.each([365, -365])('refreshes by monotonic time, with a clock that is %i days 
   elapsed += 40 * minute;
   expect(await credentials.get()).toBe(second);
   elapsed += 40 * minute;
-  await expect(credentials.get()).rejects.toThrow('HTTP 200 is not a response of STS');
+  await expect(credentials.get()).rejects.toThrow('HTTP 200 with a response that is not from STS');
 });
 
 it('says why there are no credentials, never with the token, and takes a renewed token', async () => {
@@ -93,7 +93,7 @@ it('says why there are no credentials, never with the token, and takes a renewed
   await rm(webIdentity.tokenFile);
   await expect(credentials.get()).rejects.toThrow('token cannot be read');
   await writeFile(webIdentity.tokenFile, 'nonsense');
-  await expect(credentials.get()).rejects.toThrow('issues no credentials');
+  await expect(credentials.get()).rejects.toThrow('did not issue credentials');
   await writeFile(webIdentity.tokenFile, token);
   expect(await credentials.get()).toHaveProperty('sessionToken');
 });

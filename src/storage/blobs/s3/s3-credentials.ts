@@ -92,5 +92,5 @@ async function readSecret(path: string): Promise<string> {
     throw new CredentialsError(`${path} cannot be read: ${messageOf(cause)}`, { cause });
   });
   if (/^[\x20-\x7e]+$/.test(text.trim())) return text.trim();
-  throw new CredentialsError(`${path} must have the token alone in it`);
+  throw new CredentialsError(`${path} must contain only the token`);
 }

@@ -24,7 +24,7 @@ export class ForeignResponse extends Error {
   readonly status: number;
 
   constructor({ statusCode = 0 }: Pick<IncomingMessage, 'statusCode'>) {
-    super(`HTTP ${statusCode} from something that is not an S3 store, such as a proxy`);
+    super(`HTTP ${statusCode} from something other than an S3 service, such as a proxy`);
     this.status = statusCode;
   }
 }
@@ -41,7 +41,7 @@ export class SocketTimeout extends Error {
     host: string,
     readonly milliseconds: number,
   ) {
-    super(`${host} has been silent for ${milliseconds / 1_000} s`);
+    super(`${host} has not responded for ${milliseconds / 1_000} s`);
   }
 }
 
@@ -72,8 +72,8 @@ export function isFull(error: unknown): boolean {
 
 /** For callers of `BlobStore`. */
 export function asBlobError(cause: unknown): BlobError {
-  if (isFull(cause)) return new BlobError('FULL', 'the bucket has no space for further files', { cause });
-  return new BlobError('UNAVAILABLE', `the bucket cannot be used now (${messageOf(cause)})`, { cause });
+  if (isFull(cause)) return new BlobError('FULL', 'the bucket has no space for more files', { cause });
+  return new BlobError('UNAVAILABLE', `the bucket is unavailable (${messageOf(cause)})`, { cause });
 }
 
 export function messageOf(error: unknown): string {

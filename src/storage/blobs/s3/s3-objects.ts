@@ -53,9 +53,9 @@ export class S3Objects {
     const range = [first * blockBytes, last] as const;
     const response = await this.client.send({ method: 'GET', name, range }).catch((cause: unknown) => {
       if (isAbsent(cause))
-        throw new BlobError('MISSING', `the bucket does not have piece ${name}`, { cause });
+        throw new BlobError('MISSING', `the bucket does not have chunk ${name}`, { cause });
       if (cause instanceof S3Error && cause.status === 416)
-        throw new BlobError('MISSING', `piece ${name} is cut off in the bucket`, { cause });
+        throw new BlobError('MISSING', `chunk ${name} is truncated in the bucket`, { cause });
       throw cause;
     });
     // A proxy may ignore the range, and return the whole object.
@@ -75,7 +75,7 @@ export class S3Objects {
     }
     if (number * blockBytes > last) return;
     if ((await this.listedSize(name)) !== size || (isWrong && objectSize(response) === size))
-      throw new BlobError('MISSING', `piece ${name} is damaged in the bucket`);
+      throw new BlobError('MISSING', `chunk ${name} is damaged in the bucket`);
     throw new ForeignResponse(response);
   }
 

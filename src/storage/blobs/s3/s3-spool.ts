@@ -66,7 +66,7 @@ export class Spool {
 }
 
 function full(cause?: unknown): BlobError {
-  return new BlobError('FULL', 'the disk has no space for files that are on their way to the bucket', {
+  return new BlobError('FULL', 'the disk has no space for files waiting to be uploaded to the bucket', {
     cause,
   });
 }

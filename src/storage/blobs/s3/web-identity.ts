@@ -35,14 +35,14 @@ export async function assumeRole(
       sessionToken: field('SessionToken'),
     };
     if (!isDocument(xml, 'AssumeRoleWithWebIdentityResponse') || Object.values(keys).includes(''))
-      throw new Error(`HTTP ${response.statusCode ?? 0} is not a response of STS`);
+      throw new Error(`HTTP ${response.statusCode ?? 0} with a response that is not from STS`);
     // Both times are from the clock of STS, so this machine's clock does not matter.
     const lifetime = Date.parse(field('Expiration')) - Date.parse(response.headers.date ?? '');
     return { keys, lifetime: lifetime > 0 ? lifetime : minLifetime };
   } catch (error) {
     // The cause is left out, because a refusal may quote the token.
     throw new CredentialsError(
-      `${stsEndpoint} issues no credentials: ${messageOf(error).replaceAll(token, '…')}`,
+      `${stsEndpoint} did not issue credentials: ${messageOf(error).replaceAll(token, '…')}`,
     );
   }
 }

@@ -9,9 +9,9 @@ import { temporaryFolder } from '../testkit/temporary-folder.js';
 it('the examples of the API guide work as written', async () => {
   const { address, webAddress } = await startServer();
   const folder = await temporaryFolder();
-  const examples = async (page: string, language: string): Promise<string> =>
+  const examples = async (page: string, ...languages: string[]): Promise<string> =>
     [...(await readFile(page, 'utf8')).matchAll(/^```(\w+)\n([^]*?)^```/gm)]
-      .flatMap(([, name, code = '']) => (name === language ? [code] : []))
+      .flatMap(([, name = '', code = '']) => (languages.includes(name) ? [code] : []))
       .join('')
       .replaceAll('http://localhost:8080', webAddress)
       .replaceAll('ws://localhost:8080', webAddress.replace('http', 'ws'))
@@ -44,8 +44,10 @@ it('the examples of the API guide work as written', async () => {
     ].join('\n'),
   );
 
-  expect(output).toMatch(/"messages":[^]*"text": +"Hello"/);
-  expect(output).toContain('Sent message 2');
+  // The tutorial's blocks of text and JSON show its output.
+  const shown = await examples('docs/api/README.md', 'text', 'json');
+  expect(shown).toContain('Sent message 2');
+  expect(output.replaceAll('\n', '')).toContain(shown.replaceAll('\n', ''));
   expect(output).toMatch(/Sent message \d+\n$/);
   expect(output).toContain('Stored: One connection');
   expect(await shell('npx holdfast download ann 3 --to -')).toBe('hello');

@@ -221,7 +221,7 @@ export const configKeys = {
       'private addresses or networks that previews may be fetched from. Every user can then see the titles of pages at those addresses',
   },
   bots: {
-    outgoing: 'allow [outgoing hooks](../api/bots.md#outgoing-webhooks) and slash commands',
+    outgoing: 'allow [outgoing webhooks](../api/bots.md#outgoing-webhooks) and slash commands',
     allowed_addresses:
       'private addresses or networks that hooks may connect to, even without TLS. Every channel owner can then send requests to those addresses',
   },

@@ -19,14 +19,15 @@ export const file_holdfast_v1_account: GenFile = /*@__PURE__*/
  */
 export type Account = Message<"holdfast.v1.Account"> & {
   /**
-   * An opaque id that is never reused. A new account with a deleted username gets another id.
+   * An opaque ID that is never reused. A new account gets a new ID, even if it takes over a deleted account's
+   * username.
    *
    * @generated from field: string id = 1;
    */
   id: string;
 
   /**
-   * As typed at registration.
+   * The username, in the case that was used at registration.
    *
    * @generated from field: string username = 2;
    */
@@ -38,7 +39,7 @@ export type Account = Message<"holdfast.v1.Account"> & {
   createTime?: Timestamp | undefined;
 
   /**
-   * As in Profile (people.proto).
+   * This field and the next two are the same as in Profile (people.proto).
    *
    * @generated from field: string display_name = 4;
    */
@@ -67,7 +68,7 @@ export const AccountSchema: GenMessage<Account> = /*@__PURE__*/
  */
 export type CreateAccountRequest = Message<"holdfast.v1.CreateAccountRequest"> & {
   /**
-   * 1 to 32 of letters, digits, '.', '_', '-'; unique without regard to case.
+   * 1 to 32 letters, digits, '.', '_' or '-'. Must be unique, ignoring case.
    *
    * @generated from field: string username = 1;
    */
@@ -81,8 +82,8 @@ export type CreateAccountRequest = Message<"holdfast.v1.CreateAccountRequest"> &
   password: string;
 
   /**
-   * The code of an invitation to the service, or a link that ends with it. Needed if only invited people can
-   * create accounts.
+   * A workspace invitation code, or a link that ends with the code. Required if only invited people can create
+   * accounts.
    *
    * @generated from field: string invitation = 3;
    */
@@ -118,7 +119,7 @@ export const CreateAccountResponseSchema: GenMessage<CreateAccountResponse> = /*
  */
 export type GetRegistrationRequest = Message<"holdfast.v1.GetRegistrationRequest"> & {
   /**
-   * As in CreateAccountRequest; may be empty.
+   * The same as CreateAccountRequest.invitation. Optional.
    *
    * @generated from field: string invitation = 1;
    */
@@ -149,21 +150,21 @@ export type GetRegistrationResponse = Message<"holdfast.v1.GetRegistrationRespon
   invited: boolean;
 
   /**
-   * The invitation makes its user an owner of the service.
+   * The person who accepts the invitation becomes a workspace owner.
    *
    * @generated from field: bool makes_owner = 3;
    */
   makesOwner: boolean;
 
   /**
-   * Empty if the service has no name.
+   * Empty if the workspace has no name.
    *
    * @generated from field: string service_name = 4;
    */
   serviceName: string;
 
   /**
-   * For people who have not chosen one. Unspecified: bubbles.
+   * The layout for people who haven't chosen one. Unspecified means Bubbles.
    *
    * @generated from field: holdfast.v1.Layout default_layout = 5;
    */
@@ -182,7 +183,7 @@ export const GetRegistrationResponseSchema: GenMessage<GetRegistrationResponse> 
  */
 export type ResetPasswordRequest = Message<"holdfast.v1.ResetPasswordRequest"> & {
   /**
-   * The code of the reset link, or the whole link.
+   * The reset link, or just its code.
    *
    * @generated from field: string code = 1;
    */
@@ -194,7 +195,7 @@ export type ResetPasswordRequest = Message<"holdfast.v1.ResetPasswordRequest"> &
   newPassword: string;
 
   /**
-   * Only checks the link and returns its account. new_password may be empty.
+   * Checks the link and returns its account without changing the password. new_password can be empty.
    *
    * @generated from field: bool validate_only = 3;
    */
@@ -213,14 +214,14 @@ export const ResetPasswordRequestSchema: GenMessage<ResetPasswordRequest> = /*@_
  */
 export type ResetPasswordResponse = Message<"holdfast.v1.ResetPasswordResponse"> & {
   /**
-   * The account's username, for logging in.
+   * The username to sign in with.
    *
    * @generated from field: string username = 1;
    */
   username: string;
 
   /**
-   * The account had no password before, so nobody has logged in to it yet.
+   * The account had no password before, so no one has signed in to it yet.
    *
    * @generated from field: bool first = 2;
    */
@@ -273,23 +274,23 @@ export const GetAccountResponseSchema: GenMessage<GetAccountResponse> = /*@__PUR
  */
 export type ListAccountsRequest = Message<"holdfast.v1.ListAccountsRequest"> & {
   /**
-   * '*' matches any characters, '?' exactly one. The pattern must match the whole username, without regard to
-   * case. Empty means '*'.
+   * '*' matches any characters, '?' exactly one. The pattern must match the whole username, ignoring case. Empty
+   * means '*'.
    *
    * @generated from field: string pattern = 1;
    */
   pattern: string;
 
   /**
-   * Maximum number of results. 0 means 50, and more than 200 means 200. A page can have fewer even if another
-   * one follows.
+   * The maximum number of results. Defaults to 50, and values above 200 are treated as 200. A short page isn't
+   * necessarily the last one.
    *
    * @generated from field: int32 page_size = 2;
    */
   pageSize: number;
 
   /**
-   * next_page_token of the previous page for the same pattern.
+   * The next_page_token from the previous response for the same pattern.
    *
    * @generated from field: string page_token = 3;
    */
@@ -418,7 +419,7 @@ export const ExportAccountRequestSchema: GenMessage<ExportAccountRequest> = /*@_
  */
 export type ExportAccountResponse = Message<"holdfast.v1.ExportAccountResponse"> & {
   /**
-   * Complete lines. Concatenate the texts of all parts.
+   * Complete lines of the file. Concatenate the text of all parts to get the whole file.
    *
    * @generated from field: string text = 1;
    */
@@ -444,7 +445,7 @@ export const ExportAccountResponseSchema: GenMessage<ExportAccountResponse> = /*
  */
 export type ConnectDirectoryRequest = Message<"holdfast.v1.ConnectDirectoryRequest"> & {
   /**
-   * As in the directory.
+   * The username in the directory.
    *
    * @generated from field: string username = 1;
    */
@@ -477,7 +478,7 @@ export const ConnectDirectoryResponseSchema: GenMessage<ConnectDirectoryResponse
   messageDesc(file_holdfast_v1_account, 18);
 
 /**
- * Who can make an account.
+ * Who can create an account.
  *
  * @generated from enum holdfast.v1.Registration
  */
@@ -488,7 +489,7 @@ export enum Registration {
   UNSPECIFIED = 0,
 
   /**
-   * Everybody.
+   * Anyone.
    *
    * @generated from enum value: REGISTRATION_OPEN = 1;
    */
@@ -502,7 +503,7 @@ export enum Registration {
   INVITED = 2,
 
   /**
-   * Only administrators.
+   * Only admins.
    *
    * @generated from enum value: REGISTRATION_CLOSED = 3;
    */
@@ -516,7 +517,7 @@ export const RegistrationSchema: GenEnum<Registration> = /*@__PURE__*/
   enumDesc(file_holdfast_v1_account, 0);
 
 /**
- * How the page arranges conversations and messages.
+ * How the web app displays conversations and messages.
  *
  * @generated from enum holdfast.v1.Layout
  */
@@ -532,7 +533,7 @@ export enum Layout {
   BUBBLES = 1,
 
   /**
-   * Full-width rows, and one line for each conversation.
+   * The Standard layout: full-width messages, and one line for each conversation in the sidebar.
    *
    * @generated from enum value: LAYOUT_TEAM = 2;
    */
@@ -546,10 +547,10 @@ export const LayoutSchema: GenEnum<Layout> = /*@__PURE__*/
   enumDesc(file_holdfast_v1_account, 1);
 
 /**
- * Accounts: creating, finding, changing and deleting them.
+ * Creates, finds, updates and deletes accounts.
  *
- * Every method except CreateAccount, GetRegistration and ResetPassword needs `authorization: Bearer TOKEN` in
- * the metadata.
+ * Every method except CreateAccount, GetRegistration and ResetPassword needs `authorization: Bearer TOKEN` in the
+ * metadata.
  *
  * @generated from service holdfast.v1.AccountService
  */
@@ -575,8 +576,7 @@ export const AccountService: GenService<{
     output: typeof GetRegistrationResponseSchema;
   },
   /**
-   * Sets a new password with a reset link from an administrator, and ends all sessions of the account. Needs
-   * no token.
+   * Sets a new password using a reset link from an admin, and ends all of the account's sessions. Needs no token.
    *
    * @generated from rpc holdfast.v1.AccountService.ResetPassword
    */
@@ -586,7 +586,7 @@ export const AccountService: GenService<{
     output: typeof ResetPasswordResponseSchema;
   },
   /**
-   * Returns one account by its username, without regard to case.
+   * Returns the account with this username, ignoring case.
    *
    * @generated from rpc holdfast.v1.AccountService.GetAccount
    */
@@ -596,7 +596,7 @@ export const AccountService: GenService<{
     output: typeof GetAccountResponseSchema;
   },
   /**
-   * Lists accounts whose whole username matches a wildcard, in username order.
+   * Lists the accounts whose usernames match a wildcard pattern, sorted by username.
    *
    * @generated from rpc holdfast.v1.AccountService.ListAccounts
    */
@@ -616,7 +616,8 @@ export const AccountService: GenService<{
     output: typeof ChangePasswordResponseSchema;
   },
   /**
-   * Connects the caller's account to an entry of the organisation's directory (LDAP), whose password then works for logins.
+   * Links the caller's account to an entry in the organization's LDAP directory. The caller can then sign in with the
+   * directory password.
    *
    * @generated from rpc holdfast.v1.AccountService.ConnectDirectory
    */
@@ -636,7 +637,7 @@ export const AccountService: GenService<{
     output: typeof DeleteAccountResponseSchema;
   },
   /**
-   * Returns a part of the file that contains all data about the caller (docs/api/account-file.md).
+   * Returns one part of the account file, which contains all data about the caller (docs/api/account-file.md).
    *
    * @generated from rpc holdfast.v1.AccountService.ExportAccount
    */

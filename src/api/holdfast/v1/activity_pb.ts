@@ -24,28 +24,28 @@ export type ActivityItem = Message<"holdfast.v1.ActivityItem"> & {
   kind: ActivityKind;
 
   /**
-   * Without reactions, votes and the pin.
+   * The message, without its reactions, votes and pin.
    *
    * @generated from field: holdfast.v1.Message message = 2;
    */
   message?: Message$1 | undefined;
 
   /**
-   * Follows the read cursors of the group and the thread.
+   * Whether the message is unread, based on the caller's read positions in the channel and the thread.
    *
    * @generated from field: bool unread = 3;
    */
   unread: boolean;
 
   /**
-   * One of the caller's keywords that the message contains; empty: none.
+   * One of the caller's keywords that appears in the message. Empty if there is none.
    *
    * @generated from field: string keyword = 4;
    */
   keyword: string;
 
   /**
-   * The message is urgent, and the send or an escalation step has addressed the caller.
+   * The message is urgent and was addressed to the caller, either initially or by an escalation step.
    *
    * @generated from field: bool alerted = 5;
    */
@@ -64,7 +64,7 @@ export const ActivityItemSchema: GenMessage<ActivityItem> = /*@__PURE__*/
  */
 export type ListActivityRequest = Message<"holdfast.v1.ListActivityRequest"> & {
   /**
-   * Default: 50. At most 200.
+   * Defaults to 50. At most 200.
    *
    * @generated from field: int32 page_size = 1;
    */
@@ -98,7 +98,7 @@ export type ListActivityResponse = Message<"holdfast.v1.ListActivityResponse"> &
   nextPageToken: string;
 
   /**
-   * Keyword hits may be missing, because the search index is unavailable, slow or still being built.
+   * Keyword matches may be missing because the search index is unavailable, slow or still being built.
    *
    * @generated from field: bool incomplete = 3;
    */
@@ -149,8 +149,8 @@ export const ListKeywordsResponseSchema: GenMessage<ListKeywordsResponse> = /*@_
  */
 export type UpdateKeywordsRequest = Message<"holdfast.v1.UpdateKeywordsRequest"> & {
   /**
-   * Words or phrases of 1 to 64 characters in one line (KEYWORD_INVALID). Case and accents make no difference.
-   * A person has at most 50 (KEYWORDS_TOO_MANY).
+   * Words or phrases of 1 to 64 characters on one line (KEYWORD_INVALID). Matching ignores case and accents. Each
+   * person can have up to 50 keywords (KEYWORDS_TOO_MANY).
    *
    * @generated from field: repeated string add = 1;
    */
@@ -187,7 +187,7 @@ export const UpdateKeywordsResponseSchema: GenMessage<UpdateKeywordsResponse> = 
   messageDesc(file_holdfast_v1_activity, 6);
 
 /**
- * Why a message is listed. If several apply, the first of REPLY, MENTION, KEYWORD and THREAD counts.
+ * Why a message is listed. If several kinds apply, the order of precedence is REPLY, MENTION, KEYWORD, THREAD.
  *
  * @generated from enum holdfast.v1.ActivityKind
  */
@@ -198,21 +198,22 @@ export enum ActivityKind {
   UNSPECIFIED = 0,
 
   /**
-   * It mentions the caller, a team of the caller, or everybody. Or it is `alerted`.
+   * The message mentions the caller, one of the caller's teams, or everyone. Also used when ActivityItem.alerted is
+   * true.
    *
    * @generated from enum value: ACTIVITY_KIND_MENTION = 1;
    */
   MENTION = 1,
 
   /**
-   * It quotes a message of the caller.
+   * The message quotes one of the caller's messages.
    *
    * @generated from enum value: ACTIVITY_KIND_REPLY = 2;
    */
   REPLY = 2,
 
   /**
-   * It was sent in a thread since the caller follows that thread.
+   * The message is a reply in a thread, and was sent after the caller started following the thread.
    *
    * @generated from enum value: ACTIVITY_KIND_THREAD = 3;
    */
@@ -231,14 +232,14 @@ export const ActivityKindSchema: GenEnum<ActivityKind> = /*@__PURE__*/
   enumDesc(file_holdfast_v1_activity, 0);
 
 /**
- * What concerns the caller in groups, and the keywords of which the caller wants to be told.
+ * The caller's activity in channels, such as mentions and replies, and the caller's notification keywords.
  *
  * @generated from service holdfast.v1.ActivityService
  */
 export const ActivityService: GenService<{
   /**
-   * Lists urgent messages that addressed the caller, mentions, replies and keyword hits in the caller's groups, newest
-   * first. Leaves out own and deleted messages, and those of blocked people.
+   * Lists mentions, replies, keyword matches and urgent messages for the caller in all of the caller's channels,
+   * newest first. Omits the caller's own messages, deleted messages and messages from blocked people.
    *
    * @generated from rpc holdfast.v1.ActivityService.ListActivity
    */
@@ -248,7 +249,7 @@ export const ActivityService: GenService<{
     output: typeof ListActivityResponseSchema;
   },
   /**
-   * Lists the caller's keywords. PersonalChanged.keywords tells of changes.
+   * Lists the caller's keywords. PersonalChanged.keywords reports changes.
    *
    * @generated from rpc holdfast.v1.ActivityService.ListKeywords
    */
@@ -258,8 +259,8 @@ export const ActivityService: GenService<{
     output: typeof ListKeywordsResponseSchema;
   },
   /**
-   * Removes keywords, then adds others. Repeating this changes nothing. Refused with UPGRADE_UNFINISHED while a node
-   * of the cluster runs a version without keywords.
+   * Removes the keywords in `remove`, then adds the keywords in `add`. Idempotent. Fails with UPGRADE_UNFINISHED
+   * while any node runs a version without keywords.
    *
    * @generated from rpc holdfast.v1.ActivityService.UpdateKeywords
    */

@@ -40,28 +40,28 @@ export type ManagedAccount = Message<"holdfast.v1.ManagedAccount"> & {
   state: AccountState;
 
   /**
-   * The account can read, but not send anything.
+   * The account can read, but can't send anything.
    *
    * @generated from field: bool silenced = 4;
    */
   silenced: boolean;
 
   /**
-   * Nobody can log in until a password is chosen with a reset link.
+   * The account has no password yet. No one can sign in until a password is set with a reset link.
    *
    * @generated from field: bool without_password = 5;
    */
   withoutPassword: boolean;
 
   /**
-   * Logins need a second factor.
+   * Signing in requires two-factor authentication.
    *
    * @generated from field: bool second_factor = 6;
    */
   secondFactor: boolean;
 
   /**
-   * Set while the person is suspended. `role` has no effect then.
+   * Set while the account is suspended. `role` has no effect during a suspension.
    *
    * @generated from field: holdfast.v1.Suspension suspension = 7;
    */
@@ -76,13 +76,14 @@ export const ManagedAccountSchema: GenMessage<ManagedAccount> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_admin, 0);
 
 /**
- * An identity provider has refused a person. It ends with the next sign-in there, or with EnableAccount.
+ * An account is suspended when an identity provider rejects the person. The suspension ends when the person signs in
+ * through that provider again, or when an admin calls EnableAccount.
  *
  * @generated from message holdfast.v1.Suspension
  */
 export type Suspension = Message<"holdfast.v1.Suspension"> & {
   /**
-   * The provider's id in the configuration.
+   * The provider's ID in the configuration.
    *
    * @generated from field: string provider = 1;
    */
@@ -129,7 +130,7 @@ export type GetServiceRoleResponse = Message<"holdfast.v1.GetServiceRoleResponse
   role: ServiceRole;
 
   /**
-   * For those who can decide about reports: the number of reported messages, at most 100.
+   * The number of reported messages, up to 100. Set only for callers who can review reports.
    *
    * @generated from field: int32 open_reports = 2;
    */
@@ -187,7 +188,7 @@ export const SetServiceRoleResponseSchema: GenMessage<SetServiceRoleResponse> = 
  */
 export type ListManagedAccountsRequest = Message<"holdfast.v1.ListManagedAccountsRequest"> & {
   /**
-   * As in ListAccountsRequest.
+   * This field and the next two are the same as in ListAccountsRequest.
    *
    * @generated from field: string pattern = 1;
    */
@@ -204,8 +205,8 @@ export type ListManagedAccountsRequest = Message<"holdfast.v1.ListManagedAccount
   pageToken: string;
 
   /**
-   * If set, each word of it must begin a word of the username or of the display name, or the username must contain the
-   * whole text.
+   * Filters by name. An account matches if each word of the text is the start of a word in its username or display
+   * name, or if its username contains the whole text.
    *
    * @generated from field: string text = 4;
    */
@@ -248,35 +249,35 @@ export const ListManagedAccountsResponseSchema: GenMessage<ListManagedAccountsRe
  */
 export type AddAccountRequest = Message<"holdfast.v1.AddAccountRequest"> & {
   /**
-   * As in CreateAccountRequest.
+   * The same as CreateAccountRequest.username.
    *
    * @generated from field: string username = 1;
    */
   username: string;
 
   /**
-   * Empty: nobody can log in until a password is chosen with a reset link.
+   * If empty, no one can sign in until a password is set with a reset link.
    *
    * @generated from field: string password = 2;
    */
   password: string;
 
   /**
-   * Unspecified: a member.
+   * Defaults to member.
    *
    * @generated from field: holdfast.v1.ServiceRole role = 3;
    */
   role: ServiceRole;
 
   /**
-   * Shown beside the username. Empty if there is none.
+   * Shown next to the username. Optional.
    *
    * @generated from field: string display_name = 4;
    */
   displayName: string;
 
   /**
-   * Only checks whether the account could be created. The response then has no account.
+   * Checks whether the account could be created, without creating it. The response has no account.
    *
    * @generated from field: bool validate_only = 5;
    */
@@ -419,7 +420,8 @@ export type RemoveAccountRequest = Message<"holdfast.v1.RemoveAccountRequest"> &
   username: string;
 
   /**
-   * Allows new accounts to use the name at once. Otherwise it stays reserved until ReleaseUsername.
+   * Makes the username available to new accounts immediately. Otherwise, it stays reserved until you call
+   * ReleaseUsername.
    *
    * @generated from field: bool free_name = 2;
    */
@@ -505,7 +507,7 @@ export const CreateResetLinkRequestSchema: GenMessage<CreateResetLinkRequest> = 
  */
 export type CreateResetLinkResponse = Message<"holdfast.v1.CreateResetLinkResponse"> & {
   /**
-   * URL of a page for choosing the password.
+   * The URL where the person chooses a new password.
    *
    * @generated from field: string link = 1;
    */
@@ -568,14 +570,14 @@ export type ServiceSettings = Message<"holdfast.v1.ServiceSettings"> & {
   registration: Registration;
 
   /**
-   * Maximum lifetime of invitations, including those to groups: 1 to 30 days.
+   * The maximum lifetime of workspace and channel invitations, from 1 to 30 days.
    *
    * @generated from field: optional int32 invitation_days = 2;
    */
   invitationDays?: number | undefined;
 
   /**
-   * Maximum number of uses of an invitation, including those to groups. 0: unlimited.
+   * The maximum number of uses of a workspace or channel invitation. 0 means unlimited.
    *
    * @generated from field: optional int32 invitation_uses = 3;
    */
@@ -589,14 +591,15 @@ export type ServiceSettings = Message<"holdfast.v1.ServiceSettings"> & {
   logDays?: number | undefined;
 
   /**
-   * Who needs a second factor to log in. Only owners change it. People have 7 days to set it up, then logins ask for it.
+   * Who is required to use two-factor authentication. Only owners can change this. People have 7 days to set it up,
+   * and after that they are asked to do so when they sign in.
    *
    * @generated from field: holdfast.v1.SecondFactorRule second_factor = 5;
    */
   secondFactor: SecondFactorRule;
 
   /**
-   * Since when it is like that. Cannot be changed.
+   * When the current second_factor rule took effect. Read-only.
    *
    * @generated from field: google.protobuf.Timestamp second_factor_time = 6;
    */
@@ -679,7 +682,7 @@ export const UpdateServiceSettingsResponseSchema: GenMessage<UpdateServiceSettin
  */
 export type ServiceSetup = Message<"holdfast.v1.ServiceSetup"> & {
   /**
-   * Shown to everybody, also before logging in. Empty if there is none.
+   * The workspace's name, which is also visible before signing in. Empty if there is none.
    *
    * @generated from field: string name = 1;
    */
@@ -691,7 +694,7 @@ export type ServiceSetup = Message<"holdfast.v1.ServiceSetup"> & {
   defaultLayout: Layout;
 
   /**
-   * Every new member joins them; guests and bots don't. Deleted groups are left out.
+   * The channels that new members join automatically. Guests and bots don't join them. Deleted channels are omitted.
    *
    * @generated from field: repeated holdfast.v1.DefaultGroup default_groups = 3;
    */
@@ -720,14 +723,15 @@ export type DefaultGroup = Message<"holdfast.v1.DefaultGroup"> & {
   title: string;
 
   /**
-   * Without '#'. Empty if the group has none.
+   * The handle, without '#'. Empty if the channel has none.
    *
    * @generated from field: string handle = 3;
    */
   handle: string;
 
   /**
-   * False while newcomers don't join: the group is archived, or whoever chose it no longer owns it.
+   * False if new members don't currently join the channel, because it is archived or the person who selected it no
+   * longer owns it.
    *
    * @generated from field: bool effective = 4;
    */
@@ -746,7 +750,7 @@ export const DefaultGroupSchema: GenMessage<DefaultGroup> = /*@__PURE__*/
  */
 export type GroupSelection = Message<"holdfast.v1.GroupSelection"> & {
   /**
-   * At most 20 ids, or handles with '#'. Each group must be open, or one that the caller owns.
+   * Up to 20 channel IDs, or handles with '#'. Each channel must be public or owned by the caller.
    *
    * @generated from field: repeated string groups = 1;
    */
@@ -807,7 +811,7 @@ export type UpdateServiceSetupRequest = Message<"holdfast.v1.UpdateServiceSetupR
   defaultLayout: Layout;
 
   /**
-   * Replaces the default groups. Every administrator can keep those that are default groups already.
+   * Replaces the default channels. Any admin can include a channel that is already a default channel.
    *
    * @generated from field: holdfast.v1.GroupSelection default_groups = 3;
    */
@@ -848,7 +852,7 @@ export type ServiceInvitation = Message<"holdfast.v1.ServiceInvitation"> & {
   id: string;
 
   /**
-   * Username of its creator. For operators, the name of their account on the machine. Empty for the first
+   * The creator's username. For an operator, this is their username on the server's machine. Empty for the first
    * owner's link.
    *
    * @generated from field: string creator = 2;
@@ -876,14 +880,14 @@ export type ServiceInvitation = Message<"holdfast.v1.ServiceInvitation"> & {
   uses: number;
 
   /**
-   * Role of the accounts that are created with it.
+   * The role that new accounts get from this invitation.
    *
    * @generated from field: holdfast.v1.ServiceRole role = 7;
    */
   role: ServiceRole;
 
   /**
-   * Groups that these accounts join, beside the default groups.
+   * The channels that new accounts join in addition to the default channels.
    *
    * @generated from field: repeated string group_ids = 8;
    */
@@ -902,29 +906,30 @@ export const ServiceInvitationSchema: GenMessage<ServiceInvitation> = /*@__PURE_
  */
 export type CreateServiceInvitationRequest = Message<"holdfast.v1.CreateServiceInvitationRequest"> & {
   /**
-   * Number of possible uses. 0 means 1. Higher values than the service's maximum mean the maximum.
+   * How many times the invitation can be used. Defaults to 1. Larger values than the workspace allows are reduced to
+   * its maximum.
    *
    * @generated from field: int32 max_uses = 1;
    */
   maxUses: number;
 
   /**
-   * Default: in 7 days.
+   * Defaults to 7 days from now.
    *
    * @generated from field: google.protobuf.Timestamp expire_time = 2;
    */
   expireTime?: Timestamp | undefined;
 
   /**
-   * Default: member.
+   * Defaults to member.
    *
    * @generated from field: holdfast.v1.ServiceRole role = 3;
    */
   role: ServiceRole;
 
   /**
-   * Groups that the new accounts join, as in GroupSelection. For guests, a caller with an account must be allowed to
-   * add people even to an open group.
+   * The channels that new accounts join, as in GroupSelection. To invite guests, a signed-in caller needs permission
+   * to add people to each channel, even if it is public.
    *
    * @generated from field: repeated string groups = 4;
    */
@@ -948,7 +953,7 @@ export type CreateServiceInvitationResponse = Message<"holdfast.v1.CreateService
   invitation?: ServiceInvitation | undefined;
 
   /**
-   * URL of a page that uses the invitation. Only returned here.
+   * The invitation link. It is returned only in this response.
    *
    * @generated from field: string link = 2;
    */
@@ -1044,7 +1049,7 @@ export type AuditEntry = Message<"holdfast.v1.AuditEntry"> & {
   by: AuditActor;
 
   /**
-   * A username. For operators, the name of their account on the machine, which is not verified.
+   * A username. For an operator, this is their username on the server's machine, which isn't verified.
    *
    * @generated from field: string actor = 4;
    */
@@ -1063,7 +1068,7 @@ export type AuditEntry = Message<"holdfast.v1.AuditEntry"> & {
   action: string;
 
   /**
-   * The account, group or other object that the action changed.
+   * The account, channel or other object that the action changed.
    *
    * @generated from field: string subject = 7;
    */
@@ -1080,7 +1085,7 @@ export type AuditEntry = Message<"holdfast.v1.AuditEntry"> & {
   after: string;
 
   /**
-   * Number of times. Repeated events can share one entry.
+   * How many times the action happened. Repeated events can share one entry.
    *
    * @generated from field: int32 count = 10;
    */
@@ -1099,14 +1104,14 @@ export const AuditEntrySchema: GenMessage<AuditEntry> = /*@__PURE__*/
  */
 export type ListAuditLogRequest = Message<"holdfast.v1.ListAuditLogRequest"> & {
   /**
-   * Only returns actions by or on this account. Empty: all.
+   * Returns only actions that this account performed or that affected it. If empty, returns all actions.
    *
    * @generated from field: string username = 1;
    */
   username: string;
 
   /**
-   * Leaves out logins.
+   * Omits sign-ins.
    *
    * @generated from field: bool acts_only = 2;
    */
@@ -1231,7 +1236,7 @@ export const EraseMessagesResponseSchema: GenMessage<EraseMessagesResponse> = /*
   messageDesc(file_holdfast_v1_admin, 49);
 
 /**
- * A reported message as it is now. Administrators see no other messages of its conversation.
+ * The current state of a reported message. Admins can't see the other messages in its conversation.
  *
  * @generated from message holdfast.v1.ServiceReport
  */
@@ -1274,14 +1279,14 @@ export type ServiceReport = Message<"holdfast.v1.ServiceReport"> & {
   kind: ConversationKind;
 
   /**
-   * Title of the message's group. Empty in a direct conversation.
+   * The title of the message's channel. Empty for a direct message.
    *
    * @generated from field: string group_title = 8;
    */
   groupTitle: string;
 
   /**
-   * The sender's account can't send anything.
+   * The sender's account is silenced.
    *
    * @generated from field: bool sender_silenced = 9;
    */
@@ -1314,7 +1319,7 @@ export const ServiceReportSchema: GenMessage<ServiceReport> = /*@__PURE__*/
  */
 export type ListServiceReportsRequest = Message<"holdfast.v1.ListServiceReportsRequest"> & {
   /**
-   * 0 means 50, and more than 200 means 200.
+   * Defaults to 50. Values above 200 are treated as 200.
    *
    * @generated from field: int32 page_size = 1;
    */
@@ -1397,7 +1402,7 @@ export const DismissServiceReportResponseSchema: GenMessage<DismissServiceReport
  */
 export type AcceptServiceInvitationRequest = Message<"holdfast.v1.AcceptServiceInvitationRequest"> & {
   /**
-   * The code of the invitation, or a link that ends with it.
+   * The invitation code, or a link that ends with the code.
    *
    * @generated from field: string invitation = 1;
    */
@@ -1467,7 +1472,7 @@ export const SetLogLevelResponseSchema: GenMessage<SetLogLevelResponse> = /*@__P
  */
 export type ConfirmDateRequest = Message<"holdfast.v1.ConfirmDateRequest"> & {
   /**
-   * The present time, as the caller knows it.
+   * The current time, according to the caller.
    *
    * @generated from field: google.protobuf.Timestamp time = 1;
    */
@@ -1486,14 +1491,14 @@ export const ConfirmDateRequestSchema: GenMessage<ConfirmDateRequest> = /*@__PUR
  */
 export type ConfirmDateResponse = Message<"holdfast.v1.ConfirmDateResponse"> & {
   /**
-   * The time that the server uses now.
+   * The time that the server is now using.
    *
    * @generated from field: google.protobuf.Timestamp time = 1;
    */
   time?: Timestamp | undefined;
 
   /**
-   * False while no majority of the nodes agrees on the time.
+   * False if no majority of the nodes agrees on the time.
    *
    * @generated from field: bool confirmed = 2;
    */
@@ -1529,14 +1534,14 @@ export const SendTestMailRequestSchema: GenMessage<SendTestMailRequest> = /*@__P
  */
 export type SendTestMailResponse = Message<"holdfast.v1.SendTestMailResponse"> & {
   /**
-   * The mail server has accepted the message.
+   * The mail server accepted the email.
    *
    * @generated from field: bool sent = 1;
    */
   sent: boolean;
 
   /**
-   * What it has answered, or why it could not be reached.
+   * The mail server's response, or the reason that it couldn't be reached.
    *
    * @generated from field: string answer = 2;
    */
@@ -1568,14 +1573,15 @@ export const GetLastBackupRequestSchema: GenMessage<GetLastBackupRequest> = /*@_
  */
 export type GetLastBackupResponse = Message<"holdfast.v1.GetLastBackupResponse"> & {
   /**
-   * The time whose data the backup contains. Unset if no backup is known.
+   * The point in time that the backup captured. Unset if no backup is known.
    *
    * @generated from field: google.protobuf.Timestamp backup_time = 1;
    */
   backupTime?: Timestamp | undefined;
 
   /**
-   * Shell command that makes a backup, on the machine of the server that received the call. Empty if unknown.
+   * A shell command that creates a backup. Run it on the machine of the server that handled this request. Empty if
+   * unknown.
    *
    * @generated from field: string command = 2;
    */
@@ -1601,7 +1607,7 @@ export const GetLastBackupResponseSchema: GenMessage<GetLastBackupResponse> = /*
  */
 export type NoteBackupRequest = Message<"holdfast.v1.NoteBackupRequest"> & {
   /**
-   * The time whose data the backup contains. Ignored if a later backup is known.
+   * The point in time that the backup captured. Ignored if a later backup is already known.
    *
    * @generated from field: google.protobuf.Timestamp backup_time = 1;
    */
@@ -1657,7 +1663,7 @@ export const ExportManagedAccountRequestSchema: GenMessage<ExportManagedAccountR
  */
 export type ExportManagedAccountResponse = Message<"holdfast.v1.ExportManagedAccountResponse"> & {
   /**
-   * Complete lines. Concatenate the texts of all parts.
+   * Complete lines of the file. Concatenate the text of all parts to get the whole file.
    *
    * @generated from field: string text = 1;
    */
@@ -1693,7 +1699,7 @@ export type SetLegalHoldRequest = Message<"holdfast.v1.SetLegalHoldRequest"> & {
     case: "username";
   } | {
     /**
-     * Id of a group.
+     * A channel ID.
      *
      * @generated from field: string conversation_id = 2;
      */
@@ -1701,7 +1707,7 @@ export type SetLegalHoldRequest = Message<"holdfast.v1.SetLegalHoldRequest"> & {
     case: "conversationId";
   } | {
     /**
-     * Handle of a group, without '#'.
+     * A channel handle, without '#'.
      *
      * @generated from field: string handle = 3;
      */
@@ -1710,7 +1716,7 @@ export type SetLegalHoldRequest = Message<"holdfast.v1.SetLegalHoldRequest"> & {
   } | { case: undefined; value?: undefined };
 
   /**
-   * False ends the hold and erases what only the hold has kept.
+   * False releases the hold, and erases any data that was kept only because of it.
    *
    * @generated from field: bool held = 4;
    */
@@ -1729,7 +1735,7 @@ export const SetLegalHoldRequestSchema: GenMessage<SetLegalHoldRequest> = /*@__P
  */
 export type SetLegalHoldResponse = Message<"holdfast.v1.SetLegalHoldResponse"> & {
   /**
-   * False if there already was such a hold, or none to end.
+   * False if the hold was already in the requested state.
    *
    * @generated from field: bool changed = 1;
    */
@@ -1778,14 +1784,14 @@ export const ListLegalHoldsResponseSchema: GenMessage<ListLegalHoldsResponse> = 
  */
 export type LegalHold = Message<"holdfast.v1.LegalHold"> & {
   /**
-   * Id of the account or group.
+   * The ID of the account or channel.
    *
    * @generated from field: string id = 1;
    */
   id: string;
 
   /**
-   * A username, a group's handle with '#', or the title of a group without a handle.
+   * A username, a channel's handle with '#', or the title of a channel without a handle.
    *
    * @generated from field: string name = 2;
    */
@@ -1824,7 +1830,7 @@ export type SetGroupRetentionRequest = Message<"holdfast.v1.SetGroupRetentionReq
     case: "conversationId";
   } | {
     /**
-     * Without '#'.
+     * The handle, without '#'.
      *
      * @generated from field: string handle = 2;
      */
@@ -1833,7 +1839,8 @@ export type SetGroupRetentionRequest = Message<"holdfast.v1.SetGroupRetentionReq
   } | { case: undefined; value?: undefined };
 
   /**
-   * Like Conversation.retention_days, at most 3,650. 0 removes the limit and lets the group's owners set one.
+   * The same as Conversation.retention_days, up to 3,650. 0 removes the limit and lets the channel's owners set their
+   * own.
    *
    * @generated from field: uint32 retention_days = 3;
    */
@@ -1875,7 +1882,7 @@ export type ArchiveGroupRequest = Message<"holdfast.v1.ArchiveGroupRequest"> & {
     case: "conversationId";
   } | {
     /**
-     * Without '#'.
+     * The handle, without '#'.
      *
      * @generated from field: string handle = 2;
      */
@@ -1884,7 +1891,7 @@ export type ArchiveGroupRequest = Message<"holdfast.v1.ArchiveGroupRequest"> & {
   } | { case: undefined; value?: undefined };
 
   /**
-   * False reopens the group.
+   * False reopens the channel.
    *
    * @generated from field: bool read_only = 3;
    */
@@ -1926,7 +1933,7 @@ export type AssignGroupOwnerRequest = Message<"holdfast.v1.AssignGroupOwnerReque
     case: "conversationId";
   } | {
     /**
-     * Without '#'.
+     * The handle, without '#'.
      *
      * @generated from field: string handle = 2;
      */
@@ -1935,7 +1942,8 @@ export type AssignGroupOwnerRequest = Message<"holdfast.v1.AssignGroupOwnerReque
   } | { case: undefined; value?: undefined };
 
   /**
-   * One of the group's members. Somebody else is added to an open group, and never to a private one.
+   * The new owner. If the person isn't a member, they are added to a public channel. The owner of a private channel
+   * must already be a member.
    *
    * @generated from field: string username = 3;
    */
@@ -1967,15 +1975,15 @@ export const AssignGroupOwnerResponseSchema: GenMessage<AssignGroupOwnerResponse
  */
 export type ListManagedGroupsRequest = Message<"holdfast.v1.ListManagedGroupsRequest"> & {
   /**
-   * Finds groups by their titles and handles: each word of the text must begin a word there. Empty: all
-   * groups.
+   * Filters by title and handle. Each word of the text must be the start of a word in the title or handle. If empty,
+   * lists all channels.
    *
    * @generated from field: string text = 1;
    */
   text: string;
 
   /**
-   * 0 means 50, and more than 200 means 200. A page can have fewer even if another one follows.
+   * Defaults to 50. Values above 200 are treated as 200. A short page isn't necessarily the last one.
    *
    * @generated from field: int32 page_size = 2;
    */
@@ -2035,7 +2043,7 @@ export type ManagedGroup = Message<"holdfast.v1.ManagedGroup"> & {
   title: string;
 
   /**
-   * Without '#'. Empty if the group has none.
+   * The handle, without '#'. Empty if the channel has none.
    *
    * @generated from field: string handle = 3;
    */
@@ -2052,42 +2060,42 @@ export type ManagedGroup = Message<"holdfast.v1.ManagedGroup"> & {
   createTime?: Timestamp | undefined;
 
   /**
-   * Like Conversation.retention_days.
+   * The same as Conversation.retention_days.
    *
    * @generated from field: uint32 retention_days = 6;
    */
   retentionDays: number;
 
   /**
-   * An administrator has set retention_days.
+   * An admin has set retention_days.
    *
    * @generated from field: bool retention_fixed = 7;
    */
   retentionFixed: boolean;
 
   /**
-   * The group is under a legal hold.
+   * The channel is under a legal hold.
    *
    * @generated from field: bool held = 8;
    */
   held: boolean;
 
   /**
-   * Like Conversation.read_only.
+   * The same as Conversation.read_only.
    *
    * @generated from field: bool read_only = 9;
    */
   readOnly: boolean;
 
   /**
-   * No owner can run the group: all are disabled, suspended, deleted or guests.
+   * The channel has no owner who can manage it. All of its owners are disabled, suspended, deleted or guests.
    *
    * @generated from field: bool orphaned = 10;
    */
   orphaned: boolean;
 
   /**
-   * Members of the service can join without an invitation.
+   * The channel is public, so workspace members can join without an invitation.
    *
    * @generated from field: bool open = 11;
    */
@@ -2126,7 +2134,7 @@ export enum ServiceRole {
   MEMBER = 3,
 
   /**
-   * Can only use groups to which it was invited.
+   * A guest can use only the channels that they were invited to.
    *
    * @generated from enum value: SERVICE_ROLE_GUEST = 4;
    */
@@ -2166,7 +2174,7 @@ export enum AccountState {
   DELETING = 3,
 
   /**
-   * The account was deleted, and its name can't be used for a new one.
+   * The account was deleted, and its username can't be reused.
    *
    * @generated from enum value: ACCOUNT_STATE_RESERVED = 4;
    */
@@ -2189,7 +2197,7 @@ export enum SuspensionCause {
   UNSPECIFIED = 0,
 
   /**
-   * The provider refused the person's refresh tokens.
+   * The provider rejected the person's refresh tokens.
    *
    * @generated from enum value: SUSPENSION_CAUSE_TOKEN_REFUSED = 1;
    */
@@ -2203,7 +2211,7 @@ export enum SuspensionCause {
   LOGOUT = 2,
 
   /**
-   * The person is in none of the admitted groups.
+   * The person isn't in any of the provider's groups that are allowed to sign in.
    *
    * @generated from enum value: SUSPENSION_CAUSE_NOT_ADMITTED = 3;
    */
@@ -2231,7 +2239,7 @@ export enum SecondFactorRule {
   OPTIONAL = 1,
 
   /**
-   * Owners and administrators.
+   * Owners and admins.
    *
    * @generated from enum value: SECOND_FACTOR_RULE_ADMINISTRATORS = 2;
    */
@@ -2264,14 +2272,14 @@ export enum AuditActor {
   ACCOUNT = 1,
 
   /**
-   * Somebody with access to the data folder of a server.
+   * Someone with access to a server's data folder.
    *
    * @generated from enum value: AUDIT_ACTOR_OPERATOR = 2;
    */
   OPERATOR = 2,
 
   /**
-   * Somebody who is not logged in.
+   * Someone who isn't signed in.
    *
    * @generated from enum value: AUDIT_ACTOR_NOBODY = 3;
    */
@@ -2285,17 +2293,17 @@ export const AuditActorSchema: GenEnum<AuditActor> = /*@__PURE__*/
   enumDesc(file_holdfast_v1_admin, 4);
 
 /**
- * Administration of the service.
+ * Manages the workspace.
  *
- * Owners can do everything. Administrators can do everything except to owners and other administrators.
- * Others get ADMINISTRATORS_ONLY. People with access to a server's data folder can also do everything,
- * through the socket in it (docs/admin/security.md).
+ * Owners can do everything. Admins can do everything except manage owners and other admins. Everyone else gets
+ * ADMINISTRATORS_ONLY. Anyone with access to a server's data folder can also do everything, through the socket in
+ * that folder (docs/admin/security.md).
  *
  * @generated from service holdfast.v1.AdminService
  */
 export const AdminService: GenService<{
   /**
-   * Returns the caller's role in the service. For everybody.
+   * Returns the caller's workspace role. Anyone can call this.
    *
    * @generated from rpc holdfast.v1.AdminService.GetServiceRole
    */
@@ -2305,8 +2313,7 @@ export const AdminService: GenService<{
     output: typeof GetServiceRoleResponseSchema;
   },
   /**
-   * Changes an account's role. Only owners can appoint owners and administrators. The service keeps at least
-   * one owner.
+   * Changes an account's role. Only owners can appoint owners and admins. The last owner can't be demoted.
    *
    * @generated from rpc holdfast.v1.AdminService.SetServiceRole
    */
@@ -2326,7 +2333,7 @@ export const AdminService: GenService<{
     output: typeof ListManagedAccountsResponseSchema;
   },
   /**
-   * Creates an account for somebody else.
+   * Creates an account for someone else.
    *
    * @generated from rpc holdfast.v1.AdminService.AddAccount
    */
@@ -2336,8 +2343,8 @@ export const AdminService: GenService<{
     output: typeof AddAccountResponseSchema;
   },
   /**
-   * Ends all sessions of an account. Nobody can log in to it or find it, but all its data stays. An owner or
-   * administrator loses this role.
+   * Disables an account and ends its sessions. No one can sign in to the account or find it, but its data is kept. If
+   * the account is an owner or admin, it loses that role.
    *
    * @generated from rpc holdfast.v1.AdminService.DisableAccount
    */
@@ -2347,7 +2354,7 @@ export const AdminService: GenService<{
     output: typeof DisableAccountResponseSchema;
   },
   /**
-   * Also ends a suspension.
+   * Enables a disabled or suspended account.
    *
    * @generated from rpc holdfast.v1.AdminService.EnableAccount
    */
@@ -2357,7 +2364,7 @@ export const AdminService: GenService<{
     output: typeof EnableAccountResponseSchema;
   },
   /**
-   * Stops an account from sending anything, or allows it again. The account can still read.
+   * Makes an account read-only, or lets it send again.
    *
    * @generated from rpc holdfast.v1.AdminService.SilenceAccount
    */
@@ -2367,7 +2374,7 @@ export const AdminService: GenService<{
     output: typeof SilenceAccountResponseSchema;
   },
   /**
-   * Deletes reported messages for everyone: all of them or none.
+   * Deletes reported messages for everyone. If any message can't be deleted, none is.
    *
    * @generated from rpc holdfast.v1.AdminService.EraseMessages
    */
@@ -2377,8 +2384,8 @@ export const AdminService: GenService<{
     output: typeof EraseMessagesResponseSchema;
   },
   /**
-   * Lists reported messages from all conversations, latest message first. Reports end when their message is
-   * deleted, or with DismissServiceReport. Reports that a group's moderators dismiss stay here.
+   * Lists reported messages from all conversations, newest message first. A report is closed when its message is
+   * deleted, or by DismissServiceReport. A report that a channel's moderators dismiss stays in this list.
    *
    * @generated from rpc holdfast.v1.AdminService.ListServiceReports
    */
@@ -2388,8 +2395,8 @@ export const AdminService: GenService<{
     output: typeof ListServiceReportsResponseSchema;
   },
   /**
-   * Ends all reports of a message, but keeps the message. The reports stay visible to the moderators of its
-   * group. Succeeds if there are no reports.
+   * Dismisses all reports about a message without deleting the message. The channel's moderators still see the
+   * reports. Succeeds if there are no reports.
    *
    * @generated from rpc holdfast.v1.AdminService.DismissServiceReport
    */
@@ -2399,7 +2406,7 @@ export const AdminService: GenService<{
     output: typeof DismissServiceReportResponseSchema;
   },
   /**
-   * Gives the caller the role that an invitation grants. For everybody.
+   * Gives the caller the role that an invitation grants. Anyone can call this.
    *
    * @generated from rpc holdfast.v1.AdminService.AcceptServiceInvitation
    */
@@ -2409,7 +2416,7 @@ export const AdminService: GenService<{
     output: typeof AcceptServiceInvitationResponseSchema;
   },
   /**
-   * Changes the log level of the server that receives the call, until it stops.
+   * Changes the log level of the server that receives the request, until that server restarts.
    *
    * @generated from rpc holdfast.v1.AdminService.SetLogLevel
    */
@@ -2419,8 +2426,9 @@ export const AdminService: GenService<{
     output: typeof SetLogLevelResponseSchema;
   },
   /**
-   * Tells a server whose clock has jumped that the new time is right, so that it deletes what has expired. Refused
-   * with DATE_DIFFERS if the given time is more than 26 hours from the server's. It never overrules a majority.
+   * Confirms that the time is correct after a server's clock has jumped, so that the server resumes deleting expired
+   * data. Fails with DATE_DIFFERS if the given time is more than 26 hours from the server's time. This never
+   * overrides a time that a majority of nodes agree on.
    *
    * @generated from rpc holdfast.v1.AdminService.ConfirmDate
    */
@@ -2430,8 +2438,7 @@ export const AdminService: GenService<{
     output: typeof ConfirmDateResponseSchema;
   },
   /**
-   * Sends a message to an e-mail address, to test the mail server in the configuration of the server that receives the
-   * call.
+   * Sends a test email, using the mail settings of the server that receives the request.
    *
    * @generated from rpc holdfast.v1.AdminService.SendTestMail
    */
@@ -2441,7 +2448,7 @@ export const AdminService: GenService<{
     output: typeof SendTestMailResponseSchema;
   },
   /**
-   * Returns the time of the last known backup, and a command that makes one.
+   * Returns the time of the last known backup, and a command that creates a new one.
    *
    * @generated from rpc holdfast.v1.AdminService.GetLastBackup
    */
@@ -2451,7 +2458,7 @@ export const AdminService: GenService<{
     output: typeof GetLastBackupResponseSchema;
   },
   /**
-   * Records a backup. "holdfast backup" calls this if the server is running.
+   * Records that a backup was made. `holdfast backup` calls this if the server is running.
    *
    * @generated from rpc holdfast.v1.AdminService.NoteBackup
    */
@@ -2481,7 +2488,7 @@ export const AdminService: GenService<{
     output: typeof RemoveAccountResponseSchema;
   },
   /**
-   * Allows new accounts to use the name of a deleted one.
+   * Makes a deleted account's username available to new accounts.
    *
    * @generated from rpc holdfast.v1.AdminService.ReleaseUsername
    */
@@ -2491,8 +2498,8 @@ export const AdminService: GenService<{
     output: typeof ReleaseUsernameResponseSchema;
   },
   /**
-   * Creates a link with which somebody chooses a new password. It works once, within an hour, or within 7
-   * days if the account never had a password. An earlier link of the account stops working.
+   * Creates a single-use password reset link. The link expires after an hour, or after 7 days if the account has
+   * never had a password. Any earlier link for the account stops working.
    *
    * @generated from rpc holdfast.v1.AdminService.CreateResetLink
    */
@@ -2502,8 +2509,8 @@ export const AdminService: GenService<{
     output: typeof CreateResetLinkResponseSchema;
   },
   /**
-   * Removes the second factor of somebody who has lost it: app, passkeys, recovery codes and remembered devices. The
-   * person is told at the next login and on all devices.
+   * Resets two-factor authentication for someone who is locked out. Removes their authenticator app, passkeys,
+   * recovery codes and remembered devices. The person is notified on all devices and at their next sign-in.
    *
    * @generated from rpc holdfast.v1.AdminService.ResetSecondFactor
    */
@@ -2521,7 +2528,7 @@ export const AdminService: GenService<{
     output: typeof GetServiceSettingsResponseSchema;
   },
   /**
-   * Changes the settings that the request contains.
+   * Updates the settings that are set in the request.
    *
    * @generated from rpc holdfast.v1.AdminService.UpdateServiceSettings
    */
@@ -2531,7 +2538,7 @@ export const AdminService: GenService<{
     output: typeof UpdateServiceSettingsResponseSchema;
   },
   /**
-   * Returns the service's name, default layout and default groups.
+   * Returns the workspace's name, default layout and default channels.
    *
    * @generated from rpc holdfast.v1.AdminService.GetServiceSetup
    */
@@ -2541,7 +2548,7 @@ export const AdminService: GenService<{
     output: typeof GetServiceSetupResponseSchema;
   },
   /**
-   * Changes those of them that the request contains.
+   * Updates the name, default layout or default channels, if they are set in the request.
    *
    * @generated from rpc holdfast.v1.AdminService.UpdateServiceSetup
    */
@@ -2551,7 +2558,7 @@ export const AdminService: GenService<{
     output: typeof UpdateServiceSetupResponseSchema;
   },
   /**
-   * Creates an invitation to create an account.
+   * Creates an invitation to join the workspace.
    *
    * @generated from rpc holdfast.v1.AdminService.CreateServiceInvitation
    */
@@ -2561,7 +2568,7 @@ export const AdminService: GenService<{
     output: typeof CreateServiceInvitationResponseSchema;
   },
   /**
-   * Lists the valid invitations.
+   * Lists the active invitations.
    *
    * @generated from rpc holdfast.v1.AdminService.ListServiceInvitations
    */
@@ -2571,7 +2578,7 @@ export const AdminService: GenService<{
     output: typeof ListServiceInvitationsResponseSchema;
   },
   /**
-   * Ends an invitation. Succeeds if it has ended already.
+   * Revokes an invitation. Succeeds if the invitation is no longer active.
    *
    * @generated from rpc holdfast.v1.AdminService.RevokeServiceInvitation
    */
@@ -2591,8 +2598,9 @@ export const AdminService: GenService<{
     output: typeof ListAuditLogResponseSchema;
   },
   /**
-   * Returns a part of the file with all data about an account, including what it has sent, but not what
-   * others have sent (docs/api/account-file.md). The first part is recorded in the audit log.
+   * Returns one part of an account file (docs/api/account-file.md). The file has all data about the account,
+   * including the messages that it sent but not other people's messages. The request for the first part is recorded
+   * in the audit log.
    *
    * @generated from rpc holdfast.v1.AdminService.ExportManagedAccount
    */
@@ -2602,8 +2610,8 @@ export const AdminService: GenService<{
     output: typeof ExportManagedAccountResponseSchema;
   },
   /**
-   * Begins or ends a legal hold of an account or a group. During a hold, deleted texts are hidden but kept,
-   * and the account can't be deleted (docs/development/design/history.md#legal-holds).
+   * Places or releases a legal hold on an account or a channel. During a hold, deleted messages are hidden but kept,
+   * and the account can't be deleted (docs/admin/people.md).
    *
    * @generated from rpc holdfast.v1.AdminService.SetLegalHold
    */
@@ -2621,7 +2629,8 @@ export const AdminService: GenService<{
     output: typeof ListLegalHoldsResponseSchema;
   },
   /**
-   * Lists all groups, whether the caller is a member or not. Returns nothing about their messages.
+   * Lists all channels, including those that the caller isn't a member of. Returns no information about their
+   * messages.
    *
    * @generated from rpc holdfast.v1.AdminService.ListManagedGroups
    */
@@ -2631,8 +2640,8 @@ export const AdminService: GenService<{
     output: typeof ListManagedGroupsResponseSchema;
   },
   /**
-   * Sets how long a group keeps its messages. The group's owners can't change this until an administrator
-   * sets it to 0.
+   * Sets how long a channel keeps its messages. The channel's owners can't change this setting until an admin resets
+   * it to 0.
    *
    * @generated from rpc holdfast.v1.AdminService.SetGroupRetention
    */
@@ -2642,7 +2651,7 @@ export const AdminService: GenService<{
     output: typeof SetGroupRetentionResponseSchema;
   },
   /**
-   * Makes a group read-only for everybody, or reopens it. Idempotent.
+   * Archives a channel, which makes it read-only for everyone, or reopens it. Idempotent.
    *
    * @generated from rpc holdfast.v1.AdminService.ArchiveGroup
    */
@@ -2652,7 +2661,7 @@ export const AdminService: GenService<{
     output: typeof ArchiveGroupResponseSchema;
   },
   /**
-   * Gives an orphaned group an owner. Refused with GROUP_HAS_OWNER for other groups. Idempotent.
+   * Assigns an owner to an orphaned channel. Fails with GROUP_HAS_OWNER if the channel isn't orphaned. Idempotent.
    *
    * @generated from rpc holdfast.v1.AdminService.AssignGroupOwner
    */

@@ -39,7 +39,7 @@ export const BotMakerSchema: GenMessage<BotMaker> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_bot_admin, 0);
 
 /**
- * A token or an outgoing hook.
+ * A token or an outgoing webhook.
  *
  * @generated from message holdfast.v1.BotCredential
  */
@@ -57,14 +57,14 @@ export type BotCredential = Message<"holdfast.v1.BotCredential"> & {
   isHook: boolean;
 
   /**
-   * As in the audit log: a token's short id and scope, or a hook's server.
+   * The name used in the audit log: a token's short ID and scope, or the server that a hook calls.
    *
    * @generated from field: string name = 3;
    */
   name: string;
 
   /**
-   * Not set if unknown.
+   * The creator. Unset if unknown.
    *
    * @generated from field: holdfast.v1.BotMaker maker = 4;
    */
@@ -88,21 +88,21 @@ export type ManagedBot = Message<"holdfast.v1.ManagedBot"> & {
   username: string;
 
   /**
-   * Not set if unknown.
+   * The creator. Unset if unknown.
    *
    * @generated from field: holdfast.v1.BotMaker maker = 2;
    */
   maker?: BotMaker | undefined;
 
   /**
-   * The names of the groups that it is in.
+   * The names of the channels that the bot is in.
    *
    * @generated from field: repeated string groups = 3;
    */
   groups: string[];
 
   /**
-   * The last use of a token, to the hour. Not set if none is known.
+   * When one of its tokens was last used, accurate to an hour. Unset if unknown.
    *
    * @generated from field: google.protobuf.Timestamp use_time = 4;
    */
@@ -139,7 +139,7 @@ export const ListManagedBotsRequestSchema: GenMessage<ListManagedBotsRequest> = 
  */
 export type ListManagedBotsResponse = Message<"holdfast.v1.ListManagedBotsResponse"> & {
   /**
-   * By name.
+   * Sorted by name.
    *
    * @generated from field: repeated holdfast.v1.ManagedBot bots = 1;
    */
@@ -168,7 +168,7 @@ export type RevokeBotCredentialsRequest = Message<"holdfast.v1.RevokeBotCredenti
     case: "username";
   } | {
     /**
-     * Also works after the account's deletion.
+     * Works even if the account has been deleted.
      *
      * @generated from field: string account_id = 2;
      */
@@ -194,7 +194,7 @@ export type RevokeBotCredentialsResponse = Message<"holdfast.v1.RevokeBotCredent
   revoked: BotCredential[];
 
   /**
-   * These still work, because their maker is unknown.
+   * Tokens and hooks that weren't revoked because their creator is unknown.
    *
    * @generated from field: repeated holdfast.v1.BotCredential unknown = 2;
    */
@@ -209,13 +209,13 @@ export const RevokeBotCredentialsResponseSchema: GenMessage<RevokeBotCredentials
   messageDesc(file_holdfast_v1_bot_admin, 6);
 
 /**
- * The bots of the whole service. Only for administrators.
+ * Manages all bots in the workspace. Only for admins.
  *
  * @generated from service holdfast.v1.BotAdminService
  */
 export const BotAdminService: GenService<{
   /**
-   * Lists all bots, without secrets and messages.
+   * Lists all bots. Returns no secrets or messages.
    *
    * @generated from rpc holdfast.v1.BotAdminService.ListManagedBots
    */
@@ -225,7 +225,7 @@ export const BotAdminService: GenService<{
     output: typeof ListManagedBotsResponseSchema;
   },
   /**
-   * Ends all tokens and hooks that a person has made. Repeat it after an interruption.
+   * Revokes all tokens and hooks that a person created. If the request is interrupted, send it again.
    *
    * @generated from rpc holdfast.v1.BotAdminService.RevokeBotCredentials
    */

@@ -34,21 +34,21 @@ export type Bot = Message<"holdfast.v1.Bot"> & {
   createTime?: Timestamp | undefined;
 
   /**
-   * The slash commands that it answers, without slashes.
+   * The slash commands that the bot handles, without the slash.
    *
    * @generated from field: repeated string commands = 4;
    */
   commands: string[];
 
   /**
-   * A token or a hook lets it read the group.
+   * The bot has a token or a hook that can read the channel.
    *
    * @generated from field: bool reads = 5;
    */
   reads: boolean;
 
   /**
-   * Only for owners.
+   * Only owners can see `tokens` and `hooks`.
    *
    * @generated from field: repeated holdfast.v1.BotToken tokens = 6;
    */
@@ -60,21 +60,21 @@ export type Bot = Message<"holdfast.v1.Bot"> & {
   hooks: Hook[];
 
   /**
-   * Owners of other groups can add it, and people can write to it.
+   * Owners of other channels can add the bot, and people can send it direct messages.
    *
    * @generated from field: bool available = 8;
    */
   available: boolean;
 
   /**
-   * Its home is another group, so its tokens are not listed.
+   * The bot's home is another channel, so its tokens aren't listed.
    *
    * @generated from field: bool external = 9;
    */
   external: boolean;
 
   /**
-   * Show it only together with the username or a mark for bots.
+   * Always show this together with the username or a bot badge.
    *
    * @generated from field: string display_name = 10;
    */
@@ -172,14 +172,14 @@ export type Hook = Message<"holdfast.v1.Hook"> & {
   createTime?: Timestamp | undefined;
 
   /**
-   * Number of the last event that is done.
+   * The number of the last completed event.
    *
    * @generated from field: uint64 last_number = 7;
    */
   lastNumber: bigint;
 
   /**
-   * Why the last attempt failed. Empty if it did not.
+   * Why the last attempt failed. Empty if it succeeded.
    *
    * @generated from field: string problem = 8;
    */
@@ -210,7 +210,7 @@ export type CreateBotRequest = Message<"holdfast.v1.CreateBotRequest"> & {
   conversationId: string;
 
   /**
-   * 1 to 27 characters as in usernames. No other bot of the service may have it.
+   * 1 to 27 of the characters allowed in usernames. Must be unique among the workspace's bots.
    *
    * @generated from field: string name = 2;
    */
@@ -332,30 +332,31 @@ export type CreateBotTokenRequest = Message<"holdfast.v1.CreateBotTokenRequest">
   scope: BotScope;
 
   /**
-   * Says where the token is used. At most 64 characters; may be empty.
+   * An optional note about where the token is used, up to 64 characters.
    *
    * @generated from field: string label = 4;
    */
   label: string;
 
   /**
-   * Alerts that begin to fire at the token's webhook address are urgent messages, which their end resolves. Ignored for the
-   * scope READ, and by older servers: see `info` in the response.
+   * Sends an urgent message when an alert starts firing at the token's webhook, and resolves the message when the
+   * alert ends. Ignored for the READ scope and by older servers, so check `info` in the response.
    *
    * @generated from field: bool urgent_alerts = 5;
    */
   urgentAlerts: boolean;
 
   /**
-   * Ignored for the scope POST, and by older servers.
+   * Ignored for the POST scope and by older servers.
    *
    * @generated from field: holdfast.v1.BotReach reach = 6;
    */
   reach: BotReach;
 
   /**
-   * Every post to the token's webhook is an urgent message, unless it is a recognized repeat or resolution. Fails with
-   * UPGRADE_UNFINISHED while a node runs 0.4.0. Ignored for the scope READ, and by older servers: see `info` in the response.
+   * Sends every post to the token's webhook as an urgent message, unless the post repeats or resolves an alert. Fails
+   * with UPGRADE_UNFINISHED while any node runs 0.4.0. Ignored for the READ scope and by older servers, so check
+   * `info` in the response.
    *
    * @generated from field: bool urgent = 7;
    */
@@ -379,14 +380,15 @@ export type CreateBotTokenResponse = Message<"holdfast.v1.CreateBotTokenResponse
   info?: BotToken | undefined;
 
   /**
-   * The secret. Servers keep only its hash.
+   * The secret token. Servers store only its hash.
    *
    * @generated from field: string token = 2;
    */
   token: string;
 
   /**
-   * The webhook addresses of the token, one for each server. Without a known server, only the path. Empty for the scope READ.
+   * The token's webhook URLs, one for each server. If no server address is known, this has only the path. Empty for
+   * the READ scope.
    *
    * @generated from field: repeated string webhook_urls = 3;
    */
@@ -455,28 +457,29 @@ export type CreateHookRequest = Message<"holdfast.v1.CreateHookRequest"> & {
   name: string;
 
   /**
-   * With HTTPS and a public address, unless the operator allows others.
+   * Must use HTTPS and have a public address, unless the operator allows other URLs.
    *
    * @generated from field: string url = 3;
    */
   url: string;
 
   /**
-   * Set either events or a command.
+   * Set either `events` or `command`.
    *
    * @generated from field: repeated holdfast.v1.HookEvent events = 4;
    */
   events: HookEvent[];
 
   /**
-   * Such as `deploy`: messages of people that begin with `/deploy` are sent, and the answer is posted as a reply.
+   * The name of a slash command, such as `deploy`. When a person's message starts with `/deploy`, the server sends it
+   * to the URL and posts the response as a reply.
    *
    * @generated from field: string command = 5;
    */
   command: string;
 
   /**
-   * Also sends the events of other bots' messages.
+   * Also sends events for messages from other bots.
    *
    * @generated from field: bool with_bots = 6;
    */
@@ -500,7 +503,7 @@ export type CreateHookResponse = Message<"holdfast.v1.CreateHookResponse"> & {
   hook?: Hook | undefined;
 
   /**
-   * Signs the requests as Standard Webhooks 1.0 describes. Shown only here.
+   * The secret that signs requests according to Standard Webhooks 1.0. It is returned only in this response.
    *
    * @generated from field: string secret = 2;
    */
@@ -599,21 +602,21 @@ export type UpdateBotRequest = Message<"holdfast.v1.UpdateBotRequest"> & {
   name: string;
 
   /**
-   * Turning it off keeps the bot in the groups that have added it.
+   * If you turn this off, the bot stays in the channels that have already added it.
    *
    * @generated from field: optional bool available = 3;
    */
   available?: boolean | undefined;
 
   /**
-   * As for people. Empty removes it.
+   * The same rules apply as for a person's display name. Empty removes it.
    *
    * @generated from field: optional string display_name = 4;
    */
   displayName?: string | undefined;
 
   /**
-   * As for people. Empty removes it.
+   * The same rules apply as for a person's profile photo. Empty removes it.
    *
    * @generated from field: optional bytes picture = 5;
    */
@@ -666,7 +669,7 @@ export const ListAvailableBotsRequestSchema: GenMessage<ListAvailableBotsRequest
  */
 export type ListAvailableBotsResponse = Message<"holdfast.v1.ListAvailableBotsResponse"> & {
   /**
-   * By name, without tokens and hooks.
+   * Sorted by name. Tokens and hooks are omitted.
    *
    * @generated from field: repeated holdfast.v1.Bot bots = 1;
    */
@@ -729,28 +732,28 @@ export enum BotScope {
   UNSPECIFIED = 0,
 
   /**
-   * Uses the webhook address, and reads nothing.
+   * Can post through the webhook URL, but can't read.
    *
    * @generated from enum value: BOT_SCOPE_POST = 1;
    */
   POST = 1,
 
   /**
-   * Reads the group, and changes nothing.
+   * Can read the channel, but can't change anything.
    *
    * @generated from enum value: BOT_SCOPE_READ = 2;
    */
   READ = 2,
 
   /**
-   * Does all that members do with messages and files.
+   * Can do everything that a member can do with messages and files.
    *
    * @generated from enum value: BOT_SCOPE_WRITE = 3;
    */
   WRITE = 3,
 
   /**
-   * Also changes members and settings, as far as the bot's role permits.
+   * Can also manage members and settings, as far as the bot's role allows.
    *
    * @generated from enum value: BOT_SCOPE_MANAGE = 4;
    */
@@ -770,21 +773,21 @@ export const BotScopeSchema: GenEnum<BotScope> = /*@__PURE__*/
  */
 export enum BotReach {
   /**
-   * Means HOME.
+   * The same as HOME.
    *
    * @generated from enum value: BOT_REACH_UNSPECIFIED = 0;
    */
   UNSPECIFIED = 0,
 
   /**
-   * Only in the bot's home group.
+   * Only in the bot's home channel.
    *
    * @generated from enum value: BOT_REACH_HOME = 1;
    */
   HOME = 1,
 
   /**
-   * In every group that the bot is in, and in its direct conversations.
+   * In every channel that the bot is in, and in its direct messages.
    *
    * @generated from enum value: BOT_REACH_ALL = 2;
    */
@@ -821,21 +824,22 @@ export enum HookEvent {
   CHANGES = 2,
 
   /**
-   * Changes of members and settings.
+   * Changes to members and settings.
    *
    * @generated from enum value: HOOK_EVENT_GROUP = 3;
    */
   GROUP = 3,
 
   /**
-   * For a hook that gets nothing but the escalation steps that name it. A step can also name a hook without this.
+   * Use this for a hook that should receive only escalations. An escalation step can also call a hook that doesn't
+   * have this event.
    *
    * @generated from enum value: HOOK_EVENT_ESCALATIONS = 4;
    */
   ESCALATIONS = 4,
 
   /**
-   * Presses of the bot's buttons in the group. Delivering one confirms it.
+   * Presses of the bot's buttons in the channel. A successful delivery confirms the press.
    *
    * @generated from enum value: HOOK_EVENT_BUTTONS = 5;
    */
@@ -849,14 +853,16 @@ export const HookEventSchema: GenEnum<HookEvent> = /*@__PURE__*/
   enumDesc(file_holdfast_v1_bot, 2);
 
 /**
- * Bots: accounts of programs, without a password. Each has a home group, whose owners manage it. Its username ends
- * with `[bot]`. Requests can name a bot with or without that mark. Only ListBots is for members who are no owners.
+ * Manages bots. A bot is an account for a program, and has no password. Each bot has a home channel, whose owners
+ * manage it. A bot's username ends with `[bot]`, which you can omit in requests. Any member of a channel can call
+ * ListBots. The other methods are only for the channel's owners.
  *
  * @generated from service holdfast.v1.BotService
  */
 export const BotService: GenService<{
   /**
-   * Creates a bot and adds it to the group. Brings back a bot of this name that was removed from the group.
+   * Creates a bot and adds it to the channel. If a bot with this name was removed from the channel, restores that
+   * bot.
    *
    * @generated from rpc holdfast.v1.BotService.CreateBot
    */
@@ -866,7 +872,7 @@ export const BotService: GenService<{
     output: typeof CreateBotResponseSchema;
   },
   /**
-   * Lists the bots of a group by name.
+   * Lists a channel's bots, sorted by name.
    *
    * @generated from rpc holdfast.v1.BotService.ListBots
    */
@@ -876,8 +882,9 @@ export const BotService: GenService<{
     output: typeof ListBotsResponseSchema;
   },
   /**
-   * Ends the tokens and hooks of a bot, and removes it from the group. Its messages keep its name. Removed from its home
-   * group, it leaves all groups. Removed from another group, it keeps its tokens.
+   * Removes a bot from the channel. Its messages still show its name. Removing a bot from its home channel revokes
+   * its tokens and webhooks, and removes it from all channels. Removing it from another channel doesn't affect its
+   * tokens.
    *
    * @generated from rpc holdfast.v1.BotService.RemoveBot
    */
@@ -887,7 +894,8 @@ export const BotService: GenService<{
     output: typeof RemoveBotResponseSchema;
   },
   /**
-   * Creates a token, for the header `authorization` and for the webhook address. It lasts until it is revoked.
+   * Creates a token for use in the `authorization` header and in the webhook URL. The token is valid until it is
+   * revoked.
    *
    * @generated from rpc holdfast.v1.BotService.CreateBotToken
    */
@@ -897,7 +905,7 @@ export const BotService: GenService<{
     output: typeof CreateBotTokenResponseSchema;
   },
   /**
-   * Ends a token on all servers within a second. Repeating this changes nothing.
+   * Revokes a token. This takes effect on all servers within a second. Idempotent.
    *
    * @generated from rpc holdfast.v1.BotService.RevokeBotToken
    */
@@ -907,7 +915,8 @@ export const BotService: GenService<{
     output: typeof RevokeBotTokenResponseSchema;
   },
   /**
-   * From now on, sends the group's events or a slash command to an address.
+   * Creates a hook, which sends the channel's future events or a slash command to a URL. The web app calls it an
+   * outgoing webhook.
    *
    * @generated from rpc holdfast.v1.BotService.CreateHook
    */
@@ -917,7 +926,7 @@ export const BotService: GenService<{
     output: typeof CreateHookResponseSchema;
   },
   /**
-   * Repeating this changes nothing.
+   * Deletes a hook. Idempotent.
    *
    * @generated from rpc holdfast.v1.BotService.DeleteHook
    */
@@ -927,7 +936,7 @@ export const BotService: GenService<{
     output: typeof DeleteHookResponseSchema;
   },
   /**
-   * Tries at once to send the event that waits, also if the hook has stopped.
+   * Immediately retries the hook's pending event, and restarts the hook if it has stopped.
    *
    * @generated from rpc holdfast.v1.BotService.ResumeHook
    */
@@ -937,7 +946,7 @@ export const BotService: GenService<{
     output: typeof ResumeHookResponseSchema;
   },
   /**
-   * Changes the fields that are set. For owners of the bot's home group.
+   * Updates the fields that are set. Only for owners of the bot's home channel.
    *
    * @generated from rpc holdfast.v1.BotService.UpdateBot
    */
@@ -947,7 +956,7 @@ export const BotService: GenService<{
     output: typeof UpdateBotResponseSchema;
   },
   /**
-   * Lists the available bots that an owner can add to this group.
+   * Lists the available bots that an owner can add to this channel.
    *
    * @generated from rpc holdfast.v1.BotService.ListAvailableBots
    */
@@ -957,7 +966,7 @@ export const BotService: GenService<{
     output: typeof ListAvailableBotsResponseSchema;
   },
   /**
-   * Adds an available bot of another group. Repeating this changes nothing.
+   * Adds an available bot from another channel. Idempotent.
    *
    * @generated from rpc holdfast.v1.BotService.AddBot
    */

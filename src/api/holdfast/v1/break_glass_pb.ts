@@ -34,7 +34,7 @@ export type BreakGlassPerson = Message<"holdfast.v1.BreakGlassPerson"> & {
   passkeyTested: boolean;
 
   /**
-   * The account is active and linked to a provider or directory that has not refused the person.
+   * The account is active, and is linked to a provider or directory that hasn't rejected the person.
    *
    * @generated from field: bool eligible = 4;
    */
@@ -71,7 +71,7 @@ export type ListBreakGlassResponse = Message<"holdfast.v1.ListBreakGlassResponse
   people: BreakGlassPerson[];
 
   /**
-   * The service has a provider or a directory.
+   * The workspace has an identity provider or a directory.
    *
    * @generated from field: bool has_provider = 2;
    */
@@ -125,7 +125,7 @@ export const SetBreakGlassResponseSchema: GenMessage<SetBreakGlassResponse> = /*
  */
 export type TestPasskeyRequest = Message<"holdfast.v1.TestPasskeyRequest"> & {
   /**
-   * What the browser has answered to the options of SecurityService.StartPasskeyLogin, as JSON.
+   * The browser's response to the options from SecurityService.StartPasskeyLogin, as JSON.
    *
    * @generated from field: string passkey = 1;
    */
@@ -153,13 +153,14 @@ export const TestPasskeyResponseSchema: GenMessage<TestPasskeyResponse> = /*@__P
   messageDesc(file_holdfast_v1_break_glass, 6);
 
 /**
- * Who may log in with a passkey while the identity provider is down. The login itself is SessionService.Login.
+ * Manages emergency (break-glass) access, which lets selected people sign in with a passkey while the identity
+ * provider is down. To sign in, they call SessionService.Login.
  *
  * @generated from service holdfast.v1.BreakGlassService
  */
 export const BreakGlassService: GenService<{
   /**
-   * Lists the named people, by username. For administrators.
+   * Lists the people who have emergency access, sorted by username. Only for admins.
    *
    * @generated from rpc holdfast.v1.BreakGlassService.ListBreakGlass
    */
@@ -169,7 +170,8 @@ export const BreakGlassService: GenService<{
     output: typeof ListBreakGlassResponseSchema;
   },
   /**
-   * Names a person, or withdraws the name and ends the person's break-glass sessions. For owners. Idempotent.
+   * Grants or revokes a person's emergency access. Revoking it also ends their emergency sessions. Only for owners.
+   * Idempotent.
    *
    * @generated from rpc holdfast.v1.BreakGlassService.SetBreakGlass
    */
@@ -179,7 +181,7 @@ export const BreakGlassService: GenService<{
     output: typeof SetBreakGlassResponseSchema;
   },
   /**
-   * Checks a passkey of the caller as a break-glass login would. For named people.
+   * Checks that the caller's passkey would work for an emergency sign-in. Only for people who have emergency access.
    *
    * @generated from rpc holdfast.v1.BreakGlassService.TestPasskey
    */

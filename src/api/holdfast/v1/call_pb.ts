@@ -32,14 +32,14 @@ export const GetCallSettingsRequestSchema: GenMessage<GetCallSettingsRequest> = 
  */
 export type GetCallSettingsResponse = Message<"holdfast.v1.GetCallSettingsResponse"> & {
   /**
-   * False: the operator has turned calls off.
+   * False if the operator has turned off calls.
    *
    * @generated from field: bool enabled = 1;
    */
   enabled: boolean;
 
   /**
-   * STUN and TURN servers. Without any, only devices that can reach each other directly can talk.
+   * STUN and TURN servers. If there are none, calls work only between devices that can reach each other directly.
    *
    * @generated from field: repeated holdfast.v1.IceServer ice_servers = 2;
    */
@@ -61,7 +61,7 @@ export const GetCallSettingsResponseSchema: GenMessage<GetCallSettingsResponse> 
   messageDesc(file_holdfast_v1_call, 1);
 
 /**
- * As RTCIceServer.
+ * Corresponds to RTCIceServer in WebRTC.
  *
  * @generated from message holdfast.v1.IceServer
  */
@@ -72,7 +72,7 @@ export type IceServer = Message<"holdfast.v1.IceServer"> & {
   urls: string[];
 
   /**
-   * For TURN servers. Valid for 24 hours.
+   * The credentials for a TURN server. They are valid for 24 hours.
    *
    * @generated from field: string username = 2;
    */
@@ -124,14 +124,14 @@ export const SignalCallResponseSchema: GenMessage<SignalCallResponse> = /*@__PUR
   messageDesc(file_holdfast_v1_call, 4);
 
 /**
- * Voice and video calls. Sound and pictures go directly between the devices (WebRTC). The servers only pass on the
- * signals with which the devices find each other, and store nothing. docs/api/calls.md describes how they are used.
+ * Voice and video calls. Audio and video travel directly between devices over WebRTC. The servers only relay the
+ * signals that devices use to connect, and store nothing. See docs/api/calls.md.
  *
  * @generated from service holdfast.v1.CallService
  */
 export const CallService: GenService<{
   /**
-   * Returns what a device needs before it joins a call.
+   * Returns the settings that a device needs to join a call.
    *
    * @generated from rpc holdfast.v1.CallService.GetCallSettings
    */
@@ -141,9 +141,9 @@ export const CallService: GenService<{
     output: typeof GetCallSettingsResponseSchema;
   },
   /**
-   * Passes a signal to the members of its conversation who subscribe with `live`, also to the caller's own devices.
-   * Signals can get lost, so devices repeat them. Refused in groups with more than 200 members, and for those who may
-   * not send messages.
+   * Relays a signal to the conversation's members who have subscribed with `live`, including the caller's own
+   * devices. Signals can be lost, so devices repeat them. Fails if the channel has more than 200 members, or if the
+   * caller isn't allowed to send messages.
    *
    * @generated from rpc holdfast.v1.CallService.SignalCall
    */

@@ -15,7 +15,7 @@ export const file_holdfast_v1_cluster: GenFile = /*@__PURE__*/
   fileDesc("Chlob2xkZmFzdC92MS9jbHVzdGVyLnByb3RvEgtob2xkZmFzdC52MSI+CgpCcm9rZW5MaW5rEg8KB25vZGVfaWQYASABKAkSDwoHYWRkcmVzcxgCIAEoCRIOCgZyZWFzb24YAyABKAkiMgoJUm91bmRUcmlwEg8KB25vZGVfaWQYASABKAkSFAoMbWlsbGlzZWNvbmRzGAIgASgBIjEKEERpZmZlcmluZ1NldHRpbmcSCwoDa2V5GAEgASgJEhAKCG5vZGVfaWRzGAIgAygJImoKCUNvbmRpdGlvbhIKCgJpZBgBIAEoCRIwCghzZXZlcml0eRgCIAEoDjIeLmhvbGRmYXN0LnYxLkNvbmRpdGlvblNldmVyaXR5Eg8KB21lc3NhZ2UYAyABKAkSDgoGcmVtZWR5GAQgASgJItcGCgROb2RlEgoKAmlkGAEgASgJEhYKDnNlcnZlcl9hZGRyZXNzGAIgASgJEhMKC3dlYl9hZGRyZXNzGAMgASgJEhQKDHJhZnRfYWRkcmVzcxgEIAEoCRIjCgRyb2xlGAUgASgOMhUuaG9sZGZhc3QudjEuTm9kZVJvbGUSJwoGaGVhbHRoGAYgASgOMhcuaG9sZGZhc3QudjEuTm9kZUhlYWx0aBIPCgd2ZXJzaW9uGAcgASgJEhgKEGFwcGxpZWRfcmV2aXNpb24YCCABKAQSFgoOZGF0YWJhc2VfYnl0ZXMYCSABKAQSHQoVZGF0YWJhc2VfYnl0ZXNfaW5fdXNlGAogASgEEiYKBXNwYWNlGAsgASgOMhcuaG9sZGZhc3QudjEuU3BhY2VMZXZlbBINCgVidWlsZBgMIAEoCRIQCghkaXZlcmdlZBgNIAEoCBIXCg9kaXNrX2ZyZWVfYnl0ZXMYDiABKAQSGgoSbWlzc2luZ19maWxlX2J5dGVzGA8gASgEEhoKEnVuaW5kZXhlZF9tZXNzYWdlcxgQIAEoBBIlCgVmYXVsdBgRIAEoDjIWLmhvbGRmYXN0LnYxLk5vZGVGYXVsdBIsCgtjbG9ja19zdGF0ZRgSIAEoDjIXLmhvbGRmYXN0LnYxLkNsb2NrU3RhdGUSFwoPY2xvY2tfb2Zmc2V0X21zGBMgASgSEi0KDGJyb2tlbl9saW5rcxgUIAMoCzIXLmhvbGRmYXN0LnYxLkJyb2tlbkxpbmsSHgoWdW5kZXJfcmVwbGljYXRlZF9maWxlcxgVIAEoDRIeChZ1bmRlcl9yZXBsaWNhdGVkX3BhY2tzGBYgASgNEhcKD2NoZWNraW5nX2NvcGllcxgXIAEoCBIMCgRzaXRlGBggASgJEisKC3JvdW5kX3RyaXBzGBkgAygLMhYuaG9sZGZhc3QudjEuUm91bmRUcmlwEjkKEmRpZmZlcmluZ19zZXR0aW5ncxgaIAMoCzIdLmhvbGRmYXN0LnYxLkRpZmZlcmluZ1NldHRpbmcSHgoWc2V0dGluZ3NfY29tcGFyZWRfd2l0aBgbIAMoCRIqCgpjb25kaXRpb25zGBwgAygLMhYuaG9sZGZhc3QudjEuQ29uZGl0aW9uIoQBCgRTaXRlEgwKBG5hbWUYASABKAkSEAoIbm9kZV9pZHMYAiADKAkSDgoGdm90ZXJzGAMgASgNEiMKBGxvc3MYBCABKA4yFS5ob2xkZmFzdC52MS5TaXRlTG9zcxInCghsb3NzX25vdxgFIAEoDjIVLmhvbGRmYXN0LnYxLlNpdGVMb3NzIkkKC1N0b3JlTGltaXRzEhMKC3F1b3RhX2J5dGVzGAEgASgEEhIKCnRleHRfYnl0ZXMYAiABKA0SEQoJcGFnZV9zaXplGAMgASgNIkIKBVBhY2tzEhAKCG1lc3NhZ2VzGAEgASgEEg0KBWJ5dGVzGAIgASgEEhgKEHdhaXRpbmdfbWVzc2FnZXMYAyABKAQiDQoLUGluZ1JlcXVlc3QiQgoMUGluZ1Jlc3BvbnNlEg0KBXJlYWR5GAEgASgIEg8KB25vZGVfaWQYAiABKAkSEgoKY2x1c3Rlcl9pZBgDIAEoCSIrChBHZXRTdGF0dXNSZXF1ZXN0EhcKD3Byb2JlX3JhZnRfcG9ydBgBIAEoCCIvCglSYWZ0UHJvYmUSDwoHbm9kZV9pZBgBIAEoCRIRCglyZWFjaGFibGUYAiABKAgi3wMKEUdldFN0YXR1c1Jlc3BvbnNlEiAKBW5vZGVzGAEgAygLMhEuaG9sZGZhc3QudjEuTm9kZRIcChRmYXVsdHNfdG9sZXJhdGVkX25vdxgCIAEoDRIcChRmYXVsdHNfdG9sZXJhdGVkX21heBgDIAEoDRIoCgZsaW1pdHMYBCABKAsyGC5ob2xkZmFzdC52MS5TdG9yZUxpbWl0cxIPCgdub2RlX2lkGAUgASgJEiEKBXBhY2tzGAYgASgLMhIuaG9sZGZhc3QudjEuUGFja3MSIAoFc2l0ZXMYByADKAsyES5ob2xkZmFzdC52MS5TaXRlEigKCXNpdGVfbG9zcxgIIAEoDjIVLmhvbGRmYXN0LnYxLlNpdGVMb3NzEiwKDXNpdGVfbG9zc19ub3cYCSABKA4yFS5ob2xkZmFzdC52MS5TaXRlTG9zcxIPCgdzZXJ2ZXJzGAogAygJEhMKC3dlYl9zZXJ2ZXJzGAsgAygJEisKC3JhZnRfcHJvYmVzGAwgAygLMhYuaG9sZGZhc3QudjEuUmFmdFByb2JlEgsKA3VybBgNIAEoCRI0Cg9iYWNrdXBfc2NoZWR1bGUYDiABKAsyGy5ob2xkZmFzdC52MS5CYWNrdXBTY2hlZHVsZSLqAQoOQmFja3VwU2NoZWR1bGUSDgoGdGFyZ2V0GAEgASgJEi0KCW5leHRfdGltZRgCIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXASDwoHb3ZlcmR1ZRgDIAEoCBISCgpydW5uaW5nX29uGAQgASgJEjAKDGxhc3Rfc3VjY2VzcxgFIAEoCzIaLmhvbGRmYXN0LnYxLkJhY2t1cEF0dGVtcHQSMAoMbGFzdF9mYWlsdXJlGAYgASgLMhouaG9sZGZhc3QudjEuQmFja3VwQXR0ZW1wdBIQCghmYWlsdXJlcxgHIAEoDSJrCg1CYWNrdXBBdHRlbXB0EigKBHRpbWUYASABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEg8KB25vZGVfaWQYAiABKAkSEAoIc25hcHNob3QYAyABKAkSDQoFZXJyb3IYBCABKAkqhAEKCE5vZGVSb2xlEhkKFU5PREVfUk9MRV9VTlNQRUNJRklFRBAAEhgKFE5PREVfUk9MRV9TVEFOREFMT05FEAESFAoQTk9ERV9ST0xFX0xFQURFUhACEhYKEk5PREVfUk9MRV9GT0xMT1dFUhADEhUKEU5PREVfUk9MRV9MRUFSTkVSEAQqegoKTm9kZUhlYWx0aBIbChdOT0RFX0hFQUxUSF9VTlNQRUNJRklFRBAAEhcKE05PREVfSEVBTFRIX0hFQUxUSFkQARIZChVOT0RFX0hFQUxUSF9OT19RVU9SVU0QAhIbChdOT0RFX0hFQUxUSF9VTlJFQUNIQUJMRRADKl4KCU5vZGVGYXVsdBIaChZOT0RFX0ZBVUxUX1VOU1BFQ0lGSUVEEAASGAoUTk9ERV9GQVVMVF9ESVNLX0ZVTEwQARIbChdOT0RFX0ZBVUxUX0RJU0tfRkFJTElORxACKmgKClNwYWNlTGV2ZWwSGwoXU1BBQ0VfTEVWRUxfVU5TUEVDSUZJRUQQABISCg5TUEFDRV9MRVZFTF9PSxABEhMKD1NQQUNFX0xFVkVMX0xPVxACEhQKEFNQQUNFX0xFVkVMX0ZVTEwQAyqTAQoKQ2xvY2tTdGF0ZRIbChdDTE9DS19TVEFURV9VTlNQRUNJRklFRBAAEhkKFUNMT0NLX1NUQVRFX0NPTkZJUk1FRBABEhgKFENMT0NLX1NUQVRFX09VVFZPVEVEEAISGwoXQ0xPQ0tfU1RBVEVfVU5DT05GSVJNRUQQAxIWChJDTE9DS19TVEFURV9KVU1QRUQQBCp4ChFDb25kaXRpb25TZXZlcml0eRIiCh5DT05ESVRJT05fU0VWRVJJVFlfVU5TUEVDSUZJRUQQABIeChpDT05ESVRJT05fU0VWRVJJVFlfV0FSTklORxABEh8KG0NPTkRJVElPTl9TRVZFUklUWV9DUklUSUNBTBACKlkKCFNpdGVMb3NzEhkKFVNJVEVfTE9TU19VTlNQRUNJRklFRBAAEhYKElNJVEVfTE9TU19TVVJWSVZFRBABEhoKFlNJVEVfTE9TU19OT1RfU1VSVklWRUQQAjKZAQoOQ2x1c3RlclNlcnZpY2USSgoJR2V0U3RhdHVzEh0uaG9sZGZhc3QudjEuR2V0U3RhdHVzUmVxdWVzdBoeLmhvbGRmYXN0LnYxLkdldFN0YXR1c1Jlc3BvbnNlEjsKBFBpbmcSGC5ob2xkZmFzdC52MS5QaW5nUmVxdWVzdBoZLmhvbGRmYXN0LnYxLlBpbmdSZXNwb25zZWIGcHJvdG8z", [file_google_protobuf_timestamp]);
 
 /**
- * Another node whose Raft port answers, but not its port for files and other requests between nodes.
+ * Another node that responds on its Raft port, but not on the port that nodes use for files and other requests.
  *
  * @generated from message holdfast.v1.BrokenLink
  */
@@ -33,7 +33,7 @@ export type BrokenLink = Message<"holdfast.v1.BrokenLink"> & {
   address: string;
 
   /**
-   * What went wrong, for people.
+   * A human-readable description of the problem.
    *
    * @generated from field: string reason = 3;
    */
@@ -48,7 +48,7 @@ export const BrokenLinkSchema: GenMessage<BrokenLink> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_cluster, 0);
 
 /**
- * The time from one node to another and back.
+ * The round-trip time between two nodes.
  *
  * @generated from message holdfast.v1.RoundTrip
  */
@@ -59,7 +59,7 @@ export type RoundTrip = Message<"holdfast.v1.RoundTrip"> & {
   nodeId: string;
 
   /**
-   * The minimum of the last minute, so that it shows the network and not the load.
+   * The minimum over the last minute, which reflects network latency rather than load.
    *
    * @generated from field: double milliseconds = 2;
    */
@@ -74,7 +74,7 @@ export const RoundTripSchema: GenMessage<RoundTrip> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_cluster, 1);
 
 /**
- * A setting that should be equal on all nodes, and is not.
+ * A setting that should be the same on all nodes, but isn't.
  *
  * @generated from message holdfast.v1.DifferingSetting
  */
@@ -87,7 +87,7 @@ export type DifferingSetting = Message<"holdfast.v1.DifferingSetting"> & {
   key: string;
 
   /**
-   * The nodes that have another value. Sorted.
+   * The nodes that have a different value, sorted by ID.
    *
    * @generated from field: repeated string node_ids = 2;
    */
@@ -102,13 +102,13 @@ export const DifferingSettingSchema: GenMessage<DifferingSetting> = /*@__PURE__*
   messageDesc(file_holdfast_v1_cluster, 2);
 
 /**
- * A problem that an operator has to know about.
+ * A problem that needs an operator's attention.
  *
  * @generated from message holdfast.v1.Condition
  */
 export type Condition = Message<"holdfast.v1.Condition"> & {
   /**
-   * Stable, such as NODE_DAMAGED.
+   * A stable identifier, such as NODE_DAMAGED.
    *
    * @generated from field: string id = 1;
    */
@@ -151,21 +151,21 @@ export type Node = Message<"holdfast.v1.Node"> & {
   id: string;
 
   /**
-   * HOST:PORT of its gRPC port. Empty if unknown.
+   * The HOST:PORT of the node's gRPC port. Empty if unknown.
    *
    * @generated from field: string server_address = 2;
    */
   serverAddress: string;
 
   /**
-   * URL of its web port. Empty if unknown.
+   * The URL of the node's web port. Empty if unknown.
    *
    * @generated from field: string web_address = 3;
    */
   webAddress: string;
 
   /**
-   * HOST:PORT at which the other nodes reach it. Empty on a single server.
+   * The HOST:PORT that other nodes use to reach this node. Empty on a single server.
    *
    * @generated from field: string raft_address = 4;
    */
@@ -184,7 +184,7 @@ export type Node = Message<"holdfast.v1.Node"> & {
   health: NodeHealth;
 
   /**
-   * Version of the program. If the node is unreachable, this is empty and the numbers below are 0.
+   * The node's Holdfast version. If the node is unreachable, this is empty and the numbers below are 0.
    *
    * @generated from field: string version = 7;
    */
@@ -198,14 +198,14 @@ export type Node = Message<"holdfast.v1.Node"> & {
   appliedRevision: bigint;
 
   /**
-   * Size of its database on the disk.
+   * The size of the node's database on disk.
    *
    * @generated from field: uint64 database_bytes = 9;
    */
   databaseBytes: bigint;
 
   /**
-   * Bytes of the database that contain data. The rest is free for new data.
+   * The part of the database that holds data, in bytes. The rest is available for new data.
    *
    * @generated from field: uint64 database_bytes_in_use = 10;
    */
@@ -219,39 +219,39 @@ export type Node = Message<"holdfast.v1.Node"> & {
   space: SpaceLevel;
 
   /**
-   * Identifies the compiled program: the same on all nodes that run the same build. Empty if the node is
-   * unreachable or older than 0.2.0.
+   * Identifies the build. Nodes that run the same build have the same value. Empty if the node is unreachable or
+   * older than 0.2.0.
    *
    * @generated from field: string build = 12;
    */
   build: string;
 
   /**
-   * The node's data differs from that of the others, and the node has stopped until it is repaired. Set
-   * for every node while etcd's CORRUPT alarm stops all writes.
+   * The node's data differs from the other nodes' data, so the node has stopped until it is repaired. This is set for
+   * every node while etcd's CORRUPT alarm blocks all writes.
    *
    * @generated from field: bool diverged = 13;
    */
   diverged: boolean;
 
   /**
-   * Free bytes on the disk with its data. 0 if unknown.
+   * Free space on the disk that holds the node's data, in bytes. 0 if unknown.
    *
    * @generated from field: uint64 disk_free_bytes = 14;
    */
   diskFreeBytes: bigint;
 
   /**
-   * Bytes of files that the node still has to copy from the others, for example after it was away. It serves all
-   * files in the meantime.
+   * The total size of the files that the node still has to copy from other nodes, for example after downtime. It can
+   * serve all files in the meantime.
    *
    * @generated from field: uint64 missing_file_bytes = 15;
    */
   missingFileBytes: bigint;
 
   /**
-   * Number of messages that the node still has to read into its search index, for example after an upgrade. It
-   * searches through the other nodes in the meantime.
+   * The number of messages that the node still has to add to its search index, for example after an upgrade. It uses
+   * other nodes for searches in the meantime.
    *
    * @generated from field: uint64 unindexed_messages = 16;
    */
@@ -270,21 +270,23 @@ export type Node = Message<"holdfast.v1.Node"> & {
   clockState: ClockState;
 
   /**
-   * Milliseconds by which the machine's clock is ahead of the trusted time; negative if it is behind. 0 up to 2 s.
+   * How far the machine's clock is ahead of the trusted time, in milliseconds. Negative if it is behind. Offsets of
+   * up to 2 seconds are reported as 0.
    *
    * @generated from field: sint64 clock_offset_ms = 19;
    */
   clockOffsetMs: bigint;
 
   /**
-   * The nodes that this one cannot reach, although they run.
+   * The nodes that are running but that this node can't reach.
    *
    * @generated from field: repeated holdfast.v1.BrokenLink broken_links = 20;
    */
   brokenLinks: BrokenLink[];
 
   /**
-   * Number of files, and of packs, of which this node should have a copy and has none. 0 while files go to a bucket.
+   * The numbers of files and packs that this node should have a copy of, but doesn't. 0 if files are stored in a
+   * bucket.
    *
    * @generated from field: uint32 under_replicated_files = 21;
    */
@@ -296,35 +298,39 @@ export type Node = Message<"holdfast.v1.Node"> & {
   underReplicatedPacks: number;
 
   /**
-   * The node has not compared its copies with the store since its start, so these two numbers are not known yet.
+   * The node hasn't checked its copies since it started, so under_replicated_files and under_replicated_packs aren't
+   * known yet.
    *
    * @generated from field: bool checking_copies = 23;
    */
   checkingCopies: boolean;
 
   /**
-   * Where the node stands, also while it is unreachable. Empty if no site is configured.
+   * The node's site, which is reported even if the node is unreachable. Empty if no site is configured.
    *
    * @generated from field: string site = 24;
    */
   site: string;
 
   /**
-   * To the other nodes that it reaches, sorted by id. Empty in its first seconds, and if it runs 0.3.0 or older.
+   * Round-trip times to the other reachable nodes, sorted by ID. Empty for the first seconds after the node starts,
+   * and on version 0.3.0 or older.
    *
    * @generated from field: repeated holdfast.v1.RoundTrip round_trips = 25;
    */
   roundTrips: RoundTrip[];
 
   /**
-   * Its settings that differ from those of other nodes, unless its own value is the most common one.
+   * The settings in which this node differs from other nodes. A setting isn't listed if this node has the most common
+   * value.
    *
    * @generated from field: repeated holdfast.v1.DifferingSetting differing_settings = 26;
    */
   differingSettings: DifferingSetting[];
 
   /**
-   * The nodes with which it has compared its settings: those that it reaches, unless they run 0.3.0 or older.
+   * The nodes that this node has compared its settings with. These are all reachable nodes that run a version newer
+   * than 0.3.0.
    *
    * @generated from field: repeated string settings_compared_with = 27;
    */
@@ -346,7 +352,7 @@ export const NodeSchema: GenMessage<Node> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_cluster, 4);
 
 /**
- * Nodes that can fail together, such as those in one data centre.
+ * A group of nodes that can fail together, such as the nodes in one data center.
  *
  * @generated from message holdfast.v1.Site
  */
@@ -357,28 +363,28 @@ export type Site = Message<"holdfast.v1.Site"> & {
   name: string;
 
   /**
-   * Sorted.
+   * Sorted by ID.
    *
    * @generated from field: repeated string node_ids = 2;
    */
   nodeIds: string[];
 
   /**
-   * Number of these nodes that have a vote.
+   * The number of voting nodes at this site.
    *
    * @generated from field: uint32 voters = 3;
    */
   voters: number;
 
   /**
-   * If all other nodes are up.
+   * Whether the cluster would survive losing this site, if all other nodes were up.
    *
    * @generated from field: holdfast.v1.SiteLoss loss = 4;
    */
   loss: SiteLoss;
 
   /**
-   * With the nodes that are healthy now.
+   * Whether the cluster would survive losing this site, given the nodes that are healthy now.
    *
    * @generated from field: holdfast.v1.SiteLoss loss_now = 5;
    */
@@ -397,21 +403,21 @@ export const SiteSchema: GenMessage<Site> = /*@__PURE__*/
  */
 export type StoreLimits = Message<"holdfast.v1.StoreLimits"> & {
   /**
-   * Maximum size of a node's database. 0 if only the disk limits it.
+   * The maximum size of a node's database. 0 if only the disk limits it.
    *
    * @generated from field: uint64 quota_bytes = 1;
    */
   quotaBytes: bigint;
 
   /**
-   * Maximum length of a message's text in bytes.
+   * The maximum length of a message's text in bytes.
    *
    * @generated from field: uint32 text_bytes = 2;
    */
   textBytes: number;
 
   /**
-   * Maximum number of messages per page.
+   * The maximum number of messages per page.
    *
    * @generated from field: uint32 page_size = 3;
    */
@@ -426,28 +432,28 @@ export const StoreLimitsSchema: GenMessage<StoreLimits> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_cluster, 6);
 
 /**
- * Old messages move from the database into compressed files. These figures can be some seconds out of date, and
- * include deleted conversations for up to an hour.
+ * Statistics about packs, the compressed files that old messages are moved to from the database. These figures can be
+ * a few seconds out of date, and include deleted conversations for up to an hour.
  *
  * @generated from message holdfast.v1.Packs
  */
 export type Packs = Message<"holdfast.v1.Packs"> & {
   /**
-   * Number of messages in packs.
+   * The number of messages in packs.
    *
    * @generated from field: uint64 messages = 1;
    */
   messages: bigint;
 
   /**
-   * Size of all packs, on each node or in the bucket.
+   * The total size of all packs, as stored on each node or in the bucket.
    *
    * @generated from field: uint64 bytes = 2;
    */
   bytes: bigint;
 
   /**
-   * Number of messages that are due to be packed, and still take space in the database.
+   * The number of messages that are waiting to be packed and still take up space in the database.
    *
    * @generated from field: uint64 waiting_messages = 3;
    */
@@ -479,7 +485,7 @@ export const PingRequestSchema: GenMessage<PingRequest> = /*@__PURE__*/
  */
 export type PingResponse = Message<"holdfast.v1.PingResponse"> & {
   /**
-   * Whether the server reaches its store: in a cluster, as a voting node with a majority.
+   * Whether the server can reach its store. In a cluster, it must be a voting node that can reach a majority.
    *
    * @generated from field: bool ready = 1;
    */
@@ -493,7 +499,7 @@ export type PingResponse = Message<"holdfast.v1.PingResponse"> & {
   nodeId: string;
 
   /**
-   * Opaque, and the same on all nodes of a cluster. Empty on a single server.
+   * An opaque ID that is the same on all nodes of a cluster. Empty on a single server.
    *
    * @generated from field: string cluster_id = 3;
    */
@@ -512,7 +518,7 @@ export const PingResponseSchema: GenMessage<PingResponse> = /*@__PURE__*/
  */
 export type GetStatusRequest = Message<"holdfast.v1.GetStatusRequest"> & {
   /**
-   * Asks for `raft_probes`. Ignored except on the operator's socket.
+   * Includes `raft_probes` in the response. Works only on the operator's socket.
    *
    * @generated from field: bool probe_raft_port = 1;
    */
@@ -527,7 +533,7 @@ export const GetStatusRequestSchema: GenMessage<GetStatusRequest> = /*@__PURE__*
   messageDesc(file_holdfast_v1_cluster, 10);
 
 /**
- * Whether another node reaches the Raft port of the node that received the call.
+ * Whether another node can reach the Raft port of the node that received the request.
  *
  * @generated from message holdfast.v1.RaftProbe
  */
@@ -555,21 +561,21 @@ export const RaftProbeSchema: GenMessage<RaftProbe> = /*@__PURE__*/
  */
 export type GetStatusResponse = Message<"holdfast.v1.GetStatusResponse"> & {
   /**
-   * Sorted by id.
+   * Sorted by ID.
    *
    * @generated from field: repeated holdfast.v1.Node nodes = 1;
    */
   nodes: Node[];
 
   /**
-   * Number of further nodes that can fail now without stopping the service.
+   * How many more nodes can fail right now before the cluster stops working.
    *
    * @generated from field: uint32 faults_tolerated_now = 2;
    */
   faultsToleratedNow: number;
 
   /**
-   * The same number if all nodes were up.
+   * How many nodes could fail if all nodes were up.
    *
    * @generated from field: uint32 faults_tolerated_max = 3;
    */
@@ -581,14 +587,14 @@ export type GetStatusResponse = Message<"holdfast.v1.GetStatusResponse"> & {
   limits?: StoreLimits | undefined;
 
   /**
-   * Id of the node that received the call.
+   * The ID of the node that received the request.
    *
    * @generated from field: string node_id = 5;
    */
   nodeId: string;
 
   /**
-   * Missing until there is something to pack.
+   * Unset until there are messages to pack.
    *
    * @generated from field: holdfast.v1.Packs packs = 6;
    */
@@ -602,7 +608,7 @@ export type GetStatusResponse = Message<"holdfast.v1.GetStatusResponse"> & {
   sites: Site[];
 
   /**
-   * The worst `loss` of all sites: whether the loss of any one site is survived.
+   * Whether the cluster would survive losing any one site. This is the worst `loss` of all sites.
    *
    * @generated from field: holdfast.v1.SiteLoss site_loss = 8;
    */
@@ -628,22 +634,22 @@ export type GetStatusResponse = Message<"holdfast.v1.GetStatusResponse"> & {
   webServers: string[];
 
   /**
-   * One for each other voter that could tell.
+   * One result for each other voting node that was able to check.
    *
    * @generated from field: repeated holdfast.v1.RaftProbe raft_probes = 12;
    */
   raftProbes: RaftProbe[];
 
   /**
-   * The public URL; empty if there is none. With one, clients use only `servers` and `web_servers`, because the nodes'
-   * own addresses may be private.
+   * The public URL, or empty if there is none. If it is set, clients should use only `servers` and `web_servers`,
+   * because the nodes' own addresses may be private.
    *
    * @generated from field: string url = 13;
    */
   url: string;
 
   /**
-   * Only for administrators, and only if backups are scheduled.
+   * Only for admins, and only if backups are scheduled.
    *
    * @generated from field: holdfast.v1.BackupSchedule backup_schedule = 14;
    */
@@ -671,7 +677,7 @@ export type BackupSchedule = Message<"holdfast.v1.BackupSchedule"> & {
   target: string;
 
   /**
-   * Not in the future while a backup is due.
+   * When the next backup is due. If a backup is already due, this is the present or a time in the past.
    *
    * @generated from field: google.protobuf.Timestamp next_time = 2;
    */
@@ -685,7 +691,7 @@ export type BackupSchedule = Message<"holdfast.v1.BackupSchedule"> & {
   overdue: boolean;
 
   /**
-   * Id of the node that takes a backup now; empty if none does.
+   * The ID of the node that is running a backup now. Empty if no backup is running.
    *
    * @generated from field: string running_on = 4;
    */
@@ -697,14 +703,14 @@ export type BackupSchedule = Message<"holdfast.v1.BackupSchedule"> & {
   lastSuccess?: BackupAttempt | undefined;
 
   /**
-   * Stays after a later success.
+   * The most recent failure, even if a later backup succeeded.
    *
    * @generated from field: holdfast.v1.BackupAttempt last_failure = 6;
    */
   lastFailure?: BackupAttempt | undefined;
 
   /**
-   * Failures since the last attempt without an error.
+   * The number of failures since the last attempt that had no errors.
    *
    * @generated from field: uint32 failures = 7;
    */
@@ -735,14 +741,14 @@ export type BackupAttempt = Message<"holdfast.v1.BackupAttempt"> & {
   nodeId: string;
 
   /**
-   * Set for a success.
+   * The snapshot's name, if the attempt succeeded.
    *
    * @generated from field: string snapshot = 3;
    */
   snapshot: string;
 
   /**
-   * Set for a failure, in English.
+   * The error in English, if the attempt failed.
    *
    * @generated from field: string error = 4;
    */
@@ -811,14 +817,14 @@ export enum NodeHealth {
   HEALTHY = 1,
 
   /**
-   * The node answers, but can't reach a majority.
+   * The node responds, but can't reach a majority of the nodes.
    *
    * @generated from enum value: NODE_HEALTH_NO_QUORUM = 2;
    */
   NO_QUORUM = 2,
 
   /**
-   * The node does not answer.
+   * The node doesn't respond.
    *
    * @generated from enum value: NODE_HEALTH_UNREACHABLE = 3;
    */
@@ -832,7 +838,7 @@ export const NodeHealthSchema: GenEnum<NodeHealth> = /*@__PURE__*/
   enumDesc(file_holdfast_v1_cluster, 1);
 
 /**
- * Why a node that answers takes no part in the cluster, if it knows.
+ * Why a node that responds isn't participating in the cluster, if the node knows the cause.
  *
  * @generated from enum holdfast.v1.NodeFault
  */
@@ -878,14 +884,14 @@ export enum SpaceLevel {
   OK = 1,
 
   /**
-   * More than 70 % of the space is used.
+   * More than 70% of the space is used.
    *
    * @generated from enum value: SPACE_LEVEL_LOW = 2;
    */
   LOW = 2,
 
   /**
-   * Sending is refused with STORE_FULL. Reading and deleting still work.
+   * Sending fails with STORE_FULL. Reading and deleting still work.
    *
    * @generated from enum value: SPACE_LEVEL_FULL = 3;
    */
@@ -910,28 +916,31 @@ export enum ClockState {
   UNSPECIFIED = 0,
 
   /**
-   * A majority agrees with its clock. On a single server: the clock has not jumped.
+   * A majority of the nodes agree with this node's clock. On a single server, this means that the clock hasn't
+   * jumped.
    *
    * @generated from enum value: CLOCK_STATE_CONFIRMED = 1;
    */
   CONFIRMED = 1,
 
   /**
-   * Its clock differs from those of a majority, whose time it uses instead.
+   * The node's clock differs from the majority, so the node uses the majority's time instead.
    *
    * @generated from enum value: CLOCK_STATE_OUTVOTED = 2;
    */
   OUTVOTED = 2,
 
   /**
-   * No majority agrees. The node counts on from the last confirmed time, and deletes nothing for its age.
+   * No majority agrees on the time. The node keeps counting from the last confirmed time, and doesn't delete expired
+   * data.
    *
    * @generated from enum value: CLOCK_STATE_UNCONFIRMED = 3;
    */
   UNCONFIRMED = 3,
 
   /**
-   * The time has jumped. The node deletes nothing for its age until it returns, or until AdminService.ConfirmDate.
+   * The clock has jumped. The node doesn't delete expired data until the clock is corrected, or an admin calls
+   * AdminService.ConfirmDate.
    *
    * @generated from enum value: CLOCK_STATE_JUMPED = 4;
    */
@@ -977,7 +986,7 @@ export const ConditionSeveritySchema: GenEnum<ConditionSeverity> = /*@__PURE__*/
  */
 export enum SiteLoss {
   /**
-   * Unknown, because nodes have no site.
+   * Unknown, because the nodes have no sites configured.
    *
    * @generated from enum value: SITE_LOSS_UNSPECIFIED = 0;
    */
@@ -1005,7 +1014,7 @@ export const SiteLossSchema: GenEnum<SiteLoss> = /*@__PURE__*/
  */
 export const ClusterService: GenService<{
   /**
-   * Returns the state of all servers, as the one that receives the call sees them now.
+   * Returns the current state of all nodes, as seen by the node that receives the request.
    *
    * @generated from rpc holdfast.v1.ClusterService.GetStatus
    */
@@ -1015,7 +1024,8 @@ export const ClusterService: GenService<{
     output: typeof GetStatusResponseSchema;
   },
   /**
-   * Responds at once, without a login and without reading the store, so that clients can find a near node.
+   * Responds immediately, without authentication and without reading the store. Clients use this to find a nearby
+   * node.
    *
    * @generated from rpc holdfast.v1.ClusterService.Ping
    */

@@ -15,7 +15,7 @@ export const file_holdfast_v1_content: GenFile = /*@__PURE__*/
   fileDesc("Chlob2xkZmFzdC92MS9jb250ZW50LnByb3RvEgtob2xkZmFzdC52MSKnAQoHQ29udGVudBIhCgRwb2xsGAEgASgLMhEuaG9sZGZhc3QudjEuUG9sbEgAEiEKBGNhbGwYAiABKAsyES5ob2xkZmFzdC52MS5DYWxsSAASJQoGdXJnZW50GAMgASgLMhMuaG9sZGZhc3QudjEuVXJnZW50SAASJwoHYnV0dG9ucxgEIAEoCzIULmhvbGRmYXN0LnYxLkJ1dHRvbnNIAEIGCgR0eXBlImIKBFBvbGwSEAoIcXVlc3Rpb24YASABKAkSKAoHb3B0aW9ucxgCIAMoCzIXLmhvbGRmYXN0LnYxLlBvbGxPcHRpb24SDgoGc2luZ2xlGAMgASgIEg4KBmNsb3NlZBgEIAEoCCJCCgpQb2xsT3B0aW9uEgoKAmlkGAEgASgNEgwKBHRleHQYAiABKAkSDQoFdm90ZXMYAyABKA0SCwoDb3duGAQgASgIIloKBENhbGwSDQoFdmlkZW8YASABKAgSKQoHb3V0Y29tZRgCIAEoDjIYLmhvbGRmYXN0LnYxLkNhbGxPdXRjb21lEhgKEGR1cmF0aW9uX3NlY29uZHMYAyABKA0ilwIKBlVyZ2VudBIlCgRtb2RlGAEgASgOMhcuaG9sZGZhc3QudjEuVXJnZW50TW9kZRIKCgJ0bxgCIAMoCRInCgVzdGF0ZRgDIAEoDjIYLmhvbGRmYXN0LnYxLlVyZ2VudFN0YXRlEhcKD2FkZHJlc3NlZF9jb3VudBgEIAEoDRIaChJhY2tub3dsZWRnZWRfY291bnQYBSABKA0SEAoIZW5kZWRfYnkYBiABKAkSLAoIZW5kX3RpbWUYByABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEhMKC3N0ZXBzX2JlZ3VuGAggASgNEg8KB3ZlcnNpb24YCSABKA0SFgoOcmVhY2hlZF9ub2JvZHkYCiABKAgiLwoHQnV0dG9ucxIkCgdidXR0b25zGAEgAygLMhMuaG9sZGZhc3QudjEuQnV0dG9uIngKBkJ1dHRvbhIKCgJpZBgBIAEoCRINCgVsYWJlbBgCIAEoCRINCgV2YWx1ZRgDIAEoCRInCgVzdHlsZRgEIAEoDjIYLmhvbGRmYXN0LnYxLkJ1dHRvblN0eWxlEgsKA3VybBgFIAEoCRIOCgZyb3dfaWQYBiABKAkiYAoIRmlsZUtpbmQSIwoFdm9pY2UYASABKAsyEi5ob2xkZmFzdC52MS5Wb2ljZUgAEicKB3N0aWNrZXIYAiABKAsyFC5ob2xkZmFzdC52MS5TdGlja2VySABCBgoEdHlwZSIzCgVWb2ljZRIYChBkdXJhdGlvbl9zZWNvbmRzGAEgASgNEhAKCHdhdmVmb3JtGAIgAygNIiMKB1N0aWNrZXISCgoCaWQYASABKAkSDAoEbW9vZBgCIAEoCSp7CgtDYWxsT3V0Y29tZRIcChhDQUxMX09VVENPTUVfVU5TUEVDSUZJRUQQABIaChZDQUxMX09VVENPTUVfQ09NUExFVEVEEAESFwoTQ0FMTF9PVVRDT01FX01JU1NFRBACEhkKFUNBTExfT1VUQ09NRV9ERUNMSU5FRBADKlQKClVyZ2VudE1vZGUSGwoXVVJHRU5UX01PREVfVU5TUEVDSUZJRUQQABITCg9VUkdFTlRfTU9ERV9BTlkQARIUChBVUkdFTlRfTU9ERV9FQUNIEAIqsgEKC1VyZ2VudFN0YXRlEhwKGFVSR0VOVF9TVEFURV9VTlNQRUNJRklFRBAAEhUKEVVSR0VOVF9TVEFURV9PUEVOEAESHQoZVVJHRU5UX1NUQVRFX0FDS05PV0xFREdFRBACEhkKFVVSR0VOVF9TVEFURV9SRVNPTFZFRBADEhoKFlVSR0VOVF9TVEFURV9DQU5DRUxMRUQQBBIYChRVUkdFTlRfU1RBVEVfRVhQSVJFRBAFKl4KC0J1dHRvblN0eWxlEhwKGEJVVFRPTl9TVFlMRV9VTlNQRUNJRklFRBAAEhgKFEJVVFRPTl9TVFlMRV9QUklNQVJZEAESFwoTQlVUVE9OX1NUWUxFX0RBTkdFUhACYgZwcm90bzM", [file_google_protobuf_timestamp]);
 
 /**
- * What a message is besides its text. Message.text says the same for clients that do not know the type.
+ * The structured content of a message. Clients that don't support the content's type can show Message.text instead.
  *
  * @generated from message holdfast.v1.Content
  */
@@ -69,7 +69,7 @@ export type Poll = Message<"holdfast.v1.Poll"> & {
   question: string;
 
   /**
-   * 2 to 10, in the order in which they are shown.
+   * 2 to 10 options, in display order.
    *
    * @generated from field: repeated holdfast.v1.PollOption options = 2;
    */
@@ -83,7 +83,7 @@ export type Poll = Message<"holdfast.v1.Poll"> & {
   single: boolean;
 
   /**
-   * Takes no more votes or edits. Ignored in requests: see MessageService.ClosePoll.
+   * The poll no longer accepts votes or edits. Ignored in requests. To close a poll, call MessageService.ClosePoll.
    *
    * @generated from field: bool closed = 4;
    */
@@ -102,8 +102,8 @@ export const PollSchema: GenMessage<Poll> = /*@__PURE__*/
  */
 export type PollOption = Message<"holdfast.v1.PollOption"> & {
   /**
-   * Given by the server. Stays through edits, and is never used for another option of the poll. In requests, 0 for a
-   * new option.
+   * Assigned by the server. The ID doesn't change when the poll is edited, and is never reused within the poll. In a
+   * request, use 0 for a new option.
    *
    * @generated from field: uint32 id = 1;
    */
@@ -117,15 +117,15 @@ export type PollOption = Message<"holdfast.v1.PollOption"> & {
   text: string;
 
   /**
-   * Number of people who have chosen it. This and `own` are ignored in requests, and missing where
-   * Message.reactions is.
+   * The number of people who voted for this option. `votes` and `own` are ignored in requests, and are omitted
+   * wherever Message.reactions is omitted.
    *
    * @generated from field: uint32 votes = 3;
    */
   votes: number;
 
   /**
-   * The caller has chosen it.
+   * The caller voted for this option.
    *
    * @generated from field: bool own = 4;
    */
@@ -140,7 +140,7 @@ export const PollOptionSchema: GenMessage<PollOption> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_content, 2);
 
 /**
- * A voice or video call that the sender has begun.
+ * A voice or video call that the sender started.
  *
  * @generated from message holdfast.v1.Call
  */
@@ -171,8 +171,8 @@ export const CallSchema: GenMessage<Call> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_content, 3);
 
 /**
- * A message that notifies people until they acknowledge it: see UrgentService. Unlike other content, it has the sender's
- * own text and can have files. Requests set only `mode` and `to`.
+ * A message that keeps notifying people until they acknowledge it. See UrgentService. Unlike a poll or a call, an
+ * urgent message has the sender's own text and can have files. In requests, set only `mode` and `to`.
  *
  * @generated from message holdfast.v1.Urgent
  */
@@ -183,8 +183,9 @@ export type Urgent = Message<"holdfast.v1.Urgent"> & {
   mode: UrgentMode;
 
   /**
-   * Only in requests: at most 100 names of people and teams, without `@`. Empty: those mentioned, else the other person
-   * of a direct conversation, else the first step of the group's policy, else all members.
+   * The recipients: up to 100 names of people and teams, without `@`. Used only in requests. If empty, the recipients
+   * are the people mentioned in the text. Without mentions, a direct message goes to the other person. A channel
+   * message goes to the first step of the escalation policy, or to all members if there is no such step.
    *
    * @generated from field: repeated string to = 2;
    */
@@ -206,7 +207,7 @@ export type Urgent = Message<"holdfast.v1.Urgent"> & {
   acknowledgedCount: number;
 
   /**
-   * The username of whoever has ended it. Empty if nobody has, or the account is deleted.
+   * The username of the person who ended the urgent message. Empty if no one has, or if that account was deleted.
    *
    * @generated from field: string ended_by = 6;
    */
@@ -230,8 +231,8 @@ export type Urgent = Message<"holdfast.v1.Urgent"> & {
   version: number;
 
   /**
-   * No step and no owner of the channel could be notified, and a person has been told so. False again once somebody is
-   * notified or acknowledges.
+   * No one in the escalation steps and none of the channel's owners could be notified, and this has been reported to
+   * a person. Becomes false again when someone is notified or acknowledges the message.
    *
    * @generated from field: bool reached_nobody = 10;
    */
@@ -246,8 +247,8 @@ export const UrgentSchema: GenMessage<Urgent> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_content, 4);
 
 /**
- * Buttons below a bot's own text and files: see InteractionService. An edit without content keeps them, and one with an
- * empty list removes them.
+ * Buttons that appear below a bot's text and files. See InteractionService. An edit without content keeps the
+ * buttons, and an edit with an empty list removes them.
  *
  * @generated from message holdfast.v1.Buttons
  */
@@ -286,7 +287,7 @@ export type Button = Message<"holdfast.v1.Button"> & {
   label: string;
 
   /**
-   * Given to the bot with a press. All readers can see it.
+   * A value that the bot receives when the button is pressed. Everyone who can read the message can see it.
    *
    * @generated from field: string value = 3;
    */
@@ -298,14 +299,14 @@ export type Button = Message<"holdfast.v1.Button"> & {
   style: ButtonStyle;
 
   /**
-   * An HTTP or HTTPS address that a press also opens.
+   * An optional HTTP or HTTPS URL that opens when the button is pressed.
    *
    * @generated from field: string url = 5;
    */
   url: string;
 
   /**
-   * Neighbours with the same one are shown in one row.
+   * Adjacent buttons with the same row_id are shown in one row.
    *
    * @generated from field: string row_id = 6;
    */
@@ -320,7 +321,7 @@ export const ButtonSchema: GenMessage<Button> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_content, 6);
 
 /**
- * What an attachment is. Without a type, or with an unknown one, it is an ordinary file.
+ * The kind of an attachment. If the type is missing or unknown, treat the attachment as an ordinary file.
  *
  * @generated from message holdfast.v1.FileKind
  */
@@ -362,7 +363,7 @@ export type Voice = Message<"holdfast.v1.Voice"> & {
   durationSeconds: number;
 
   /**
-   * Its loudness over time: 1 to 64 levels from 0 to 255.
+   * The volume over time, as 1 to 64 levels from 0 to 255.
    *
    * @generated from field: repeated uint32 waveform = 2;
    */
@@ -377,20 +378,20 @@ export const VoiceSchema: GenMessage<Voice> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_content, 8);
 
 /**
- * A PNG or WebP picture of at most 512 x 512 pixels.
+ * A PNG or WebP image of at most 512 x 512 pixels.
  *
  * @generated from message holdfast.v1.Sticker
  */
 export type Sticker = Message<"holdfast.v1.Sticker"> & {
   /**
-   * Eight lower-case hexadecimal digits that all copies of the sticker share.
+   * Eight lowercase hexadecimal digits. All copies of a sticker have the same ID.
    *
    * @generated from field: string id = 1;
    */
   id: string;
 
   /**
-   * The name of a sticker that comes with Holdfast, such as `thanks`. Empty for those that people have made.
+   * The name of a built-in sticker, such as `thanks`. Empty for stickers that people have created.
    *
    * @generated from field: string mood = 2;
    */
@@ -409,7 +410,7 @@ export const StickerSchema: GenMessage<Sticker> = /*@__PURE__*/
  */
 export enum CallOutcome {
   /**
-   * The call goes on, or its end was not recorded.
+   * The call is in progress, or its end wasn't recorded.
    *
    * @generated from enum value: CALL_OUTCOME_UNSPECIFIED = 0;
    */
@@ -449,14 +450,14 @@ export enum UrgentMode {
   UNSPECIFIED = 0,
 
   /**
-   * The first acknowledgement ends it.
+   * The message ends when any recipient acknowledges it.
    *
    * @generated from enum value: URGENT_MODE_ANY = 1;
    */
   ANY = 1,
 
   /**
-   * It ends when all who were addressed at first have acknowledged it.
+   * The message ends when all of its initial recipients have acknowledged it.
    *
    * @generated from enum value: URGENT_MODE_EACH = 2;
    */
@@ -489,7 +490,7 @@ export enum UrgentState {
   ACKNOWLEDGED = 2,
 
   /**
-   * The alert that caused it has ended.
+   * The alert that caused the message has been resolved.
    *
    * @generated from enum value: URGENT_STATE_RESOLVED = 3;
    */
@@ -501,7 +502,7 @@ export enum UrgentState {
   CANCELLED = 4,
 
   /**
-   * All steps and repeats have passed.
+   * All escalation steps and repeats have run out.
    *
    * @generated from enum value: URGENT_STATE_EXPIRED = 5;
    */

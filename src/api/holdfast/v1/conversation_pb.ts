@@ -38,7 +38,7 @@ export type Member = Message$1<"holdfast.v1.Member"> & {
   deleted: boolean;
 
   /**
-   * Only in groups.
+   * Only in channels.
    *
    * @generated from field: holdfast.v1.MemberRole role = 4;
    */
@@ -67,22 +67,22 @@ export type Conversation = Message$1<"holdfast.v1.Conversation"> & {
   kind: ConversationKind;
 
   /**
-   * A group's title, or the username of the other person in a direct conversation. That is the caller's own
-   * username in a conversation with oneself, and empty if the account was deleted.
+   * The channel's title. For a direct message conversation, this is the other person's username, or empty if their
+   * account was deleted. For notes to self, it is the caller's username.
    *
    * @generated from field: string title = 3;
    */
   title: string;
 
   /**
-   * In groups, only some of the owners: use ListMembers.
+   * For a channel, this lists only some of the owners. Call ListMembers to get all members.
    *
    * @generated from field: repeated holdfast.v1.Member members = 4;
    */
   members: Member[];
 
   /**
-   * Number of the last message that the caller can read. Messages are numbered 1, 2, 3, …
+   * The number of the last message that the caller can read. Messages are numbered consecutively from 1.
    *
    * @generated from field: uint64 head_seq = 5;
    */
@@ -94,8 +94,8 @@ export type Conversation = Message$1<"holdfast.v1.Conversation"> & {
   readSeq: bigint;
 
   /**
-   * Number of messages from others after read_seq that were deleted neither for the caller nor for everyone.
-   * In groups, messages from before the caller joined don't count, and 100 means 100 or more.
+   * The number of messages from other people after read_seq, not counting deleted messages. In channels, messages
+   * from before the caller joined don't count, and the count stops at 100.
    *
    * @generated from field: uint64 unread_count = 7;
    */
@@ -109,14 +109,14 @@ export type Conversation = Message$1<"holdfast.v1.Conversation"> & {
   lastMessage?: Message | undefined;
 
   /**
-   * The account of a member was deleted, so nobody can send messages.
+   * One member's account was deleted, so no more messages can be sent.
    *
    * @generated from field: bool closed = 9;
    */
   closed: boolean;
 
   /**
-   * Without '#'. Empty if the group has none.
+   * The handle, without '#'. Empty if the channel has none.
    *
    * @generated from field: string handle = 10;
    */
@@ -164,7 +164,7 @@ export type Conversation = Message$1<"holdfast.v1.Conversation"> & {
   role: MemberRole;
 
   /**
-   * Number of unread messages that mention the caller.
+   * The number of unread messages that mention the caller.
    *
    * @generated from field: uint32 mention_count = 18;
    */
@@ -183,29 +183,30 @@ export type Conversation = Message$1<"holdfast.v1.Conversation"> & {
   notifications: NotificationLevel;
 
   /**
-   * When this setting ends. Unset if it does not end.
+   * When the `notifications` setting expires. Unset if it doesn't expire.
    *
    * @generated from field: google.protobuf.Timestamp notifications_until = 21;
    */
   notificationsUntil?: Timestamp | undefined;
 
   /**
-   * The caller blocks the other person: their new messages are hidden, and the caller can't send any.
+   * The caller has blocked the other person. That person's new messages are hidden, and the caller can't message
+   * them.
    *
    * @generated from field: bool blocked = 30;
    */
   blocked: boolean;
 
   /**
-   * In groups, for moderators: number of messages with open reports.
+   * The number of messages with open reports. Set only for a channel's moderators.
    *
    * @generated from field: uint32 report_count = 31;
    */
   reportCount: number;
 
   /**
-   * In groups: days after which messages are deleted, unless the service deletes them earlier. 0 if the group
-   * has no limit.
+   * The number of days after which a channel's messages are deleted, unless the workspace's retention period is
+   * shorter. 0 if the channel has no limit of its own.
    *
    * @generated from field: uint32 retention_days = 32;
    */
@@ -219,43 +220,44 @@ export type Conversation = Message$1<"holdfast.v1.Conversation"> & {
   markedUnread: boolean;
 
   /**
-   * Only in groups.
+   * Only in channels.
    *
    * @generated from field: holdfast.v1.ReadReceipts read_receipts = 34;
    */
   readReceipts: ReadReceipts;
 
   /**
-   * An administrator of the service has set retention_days, so the group's owners can't change it.
+   * A workspace admin set retention_days, so the channel's owners can't change it.
    *
    * @generated from field: bool retention_fixed = 35;
    */
   retentionFixed: boolean;
 
   /**
-   * A picture of the group. Download it with FilePlace.conversation_id, without seq. Empty if there is none.
+   * The channel's image, or empty if there is none. To download it, set FilePlace.conversation_id and omit seq.
    *
    * @generated from field: string picture_file_id = 36;
    */
   pictureFileId: string;
 
   /**
-   * In groups: every message outside threads has a title, and so begins a thread.
+   * In this channel, every message outside a thread has a title and starts a new thread.
    *
    * @generated from field: bool topics = 37;
    */
   topics: boolean;
 
   /**
-   * For clients that show threads. Unset if the group has never had one: unread_count and mention_count apply then.
+   * Unread counts for clients that show threads. Unset if the channel has never had a thread. In that case, use
+   * unread_count and mention_count.
    *
    * @generated from field: holdfast.v1.ThreadCounts thread_counts = 38;
    */
   threadCounts?: ThreadCounts | undefined;
 
   /**
-   * Where the caller has put the conversation with PersonalService.SetSection, and when. Each change has a later
-   * time than the one before. Both are unset if the caller has never moved it.
+   * The section that the caller chose with PersonalService.SetSection, and the time of that change. Each change has a
+   * later time than the previous one. Both fields are unset if the caller has never moved the conversation.
    *
    * @generated from field: holdfast.v1.ListSection section = 39;
    */
@@ -267,39 +269,40 @@ export type Conversation = Message$1<"holdfast.v1.Conversation"> & {
   sectionTime?: Timestamp | undefined;
 
   /**
-   * The caller has marked the messages from this number on as unread, and the counts begin here instead of after
-   * read_seq. MarkRead moves it forward until it passes read_seq. 0: there is no such mark.
+   * The first message that the caller has marked as unread, or 0 if there is no such mark. Unread counts start here
+   * instead of after read_seq. MarkRead moves the mark forward until it passes read_seq.
    *
    * @generated from field: uint64 unread_from_seq = 41;
    */
   unreadFromSeq: bigint;
 
   /**
-   * Increases with each MarkUnread that names a message.
+   * Increases each time MarkUnread is called with a message number.
    *
    * @generated from field: uint32 mark_version = 42;
    */
   markVersion: number;
 
   /**
-   * Members of the service can read this open group before joining: what they could read afterwards. Not guests,
-   * bots or banned people. See ListMessagesRequest.preview.
+   * Workspace members can preview this public channel before joining. They see the messages that they could read
+   * after joining. Guests, bots and banned people can't preview it. See ListMessagesRequest.preview.
    *
    * @generated from field: bool preview = 43;
    */
   preview: boolean;
 
   /**
-   * An administrator has archived the group for everybody: writing and joining are refused with GROUP_ARCHIVED.
-   * Independent of the caller's own `section`.
+   * An admin has archived the channel for everyone. Posting and joining fail with GROUP_ARCHIVED. This is independent
+   * of the caller's own `section`.
    *
    * @generated from field: bool read_only = 44;
    */
   readOnly: boolean;
 
   /**
-   * The server cannot read old messages now, for example because its bucket fails. The counts of unread messages and
-   * mentions are estimates, and last_message can be unset. No event reports the exact values: ask again later.
+   * The unread and mention counts are estimates, and last_message may be unset. This happens when the server can't
+   * read old messages, for example because its bucket is down. No event reports the exact values, so request them
+   * again later.
    *
    * @generated from field: bool estimated = 45;
    */
@@ -314,13 +317,13 @@ export const ConversationSchema: GenMessage<Conversation> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_conversation, 1);
 
 /**
- * What is unread in a group with threads.
+ * The unread counts of a channel that has threads.
  *
  * @generated from message holdfast.v1.ThreadCounts
  */
 export type ThreadCounts = Message$1<"holdfast.v1.ThreadCounts"> & {
   /**
-   * Like Conversation.unread_count and mention_count, without answers that are only in their threads.
+   * The same as Conversation.unread_count and mention_count, but excluding replies that appear only in threads.
    *
    * @generated from field: uint32 unread_count = 1;
    */
@@ -345,20 +348,21 @@ export const ThreadCountsSchema: GenMessage<ThreadCounts> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_conversation, 2);
 
 /**
- * What is unread in the threads of one group that the caller follows.
+ * The unread counts of the threads that the caller follows in one channel.
  *
  * @generated from message holdfast.v1.ThreadNews
  */
 export type ThreadNews = Message$1<"holdfast.v1.ThreadNews"> & {
   /**
-   * Number of threads with unread answers. 100 means 100 or more.
+   * The number of threads with unread replies. The count stops at 100.
    *
    * @generated from field: uint32 thread_count = 1;
    */
   threadCount: number;
 
   /**
-   * Number of unread answers that mention the caller, in the latest 100 of these threads. 100 means 100 or more.
+   * The number of unread replies that mention the caller, in the 100 most recent of those threads. The count stops at
+   * 100.
    *
    * @generated from field: uint32 mention_count = 2;
    */
@@ -387,7 +391,7 @@ export type Message = Message$1<"holdfast.v1.Message"> & {
   seq: bigint;
 
   /**
-   * Username of the sender. Empty if the account was deleted.
+   * The username of the sender. Empty if the account was deleted.
    *
    * @generated from field: string sender = 3;
    */
@@ -401,8 +405,8 @@ export type Message = Message$1<"holdfast.v1.Message"> & {
   text: string;
 
   /**
-   * For display only. Set by the server's clock, but never earlier than the message before it. Does not
-   * define the order of messages.
+   * The time according to the server's clock, but never earlier than the previous message's time. Use it only for
+   * display, and order messages by seq.
    *
    * @generated from field: google.protobuf.Timestamp create_time = 5;
    */
@@ -431,55 +435,54 @@ export type Message = Message$1<"holdfast.v1.Message"> & {
   senderDeleted: boolean;
 
   /**
-   * In groups: members whom the text mentions as `@name`, outside of code and quotes. At most 50. Mentions
-   * refer to people, even if their names change. `@here` mentions the people who are active when the message
-   * is sent: if there are more than 50, the most recently active ones.
+   * The channel members that the text mentions as `@name`, outside code and quotes. At most 50. A mention still
+   * refers to the same person if their name changes. `@here` mentions the people who are active when the message is
+   * sent, up to the 50 most recently active.
    *
    * @generated from field: repeated holdfast.v1.Mention mentions = 10;
    */
   mentions: Mention[];
 
   /**
-   * A change in the group. Such messages have no text.
+   * Set if the message records a change to the channel. Such messages have no text.
    *
    * @generated from field: holdfast.v1.GroupEvent event = 11;
    */
   event?: GroupEvent | undefined;
 
   /**
-   * Number of the message to which this one replies, in the same conversation; 0 if it is no reply.
-   * GetMessages returns that message as it is now, if the caller can see it. In groups, `mentions` includes
-   * its author.
+   * The number of the message that this message quotes, in the same conversation, or 0 if there is none. Call
+   * GetMessages to get the quoted message's current state, if the caller can see it. In channels, `mentions` includes
+   * the quoted author.
    *
    * @generated from field: uint64 reply_to_seq = 12;
    */
   replyToSeq: bigint;
 
   /**
-   * Set if the message was forwarded: username of the text's first author, or empty if that account was
-   * deleted before the first forward.
+   * Set if the message was forwarded. This is the original author's username, or empty if that account was deleted
+   * before the message was first forwarded.
    *
    * @generated from field: optional string forwarded_from = 13;
    */
   forwardedFrom?: string | undefined;
 
   /**
-   * The text was edited. ListVersions returns the earlier texts.
+   * The text was edited. ListVersions returns the earlier versions.
    *
    * @generated from field: bool edited = 14;
    */
   edited: boolean;
 
   /**
-   * Time of the last edit.
+   * The time of the last edit.
    *
    * @generated from field: google.protobuf.Timestamp edit_time = 15;
    */
   editTime?: Timestamp | undefined;
 
   /**
-   * In the order of their first use. This and `pinned` are missing in ListUnread and in last_message of a
-   * conversation.
+   * In order of first use. `reactions` and `pinned` are omitted in ListUnread and in Conversation.last_message.
    *
    * @generated from field: repeated holdfast.v1.Reaction reactions = 16;
    */
@@ -498,43 +501,44 @@ export type Message = Message$1<"holdfast.v1.Message"> & {
   files: File[];
 
   /**
-   * The sender has written no text: `text` has the names of the files, for clients that can't show files.
+   * The sender didn't write any text. `text` lists the file names instead, for clients that can't show files.
    *
    * @generated from field: bool without_text = 19;
    */
   withoutText: boolean;
 
   /**
-   * The message is an answer in the thread whose root has this number; 0 if it is none. Also set after it was
-   * deleted. reply_to_seq of an answer that quotes no other message is the root too, for clients without threads.
+   * If the message is a reply in a thread, this is the number of the thread's root. Otherwise, it is 0. It stays set
+   * after the message is deleted. For clients that don't show threads, reply_to_seq also points to the root, unless
+   * the reply quotes another message.
    *
    * @generated from field: uint64 thread_seq = 30;
    */
   threadSeq: bigint;
 
   /**
-   * The answer is shown in the conversation as well as in its thread. It is unread in each until it is read there.
+   * The reply appears in the channel as well as in its thread. It is marked as read separately in each place.
    *
    * @generated from field: bool also_to_group = 31;
    */
   alsoToGroup: boolean;
 
   /**
-   * The title of the thread that this message begins. Empty if there is none.
+   * The title of the thread that this message starts. Empty if there is none.
    *
    * @generated from field: string title = 32;
    */
   title: string;
 
   /**
-   * Unset for an ordinary or a deleted message.
+   * Unset for ordinary and deleted messages.
    *
    * @generated from field: holdfast.v1.Content content = 33;
    */
   content?: Content | undefined;
 
   /**
-   * The teams that the text mentions. `mentions` includes their notified members, up to 1,000.
+   * The teams that the text mentions. `mentions` includes up to 1,000 team members who were notified.
    *
    * @generated from field: repeated holdfast.v1.TeamMention teams = 40;
    */
@@ -549,7 +553,7 @@ export const MessageSchema: GenMessage<Message> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_conversation, 4);
 
 /**
- * A file of a message. FileService has the methods for files.
+ * A file attached to a message. See FileService.
  *
  * @generated from message holdfast.v1.File
  */
@@ -560,14 +564,15 @@ export type File = Message$1<"holdfast.v1.File"> & {
   id: string;
 
   /**
-   * At most 255 bytes, without slashes and control characters.
+   * Up to 255 bytes. Can't contain slashes or control characters.
    *
    * @generated from field: string name = 2;
    */
   name: string;
 
   /**
-   * Media type, found from the content, for example `image/jpeg`. `application/octet-stream` if it is unknown.
+   * The media type, such as `image/jpeg`, which the server detects from the content. Unknown types are
+   * `application/octet-stream`.
    *
    * @generated from field: string type = 3;
    */
@@ -579,7 +584,7 @@ export type File = Message$1<"holdfast.v1.File"> & {
   size: bigint;
 
   /**
-   * Of pictures and videos, as they are shown. 0 if unknown.
+   * The display width and height of an image or video. 0 if unknown.
    *
    * @generated from field: uint32 width = 5;
    */
@@ -591,14 +596,14 @@ export type File = Message$1<"holdfast.v1.File"> & {
   height: number;
 
   /**
-   * Smaller pictures of it can be downloaded (FilePreview).
+   * Smaller preview images are available. See FilePreview.
    *
    * @generated from field: bool has_preview = 7;
    */
   hasPreview: boolean;
 
   /**
-   * While a file is uploaded: the number of bytes that are stored. Then equal to `size`.
+   * The number of bytes uploaded so far. Equal to `size` once the upload is complete.
    *
    * @generated from field: uint64 stored_bytes = 8;
    */
@@ -612,7 +617,8 @@ export type File = Message$1<"holdfast.v1.File"> & {
   complete: boolean;
 
   /**
-   * Unset, or without a type, for an ordinary file. With a kind, `name` is made up for clients that do not know it.
+   * For an ordinary file, this is unset or has no type. For other kinds, the server generates `name` for clients that
+   * don't support the kind.
    *
    * @generated from field: holdfast.v1.FileKind kind = 10;
    */
@@ -636,22 +642,22 @@ export type Reaction = Message$1<"holdfast.v1.Reaction"> & {
   emoji: string;
 
   /**
-   * Number of people who have reacted with it. In groups, without those whom the caller blocks. ListReactions
-   * returns their names.
+   * The number of people who reacted with this emoji. In channels, people that the caller has blocked aren't counted.
+   * ListReactions returns the names.
    *
    * @generated from field: uint32 count = 2;
    */
   count: number;
 
   /**
-   * The caller has reacted with it.
+   * The caller reacted with this emoji.
    *
    * @generated from field: bool own = 3;
    */
   own: boolean;
 
   /**
-   * CustomEmoji.name, if it is one of the service's own. `emoji` is then `:name:`.
+   * The CustomEmoji.name, if this is a custom emoji. In that case, `emoji` is `:name:`.
    *
    * @generated from field: string custom_emoji = 4;
    */
@@ -675,25 +681,25 @@ export type TeamMention = Message$1<"holdfast.v1.TeamMention"> & {
   name: string;
 
   /**
-   * The members who were notified: those in the group when the team was mentioned, without the sender.
+   * The team members who were notified. These are the members who were in the channel at the time, except the sender.
    *
    * @generated from field: repeated string account_ids = 2;
    */
   accountIds: string[];
 
   /**
-   * Members in the group who were not notified: beyond 1,000, or beyond 90 new followers in an answer that is only in
-   * its thread.
+   * The number of team members in the channel who weren't notified because of a limit. A message notifies up to 1,000
+   * team members. A reply that appears only in its thread adds up to 90 new followers.
    *
    * @generated from field: uint32 skipped_count = 3;
    */
   skippedCount: number;
 
   /**
-   * Notified members who are missing in account_ids, and in Message.mentions unless the text names them. The caller is
-   * never missing. Only in a response that would be too large otherwise and has no pages: GetMessages, ListPinned,
-   * ListChanges, ListPendingUrgent, ListNotices and ListReminders. To get them all, ask GetMessages for up to 20
-   * messages.
+   * The number of notified members who were left out of account_ids to keep the response small. They are also left
+   * out of Message.mentions, unless the text mentions them by name. The caller is never left out. This happens only
+   * in oversized responses from GetMessages, ListPinned, ListChanges, ListPendingUrgent, ListNotices and
+   * ListReminders. To get the full lists, call GetMessages with up to 20 messages.
    *
    * @generated from field: uint32 omitted_count = 4;
    */
@@ -783,14 +789,14 @@ export type ListConversationsRequest = Message$1<"holdfast.v1.ListConversationsR
   pageToken: string;
 
   /**
-   * The kinds that the client can show. Empty: only direct conversations.
+   * The kinds of conversation that the client can show. If empty, only direct messages are listed.
    *
    * @generated from field: repeated holdfast.v1.ConversationKind kinds = 3;
    */
   kinds: ConversationKind[];
 
   /**
-   * Lists pinned conversations before all others, so that the first page has them.
+   * Lists pinned conversations first, so that they are on the first page.
    *
    * @generated from field: bool pinned_first = 4;
    */
@@ -819,7 +825,7 @@ export type ListConversationsResponse = Message$1<"holdfast.v1.ListConversations
   nextPageToken: string;
 
   /**
-   * Later pages have archived conversations.
+   * There are archived conversations on later pages.
    *
    * @generated from field: bool more_archived = 3;
    */
@@ -850,16 +856,17 @@ export type MarkReadRequest = Message$1<"holdfast.v1.MarkReadRequest"> & {
   seq: bigint;
 
   /**
-   * The client shows threads: their read positions stay. Otherwise all answers up to `seq` are read too. A client
-   * that shows the end of the conversation sends head_seq, even if that is the number of an answer.
+   * Set this if the client shows threads, so that their read positions don't change. Otherwise, all replies up to
+   * `seq` are marked as read too. A client that shows the end of the conversation should send head_seq, even if that
+   * message is a reply in a thread.
    *
    * @generated from field: bool threads = 3;
    */
   threads: boolean;
 
   /**
-   * Conversation.mark_version when the user read the messages. A newer mark stays, so a late or repeated request
-   * does not undo it. Unset: the current version.
+   * The value of Conversation.mark_version at the time when the user read the messages. A newer unread mark is kept,
+   * so a delayed or repeated request can't clear it. Defaults to the current version.
    *
    * @generated from field: optional uint32 mark_version = 4;
    */
@@ -899,7 +906,7 @@ export type GetConversationRequest = Message$1<"holdfast.v1.GetConversationReque
    */
   target: {
     /**
-     * The other person in a direct conversation.
+     * The other person in a direct message conversation.
      *
      * @generated from field: string username = 1;
      */
@@ -913,7 +920,7 @@ export type GetConversationRequest = Message$1<"holdfast.v1.GetConversationReque
     case: "conversationId";
   } | {
     /**
-     * A group's handle, without '#'.
+     * A channel's handle, without '#'.
      *
      * @generated from field: string handle = 3;
      */
@@ -922,7 +929,8 @@ export type GetConversationRequest = Message$1<"holdfast.v1.GetConversationReque
   } | { case: undefined; value?: undefined };
 
   /**
-   * With a username: also returns the conversation before its first message, when no list has it. head_seq is 0 then.
+   * With `username`, returns the conversation even if it has no messages yet and isn't listed anywhere. Its head_seq
+   * is 0 in that case.
    *
    * @generated from field: bool unopened = 4;
    */
@@ -968,14 +976,15 @@ export type SetNotificationsRequest = Message$1<"holdfast.v1.SetNotificationsReq
   level: NotificationLevel;
 
   /**
-   * When this setting ends. Unset: it does not end.
+   * When the setting expires. If unset, it doesn't expire.
    *
    * @generated from field: google.protobuf.Timestamp until = 3;
    */
   until?: Timestamp | undefined;
 
   /**
-   * In place of conversation_id: the direct conversation with this person, also before its first message.
+   * Use this instead of conversation_id to select the direct message conversation with this person. It works even if
+   * there are no messages yet.
    *
    * @generated from field: string username = 4;
    */
@@ -1007,7 +1016,7 @@ export const SetNotificationsResponseSchema: GenMessage<SetNotificationsResponse
  */
 export type CreateGroupRequest = Message$1<"holdfast.v1.CreateGroupRequest"> & {
   /**
-   * 1 to 100 characters in one line.
+   * 1 to 100 characters on one line.
    *
    * @generated from field: string title = 1;
    */
@@ -1021,43 +1030,44 @@ export type CreateGroupRequest = Message$1<"holdfast.v1.CreateGroupRequest"> & {
   topic: string;
 
   /**
-   * Without '#': 1 to 32 of letters, digits, '.', '_', '-'; unique without regard to case. Open groups need one.
+   * 1 to 32 letters, digits, '.', '_' or '-', without '#'. Must be unique, ignoring case. Required for public
+   * channels.
    *
    * @generated from field: string handle = 3;
    */
   handle: string;
 
   /**
-   * Default: invited.
+   * Defaults to INVITED, a private channel.
    *
    * @generated from field: holdfast.v1.GroupJoin join = 4;
    */
   join: GroupJoin;
 
   /**
-   * Default: all in open groups, since joining in others.
+   * Defaults to ALL for public channels, and to SINCE_JOINING for private channels.
    *
    * @generated from field: holdfast.v1.GroupHistory history = 5;
    */
   history: GroupHistory;
 
   /**
-   * Initial members besides the caller, at most 100. More can be added later.
+   * Up to 100 initial members in addition to the caller. You can add more later.
    *
    * @generated from field: repeated string usernames = 6;
    */
   usernames: string[];
 
   /**
-   * 1 to 64 visible ASCII characters, unique among the caller's groups. If a retry uses the same one, it
-   * returns the group that was created.
+   * 1 to 64 visible ASCII characters, unique among the caller's channels. A retry with the same ID returns the
+   * channel that was already created.
    *
    * @generated from field: string client_group_id = 7;
    */
   clientGroupId: string;
 
   /**
-   * Default: all.
+   * `posting` and `adding` default to ALL.
    *
    * @generated from field: holdfast.v1.GroupPermission posting = 8;
    */
@@ -1069,23 +1079,25 @@ export type CreateGroupRequest = Message$1<"holdfast.v1.CreateGroupRequest"> & {
   adding: GroupPermission;
 
   /**
-   * Like Conversation.topics.
+   * The same as Conversation.topics.
    *
    * @generated from field: bool topics = 10;
    */
   topics: boolean;
 
   /**
-   * Like Conversation.preview.
+   * The same as Conversation.preview.
    *
    * @generated from field: bool preview = 11;
    */
   preview: boolean;
 
   /**
-   * The caller has chosen people and no name. If an unnamed group has exactly the caller and these people as members, it
-   * is returned as it is, whoever created it. The other fields only describe a new one: `title` defaults to the usernames,
-   * and `client_group_id` is not needed. No effect with a handle, open joining or restricted posting, or on nodes of 0.3.
+   * Set this if the user selected people but didn't enter a name. If an unnamed channel already has exactly the
+   * caller and these people as members, it is returned unchanged, no matter who created it. The other fields apply
+   * only if a new channel is created. `title` defaults to the usernames, and `client_group_id` isn't needed. This
+   * field has no effect if the channel has a handle, is public or restricts posting, or on nodes that run version
+   * 0.3.
    *
    * @generated from field: bool unnamed = 12;
    */
@@ -1143,7 +1155,7 @@ export type UpdateGroupRequest = Message$1<"holdfast.v1.UpdateGroupRequest"> & {
   handle?: string | undefined;
 
   /**
-   * Unspecified leaves the setting as it is, here and below.
+   * For this field and the following enums, UNSPECIFIED leaves the setting unchanged.
    *
    * @generated from field: holdfast.v1.GroupJoin join = 5;
    */
@@ -1165,38 +1177,37 @@ export type UpdateGroupRequest = Message$1<"holdfast.v1.UpdateGroupRequest"> & {
   adding: GroupPermission;
 
   /**
-   * Applies to messages sent from now on. Refused with UPGRADE_UNFINISHED while a server runs an older
-   * version.
+   * Applies to future messages. Fails with UPGRADE_UNFINISHED while any node runs an older version.
    *
    * @generated from field: holdfast.v1.ReadReceipts read_receipts = 10;
    */
   readReceipts: ReadReceipts;
 
   /**
-   * Like Conversation.retention_days, at most 3,650. Refused with RETENTION_FIXED if an administrator of the
-   * service has set it.
+   * The same as Conversation.retention_days, up to 3,650. Fails with RETENTION_FIXED if a workspace admin has set it.
    *
    * @generated from field: optional uint32 retention_days = 9;
    */
   retentionDays?: number | undefined;
 
   /**
-   * One of the caller's own files, which has to be a complete picture. Empty removes the picture. Moderators can
-   * change it, like the title.
+   * An image that the caller has finished uploading. Empty removes the channel's image. Moderators can also change
+   * this.
    *
    * @generated from field: optional string picture_file_id = 11;
    */
   pictureFileId?: string | undefined;
 
   /**
-   * Like Conversation.topics. Applies to messages sent from now on.
+   * The same as Conversation.topics. Applies to future messages.
    *
    * @generated from field: optional bool topics = 12;
    */
   topics?: boolean | undefined;
 
   /**
-   * Like Conversation.preview. Refused with GROUP_NOT_OPEN for other groups; closing a group turns it off.
+   * The same as Conversation.preview. Fails with GROUP_NOT_OPEN for a private channel. Making a channel private turns
+   * this off.
    *
    * @generated from field: optional bool preview = 13;
    */
@@ -1262,7 +1273,7 @@ export const DeleteGroupResponseSchema: GenMessage<DeleteGroupResponse> = /*@__P
  */
 export type ListGroupsRequest = Message$1<"holdfast.v1.ListGroupsRequest"> & {
   /**
-   * Like ListAccountsRequest.pattern, without '#'.
+   * The same as ListAccountsRequest.pattern, without '#'.
    *
    * @generated from field: string pattern = 1;
    */
@@ -1279,16 +1290,16 @@ export type ListGroupsRequest = Message$1<"holdfast.v1.ListGroupsRequest"> & {
   pageToken: string;
 
   /**
-   * At most 128 characters. Finds groups by their handles and titles, as PeopleService.FindPeople finds people by
-   * their usernames and display names, and in the same order. If this is set, `pattern` is ignored.
+   * Up to 128 characters. Searches channel handles and titles, with the same matching and sorting as
+   * PeopleService.FindPeople. If this is set, `pattern` is ignored.
    *
    * @generated from field: string text = 4;
    */
   text: string;
 
   /**
-   * Lists only the group with this id, if it is open. A private group and an unknown id both give an empty list.
-   * If this is set, the other fields are ignored.
+   * Lists only the public channel with this ID. The list is empty if the channel is private or doesn't exist. If this
+   * is set, the other fields are ignored.
    *
    * @generated from field: string conversation_id = 5;
    */
@@ -1356,7 +1367,7 @@ export type GroupSummary = Message$1<"holdfast.v1.GroupSummary"> & {
   memberCount: number;
 
   /**
-   * The caller is a member of the group.
+   * The caller is a member of the channel.
    *
    * @generated from field: bool joined = 6;
    */
@@ -1368,7 +1379,7 @@ export type GroupSummary = Message$1<"holdfast.v1.GroupSummary"> & {
   readReceipts: ReadReceipts;
 
   /**
-   * Like Conversation.preview.
+   * The same as Conversation.preview.
    *
    * @generated from field: bool preview = 8;
    */
@@ -1397,7 +1408,7 @@ export type JoinGroupRequest = Message$1<"holdfast.v1.JoinGroupRequest"> & {
     case: "conversationId";
   } | {
     /**
-     * Without '#'.
+     * The handle, without '#'.
      *
      * @generated from field: string handle = 2;
      */
@@ -1405,7 +1416,7 @@ export type JoinGroupRequest = Message$1<"holdfast.v1.JoinGroupRequest"> & {
     case: "handle";
   } | {
     /**
-     * The link or the code of an invitation.
+     * An invitation link or code.
      *
      * @generated from field: string invitation = 3;
      */
@@ -1460,7 +1471,7 @@ export const LeaveGroupRequestSchema: GenMessage<LeaveGroupRequest> = /*@__PURE_
  */
 export type LeaveGroupResponse = Message$1<"holdfast.v1.LeaveGroupResponse"> & {
   /**
-   * Username of the new owner, if the caller was the only one. Otherwise empty.
+   * The new owner's username, if the caller was the only owner. Otherwise empty.
    *
    * @generated from field: string new_owner = 1;
    */
@@ -1484,14 +1495,14 @@ export type AddMembersRequest = Message$1<"holdfast.v1.AddMembersRequest"> & {
   conversationId: string;
 
   /**
-   * 1 to 100. Adds all of them or none. People who are already members are accepted.
+   * 1 to 100 usernames, which can include existing members. If anyone can't be added, no one is.
    *
    * @generated from field: repeated string usernames = 2;
    */
   usernames: string[];
 
   /**
-   * All: the new members can read everything that the caller can read. Otherwise, the group's setting
+   * If this is ALL, the new members can read everything that the caller can read. Otherwise, the channel's setting
    * applies.
    *
    * @generated from field: holdfast.v1.GroupHistory history = 3;
@@ -1499,7 +1510,7 @@ export type AddMembersRequest = Message$1<"holdfast.v1.AddMembersRequest"> & {
   history: GroupHistory;
 
   /**
-   * Like CreateGroupRequest.client_group_id, for adding people to a direct conversation.
+   * The same as CreateGroupRequest.client_group_id. Used when you add people to a direct message conversation.
    *
    * @generated from field: string client_group_id = 4;
    */
@@ -1545,7 +1556,8 @@ export type RemoveMemberRequest = Message$1<"holdfast.v1.RemoveMemberRequest"> &
   username: string;
 
   /**
-   * The person can't return until a moderator adds them. Also works for people who are not members.
+   * Also bans the person, so that they can't return until a moderator adds them. You can ban someone who isn't a
+   * member.
    *
    * @generated from field: bool ban = 3;
    */
@@ -1630,7 +1642,7 @@ export type ListMembersRequest = Message$1<"holdfast.v1.ListMembersRequest"> & {
   conversationId: string;
 
   /**
-   * Like ListAccountsRequest.pattern.
+   * The same as ListAccountsRequest.pattern.
    *
    * @generated from field: string pattern = 2;
    */
@@ -1647,15 +1659,14 @@ export type ListMembersRequest = Message$1<"holdfast.v1.ListMembersRequest"> & {
   pageToken: string;
 
   /**
-   * Lists the people who are banned instead. For moderators.
+   * Lists banned people instead of members. Only for moderators.
    *
    * @generated from field: bool banned = 5;
    */
   banned: boolean;
 
   /**
-   * Finds members like PeopleService.FindPeople, also by their display names. If this is set, `pattern` is
-   * ignored.
+   * Searches usernames and display names, like PeopleService.FindPeople. If this is set, `pattern` is ignored.
    *
    * @generated from field: string text = 6;
    */
@@ -1703,14 +1714,14 @@ export type Invitation = Message$1<"holdfast.v1.Invitation"> & {
   id: string;
 
   /**
-   * To be used with JoinGroup.
+   * Pass this to JoinGroup.
    *
    * @generated from field: string code = 2;
    */
   code: string;
 
   /**
-   * URL of a page that uses the invitation, on the node that received the call.
+   * The invitation link. It points to the node that received the request.
    *
    * @generated from field: string link = 3;
    */
@@ -1727,7 +1738,7 @@ export type Invitation = Message$1<"holdfast.v1.Invitation"> & {
   expireTime?: Timestamp | undefined;
 
   /**
-   * 0: unlimited.
+   * 0 means unlimited.
    *
    * @generated from field: uint32 max_uses = 6;
    */
@@ -1739,7 +1750,7 @@ export type Invitation = Message$1<"holdfast.v1.Invitation"> & {
   uses: number;
 
   /**
-   * Username of its creator.
+   * The creator's username.
    *
    * @generated from field: string creator = 8;
    */
@@ -1763,21 +1774,21 @@ export type CreateInvitationRequest = Message$1<"holdfast.v1.CreateInvitationReq
   conversationId: string;
 
   /**
-   * At most 30 days from now. Default: in 7 days.
+   * Up to 30 days from now. Defaults to 7 days from now.
    *
    * @generated from field: google.protobuf.Timestamp expire_time = 2;
    */
   expireTime?: Timestamp | undefined;
 
   /**
-   * 0: unlimited.
+   * 0 means unlimited.
    *
    * @generated from field: uint32 max_uses = 3;
    */
   maxUses: number;
 
   /**
-   * Like AddMembersRequest.history.
+   * The same as AddMembersRequest.history.
    *
    * @generated from field: holdfast.v1.GroupHistory history = 4;
    */
@@ -1813,7 +1824,7 @@ export const CreateInvitationResponseSchema: GenMessage<CreateInvitationResponse
  */
 export type GetInvitationRequest = Message$1<"holdfast.v1.GetInvitationRequest"> & {
   /**
-   * The link or the code of an invitation.
+   * An invitation link or code.
    *
    * @generated from field: string invitation = 1;
    */
@@ -1837,7 +1848,7 @@ export type GetInvitationResponse = Message$1<"holdfast.v1.GetInvitationResponse
   group?: GroupSummary | undefined;
 
   /**
-   * Username of the invitation's creator.
+   * The username of the invitation's creator.
    *
    * @generated from field: string creator = 2;
    */
@@ -1930,7 +1941,7 @@ export type ListReportsRequest = Message$1<"holdfast.v1.ListReportsRequest"> & {
   conversationId: string;
 
   /**
-   * 0 means 50, and more than 200 means 200.
+   * Defaults to 50. Values above 200 are treated as 200.
    *
    * @generated from field: int32 page_size = 2;
    */
@@ -2076,7 +2087,7 @@ export enum ConversationKind {
   DIRECT = 1,
 
   /**
-   * Only sent to clients that ask for groups with `kinds`.
+   * A channel. Clients receive channels only if they request them with `kinds`.
    *
    * @generated from enum value: CONVERSATION_KIND_GROUP = 2;
    */
@@ -2099,14 +2110,14 @@ export enum GroupJoin {
   UNSPECIFIED = 0,
 
   /**
-   * Everybody can find the group by its handle and join it.
+   * A public channel. Anyone can find it by its handle and join it.
    *
    * @generated from enum value: GROUP_JOIN_OPEN = 1;
    */
   OPEN = 1,
 
   /**
-   * People join if a member adds or invites them.
+   * A private channel. People can join only if a member adds or invites them.
    *
    * @generated from enum value: GROUP_JOIN_INVITED = 2;
    */
@@ -2120,8 +2131,8 @@ export const GroupJoinSchema: GenEnum<GroupJoin> = /*@__PURE__*/
   enumDesc(file_holdfast_v1_conversation, 1);
 
 /**
- * Which messages new members can read. Applies to messages that are sent while it is set: a later change does
- * not reveal earlier ones.
+ * Which messages new members can read. The setting applies to each message when it is sent, so changing it doesn't
+ * reveal earlier messages.
  *
  * @generated from enum holdfast.v1.GroupHistory
  */
@@ -2149,7 +2160,7 @@ export const GroupHistorySchema: GenEnum<GroupHistory> = /*@__PURE__*/
   enumDesc(file_holdfast_v1_conversation, 2);
 
 /**
- * Who may do something in a group.
+ * Who may do something in a channel.
  *
  * @generated from enum holdfast.v1.GroupPermission
  */
@@ -2179,7 +2190,7 @@ export const GroupPermissionSchema: GenEnum<GroupPermission> = /*@__PURE__*/
   enumDesc(file_holdfast_v1_conversation, 3);
 
 /**
- * Whether members of a group see who has read a message.
+ * Whether a channel's members can see who has read a message.
  *
  * @generated from enum holdfast.v1.ReadReceipts
  */
@@ -2195,14 +2206,14 @@ export enum ReadReceipts {
   OFF = 1,
 
   /**
-   * Members can hide what they read.
+   * Members can turn off their read receipts.
    *
    * @generated from enum value: READ_RECEIPTS_OPTIONAL = 2;
    */
   OPTIONAL = 2,
 
   /**
-   * Members can't hide what they read. Clients say so before somebody joins, and in the group.
+   * Members can't turn off their read receipts. Clients should say so before someone joins, and in the channel.
    *
    * @generated from enum value: READ_RECEIPTS_REQUIRED = 3;
    */
@@ -2278,7 +2289,8 @@ export const NotificationLevelSchema: GenEnum<NotificationLevel> = /*@__PURE__*/
   enumDesc(file_holdfast_v1_conversation, 6);
 
 /**
- * Where a conversation is in the caller's list. It does not change what notifies or counts as unread.
+ * The section of the caller's conversation list that a conversation is in. It doesn't affect notifications or unread
+ * counts.
  *
  * @generated from enum holdfast.v1.ListSection
  */
@@ -2294,14 +2306,14 @@ export enum ListSection {
   MAIN = 1,
 
   /**
-   * Above all others.
+   * At the top of the list.
    *
    * @generated from enum value: LIST_SECTION_PINNED = 2;
    */
   PINNED = 2,
 
   /**
-   * In a list of its own, also after new messages.
+   * In a separate list. New messages don't move the conversation out of the archive.
    *
    * @generated from enum value: LIST_SECTION_ARCHIVE = 3;
    */
@@ -2329,7 +2341,7 @@ export enum GroupEventKind {
   CREATED = 1,
 
   /**
-   * The sender has joined or left.
+   * The sender joined or left.
    *
    * @generated from enum value: GROUP_EVENT_KIND_JOINED = 2;
    */
@@ -2341,7 +2353,7 @@ export enum GroupEventKind {
   LEFT = 3,
 
   /**
-   * The sender has added or removed `members`.
+   * The sender added or removed `members`.
    *
    * @generated from enum value: GROUP_EVENT_KIND_ADDED = 4;
    */
@@ -2386,16 +2398,15 @@ export const GroupEventKindSchema: GenEnum<GroupEventKind> = /*@__PURE__*/
   enumDesc(file_holdfast_v1_conversation, 8);
 
 /**
- * Conversations, the caller's read cursors, groups and their members.
+ * Manages conversations, read positions, channels and channel members. The API calls a channel a group.
  *
- * The methods for groups are refused with GROUPS_NOT_READY while a node of the cluster runs a version without
- * groups.
+ * The methods for channels fail with GROUPS_NOT_READY while any node runs a version without channels.
  *
  * @generated from service holdfast.v1.ConversationService
  */
 export const ConversationService: GenService<{
   /**
-   * Lists the caller's conversations, latest activity first.
+   * Lists the caller's conversations, most recently active first.
    *
    * @generated from rpc holdfast.v1.ConversationService.ListConversations
    */
@@ -2405,8 +2416,8 @@ export const ConversationService: GenService<{
     output: typeof ListConversationsResponseSchema;
   },
   /**
-   * Moves the read cursor of a conversation forward. A lower seq changes nothing. Any seq ends a mark of
-   * PersonalService.MarkUnread without from_seq.
+   * Moves the caller's read position in a conversation forward. A lower seq doesn't move it back. Any call also
+   * clears an unread mark that PersonalService.MarkUnread set without from_seq.
    *
    * @generated from rpc holdfast.v1.ConversationService.MarkRead
    */
@@ -2426,7 +2437,7 @@ export const ConversationService: GenService<{
     output: typeof GetConversationResponseSchema;
   },
   /**
-   * Sets which messages of a conversation notify the caller, on all devices.
+   * Sets which messages in a conversation notify the caller. The setting applies to all devices.
    *
    * @generated from rpc holdfast.v1.ConversationService.SetNotifications
    */
@@ -2436,7 +2447,7 @@ export const ConversationService: GenService<{
     output: typeof SetNotificationsResponseSchema;
   },
   /**
-   * Creates a group. The caller becomes its owner.
+   * Creates a channel. The caller becomes its owner.
    *
    * @generated from rpc holdfast.v1.ConversationService.CreateGroup
    */
@@ -2446,7 +2457,7 @@ export const ConversationService: GenService<{
     output: typeof CreateGroupResponseSchema;
   },
   /**
-   * Changes the settings that the request contains. Moderators can change the title and topic, owners
+   * Updates the settings that are set in the request. Moderators can change the title and topic. Owners can change
    * everything.
    *
    * @generated from rpc holdfast.v1.ConversationService.UpdateGroup
@@ -2457,7 +2468,7 @@ export const ConversationService: GenService<{
     output: typeof UpdateGroupResponseSchema;
   },
   /**
-   * Deletes a group and all its messages for everyone. For owners.
+   * Deletes a channel and all its messages for everyone. Only for owners.
    *
    * @generated from rpc holdfast.v1.ConversationService.DeleteGroup
    */
@@ -2467,8 +2478,8 @@ export const ConversationService: GenService<{
     output: typeof DeleteGroupResponseSchema;
   },
   /**
-   * Lists the open groups whose whole handle matches a wildcard, sorted by handle, or finds open groups by words
-   * or by id.
+   * Lists public channels whose handles match a wildcard pattern, sorted by handle. Can also find public channels by
+   * text or by ID.
    *
    * @generated from rpc holdfast.v1.ConversationService.ListGroups
    */
@@ -2478,7 +2489,7 @@ export const ConversationService: GenService<{
     output: typeof ListGroupsResponseSchema;
   },
   /**
-   * Joins an open group, or the group of an invitation. Succeeds if the caller is already a member.
+   * Joins a public channel, or accepts an invitation to a channel. Succeeds if the caller is already a member.
    *
    * @generated from rpc holdfast.v1.ConversationService.JoinGroup
    */
@@ -2488,9 +2499,9 @@ export const ConversationService: GenService<{
     output: typeof JoinGroupResponseSchema;
   },
   /**
-   * Leaves a group. If no other owner can log in, the longest-serving moderator becomes an owner, or without
-   * moderators the longest-standing member; guests and disabled accounts only if there is nobody else. The last
-   * member can't leave, but can delete the group.
+   * Leaves a channel. If no other owner can sign in, the longest-serving moderator becomes an owner. If there are no
+   * moderators, the longest-standing member does. Guests and disabled accounts are chosen only if there is no one
+   * else. The last member can't leave, but can delete the channel.
    *
    * @generated from rpc holdfast.v1.ConversationService.LeaveGroup
    */
@@ -2500,8 +2511,8 @@ export const ConversationService: GenService<{
     output: typeof LeaveGroupResponseSchema;
   },
   /**
-   * Adds people to a group. For a direct conversation, creates a group with its two members and the new ones,
-   * which contains nothing of the old conversation.
+   * Adds people to a channel. For a direct message conversation, this creates a new channel with both members and the
+   * added people. No messages are copied to it.
    *
    * @generated from rpc holdfast.v1.ConversationService.AddMembers
    */
@@ -2511,7 +2522,8 @@ export const ConversationService: GenService<{
     output: typeof AddMembersResponseSchema;
   },
   /**
-   * Removes a person from a group. For moderators. Only owners can remove moderators and owners.
+   * Removes a person from a channel. Moderators can remove members. Only owners can remove moderators and other
+   * owners.
    *
    * @generated from rpc holdfast.v1.ConversationService.RemoveMember
    */
@@ -2521,7 +2533,7 @@ export const ConversationService: GenService<{
     output: typeof RemoveMemberResponseSchema;
   },
   /**
-   * Changes a member's role. For owners. A group keeps at least one owner.
+   * Changes a member's role. Only for owners. The last owner can't be demoted.
    *
    * @generated from rpc holdfast.v1.ConversationService.SetRole
    */
@@ -2531,7 +2543,7 @@ export const ConversationService: GenService<{
     output: typeof SetRoleResponseSchema;
   },
   /**
-   * Lists the members whose whole username matches a wildcard, sorted by username.
+   * Lists the members whose usernames match a wildcard pattern, sorted by username.
    *
    * @generated from rpc holdfast.v1.ConversationService.ListMembers
    */
@@ -2541,7 +2553,7 @@ export const ConversationService: GenService<{
     output: typeof ListMembersResponseSchema;
   },
   /**
-   * Creates an invitation to a group. For those who can add members.
+   * Creates an invitation to a channel. Anyone who can add members can call this.
    *
    * @generated from rpc holdfast.v1.ConversationService.CreateInvitation
    */
@@ -2551,7 +2563,7 @@ export const ConversationService: GenService<{
     output: typeof CreateInvitationResponseSchema;
   },
   /**
-   * Returns the group of an invitation, to show before joining.
+   * Returns the channel that an invitation is for, so that a client can show it before the user joins.
    *
    * @generated from rpc holdfast.v1.ConversationService.GetInvitation
    */
@@ -2561,7 +2573,7 @@ export const ConversationService: GenService<{
     output: typeof GetInvitationResponseSchema;
   },
   /**
-   * Lists the valid invitations: for moderators all, for others their own.
+   * Lists active invitations. Moderators see all of them, and other members see only their own.
    *
    * @generated from rpc holdfast.v1.ConversationService.ListInvitations
    */
@@ -2571,7 +2583,8 @@ export const ConversationService: GenService<{
     output: typeof ListInvitationsResponseSchema;
   },
   /**
-   * Ends an invitation. Moderators can end any, others their own. Succeeds if it has ended already.
+   * Revokes an invitation. Moderators can revoke any invitation, and other members only their own. Succeeds if the
+   * invitation is no longer active.
    *
    * @generated from rpc holdfast.v1.ConversationService.RevokeInvitation
    */
@@ -2581,8 +2594,8 @@ export const ConversationService: GenService<{
     output: typeof RevokeInvitationResponseSchema;
   },
   /**
-   * Lists the reported messages of a group, newest message first. For moderators. Reports end when their
-   * message is deleted, or with DismissReport.
+   * Lists a channel's reported messages, newest message first. Only for moderators. A report is closed when its
+   * message is deleted, or by DismissReport.
    *
    * @generated from rpc holdfast.v1.ConversationService.ListReports
    */
@@ -2592,7 +2605,8 @@ export const ConversationService: GenService<{
     output: typeof ListReportsResponseSchema;
   },
   /**
-   * Ends all reports of a message, but keeps the message. For moderators. Succeeds if there are no reports.
+   * Dismisses all reports about a message without deleting the message. Only for moderators. Succeeds if there are no
+   * reports.
    *
    * @generated from rpc holdfast.v1.ConversationService.DismissReport
    */

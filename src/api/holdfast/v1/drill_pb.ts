@@ -43,7 +43,7 @@ export const DrillSchema: GenMessage<Drill> = /*@__PURE__*/
  */
 export type DrillSchedule = Message<"holdfast.v1.DrillSchedule"> & {
   /**
-   * Names of people and teams. Empty: everybody.
+   * Names of people and teams. If empty, the drill goes to everyone.
    *
    * @generated from field: repeated string to = 1;
    */
@@ -55,7 +55,7 @@ export type DrillSchedule = Message<"holdfast.v1.DrillSchedule"> & {
   nextTime?: Timestamp | undefined;
 
   /**
-   * 0: once.
+   * 0 runs the drill only once.
    *
    * @generated from field: uint32 interval_days = 3;
    */
@@ -77,7 +77,7 @@ export const DrillScheduleSchema: GenMessage<DrillSchedule> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_drill, 1);
 
 /**
- * Attempts with the same method and result.
+ * A group of delivery attempts that had the same method and result.
  *
  * @generated from message holdfast.v1.DrillDelivery
  */
@@ -115,21 +115,21 @@ export type DrillResult = Message<"holdfast.v1.DrillResult"> & {
   username: string;
 
   /**
-   * Sums up the pushes.
+   * A summary of the push notification results.
    *
    * @generated from field: holdfast.v1.DrillReach reach = 2;
    */
   reach: DrillReach;
 
   /**
-   * Missing: no answer.
+   * Unset if the person hasn't responded.
    *
    * @generated from field: google.protobuf.Timestamp answer_time = 3;
    */
   answerTime?: Timestamp | undefined;
 
   /**
-   * Oldest first. Empty for an imported drill, and for one from before the upgrade from 0.4.
+   * Oldest first. Empty for imported drills, and for drills that were sent by version 0.4.
    *
    * @generated from field: repeated holdfast.v1.DrillDelivery deliveries = 4;
    */
@@ -155,7 +155,7 @@ export type StartDrillRequest = Message<"holdfast.v1.StartDrillRequest"> & {
   id: string;
 
   /**
-   * Names of people and teams. Empty: everybody.
+   * Names of people and teams. If empty, the drill goes to everyone.
    *
    * @generated from field: repeated string to = 2;
    */
@@ -194,7 +194,7 @@ export const StartDrillResponseSchema: GenMessage<StartDrillResponse> = /*@__PUR
  */
 export type SetDrillScheduleRequest = Message<"holdfast.v1.SetDrillScheduleRequest"> & {
   /**
-   * Missing: none.
+   * If unset, removes the schedule.
    *
    * @generated from field: holdfast.v1.DrillSchedule schedule = 1;
    */
@@ -330,7 +330,7 @@ export type GetPendingDrillResponse = Message<"holdfast.v1.GetPendingDrillRespon
   createTime?: Timestamp | undefined;
 
   /**
-   * How much longer the drill rings. 0: it is silent, because of its age or the caller's quiet hours.
+   * How many more seconds the drill should ring. 0 if the drill is too old to ring, or the caller is in quiet hours.
    *
    * @generated from field: uint32 ring_seconds = 3;
    */
@@ -349,7 +349,8 @@ export const GetPendingDrillResponseSchema: GenMessage<GetPendingDrillResponse> 
  */
 export type AnswerDrillRequest = Message<"holdfast.v1.AnswerDrillRequest"> & {
   /**
-   * From the push of a drill or of an expiry warning. With it, the call needs no session token.
+   * The token from the push notification for a drill or a session expiry warning. If you set it, the request needs no
+   * session token.
    *
    * @generated from field: string push_token = 1;
    */
@@ -368,7 +369,7 @@ export const AnswerDrillRequestSchema: GenMessage<AnswerDrillRequest> = /*@__PUR
  */
 export type AnswerDrillResponse = Message<"holdfast.v1.AnswerDrillResponse"> & {
   /**
-   * The caller is part of an open drill, which is now answered.
+   * The caller had an open drill, and the response was recorded.
    *
    * @generated from field: bool answered = 1;
    */
@@ -394,7 +395,7 @@ export enum DrillReach {
   UNSPECIFIED = 0,
 
   /**
-   * A push service has accepted the drill.
+   * A push service accepted the drill's notification.
    *
    * @generated from enum value: DRILL_REACH_PUSHED = 1;
    */
@@ -418,7 +419,7 @@ export enum DrillReach {
   UNREACHABLE = 4,
 
   /**
-   * The person lets no urgent message pass the present quiet hours.
+   * The person is in quiet hours, and doesn't allow urgent messages during them.
    *
    * @generated from enum value: DRILL_REACH_QUIET = 5;
    */
@@ -438,7 +439,7 @@ export const DrillReachSchema: GenEnum<DrillReach> = /*@__PURE__*/
  */
 export const DrillService: GenService<{
   /**
-   * Sends a drill now. For administrators.
+   * Sends a drill now. Only for admins.
    *
    * @generated from rpc holdfast.v1.DrillService.StartDrill
    */
@@ -448,7 +449,7 @@ export const DrillService: GenService<{
     output: typeof StartDrillResponseSchema;
   },
   /**
-   * Replaces or removes the schedule. For administrators.
+   * Replaces or removes the drill schedule. Only for admins.
    *
    * @generated from rpc holdfast.v1.DrillService.SetDrillSchedule
    */
@@ -458,7 +459,7 @@ export const DrillService: GenService<{
     output: typeof SetDrillScheduleResponseSchema;
   },
   /**
-   * Lists the kept drills, newest first, and the schedule. For administrators.
+   * Returns the stored drills, newest first, and the schedule. Only for admins.
    *
    * @generated from rpc holdfast.v1.DrillService.ListDrills
    */
@@ -468,7 +469,7 @@ export const DrillService: GenService<{
     output: typeof ListDrillsResponseSchema;
   },
   /**
-   * Lists the people of a drill, 1,000 at a time. For administrators.
+   * Lists each person's result in a drill, 1,000 at a time. Only for admins.
    *
    * @generated from rpc holdfast.v1.DrillService.ListDrillResults
    */
@@ -478,7 +479,7 @@ export const DrillService: GenService<{
     output: typeof ListDrillResultsResponseSchema;
   },
   /**
-   * Tells whether a drill waits for the caller's answer.
+   * Returns whether a drill is waiting for the caller's response.
    *
    * @generated from rpc holdfast.v1.DrillService.GetPendingDrill
    */
@@ -488,7 +489,7 @@ export const DrillService: GenService<{
     output: typeof GetPendingDrillResponseSchema;
   },
   /**
-   * Answers the caller's open drills, and renews the login.
+   * Responds to the caller's open drills, and renews the session.
    *
    * @generated from rpc holdfast.v1.DrillService.AnswerDrill
    */

@@ -22,14 +22,14 @@ export type CustomEmoji = Message<"holdfast.v1.CustomEmoji"> & {
   name: string;
 
   /**
-   * Enough for everybody who is logged in to download the picture (FilePlace).
+   * Anyone who is signed in can download the image with just this ID (see FilePlace).
    *
    * @generated from field: string file_id = 2;
    */
   fileId: string;
 
   /**
-   * The caller has added it.
+   * The caller added this emoji.
    *
    * @generated from field: bool own = 3;
    */
@@ -48,14 +48,15 @@ export const CustomEmojiSchema: GenMessage<CustomEmoji> = /*@__PURE__*/
  */
 export type AddEmojiRequest = Message<"holdfast.v1.AddEmojiRequest"> & {
   /**
-   * 1 to 64 of a-z, 0-9, `_`, `+` and `-`. The names of standard emoji are taken.
+   * 1 to 64 characters from a-z, 0-9, `_`, `+` and `-`. You can't use the name of a standard emoji.
    *
    * @generated from field: string name = 1;
    */
   name: string;
 
   /**
-   * The caller's own upload: PNG, GIF, JPEG or WebP of up to 1 MiB and 2,048 pixels a side.
+   * A file that the caller uploaded. It must be a PNG, GIF, JPEG or WebP image of up to 1 MiB and 2,048 pixels per
+   * side.
    *
    * @generated from field: string file_id = 2;
    */
@@ -158,14 +159,15 @@ export const RemoveEmojiResponseSchema: GenMessage<RemoveEmojiResponse> = /*@__P
   messageDesc(file_holdfast_v1_emoji, 6);
 
 /**
- * The service's own emoji. Texts have them as `:name:`. PersonalChanged.emoji tells of changes.
+ * The workspace's custom emoji. In a message's text, they are written as `:name:`. PersonalChanged.emoji reports
+ * changes.
  *
  * @generated from service holdfast.v1.EmojiService
  */
 export const EmojiService: GenService<{
   /**
-   * Adds an emoji; not for guests. At most 10,000 (EMOJI_TOO_MANY). Repeating this changes nothing. Refused with
-   * UPGRADE_UNFINISHED while a node of the cluster runs a version without it.
+   * Adds a custom emoji. Guests can't call this. A workspace can have up to 10,000 (EMOJI_TOO_MANY). Idempotent.
+   * Fails with UPGRADE_UNFINISHED while any node runs a version without custom emoji.
    *
    * @generated from rpc holdfast.v1.EmojiService.AddEmoji
    */
@@ -175,7 +177,7 @@ export const EmojiService: GenService<{
     output: typeof AddEmojiResponseSchema;
   },
   /**
-   * Lists them by name, up to 1,000 at a time.
+   * Lists custom emoji, sorted by name, up to 1,000 at a time.
    *
    * @generated from rpc holdfast.v1.EmojiService.ListEmoji
    */
@@ -185,7 +187,8 @@ export const EmojiService: GenService<{
     output: typeof ListEmojiResponseSchema;
   },
   /**
-   * For whoever has added the emoji, and administrators. Texts and reactions keep its name.
+   * Removes a custom emoji. Only for admins and the person who added it. Existing messages and reactions keep its
+   * name.
    *
    * @generated from rpc holdfast.v1.EmojiService.RemoveEmoji
    */

@@ -19,9 +19,12 @@ export const file_holdfast_v1_file: GenFile = /*@__PURE__*/
   fileDesc("ChZob2xkZmFzdC92MS9maWxlLnByb3RvEgtob2xkZmFzdC52MSJWCglGaWxlUGxhY2USDwoHZmlsZV9pZBgBIAEoCRIXCg9jb252ZXJzYXRpb25faWQYAiABKAkSCwoDc2VxGAMgASgEEhIKCmFjY291bnRfaWQYBCABKAkiggEKEUNyZWF0ZUZpbGVSZXF1ZXN0EgwKBG5hbWUYASABKAkSDAoEc2l6ZRgCIAEoBBIWCg5jbGllbnRfZmlsZV9pZBgDIAEoCRIUCgxrZWVwX2RldGFpbHMYBCABKAgSIwoEa2luZBgFIAEoCzIVLmhvbGRmYXN0LnYxLkZpbGVLaW5kIjUKEkNyZWF0ZUZpbGVSZXNwb25zZRIfCgRmaWxlGAEgASgLMhEuaG9sZGZhc3QudjEuRmlsZSI+Cg1VcGxvYWRSZXF1ZXN0Eg8KB2ZpbGVfaWQYASABKAkSDgoGb2Zmc2V0GAIgASgEEgwKBGRhdGEYAyABKAwiMQoOVXBsb2FkUmVzcG9uc2USHwoEZmlsZRgBIAEoCzIRLmhvbGRmYXN0LnYxLkZpbGUiNwoOR2V0RmlsZVJlcXVlc3QSJQoFcGxhY2UYASABKAsyFi5ob2xkZmFzdC52MS5GaWxlUGxhY2UiMgoPR2V0RmlsZVJlc3BvbnNlEh8KBGZpbGUYASABKAsyES5ob2xkZmFzdC52MS5GaWxlIoMBCg9Eb3dubG9hZFJlcXVlc3QSJQoFcGxhY2UYASABKAsyFi5ob2xkZmFzdC52MS5GaWxlUGxhY2USKQoHcHJldmlldxgCIAEoDjIYLmhvbGRmYXN0LnYxLkZpbGVQcmV2aWV3Eg4KBm9mZnNldBgDIAEoBBIOCgZsZW5ndGgYBCABKAQiQQoQRG93bmxvYWRSZXNwb25zZRIfCgRmaWxlGAEgASgLMhEuaG9sZGZhc3QudjEuRmlsZRIMCgRkYXRhGAIgASgMIj4KFUNyZWF0ZUZpbGVMaW5rUmVxdWVzdBIlCgVwbGFjZRgBIAEoCzIWLmhvbGRmYXN0LnYxLkZpbGVQbGFjZSJXChZDcmVhdGVGaWxlTGlua1Jlc3BvbnNlEgwKBHBhdGgYASABKAkSLwoLZXhwaXJlX3RpbWUYAiABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wIiQKEURlbGV0ZUZpbGVSZXF1ZXN0Eg8KB2ZpbGVfaWQYASABKAkiFAoSRGVsZXRlRmlsZVJlc3BvbnNlIlIKEExpc3RGaWxlc1JlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEhEKCXBhZ2Vfc2l6ZRgCIAEoBRISCgpwYWdlX3Rva2VuGAMgASgJIlYKEUxpc3RGaWxlc1Jlc3BvbnNlEigKCG1lc3NhZ2VzGAEgAygLMhYuaG9sZGZhc3QudjEuU2VudEZpbGVzEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCSJ7CglTZW50RmlsZXMSCwoDc2VxGAEgASgEEg4KBnNlbmRlchgCIAEoCRIvCgtjcmVhdGVfdGltZRgDIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXASIAoFZmlsZXMYBCADKAsyES5ob2xkZmFzdC52MS5GaWxlKlsKC0ZpbGVQcmV2aWV3EhwKGEZJTEVfUFJFVklFV19VTlNQRUNJRklFRBAAEhYKEkZJTEVfUFJFVklFV19TTUFMTBABEhYKEkZJTEVfUFJFVklFV19MQVJHRRACMqgECgtGaWxlU2VydmljZRJNCgpDcmVhdGVGaWxlEh4uaG9sZGZhc3QudjEuQ3JlYXRlRmlsZVJlcXVlc3QaHy5ob2xkZmFzdC52MS5DcmVhdGVGaWxlUmVzcG9uc2USQwoGVXBsb2FkEhouaG9sZGZhc3QudjEuVXBsb2FkUmVxdWVzdBobLmhvbGRmYXN0LnYxLlVwbG9hZFJlc3BvbnNlKAESRAoHR2V0RmlsZRIbLmhvbGRmYXN0LnYxLkdldEZpbGVSZXF1ZXN0GhwuaG9sZGZhc3QudjEuR2V0RmlsZVJlc3BvbnNlEkkKCERvd25sb2FkEhwuaG9sZGZhc3QudjEuRG93bmxvYWRSZXF1ZXN0Gh0uaG9sZGZhc3QudjEuRG93bmxvYWRSZXNwb25zZTABElkKDkNyZWF0ZUZpbGVMaW5rEiIuaG9sZGZhc3QudjEuQ3JlYXRlRmlsZUxpbmtSZXF1ZXN0GiMuaG9sZGZhc3QudjEuQ3JlYXRlRmlsZUxpbmtSZXNwb25zZRJNCgpEZWxldGVGaWxlEh4uaG9sZGZhc3QudjEuRGVsZXRlRmlsZVJlcXVlc3QaHy5ob2xkZmFzdC52MS5EZWxldGVGaWxlUmVzcG9uc2USSgoJTGlzdEZpbGVzEh0uaG9sZGZhc3QudjEuTGlzdEZpbGVzUmVxdWVzdBoeLmhvbGRmYXN0LnYxLkxpc3RGaWxlc1Jlc3BvbnNlYgZwcm90bzM", [file_google_protobuf_timestamp, file_holdfast_v1_content, file_holdfast_v1_conversation]);
 
 /**
- * Names a file. With conversation_id and seq, it is a file of that message; with conversation_id alone, the
- * picture of that group; with account_id, the picture of that person. Otherwise it is one of the caller's own
- * files that it has not sent yet, or one of its stickers.
+ * Identifies a file. Which fields you set in addition to file_id depends on the file:
+ *
+ * - A message's attachment: conversation_id and seq.
+ * - A channel's image: conversation_id.
+ * - A person's profile photo: account_id.
+ * - One of the caller's unsent uploads or stickers: no other fields.
  *
  * @generated from message holdfast.v1.FilePlace
  */
@@ -69,24 +72,24 @@ export type CreateFileRequest = Message<"holdfast.v1.CreateFileRequest"> & {
   size: bigint;
 
   /**
-   * 1 to 64 visible ASCII characters, new for each file of the caller.
+   * 1 to 64 visible ASCII characters. Use a new ID for each file.
    *
    * @generated from field: string client_file_id = 3;
    */
   clientFileId: string;
 
   /**
-   * Keeps pictures and videos exactly as they are. Otherwise the servers remove where and with what they were
-   * taken, and other private details.
+   * Stores images and videos unchanged. Otherwise, the server removes private metadata, such as the location and the
+   * camera.
    *
    * @generated from field: bool keep_details = 4;
    */
   keepDetails: boolean;
 
   /**
-   * Makes a voice message or a sticker, which the server names. Set it without a type for an ordinary file. Unset: the
-   * names that version 0.3 gives to voice messages and stickers are recognised.
-   * Upload is refused with FILE_KIND_INVALID if the content does not fit the kind.
+   * Marks the file as a voice message or a sticker, and lets the server choose its name. For an ordinary file, set
+   * this without a type. If it is unset, the server recognizes the file names that version 0.3 gives to voice
+   * messages and stickers. Upload fails with FILE_KIND_INVALID if the content doesn't match the kind.
    *
    * @generated from field: holdfast.v1.FileKind kind = 5;
    */
@@ -122,7 +125,7 @@ export const CreateFileResponseSchema: GenMessage<CreateFileResponse> = /*@__PUR
  */
 export type UploadRequest = Message<"holdfast.v1.UploadRequest"> & {
   /**
-   * In the first message: the file, and how many of its bytes come before this upload. At most
+   * Set file_id and offset in the first message. `offset` is where this upload starts in the file, and can't exceed
    * File.stored_bytes.
    *
    * @generated from field: string file_id = 1;
@@ -135,7 +138,7 @@ export type UploadRequest = Message<"holdfast.v1.UploadRequest"> & {
   offset: bigint;
 
   /**
-   * At most 1 MiB. Any message can have some.
+   * Up to 1 MiB of content. Any message in the stream can include data.
    *
    * @generated from field: bytes data = 3;
    */
@@ -215,7 +218,7 @@ export type DownloadRequest = Message<"holdfast.v1.DownloadRequest"> & {
   preview: FilePreview;
 
   /**
-   * The part of the content to return. Length 0: up to the end.
+   * The range of bytes to return. A length of 0 reads to the end of the file.
    *
    * @generated from field: uint64 offset = 3;
    */
@@ -239,7 +242,7 @@ export const DownloadRequestSchema: GenMessage<DownloadRequest> = /*@__PURE__*/
  */
 export type DownloadResponse = Message<"holdfast.v1.DownloadResponse"> & {
   /**
-   * In the first response, without data. For a preview: its own type and size.
+   * Set in the first response, which has no data. For a preview, this has the preview's type and size.
    *
    * @generated from field: holdfast.v1.File file = 1;
    */
@@ -280,7 +283,7 @@ export const CreateFileLinkRequestSchema: GenMessage<CreateFileLinkRequest> = /*
  */
 export type CreateFileLinkResponse = Message<"holdfast.v1.CreateFileLinkResponse"> & {
   /**
-   * Begins with `/`. Works on every node's web port.
+   * Starts with `/`. Works on every node's web port.
    *
    * @generated from field: string path = 1;
    */
@@ -339,7 +342,7 @@ export type ListFilesRequest = Message<"holdfast.v1.ListFilesRequest"> & {
   conversationId: string;
 
   /**
-   * Number of messages with files. 0 means 50, and more than 200 means 200.
+   * The number of messages with files to return. Defaults to 50. Values above 200 are treated as 200.
    *
    * @generated from field: int32 page_size = 2;
    */
@@ -394,7 +397,7 @@ export type SentFiles = Message<"holdfast.v1.SentFiles"> & {
   seq: bigint;
 
   /**
-   * Username; empty if the account was deleted.
+   * The sender's username. Empty if the account was deleted.
    *
    * @generated from field: string sender = 2;
    */
@@ -451,15 +454,15 @@ export const FilePreviewSchema: GenEnum<FilePreview> = /*@__PURE__*/
   enumDesc(file_holdfast_v1_file, 0);
 
 /**
- * Files and pictures. Upload a file first, then send it with a message (SendMessageRequest.file_ids). The web
- * port takes and serves files over HTTP too, with ranges (docs/api/files.md). All methods are refused with
- * UPGRADE_UNFINISHED while a node of the cluster runs a version without them.
+ * Uploads and downloads files. Upload a file first, then attach it to a message with SendMessageRequest.file_ids. The
+ * web port also transfers files over plain HTTP, with range support (docs/api/files.md). All methods fail with
+ * UPGRADE_UNFINISHED while any node runs a version without files.
  *
  * @generated from service holdfast.v1.FileService
  */
 export const FileService: GenService<{
   /**
-   * Begins an upload. Repeating this with the same client_file_id returns the same file.
+   * Starts an upload. A retry with the same client_file_id returns the same file.
    *
    * @generated from rpc holdfast.v1.FileService.CreateFile
    */
@@ -469,8 +472,8 @@ export const FileService: GenService<{
     output: typeof CreateFileResponseSchema;
   },
   /**
-   * Stores the content of a file. Returns when the file is complete and survives the loss of any two of five
-   * nodes. After an interruption, continue from File.stored_bytes, through any server, within 24 hours.
+   * Uploads a file's content. Returns when the file is complete and would survive the loss of any two of five nodes.
+   * If the upload is interrupted, you can resume it from File.stored_bytes on any server within 24 hours.
    *
    * @generated from rpc holdfast.v1.FileService.Upload
    */
@@ -480,8 +483,8 @@ export const FileService: GenService<{
     output: typeof UploadResponseSchema;
   },
   /**
-   * Returns a file of a message that the caller can read, or one of the caller's own files that it has not
-   * sent yet.
+   * Returns a file's details. The file must belong to a message that the caller can read, or be one of the caller's
+   * unsent uploads.
    *
    * @generated from rpc holdfast.v1.FileService.GetFile
    */
@@ -491,7 +494,7 @@ export const FileService: GenService<{
     output: typeof GetFileResponseSchema;
   },
   /**
-   * Returns the content of such a file.
+   * Returns a file's content. The same access rules apply as for GetFile.
    *
    * @generated from rpc holdfast.v1.FileService.Download
    */
@@ -501,8 +504,9 @@ export const FileService: GenService<{
     output: typeof DownloadResponseSchema;
   },
   /**
-   * Returns a path on the web port for programs that can't send a token, such as a browser's video player. It
-   * works for 15 minutes, and only as long as the caller's session lasts and the caller can read the message.
+   * Returns a download path on the web port, for programs that can't send a token, such as a browser's video player.
+   * The path works for up to 15 minutes, as long as the caller's session is valid and the caller can read the
+   * message.
    *
    * @generated from rpc holdfast.v1.FileService.CreateFileLink
    */
@@ -512,8 +516,8 @@ export const FileService: GenService<{
     output: typeof CreateFileLinkResponseSchema;
   },
   /**
-   * Deletes one of the caller's own files that it has not sent yet. Files that were sent are deleted with the
-   * last message that has them.
+   * Deletes one of the caller's unsent uploads. A file that has been sent is deleted together with the last message
+   * that contains it.
    *
    * @generated from rpc holdfast.v1.FileService.DeleteFile
    */
@@ -523,7 +527,7 @@ export const FileService: GenService<{
     output: typeof DeleteFileResponseSchema;
   },
   /**
-   * Lists the files of a conversation, latest message first.
+   * Lists a conversation's files, newest message first.
    *
    * @generated from rpc holdfast.v1.FileService.ListFiles
    */

@@ -81,7 +81,7 @@ export const ListFoldersResponseSchema: GenMessage<ListFoldersResponse> = /*@__P
  */
 export type CreateFolderRequest = Message<"holdfast.v1.CreateFolderRequest"> & {
   /**
-   * 1 to 64 characters in one line.
+   * 1 to 64 characters on one line.
    *
    * @generated from field: string name = 1;
    */
@@ -134,7 +134,7 @@ export type UpdateFolderRequest = Message<"holdfast.v1.UpdateFolderRequest"> & {
   collapsed?: boolean | undefined;
 
   /**
-   * Moves the folder before this one. Empty: to the end.
+   * Moves the folder in front of the folder with this ID. An empty string moves it to the end.
    *
    * @generated from field: optional string before_id = 4;
    */
@@ -201,7 +201,7 @@ export type SetFolderRequest = Message<"holdfast.v1.SetFolderRequest"> & {
   conversationId: string;
 
   /**
-   * Empty: none.
+   * If empty, removes the conversation from its folder.
    *
    * @generated from field: string folder_id = 2;
    */
@@ -229,15 +229,15 @@ export const SetFolderResponseSchema: GenMessage<SetFolderResponse> = /*@__PURE_
   messageDesc(file_holdfast_v1_folder, 10);
 
 /**
- * The caller's own folders of conversations. PersonalChanged.folders tells of changes. Each request changes only what it
- * names, so concurrent changes of several devices all take effect, and repeating one changes nothing. Changes are refused
- * with UPGRADE_UNFINISHED while a node of the cluster runs a version without folders.
+ * Manages the folders that the caller uses to organize conversations. PersonalChanged.folders reports changes. Each
+ * request changes only the fields that it sets, so concurrent changes from several devices all take effect. All
+ * methods are idempotent. Changes fail with UPGRADE_UNFINISHED while any node runs a version without folders.
  *
  * @generated from service holdfast.v1.FolderService
  */
 export const FolderService: GenService<{
   /**
-   * Lists all folders in their order.
+   * Lists all folders in order.
    *
    * @generated from rpc holdfast.v1.FolderService.ListFolders
    */
@@ -247,7 +247,8 @@ export const FolderService: GenService<{
     output: typeof ListFoldersResponseSchema;
   },
   /**
-   * Adds a folder at the end, or returns the one that has this name, ignoring case. At most 50 (FOLDERS_FULL).
+   * Adds a folder at the end of the list. If a folder with this name exists, ignoring case, returns that folder
+   * instead. Each person can have up to 50 folders (FOLDERS_FULL).
    *
    * @generated from rpc holdfast.v1.FolderService.CreateFolder
    */
@@ -267,7 +268,7 @@ export const FolderService: GenService<{
     output: typeof UpdateFolderResponseSchema;
   },
   /**
-   * Deletes a folder. Its conversations return to the others.
+   * Deletes a folder. Its conversations move back to the main list.
    *
    * @generated from rpc holdfast.v1.FolderService.DeleteFolder
    */
@@ -277,7 +278,8 @@ export const FolderService: GenService<{
     output: typeof DeleteFolderResponseSchema;
   },
   /**
-   * Moves a conversation into a folder, or out of it. All folders together hold at most 1,000 (FOLDERS_FULL).
+   * Moves a conversation into or out of a folder. A person's folders can hold up to 1,000 conversations in total
+   * (FOLDERS_FULL).
    *
    * @generated from rpc holdfast.v1.FolderService.SetFolder
    */

@@ -37,7 +37,7 @@ export const ImportedAccountSchema: GenMessage<ImportedAccount> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_import, 0);
 
 /**
- * A group, by `key`, or a direct conversation, by `pair`.
+ * Identifies a channel by `key`, or a direct message conversation by `pair`.
  *
  * @generated from message holdfast.v1.ImportPlace
  */
@@ -53,7 +53,7 @@ export type ImportPlace = Message<"holdfast.v1.ImportPlace"> & {
   key: string;
 
   /**
-   * Two accounts, or one for its notes to itself.
+   * Two accounts, or one account for notes to self.
    *
    * @generated from field: repeated holdfast.v1.ImportedAccount pair = 3;
    */
@@ -77,7 +77,7 @@ export type ImportedPerson = Message<"holdfast.v1.ImportedPerson"> & {
   key: string;
 
   /**
-   * For a new account.
+   * The username to use if a new account is created.
    *
    * @generated from field: string username = 2;
    */
@@ -94,21 +94,21 @@ export type ImportedPerson = Message<"holdfast.v1.ImportedPerson"> & {
   guest: boolean;
 
   /**
-   * The new account is disabled.
+   * Creates the account as disabled.
    *
    * @generated from field: bool inactive = 5;
    */
   inactive: boolean;
 
   /**
-   * Something that tells two people with the same key apart, such as a mail address. Only a hash is stored.
+   * A value that distinguishes two people with the same key, such as an email address. Only its hash is stored.
    *
    * @generated from field: string mark = 6;
    */
   mark: string;
 
   /**
-   * The username of an existing account that is this person. It gets the person's private conversations.
+   * The username of this person's existing account. That account gets the person's private conversations.
    *
    * @generated from field: string same_as = 7;
    */
@@ -137,14 +137,14 @@ export type ImportPeopleRequest = Message<"holdfast.v1.ImportPeopleRequest"> & {
   people: ImportedPerson[];
 
   /**
-   * Changes nothing, and says what would happen.
+   * Returns what would happen, without changing anything.
    *
    * @generated from field: bool validate_only = 3;
    */
   validateOnly: boolean;
 
   /**
-   * Up to 1,000 marks to look up, for people whose keys may have changed.
+   * Up to 1,000 values of ImportedPerson.mark to look up. Use this to find people whose keys may have changed.
    *
    * @generated from field: repeated string marks = 4;
    */
@@ -192,14 +192,14 @@ export type ImportedPersonOutcome = Message<"holdfast.v1.ImportedPersonOutcome">
   state: ImportedPersonState;
 
   /**
-   * The id is empty if there is no account yet.
+   * The account's ID is empty if there is no account yet.
    *
    * @generated from field: holdfast.v1.ImportedAccount account = 2;
    */
   account?: ImportedAccount | undefined;
 
   /**
-   * The account is neither disabled nor a guest's.
+   * The account can own a channel, because it isn't disabled or a guest.
    *
    * @generated from field: bool can_own = 3;
    */
@@ -225,14 +225,14 @@ export type ImportPeopleResponse = Message<"holdfast.v1.ImportPeopleResponse"> &
   outcomes: ImportedPersonOutcome[];
 
   /**
-   * The size of the largest file that the server takes.
+   * The maximum file size that the server accepts.
    *
    * @generated from field: uint64 max_file_bytes = 2;
    */
   maxFileBytes: bigint;
 
   /**
-   * The accounts of those who were imported with one of `marks`.
+   * The accounts of people who were imported with one of the `marks`.
    *
    * @generated from field: repeated holdfast.v1.MarkedAccount marked = 3;
    */
@@ -256,14 +256,15 @@ export type GetImportedRequest = Message<"holdfast.v1.GetImportedRequest"> & {
   place?: ImportPlace | undefined;
 
   /**
-   * Looks at up to 5,000 messages after this one. A number beyond the last message looks at none.
+   * Checks up to 5,000 messages after this message number. If the number is past the last message, no messages are
+   * checked.
    *
    * @generated from field: uint64 after_seq = 2;
    */
   afterSeq: bigint;
 
   /**
-   * Up to 20 handles that the group could get, best first.
+   * Up to 20 candidate handles for the channel, in order of preference.
    *
    * @generated from field: repeated string handles = 3;
    */
@@ -319,14 +320,14 @@ export const ImportedExtrasSchema: GenMessage<ImportedExtras> = /*@__PURE__*/
  */
 export type GetImportedResponse = Message<"holdfast.v1.GetImportedResponse"> & {
   /**
-   * The group was deleted, or the direct conversation takes no messages.
+   * The channel was deleted, or the direct message conversation no longer accepts messages.
    *
    * @generated from field: bool closed = 1;
    */
   closed: boolean;
 
   /**
-   * 0: the conversation does not exist yet.
+   * 0 if the conversation doesn't exist yet.
    *
    * @generated from field: uint64 head_seq = 2;
    */
@@ -338,35 +339,35 @@ export type GetImportedResponse = Message<"holdfast.v1.GetImportedResponse"> & {
   lastTime?: Timestamp | undefined;
 
   /**
-   * The group's handle. Without one: the first of `handles` that is free.
+   * The channel's handle. If it has none, this is the first available handle from `handles`.
    *
    * @generated from field: string handle = 4;
    */
   handle: string;
 
   /**
-   * The group has an owner: its first import is complete.
+   * The channel's first import is complete, so the channel has an owner.
    *
    * @generated from field: bool finished = 5;
    */
   finished: boolean;
 
   /**
-   * The last message that was looked at.
+   * The number of the last message that was checked.
    *
    * @generated from field: uint64 through_seq = 6;
    */
   throughSeq: bigint;
 
   /**
-   * The last of those messages that somebody has written here; 0: none.
+   * The last checked message that was written in Holdfast rather than imported. 0 if there is none.
    *
    * @generated from field: uint64 own_seq = 7;
    */
   ownSeq: bigint;
 
   /**
-   * The imported ones among them, and their ids, 8 bytes each.
+   * The numbers of the checked messages that were imported. `ids` has their IDs, 8 bytes each.
    *
    * @generated from field: repeated uint64 seqs = 8;
    */
@@ -378,14 +379,14 @@ export type GetImportedResponse = Message<"holdfast.v1.GetImportedResponse"> & {
   ids: Uint8Array;
 
   /**
-   * Those of them that have reactions, files or a pin, or were edited.
+   * The imported messages that have reactions, files, a pin or an edit.
    *
    * @generated from field: repeated holdfast.v1.ImportedExtras extras = 10;
    */
   extras: ImportedExtras[];
 
   /**
-   * Everybody can join the group.
+   * The channel is public.
    *
    * @generated from field: bool open = 11;
    */
@@ -434,7 +435,7 @@ export type ImportGroupRequest = Message<"holdfast.v1.ImportGroupRequest"> & {
   creator?: ImportedAccount | undefined;
 
   /**
-   * Only moderators can write.
+   * Only moderators can post.
    *
    * @generated from field: bool archived = 7;
    */
@@ -491,7 +492,7 @@ export type ImportFileRequest = Message<"holdfast.v1.ImportFileRequest"> & {
   size: bigint;
 
   /**
-   * Where `data` begins in the file. Without data, the call only says how much is stored.
+   * Where `data` starts in the file. If there is no data, the request just returns how many bytes are stored.
    *
    * @generated from field: uint64 offset = 6;
    */
@@ -538,7 +539,7 @@ export const ImportFileResponseSchema: GenMessage<ImportFileResponse> = /*@__PUR
   messageDesc(file_holdfast_v1_import, 13);
 
 /**
- * People are given by their position in the request's `people`.
+ * Each person is an index into the request's `people` list.
  *
  * @generated from message holdfast.v1.ImportedReaction
  */
@@ -578,7 +579,8 @@ export type ImportedMessage = Message<"holdfast.v1.ImportedMessage"> & {
   author: number;
 
   /**
-   * Raised to the time of the message before, and lowered to the present.
+   * If this is earlier than the previous message's time, the server uses that time. If it is in the future, the
+   * server uses the current time.
    *
    * @generated from field: google.protobuf.Timestamp create_time = 3;
    */
@@ -590,14 +592,15 @@ export type ImportedMessage = Message<"holdfast.v1.ImportedMessage"> & {
   editTime?: Timestamp | undefined;
 
   /**
-   * A message without text and files is stored as a deleted one.
+   * A message without text or files is stored as a deleted message.
    *
    * @generated from field: string text = 5;
    */
   text: string;
 
   /**
-   * The first message of its thread, which can be in the same request. In a direct conversation: what it replies to.
+   * The first message of the thread, which can be in the same request. In a direct message conversation, this is the
+   * quoted message.
    *
    * @generated from field: uint64 thread_seq = 6;
    */
@@ -619,7 +622,7 @@ export type ImportedMessage = Message<"holdfast.v1.ImportedMessage"> & {
   reactions: ImportedReaction[];
 
   /**
-   * Files of the author.
+   * Files that the author owns.
    *
    * @generated from field: repeated string file_ids = 10;
    */
@@ -648,7 +651,7 @@ export type ImportMessagesRequest = Message<"holdfast.v1.ImportMessagesRequest">
   place?: ImportPlace | undefined;
 
   /**
-   * The conversation's last message. The new ones get the next numbers.
+   * The number of the conversation's last message. The new messages get the numbers that follow.
    *
    * @generated from field: uint64 after_seq = 2;
    */
@@ -660,8 +663,8 @@ export type ImportMessagesRequest = Message<"holdfast.v1.ImportMessagesRequest">
   people: ImportedAccount[];
 
   /**
-   * As many as fit into one commit: up to 480 without edits, reactions, files and threads. If they write
-   * too much, the request gets IMPORT_TOO_LARGE: send each half.
+   * The messages must fit in one commit. That is up to 480 messages if they have no edits, reactions, files or
+   * threads. If the request fails with IMPORT_TOO_LARGE, split it in half and send each half.
    *
    * @generated from field: repeated holdfast.v1.ImportedMessage messages = 4;
    */
@@ -680,15 +683,16 @@ export const ImportMessagesRequestSchema: GenMessage<ImportMessagesRequest> = /*
  */
 export type ImportMessagesResponse = Message<"holdfast.v1.ImportMessagesResponse"> & {
   /**
-   * False: `after_seq` is not the last message. GetImported says what has come since, maybe these very messages.
-   * A direct conversation takes imported messages only as long as nobody has written in it.
+   * False if `after_seq` isn't the conversation's last message. Call GetImported to see what has been added since,
+   * which may be these same messages. A direct message conversation accepts imported messages only until someone
+   * writes in it.
    *
    * @generated from field: bool stored = 1;
    */
   stored: boolean;
 
   /**
-   * Messages that were not pinned, because the conversation has as many pins as it can have.
+   * The number of messages that weren't pinned because the conversation reached its pin limit.
    *
    * @generated from field: uint32 unpinned = 2;
    */
@@ -727,7 +731,7 @@ export type ImportChangesRequest = Message<"holdfast.v1.ImportChangesRequest"> &
   reactions: ImportedReaction[];
 
   /**
-   * Replaces the message's text, unless it is empty, or the message was edited at `edit_time` or later.
+   * Replaces the message's text. Ignored if this is empty, or if the message was edited at or after `edit_time`.
    *
    * @generated from field: string text = 5;
    */
@@ -744,8 +748,9 @@ export type ImportChangesRequest = Message<"holdfast.v1.ImportChangesRequest"> &
   validateOnly: boolean;
 
   /**
-   * A file of the message's author, who is the first of `people`. It takes the place of the line
-   * `[File not imported: FILE_NAME]`, if the message has this line, and room for a file. Not with `validate_only`.
+   * A file that belongs to the message's author, who must be first in `people`. It replaces the line
+   * `[File not imported: FILE_NAME]`, if the message has that line and has room for another file. Can't be used with
+   * `validate_only`.
    *
    * @generated from field: string file_id = 8;
    */
@@ -769,7 +774,8 @@ export const ImportChangesRequestSchema: GenMessage<ImportChangesRequest> = /*@_
  */
 export type ImportChangesResponse = Message<"holdfast.v1.ImportChangesResponse"> & {
   /**
-   * Reactions that are added, and those that the message has already. The others can't be added.
+   * `added` counts the new reactions, and `there` counts the reactions that the message already had. Any other
+   * reactions couldn't be added.
    *
    * @generated from field: uint32 added = 1;
    */
@@ -791,7 +797,7 @@ export type ImportChangesResponse = Message<"holdfast.v1.ImportChangesResponse">
   fileAdded: boolean;
 
   /**
-   * The names in the message's lines about files that were not imported.
+   * The file names from the message's `[File not imported: FILE_NAME]` lines.
    *
    * @generated from field: repeated string missing_files = 5;
    */
@@ -815,7 +821,7 @@ export type ImportedMember = Message<"holdfast.v1.ImportedMember"> & {
   account?: ImportedAccount | undefined;
 
   /**
-   * Only counts in the group's first import.
+   * Applies only during the channel's first import.
    *
    * @generated from field: bool moderator = 2;
    */
@@ -839,14 +845,14 @@ export type ImportMembersRequest = Message<"holdfast.v1.ImportMembersRequest"> &
   place?: ImportPlace | undefined;
 
   /**
-   * Not for a direct conversation.
+   * Don't set this for a direct message conversation.
    *
    * @generated from field: repeated holdfast.v1.ImportedMember members = 2;
    */
   members: ImportedMember[];
 
   /**
-   * Those who have read up to `own_seq` have read up to `read_seq` afterwards.
+   * Members who have read up to `own_seq` have their read position moved to `read_seq`.
    *
    * @generated from field: uint64 own_seq = 3;
    */
@@ -858,14 +864,14 @@ export type ImportMembersRequest = Message<"holdfast.v1.ImportMembersRequest"> &
   readSeq: bigint;
 
   /**
-   * Completes the first import of a group: the last of `members` becomes its owner.
+   * Completes a channel's first import. The last person in `members` becomes the owner.
    *
    * @generated from field: bool finish = 5;
    */
   finish: boolean;
 
   /**
-   * With `finish`: everybody can find and join the group.
+   * With `finish`, makes the channel public.
    *
    * @generated from field: bool open = 6;
    */
@@ -877,8 +883,8 @@ export type ImportMembersRequest = Message<"holdfast.v1.ImportMembersRequest"> &
   validateOnly: boolean;
 
   /**
-   * The account ids of all members of a private channel. If there are any, the call adds nobody, but removes the other
-   * members whom an import has added. Refused with LAST_MEMBER if no person would be left.
+   * The account IDs of all members of a private channel. If this is set, the request adds no one. Instead, it removes
+   * any other members that an import added. Fails with LAST_MEMBER if no person would remain.
    *
    * @generated from field: repeated string only = 8;
    */
@@ -902,28 +908,28 @@ export type ImportMembersResponse = Message<"holdfast.v1.ImportMembersResponse">
   added: number;
 
   /**
-   * Members already.
+   * The number of people who were already members.
    *
    * @generated from field: uint32 there = 2;
    */
   there: number;
 
   /**
-   * They have left or were removed since an earlier import, and stay out.
+   * The number of people who weren't added because they left or were removed after an earlier import.
    *
    * @generated from field: uint32 gone = 3;
    */
   gone: number;
 
   /**
-   * They are in as many groups as a person can be.
+   * The number of people who weren't added because they are already in the maximum number of channels.
    *
    * @generated from field: uint32 refused = 4;
    */
   refused: number;
 
   /**
-   * With `only`: the usernames of those who are removed.
+   * The usernames of the people who were removed because of `only`.
    *
    * @generated from field: repeated string removed = 5;
    */
@@ -952,7 +958,7 @@ export type ImportEmojiRequest = Message<"holdfast.v1.ImportEmojiRequest"> & {
   name: string;
 
   /**
-   * From ImportFile. Without it, nothing is changed.
+   * A file ID from ImportFile. If it is empty, nothing is changed.
    *
    * @generated from field: string file_id = 3;
    */
@@ -978,7 +984,7 @@ export const ImportEmojiRequestSchema: GenMessage<ImportEmojiRequest> = /*@__PUR
  */
 export type ImportEmojiResponse = Message<"holdfast.v1.ImportEmojiResponse"> & {
   /**
-   * The service had an emoji with this name before.
+   * The workspace already had an emoji with this name.
    *
    * @generated from field: bool existed = 1;
    */
@@ -1002,14 +1008,14 @@ export enum ImportedPersonState {
   UNSPECIFIED = 0,
 
   /**
-   * The account is created by this call.
+   * This request creates the account.
    *
    * @generated from enum value: IMPORTED_PERSON_STATE_NEW = 1;
    */
   NEW = 1,
 
   /**
-   * An earlier import has settled who this is.
+   * An earlier import already matched this person to an account.
    *
    * @generated from enum value: IMPORTED_PERSON_STATE_KNOWN = 2;
    */
@@ -1023,28 +1029,28 @@ export enum ImportedPersonState {
   SAME = 3,
 
   /**
-   * Somebody else has the username. Nothing was done.
+   * Someone else has the username. Nothing was changed.
    *
    * @generated from enum value: IMPORTED_PERSON_STATE_TAKEN = 4;
    */
   TAKEN = 4,
 
   /**
-   * The person was imported before, and the account was deleted since.
+   * The person was imported before, but the account has since been deleted.
    *
    * @generated from enum value: IMPORTED_PERSON_STATE_DELETED = 5;
    */
   DELETED = 5,
 
   /**
-   * The key was imported before with another mark, or for another account than `same_as`. Nothing was done.
+   * The key was imported before with a different mark, or for an account other than `same_as`. Nothing was changed.
    *
    * @generated from enum value: IMPORTED_PERSON_STATE_OTHER = 6;
    */
   OTHER = 6,
 
   /**
-   * There is no account as in `same_as`. Nothing was done.
+   * The account in `same_as` doesn't exist. Nothing was changed.
    *
    * @generated from enum value: IMPORTED_PERSON_STATE_MISSING = 7;
    */
@@ -1058,19 +1064,22 @@ export const ImportedPersonStateSchema: GenEnum<ImportedPersonState> = /*@__PURE
   enumDesc(file_holdfast_v1_import, 0);
 
 /**
- * Takes in the history of another chat, with its authors and times. "holdfast import" calls these methods
- * (docs/admin/importing.md). They are for the service's owners, and for people with access to a server's data folder.
- * Others get ADMINISTRATORS_ONLY or SERVICE_OWNERS_ONLY. Every call can be repeated. Nobody is notified, and
- * nothing becomes unread. A request that breaks a rule of this file gets IMPORT_INVALID.
+ * Imports the history of another chat system, preserving authors and times. `holdfast import` calls these methods
+ * (docs/admin/importing.md). They are only for workspace owners and people with access to a server's data folder.
+ * Everyone else gets ADMINISTRATORS_ONLY or SERVICE_OWNERS_ONLY.
  *
- * `source` names the other chat, such as "slack": 1 to 32 characters as in a username. `key` is what that chat
- * calls a person or a channel. Together they find what an earlier import has made.
+ * Every request is safe to retry. Imports don't notify anyone or mark anything as unread. A request that breaks a
+ * rule in this file fails with IMPORT_INVALID.
+ *
+ * `source` names the other system, such as "slack", in 1 to 32 of the characters allowed in usernames. `key` is that
+ * system's identifier for a person or a channel. The server uses both to find what an earlier import created.
  *
  * @generated from service holdfast.v1.ImportService
  */
 export const ImportService: GenService<{
   /**
-   * Finds or creates the accounts for up to 100 people. An account that only has the same name is never used.
+   * Finds or creates accounts for up to 100 people. An existing account is never used just because it has the same
+   * name.
    *
    * @generated from rpc holdfast.v1.ImportService.ImportPeople
    */
@@ -1080,7 +1089,7 @@ export const ImportService: GenService<{
     output: typeof ImportPeopleResponseSchema;
   },
   /**
-   * Says which imported messages a conversation has, without their texts.
+   * Returns which messages have already been imported into a conversation, without their text.
    *
    * @generated from rpc holdfast.v1.ImportService.GetImported
    */
@@ -1090,7 +1099,7 @@ export const ImportService: GenService<{
     output: typeof GetImportedResponseSchema;
   },
   /**
-   * Creates a group without members, unless it exists.
+   * Creates a channel without members, unless it already exists.
    *
    * @generated from rpc holdfast.v1.ImportService.ImportGroup
    */
@@ -1100,7 +1109,7 @@ export const ImportService: GenService<{
     output: typeof ImportGroupResponseSchema;
   },
   /**
-   * Stores a part of a file.
+   * Uploads part of a file.
    *
    * @generated from rpc holdfast.v1.ImportService.ImportFile
    */
@@ -1110,7 +1119,7 @@ export const ImportService: GenService<{
     output: typeof ImportFileResponseSchema;
   },
   /**
-   * Makes an imported file one of the service's emoji, unless there is one with this name.
+   * Turns an imported file into a custom emoji, unless an emoji with this name exists.
    *
    * @generated from rpc holdfast.v1.ImportService.ImportEmoji
    */
@@ -1120,7 +1129,7 @@ export const ImportService: GenService<{
     output: typeof ImportEmojiResponseSchema;
   },
   /**
-   * Appends messages: all of them or none.
+   * Appends messages to a conversation. If any message can't be stored, none is.
    *
    * @generated from rpc holdfast.v1.ImportService.ImportMessages
    */
@@ -1130,8 +1139,8 @@ export const ImportService: GenService<{
     output: typeof ImportMessagesResponseSchema;
   },
   /**
-   * Gives an imported message a newer text, up to 200 reactions, and a file that was left out. Does nothing if it was
-   * deleted.
+   * Updates an imported message with newer text, up to 200 reactions, or a file that was skipped earlier. Does
+   * nothing if the message was deleted.
    *
    * @generated from rpc holdfast.v1.ImportService.ImportChanges
    */
@@ -1141,7 +1150,7 @@ export const ImportService: GenService<{
     output: typeof ImportChangesResponseSchema;
   },
   /**
-   * Adds up to 100 members to a group, and marks imported messages as read for the members named.
+   * Adds up to 100 members to a channel, and marks the imported messages as read for those members.
    *
    * @generated from rpc holdfast.v1.ImportService.ImportMembers
    */

@@ -31,7 +31,7 @@ export type ButtonPress = Message<"holdfast.v1.ButtonPress"> & {
   conversationId: string;
 
   /**
-   * The message. 0 for a button of an ephemeral reply.
+   * The number of the message that has the button. 0 if the button is in an ephemeral reply.
    *
    * @generated from field: uint64 seq = 3;
    */
@@ -50,14 +50,14 @@ export type ButtonPress = Message<"holdfast.v1.ButtonPress"> & {
   threadSeq: bigint;
 
   /**
-   * As it was when it was pressed.
+   * The button as it was at the time of the press.
    *
    * @generated from field: holdfast.v1.Button button = 6;
    */
   button?: Button | undefined;
 
   /**
-   * Who has pressed it.
+   * The person who pressed the button.
    *
    * @generated from field: string account_id = 7;
    */
@@ -82,7 +82,7 @@ export const ButtonPressSchema: GenMessage<ButtonPress> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_interaction, 0);
 
 /**
- * A bot's text that only one person sees. It is not part of the conversation's history.
+ * A reply from a bot that only one person can see. It isn't part of the conversation's history.
  *
  * @generated from message holdfast.v1.EphemeralReply
  */
@@ -163,7 +163,7 @@ export type SlashCommand = Message<"holdfast.v1.SlashCommand"> & {
   description: string;
 
   /**
-   * This and `bot`, the username, are ignored in requests.
+   * The bot's ID, and its username in `bot`. Both are ignored in requests.
    *
    * @generated from field: string bot_id = 3;
    */
@@ -216,7 +216,7 @@ export type PressButtonRequest = Message<"holdfast.v1.PressButtonRequest"> & {
   rowId: string;
 
   /**
-   * 1 to 64 visible ASCII characters. Use the same one for a retry.
+   * 1 to 64 visible ASCII characters. Use the same ID when you retry.
    *
    * @generated from field: string client_press_id = 6;
    */
@@ -335,7 +335,7 @@ export type PostEphemeralRequest = Message<"holdfast.v1.PostEphemeralRequest"> &
   buttons: Button[];
 
   /**
-   * 1 to 64 visible ASCII characters. Use the same one for a retry.
+   * 1 to 64 visible ASCII characters. Use the same ID when you retry.
    *
    * @generated from field: string client_reply_id = 6;
    */
@@ -457,7 +457,7 @@ export type DismissEphemeralRequest = Message<"holdfast.v1.DismissEphemeralReque
   id: string;
 
   /**
-   * The recipient, if a bot calls.
+   * The recipient. Set this if the caller is a bot.
    *
    * @generated from field: string account_id = 2;
    */
@@ -549,14 +549,14 @@ export const ListCommandsResponseSchema: GenMessage<ListCommandsResponse> = /*@_
   messageDesc(file_holdfast_v1_interaction, 20);
 
 /**
- * What passes between bots and people besides messages. All requests can be repeated. Changes are refused with
- * UPGRADE_UNFINISHED while a node of the cluster runs a version without this service.
+ * Button presses, ephemeral replies and slash commands for bots. All requests are safe to retry. Changes fail with
+ * UPGRADE_UNFINISHED while any node runs a version without this service.
  *
  * @generated from service holdfast.v1.InteractionService
  */
 export const InteractionService: GenService<{
   /**
-   * Tells a bot that the caller has pressed one of its buttons. For people who can read the message.
+   * Tells a bot that the caller pressed one of its buttons. Anyone who can read the message can call this.
    *
    * @generated from rpc holdfast.v1.InteractionService.PressButton
    */
@@ -566,7 +566,8 @@ export const InteractionService: GenService<{
     output: typeof PressButtonResponseSchema;
   },
   /**
-   * Lists the calling bot's unconfirmed presses of the last day, oldest first. See PersonalChanged.presses.
+   * Lists the calling bot's unconfirmed presses from the last day, oldest first. PersonalChanged.presses reports new
+   * presses.
    *
    * @generated from rpc holdfast.v1.InteractionService.ListPresses
    */
@@ -576,7 +577,7 @@ export const InteractionService: GenService<{
     output: typeof ListPressesResponseSchema;
   },
   /**
-   * Takes presses off the calling bot's list. Unknown ids are ignored.
+   * Removes presses from the calling bot's list. Unknown IDs are ignored.
    *
    * @generated from rpc holdfast.v1.InteractionService.ConfirmPresses
    */
@@ -586,7 +587,7 @@ export const InteractionService: GenService<{
     output: typeof ConfirmPressesResponseSchema;
   },
   /**
-   * Shows a text to one person of a conversation, for a day. For bots.
+   * Posts a reply that only one person in the conversation can see. It expires after a day. Only for bots.
    *
    * @generated from rpc holdfast.v1.InteractionService.PostEphemeral
    */
@@ -596,7 +597,7 @@ export const InteractionService: GenService<{
     output: typeof PostEphemeralResponseSchema;
   },
   /**
-   * Replaces the text and the buttons of a reply that the calling bot has posted.
+   * Replaces the text and buttons of one of the calling bot's ephemeral replies.
    *
    * @generated from rpc holdfast.v1.InteractionService.ReplaceEphemeral
    */
@@ -606,7 +607,8 @@ export const InteractionService: GenService<{
     output: typeof ReplaceEphemeralResponseSchema;
   },
   /**
-   * Lists the replies for the caller in all conversations, oldest first. See PersonalChanged.ephemeral.
+   * Lists the caller's ephemeral replies in all conversations, oldest first. PersonalChanged.ephemeral reports
+   * changes.
    *
    * @generated from rpc holdfast.v1.InteractionService.ListEphemeral
    */
@@ -616,7 +618,7 @@ export const InteractionService: GenService<{
     output: typeof ListEphemeralResponseSchema;
   },
   /**
-   * Removes a reply. For its recipient and its bot.
+   * Removes an ephemeral reply. Only for its recipient and the bot that posted it.
    *
    * @generated from rpc holdfast.v1.InteractionService.DismissEphemeral
    */
@@ -626,7 +628,7 @@ export const InteractionService: GenService<{
     output: typeof DismissEphemeralResponseSchema;
   },
   /**
-   * Replaces the commands that are suggested for the calling bot.
+   * Replaces the slash commands that clients suggest for the calling bot.
    *
    * @generated from rpc holdfast.v1.InteractionService.SetCommands
    */
@@ -636,7 +638,8 @@ export const InteractionService: GenService<{
     output: typeof SetCommandsResponseSchema;
   },
   /**
-   * Lists the commands of a conversation's bots by name, including those of outgoing hooks.
+   * Lists the slash commands of a conversation's bots, sorted by name. Includes commands that are handled by outgoing
+   * webhooks.
    *
    * @generated from rpc holdfast.v1.InteractionService.ListCommands
    */

@@ -17,7 +17,7 @@ export const file_holdfast_v1_mail: GenFile = /*@__PURE__*/
  */
 export type MailSettings = Message<"holdfast.v1.MailSettings"> & {
   /**
-   * The server sends mail. Otherwise, only RemoveMail works.
+   * The server can send email. If this is false, only RemoveMail works.
    *
    * @generated from field: bool available = 1;
    */
@@ -31,21 +31,21 @@ export type MailSettings = Message<"holdfast.v1.MailSettings"> & {
   address: string;
 
   /**
-   * The mail contains the beginnings of messages. Otherwise, it only names who has written.
+   * Emails include the start of each message. Otherwise, they only name the senders.
    *
    * @generated from field: bool with_text = 3;
    */
   withText: boolean;
 
   /**
-   * The address to which the last code was sent, if it can still be entered.
+   * The address that the last code was sent to, if that code is still valid.
    *
    * @generated from field: string unconfirmed_address = 4;
    */
   unconfirmedAddress: string;
 
   /**
-   * The last address was forgotten because its mail server refused it for good.
+   * The previous address was deleted because its mail server permanently rejected it.
    *
    * @generated from field: bool refused = 5;
    */
@@ -219,7 +219,7 @@ export const MailLanguageSchema: GenEnum<MailLanguage> = /*@__PURE__*/
   enumDesc(file_holdfast_v1_mail, 0);
 
 /**
- * E-mail for people who have not been there for a while: once for each absence, about the messages that they have missed.
+ * Email notifications about missed messages. A person who has been away for a while gets one email for each absence.
  *
  * Every method needs `authorization: Bearer TOKEN` in the metadata.
  *
@@ -227,7 +227,7 @@ export const MailLanguageSchema: GenEnum<MailLanguage> = /*@__PURE__*/
  */
 export const MailService: GenService<{
   /**
-   * Returns where the caller gets mail.
+   * Returns the caller's email settings.
    *
    * @generated from rpc holdfast.v1.MailService.GetMail
    */
@@ -237,8 +237,8 @@ export const MailService: GenService<{
     output: typeof GetMailResponseSchema;
   },
   /**
-   * Sends a code to a new address. The earlier one is used until ConfirmMail. For the confirmed address, this only changes
-   * the other settings.
+   * Sends a confirmation code to a new address. Email keeps going to the old address until you call ConfirmMail. If
+   * the address is already confirmed, this only updates the other settings.
    *
    * @generated from rpc holdfast.v1.MailService.SetMail
    */
@@ -248,7 +248,7 @@ export const MailService: GenService<{
     output: typeof SetMailResponseSchema;
   },
   /**
-   * Uses the new address from now on.
+   * Confirms the new address and starts using it.
    *
    * @generated from rpc holdfast.v1.MailService.ConfirmMail
    */
@@ -258,7 +258,7 @@ export const MailService: GenService<{
     output: typeof ConfirmMailResponseSchema;
   },
   /**
-   * Ends the mail and forgets the address. Succeeds if there is none.
+   * Turns off email and deletes the address. Succeeds if there is no address.
    *
    * @generated from rpc holdfast.v1.MailService.RemoveMail
    */

@@ -31,7 +31,7 @@ export type SendMessageRequest = Message<"holdfast.v1.SendMessageRequest"> & {
    */
   target: {
     /**
-     * The other person in a direct conversation. The first message creates it.
+     * The recipient of a direct message. The first message creates the conversation.
      *
      * @generated from field: string username = 1;
      */
@@ -46,44 +46,45 @@ export type SendMessageRequest = Message<"holdfast.v1.SendMessageRequest"> & {
   } | { case: undefined; value?: undefined };
 
   /**
-   * 1 byte to 16 KiB of UTF-8. Stored unchanged. Can be empty with file_ids.
+   * 1 byte to 16 KiB of UTF-8, which is stored unchanged. Can be empty if file_ids is set.
    *
    * @generated from field: string text = 3;
    */
   text: string;
 
   /**
-   * 1 to 64 visible ASCII characters, unique among the sender's messages in the conversation. Use the same
-   * one for a retry.
+   * 1 to 64 visible ASCII characters, unique among the sender's messages in the conversation. Use the same ID when
+   * you retry.
    *
    * @generated from field: string client_message_id = 4;
    */
   clientMessageId: string;
 
   /**
-   * The last message number of the conversation that the sender knew at the first attempt. With it, retries
-   * are always recognised, otherwise only among the last 10,000 messages.
+   * The last message number in the conversation that the sender knew of before the first attempt. If it is set, the
+   * server always recognizes a retry. Otherwise, the server checks only the last 10,000 messages.
    *
    * @generated from field: optional uint64 known_seq = 5;
    */
   knownSeq?: bigint | undefined;
 
   /**
-   * Number of the message to which this one replies.
+   * The number of the message to quote.
    *
    * @generated from field: uint64 reply_to_seq = 6;
    */
   replyToSeq: bigint;
 
   /**
-   * In groups, replies notify the author of the original message like a mention. This prevents it.
+   * Doesn't notify the quoted author. By default, quoting someone in a channel notifies them like a mention.
    *
    * @generated from field: bool reply_quietly = 7;
    */
   replyQuietly: boolean;
 
   /**
-   * Forwards this message, which can be from any conversation that the caller can read. Leave `text` empty.
+   * To forward a message, set this field and forward_seq, and leave `text` empty. The message can be from any
+   * conversation that the caller can read.
    *
    * @generated from field: string forward_conversation_id = 8;
    */
@@ -95,39 +96,43 @@ export type SendMessageRequest = Message<"holdfast.v1.SendMessageRequest"> & {
   forwardSeq: bigint;
 
   /**
-   * At most 10 of the caller's own files, which have to be complete (FileService). `text` may be empty then.
-   * A forwarded message has its files without this.
+   * Up to 10 files that the caller has finished uploading (see FileService). If you set this, `text` can be empty. A
+   * forwarded message keeps its files automatically.
    *
    * @generated from field: repeated string file_ids = 10;
    */
   fileIds: string[];
 
   /**
-   * In groups: sends an answer into a thread (ThreadService). Number of the root, or of any answer. Without it, a
-   * reply to an answer stays in that answer's thread, and is shown in the conversation if that answer is. In groups
-   * with `topics`, a reply without a title goes into the thread of the message to which it replies.
+   * Sends the message as a reply in a channel's thread (see ThreadService). Set it to the number of the root, or of
+   * any reply in the thread.
+   *
+   * If this is unset and the message quotes a thread reply, the message goes into the same thread. It also appears in
+   * the channel if the quoted reply does. In channels with `topics`, a message that has no title and quotes another
+   * message goes into that message's thread.
    *
    * @generated from field: uint64 thread_seq = 20;
    */
   threadSeq: bigint;
 
   /**
-   * With thread_seq: shows the answer in the conversation too.
+   * With thread_seq, also shows the reply in the channel.
    *
    * @generated from field: bool also_to_group = 21;
    */
   alsoToGroup: boolean;
 
   /**
-   * In groups, without thread_seq: begins a thread with this title, at most 100 characters in one line. In groups
-   * with `topics`, the default is the beginning of the text.
+   * Starts a thread with this title, which can have up to 100 characters on one line. Only for channel messages
+   * without thread_seq. In channels with `topics`, the title defaults to the start of the text.
    *
    * @generated from field: string title = 22;
    */
   title: string;
 
   /**
-   * Sends a poll or a call. The server writes the text, and ignores `text`. Not with files or a forward.
+   * Structured content. For a poll or a call, the server generates the text and ignores `text`, and the message can't
+   * have files or be a forward.
    *
    * @generated from field: holdfast.v1.Content content = 23;
    */
@@ -180,7 +185,7 @@ export type ListMessagesRequest = Message<"holdfast.v1.ListMessagesRequest"> & {
   } | { case: undefined; value?: undefined };
 
   /**
-   * 0 means 50, and more than 200 means 200.
+   * Defaults to 50. Values above 200 are treated as 200.
    *
    * @generated from field: int32 page_size = 3;
    */
@@ -192,8 +197,8 @@ export type ListMessagesRequest = Message<"holdfast.v1.ListMessagesRequest"> & {
   pageToken: string;
 
   /**
-   * Set at most one of them. before_seq returns earlier messages, newest first. after_seq returns later ones,
-   * oldest first.
+   * Set at most one of before_seq and after_seq. before_seq returns earlier messages, newest first. after_seq returns
+   * later messages, oldest first.
    *
    * @generated from field: optional uint64 before_seq = 5;
    */
@@ -205,15 +210,16 @@ export type ListMessagesRequest = Message<"holdfast.v1.ListMessagesRequest"> & {
   afterSeq?: bigint | undefined;
 
   /**
-   * Leaves out answers that are only in their threads, and deleted answers, and returns `threads`.
+   * Omits deleted replies and replies that appear only in threads, and fills in `threads` in the response.
    *
    * @generated from field: bool threads = 7;
    */
   threads: boolean;
 
   /**
-   * Also reads a group with Conversation.preview that the caller has not joined. No events follow, so don't cache
-   * such messages. Requests for single messages, their files and a search in that group need no flag.
+   * Allows reading a channel that the caller hasn't joined, if the channel has Conversation.preview. You won't
+   * receive events for these messages, so don't cache them. You don't need a flag to get single messages or files
+   * from such a channel, or to search it.
    *
    * @generated from field: bool preview = 8;
    */
@@ -244,7 +250,7 @@ export type ListMessagesResponse = Message<"holdfast.v1.ListMessagesResponse"> &
   nextPageToken: string;
 
   /**
-   * If the request asks for them: the threads whose roots are among `messages`.
+   * The threads whose roots are in `messages`. Set only if the request sets `threads`.
    *
    * @generated from field: repeated holdfast.v1.Thread threads = 3;
    */
@@ -273,14 +279,15 @@ export type ListUnreadRequest = Message<"holdfast.v1.ListUnreadRequest"> & {
   pageToken: string;
 
   /**
-   * The kinds that the client can show. Empty: only direct conversations.
+   * The kinds of conversation that the client can show. If empty, only direct messages are listed.
    *
    * @generated from field: repeated holdfast.v1.ConversationKind kinds = 3;
    */
   kinds: ConversationKind[];
 
   /**
-   * Lists answers if they are unread in a thread that the caller follows, whatever the group's read cursor is.
+   * Includes unread replies in the threads that the caller follows, regardless of the caller's read position in the
+   * channel.
    *
    * @generated from field: bool threads = 4;
    */
@@ -326,15 +333,15 @@ export type DeleteMessagesRequest = Message<"holdfast.v1.DeleteMessagesRequest">
   conversationId: string;
 
   /**
-   * 1 to 100 message numbers. Deletes all of them or none.
+   * 1 to 100 message numbers. If any message can't be deleted, none is.
    *
    * @generated from field: repeated uint64 seqs = 2;
    */
   seqs: bigint[];
 
   /**
-   * Deletes the text for everyone; the number remains. Only for the caller's own messages. Moderators of a
-   * group can delete any.
+   * Deletes the text for everyone. The message number stays in use. People can do this only for their own messages,
+   * but channel moderators can do it for any message.
    *
    * @generated from field: bool for_everyone = 3;
    */
@@ -409,20 +416,23 @@ export const GetMessagesResponseSchema: GenMessage<GetMessagesResponse> = /*@__P
  */
 export type SearchMessagesRequest = Message<"holdfast.v1.SearchMessagesRequest"> & {
   /**
-   * Words that all have to be in the message, "phrases" in quotation marks, and filters: `from:ben`, `from:me`,
-   * `in:ben`, `in:#ops`, `before:2026-11-01`, `after:2026-11`, `on:2026-11-01` (in UTC), `has:file`, `has:link`,
-   * `in:thread` (only answers in threads), `in:#"Night shift"` (the caller's groups with this title).
-   * A word of one or two letters finds words that begin with it, and a longer one also parts of words. At most 1,000
-   * characters.
-   * `-` before any of them excludes, `word*` finds beginnings of words, and `OR` joins alternatives
-   * (docs/user/search.md).
+   * The search query, up to 1,000 characters (docs/user/search.md). A message must match all terms, unless you put
+   * `OR` between them. Put `-` before a term to exclude it. You can use these terms:
+   *
+   * - Words. A word of one or two letters matches the start of a word. A longer word matches any part of a word.
+   *   `word*` matches only the start.
+   * - Phrases in quotation marks.
+   * - Senders and places: `from:ben`, `from:me`, `in:ben`, `in:#ops`, `in:#"Night shift"` (the caller's channels with
+   *   this title) and `in:thread` (only replies in threads).
+   * - Dates in UTC: `before:2026-11-01`, `after:2026-11` and `on:2026-11-01`.
+   * - Content: `has:file` and `has:link`.
    *
    * @generated from field: string query = 1;
    */
   query: string;
 
   /**
-   * 0 means 20, and more than 200 means 200.
+   * Defaults to 20. Values above 200 are treated as 200.
    *
    * @generated from field: int32 page_size = 2;
    */
@@ -434,14 +444,14 @@ export type SearchMessagesRequest = Message<"holdfast.v1.SearchMessagesRequest">
   pageToken: string;
 
   /**
-   * Only messages of this conversation.
+   * Searches only this conversation.
    *
    * @generated from field: string conversation_id = 4;
    */
   conversationId: string;
 
   /**
-   * Only messages sent at `since` or later, and before `until`.
+   * Searches only messages that were sent at or after `since`, and before `until`.
    *
    * @generated from field: google.protobuf.Timestamp since = 5;
    */
@@ -453,7 +463,7 @@ export type SearchMessagesRequest = Message<"holdfast.v1.SearchMessagesRequest">
   until?: Timestamp | undefined;
 
   /**
-   * Chooses from the latest 200 matches those that have the words as they are typed, and whole. Otherwise the latest
+   * Ranks the 200 most recent matches, preferring whole words that match exactly as typed. Otherwise, the newest
    * messages come first.
    *
    * @generated from field: bool best_first = 7;
@@ -485,15 +495,15 @@ export type SearchMessagesResponse = Message<"holdfast.v1.SearchMessagesResponse
   nextPageToken: string;
 
   /**
-   * Set while the server is still reading older messages for its first searches: messages from before this time may
-   * be missing.
+   * Set while the server is still indexing older messages. Messages from before this time may be missing from the
+   * results.
    *
    * @generated from field: google.protobuf.Timestamp missing_before = 3;
    */
   missingBefore?: Timestamp | undefined;
 
   /**
-   * The search took too long: there may be more results. Search for rarer words, or in one conversation.
+   * The search timed out, so there may be more results. Try less common words, or search a single conversation.
    *
    * @generated from field: bool cut = 4;
    */
@@ -517,7 +527,7 @@ export type SearchHit = Message<"holdfast.v1.SearchHit"> & {
   message?: Message$1 | undefined;
 
   /**
-   * The part of the text, or the name of the file, where the search matches.
+   * The part of the text or file name that contains the match.
    *
    * @generated from field: repeated holdfast.v1.ExcerptPart excerpt = 2;
    */
@@ -541,7 +551,7 @@ export type ExcerptPart = Message<"holdfast.v1.ExcerptPart"> & {
   text: string;
 
   /**
-   * It matches the search.
+   * This part matches the search.
    *
    * @generated from field: bool found = 2;
    */
@@ -570,32 +580,34 @@ export type EditMessageRequest = Message<"holdfast.v1.EditMessageRequest"> & {
   seq: bigint;
 
   /**
-   * Like SendMessageRequest.text. Only people who are newly mentioned are notified. If they have read the
-   * message, only their connected clients learn of it: there is no push, no mail and no count of mentions.
+   * The same rules apply as for SendMessageRequest.text. An edit notifies only people who are newly mentioned. If
+   * they have already read the message, only their connected clients are told. They get no push notification or
+   * email, and their mention count doesn't change.
    *
    * @generated from field: string text = 3;
    */
   text: string;
 
   /**
-   * 1 to 64 visible ASCII characters, new for each edit of a message. Use the same one for a retry, so that
-   * the edit is made once.
+   * 1 to 64 visible ASCII characters. Use a new ID for each edit of a message, and the same ID when you retry, so
+   * that the edit is applied only once.
    *
    * @generated from field: string client_edit_id = 4;
    */
   clientEditId: string;
 
   /**
-   * The version that the author has changed. If the message has been edited since, the request is refused with
-   * EDIT_CONFLICT, unless it is a retry or the texts are equal. Without it, the edit replaces any version.
+   * The version that the author started editing. If the message has been edited since, the request fails with
+   * EDIT_CONFLICT, unless it is a retry or the texts are identical. If this is unset, the edit overwrites any
+   * version.
    *
    * @generated from field: holdfast.v1.EditBase base = 5;
    */
   base?: EditBase | undefined;
 
   /**
-   * Changes a poll or a call, in place of `text`. Options keep their votes by their ids; those of removed ones end.
-   * Buttons go beside `text`.
+   * To edit a poll or a call, set this instead of `text`. Options with unchanged IDs keep their votes, and votes for
+   * removed options are discarded. To edit buttons, set this in addition to `text`.
    *
    * @generated from field: holdfast.v1.Content content = 6;
    */
@@ -610,7 +622,7 @@ export const EditMessageRequestSchema: GenMessage<EditMessageRequest> = /*@__PUR
   messageDesc(file_holdfast_v1_message, 14);
 
 /**
- * A version of a message's text. Empty: the text with which the message was sent.
+ * Identifies a version of a message's text. An empty EditBase means the original text.
  *
  * @generated from message holdfast.v1.EditBase
  */
@@ -620,7 +632,7 @@ export type EditBase = Message<"holdfast.v1.EditBase"> & {
    */
   version: {
     /**
-     * Message.edit_time of that version.
+     * The Message.edit_time of that version.
      *
      * @generated from field: google.protobuf.Timestamp edit_time = 1;
      */
@@ -628,7 +640,7 @@ export type EditBase = Message<"holdfast.v1.EditBase"> & {
     case: "editTime";
   } | {
     /**
-     * The edit that made that version, for a client that has not seen its response yet.
+     * The ID of the edit that created that version. Use this if you haven't received the response to that edit yet.
      *
      * @generated from field: string client_edit_id = 2;
      */
@@ -649,7 +661,7 @@ export const EditBaseSchema: GenMessage<EditBase> = /*@__PURE__*/
  */
 export type EditMessageResponse = Message<"holdfast.v1.EditMessageResponse"> & {
   /**
-   * The message as it is now, which can include a later edit.
+   * The message's current state, which can include a later edit.
    *
    * @generated from field: holdfast.v1.Message message = 1;
    */
@@ -690,7 +702,7 @@ export const ListVersionsRequestSchema: GenMessage<ListVersionsRequest> = /*@__P
  */
 export type ListVersionsResponse = Message<"holdfast.v1.ListVersionsResponse"> & {
   /**
-   * Oldest first; the last one is the current text.
+   * Oldest first. The last version is the current text.
    *
    * @generated from field: repeated holdfast.v1.MessageVersion versions = 1;
    */
@@ -741,7 +753,7 @@ export type ReactRequest = Message<"holdfast.v1.ReactRequest"> & {
   seq: bigint;
 
   /**
-   * One emoji. A message can have 50 different ones.
+   * One emoji. A message can have up to 50 different emoji.
    *
    * @generated from field: string emoji = 3;
    */
@@ -753,7 +765,7 @@ export type ReactRequest = Message<"holdfast.v1.ReactRequest"> & {
   remove: boolean;
 
   /**
-   * CustomEmoji.name, in place of `emoji`, which also takes it as `:name:`.
+   * A CustomEmoji.name, as an alternative to `emoji`. You can also pass a custom emoji in `emoji` as `:name:`.
    *
    * @generated from field: string custom_emoji = 5;
    */
@@ -974,7 +986,7 @@ export const ClosePollRequestSchema: GenMessage<ClosePollRequest> = /*@__PURE__*
  */
 export type ClosePollResponse = Message<"holdfast.v1.ClosePollResponse"> & {
   /**
-   * With the final counts.
+   * The poll, with its final vote counts.
    *
    * @generated from field: holdfast.v1.Message message = 1;
    */
@@ -1015,30 +1027,30 @@ export const ListReadersRequestSchema: GenMessage<ListReadersRequest> = /*@__PUR
  */
 export type ListReadersResponse = Message<"holdfast.v1.ListReadersResponse"> & {
   /**
-   * Sorted by username, without the author and the caller. At most 50.
+   * Up to 50 readers, sorted by username. The author and the caller are omitted.
    *
    * @generated from field: repeated holdfast.v1.Member members = 1;
    */
   members: Member[];
 
   /**
-   * Number of all readers.
+   * The total number of readers.
    *
    * @generated from field: uint32 count = 2;
    */
   count: number;
 
   /**
-   * In direct conversations: number of the last message that the other person has read. 0 if that is none, or
-   * hidden.
+   * In a direct message conversation, the number of the last message that the other person has read. 0 if they have
+   * read nothing, or their read receipts are hidden.
    *
    * @generated from field: uint64 read_seq = 3;
    */
   readSeq: bigint;
 
   /**
-   * The readers are hidden, whether there are any or not. Either the caller hides what they read, or the
-   * group showed no readers when the message was sent.
+   * The caller isn't allowed to see whether anyone has read the message. Either the caller has turned off read
+   * receipts, or they were off in the channel when the message was sent.
    *
    * @generated from field: bool withheld = 4;
    */
@@ -1102,7 +1114,8 @@ export type ListPinnedRequest = Message<"holdfast.v1.ListPinnedRequest"> & {
   conversationId: string;
 
   /**
-   * Leaves out old messages that cannot be read now, as while the bucket is down. Otherwise the call fails then.
+   * Omits old messages that can't be read right now, for example because the bucket is down. Without this, the
+   * request fails in that case.
    *
    * @generated from field: bool skip_unreadable = 2;
    */
@@ -1128,14 +1141,14 @@ export type ListPinnedResponse = Message<"holdfast.v1.ListPinnedResponse"> & {
   messages: Message$1[];
 
   /**
-   * Usernames of the people who have pinned them, in the same order.
+   * The username of the person who pinned each message, in the same order as `messages`.
    *
    * @generated from field: repeated string pinned_by = 2;
    */
   pinnedBy: string[];
 
   /**
-   * Numbers of the messages that were left out because of skip_unreadable, highest first.
+   * Numbers of the messages that were omitted because of skip_unreadable, highest first.
    *
    * @generated from field: repeated uint64 unreadable_seqs = 3;
    */
@@ -1159,9 +1172,9 @@ export type ListChangesRequest = Message<"holdfast.v1.ListChangesRequest"> & {
   conversationId: string;
 
   /**
-   * `next` of an earlier call. Unset: returns no messages, only the number to begin with. Make this first
-   * call before reading the messages that you want to keep up to date. After a Resync, earlier numbers are
-   * invalid.
+   * The `next` value from an earlier response. If this is unset, the response has no messages, only a starting value
+   * for `next`. Make that first request before you load the messages that you want to keep up to date. After a
+   * Resync, earlier values are invalid.
    *
    * @generated from field: optional uint64 after = 2;
    */
@@ -1180,7 +1193,7 @@ export const ListChangesRequestSchema: GenMessage<ListChangesRequest> = /*@__PUR
  */
 export type ListChangesResponse = Message<"holdfast.v1.ListChangesResponse"> & {
   /**
-   * Each message once, without those that the caller can't see.
+   * Each changed message appears once. Messages that the caller can't see are omitted.
    *
    * @generated from field: repeated holdfast.v1.Message messages = 1;
    */
@@ -1258,7 +1271,7 @@ export type SignalTypingRequest = Message<"holdfast.v1.SignalTypingRequest"> & {
   conversationId: string;
 
   /**
-   * Number of the root of the thread in which the caller is typing; 0: in the conversation.
+   * The root of the thread in which the caller is typing, or 0 outside threads.
    *
    * @generated from field: uint64 thread_seq = 2;
    */
@@ -1290,32 +1303,32 @@ export const SignalTypingResponseSchema: GenMessage<SignalTypingResponse> = /*@_
  */
 export type SubscribeRequest = Message<"holdfast.v1.SubscribeRequest"> & {
   /**
-   * The last known message number of each conversation. A conversation that is missing here is delivered from
-   * its first message. If the map is empty, only new messages are delivered. Groups that are missing always
-   * begin with new messages.
+   * The last message number that the client knows for each conversation. If the map is empty, the stream starts with
+   * new messages. Otherwise, a direct message conversation that isn't in the map is delivered from its first message.
+   * A channel that isn't in the map always starts with new messages.
    *
    * @generated from field: map<string, uint64> cursors = 1;
    */
   cursors: { [key: string]: bigint };
 
   /**
-   * resume_token of the last received event. If it is set, `cursors` is ignored.
+   * The resume_token of the last event that you received. If this is set, `cursors` is ignored.
    *
    * @generated from field: string resume_token = 2;
    */
   resumeToken: string;
 
   /**
-   * The kinds that the client can show. Empty: only direct conversations. Kinds that the stream of the resume
-   * token did not have begin with new messages, after a Resync.
+   * The kinds of conversation that the client can show. If empty, the stream covers only direct messages. If you add
+   * a kind when you resume, you receive a Resync and then only new messages of that kind.
    *
    * @generated from field: repeated holdfast.v1.ConversationKind kinds = 3;
    */
   kinds: ConversationKind[];
 
   /**
-   * The client understands MessageChanged and MessageMarked. Other clients get a Resync of the conversation
-   * after an edit, and nothing after other changes.
+   * Set this if the client handles MessageChanged and MessageMarked. Otherwise, an edit causes a Resync of the
+   * conversation, and other changes cause no event.
    *
    * @generated from field: bool changes = 4;
    */
@@ -1330,8 +1343,8 @@ export type SubscribeRequest = Message<"holdfast.v1.SubscribeRequest"> & {
   live: boolean;
 
   /**
-   * Also sends changes to data that only the caller sees: PersonalChanged, and the conversation when its mark
-   * as unread or its section changes.
+   * Also sends changes to the caller's personal data. These are PersonalChanged events, and a Conversation event when
+   * a conversation's unread mark or section changes.
    *
    * @generated from field: bool personal = 6;
    */
@@ -1345,8 +1358,7 @@ export type SubscribeRequest = Message<"holdfast.v1.SubscribeRequest"> & {
   readers: boolean;
 
   /**
-   * Also sends ThreadChanged and ThreadsStale events. A message that was moved or got another title arrives as
-   * MessageChanged.
+   * Also sends ThreadChanged and ThreadsStale events. A message that was moved or retitled arrives as MessageChanged.
    *
    * @generated from field: bool threads = 8;
    */
@@ -1480,14 +1492,15 @@ export type SubscribeResponse = Message<"holdfast.v1.SubscribeResponse"> & {
   } | { case: undefined; value?: undefined };
 
   /**
-   * A new subscription with this token, on any server, continues after this event.
+   * To continue after this event, pass this token in a new subscription on any server.
    *
    * @generated from field: string resume_token = 15;
    */
   resumeToken: string;
 
   /**
-   * With `message`, if the request has `personal`: somebody else has written one of the subscriber's keywords in a group.
+   * The channel message in this event is from someone else and contains one of the subscriber's keywords. Set only if
+   * the request has `personal`.
    *
    * @generated from field: bool keyword_hit = 20;
    */
@@ -1529,8 +1542,8 @@ export const MessageDeletedSchema: GenMessage<MessageDeleted> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_message, 44);
 
 /**
- * A message as it is now. Sent after an edit, and after any change that the subscriber has missed. Can be
- * repeated after a resume.
+ * The current state of a message. Sent after an edit, and after any change that the subscriber missed. This event can
+ * be repeated after a resume.
  *
  * @generated from message holdfast.v1.MessageChanged
  */
@@ -1541,7 +1554,7 @@ export type MessageChanged = Message<"holdfast.v1.MessageChanged"> & {
   message?: Message$1 | undefined;
 
   /**
-   * People whom the text mentions since this edit.
+   * The people that this edit newly mentions.
    *
    * @generated from field: repeated holdfast.v1.Mention mentioned = 2;
    */
@@ -1556,7 +1569,7 @@ export const MessageChangedSchema: GenMessage<MessageChanged> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_message, 45);
 
 /**
- * Reactions to a message have changed, or it was pinned or unpinned. The text is unchanged.
+ * A message's reactions changed, or the message was pinned or unpinned. Its text is unchanged.
  *
  * @generated from message holdfast.v1.MessageMarked
  */
@@ -1577,7 +1590,7 @@ export type MessageMarked = Message<"holdfast.v1.MessageMarked"> & {
   pinned: boolean;
 
   /**
-   * All reactions as they are now. `own` is never set: it only changes if `reacted` contains the subscriber.
+   * All current reactions. `own` is never set here. Update your copy of `own` when `reacted` includes the subscriber.
    *
    * @generated from field: repeated holdfast.v1.Reaction reactions = 4;
    */
@@ -1589,7 +1602,7 @@ export type MessageMarked = Message<"holdfast.v1.MessageMarked"> & {
   reacted: Reacted[];
 
   /**
-   * Of a poll: the votes for each of its options as they are now.
+   * For a poll, the current vote count of each option.
    *
    * @generated from field: repeated holdfast.v1.PollTally tallies = 6;
    */
@@ -1652,14 +1665,14 @@ export type Reacted = Message<"holdfast.v1.Reacted"> & {
   removed: boolean;
 
   /**
-   * Set if this is a vote for that option of a poll.
+   * If the reaction is a vote in a poll, this is the option's ID.
    *
    * @generated from field: uint32 option_id = 5;
    */
   optionId: number;
 
   /**
-   * CustomEmoji.name, if it is one of the service's own. `emoji` is then `:name:`.
+   * The CustomEmoji.name, if this is a custom emoji. In that case, `emoji` is `:name:`.
    *
    * @generated from field: string custom_emoji = 6;
    */
@@ -1696,8 +1709,8 @@ export const ReadMovedSchema: GenMessage<ReadMoved> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_message, 49);
 
 /**
- * The other person in a direct conversation has read it up to read_seq. Only sent if ListReaders would show
- * it. Changes that the subscriber has missed are not repeated: call ListReaders. Not sent for groups.
+ * The other person in a direct message conversation has read up to read_seq. Sent only if ListReaders would show
+ * this, and never for channels. Missed events aren't resent, so call ListReaders to catch up.
  *
  * @generated from message holdfast.v1.ReaderMoved
  */
@@ -1726,7 +1739,7 @@ export const ReaderMovedSchema: GenMessage<ReaderMoved> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_message, 50);
 
 /**
- * The other person in a direct conversation has deleted the account.
+ * The other person in a direct message conversation has deleted their account.
  *
  * @generated from message holdfast.v1.AccountDeleted
  */
@@ -1750,7 +1763,7 @@ export const AccountDeletedSchema: GenMessage<AccountDeleted> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_message, 51);
 
 /**
- * The subscriber is no longer in this group, or the group was deleted. Clients should stop showing it.
+ * The subscriber is no longer in this channel, or the channel was deleted. Clients should stop showing it.
  *
  * @generated from message holdfast.v1.ConversationLeft
  */
@@ -1769,7 +1782,7 @@ export const ConversationLeftSchema: GenMessage<ConversationLeft> = /*@__PURE__*
   messageDesc(file_holdfast_v1_message, 52);
 
 /**
- * The people whom the subscriber blocks have changed, and with them unread counts. ListBlocked returns the
+ * The subscriber's list of blocked people has changed, which can affect unread counts. Call ListBlocked to get the
  * new list.
  *
  * @generated from message holdfast.v1.BlocksChanged
@@ -1785,7 +1798,7 @@ export const BlocksChangedSchema: GenMessage<BlocksChanged> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_message, 53);
 
 /**
- * Data that only the subscriber sees has changed, on one of its devices. See PersonalService and QuietService.
+ * The subscriber's personal data has changed, for example on another device. See PersonalService and QuietService.
  *
  * @generated from message holdfast.v1.PersonalChanged
  */
@@ -1812,7 +1825,7 @@ export type PersonalChanged = Message<"holdfast.v1.PersonalChanged"> & {
   saved: boolean;
 
   /**
-   * The account is used on a new device, or a new one was confirmed or logged out: call ListSessions.
+   * A new device signed in, or a new device was confirmed or signed out: call ListSessions.
    *
    * @generated from field: bool devices = 4;
    */
@@ -1826,7 +1839,7 @@ export type PersonalChanged = Message<"holdfast.v1.PersonalChanged"> & {
   quietHours: boolean;
 
   /**
-   * The second factors may have changed, for example because an administrator has removed them: call GetSecurity.
+   * The two-factor settings may have changed, for example because an admin reset them: call GetSecurity.
    *
    * @generated from field: bool security = 6;
    */
@@ -1868,7 +1881,7 @@ export type PersonalChanged = Message<"holdfast.v1.PersonalChanged"> & {
   preferences: boolean;
 
   /**
-   * The service's emoji have changed: call EmojiService.ListEmoji.
+   * The custom emoji have changed: call EmojiService.ListEmoji.
    *
    * @generated from field: bool emoji = 11;
    */
@@ -1882,7 +1895,7 @@ export type PersonalChanged = Message<"holdfast.v1.PersonalChanged"> & {
   reminders: boolean;
 
   /**
-   * A drill may have begun, or was answered: call DrillService.GetPendingDrill.
+   * A drill may have started, or the subscriber responded to one: call DrillService.GetPendingDrill.
    *
    * @generated from field: bool drill = 14;
    */
@@ -1896,7 +1909,7 @@ export type PersonalChanged = Message<"holdfast.v1.PersonalChanged"> & {
   ephemeral: boolean;
 
   /**
-   * A button of the calling bot was pressed: call InteractionService.ListPresses.
+   * Someone pressed one of the calling bot's buttons: call InteractionService.ListPresses.
    *
    * @generated from field: bool presses = 16;
    */
@@ -1918,7 +1931,7 @@ export const PersonalChangedSchema: GenMessage<PersonalChanged> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_message, 54);
 
 /**
- * A text that somebody has typed in a conversation but not sent.
+ * Text that the user has typed in a conversation but hasn't sent.
  *
  * @generated from message holdfast.v1.Draft
  */
@@ -1936,7 +1949,7 @@ export type Draft = Message<"holdfast.v1.Draft"> & {
   text: string;
 
   /**
-   * Increases with each change or removal of any of the account's drafts.
+   * Increases whenever any of the account's drafts is changed or removed.
    *
    * @generated from field: uint64 version = 3;
    */
@@ -1956,14 +1969,14 @@ export const DraftSchema: GenMessage<Draft> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_message, 55);
 
 /**
- * The server does not know which changes to older messages the subscriber has missed. New messages are still
- * delivered without gaps. Clients should read again what they show.
+ * The subscriber may have missed changes to older messages, and the server can't tell which. Clients should reload
+ * the messages that they show. New messages are still delivered without gaps.
  *
  * @generated from message holdfast.v1.Resync
  */
 export type Resync = Message<"holdfast.v1.Resync"> & {
   /**
-   * Empty: all conversations.
+   * If empty, the resync applies to all conversations.
    *
    * @generated from field: string conversation_id = 1;
    */
@@ -1978,7 +1991,8 @@ export const ResyncSchema: GenMessage<Resync> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_message, 56);
 
 /**
- * A person is typing. Expires after 15 s, or when a message from them arrives. Has no resume_token.
+ * A person is typing. The indicator expires after 15 seconds, or when a message from that person arrives. This event
+ * has no resume_token.
  *
  * @generated from message holdfast.v1.Typing
  */
@@ -1999,7 +2013,7 @@ export type Typing = Message<"holdfast.v1.Typing"> & {
   username: string;
 
   /**
-   * As in SignalTypingRequest.
+   * The same as in SignalTypingRequest.
    *
    * @generated from field: uint64 thread_seq = 4;
    */
@@ -2014,7 +2028,7 @@ export const TypingSchema: GenMessage<Typing> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_message, 57);
 
 /**
- * What a device tells others about a voice or video call (CallService). Has no resume_token.
+ * A signal from a device in a voice or video call. See CallService. This event has no resume_token.
  *
  * @generated from message holdfast.v1.CallSignal
  */
@@ -2037,14 +2051,14 @@ export type CallSignal = Message<"holdfast.v1.CallSignal"> & {
   username: string;
 
   /**
-   * Only this member gets the signal. Empty: all members do.
+   * The member who should receive the signal. If empty, all members receive it.
    *
    * @generated from field: string to_account_id = 4;
    */
   toAccountId: string;
 
   /**
-   * At most 32 KiB, which only devices read.
+   * Up to 32 KiB. The server relays this without interpreting it.
    *
    * @generated from field: string content = 5;
    */
@@ -2059,7 +2073,7 @@ export const CallSignalSchema: GenMessage<CallSignal> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_message, 58);
 
 /**
- * People for whom the caller has called GetPresence have come or gone. Has no resume_token.
+ * The presence of people that the caller requested with GetPresence has changed. This event has no resume_token.
  *
  * @generated from message holdfast.v1.PresenceChanged
  */
@@ -2070,7 +2084,7 @@ export type PresenceChanged = Message<"holdfast.v1.PresenceChanged"> & {
   accountIds: string[];
 
   /**
-   * One for each id.
+   * One for each ID.
    *
    * @generated from field: repeated holdfast.v1.PresenceState states = 2;
    */
@@ -2085,7 +2099,7 @@ export const PresenceChangedSchema: GenMessage<PresenceChanged> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_message, 59);
 
 /**
- * Sent when the stream starts and then at least every 30 s.
+ * Sent when the stream starts, and then at least every 30 seconds.
  *
  * @generated from message holdfast.v1.Heartbeat
  */
@@ -2100,14 +2114,14 @@ export const HeartbeatSchema: GenMessage<Heartbeat> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_message, 60);
 
 /**
- * Messages: sending, reading and deleting them, and receiving new ones.
+ * Sends, reads, edits and deletes messages, and streams events.
  *
  * @generated from service holdfast.v1.MessageService
  */
 export const MessageService: GenService<{
   /**
-   * Adds a message to a conversation. Repeated calls with the same client_message_id add it only once.
-   * Returns when the message is durable.
+   * Sends a message to a conversation. Retries with the same client_message_id store it only once. Returns when the
+   * message is durably stored.
    *
    * @generated from rpc holdfast.v1.MessageService.SendMessage
    */
@@ -2127,8 +2141,7 @@ export const MessageService: GenService<{
     output: typeof ListMessagesResponseSchema;
   },
   /**
-   * Lists the messages from others after the caller's read cursors, in all conversations, oldest first. Leaves
-   * out deleted ones.
+   * Lists unread messages from other people in all conversations, oldest first. Omits deleted messages.
    *
    * @generated from rpc holdfast.v1.MessageService.ListUnread
    */
@@ -2138,7 +2151,7 @@ export const MessageService: GenService<{
     output: typeof ListUnreadResponseSchema;
   },
   /**
-   * Deletes messages for the caller only, or the caller's own messages for everyone.
+   * Deletes messages for the caller only, or deletes the caller's own messages for everyone.
    *
    * @generated from rpc holdfast.v1.MessageService.DeleteMessages
    */
@@ -2148,8 +2161,7 @@ export const MessageService: GenService<{
     output: typeof DeleteMessagesResponseSchema;
   },
   /**
-   * Returns messages by their numbers, for example those to which others reply. Leaves out messages that the
-   * caller can't see.
+   * Returns messages by number, for example to show quoted messages. Omits messages that the caller can't see.
    *
    * @generated from rpc holdfast.v1.MessageService.GetMessages
    */
@@ -2159,8 +2171,8 @@ export const MessageService: GenService<{
     output: typeof GetMessagesResponseSchema;
   },
   /**
-   * Finds messages in everything that the caller can read, by words, parts of words, phrases and names of files.
-   * Differences in case, width and accents don't matter.
+   * Searches all messages that the caller can read for words, parts of words, phrases and file names. The search
+   * ignores case, character width and accents.
    *
    * @generated from rpc holdfast.v1.MessageService.SearchMessages
    */
@@ -2170,8 +2182,8 @@ export const MessageService: GenService<{
     output: typeof SearchMessagesResponseSchema;
   },
   /**
-   * Changes the text of one of the caller's messages, up to 24 hours after it was sent. Its number, its
-   * reactions and its state in unread counts stay.
+   * Edits one of the caller's messages, up to 24 hours after it was sent. The message keeps its number, its reactions
+   * and its read or unread state.
    *
    * @generated from rpc holdfast.v1.MessageService.EditMessage
    */
@@ -2181,7 +2193,7 @@ export const MessageService: GenService<{
     output: typeof EditMessageResponseSchema;
   },
   /**
-   * Returns all earlier texts of a message and the current one.
+   * Returns a message's edit history, including the current version.
    *
    * @generated from rpc holdfast.v1.MessageService.ListVersions
    */
@@ -2191,7 +2203,7 @@ export const MessageService: GenService<{
     output: typeof ListVersionsResponseSchema;
   },
   /**
-   * Adds or removes a reaction to a message. Repeating this changes nothing.
+   * Adds or removes a reaction to a message. Idempotent.
    *
    * @generated from rpc holdfast.v1.MessageService.React
    */
@@ -2201,7 +2213,7 @@ export const MessageService: GenService<{
     output: typeof ReactResponseSchema;
   },
   /**
-   * Lists the people who have reacted with an emoji, in the order of their reactions.
+   * Lists the people who reacted with an emoji, in the order in which they reacted.
    *
    * @generated from rpc holdfast.v1.MessageService.ListReactions
    */
@@ -2211,8 +2223,8 @@ export const MessageService: GenService<{
     output: typeof ListReactionsResponseSchema;
   },
   /**
-   * Chooses an option of a poll, or takes that vote back. With a single choice, it replaces the caller's earlier vote.
-   * Repeating this changes nothing.
+   * Adds or removes a vote for a poll option. In a single-choice poll, a new vote replaces the caller's previous
+   * vote. Idempotent.
    *
    * @generated from rpc holdfast.v1.MessageService.Vote
    */
@@ -2222,7 +2234,7 @@ export const MessageService: GenService<{
     output: typeof VoteResponseSchema;
   },
   /**
-   * Lists the people who have chosen an option, in the order of their votes.
+   * Lists the people who voted for an option, in the order in which they voted.
    *
    * @generated from rpc holdfast.v1.MessageService.ListVoters
    */
@@ -2232,7 +2244,7 @@ export const MessageService: GenService<{
     output: typeof ListVotersResponseSchema;
   },
   /**
-   * Ends the voting for good. For the poll's author, and in groups also for moderators. Repeating this changes nothing.
+   * Closes a poll permanently. Only for the poll's author and channel moderators. Idempotent.
    *
    * @generated from rpc holdfast.v1.MessageService.ClosePoll
    */
@@ -2242,9 +2254,10 @@ export const MessageService: GenService<{
     output: typeof ClosePollResponseSchema;
   },
   /**
-   * Lists the people who have read this message or a later one. Leaves out people who hide what they read
-   * (Privacy.hide_reading), and is empty if the caller does. In groups, the group's setting applies
-   * (ReadReceipts). Blocks hide readers in both directions.
+   * Lists the people who have read this message or a later one. People who turned off read receipts
+   * (Privacy.hide_reading) are omitted, and the list is empty if the caller turned them off. In channels, the
+   * channel's ReadReceipts setting applies. A reader is also omitted if the reader or the caller has blocked the
+   * other.
    *
    * @generated from rpc holdfast.v1.MessageService.ListReaders
    */
@@ -2254,7 +2267,7 @@ export const MessageService: GenService<{
     output: typeof ListReadersResponseSchema;
   },
   /**
-   * Pins a message for everybody in the conversation, or unpins it. In groups, only for moderators.
+   * Pins or unpins a message for everyone in the conversation. In channels, only moderators can do this.
    *
    * @generated from rpc holdfast.v1.MessageService.PinMessage
    */
@@ -2264,7 +2277,7 @@ export const MessageService: GenService<{
     output: typeof PinMessageResponseSchema;
   },
   /**
-   * Lists the pinned messages, latest message first.
+   * Lists the pinned messages, newest message first.
    *
    * @generated from rpc holdfast.v1.MessageService.ListPinned
    */
@@ -2274,8 +2287,8 @@ export const MessageService: GenService<{
     output: typeof ListPinnedResponseSchema;
   },
   /**
-   * Returns the messages that were changed or deleted for everyone since an earlier call, as they are now.
-   * For clients that store messages.
+   * Returns the current state of the messages that were changed or deleted for everyone since an earlier request. Use
+   * this to keep a cache up to date.
    *
    * @generated from rpc holdfast.v1.MessageService.ListChanges
    */
@@ -2285,9 +2298,9 @@ export const MessageService: GenService<{
     output: typeof ListChangesResponseSchema;
   },
   /**
-   * Shows the others in a conversation that the caller is typing. Repeat this every 8 s while it is true,
-   * because the signal expires after 15 s. Signals are not stored and can get lost. Has no effect in groups
-   * with more than 200 members.
+   * Shows the other members that the caller is typing. The signal expires after 15 seconds, so repeat it every 8
+   * seconds while the caller types. Signals aren't stored and can be lost. Has no effect in channels with more than
+   * 200 members.
    *
    * @generated from rpc holdfast.v1.MessageService.SignalTyping
    */
@@ -2297,8 +2310,8 @@ export const MessageService: GenService<{
     output: typeof SignalTypingResponseSchema;
   },
   /**
-   * Reports a message to the service's administrators, and in groups also to the moderators. They see who has
-   * reported it, and can delete it. Repeating this changes nothing.
+   * Reports a message to the workspace's admins, and to the channel's moderators if it is in a channel. They can see
+   * who reported the message, and can delete it. Idempotent.
    *
    * @generated from rpc holdfast.v1.MessageService.ReportMessage
    */

@@ -17,50 +17,53 @@ export const file_holdfast_v1_notice: GenFile = /*@__PURE__*/
   fileDesc("Chhob2xkZmFzdC92MS9ub3RpY2UucHJvdG8SC2hvbGRmYXN0LnYxIukBCgZOb3RpY2USCgoCaWQYASABKAkSDAoEa2luZBgCIAEoCRIPCgdzdW1tYXJ5GAMgASgJEg4KBnVyZ2VudBgEIAEoCBINCgVjb3VudBgFIAEoDRIoCgR0aW1lGAYgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBIXCg9jb252ZXJzYXRpb25faWQYByABKAkSDQoFdGl0bGUYCCABKAkSDgoGbWVtYmVyGAkgASgIEgwKBHN0ZXAYCiABKA0SJQoHbWVzc2FnZRgLIAEoCzIULmhvbGRmYXN0LnYxLk1lc3NhZ2UiFAoSTGlzdE5vdGljZXNSZXF1ZXN0IjsKE0xpc3ROb3RpY2VzUmVzcG9uc2USJAoHbm90aWNlcxgBIAMoCzITLmhvbGRmYXN0LnYxLk5vdGljZSIkChVEaXNtaXNzTm90aWNlc1JlcXVlc3QSCwoDaWRzGAEgAygJIjEKFkRpc21pc3NOb3RpY2VzUmVzcG9uc2USFwoPZGlzbWlzc2VkX2NvdW50GAEgASgNMrwBCg1Ob3RpY2VTZXJ2aWNlElAKC0xpc3ROb3RpY2VzEh8uaG9sZGZhc3QudjEuTGlzdE5vdGljZXNSZXF1ZXN0GiAuaG9sZGZhc3QudjEuTGlzdE5vdGljZXNSZXNwb25zZRJZCg5EaXNtaXNzTm90aWNlcxIiLmhvbGRmYXN0LnYxLkRpc21pc3NOb3RpY2VzUmVxdWVzdBojLmhvbGRmYXN0LnYxLkRpc21pc3NOb3RpY2VzUmVzcG9uc2ViBnByb3RvMw", [file_google_protobuf_timestamp, file_holdfast_v1_conversation]);
 
 /**
- * Events of one kind in one conversation share a notice.
+ * Events of the same kind in the same conversation are combined into one notice.
  *
  * @generated from message holdfast.v1.Notice
  */
 export type Notice = Message<"holdfast.v1.Notice"> & {
   /**
-   * Changes with each further event. Dismissing an older id leaves the later events.
+   * Changes with each new event. Dismissing an older ID doesn't dismiss later events.
    *
    * @generated from field: string id = 1;
    */
   id: string;
 
   /**
-   * "page-unreached": an urgent message reached nobody. "page-unanswered": it expired without an acknowledgement.
-   * "page-stalled": it reached somebody, but could not be escalated further.
-   * "step-emptied": an escalation step reaches nobody. Later versions add kinds: show `summary` for an unknown one.
+   * The kind of problem. Later versions can add kinds, so show `summary` for any kind that isn't listed here:
+   *
+   * - "page-unreached": an urgent message reached no one.
+   * - "page-unanswered": an urgent message expired without an acknowledgment.
+   * - "page-stalled": an urgent message reached someone, but couldn't be escalated further.
+   * - "step-emptied": an escalation step reaches no one.
    *
    * @generated from field: string kind = 2;
    */
   kind: string;
 
   /**
-   * What has happened, in English.
+   * What happened, in English.
    *
    * @generated from field: string summary = 3;
    */
   summary: string;
 
   /**
-   * It notifies like an urgent message.
+   * The notice notifies the caller like an urgent message.
    *
    * @generated from field: bool urgent = 4;
    */
   urgent: boolean;
 
   /**
-   * Events since the caller last dismissed the notice.
+   * The number of events since the caller last dismissed the notice.
    *
    * @generated from field: uint32 count = 5;
    */
   count: number;
 
   /**
-   * Of the latest event.
+   * The time of the latest event.
    *
    * @generated from field: google.protobuf.Timestamp time = 6;
    */
@@ -72,7 +75,8 @@ export type Notice = Message<"holdfast.v1.Notice"> & {
   conversationId: string;
 
   /**
-   * The channel's name. Empty for a direct conversation, a deleted channel, and a channel that the caller may not see.
+   * The channel's name. Empty for a direct message, a deleted channel, or a channel that the caller isn't allowed to
+   * see.
    *
    * @generated from field: string title = 8;
    */
@@ -86,14 +90,14 @@ export type Notice = Message<"holdfast.v1.Notice"> & {
   member: boolean;
 
   /**
-   * The step of the escalation policy, from 1. 0: none.
+   * The step of the escalation policy, starting at 1. 0 if no step applies.
    *
    * @generated from field: uint32 step = 10;
    */
   step: number;
 
   /**
-   * The message of the latest event. Unset unless the caller may read it.
+   * The message that the latest event is about. Unset if the caller can't read it.
    *
    * @generated from field: holdfast.v1.Message message = 11;
    */
@@ -142,7 +146,7 @@ export const ListNoticesResponseSchema: GenMessage<ListNoticesResponse> = /*@__P
  */
 export type DismissNoticesRequest = Message<"holdfast.v1.DismissNoticesRequest"> & {
   /**
-   * Unknown ids are ignored, and so are ids after the first 100.
+   * Unknown IDs are ignored. Only the first 100 IDs are used.
    *
    * @generated from field: repeated string ids = 1;
    */
@@ -161,7 +165,7 @@ export const DismissNoticesRequestSchema: GenMessage<DismissNoticesRequest> = /*
  */
 export type DismissNoticesResponse = Message<"holdfast.v1.DismissNoticesResponse"> & {
   /**
-   * How many notices this request has dismissed.
+   * The number of notices that this request dismissed.
    *
    * @generated from field: uint32 dismissed_count = 1;
    */
@@ -176,14 +180,14 @@ export const DismissNoticesResponseSchema: GenMessage<DismissNoticesResponse> = 
   messageDesc(file_holdfast_v1_notice, 4);
 
 /**
- * Problems that the caller is responsible for, such as an urgent message that reached nobody. PersonalChanged.notices
- * reports changes.
+ * Notices tell the caller about problems that they are responsible for, such as an urgent message that reached no
+ * one. PersonalChanged.notices reports changes.
  *
  * @generated from service holdfast.v1.NoticeService
  */
 export const NoticeService: GenService<{
   /**
-   * Lists the notices that the caller has not dismissed: urgent ones first, then the latest first. At most 100.
+   * Lists up to 100 notices that the caller hasn't dismissed. Urgent notices come first, then the newest.
    *
    * @generated from rpc holdfast.v1.NoticeService.ListNotices
    */
@@ -193,7 +197,7 @@ export const NoticeService: GenService<{
     output: typeof ListNoticesResponseSchema;
   },
   /**
-   * Dismisses notices on all of the caller's devices. Repeating this changes nothing.
+   * Dismisses notices on all of the caller's devices. Idempotent.
    *
    * @generated from rpc holdfast.v1.NoticeService.DismissNotices
    */

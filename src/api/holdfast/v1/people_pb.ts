@@ -38,14 +38,14 @@ export type Profile = Message<"holdfast.v1.Profile"> & {
   displayName: string;
 
   /**
-   * A short text by the person, such as "on call". May be empty.
+   * A short status that the person has set, such as "on call". May be empty.
    *
    * @generated from field: string status = 4;
    */
   status: string;
 
   /**
-   * There is no account with this id.
+   * There is no account with this ID.
    *
    * @generated from field: bool deleted = 5;
    */
@@ -59,14 +59,14 @@ export type Profile = Message<"holdfast.v1.Profile"> & {
   createTime?: Timestamp | undefined;
 
   /**
-   * An administrator has disabled the account: nobody can log in to it now.
+   * An admin has disabled the account, so no one can sign in to it.
    *
    * @generated from field: bool disabled = 7;
    */
   disabled: boolean;
 
   /**
-   * A picture of the person. Download it with FilePlace.account_id. Empty if there is none.
+   * The person's profile photo, or empty if there is none. To download it, set FilePlace.account_id.
    *
    * @generated from field: string picture_file_id = 8;
    */
@@ -85,22 +85,22 @@ export const ProfileSchema: GenMessage<Profile> = /*@__PURE__*/
  */
 export type SetProfileRequest = Message<"holdfast.v1.SetProfileRequest"> & {
   /**
-   * One line of at most 64 characters; surrounding spaces are removed. Empty removes the name. If this is
-   * unset, the name stays.
+   * One line of up to 64 characters. Leading and trailing spaces are removed. An empty string removes the name. If
+   * this is unset, the name is unchanged.
    *
    * @generated from field: optional string display_name = 1;
    */
   displayName?: string | undefined;
 
   /**
-   * The same for the status, with at most 100 characters.
+   * The same rules apply as for display_name, but the limit is 100 characters.
    *
    * @generated from field: optional string status = 2;
    */
   status?: string | undefined;
 
   /**
-   * One of the caller's own files, which has to be a complete picture. Empty removes the picture.
+   * An image that the caller has finished uploading. Empty removes the profile photo.
    *
    * @generated from field: optional string picture_file_id = 3;
    */
@@ -157,7 +157,7 @@ export const GetProfilesRequestSchema: GenMessage<GetProfilesRequest> = /*@__PUR
  */
 export type GetProfilesResponse = Message<"holdfast.v1.GetProfilesResponse"> & {
   /**
-   * One for each id, in the order of the request.
+   * One for each ID, in the order of the request.
    *
    * @generated from field: repeated holdfast.v1.Profile profiles = 1;
    */
@@ -176,29 +176,29 @@ export const GetProfilesResponseSchema: GenMessage<GetProfilesResponse> = /*@__P
  */
 export type FindPeopleRequest = Message<"holdfast.v1.FindPeopleRequest"> & {
   /**
-   * At most 128 characters. Each word of the text must begin a word of a name. Empty finds everybody.
+   * Up to 128 characters. Each word of the text must be the start of a word in a name. Empty text finds everyone.
    *
    * @generated from field: string text = 1;
    */
   text: string;
 
   /**
-   * Maximum number of results. 0 means 50, and more than 200 means 200. A page can have fewer even if another
-   * one follows.
+   * The maximum number of results. Defaults to 50, and values above 200 are treated as 200. A short page isn't
+   * necessarily the last one.
    *
    * @generated from field: int32 page_size = 2;
    */
   pageSize: number;
 
   /**
-   * next_page_token of the previous page for the same text.
+   * The next_page_token from the previous response for the same text.
    *
    * @generated from field: string page_token = 3;
    */
   pageToken: string;
 
   /**
-   * Also finds names that contain a word of the text anywhere: "kafor" finds Okafor.
+   * Also matches in the middle of words. For example, "kafor" finds Okafor.
    *
    * @generated from field: bool within_words = 4;
    */
@@ -281,7 +281,8 @@ export type GetPresenceRequest = Message<"holdfast.v1.GetPresenceRequest"> & {
   accountIds: string[];
 
   /**
-   * The caller has used the client since the last call, which counts like a SignalPresence.
+   * The caller has used the client since the previous request. Setting this has the same effect as calling
+   * SignalPresence.
    *
    * @generated from field: bool active = 2;
    */
@@ -300,15 +301,15 @@ export const GetPresenceRequestSchema: GenMessage<GetPresenceRequest> = /*@__PUR
  */
 export type GetPresenceResponse = Message<"holdfast.v1.GetPresenceResponse"> & {
   /**
-   * One for each id, in the order of the request.
+   * One for each ID, in the order of the request.
    *
    * @generated from field: repeated holdfast.v1.PresenceState states = 1;
    */
   states: PresenceState[];
 
   /**
-   * The caller has a stream with `live` on this server. For 3 minutes it receives a PresenceChanged when one of
-   * these people comes or goes, unless the caller is away.
+   * The caller has a `live` subscription on this server. For the next 3 minutes, that stream receives PresenceChanged
+   * events for these people, unless the caller is away.
    *
    * @generated from field: bool reported = 2;
    */
@@ -341,8 +342,8 @@ export type Privacy = Message<"holdfast.v1.Privacy"> & {
   hideTyping: boolean;
 
   /**
-   * Others can't see what the caller has read, and the caller can't see what they have read. Has no effect in
-   * groups that require read receipts.
+   * Turns off read receipts in both directions. Others can't see what the caller has read, and the caller can't see
+   * what they have read. Has no effect in channels that require read receipts.
    *
    * @generated from field: bool hide_reading = 3;
    */
@@ -499,7 +500,7 @@ export const UnblockResponseSchema: GenMessage<UnblockResponse> = /*@__PURE__*/
  */
 export type ListBlockedRequest = Message<"holdfast.v1.ListBlockedRequest"> & {
   /**
-   * 0 means 50, and more than 200 means 200.
+   * Defaults to 50. Values above 200 are treated as 200.
    *
    * @generated from field: int32 page_size = 1;
    */
@@ -602,7 +603,7 @@ export const PresenceStateSchema: GenEnum<PresenceState> = /*@__PURE__*/
   enumDesc(file_holdfast_v1_people, 0);
 
 /**
- * How people appear to others: display names, statuses, presence, and blocks.
+ * Profiles, presence, privacy settings and blocking.
  *
  * Every method needs `authorization: Bearer TOKEN` in the metadata.
  *
@@ -610,7 +611,7 @@ export const PresenceStateSchema: GenEnum<PresenceState> = /*@__PURE__*/
  */
 export const PeopleService: GenService<{
   /**
-   * Changes the caller's profile. Refused with UPGRADE_UNFINISHED while a server runs an older version.
+   * Changes the caller's profile. Fails with UPGRADE_UNFINISHED while any node runs an older version.
    *
    * @generated from rpc holdfast.v1.PeopleService.SetProfile
    */
@@ -630,9 +631,9 @@ export const PeopleService: GenService<{
     output: typeof GetProfilesResponseSchema;
   },
   /**
-   * Finds people whose usernames or display names have words that begin with the text, without regard to
-   * case, width and accents. Sorted: the exact username, then usernames that begin with the text, then all
-   * others.
+   * Finds people by the start of any word in their username or display name, ignoring case, character width and
+   * accents. An exact username match comes first, followed by usernames that start with the text, and then all other
+   * matches.
    *
    * @generated from rpc holdfast.v1.PeopleService.FindPeople
    */
@@ -642,7 +643,7 @@ export const PeopleService: GenService<{
     output: typeof FindPeopleResponseSchema;
   },
   /**
-   * Shows others that the caller is active, for 5 minutes. Repeat this while the caller uses the client.
+   * Shows the caller as active for 5 minutes. Repeat this while the caller is using the client.
    *
    * @generated from rpc holdfast.v1.PeopleService.SignalPresence
    */
@@ -652,8 +653,8 @@ export const PeopleService: GenService<{
     output: typeof SignalPresenceResponseSchema;
   },
   /**
-   * Returns whether people are online. Call this for the people on the screen: every 2 minutes if `reported` is
-   * set in the response, otherwise every 20 s.
+   * Returns whether people are online. Call this for the people on screen every 20 seconds, or every 2 minutes if the
+   * response has `reported` set.
    *
    * @generated from rpc holdfast.v1.PeopleService.GetPresence
    */
@@ -663,7 +664,7 @@ export const PeopleService: GenService<{
     output: typeof GetPresenceResponseSchema;
   },
   /**
-   * Returns what the caller hides from others.
+   * Returns the caller's privacy settings.
    *
    * @generated from rpc holdfast.v1.PeopleService.GetPrivacy
    */
@@ -673,7 +674,7 @@ export const PeopleService: GenService<{
     output: typeof GetPrivacyResponseSchema;
   },
   /**
-   * Changes what the caller hides from others, on all devices.
+   * Updates the caller's privacy settings, which apply to all devices.
    *
    * @generated from rpc holdfast.v1.PeopleService.SetPrivacy
    */
@@ -683,9 +684,9 @@ export const PeopleService: GenService<{
     output: typeof SetPrivacyResponseSchema;
   },
   /**
-   * Blocks a person, who is not told. Their new direct messages are hidden, the caller can't send them any,
-   * they can't add the caller to groups, and their messages in groups don't count as unread. Succeeds if the
-   * person is already blocked.
+   * Blocks a person without telling them. Their new direct messages are hidden, and the caller can't message them.
+   * They can't add the caller to channels, and their channel messages don't count as unread. Succeeds if the person
+   * is already blocked.
    *
    * @generated from rpc holdfast.v1.PeopleService.Block
    */
@@ -695,7 +696,7 @@ export const PeopleService: GenService<{
     output: typeof BlockResponseSchema;
   },
   /**
-   * Ends a block. Direct messages sent during the block stay hidden. Succeeds if the person is not blocked.
+   * Unblocks a person. Direct messages sent during the block stay hidden. Succeeds if the person isn't blocked.
    *
    * @generated from rpc holdfast.v1.PeopleService.Unblock
    */
@@ -705,7 +706,7 @@ export const PeopleService: GenService<{
     output: typeof UnblockResponseSchema;
   },
   /**
-   * Lists the people whom the caller blocks, sorted by username. A block ends when either account is deleted.
+   * Lists the people that the caller has blocked, sorted by username. A block ends when either account is deleted.
    *
    * @generated from rpc holdfast.v1.PeopleService.ListBlocked
    */

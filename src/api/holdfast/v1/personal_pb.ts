@@ -28,8 +28,9 @@ export type MarkUnreadRequest = Message<"holdfast.v1.MarkUnreadRequest"> & {
   conversationId: string;
 
   /**
-   * Counts this message and the later ones as unread until they are read again (Conversation.unread_from_seq).
-   * Earlier unread messages stay unread. Read receipts and threads stay as they are, and nothing notifies again.
+   * Counts this message and all later ones as unread until the caller reads them again (see
+   * Conversation.unread_from_seq). Earlier unread messages stay unread. This doesn't affect read receipts or threads,
+   * and causes no notifications.
    *
    * @generated from field: uint64 from_seq = 2;
    */
@@ -74,7 +75,7 @@ export const MarkAllReadRequestSchema: GenMessage<MarkAllReadRequest> = /*@__PUR
  */
 export type MarkAllReadResponse = Message<"holdfast.v1.MarkAllReadResponse"> & {
   /**
-   * Number of conversations in which something was unread.
+   * The number of conversations that had something unread.
    *
    * @generated from field: uint32 conversation_count = 1;
    */
@@ -135,14 +136,14 @@ export type SaveDraftRequest = Message<"holdfast.v1.SaveDraftRequest"> & {
   conversationId: string;
 
   /**
-   * At most 16 KiB of UTF-8. Save a draft some seconds after the last keystroke, not after each one.
+   * Up to 16 KiB of UTF-8. Save a draft a few seconds after the last keystroke, not after every keystroke.
    *
    * @generated from field: string text = 2;
    */
   text: string;
 
   /**
-   * Version of the draft from which the text was made. 0 if there was none.
+   * The version of the draft that this text is based on, or 0 if there was no draft.
    *
    * @generated from field: uint64 known_version = 3;
    */
@@ -161,14 +162,15 @@ export const SaveDraftRequestSchema: GenMessage<SaveDraftRequest> = /*@__PURE__*
  */
 export type SaveDraftResponse = Message<"holdfast.v1.SaveDraftResponse"> & {
   /**
-   * The stored draft after the call.
+   * The draft that is now stored.
    *
    * @generated from field: holdfast.v1.Draft draft = 1;
    */
   draft?: Draft | undefined;
 
   /**
-   * False if `draft` is a different one, which was kept. Ask the user, or save again with its version.
+   * False if the server kept a different draft, which is returned in `draft`. Ask the user which to keep, or save
+   * again with that draft's version.
    *
    * @generated from field: bool saved = 2;
    */
@@ -221,7 +223,7 @@ export type ListDraftsResponse = Message<"holdfast.v1.ListDraftsResponse"> & {
   nextPageToken: string;
 
   /**
-   * Drafts that are not listed and have a lower version were removed.
+   * If you have a draft with a lower version that isn't in the list, that draft was removed.
    *
    * @generated from field: uint64 last_version = 3;
    */
@@ -356,17 +358,17 @@ export const SavedMessageSchema: GenMessage<SavedMessage> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_personal, 14);
 
 /**
- * Data that only the caller sees, on all devices. Subscribe with `personal` to receive changes.
+ * The caller's personal data, which is private and shared across their devices. Subscribe with `personal` to receive
+ * changes.
  *
- * Methods that change something are refused with UPGRADE_UNFINISHED while a node of the cluster runs a
- * version without them.
+ * Changes fail with UPGRADE_UNFINISHED while any node runs a version that doesn't support them.
  *
  * @generated from service holdfast.v1.PersonalService
  */
 export const PersonalService: GenService<{
   /**
-   * Marks a conversation as unread until the caller reads it (MarkRead) or sends a message in it. Does not
-   * change the read cursor, and changes the unread count only with from_seq.
+   * Marks a conversation as unread until the caller reads it (MarkRead) or sends a message in it. The read position
+   * doesn't move. The unread count changes only if you set from_seq.
    *
    * @generated from rpc holdfast.v1.PersonalService.MarkUnread
    */
@@ -376,8 +378,8 @@ export const PersonalService: GenService<{
     output: typeof MarkUnreadResponseSchema;
   },
   /**
-   * Marks all conversations and their threads as read, up to the messages that they have when the request is
-   * handled. A repetition also marks what has arrived since, so don't retry it without asking the user.
+   * Marks all conversations and threads as read, up to their latest messages. A retry would also mark messages that
+   * arrived in the meantime, so ask the user before you retry.
    *
    * @generated from rpc holdfast.v1.PersonalService.MarkAllRead
    */
@@ -387,8 +389,8 @@ export const PersonalService: GenService<{
     output: typeof MarkAllReadResponseSchema;
   },
   /**
-   * Pins or archives a conversation, or puts it back among the others. Repeating this changes nothing. A group
-   * that the caller leaves and joins again is among the others.
+   * Pins or archives a conversation, or moves it back to the main list. Idempotent. If the caller leaves a channel
+   * and joins it again, the channel is back in the main list.
    *
    * @generated from rpc holdfast.v1.PersonalService.SetSection
    */
@@ -398,8 +400,8 @@ export const PersonalService: GenService<{
     output: typeof SetSectionResponseSchema;
   },
   /**
-   * Saves the text that the caller has typed but not sent in a conversation. An empty text removes it.
-   * Changes nothing if the stored draft is not the one that the caller knows.
+   * Saves the caller's draft for a conversation. Empty text removes the draft. Nothing is saved if the stored draft's
+   * version differs from known_version.
    *
    * @generated from rpc holdfast.v1.PersonalService.SaveDraft
    */
@@ -409,7 +411,7 @@ export const PersonalService: GenService<{
     output: typeof SaveDraftResponseSchema;
   },
   /**
-   * Lists the drafts, sorted by conversation id.
+   * Lists the drafts, sorted by conversation ID.
    *
    * @generated from rpc holdfast.v1.PersonalService.ListDrafts
    */
@@ -419,8 +421,8 @@ export const PersonalService: GenService<{
     output: typeof ListDraftsResponseSchema;
   },
   /**
-   * Saves a message for later, or removes it from the saved messages. Repeating this changes nothing. Each
-   * person can save 1,000 messages.
+   * Saves a message for later, or removes it from the saved messages. Idempotent. Each person can save 1,000
+   * messages.
    *
    * @generated from rpc holdfast.v1.PersonalService.SaveMessage
    */
@@ -430,7 +432,7 @@ export const PersonalService: GenService<{
     output: typeof SaveMessageResponseSchema;
   },
   /**
-   * Lists the saved messages of all conversations as they are now, last saved first.
+   * Lists the current state of the caller's saved messages from all conversations, most recently saved first.
    *
    * @generated from rpc holdfast.v1.PersonalService.ListSaved
    */

@@ -32,7 +32,7 @@ export const GetPreferencesRequestSchema: GenMessage<GetPreferencesRequest> = /*
  */
 export type GetPreferencesResponse = Message<"holdfast.v1.GetPreferencesResponse"> & {
   /**
-   * Unspecified: the service's default, which AccountService.GetRegistration returns.
+   * Unspecified means the workspace's default layout, which AccountService.GetRegistration returns.
    *
    * @generated from field: holdfast.v1.Layout layout = 1;
    */
@@ -51,7 +51,7 @@ export const GetPreferencesResponseSchema: GenMessage<GetPreferencesResponse> = 
  */
 export type SetLayoutRequest = Message<"holdfast.v1.SetLayoutRequest"> & {
   /**
-   * Unspecified: follow the service's default.
+   * Unspecified selects the workspace's default layout.
    *
    * @generated from field: holdfast.v1.Layout layout = 1;
    */
@@ -79,7 +79,7 @@ export const SetLayoutResponseSchema: GenMessage<SetLayoutResponse> = /*@__PURE_
   messageDesc(file_holdfast_v1_preference, 3);
 
 /**
- * How the caller wants clients to look, on all devices. PersonalChanged.preferences tells of changes.
+ * The caller's display preferences, which apply to all devices. PersonalChanged.preferences reports changes.
  *
  * @generated from service holdfast.v1.PreferenceService
  */
@@ -95,7 +95,7 @@ export const PreferenceService: GenService<{
     output: typeof GetPreferencesResponseSchema;
   },
   /**
-   * Chooses the caller's layout. Refused with UPGRADE_UNFINISHED while a node of the cluster runs version 0.3.
+   * Sets the caller's layout. Fails with UPGRADE_UNFINISHED while any node runs version 0.3.
    *
    * @generated from rpc holdfast.v1.PreferenceService.SetLayout
    */

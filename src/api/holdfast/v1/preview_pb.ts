@@ -17,7 +17,7 @@ export const file_holdfast_v1_preview: GenFile = /*@__PURE__*/
  */
 export type GetLinkPreviewRequest = Message<"holdfast.v1.GetLinkPreviewRequest"> & {
   /**
-   * The conversation in which the caller has met the link.
+   * The conversation that contains the link.
    *
    * @generated from field: string conversation_id = 1;
    */
@@ -41,7 +41,7 @@ export const GetLinkPreviewRequestSchema: GenMessage<GetLinkPreviewRequest> = /*
  */
 export type GetLinkPreviewResponse = Message<"holdfast.v1.GetLinkPreviewResponse"> & {
   /**
-   * Unset if the page has no title, can't be reached, or has an address that the server may not call.
+   * Unset if the page has no title or can't be reached, or if the server isn't allowed to connect to its address.
    *
    * @generated from field: holdfast.v1.LinkPreview preview = 1;
    */
@@ -56,13 +56,14 @@ export const GetLinkPreviewResponseSchema: GenMessage<GetLinkPreviewResponse> = 
   messageDesc(file_holdfast_v1_preview, 1);
 
 /**
- * What the site says of itself. Show it as text, together with the host of the link.
+ * Metadata that the linked site provides. Show it as plain text, together with the link's hostname.
  *
  * @generated from message holdfast.v1.LinkPreview
  */
 export type LinkPreview = Message<"holdfast.v1.LinkPreview"> & {
   /**
-   * At most 200, 300 and 100 characters in one line. For a link to a picture, all three are empty.
+   * The title, description and site name are each one line, of up to 200, 300 and 100 characters respectively. All
+   * three are empty for a link to an image.
    *
    * @generated from field: string title = 1;
    */
@@ -79,7 +80,7 @@ export type LinkPreview = Message<"holdfast.v1.LinkPreview"> & {
   siteName: string;
 
   /**
-   * WebP, at most 320 pixels wide and high. Empty if there is none.
+   * A WebP image of up to 320 pixels per side. Empty if there is none.
    *
    * @generated from field: bytes picture = 4;
    */
@@ -94,14 +95,14 @@ export const LinkPreviewSchema: GenMessage<LinkPreview> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_preview, 2);
 
 /**
- * Previews of links. The server fetches the page, so that the site does not learn who reads the message. Nothing is
- * stored.
+ * Link previews. The server fetches the linked page, so that the site can't tell who is reading the message. Nothing
+ * is stored.
  *
  * @generated from service holdfast.v1.PreviewService
  */
 export const PreviewService: GenService<{
   /**
-   * Refused with LINK_PREVIEWS_OFF unless the operator has turned previews on.
+   * Fails with LINK_PREVIEWS_OFF unless the operator has turned previews on.
    *
    * @generated from rpc holdfast.v1.PreviewService.GetLinkPreview
    */

@@ -13,13 +13,14 @@ export const file_holdfast_v1_push: GenFile = /*@__PURE__*/
   fileDesc("ChZob2xkZmFzdC92MS9wdXNoLnByb3RvEgtob2xkZmFzdC52MSJVChBQdXNoU3Vic2NyaXB0aW9uEhAKCGVuZHBvaW50GAEgASgJEg4KBnAyNTZkaBgCIAEoDBIMCgRhdXRoGAMgASgMEhEKCXdpdGhfdGV4dBgEIAEoCCIQCg5HZXRQdXNoUmVxdWVzdCJaCg9HZXRQdXNoUmVzcG9uc2USEgoKcHVibGljX2tleRgBIAEoDBIzCgxzdWJzY3JpcHRpb24YAiABKAsyHS5ob2xkZmFzdC52MS5QdXNoU3Vic2NyaXB0aW9uIlEKGlNldFB1c2hTdWJzY3JpcHRpb25SZXF1ZXN0EjMKDHN1YnNjcmlwdGlvbhgBIAEoCzIdLmhvbGRmYXN0LnYxLlB1c2hTdWJzY3JpcHRpb24iHQobU2V0UHVzaFN1YnNjcmlwdGlvblJlc3BvbnNlIh8KHVJlbW92ZVB1c2hTdWJzY3JpcHRpb25SZXF1ZXN0IiAKHlJlbW92ZVB1c2hTdWJzY3JpcHRpb25SZXNwb25zZTKwAgoLUHVzaFNlcnZpY2USRAoHR2V0UHVzaBIbLmhvbGRmYXN0LnYxLkdldFB1c2hSZXF1ZXN0GhwuaG9sZGZhc3QudjEuR2V0UHVzaFJlc3BvbnNlEmgKE1NldFB1c2hTdWJzY3JpcHRpb24SJy5ob2xkZmFzdC52MS5TZXRQdXNoU3Vic2NyaXB0aW9uUmVxdWVzdBooLmhvbGRmYXN0LnYxLlNldFB1c2hTdWJzY3JpcHRpb25SZXNwb25zZRJxChZSZW1vdmVQdXNoU3Vic2NyaXB0aW9uEiouaG9sZGZhc3QudjEuUmVtb3ZlUHVzaFN1YnNjcmlwdGlvblJlcXVlc3QaKy5ob2xkZmFzdC52MS5SZW1vdmVQdXNoU3Vic2NyaXB0aW9uUmVzcG9uc2ViBnByb3RvMw");
 
 /**
- * What a browser returns as `PushSubscription`, or an app from its UnifiedPush distributor.
+ * A browser's `PushSubscription`, or the subscription that an app gets from its UnifiedPush distributor.
  *
  * @generated from message holdfast.v1.PushSubscription
  */
 export type PushSubscription = Message<"holdfast.v1.PushSubscription"> & {
   /**
-   * URL of the push service. It needs HTTPS and a public address, unless the configuration of the server allows others.
+   * The URL of the push service. It must use HTTPS and have a public address, unless the server's configuration
+   * allows other URLs.
    *
    * @generated from field: string endpoint = 1;
    */
@@ -33,14 +34,14 @@ export type PushSubscription = Message<"holdfast.v1.PushSubscription"> & {
   p256dh: Uint8Array;
 
   /**
-   * 16 bytes.
+   * The authentication secret: 16 bytes.
    *
    * @generated from field: bytes auth = 3;
    */
   auth: Uint8Array;
 
   /**
-   * Notifications contain the texts of messages. Otherwise, they only say who has written.
+   * Notifications include the message text. Otherwise, they only name the sender.
    *
    * @generated from field: bool with_text = 4;
    */
@@ -72,7 +73,7 @@ export const GetPushRequestSchema: GenMessage<GetPushRequest> = /*@__PURE__*/
  */
 export type GetPushResponse = Message<"holdfast.v1.GetPushResponse"> & {
   /**
-   * The `applicationServerKey` for subscribing: 65 bytes. Empty if the server sends no notifications to devices.
+   * The `applicationServerKey` for subscribing: 65 bytes. Empty if the server doesn't send push notifications.
    *
    * @generated from field: bytes public_key = 1;
    */
@@ -150,8 +151,8 @@ export const RemovePushSubscriptionResponseSchema: GenMessage<RemovePushSubscrip
   messageDesc(file_holdfast_v1_push, 6);
 
 /**
- * Notifications on devices on which no client is open, by Web Push (RFC 8030). They are encrypted for the device, so
- * push services can't read them.
+ * Sends notifications to devices where the app is closed, using Web Push (RFC 8030). Notifications are encrypted for
+ * the device, so push services can't read them.
  *
  * Every method needs `authorization: Bearer TOKEN` in the metadata.
  *
@@ -159,8 +160,8 @@ export const RemovePushSubscriptionResponseSchema: GenMessage<RemovePushSubscrip
  */
 export const PushService: GenService<{
   /**
-   * Returns the key with which browsers subscribe, and the subscription of the session that makes the call. Refused with
-   * UPGRADE_UNFINISHED while a server runs an older version.
+   * Returns the key that browsers need to subscribe, and the current session's subscription. Fails with
+   * UPGRADE_UNFINISHED while any node runs an older version.
    *
    * @generated from rpc holdfast.v1.PushService.GetPush
    */
@@ -170,8 +171,8 @@ export const PushService: GenService<{
     output: typeof GetPushResponseSchema;
   },
   /**
-   * Sends notifications to a device for as long as the session lasts. Replaces an earlier subscription of the session, and
-   * those of other sessions with the same endpoint.
+   * Sends notifications to a device until the session ends. Replaces the session's previous subscription, and any
+   * other session's subscription with the same endpoint.
    *
    * @generated from rpc holdfast.v1.PushService.SetPushSubscription
    */
@@ -181,7 +182,7 @@ export const PushService: GenService<{
     output: typeof SetPushSubscriptionResponseSchema;
   },
   /**
-   * Ends the notifications of the session that makes the call. Succeeds if there are none.
+   * Turns off push notifications for the current session. Succeeds if they are already off.
    *
    * @generated from rpc holdfast.v1.PushService.RemovePushSubscription
    */

@@ -21,7 +21,7 @@ export const file_holdfast_v1_quiet: GenFile = /*@__PURE__*/
  */
 export type WeeklyHours = Message<"holdfast.v1.WeeklyHours"> & {
   /**
-   * The days on which they begin. At least one.
+   * The days on which the hours start. At least one day is required.
    *
    * @generated from field: repeated holdfast.v1.Weekday days = 1;
    */
@@ -35,7 +35,7 @@ export type WeeklyHours = Message<"holdfast.v1.WeeklyHours"> & {
   startMinute: number;
 
   /**
-   * The same. If it is not later than the start, the hours end on the next day.
+   * Minutes after midnight, 0 to 1,439. If this isn't later than start_minute, the hours end on the next day.
    *
    * @generated from field: uint32 end_minute = 3;
    */
@@ -54,7 +54,7 @@ export const WeeklyHoursSchema: GenMessage<WeeklyHours> = /*@__PURE__*/
  */
 export type QuietWeek = Message<"holdfast.v1.QuietWeek"> & {
   /**
-   * At most 14. Empty: never.
+   * Up to 14 entries. If empty, there are no weekly quiet hours.
    *
    * @generated from field: repeated holdfast.v1.WeeklyHours hours = 1;
    */
@@ -69,7 +69,7 @@ export const QuietWeekSchema: GenMessage<QuietWeek> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_quiet, 1);
 
 /**
- * From start to end, without the end.
+ * A period of time that includes its start and excludes its end.
  *
  * @generated from message holdfast.v1.QuietPeriod
  */
@@ -115,7 +115,7 @@ export const QuietPersonSchema: GenMessage<QuietPerson> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_quiet, 3);
 
 /**
- * Replaces the caller's weekly hours in one conversation.
+ * Overrides the caller's weekly hours in one conversation.
  *
  * @generated from message holdfast.v1.ConversationQuietHours
  */
@@ -126,14 +126,15 @@ export type ConversationQuietHours = Message<"holdfast.v1.ConversationQuietHours
   conversationId: string;
 
   /**
-   * Without hours, the conversation is never quiet, not even when the caller has asked for quiet with `quiet_until`.
+   * If this has no hours, the conversation always notifies the caller, even while notifications are paused with
+   * `quiet_until`.
    *
    * @generated from field: holdfast.v1.QuietWeek week = 2;
    */
   week?: QuietWeek | undefined;
 
   /**
-   * Like QuietHours.periods.
+   * The same as QuietHours.periods.
    *
    * @generated from field: repeated holdfast.v1.QuietPeriod periods = 3;
    */
@@ -152,7 +153,7 @@ export const ConversationQuietHoursSchema: GenMessage<ConversationQuietHours> = 
  */
 export type QuietHours = Message<"holdfast.v1.QuietHours"> & {
   /**
-   * IANA name, such as `Europe/Berlin`. Empty if there have never been weekly hours.
+   * An IANA time zone, such as `Europe/Berlin`. Empty if the caller has never set weekly hours.
    *
    * @generated from field: string time_zone = 1;
    */
@@ -164,36 +165,37 @@ export type QuietHours = Message<"holdfast.v1.QuietHours"> & {
   week?: QuietWeek | undefined;
 
   /**
-   * The caller has asked for quiet until then. Unset if not, or if that is over.
+   * The caller has paused notifications until this time. Unset if they aren't paused.
    *
    * @generated from field: google.protobuf.Timestamp quiet_until = 3;
    */
   quietUntil?: Timestamp | undefined;
 
   /**
-   * When it was and will be quiet, from a week ago to a week from now, sorted. Ask again once a day.
+   * The quiet periods from one week ago to one week from now, in order. Refresh this once a day.
    *
    * @generated from field: repeated holdfast.v1.QuietPeriod periods = 4;
    */
   periods: QuietPeriod[];
 
   /**
-   * People whose messages notify the caller at any time, sorted by username.
+   * People whose messages always notify the caller, sorted by username.
    *
    * @generated from field: repeated holdfast.v1.QuietPerson people = 5;
    */
   people: QuietPerson[];
 
   /**
-   * Whole words, or several in a row, that do so in messages of others, without regard to case and accents.
+   * Words and phrases that always notify the caller when they appear in someone else's message. They match whole
+   * words, ignoring case and accents.
    *
    * @generated from field: repeated string words = 6;
    */
   words: string[];
 
   /**
-   * Messages that mention the caller by name do so too, in groups and in direct conversations. `@all`, `@here` and replies
-   * don't.
+   * Messages that mention the caller by name always notify them, in both channels and direct messages. This doesn't
+   * apply to `@all`, `@here` or quotes.
    *
    * @generated from field: bool mentions = 7;
    */
@@ -205,7 +207,8 @@ export type QuietHours = Message<"holdfast.v1.QuietHours"> & {
   conversations: ConversationQuietHours[];
 
   /**
-   * Whether urgent messages notify the caller in quiet hours. Unset by servers without urgent messages.
+   * Whether urgent messages notify the caller during quiet hours. Unset if the server doesn't support urgent
+   * messages.
    *
    * @generated from field: optional bool urgent = 9;
    */
@@ -254,35 +257,37 @@ export const GetQuietHoursResponseSchema: GenMessage<GetQuietHoursResponse> = /*
  */
 export type UpdateQuietHoursRequest = Message<"holdfast.v1.UpdateQuietHoursRequest"> & {
   /**
-   * The time zone of all weekly hours. Needed with the first ones. Empty: stays as it is.
+   * The time zone for all weekly hours. Required the first time you set weekly hours. If empty, the time zone is
+   * unchanged.
    *
    * @generated from field: string time_zone = 1;
    */
   timeZone: string;
 
   /**
-   * Unset: stays as it is.
+   * If unset, the weekly hours are unchanged.
    *
    * @generated from field: holdfast.v1.QuietWeek week = 2;
    */
   week?: QuietWeek | undefined;
 
   /**
-   * Quiet from now until then, at most a year, in addition to the weekly hours.
+   * Pauses notifications until this time, which can be up to a year away. The weekly hours still apply.
    *
    * @generated from field: google.protobuf.Timestamp quiet_until = 3;
    */
   quietUntil?: Timestamp | undefined;
 
   /**
-   * Ends quiet_until, and the weekly hours of today if they have begun. They begin again as usual.
+   * Resumes notifications. This clears quiet_until, and ends today's weekly hours if they have started. The next
+   * weekly hours start as usual.
    *
    * @generated from field: bool end_quiet = 4;
    */
   endQuiet: boolean;
 
   /**
-   * At most 100 people in all.
+   * The list can have up to 100 people in total.
    *
    * @generated from field: repeated string add_usernames = 5;
    */
@@ -296,7 +301,7 @@ export type UpdateQuietHoursRequest = Message<"holdfast.v1.UpdateQuietHoursReque
   removeUsernames: string[];
 
   /**
-   * At most 100 words in all, each of at most 64 characters.
+   * The list can have up to 100 words in total, each of up to 64 characters.
    *
    * @generated from field: repeated string add_words = 7;
    */
@@ -313,7 +318,8 @@ export type UpdateQuietHoursRequest = Message<"holdfast.v1.UpdateQuietHoursReque
   mentions?: boolean | undefined;
 
   /**
-   * At most 200 conversations in all. Without `week`, the caller's hours apply there again. `periods` is ignored.
+   * Up to 200 conversations can have their own hours. Omit `week` to make a conversation use the caller's usual hours
+   * again. `periods` is ignored.
    *
    * @generated from field: repeated holdfast.v1.ConversationQuietHours conversations = 10;
    */
@@ -337,7 +343,7 @@ export const UpdateQuietHoursRequestSchema: GenMessage<UpdateQuietHoursRequest> 
  */
 export type UpdateQuietHoursResponse = Message<"holdfast.v1.UpdateQuietHoursResponse"> & {
   /**
-   * After the change.
+   * The updated quiet hours.
    *
    * @generated from field: holdfast.v1.QuietHours quiet_hours = 1;
    */
@@ -403,11 +409,13 @@ export const WeekdaySchema: GenEnum<Weekday> = /*@__PURE__*/
   enumDesc(file_holdfast_v1_quiet, 0);
 
 /**
- * Quiet hours: when messages notify the caller of nothing, on no device. They stay unread and are counted as always.
+ * Manages the caller's quiet hours, during which messages cause no notifications on any device. The messages still
+ * count as unread.
  *
- * The servers send nothing to devices and by mail then. Clients ask for the quiet hours and follow them too: a message
- * does not notify the caller if it was written or arrives within one of the periods, unless it is from one of `people`,
- * contains one of `words`, or mentions the caller by name and `mentions` is set. Subscribe with `personal` to learn of changes.
+ * Servers send no push notifications or email during quiet hours. Clients have to apply quiet hours too: don't notify
+ * the user about a message that was sent or received during one of the `periods`. There are three exceptions: the
+ * sender is in `people`, the message contains one of the `words`, or `mentions` is set and the message mentions the
+ * user by name. Subscribe with `personal` to receive changes.
  *
  * Every method needs `authorization: Bearer TOKEN` in the metadata.
  *
@@ -423,8 +431,8 @@ export const QuietService: GenService<{
     output: typeof GetQuietHoursResponseSchema;
   },
   /**
-   * Changes what the request contains, all of it or nothing. Refused with UPGRADE_UNFINISHED while a server runs an older
-   * version.
+   * Updates the fields that are set in the request, in one atomic change. Fails with UPGRADE_UNFINISHED while any
+   * node runs an older version.
    *
    * @generated from rpc holdfast.v1.QuietService.UpdateQuietHours
    */

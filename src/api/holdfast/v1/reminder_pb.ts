@@ -36,14 +36,14 @@ export type Reminder = Message<"holdfast.v1.Reminder"> & {
   remindTime?: Timestamp | undefined;
 
   /**
-   * Its time has come. It stays until it is removed or moved.
+   * The reminder is due. It stays in the list until it is removed or moved.
    *
    * @generated from field: bool due = 4;
    */
   due: boolean;
 
   /**
-   * As it is now. Unset if the caller can no longer read it.
+   * The message's current state. Unset if the caller can no longer read it.
    *
    * @generated from field: holdfast.v1.Message message = 5;
    */
@@ -171,14 +171,14 @@ export const RemoveReminderResponseSchema: GenMessage<RemoveReminderResponse> = 
   messageDesc(file_holdfast_v1_reminder, 6);
 
 /**
- * The caller's reminders about messages. PersonalChanged.reminders tells of changes, also when one comes due.
+ * The caller's message reminders. PersonalChanged.reminders reports changes, including when a reminder becomes due.
  *
  * @generated from service holdfast.v1.ReminderService
  */
 export const ReminderService: GenService<{
   /**
-   * Sets or moves the reminder about a message. At most 100 (REMINDERS_TOO_MANY). Refused with UPGRADE_UNFINISHED while
-   * a node of the cluster runs a version without it.
+   * Sets or moves the reminder for a message. Each person can have up to 100 reminders (REMINDERS_TOO_MANY). Fails
+   * with UPGRADE_UNFINISHED while any node runs a version without reminders.
    *
    * @generated from rpc holdfast.v1.ReminderService.SetReminder
    */
@@ -188,7 +188,7 @@ export const ReminderService: GenService<{
     output: typeof SetReminderResponseSchema;
   },
   /**
-   * Lists all of them, earliest first.
+   * Lists all of the caller's reminders, earliest first.
    *
    * @generated from rpc holdfast.v1.ReminderService.ListReminders
    */

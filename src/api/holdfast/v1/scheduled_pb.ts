@@ -39,7 +39,7 @@ export type ScheduledMessage = Message<"holdfast.v1.ScheduledMessage"> & {
   sendTime?: Timestamp | undefined;
 
   /**
-   * As in SendMessageRequest.
+   * This field and the next three are the same as in SendMessageRequest.
    *
    * @generated from field: uint64 reply_to_seq = 5;
    */
@@ -61,21 +61,22 @@ export type ScheduledMessage = Message<"holdfast.v1.ScheduledMessage"> & {
   title: string;
 
   /**
-   * The other person, if the message was scheduled with a username. Empty if that account was deleted.
+   * The recipient, if the message was scheduled by username. Empty if that account was deleted.
    *
    * @generated from field: string username = 9;
    */
   username: string;
 
   /**
-   * Its time has come, and it can't be changed or cancelled any more.
+   * The message is being sent, and can no longer be changed or canceled.
    *
    * @generated from field: bool sending = 10;
    */
   sending: boolean;
 
   /**
-   * Why it was not sent, for example POSTING_DENIED, and a sentence about that. Empty while it waits.
+   * The reason that the message was rejected, such as POSTING_DENIED. refusal_message has the error message. Both are
+   * empty while the message is waiting.
    *
    * @generated from field: string refusal_reason = 11;
    */
@@ -99,9 +100,10 @@ export const ScheduledMessageSchema: GenMessage<ScheduledMessage> = /*@__PURE__*
  */
 export type ScheduleMessageRequest = Message<"holdfast.v1.ScheduleMessageRequest"> & {
   /**
-   * 1 to 64 visible ASCII characters, new for each message. Use the same one for a retry. The sent message has
-   * `scheduled-ID` as its client_message_id, or `scheduled:HASH` (SHA-256, base64url) if the id has more than 54
-   * characters. Until the data has schema 6, ids have at most 32 letters, digits, '-' and '_'.
+   * 1 to 64 visible ASCII characters. Use a new ID for each message, and the same ID when you retry. The sent
+   * message's client_message_id is `scheduled-ID`. If the ID has more than 54 characters, it is `scheduled:HASH`
+   * instead (SHA-256, base64url). Until the data is upgraded to schema 6, an ID can have only up to 32 letters,
+   * digits, '-' and '_'.
    *
    * @generated from field: string id = 1;
    */
@@ -130,15 +132,17 @@ export type ScheduleMessageRequest = Message<"holdfast.v1.ScheduleMessageRequest
   text: string;
 
   /**
-   * Within the next 366 days. A message that the servers can't send within a day after this time is refused.
-   * If the caller has others for this time, it gets a millisecond after theirs, so that they are sent in order.
+   * A time within the next 366 days. If the servers can't send the message within a day of this time, it is rejected.
+   * If the caller has other messages scheduled for the same time, the server adds a millisecond to keep them in
+   * order.
    *
    * @generated from field: google.protobuf.Timestamp send_time = 5;
    */
   sendTime?: Timestamp | undefined;
 
   /**
-   * As in SendMessageRequest. They are checked when the message is sent, like the right to post.
+   * This field and the next three are the same as in SendMessageRequest. They are checked when the message is sent,
+   * as is the permission to post.
    *
    * @generated from field: uint64 reply_to_seq = 6;
    */
@@ -206,7 +210,7 @@ export type UpdateScheduledRequest = Message<"holdfast.v1.UpdateScheduledRequest
   sendTime?: Timestamp | undefined;
 
   /**
-   * Sends it at once. `send_time` is ignored.
+   * Sends the message immediately. `send_time` is ignored.
    *
    * @generated from field: bool now = 4;
    */
@@ -259,7 +263,7 @@ export const CancelScheduledRequestSchema: GenMessage<CancelScheduledRequest> = 
  */
 export type CancelScheduledResponse = Message<"holdfast.v1.CancelScheduledResponse"> & {
   /**
-   * False if there is no such message: it was sent, or cancelled before.
+   * False if the message was already sent or canceled, or doesn't exist.
    *
    * @generated from field: bool cancelled = 1;
    */
@@ -304,17 +308,17 @@ export const ListScheduledResponseSchema: GenMessage<ListScheduledResponse> = /*
   messageDesc(file_holdfast_v1_scheduled, 8);
 
 /**
- * Texts that the servers send for the caller at a later time, once, also if the caller is offline or nodes fail. Only
- * the caller sees them until then. PersonalChanged.scheduled tells of changes.
+ * Schedules messages to be sent later. The servers send each message once, even if the caller is offline or nodes
+ * fail. Until then, only the caller can see it. PersonalChanged.scheduled reports changes.
  *
- * Methods that change something are refused with UPGRADE_UNFINISHED while a node of the cluster runs a version without
- * them.
+ * Changes fail with UPGRADE_UNFINISHED while any node runs a version without scheduled messages.
  *
  * @generated from service holdfast.v1.ScheduledService
  */
 export const ScheduledService: GenService<{
   /**
-   * Each person can have 100 scheduled messages. If the id exists already, returns that message and changes nothing.
+   * Schedules a message. Each person can have up to 100 scheduled messages. If the ID already exists, returns that
+   * message unchanged.
    *
    * @generated from rpc holdfast.v1.ScheduledService.ScheduleMessage
    */
@@ -324,7 +328,7 @@ export const ScheduledService: GenService<{
     output: typeof ScheduleMessageResponseSchema;
   },
   /**
-   * Changes the text or the time of a message that waits or was refused. A refused one needs a new time.
+   * Changes the text or time of a message that is waiting or was rejected. A rejected message needs a new time.
    *
    * @generated from rpc holdfast.v1.ScheduledService.UpdateScheduled
    */
@@ -334,7 +338,7 @@ export const ScheduledService: GenService<{
     output: typeof UpdateScheduledResponseSchema;
   },
   /**
-   * Removes a message that waits or was refused. After a successful call, it is never sent.
+   * Removes a message that is waiting or was rejected. If this request succeeds, the message is never sent.
    *
    * @generated from rpc holdfast.v1.ScheduledService.CancelScheduled
    */
@@ -344,7 +348,7 @@ export const ScheduledService: GenService<{
     output: typeof CancelScheduledResponseSchema;
   },
   /**
-   * Lists all of the caller's scheduled messages, the earliest first. Sent ones are not listed.
+   * Lists the caller's scheduled messages, earliest first. Messages that have been sent aren't listed.
    *
    * @generated from rpc holdfast.v1.ScheduledService.ListScheduled
    */

@@ -31,7 +31,7 @@ export type Passkey = Message<"holdfast.v1.Passkey"> & {
   name: string;
 
   /**
-   * Browsers offer the passkey on pages of this domain and of those below it.
+   * Browsers offer the passkey on this domain and its subdomains.
    *
    * @generated from field: string domain = 3;
    */
@@ -48,7 +48,7 @@ export type Passkey = Message<"holdfast.v1.Passkey"> & {
   useTime?: Timestamp | undefined;
 
   /**
-   * Copied to the person's other devices, as password managers do.
+   * The passkey is synced to the person's other devices, for example by a password manager.
    *
    * @generated from field: bool synced = 6;
    */
@@ -80,7 +80,7 @@ export const GetSecurityRequestSchema: GenMessage<GetSecurityRequest> = /*@__PUR
  */
 export type GetSecurityResponse = Message<"holdfast.v1.GetSecurityResponse"> & {
   /**
-   * When the authenticator app was set up. Missing: there is none.
+   * When the authenticator app was set up. Unset if there is no app.
    *
    * @generated from field: google.protobuf.Timestamp codes_time = 1;
    */
@@ -92,7 +92,7 @@ export type GetSecurityResponse = Message<"holdfast.v1.GetSecurityResponse"> & {
   passkeys: Passkey[];
 
   /**
-   * Number of recovery codes that are left.
+   * The number of unused recovery codes.
    *
    * @generated from field: int32 recovery_codes = 3;
    */
@@ -104,28 +104,28 @@ export type GetSecurityResponse = Message<"holdfast.v1.GetSecurityResponse"> & {
   recoveryTime?: Timestamp | undefined;
 
   /**
-   * The service requires a second factor, for logins from this time on. Missing: it is optional.
+   * The time from which the workspace requires two-factor authentication to sign in. Unset if it is optional.
    *
    * @generated from field: google.protobuf.Timestamp required_time = 5;
    */
   requiredTime?: Timestamp | undefined;
 
   /**
-   * When an administrator has removed the second factor. Missing: never, or DismissReset was called.
+   * When an admin reset the caller's two-factor authentication. Unset if that never happened, or after DismissReset.
    *
    * @generated from field: google.protobuf.Timestamp reset_time = 6;
    */
   resetTime?: Timestamp | undefined;
 
   /**
-   * The caller has a break-glass session, which ends then at the latest. Missing: an ordinary session.
+   * For an emergency (break-glass) session, the time by which the session ends. Unset for an ordinary session.
    *
    * @generated from field: google.protobuf.Timestamp break_glass_end_time = 7;
    */
   breakGlassEndTime?: Timestamp | undefined;
 
   /**
-   * The caller is named for break-glass access, and no passkey has passed BreakGlassService.TestPasskey.
+   * The caller has emergency access, but none of their passkeys has passed BreakGlassService.TestPasskey.
    *
    * @generated from field: bool passkey_test_needed = 8;
    */
@@ -144,7 +144,7 @@ export const GetSecurityResponseSchema: GenMessage<GetSecurityResponse> = /*@__P
  */
 export type StartProofRequest = Message<"holdfast.v1.StartProofRequest"> & {
   /**
-   * Host name in the page's address. Empty for programs without a page.
+   * The hostname in the web app's URL. Empty for clients that don't run in a browser.
    *
    * @generated from field: string page_host = 1;
    */
@@ -163,28 +163,29 @@ export const StartProofRequestSchema: GenMessage<StartProofRequest> = /*@__PURE_
  */
 export type StartProofResponse = Message<"holdfast.v1.StartProofResponse"> & {
   /**
-   * If not, the account has a second factor, and a recovery code works in any case.
+   * The caller can use their password. If false, the account uses two-factor authentication, and a recovery code
+   * always works.
    *
    * @generated from field: bool password = 1;
    */
   password: boolean;
 
   /**
-   * There is an authenticator app.
+   * The account has an authenticator app.
    *
    * @generated from field: bool codes = 2;
    */
   codes: boolean;
 
   /**
-   * Options for the browser, as JSON. Empty if no passkey works on this page.
+   * Passkey options for the browser, as JSON. Empty if none of the account's passkeys works on this hostname.
    *
    * @generated from field: string passkey = 3;
    */
   passkey: string;
 
   /**
-   * The account has neither a password nor a second factor: only a new login through its provider proves it.
+   * The account has no password and no second factor. The caller has to sign in through their provider again.
    *
    * @generated from field: bool login_only = 4;
    */
@@ -219,7 +220,7 @@ export type ProveRequest = Message<"holdfast.v1.ProveRequest"> & {
     case: "code";
   } | {
     /**
-     * What the browser has answered, as JSON.
+     * The browser's passkey response, as JSON.
      *
      * @generated from field: string passkey = 3;
      */
@@ -253,7 +254,7 @@ export const ProveResponseSchema: GenMessage<ProveResponse> = /*@__PURE__*/
  */
 export type StartCodesRequest = Message<"holdfast.v1.StartCodesRequest"> & {
   /**
-   * Host name of the service, which apps show beside the username. May be empty.
+   * The workspace's hostname, which authenticator apps show next to the username. Optional.
    *
    * @generated from field: string page_host = 1;
    */
@@ -313,7 +314,7 @@ export const ConfirmCodesRequestSchema: GenMessage<ConfirmCodesRequest> = /*@__P
  */
 export type ConfirmCodesResponse = Message<"holdfast.v1.ConfirmCodesResponse"> & {
   /**
-   * Recovery codes, if the account had none. They are never shown again.
+   * New recovery codes, if the account had none. They are returned only once.
    *
    * @generated from field: repeated string recovery_codes = 1;
    */
@@ -388,7 +389,7 @@ export const RenewRecoveryCodesResponseSchema: GenMessage<RenewRecoveryCodesResp
  */
 export type StartPasskeyRequest = Message<"holdfast.v1.StartPasskeyRequest"> & {
   /**
-   * Host name in the page's address.
+   * The hostname in the web app's URL.
    *
    * @generated from field: string page_host = 1;
    */
@@ -407,7 +408,7 @@ export const StartPasskeyRequestSchema: GenMessage<StartPasskeyRequest> = /*@__P
  */
 export type StartPasskeyResponse = Message<"holdfast.v1.StartPasskeyResponse"> & {
   /**
-   * As JSON (PublicKeyCredentialCreationOptionsJSON).
+   * PublicKeyCredentialCreationOptionsJSON, as a JSON string.
    *
    * @generated from field: string options = 1;
    */
@@ -426,7 +427,7 @@ export const StartPasskeyResponseSchema: GenMessage<StartPasskeyResponse> = /*@_
  */
 export type AddPasskeyRequest = Message<"holdfast.v1.AddPasskeyRequest"> & {
   /**
-   * What the browser has answered, as JSON.
+   * The browser's passkey response, as JSON.
    *
    * @generated from field: string passkey = 1;
    */
@@ -457,7 +458,7 @@ export type AddPasskeyResponse = Message<"holdfast.v1.AddPasskeyResponse"> & {
   id: string;
 
   /**
-   * Recovery codes, if the account had none. They are never shown again.
+   * New recovery codes, if the account had none. They are returned only once.
    *
    * @generated from field: repeated string recovery_codes = 2;
    */
@@ -593,7 +594,7 @@ export const DismissResetResponseSchema: GenMessage<DismissResetResponse> = /*@_
  */
 export type StartPasskeyLoginRequest = Message<"holdfast.v1.StartPasskeyLoginRequest"> & {
   /**
-   * Host name in the page's address.
+   * The hostname in the web app's URL.
    *
    * @generated from field: string page_host = 1;
    */
@@ -612,7 +613,7 @@ export const StartPasskeyLoginRequestSchema: GenMessage<StartPasskeyLoginRequest
  */
 export type StartPasskeyLoginResponse = Message<"holdfast.v1.StartPasskeyLoginResponse"> & {
   /**
-   * As JSON (PublicKeyCredentialRequestOptionsJSON).
+   * PublicKeyCredentialRequestOptionsJSON, as a JSON string.
    *
    * @generated from field: string options = 1;
    */
@@ -627,8 +628,9 @@ export const StartPasskeyLoginResponseSchema: GenMessage<StartPasskeyLoginRespon
   messageDesc(file_holdfast_v1_security, 28);
 
 /**
- * The second factors of the caller's account: an authenticator app, passkeys and recovery codes. Changes need a login or
- * a proof (Prove) of the last 30 minutes; others are refused with PROOF_NEEDED.
+ * Manages the caller's two-factor authentication: the authenticator app, passkeys and recovery codes. To make
+ * changes, the caller must have signed in or called Prove within the last 30 minutes. Otherwise, the request fails
+ * with PROOF_NEEDED.
  *
  * @generated from service holdfast.v1.SecurityService
  */
@@ -642,7 +644,7 @@ export const SecurityService: GenService<{
     output: typeof GetSecurityResponseSchema;
   },
   /**
-   * Tells how the caller can prove who they are.
+   * Returns the ways in which the caller can confirm their identity.
    *
    * @generated from rpc holdfast.v1.SecurityService.StartProof
    */
@@ -652,7 +654,8 @@ export const SecurityService: GenService<{
     output: typeof StartProofResponseSchema;
   },
   /**
-   * Proves again who uses the session. Accounts with a second factor need it, others their password.
+   * Confirms the caller's identity for this session. Accounts with two-factor authentication must use a second
+   * factor. Other accounts use their password.
    *
    * @generated from rpc holdfast.v1.SecurityService.Prove
    */
@@ -672,7 +675,7 @@ export const SecurityService: GenService<{
     output: typeof StartCodesResponseSchema;
   },
   /**
-   * Turns the codes of the app on, or replaces an earlier app.
+   * Finishes setting up an authenticator app. Replaces any previous app.
    *
    * @generated from rpc holdfast.v1.SecurityService.ConfirmCodes
    */
@@ -700,7 +703,7 @@ export const SecurityService: GenService<{
     output: typeof RenewRecoveryCodesResponseSchema;
   },
   /**
-   * Returns the browser's options for a new passkey.
+   * Returns the options that the browser needs to create a passkey.
    *
    * @generated from rpc holdfast.v1.SecurityService.StartPasskey
    */
@@ -726,7 +729,7 @@ export const SecurityService: GenService<{
     output: typeof RenamePasskeyResponseSchema;
   },
   /**
-   * Succeeds if the passkey is gone already.
+   * Removes a passkey. Succeeds if it was already removed.
    *
    * @generated from rpc holdfast.v1.SecurityService.RemovePasskey
    */
@@ -736,7 +739,7 @@ export const SecurityService: GenService<{
     output: typeof RemovePasskeyResponseSchema;
   },
   /**
-   * Remembered devices are asked for the second factor again.
+   * Forgets all remembered devices, so that they need two-factor authentication again.
    *
    * @generated from rpc holdfast.v1.SecurityService.ForgetDevices
    */
@@ -746,7 +749,7 @@ export const SecurityService: GenService<{
     output: typeof ForgetDevicesResponseSchema;
   },
   /**
-   * The person has read that an administrator has removed the second factor.
+   * Dismisses the notice that an admin has reset the caller's two-factor authentication.
    *
    * @generated from rpc holdfast.v1.SecurityService.DismissReset
    */
@@ -756,8 +759,8 @@ export const SecurityService: GenService<{
     output: typeof DismissResetResponseSchema;
   },
   /**
-   * Returns the browser's options for a login with nothing but a passkey. Needs no token. The answer goes to
-   * SessionService.Login.
+   * Returns the options that the browser needs to sign in with only a passkey. Pass the browser's response to
+   * SessionService.Login. Needs no token.
    *
    * @generated from rpc holdfast.v1.SecurityService.StartPasskeyLogin
    */

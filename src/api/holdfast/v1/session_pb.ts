@@ -41,7 +41,7 @@ export type Session = Message<"holdfast.v1.Session"> & {
   expireTime?: Timestamp | undefined;
 
   /**
-   * This session makes the call.
+   * This is the session that made the request.
    *
    * @generated from field: bool current = 5;
    */
@@ -60,28 +60,28 @@ export type Session = Message<"holdfast.v1.Session"> & {
   browser: string;
 
   /**
-   * Such as "Android". Empty if unknown.
+   * The operating system, such as "Android". Empty if unknown.
    *
    * @generated from field: string system = 8;
    */
   system: string;
 
   /**
-   * IP address from which the session was last used, to about an hour. Empty if unknown.
+   * The IP address that last used the session, updated about once an hour. Empty if unknown.
    *
    * @generated from field: string address = 9;
    */
   address: string;
 
   /**
-   * Last use, to the day.
+   * When the session was last used, accurate to a day.
    *
    * @generated from field: google.protobuf.Timestamp use_time = 10;
    */
   useTime?: Timestamp | undefined;
 
   /**
-   * The account had not been used on this device before, and the caller has not confirmed it with UpdateSession.
+   * This is the account's first session on this device, and the caller hasn't confirmed it with UpdateSession.
    *
    * @generated from field: bool new_device = 11;
    */
@@ -117,73 +117,73 @@ export type LoginRequest = Message<"holdfast.v1.LoginRequest"> & {
   deviceName: string;
 
   /**
-   * Default: found out from the header `user-agent`.
+   * By default, the server detects this from the `user-agent` header.
    *
    * @generated from field: holdfast.v1.ClientKind client = 4;
    */
   client: ClientKind;
 
   /**
-   * A random text that a browser keeps after a logout, so that the next login is recognised as the same device. The
-   * server only stores its hash.
+   * A random string that the browser keeps after signing out, so that the server recognizes the device at the next
+   * sign-in. The server stores only its hash.
    *
    * @generated from field: string device_id = 5;
    */
   deviceId: string;
 
   /**
-   * The program asks people for a second factor: an answer can have a `step` instead of a token. Others get the refusal
-   * SECOND_FACTOR_NEEDED.
+   * Set this if the client supports two-factor authentication. The response can then have a `step` instead of a
+   * token. Without it, an account that needs a second factor gets SECOND_FACTOR_NEEDED.
    *
    * @generated from field: bool knows_steps = 20;
    */
   knowsSteps: boolean;
 
   /**
-   * `ticket` of a step. Stands for the username and the password.
+   * The `ticket` from a LoginStep. Send it instead of the username and password.
    *
    * @generated from field: string ticket = 21;
    */
   ticket: string;
 
   /**
-   * A code of the authenticator app, or a recovery code.
+   * A code from the authenticator app, or a recovery code.
    *
    * @generated from field: string code = 22;
    */
   code: string;
 
   /**
-   * What the browser has answered to the options for a passkey, as JSON. Without a ticket, a username and a password, the
-   * passkey is all that the login needs (SecurityService.StartPasskeyLogin).
+   * The browser's passkey response, as JSON. To sign in with only a passkey, omit the ticket, username and password
+   * (see SecurityService.StartPasskeyLogin).
    *
    * @generated from field: string passkey = 23;
    */
   passkey: string;
 
   /**
-   * Do not ask for the second factor on this device for 30 days.
+   * Skips two-factor authentication on this device for the next 30 days.
    *
    * @generated from field: bool remember = 24;
    */
   remember: boolean;
 
   /**
-   * `remembered` of an earlier login on this device.
+   * The `remembered` value from an earlier sign-in on this device.
    *
    * @generated from field: string remembered = 25;
    */
   remembered: string;
 
   /**
-   * `setup` of a step. `code` is the first one of the new app.
+   * The CodeSetup.setup value from a LoginStep. Send the new app's first code in `code`.
    *
    * @generated from field: string setup = 26;
    */
   setup: string;
 
   /**
-   * Host name in the page's address, for passkeys. Empty for programs without a page.
+   * The hostname in the web app's URL, which passkeys need. Empty for clients that don't run in a browser.
    *
    * @generated from field: string page_host = 27;
    */
@@ -198,13 +198,13 @@ export const LoginRequestSchema: GenMessage<LoginRequest> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_session, 1);
 
 /**
- * What an authenticator app needs.
+ * The data needed to set up an authenticator app.
  *
  * @generated from message holdfast.v1.CodeSetup
  */
 export type CodeSetup = Message<"holdfast.v1.CodeSetup"> & {
   /**
-   * For people who type it.
+   * The secret, for manual entry.
    *
    * @generated from field: string secret = 1;
    */
@@ -218,7 +218,7 @@ export type CodeSetup = Message<"holdfast.v1.CodeSetup"> & {
   link: string;
 
   /**
-   * To be sent back with the first code, within ten minutes, to any server.
+   * Send this back with the app's first code, to any server, within ten minutes.
    *
    * @generated from field: string setup = 3;
    */
@@ -233,13 +233,13 @@ export const CodeSetupSchema: GenMessage<CodeSetup> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_session, 2);
 
 /**
- * What a login still needs.
+ * An additional step that is required to finish signing in.
  *
  * @generated from message holdfast.v1.LoginStep
  */
 export type LoginStep = Message<"holdfast.v1.LoginStep"> & {
   /**
-   * To be sent with the answer, within ten minutes, to any server.
+   * Send this back with the second factor, to any server, within ten minutes.
    *
    * @generated from field: string ticket = 1;
    */
@@ -251,21 +251,23 @@ export type LoginStep = Message<"holdfast.v1.LoginStep"> & {
   username: string;
 
   /**
-   * The account has an authenticator app. Recovery codes work in any case.
+   * The account has an authenticator app. Recovery codes always work, even if this is false.
    *
    * @generated from field: bool codes = 3;
    */
   codes: boolean;
 
   /**
-   * Options for the browser, as JSON (PublicKeyCredentialRequestOptionsJSON). Empty if no passkey works on this page.
+   * Passkey options for the browser, as JSON (PublicKeyCredentialRequestOptionsJSON). Empty if none of the account's
+   * passkeys works on this hostname.
    *
    * @generated from field: string passkey = 4;
    */
   passkey: string;
 
   /**
-   * The service requires a second factor, and the account has none: set up an authenticator app and send its first code.
+   * Set if the workspace requires two-factor authentication and the account doesn't have it yet. Set up an
+   * authenticator app, and send its first code.
    *
    * @generated from field: holdfast.v1.CodeSetup setup = 5;
    */
@@ -315,21 +317,21 @@ export type LoginResponse = Message<"holdfast.v1.LoginResponse"> & {
   expireTime?: Timestamp | undefined;
 
   /**
-   * Nobody is logged in yet, and all other fields are empty.
+   * Set if signing in needs another step. All other fields are then empty.
    *
    * @generated from field: holdfast.v1.LoginStep step = 20;
    */
   step?: LoginStep | undefined;
 
   /**
-   * To be kept on this device and sent with its later logins. Empty: keep what there is.
+   * Store this on the device, and send it with later sign-ins. If it is empty, keep the value that you already have.
    *
    * @generated from field: string remembered = 21;
    */
   remembered: string;
 
   /**
-   * Recovery codes, if the login has set up the account's second factor. They are never shown again.
+   * New recovery codes, if this sign-in set up two-factor authentication. They are returned only once.
    *
    * @generated from field: repeated string recovery_codes = 22;
    */
@@ -465,14 +467,14 @@ export type UpdateSessionRequest = Message<"holdfast.v1.UpdateSessionRequest"> &
   sessionId: string;
 
   /**
-   * At most 64 characters. Missing: the name stays.
+   * Up to 64 characters. If unset, the name is unchanged.
    *
    * @generated from field: optional string device_name = 2;
    */
   deviceName?: string | undefined;
 
   /**
-   * The new device is the caller's. A session cannot confirm itself: then this changes nothing.
+   * Confirms that the new device belongs to the caller. This has no effect if a session tries to confirm itself.
    *
    * @generated from field: bool confirm = 3;
    */
@@ -510,7 +512,7 @@ export const UpdateSessionResponseSchema: GenMessage<UpdateSessionResponse> = /*
  */
 export enum ClientKind {
   /**
-   * Not known, such as for sessions of older versions.
+   * Unknown, for example because an older version created the session.
    *
    * @generated from enum value: CLIENT_KIND_UNSPECIFIED = 0;
    */
@@ -532,7 +534,7 @@ export enum ClientKind {
   TERMINAL = 3,
 
   /**
-   * A program of somebody else.
+   * A third-party program.
    *
    * @generated from enum value: CLIENT_KIND_PROGRAM = 4;
    */
@@ -546,13 +548,13 @@ export const ClientKindSchema: GenEnum<ClientKind> = /*@__PURE__*/
   enumDesc(file_holdfast_v1_session, 0);
 
 /**
- * Sessions. Each login creates one. A token works on every server.
+ * Manages sessions. Each sign-in creates a session, whose token works on every server.
  *
  * @generated from service holdfast.v1.SessionService
  */
 export const SessionService: GenService<{
   /**
-   * Exchanges a username and a password for a token. Needs no token.
+   * Signs in with a username and password, and returns a token. Needs no token.
    *
    * @generated from rpc holdfast.v1.SessionService.Login
    */
@@ -562,7 +564,7 @@ export const SessionService: GenService<{
     output: typeof LoginResponseSchema;
   },
   /**
-   * Ends the session that makes the call.
+   * Signs out of the current session.
    *
    * @generated from rpc holdfast.v1.SessionService.Logout
    */
@@ -592,7 +594,7 @@ export const SessionService: GenService<{
     output: typeof RevokeSessionResponseSchema;
   },
   /**
-   * Ends all of the caller's sessions except the one that makes the call.
+   * Ends all of the caller's sessions except the current one.
    *
    * @generated from rpc holdfast.v1.SessionService.RevokeOtherSessions
    */
@@ -602,7 +604,7 @@ export const SessionService: GenService<{
     output: typeof RevokeOtherSessionsResponseSchema;
   },
   /**
-   * Names one of the caller's devices, or confirms that a new one is the caller's. Returns the session.
+   * Renames one of the caller's devices, or confirms that a new device belongs to the caller. Returns the session.
    *
    * @generated from rpc holdfast.v1.SessionService.UpdateSession
    */

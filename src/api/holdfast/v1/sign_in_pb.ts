@@ -26,7 +26,7 @@ export type SignInWay = Message<"holdfast.v1.SignInWay"> & {
   id: string;
 
   /**
-   * What people call the provider.
+   * The provider's display name.
    *
    * @generated from field: string name = 2;
    */
@@ -68,7 +68,7 @@ export type ListSignInWaysResponse = Message<"holdfast.v1.ListSignInWaysResponse
   passwords: PasswordLogins;
 
   /**
-   * A provider is down, and people with break-glass access can log in with a passkey.
+   * A provider is down, so people with emergency access can sign in with a passkey.
    *
    * @generated from field: bool break_glass = 3;
    */
@@ -87,7 +87,7 @@ export const ListSignInWaysResponseSchema: GenMessage<ListSignInWaysResponse> = 
  */
 export type BeginSignInRequest = Message<"holdfast.v1.BeginSignInRequest"> & {
   /**
-   * The id of one of the providers that ListSignInWays returns.
+   * The ID of one of the providers that ListSignInWays returns.
    *
    * @generated from field: string provider = 1;
    */
@@ -101,7 +101,7 @@ export type BeginSignInRequest = Message<"holdfast.v1.BeginSignInRequest"> & {
   deviceName: string;
 
   /**
-   * For a page: its origin, which must be one of the service's addresses. Empty for a program.
+   * For a web client, its origin, which must be one of the workspace's addresses. Empty for other programs.
    *
    * @generated from field: string page_origin = 3;
    */
@@ -127,21 +127,21 @@ export type BeginSignInResponse = Message<"holdfast.v1.BeginSignInResponse"> & {
   ticket: string;
 
   /**
-   * For a page: the provider's address. For a program: the address at which a person types `typed_code`.
+   * For a web client, the provider's URL. For other programs, the URL where the user enters `typed_code`.
    *
    * @generated from field: string url = 2;
    */
   url: string;
 
   /**
-   * For a program.
+   * The code that the user enters. Set only for programs without a browser.
    *
    * @generated from field: string typed_code = 3;
    */
   typedCode: string;
 
   /**
-   * The same address with the code in it, for a browser on this machine.
+   * `url` with the code filled in, for opening a browser on the same machine.
    *
    * @generated from field: string url_with_code = 4;
    */
@@ -170,28 +170,29 @@ export type FinishSignInRequest = Message<"holdfast.v1.FinishSignInRequest"> & {
   ticket: string;
 
   /**
-   * For a page: what the browser came back with, after `#/signed-in/` in the address.
+   * For a web client, the code that follows `#/signed-in/` in the URL that the browser returned to.
    *
    * @generated from field: string code = 2;
    */
   code: string;
 
   /**
-   * For somebody who is new: the username to use. Empty: one that the provider suggests.
+   * The username for a new account. If empty, the server uses the name that the provider suggests.
    *
    * @generated from field: string username = 3;
    */
   username: string;
 
   /**
-   * For somebody who is new to the provider and has an account: logs in to it, and adds the provider to it.
+   * Credentials for an existing account that isn't linked to this provider yet. Signs in to that account and links
+   * the provider to it.
    *
    * @generated from field: holdfast.v1.LoginRequest existing = 4;
    */
   existing?: LoginRequest | undefined;
 
   /**
-   * As for Login.
+   * `client` and `device_id` are the same as in LoginRequest.
    *
    * @generated from field: holdfast.v1.ClientKind client = 5;
    */
@@ -220,7 +221,7 @@ export type FinishSignInResponse = Message<"holdfast.v1.FinishSignInResponse"> &
   state: FinishSignInResponse_State;
 
   /**
-   * If the state is STATE_DONE.
+   * Set if the state is STATE_DONE.
    *
    * @generated from field: holdfast.v1.LoginResponse login = 2;
    */
@@ -256,14 +257,14 @@ export enum FinishSignInResponse_State {
   DONE = 1,
 
   /**
-   * The person is not done in the browser: ask again in 2 seconds.
+   * The user hasn't finished in the browser. Try again in 2 seconds.
    *
    * @generated from enum value: STATE_WAITING = 2;
    */
   WAITING = 2,
 
   /**
-   * The person is new, and the username is taken: call again with another one, or with `existing`.
+   * The user is new, but the username is taken. Try again with a different `username`, or with `existing`.
    *
    * @generated from enum value: STATE_USERNAME_TAKEN = 3;
    */
@@ -370,14 +371,14 @@ export type SignInLink = Message<"holdfast.v1.SignInLink"> & {
   id: string;
 
   /**
-   * What people call the provider.
+   * The provider's display name.
    *
    * @generated from field: string provider_name = 2;
    */
   providerName: string;
 
   /**
-   * What the provider calls the caller, such as an e-mail address.
+   * The caller's name at the provider, such as an email address.
    *
    * @generated from field: string label = 3;
    */
@@ -424,7 +425,7 @@ export type ListLinksResponse = Message<"holdfast.v1.ListLinksResponse"> & {
   hasPassword: boolean;
 
   /**
-   * The caller can sign in with a password, or could if it had one.
+   * The caller is allowed to sign in with a password, whether or not they have one.
    *
    * @generated from field: bool may_use_password = 3;
    */
@@ -503,7 +504,8 @@ export const SetFirstPasswordResponseSchema: GenMessage<SetFirstPasswordResponse
  */
 export type RemovePasswordRequest = Message<"holdfast.v1.RemovePasswordRequest"> & {
   /**
-   * The browser's answer to the options of StartPasskeyLogin. It shows that a passkey of the caller works without a password.
+   * The browser's response to the options from StartPasskeyLogin. It proves that the caller can sign in with a
+   * passkey alone.
    *
    * @generated from field: string passkey = 1;
    */
@@ -545,7 +547,7 @@ export enum PasswordLogins {
   EVERYBODY = 1,
 
   /**
-   * Only owners of the service can sign in with a password.
+   * Only workspace owners can sign in with a password.
    *
    * @generated from enum value: PASSWORD_LOGINS_OWNERS = 2;
    */
@@ -559,16 +561,19 @@ export const PasswordLoginsSchema: GenEnum<PasswordLogins> = /*@__PURE__*/
   enumDesc(file_holdfast_v1_sign_in, 0);
 
 /**
- * Signing in through an organisation's provider (OpenID Connect). Each step can be made through any server.
+ * Signs in through the organization's identity provider, using OpenID Connect. Any server can handle each step.
  *
- * A page begins, opens the provider's address in the same tab, and gets a code when the browser comes back to the page. A
- * program without a browser of its own gets a code that a person types in one, and asks until the person is done.
+ * A web client calls BeginSignIn and opens the provider's URL in the same tab. When the browser returns with a code,
+ * the client passes the code to FinishSignIn.
+ *
+ * A program without a browser calls BeginSignIn and shows a code, which the user enters in a browser. The program
+ * polls FinishSignIn until the user is done.
  *
  * @generated from service holdfast.v1.SignInService
  */
 export const SignInService: GenService<{
   /**
-   * Lists the ways to sign in. Needs no token.
+   * Lists the available sign-in methods. Needs no token.
    *
    * @generated from rpc holdfast.v1.SignInService.ListSignInWays
    */
@@ -578,7 +583,7 @@ export const SignInService: GenService<{
     output: typeof ListSignInWaysResponseSchema;
   },
   /**
-   * Begins a sign-in. Needs no token.
+   * Starts a sign-in. Needs no token.
    *
    * @generated from rpc holdfast.v1.SignInService.BeginSignIn
    */
@@ -588,7 +593,7 @@ export const SignInService: GenService<{
     output: typeof BeginSignInResponseSchema;
   },
   /**
-   * Exchanges the ticket of BeginSignIn for a token. Works once. Needs no token.
+   * Exchanges the ticket from BeginSignIn for a token. A ticket can be exchanged only once. Needs no token.
    *
    * @generated from rpc holdfast.v1.SignInService.FinishSignIn
    */
@@ -598,7 +603,7 @@ export const SignInService: GenService<{
     output: typeof FinishSignInResponseSchema;
   },
   /**
-   * Begins to add a provider to the caller's account. For pages.
+   * Starts linking a provider to the caller's account. Only for web clients.
    *
    * @generated from rpc holdfast.v1.SignInService.BeginLink
    */
@@ -608,7 +613,7 @@ export const SignInService: GenService<{
     output: typeof BeginLinkResponseSchema;
   },
   /**
-   * Adds it. From then on, the caller can sign in through the provider.
+   * Finishes linking a provider. The caller can then sign in through it.
    *
    * @generated from rpc holdfast.v1.SignInService.FinishLink
    */
@@ -618,7 +623,7 @@ export const SignInService: GenService<{
     output: typeof FinishLinkResponseSchema;
   },
   /**
-   * Lists how the caller can sign in.
+   * Lists the caller's sign-in methods.
    *
    * @generated from rpc holdfast.v1.SignInService.ListLinks
    */
@@ -628,8 +633,8 @@ export const SignInService: GenService<{
     output: typeof ListLinksResponseSchema;
   },
   /**
-   * Removes a provider from the caller's account, with everything that the account has through it. Refused if the caller
-   * could not sign in any more.
+   * Unlinks a provider from the caller's account, and removes everything that the account got through that provider.
+   * Fails if the caller would have no way to sign in.
    *
    * @generated from rpc holdfast.v1.SignInService.RemoveLink
    */
@@ -649,7 +654,7 @@ export const SignInService: GenService<{
     output: typeof SetFirstPasswordResponseSchema;
   },
   /**
-   * Removes the password of the caller's account, which then logs in with passkeys only.
+   * Removes the caller's password, so that the account signs in only with passkeys.
    *
    * @generated from rpc holdfast.v1.SignInService.RemovePassword
    */

@@ -21,7 +21,7 @@ export const file_holdfast_v1_sticker: GenFile = /*@__PURE__*/
  */
 export type AddStickerRequest = Message<"holdfast.v1.AddStickerRequest"> & {
   /**
-   * A file of the kind Sticker: the caller's own upload, or one of a message that the caller can read.
+   * A sticker file that the caller uploaded, or that is in a message the caller can read.
    *
    * @generated from field: holdfast.v1.FilePlace place = 1;
    */
@@ -94,7 +94,7 @@ export const ListStickersResponseSchema: GenMessage<ListStickersResponse> = /*@_
  */
 export type RemoveStickerRequest = Message<"holdfast.v1.RemoveStickerRequest"> & {
   /**
-   * Sticker.id.
+   * The Sticker.id of the sticker to remove.
    *
    * @generated from field: string sticker_id = 1;
    */
@@ -122,15 +122,16 @@ export const RemoveStickerResponseSchema: GenMessage<RemoveStickerResponse> = /*
   messageDesc(file_holdfast_v1_sticker, 5);
 
 /**
- * The caller's own stickers. They stay when messages with them are deleted. The id of a sticker's file is enough to
- * download it (FilePlace) and to send it (SendMessageRequest.file_ids). PersonalChanged.stickers tells of changes.
- * All methods are refused with UPGRADE_UNFINISHED while a node of the cluster runs a version without them.
+ * The caller's saved stickers. A sticker stays saved even if the messages that contain it are deleted. You need only
+ * its file ID to download it (FilePlace) or send it (SendMessageRequest.file_ids). PersonalChanged.stickers reports
+ * changes. All methods fail with UPGRADE_UNFINISHED while any node runs a version without this service.
  *
  * @generated from service holdfast.v1.StickerService
  */
 export const StickerService: GenService<{
   /**
-   * Adds a sticker, unless the caller has one with the same Sticker.id. At most 500 (STICKERS_TOO_MANY).
+   * Saves a sticker, unless the caller already has one with the same Sticker.id. Each person can save up to 500
+   * (STICKERS_TOO_MANY).
    *
    * @generated from rpc holdfast.v1.StickerService.AddSticker
    */
@@ -140,7 +141,7 @@ export const StickerService: GenService<{
     output: typeof AddStickerResponseSchema;
   },
   /**
-   * Lists all of them, latest first.
+   * Lists the caller's stickers, newest first.
    *
    * @generated from rpc holdfast.v1.StickerService.ListStickers
    */
@@ -150,7 +151,7 @@ export const StickerService: GenService<{
     output: typeof ListStickersResponseSchema;
   },
   /**
-   * Removes a sticker. Messages with it stay. Repeating this changes nothing.
+   * Removes a saved sticker. Messages that contain it are unaffected. Idempotent.
    *
    * @generated from rpc holdfast.v1.StickerService.RemoveSticker
    */

@@ -13,13 +13,14 @@ export const file_holdfast_v1_stream: GenFile = /*@__PURE__*/
   fileDesc("Chhob2xkZmFzdC92MS9zdHJlYW0ucHJvdG8SC2hvbGRmYXN0LnYxIp4BCg9FeGNoYW5nZVJlcXVlc3QSCgoCaWQYASABKA0SDgoGbWV0aG9kGAIgASgJEgwKBGJvZHkYAyABKAwSDgoGY2FuY2VsGAQgASgIEhIKCnRpbWVvdXRfbXMYBSABKA0SFwoKZ2VuZXJhdGlvbhgGIAEoBEgAiAEBEhUKDWF1dGhvcml6YXRpb24YByABKAlCDQoLX2dlbmVyYXRpb24ijgEKEEV4Y2hhbmdlUmVzcG9uc2USCgoCaWQYASABKA0SDAoEYm9keRgCIAEoDBIpCgVlcnJvchgDIAEoCzIaLmhvbGRmYXN0LnYxLkV4Y2hhbmdlRXJyb3ISDAoEbW9yZRgEIAEoCBIWCg5zZXJ2ZXJfdGltZV9tcxgFIAEoAxIPCgdjbG9zaW5nGAYgASgIItsBCg1FeGNoYW5nZUVycm9yEgwKBGNvZGUYASABKAUSDwoHbWVzc2FnZRgCIAEoCRIOCgZyZWFzb24YAyABKAkSOgoIbWV0YWRhdGEYBCADKAsyKC5ob2xkZmFzdC52MS5FeGNoYW5nZUVycm9yLk1ldGFkYXRhRW50cnkSGwoOcmV0cnlfZGVsYXlfbXMYBSABKA1IAIgBARovCg1NZXRhZGF0YUVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAFCEQoPX3JldHJ5X2RlbGF5X21zMlwKDVN0cmVhbVNlcnZpY2USSwoIRXhjaGFuZ2USHC5ob2xkZmFzdC52MS5FeGNoYW5nZVJlcXVlc3QaHS5ob2xkZmFzdC52MS5FeGNoYW5nZVJlc3BvbnNlKAEwAWIGcHJvdG8z");
 
 /**
- * Begins or cancels a call. With neither method nor cancel it is a ping, which is answered with server_time_ms.
+ * Starts or cancels a request. A frame with neither `method` nor `cancel` is a ping, and the server responds with
+ * server_time_ms.
  *
  * @generated from message holdfast.v1.ExchangeRequest
  */
 export type ExchangeRequest = Message<"holdfast.v1.ExchangeRequest"> & {
   /**
-   * Chosen by the client, and unique among its calls in flight.
+   * Chosen by the client. Must be unique among its running requests.
    *
    * @generated from field: uint32 id = 1;
    */
@@ -33,35 +34,35 @@ export type ExchangeRequest = Message<"holdfast.v1.ExchangeRequest"> & {
   method: string;
 
   /**
-   * The method's request.
+   * The method's serialized request message.
    *
    * @generated from field: bytes body = 3;
    */
   body: Uint8Array;
 
   /**
-   * Cancels the call with this id, if it is still in flight. A write may be carried out all the same.
+   * Cancels the request with this ID, if it is still running. A write may still take effect.
    *
    * @generated from field: bool cancel = 4;
    */
   cancel: boolean;
 
   /**
-   * Milliseconds after which the call ends with DEADLINE_EXCEEDED. 0: only the server's limit applies.
+   * The request fails with DEADLINE_EXCEEDED after this many milliseconds. If 0, only the server's own limit applies.
    *
    * @generated from field: uint32 timeout_ms = 5;
    */
   timeoutMs: number;
 
   /**
-   * The newest generation of the history that the client has seen. Unset: it accepts any.
+   * The newest generation of the history that the client has seen. If unset, the client accepts any generation.
    *
    * @generated from field: optional uint64 generation = 6;
    */
   generation?: bigint | undefined;
 
   /**
-   * In the first frame of a WebSocket: "Bearer TOKEN". gRPC has this in the stream's metadata.
+   * "Bearer TOKEN", in the first frame of a WebSocket. Over gRPC, send the token in the stream's metadata instead.
    *
    * @generated from field: string authorization = 7;
    */
@@ -76,7 +77,7 @@ export const ExchangeRequestSchema: GenMessage<ExchangeRequest> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_stream, 0);
 
 /**
- * Every call gets exactly one response without `more`, which frees its id.
+ * Every request ends with exactly one response in which `more` is false. After that response, the ID can be reused.
  *
  * @generated from message holdfast.v1.ExchangeResponse
  */
@@ -87,7 +88,7 @@ export type ExchangeResponse = Message<"holdfast.v1.ExchangeResponse"> & {
   id: number;
 
   /**
-   * The method's response. The last response of a streaming method has none.
+   * The method's serialized response message. Empty in the last response of a streaming method.
    *
    * @generated from field: bytes body = 2;
    */
@@ -99,22 +100,22 @@ export type ExchangeResponse = Message<"holdfast.v1.ExchangeResponse"> & {
   error?: ExchangeError | undefined;
 
   /**
-   * The body is an item of a streaming method, and the call goes on.
+   * The body is one item from a streaming method, and more responses will follow.
    *
    * @generated from field: bool more = 4;
    */
   more: boolean;
 
   /**
-   * For a ping: the server's time in milliseconds since 1970.
+   * In response to a ping, the server's time in Unix milliseconds.
    *
    * @generated from field: int64 server_time_ms = 5;
    */
   serverTimeMs: bigint;
 
   /**
-   * The last frame of a WebSocket: the error says why the exchange ends, and the id means nothing. gRPC has this
-   * in the stream's status. The outcome of unanswered calls is unknown.
+   * Marks the last frame of a WebSocket. `error` says why the exchange is ending, and `id` has no meaning. Over gRPC,
+   * the reason is in the stream's status instead. The outcome of any request without a response is unknown.
    *
    * @generated from field: bool closing = 6;
    */
@@ -129,7 +130,7 @@ export const ExchangeResponseSchema: GenMessage<ExchangeResponse> = /*@__PURE__*
   messageDesc(file_holdfast_v1_stream, 1);
 
 /**
- * What the status of a failed gRPC call and its details would say.
+ * The same information as in the status and details of a failed gRPC request.
  *
  * @generated from message holdfast.v1.ExchangeError
  */
@@ -147,7 +148,7 @@ export type ExchangeError = Message<"holdfast.v1.ExchangeError"> & {
   message: string;
 
   /**
-   * As in google.rpc.ErrorInfo.
+   * The same as in google.rpc.ErrorInfo.
    *
    * @generated from field: string reason = 3;
    */
@@ -159,7 +160,7 @@ export type ExchangeError = Message<"holdfast.v1.ExchangeError"> & {
   metadata: { [key: string]: string };
 
   /**
-   * As in google.rpc.RetryInfo.
+   * The same as in google.rpc.RetryInfo.
    *
    * @generated from field: optional uint32 retry_delay_ms = 5;
    */
@@ -174,15 +175,16 @@ export const ExchangeErrorSchema: GenMessage<ExchangeError> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_stream, 2);
 
 /**
- * Calls and events over one connection, which costs a fraction of a stream for each call.
+ * Carries many requests and events over one connection, which is much cheaper than a separate stream for each
+ * request.
  *
  * @generated from service holdfast.v1.StreamService
  */
 export const StreamService: GenService<{
   /**
-   * Carries calls of the other methods, except for the contents of files. The web port accepts the same
-   * messages as binary frames of a WebSocket at this method's path. Sends keep their order of arrival, and
-   * responses come in any order. The exchange ends with its login.
+   * Carries requests for any other method, except those that transfer file content. The web port accepts the same
+   * messages as binary WebSocket frames at this method's path. Chat messages are stored in the order in which they
+   * arrive, but responses can come in any order. The exchange ends when its session ends.
    *
    * @generated from rpc holdfast.v1.StreamService.Exchange
    */

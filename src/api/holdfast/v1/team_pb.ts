@@ -51,14 +51,14 @@ export type TeamMember = Message<"holdfast.v1.TeamMember"> & {
   username: string;
 
   /**
-   * A directory or a provider has added the person.
+   * The person was added by a directory or an identity provider.
    *
    * @generated from field: bool synced = 3;
    */
   synced: boolean;
 
   /**
-   * The account is disabled. It is not mentioned or added to groups.
+   * The account is disabled, so it is skipped when the team is mentioned or added to a channel.
    *
    * @generated from field: bool disabled = 4;
    */
@@ -344,7 +344,7 @@ export const AddTeamToGroupRequestSchema: GenMessage<AddTeamToGroupRequest> = /*
  */
 export type AddTeamToGroupResponse = Message<"holdfast.v1.AddTeamToGroupResponse"> & {
   /**
-   * The people who were not in the group before.
+   * The people who were not in the channel before.
    *
    * @generated from field: repeated string usernames = 1;
    */
@@ -392,15 +392,16 @@ export const TeamChangeSchema: GenEnum<TeamChange> = /*@__PURE__*/
   enumDesc(file_holdfast_v1_team, 0);
 
 /**
- * Teams such as `@oncall`. Administrators change them, and everybody but guests (MEMBERS_ONLY) can read them. Names
- * are given without `@` and ignore case. An unknown name is refused with TEAM_NOT_FOUND.
+ * Manages teams, such as `@oncall`. Only admins can change teams. Everyone except guests can read them
+ * (MEMBERS_ONLY). Pass team names without `@`. Names are case-insensitive, and an unknown name fails with
+ * TEAM_NOT_FOUND.
  *
  * @generated from service holdfast.v1.TeamService
  */
 export const TeamService: GenService<{
   /**
-   * Teams and accounts share their names (TEAM_NAME_TAKEN). At most 200 teams (TEAMS_TOO_MANY). Refused with
-   * UPGRADE_UNFINISHED while a node of the cluster runs a version without teams.
+   * Creates a team. A team can't have the same name as an account or another team (TEAM_NAME_TAKEN). A workspace can
+   * have up to 200 teams (TEAMS_TOO_MANY). Fails with UPGRADE_UNFINISHED while any node runs a version without teams.
    *
    * @generated from rpc holdfast.v1.TeamService.CreateTeam
    */
@@ -410,7 +411,7 @@ export const TeamService: GenService<{
     output: typeof CreateTeamResponseSchema;
   },
   /**
-   * Lists all teams by name.
+   * Lists all teams, sorted by name.
    *
    * @generated from rpc holdfast.v1.TeamService.ListTeams
    */
@@ -430,7 +431,7 @@ export const TeamService: GenService<{
     output: typeof GetTeamResponseSchema;
   },
   /**
-   * Changes the members, completely or not at all. At most 500 (TEAM_FULL). Repeating this changes nothing.
+   * Changes a team's members in one atomic change. A team can have up to 500 members (TEAM_FULL). Idempotent.
    *
    * @generated from rpc holdfast.v1.TeamService.UpdateTeam
    */
@@ -440,7 +441,7 @@ export const TeamService: GenService<{
     output: typeof UpdateTeamResponseSchema;
   },
   /**
-   * The name stays reserved for a team until AdminService.ReleaseUsername.
+   * Deletes a team. Its name can be reused only for a team until an admin calls AdminService.ReleaseUsername.
    *
    * @generated from rpc holdfast.v1.TeamService.DeleteTeam
    */
@@ -450,7 +451,8 @@ export const TeamService: GenService<{
     output: typeof DeleteTeamResponseSchema;
   },
   /**
-   * Lists the active members of a team who are not in one of the caller's groups. A mention does not reach them.
+   * Lists a team's active members who aren't in the given channel. Mentioning the team in that channel doesn't notify
+   * them. The caller must be a member of the channel.
    *
    * @generated from rpc holdfast.v1.TeamService.ListAbsentMembers
    */
@@ -460,7 +462,8 @@ export const TeamService: GenService<{
     output: typeof ListAbsentMembersResponseSchema;
   },
   /**
-   * Adds those people, except banned ones, like ConversationService.AddMembers. After an error, repeat it for the rest.
+   * Adds a team's absent members to a channel, like ConversationService.AddMembers. Skips banned people. If the
+   * request fails, retry it to add the remaining members.
    *
    * @generated from rpc holdfast.v1.TeamService.AddTeamToGroup
    */

@@ -17,7 +17,7 @@ export const file_holdfast_v1_thread: GenFile = /*@__PURE__*/
   fileDesc("Chhob2xkZmFzdC92MS90aHJlYWQucHJvdG8SC2hvbGRmYXN0LnYxIu0BCgZUaHJlYWQSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgsKA3NlcRgCIAEoBBIUCgxhbnN3ZXJfY291bnQYAyABKA0SEAoIbGFzdF9zZXEYBCABKAQSLQoJbGFzdF90aW1lGAUgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBIUCgxsYXN0X3NlbmRlcnMYBiADKAkSEQoJZm9sbG93aW5nGAcgASgIEhAKCHJlYWRfc2VxGAggASgEEhQKDHVucmVhZF9jb3VudBgJIAEoDRIVCg1tZW50aW9uX2NvdW50GAogASgNIscBChJMaXN0QW5zd2Vyc1JlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEhIKCnRocmVhZF9zZXEYAiABKAQSEQoJcGFnZV9zaXplGAMgASgFEhIKCnBhZ2VfdG9rZW4YBCABKAkSFwoKYmVmb3JlX3NlcRgFIAEoBEgAiAEBEhYKCWFmdGVyX3NlcRgGIAEoBEgBiAEBEg8KB3ByZXZpZXcYByABKAhCDQoLX2JlZm9yZV9zZXFCDAoKX2FmdGVyX3NlcSKfAQoTTGlzdEFuc3dlcnNSZXNwb25zZRImCghtZXNzYWdlcxgBIAMoCzIULmhvbGRmYXN0LnYxLk1lc3NhZ2USFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJEiMKBnRocmVhZBgDIAEoCzITLmhvbGRmYXN0LnYxLlRocmVhZBIiCgRyb290GAQgASgLMhQuaG9sZGZhc3QudjEuTWVzc2FnZSKOAQoSTGlzdFRocmVhZHNSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRIQCghmb2xsb3dlZBgCIAEoCBIOCgZ1bnJlYWQYAyABKAgSEQoJcGFnZV9zaXplGAQgASgFEhIKCnBhZ2VfdG9rZW4YBSABKAkSFgoObGF0ZXN0X3JlcGxpZXMYBiABKAgiWgoTTGlzdFRocmVhZHNSZXNwb25zZRIqCgd0aHJlYWRzGAEgAygLMhkuaG9sZGZhc3QudjEuTGlzdGVkVGhyZWFkEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCSKFAQoMTGlzdGVkVGhyZWFkEiMKBnRocmVhZBgBIAEoCzITLmhvbGRmYXN0LnYxLlRocmVhZBIiCgRyb290GAIgASgLMhQuaG9sZGZhc3QudjEuTWVzc2FnZRIsCg5sYXRlc3RfcmVwbGllcxgDIAMoCzIULmhvbGRmYXN0LnYxLk1lc3NhZ2UiOgoRR2V0VGhyZWFkc1JlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgwKBHNlcXMYAiADKAQiOgoSR2V0VGhyZWFkc1Jlc3BvbnNlEiQKB3RocmVhZHMYASADKAsyEy5ob2xkZmFzdC52MS5UaHJlYWQiUQoVTWFya1RocmVhZFJlYWRSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRISCgp0aHJlYWRfc2VxGAIgASgEEgsKA3NlcRgDIAEoBCJkChZNYXJrVGhyZWFkUmVhZFJlc3BvbnNlEiMKBnRocmVhZBgBIAEoCzITLmhvbGRmYXN0LnYxLlRocmVhZBIlCgRuZXdzGAIgASgLMhcuaG9sZGZhc3QudjEuVGhyZWFkTmV3cyJRChNGb2xsb3dUaHJlYWRSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRISCgp0aHJlYWRfc2VxGAIgASgEEg0KBWxlYXZlGAMgASgIImIKFEZvbGxvd1RocmVhZFJlc3BvbnNlEiMKBnRocmVhZBgBIAEoCzITLmhvbGRmYXN0LnYxLlRocmVhZBIlCgRuZXdzGAIgASgLMhcuaG9sZGZhc3QudjEuVGhyZWFkTmV3cyJOChJNb3ZlTWVzc2FnZVJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgsKA3NlcRgCIAEoBBISCgp0aHJlYWRfc2VxGAMgASgEIjwKE01vdmVNZXNzYWdlUmVzcG9uc2USJQoHbWVzc2FnZRgBIAEoCzIULmhvbGRmYXN0LnYxLk1lc3NhZ2UiUwoVU2V0VGhyZWFkVGl0bGVSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRISCgp0aHJlYWRfc2VxGAIgASgEEg0KBXRpdGxlGAMgASgJIj8KFlNldFRocmVhZFRpdGxlUmVzcG9uc2USJQoHbWVzc2FnZRgBIAEoCzIULmhvbGRmYXN0LnYxLk1lc3NhZ2UiWwoNVGhyZWFkQ2hhbmdlZBIjCgZ0aHJlYWQYASABKAsyEy5ob2xkZmFzdC52MS5UaHJlYWQSJQoEbmV3cxgCIAEoCzIXLmhvbGRmYXN0LnYxLlRocmVhZE5ld3MiJwoMVGhyZWFkc1N0YWxlEhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCTLfBAoNVGhyZWFkU2VydmljZRJQCgtMaXN0QW5zd2VycxIfLmhvbGRmYXN0LnYxLkxpc3RBbnN3ZXJzUmVxdWVzdBogLmhvbGRmYXN0LnYxLkxpc3RBbnN3ZXJzUmVzcG9uc2USUAoLTGlzdFRocmVhZHMSHy5ob2xkZmFzdC52MS5MaXN0VGhyZWFkc1JlcXVlc3QaIC5ob2xkZmFzdC52MS5MaXN0VGhyZWFkc1Jlc3BvbnNlEk0KCkdldFRocmVhZHMSHi5ob2xkZmFzdC52MS5HZXRUaHJlYWRzUmVxdWVzdBofLmhvbGRmYXN0LnYxLkdldFRocmVhZHNSZXNwb25zZRJZCg5NYXJrVGhyZWFkUmVhZBIiLmhvbGRmYXN0LnYxLk1hcmtUaHJlYWRSZWFkUmVxdWVzdBojLmhvbGRmYXN0LnYxLk1hcmtUaHJlYWRSZWFkUmVzcG9uc2USUwoMRm9sbG93VGhyZWFkEiAuaG9sZGZhc3QudjEuRm9sbG93VGhyZWFkUmVxdWVzdBohLmhvbGRmYXN0LnYxLkZvbGxvd1RocmVhZFJlc3BvbnNlElAKC01vdmVNZXNzYWdlEh8uaG9sZGZhc3QudjEuTW92ZU1lc3NhZ2VSZXF1ZXN0GiAuaG9sZGZhc3QudjEuTW92ZU1lc3NhZ2VSZXNwb25zZRJZCg5TZXRUaHJlYWRUaXRsZRIiLmhvbGRmYXN0LnYxLlNldFRocmVhZFRpdGxlUmVxdWVzdBojLmhvbGRmYXN0LnYxLlNldFRocmVhZFRpdGxlUmVzcG9uc2ViBnByb3RvMw", [file_google_protobuf_timestamp, file_holdfast_v1_conversation]);
 
 /**
- * A thread as the caller sees it. Answers that the caller may not read are left out of every field.
+ * A thread as the caller sees it. All fields exclude replies that the caller isn't allowed to read.
  *
  * @generated from message holdfast.v1.Thread
  */
@@ -28,21 +28,21 @@ export type Thread = Message<"holdfast.v1.Thread"> & {
   conversationId: string;
 
   /**
-   * Number of the root.
+   * The number of the root.
    *
    * @generated from field: uint64 seq = 2;
    */
   seq: bigint;
 
   /**
-   * Without answers that were deleted for everyone.
+   * The number of replies, excluding those that were deleted for everyone.
    *
    * @generated from field: uint32 answer_count = 3;
    */
   answerCount: number;
 
   /**
-   * Number and time of the last answer. 0 and unset if there is none.
+   * The number and time of the last reply. If there are no replies, last_seq is 0 and last_time is unset.
    *
    * @generated from field: uint64 last_seq = 4;
    */
@@ -54,7 +54,8 @@ export type Thread = Message<"holdfast.v1.Thread"> & {
   lastTime?: Timestamp | undefined;
 
   /**
-   * Usernames of the authors of the last five answers, latest first, each once, without deleted accounts.
+   * The usernames of the people who wrote the last five replies, most recent first. Duplicates and deleted accounts
+   * are omitted.
    *
    * @generated from field: repeated string last_senders = 6;
    */
@@ -66,23 +67,23 @@ export type Thread = Message<"holdfast.v1.Thread"> & {
   following: boolean;
 
   /**
-   * Answers up to this number are read, or were sent before the caller joined the group or began to follow. At
-   * least `seq`. It need not be the number of an answer.
+   * Replies up to this number are read, or were sent before the caller joined the channel or followed the thread.
+   * This is at least `seq`, and isn't necessarily the number of a reply.
    *
    * @generated from field: uint64 read_seq = 8;
    */
   readSeq: bigint;
 
   /**
-   * Number of answers after read_seq from others, without deleted ones and those of people whom the caller
-   * blocks. 100 means 100 or more. Always 0 unless the caller follows the thread.
+   * The number of replies from other people after read_seq, excluding deleted replies and replies from blocked
+   * people. The count stops at 100. Always 0 if the caller doesn't follow the thread.
    *
    * @generated from field: uint32 unread_count = 9;
    */
   unreadCount: number;
 
   /**
-   * How many of these mention the caller. `@all` in an answer mentions the thread's followers.
+   * The number of unread replies that mention the caller. In a reply, `@all` mentions the thread's followers.
    *
    * @generated from field: uint32 mention_count = 10;
    */
@@ -106,14 +107,14 @@ export type ListAnswersRequest = Message<"holdfast.v1.ListAnswersRequest"> & {
   conversationId: string;
 
   /**
-   * Number of the root, or of any answer.
+   * The number of the root, or of any reply.
    *
    * @generated from field: uint64 thread_seq = 2;
    */
   threadSeq: bigint;
 
   /**
-   * 0 means 50, and more than 200 means 200.
+   * Defaults to 50. Values above 200 are treated as 200.
    *
    * @generated from field: int32 page_size = 3;
    */
@@ -125,7 +126,7 @@ export type ListAnswersRequest = Message<"holdfast.v1.ListAnswersRequest"> & {
   pageToken: string;
 
   /**
-   * As in ListMessagesRequest.
+   * The same as in ListMessagesRequest.
    *
    * @generated from field: optional uint64 before_seq = 5;
    */
@@ -137,7 +138,7 @@ export type ListAnswersRequest = Message<"holdfast.v1.ListAnswersRequest"> & {
   afterSeq?: bigint | undefined;
 
   /**
-   * Like ListMessagesRequest.preview.
+   * The same as ListMessagesRequest.preview.
    *
    * @generated from field: bool preview = 7;
    */
@@ -156,7 +157,7 @@ export const ListAnswersRequestSchema: GenMessage<ListAnswersRequest> = /*@__PUR
  */
 export type ListAnswersResponse = Message<"holdfast.v1.ListAnswersResponse"> & {
   /**
-   * Newest first, or oldest first with after_seq. Without deleted ones.
+   * Newest first, or oldest first with after_seq. Deleted replies are omitted.
    *
    * @generated from field: repeated holdfast.v1.Message messages = 1;
    */
@@ -173,8 +174,8 @@ export type ListAnswersResponse = Message<"holdfast.v1.ListAnswersResponse"> & {
   thread?: Thread | undefined;
 
   /**
-   * Unset if the caller can't see it, for example because it was sent before the caller joined. A root that was
-   * deleted for everyone has `deleted` set.
+   * The thread's first message. Unset if the caller can't see it, for example because it was sent before the caller
+   * joined. If it was deleted for everyone, `deleted` is set.
    *
    * @generated from field: holdfast.v1.Message root = 4;
    */
@@ -193,28 +194,28 @@ export const ListAnswersResponseSchema: GenMessage<ListAnswersResponse> = /*@__P
  */
 export type ListThreadsRequest = Message<"holdfast.v1.ListThreadsRequest"> & {
   /**
-   * Empty: the threads that the caller follows, in all groups. Otherwise all threads of this group.
+   * Lists all threads in this channel. If empty, lists the threads that the caller follows in all channels.
    *
    * @generated from field: string conversation_id = 1;
    */
   conversationId: string;
 
   /**
-   * With conversation_id: only threads that the caller follows.
+   * With conversation_id, lists only the threads that the caller follows.
    *
    * @generated from field: bool followed = 2;
    */
   followed: boolean;
 
   /**
-   * Only followed threads with unread answers.
+   * Lists only followed threads that have unread replies.
    *
    * @generated from field: bool unread = 3;
    */
   unread: boolean;
 
   /**
-   * 0 means 50, and more than 200 means 200.
+   * Defaults to 50. Values above 200 are treated as 200.
    *
    * @generated from field: int32 page_size = 4;
    */
@@ -274,15 +275,15 @@ export type ListedThread = Message<"holdfast.v1.ListedThread"> & {
   thread?: Thread | undefined;
 
   /**
-   * As in ListAnswersResponse, but without reactions and `pinned`.
+   * The same as in ListAnswersResponse, but without reactions and `pinned`.
    *
    * @generated from field: holdfast.v1.Message root = 2;
    */
   root?: Message$1 | undefined;
 
   /**
-   * If requested: up to three of the last five answers, oldest first, without reactions and `pinned`. Leaves out
-   * answers that the caller may not read or has deleted, and those of people whom the caller blocks.
+   * Up to three of the last five replies, oldest first, without reactions and `pinned`. Set only if requested. Omits
+   * replies that the caller can't read or has deleted, and replies from blocked people.
    *
    * @generated from field: repeated holdfast.v1.Message latest_replies = 3;
    */
@@ -325,8 +326,8 @@ export const GetThreadsRequestSchema: GenMessage<GetThreadsRequest> = /*@__PURE_
  */
 export type GetThreadsResponse = Message<"holdfast.v1.GetThreadsResponse"> & {
   /**
-   * In the order of the request. Leaves out messages for which no thread was begun, and threads of which the
-   * caller can see nothing.
+   * In the order of the request. Omits messages that have never had a thread, and threads in which the caller can't
+   * see anything.
    *
    * @generated from field: repeated holdfast.v1.Thread threads = 1;
    */
@@ -350,7 +351,7 @@ export type MarkThreadReadRequest = Message<"holdfast.v1.MarkThreadReadRequest">
   conversationId: string;
 
   /**
-   * Number of the root, or of any answer.
+   * The number of the root, or of any reply.
    *
    * @generated from field: uint64 thread_seq = 2;
    */
@@ -403,7 +404,7 @@ export type FollowThreadRequest = Message<"holdfast.v1.FollowThreadRequest"> & {
   conversationId: string;
 
   /**
-   * Number of the root, or of any answer.
+   * The number of the root, or of any reply.
    *
    * @generated from field: uint64 thread_seq = 2;
    */
@@ -454,15 +455,15 @@ export type MoveMessageRequest = Message<"holdfast.v1.MoveMessageRequest"> & {
   conversationId: string;
 
   /**
-   * The message. It must not have answers of its own, and loses its title.
+   * The message to move. It must not have replies of its own, and it loses its title.
    *
    * @generated from field: uint64 seq = 2;
    */
   seq: bigint;
 
   /**
-   * Number of the root, or of any answer. The root must be older than the message. 0 moves the message into the
-   * conversation.
+   * The destination: the number of a root, or of any reply in its thread. The root must be older than the message. 0
+   * moves the message to the main conversation.
    *
    * @generated from field: uint64 thread_seq = 3;
    */
@@ -503,14 +504,14 @@ export type SetThreadTitleRequest = Message<"holdfast.v1.SetThreadTitleRequest">
   conversationId: string;
 
   /**
-   * Number of the root.
+   * The number of the root.
    *
    * @generated from field: uint64 thread_seq = 2;
    */
   threadSeq: bigint;
 
   /**
-   * At most 100 characters in one line. Empty removes the title, except in groups with `topics`.
+   * At most 100 characters on one line. Empty removes the title, except in channels with `topics`.
    *
    * @generated from field: string title = 3;
    */
@@ -544,8 +545,8 @@ export const SetThreadTitleResponseSchema: GenMessage<SetThreadTitleResponse> = 
   messageDesc(file_holdfast_v1_thread, 15);
 
 /**
- * A thread has changed: its answers, or the subscriber's read position, or whether the subscriber follows it. For
- * a new answer, this event comes before the message. It can be newer than the messages delivered so far.
+ * A thread's replies have changed, or the subscriber's read position or following status in it. For a new reply, this
+ * event arrives before the message does. The event can therefore reflect messages that haven't been delivered yet.
  *
  * @generated from message holdfast.v1.ThreadChanged
  */
@@ -556,8 +557,8 @@ export type ThreadChanged = Message<"holdfast.v1.ThreadChanged"> & {
   thread?: Thread | undefined;
 
   /**
-   * Unset if the subscriber does not follow the thread and only its answers have changed. Then the news of the
-   * group are as before, and so is the read position: `thread.read_seq` is 0.
+   * Unset if the subscriber doesn't follow the thread and only its replies have changed. In that case, the channel's
+   * ThreadNews and the subscriber's read position are unchanged, and `thread.read_seq` is 0.
    *
    * @generated from field: holdfast.v1.ThreadNews news = 2;
    */
@@ -572,9 +573,9 @@ export const ThreadChangedSchema: GenMessage<ThreadChanged> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_thread, 16);
 
 /**
- * Any threads of this group may have changed, for example while the subscriber was away, or because a message was
- * moved. Clients should read again the threads that they show (GetThreads, ListThreads). Answers are still
- * delivered as messages, without gaps. An event with the conversation and its counts comes with this one.
+ * Any thread in this channel may have changed, for example because the subscriber was disconnected or a message was
+ * moved. Clients should reload the threads that they show, with GetThreads or ListThreads. Replies are still
+ * delivered as messages, without gaps. A Conversation event with updated counts accompanies this event.
  *
  * @generated from message holdfast.v1.ThreadsStale
  */
@@ -593,23 +594,23 @@ export const ThreadsStaleSchema: GenMessage<ThreadsStale> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_thread, 17);
 
 /**
- * Threads: answers that stand beside a group's conversation, one level deep. Direct conversations have none.
+ * Manages threads. A thread holds the replies to a channel message, separately from the main conversation. Threads
+ * can't be nested, and direct messages don't have them. The API calls a reply in a thread an answer.
  *
- * A thread is named by the number of its first message, its root. Answers are ordinary messages of the group,
- * with numbers from the same sequence. They are sent with SendMessageRequest.thread_seq, and are edited, deleted
- * and reacted to like other messages.
+ * A thread is identified by the number of its first message, the root. Replies are ordinary channel messages,
+ * numbered in the same sequence. Send one with SendMessageRequest.thread_seq. You can edit, delete and react to
+ * replies like any other message.
  *
- * Clients that show threads set `threads` in ListMessages, ListUnread, MarkRead and Subscribe, and use
- * Conversation.thread_counts. Other clients see each answer in the conversation, as a reply.
+ * A client that shows threads sets `threads` in ListMessages, ListUnread, MarkRead and Subscribe, and uses
+ * Conversation.thread_counts. Other clients see each reply in the main conversation, with a quote.
  *
- * Methods that change something are refused with UPGRADE_UNFINISHED while a node of the cluster runs a version
- * without threads.
+ * Changes fail with UPGRADE_UNFINISHED while any node runs a version without threads.
  *
  * @generated from service holdfast.v1.ThreadService
  */
 export const ThreadService: GenService<{
   /**
-   * Pages through the answers of one thread. Also works for a message that has no answers yet.
+   * Pages through the replies of one thread. Also works for a message that has no replies yet.
    *
    * @generated from rpc holdfast.v1.ThreadService.ListAnswers
    */
@@ -619,8 +620,8 @@ export const ThreadService: GenService<{
     output: typeof ListAnswersResponseSchema;
   },
   /**
-   * Lists the threads that the caller follows, or all threads of a group, latest activity first. Leaves out
-   * threads that have neither answers nor a title.
+   * Lists the threads that the caller follows, or all threads in a channel, most recently active first. Omits threads
+   * that have no replies and no title.
    *
    * @generated from rpc holdfast.v1.ThreadService.ListThreads
    */
@@ -640,7 +641,7 @@ export const ThreadService: GenService<{
     output: typeof GetThreadsResponseSchema;
   },
   /**
-   * Moves the caller's read position in a thread forward. A lower seq changes nothing.
+   * Moves the caller's read position in a thread forward. A lower seq doesn't move it back.
    *
    * @generated from rpc holdfast.v1.ThreadService.MarkThreadRead
    */
@@ -650,9 +651,9 @@ export const ThreadService: GenService<{
     output: typeof MarkThreadReadResponseSchema;
   },
   /**
-   * Follows a thread or leaves it. Repeating this changes nothing. The root's author and the people whom the root
-   * mentions follow from the start. Whoever answers, or is mentioned by name in an answer, follows from that
-   * answer on, even after leaving.
+   * Follows or unfollows a thread. Idempotent. The root's author and the people it mentions follow the thread from
+   * the start. Anyone who replies, or is mentioned by name in a reply, follows the thread from that reply on, even if
+   * they unfollowed it before.
    *
    * @generated from rpc holdfast.v1.ThreadService.FollowThread
    */
@@ -662,8 +663,8 @@ export const ThreadService: GenService<{
     output: typeof FollowThreadResponseSchema;
   },
   /**
-   * Moves a message into a thread, into another thread, or back into the conversation. For its author and for
-   * moderators. The message keeps its number. Repeating this changes nothing.
+   * Moves a message into a thread, to another thread, or back to the main conversation. Only for its author and
+   * moderators. The message keeps its number. Idempotent.
    *
    * @generated from rpc holdfast.v1.ThreadService.MoveMessage
    */
@@ -673,7 +674,7 @@ export const ThreadService: GenService<{
     output: typeof MoveMessageResponseSchema;
   },
   /**
-   * Sets the title of a root. For its author and for moderators.
+   * Sets a thread's title. Only for the root's author and moderators.
    *
    * @generated from rpc holdfast.v1.ThreadService.SetThreadTitle
    */

@@ -33,7 +33,7 @@ export type UrgentRecipient = Message<"holdfast.v1.UrgentRecipient"> & {
   username: string;
 
   /**
-   * The step that first addressed the person. 0: the send.
+   * The escalation step that first addressed the person, or 0 for an initial recipient.
    *
    * @generated from field: uint32 step = 3;
    */
@@ -50,7 +50,8 @@ export type UrgentRecipient = Message<"holdfast.v1.UrgentRecipient"> & {
   reach: UrgentReach;
 
   /**
-   * Addressed as an owner of the channel, because the last step reached nobody. `step` is that step.
+   * The person was addressed as an owner of the channel, because the last step reached no one. `step` is that last
+   * step.
    *
    * @generated from field: bool as_owner = 6;
    */
@@ -65,13 +66,13 @@ export const UrgentRecipientSchema: GenMessage<UrgentRecipient> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_urgent, 0);
 
 /**
- * Later attempts with the same recipient, method and result only raise `count` and `last_time`.
+ * Later attempts with the same recipient, method and result don't add an entry. They update `count` and `last_time`.
  *
  * @generated from message holdfast.v1.UrgentDelivery
  */
 export type UrgentDelivery = Message<"holdfast.v1.UrgentDelivery"> & {
   /**
-   * Both are empty for a hook, and for a deleted account.
+   * account_id and username are empty for a hook, and for a deleted account.
    *
    * @generated from field: string account_id = 1;
    */
@@ -125,7 +126,7 @@ export type UrgentTimelineEntry = Message<"holdfast.v1.UrgentTimelineEntry"> & {
   time?: Timestamp | undefined;
 
   /**
-   * The round of notifications, from 1.
+   * The round of notifications, starting at 1.
    *
    * @generated from field: uint32 attempt = 2;
    */
@@ -137,7 +138,7 @@ export type UrgentTimelineEntry = Message<"holdfast.v1.UrgentTimelineEntry"> & {
   stage: AttemptStage;
 
   /**
-   * From 1 with ATTEMPT_STAGE_STEP, otherwise 0.
+   * For ATTEMPT_STAGE_STEP, the step's number, starting at 1. Otherwise 0.
    *
    * @generated from field: uint32 step = 4;
    */
@@ -178,7 +179,7 @@ export type PendingUrgent = Message<"holdfast.v1.PendingUrgent"> & {
   message?: Message$1 | undefined;
 
   /**
-   * False while the caller's quiet hours silence it.
+   * False while the caller's quiet hours silence the message.
    *
    * @generated from field: bool may_ring = 2;
    */
@@ -202,14 +203,14 @@ export type EscalationPolicy = Message<"holdfast.v1.EscalationPolicy"> & {
   senders: UrgentSenders;
 
   /**
-   * Between notifications of the same people: 30 to 3,600. In requests, 0 means 120.
+   * How often the same people are notified again, from 30 to 3,600 seconds. In requests, 0 means 120.
    *
    * @generated from field: uint32 repeat_seconds = 2;
    */
   repeatSeconds: number;
 
   /**
-   * At most 10, each later than the one before it.
+   * Up to 10 steps. Each step must start later than the previous one.
    *
    * @generated from field: repeated holdfast.v1.EscalationStep steps = 3;
    */
@@ -224,13 +225,14 @@ export const EscalationPolicySchema: GenMessage<EscalationPolicy> = /*@__PURE__*
   messageDesc(file_holdfast_v1_urgent, 4);
 
 /**
- * Needs at least a person, a team, `email` or a hook. At most 100 people and teams.
+ * A step needs at least one of the following: a person, a team, `email` or a hook. It can have up to 100 people and
+ * teams.
  *
  * @generated from message holdfast.v1.EscalationStep
  */
 export type EscalationStep = Message<"holdfast.v1.EscalationStep"> & {
   /**
-   * Counted from the send. At most a day.
+   * When the step starts, in seconds after the message was sent. At most a day.
    *
    * @generated from field: uint32 after_seconds = 1;
    */
@@ -244,7 +246,7 @@ export type EscalationStep = Message<"holdfast.v1.EscalationStep"> & {
   people: string[];
 
   /**
-   * Their members at the time of the step are addressed, if they are in the group.
+   * Team names. The step addresses the people who are in both the team and the channel when the step starts.
    *
    * @generated from field: repeated string teams = 3;
    */
@@ -258,7 +260,7 @@ export type EscalationStep = Message<"holdfast.v1.EscalationStep"> & {
   email: boolean;
 
   /**
-   * The id of an event hook of one of the group's bots. Empty: none.
+   * The ID of an outgoing webhook that belongs to one of the channel's bots. Empty if the step has none.
    *
    * @generated from field: string hook_id = 5;
    */
@@ -280,14 +282,14 @@ export const EscalationStepSchema: GenMessage<EscalationStep> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_urgent, 5);
 
 /**
- * Whom a step would notify now, by username. It depends on nobody's presence or blocks. A step without people and teams
- * has empty lists: its email goes to the earlier recipients.
+ * The usernames of the people that a step would notify now. The result doesn't depend on anyone's presence or blocks.
+ * For a step without people or teams, the lists are empty, and its email goes to the earlier recipients.
  *
  * @generated from message holdfast.v1.StepReach
  */
 export type StepReach = Message<"holdfast.v1.StepReach"> & {
   /**
-   * The step would send no push, no email and no request to a hook, whatever the time of day.
+   * The step wouldn't send a push notification, an email or a hook request at any time of day.
    *
    * @generated from field: bool reaches_nobody = 1;
    */
@@ -322,21 +324,21 @@ export type StepReach = Message<"holdfast.v1.StepReach"> & {
   noDevice: string[];
 
   /**
-   * Members without an address, if the step sends email.
+   * Members without an email address, if the step sends email.
    *
    * @generated from field: repeated string no_address = 6;
    */
   noAddress: string[];
 
   /**
-   * Named people and members of the teams who are not in the group.
+   * People who are in the step or its teams, but aren't in the channel.
    *
    * @generated from field: repeated string absent = 7;
    */
   absent: string[];
 
   /**
-   * Named members who are disabled, or bots.
+   * Members in the step who are disabled or are bots.
    *
    * @generated from field: repeated string inactive = 8;
    */
@@ -350,7 +352,8 @@ export type StepReach = Message<"holdfast.v1.StepReach"> & {
   emptyTeams: string[];
 
   /**
-   * People beyond the first 200 members and the first 200 absent people.
+   * The number of people who aren't listed. The lists cover only the first 200 members and the first 200 absent
+   * people.
    *
    * @generated from field: uint32 omitted_count = 10;
    */
@@ -381,7 +384,7 @@ export type PolicyReach = Message<"holdfast.v1.PolicyReach"> & {
   steps: StepReach[];
 
   /**
-   * False: the server has no mail server, so no step sends email.
+   * False if no mail server is configured, in which case no step sends email.
    *
    * @generated from field: bool mail_server = 2;
    */
@@ -539,7 +542,7 @@ export type ListUrgentTimelineRequest = Message<"holdfast.v1.ListUrgentTimelineR
   seq: bigint;
 
   /**
-   * Default: 50. At most 200.
+   * Defaults to 50. At most 200.
    *
    * @generated from field: int32 page_size = 3;
    */
@@ -563,7 +566,7 @@ export const ListUrgentTimelineRequestSchema: GenMessage<ListUrgentTimelineReque
  */
 export type ListUrgentTimelineResponse = Message<"holdfast.v1.ListUrgentTimelineResponse"> & {
   /**
-   * Can be empty although another page follows.
+   * A page can be empty even if more pages follow.
    *
    * @generated from field: repeated holdfast.v1.UrgentTimelineEntry entries = 1;
    */
@@ -575,7 +578,7 @@ export type ListUrgentTimelineResponse = Message<"holdfast.v1.ListUrgentTimeline
   nextPageToken: string;
 
   /**
-   * The caller sees only the events and their own deliveries.
+   * The caller can see only the events and their own deliveries.
    *
    * @generated from field: bool deliveries_withheld = 3;
    */
@@ -599,7 +602,7 @@ export type PreviewUrgentRequest = Message<"holdfast.v1.PreviewUrgentRequest"> &
   conversationId: string;
 
   /**
-   * Only its mentions matter. May be empty.
+   * The message's text. Only its mentions affect the result. May be empty.
    *
    * @generated from field: string text = 2;
    */
@@ -618,7 +621,8 @@ export const PreviewUrgentRequestSchema: GenMessage<PreviewUrgentRequest> = /*@_
  */
 export type PreviewUrgentResponse = Message<"holdfast.v1.PreviewUrgentResponse"> & {
   /**
-   * The first 10, with only `account_id` and `username`. Empty for a guest if they come from an escalation step.
+   * The first 10 recipients, with only `account_id` and `username` set. Empty if the caller is a guest and the
+   * recipients come from an escalation step.
    *
    * @generated from field: repeated holdfast.v1.UrgentRecipient recipients = 1;
    */
@@ -733,7 +737,8 @@ export type SetEscalationPolicyResponse = Message<"holdfast.v1.SetEscalationPoli
   policy?: EscalationPolicy | undefined;
 
   /**
-   * A policy is saved even if a step reaches nobody. Show that to the user.
+   * The people that each step reaches. A policy is saved even if a step reaches no one, so warn the user about such
+   * steps.
    *
    * @generated from field: holdfast.v1.PolicyReach reach = 2;
    */
@@ -757,7 +762,7 @@ export type PreviewEscalationPolicyRequest = Message<"holdfast.v1.PreviewEscalat
   conversationId: string;
 
   /**
-   * Unset: the saved policy. Unknown names are reported in the response instead of being refused.
+   * If unset, previews the saved policy. Unknown names don't cause an error, and are reported in the response.
    *
    * @generated from field: holdfast.v1.EscalationPolicy policy = 2;
    */
@@ -793,7 +798,7 @@ export const PreviewEscalationPolicyResponseSchema: GenMessage<PreviewEscalation
  */
 export enum UrgentReach {
   /**
-   * The caller is neither the sender nor an owner of the channel.
+   * Hidden, because the caller is neither the sender nor an owner of the channel.
    *
    * @generated from enum value: URGENT_REACH_UNSPECIFIED = 0;
    */
@@ -812,7 +817,7 @@ export enum UrgentReach {
   CONNECTED = 2,
 
   /**
-   * The person has quiet hours that urgent messages do not pass.
+   * The person is in quiet hours, and doesn't allow urgent messages during them.
    *
    * @generated from enum value: URGENT_REACH_QUIET_HOURS = 3;
    */
@@ -875,7 +880,7 @@ export enum DeliveryMethod {
   UNSPECIFIED = 0,
 
   /**
-   * The person has an app open, which rings. Not recorded for people who hide their presence.
+   * The message rings in an app that the person has open. Not recorded for people who hide their presence.
    *
    * @generated from enum value: DELIVERY_METHOD_APP = 1;
    */
@@ -913,21 +918,21 @@ export enum DeliveryResult {
   UNSPECIFIED = 0,
 
   /**
-   * By the push service of at least one device, the mail server or the hook.
+   * Accepted by the mail server, the hook, or the push service of at least one device.
    *
    * @generated from enum value: DELIVERY_RESULT_ACCEPTED = 1;
    */
   ACCEPTED = 1,
 
   /**
-   * A retry would not help. Also for a hook that no longer exists.
+   * A permanent failure that a retry wouldn't fix. Also used if the hook no longer exists.
    *
    * @generated from enum value: DELIVERY_RESULT_REFUSED = 2;
    */
   REFUSED = 2,
 
   /**
-   * It is tried again. A later entry has the outcome.
+   * A temporary failure. The server retries, and a later entry has the outcome.
    *
    * @generated from enum value: DELIVERY_RESULT_FAILED = 3;
    */
@@ -1018,14 +1023,14 @@ export enum UrgentEventKind {
   STEP_BEGUN = 1,
 
   /**
-   * The attempt names no member of the channel other than the sender. The next step begins at once.
+   * The attempt has no recipients in the channel other than the sender. The next step starts immediately.
    *
    * @generated from enum value: URGENT_EVENT_KIND_NO_RECIPIENTS = 2;
    */
   NO_RECIPIENTS = 2,
 
   /**
-   * None of the attempt's people was notified. The next step begins at once.
+   * None of the attempt's recipients could be notified. The next step starts immediately.
    *
    * @generated from enum value: URGENT_EVENT_KIND_REACHED_NOBODY = 3;
    */
@@ -1039,21 +1044,23 @@ export enum UrgentEventKind {
   OWNERS_PAGED = 4,
 
   /**
-   * The workspace's owners, the channel's owners and the sender got a notice that it cannot escalate further.
+   * The workspace's owners, the channel's owners and the sender got a notice that the message can't be escalated
+   * further.
    *
    * @generated from enum value: URGENT_EVENT_KIND_OWNERS_TOLD = 5;
    */
   OWNERS_TOLD = 5,
 
   /**
-   * In a direct conversation between people, only the sender gets that notice.
+   * The sender got a notice that the message can't be escalated further. Used for direct messages between people.
    *
    * @generated from enum value: URGENT_EVENT_KIND_SENDER_TOLD = 6;
    */
   SENDER_TOLD = 6,
 
   /**
-   * The same people got a notice that it expired without an acknowledgement.
+   * The people described under OWNERS_TOLD or SENDER_TOLD got a notice that the message expired without an
+   * acknowledgment.
    *
    * @generated from enum value: URGENT_EVENT_KIND_EXPIRY_TOLD = 7;
    */
@@ -1083,14 +1090,14 @@ export enum StepHookState {
   WORKING = 1,
 
   /**
-   * Its last request has failed.
+   * The hook's last request failed.
    *
    * @generated from enum value: STEP_HOOK_STATE_FAILING = 2;
    */
   FAILING = 2,
 
   /**
-   * The hook or its bot is deleted or disabled, or the server may not call its URL.
+   * The hook or its bot was deleted or disabled, or the server isn't allowed to call its URL.
    *
    * @generated from enum value: STEP_HOOK_STATE_GONE = 3;
    */
@@ -1104,14 +1111,15 @@ export const StepHookStateSchema: GenEnum<StepHookState> = /*@__PURE__*/
   enumDesc(file_holdfast_v1_urgent, 6);
 
 /**
- * Messages that were sent with Content.urgent. Every change of their summary arrives as a change of the message.
- * Changes are refused with UPGRADE_UNFINISHED while a node of the cluster runs a version without this service.
+ * Manages urgent messages, which are sent with Content.urgent. Every change to a message's Urgent summary is
+ * delivered as a change to the message. Changes fail with UPGRADE_UNFINISHED while any node runs a version without
+ * this service.
  *
  * @generated from service holdfast.v1.UrgentService
  */
 export const UrgentService: GenService<{
   /**
-   * Says that the caller has noticed the message. Not for its sender or for bots. Repeating this changes nothing.
+   * Acknowledges an urgent message. Its sender and bots can't call this. Idempotent.
    *
    * @generated from rpc holdfast.v1.UrgentService.AcknowledgeMessage
    */
@@ -1121,7 +1129,8 @@ export const UrgentService: GenService<{
     output: typeof AcknowledgeMessageResponseSchema;
   },
   /**
-   * Stops the notifications. For the sender, and the group's owners and moderators. Repeating this changes nothing.
+   * Stops an urgent message's notifications. Only for its sender, and the channel's owners and moderators.
+   * Idempotent.
    *
    * @generated from rpc holdfast.v1.UrgentService.CancelUrgent
    */
@@ -1131,7 +1140,7 @@ export const UrgentService: GenService<{
     output: typeof CancelUrgentResponseSchema;
   },
   /**
-   * Tells who has acknowledged a message and who has not.
+   * Returns who has acknowledged a message and who hasn't.
    *
    * @generated from rpc holdfast.v1.UrgentService.GetUrgent
    */
@@ -1142,7 +1151,7 @@ export const UrgentService: GenService<{
   },
   /**
    * Lists the attempts to notify people and their results, oldest first. The sender and the channel's owners see all
-   * deliveries, and other readers only their own. Empty for messages from before the upgrade from 0.4.
+   * deliveries. Other readers see only their own. Empty for messages that were sent with version 0.4.
    *
    * @generated from rpc holdfast.v1.UrgentService.ListUrgentTimeline
    */
@@ -1152,8 +1161,8 @@ export const UrgentService: GenService<{
     output: typeof ListUrgentTimelineResponseSchema;
   },
   /**
-   * Tells whom an urgent message with this text would address in a channel now. Refused like the send if the caller may
-   * not send it, or if it addresses too many people.
+   * Returns the people that an urgent message with this text would address if it were sent to the channel now. Fails
+   * like SendMessage if the caller isn't allowed to send it, or if it addresses too many people.
    *
    * @generated from rpc holdfast.v1.UrgentService.PreviewUrgent
    */
@@ -1163,7 +1172,7 @@ export const UrgentService: GenService<{
     output: typeof PreviewUrgentResponseSchema;
   },
   /**
-   * Lists the messages that wait for the caller's acknowledgement.
+   * Lists the messages that the caller still needs to acknowledge.
    *
    * @generated from rpc holdfast.v1.UrgentService.ListPendingUrgent
    */
@@ -1173,7 +1182,7 @@ export const UrgentService: GenService<{
     output: typeof ListPendingUrgentResponseSchema;
   },
   /**
-   * For the members of the group.
+   * Returns a channel's escalation policy. Any member can call this.
    *
    * @generated from rpc holdfast.v1.UrgentService.GetEscalationPolicy
    */
@@ -1183,8 +1192,8 @@ export const UrgentService: GenService<{
     output: typeof GetEscalationPolicyResponseSchema;
   },
   /**
-   * Replaces the policy for messages that are sent from now on. For the group's owners. Guests can't name teams, or
-   * replace a policy that names any (ESCALATION_TEAMS_DENIED).
+   * Replaces the escalation policy for future messages. Only for the channel's owners. Guests can't add teams to a
+   * policy, or replace a policy that has teams (ESCALATION_TEAMS_DENIED).
    *
    * @generated from rpc holdfast.v1.UrgentService.SetEscalationPolicy
    */
@@ -1194,8 +1203,9 @@ export const UrgentService: GenService<{
     output: typeof SetEscalationPolicyResponseSchema;
   },
   /**
-   * Shows whom each step of a saved or unsaved policy would notify now. For the group's owners. Guests can't name teams
-   * (ESCALATION_TEAMS_DENIED), and don't see the teams of a saved policy or their members.
+   * Returns the people that each step of a saved or unsaved policy would notify now. Only for the channel's owners.
+   * Guests can't preview a policy that they added teams to (ESCALATION_TEAMS_DENIED), and don't see a saved policy's
+   * teams or their members.
    *
    * @generated from rpc holdfast.v1.UrgentService.PreviewEscalationPolicy
    */

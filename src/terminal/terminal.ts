@@ -134,10 +134,10 @@ export async function runTerminal({
 }
 
 const changesLine =
-  'Some edits, deletions or reactions haven\'t been saved yet. Reopen the chat, or run "holdfast outbox" to see them.';
+  'Some edits, deletions or reactions haven\'t been saved yet. Run "holdfast chat" again to save them, or run "holdfast outbox" to see them.';
 const lostEditLine = "Your edit couldn't be saved to the outbox. Here is its text:";
 
 function waitingLine(count: number): string {
   const [what, them] = count === 1 ? ['1 message has', 'it'] : [`${count} messages have`, 'them'];
-  return `${what} not been sent yet. Reopen the chat to send ${them}.`;
+  return `${what} not been sent yet. Run "holdfast chat" again to send ${them}.`;
 }

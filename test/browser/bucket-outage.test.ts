@@ -89,7 +89,7 @@ it('lets people talk in a group with packed mentions, pins and threads while the
   expect((await shell.run(['conversations'])).err).toContain('Some unread counts are estimates');
   const { status, out, err } = await shell.run(['pin', `id:${target.value}`]);
   expect([status, out.trimEnd().split('\n')]).toEqual([3, [expect.stringContaining('the bridge is open')]]);
-  expect(err).toContain("can't read 1 of the pinned messages right now");
+  expect(err).toContain("can't load 1 of the pinned messages right now");
 });
 
 it('connects a page that has missed packed messages while the bucket is silent, and renews its offline copy', async () => {

@@ -333,7 +333,7 @@ describe('mistakes', () => {
       [2, 'whole number', ['--as', 'ann', 'account', 'list', '--limit', '1.5']],
       [2, 'whole number, 1 or higher', ['--as', 'ann', 'read', 'ben', '--limit', '0']],
       [2, 'is not a valid server address', ['--server', 'localhost:99999', 'status']],
-      [3, "is a server's web port", ['--server', server.webAddress, '--as', 'ann', 'status']],
+      [3, "is the web app's port", ['--server', server.webAddress, '--as', 'ann', 'status']],
       [1, 'holdfast devices', ['--as', 'ann', 'sessions', '--revoke', 'x']],
       [1, 'conversations --json', ['--as', 'ann', 'read', 'id:x']],
       [2, "can't be used with a name", ['--as', 'ann', 'read', 'ben', '--unread']],

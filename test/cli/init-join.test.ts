@@ -43,7 +43,7 @@ it('init makes a service by invitation, can be repeated, and takes a backup', { 
   succeeded(await node.run('admin', 'registration', 'closed'));
   succeeded(await node.command('backup', backup, node.configPath));
   const other = await ManagedCluster.start(1);
-  expectRefusal(await node.join(await other.token()), 'belongs to a different cluster');
+  expectRefusal(await node.join(await other.token()), 'is not in the cluster that issued this token');
   const [target] = other.nodes as [ManagedNode];
   succeeded(await target.command('restore', backup, target.configPath));
   expect(succeeded(await target.run('admin', 'accounts'))).toMatch(/ann.*owner/);

@@ -40,7 +40,7 @@ it('admin rotate-secrets is for operators, asks on a terminal, and says what is 
   await terminal.shows('Reset all authenticator apps? [y/N]');
   terminal.type('\r');
   const ended = await terminal.ended();
-  expect([ended.status, ended.out]).toEqual([0, expect.stringContaining('Ended 1 session. No one gets')]);
+  expect([ended.status, ended.out]).toEqual([0, expect.stringContaining('Ended 1 session. Devices get no')]);
   expect((await ann.run(['status'])).err).toContain('SESSION_ENDED');
 
   const log = objects((await shell.run(['--json', ...admin('audit', '--limit', '3', '--no-sign-ins')])).out);

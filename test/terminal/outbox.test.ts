@@ -33,7 +33,7 @@ it('keeps what cannot be sent, also over a restart, and sends it once when it ca
   await screen.shows('Discarded.');
   screen.type('\u0003');
   expect(await screen.ended()).toBe(0);
-  expect(screen.text).toContain('1 message has not been sent yet. Reopen the chat to send it.');
+  expect(screen.text).toContain('1 message has not been sent yet. Run "holdfast chat" again to send it.');
 
   const again = ann.chat();
   await again.answer(['connecting…', '\r']);

@@ -5,8 +5,8 @@ export function behindWarning({ nodeId, lastWriteTime, salvaged, insteadOf, inta
   const cause = salvaged
     ? `the data on ${nodeId} is damaged (${salvaged.detail}). ${salvaged.loss}`
     : insteadOf === undefined
-      ? `${nodeId} is stopped or has no majority, so its data may be out of date.`
-      : `the data on ${insteadOf} is damaged, so the intact data from ${nodeId} was used, which may be out of date.`;
+      ? `${nodeId} is stopped or can't reach a majority of the cluster, so its data may be out of date.`
+      : `the data on ${insteadOf} is damaged, so the data from ${nodeId} was used instead. That data may be out of date.`;
   const time = `Its last write was at ${new Date(lastWriteTime).toISOString()}, and later changes may be missing.`;
   const advice = intactNodes.length > 0 ? ` Run this on an intact node too: ${intactNodes.join(', ')}.` : '';
   return printable(`Warning: ${cause} ${time}${advice}`);

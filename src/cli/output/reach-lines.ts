@@ -12,7 +12,7 @@ const labels: Readonly<Record<ReachList, string>> = {
   push: 'by push',
   email: 'by email',
   quiet: 'in quiet hours now',
-  noDevice: 'no device with notifications',
+  noDevice: 'notifications not enabled on any device',
   noAddress: 'no email address',
   absent: 'not in this channel',
   inactive: 'disabled, or a bot',
@@ -22,7 +22,7 @@ const labels: Readonly<Record<ReachList, string>> = {
 const hookLines: Readonly<Record<HookState, string>> = {
   working: 'calls the outgoing webhook',
   failing: 'calls the outgoing webhook, but its last request failed',
-  gone: "the outgoing webhook can't be called, because it or its bot was removed or disabled",
+  gone: "can't call the outgoing webhook, because the webhook or its bot was removed or disabled",
 };
 
 /** Whom each step of a policy reaches. */
@@ -39,7 +39,7 @@ export function reachLines(
         .map((name) => `${labels[name]}: ${reach[name].join(', ')}`),
       ...(reach.omittedCount > 0 ? [`and ${reach.omittedCount} more`] : []),
       ...(teamsWithheld ? ['teams are hidden from guests'] : []),
-      ...(emailsEarlier ? ['by email: everyone notified so far who has an address'] : []),
+      ...(emailsEarlier ? ['emails the people from earlier steps, if they have an email address'] : []),
       ...(email && !hasMailServer ? ['no email is sent, because this workspace has no mail server'] : []),
       ...(reach.hook ? [hookLines[reach.hook]] : []),
     ];

@@ -32,13 +32,13 @@ export async function explain(
     return extended(known, `Try: ${command}`, {});
   }
   if (known.reason === 'SERVER_SUPERSEDED') {
-    const hint = `If the workspace was moved back to this server on purpose, run "${session.output.commandLine('logout')}" and sign in again.`;
+    const hint = `If you know that the workspace was deliberately moved back to this server, run "${session.output.commandLine('logout')}" and sign in again.`;
     return extended(known, hint, {});
   }
   if (known.reason === 'CONNECTION_LOST') {
     for (const server of session.triedServers) {
       if (!(await isWebPort(server))) continue;
-      const message = `${server} is a server's web port. Use its gRPC port instead (8888 by default).`;
+      const message = `${server} is the web app's port. Use the server's gRPC port instead (8888 by default).`;
       return new CliError(exitStatus.unreachable, message, { cause: known, details: { servers: [server] } });
     }
     if (session.untriedServers.length > 0)

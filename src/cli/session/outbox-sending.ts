@@ -38,7 +38,7 @@ export function tellOutcome(session: CliSession, event: OutboxEvent): void {
     const to = printable(formatTarget(entry.target));
     const why = `${entry.problem?.message ?? ''} (${entry.problem?.reason ?? ''})`;
     session.output.note(
-      `${hasLostUrgency(entry) ? 'Sent' : 'Could not send'} to ${to}: ${preview(entry)}\n  ${printable(why)} It is still in the outbox: ${session.output.commandLine('outbox')}`,
+      `${hasLostUrgency(entry) ? 'Sent' : 'Could not send'} to ${to}: ${preview(entry)}\n  ${printable(why)} ${hasLostUrgency(entry) ? 'To review or dismiss this notice' : 'It is still in the outbox'}: ${session.output.commandLine('outbox')}`,
     );
   }
 }
@@ -96,7 +96,9 @@ function tellUrgentSent(
   if (entry.files && !message.files?.length) output.note(`${sent} Its files follow in a reply.`);
   else if (!outbox.idle) output.note(`${sent} Other messages are still being sent …`);
   if (entry.threadSeq !== undefined && message.threadSeq === undefined)
-    output.note("The thread can't be read right now, so the urgent message is in the channel instead.");
+    output.note(
+      'The thread is unavailable right now, so the urgent message was posted in the channel instead.',
+    );
 }
 
 /**

@@ -105,7 +105,7 @@ export class CliSession {
     const client = this.connectSaved(saved, named ?? saved.servers, !named);
     client.rewinds.subscribe(() =>
       this.output.note(
-        'The workspace was restored, so message numbers may have changed. Read the conversation again before you use one.',
+        'The workspace was restored, so message numbers may have changed. Check a message\'s number with "read" before you use it.',
       ),
     );
     this.client = client.as(

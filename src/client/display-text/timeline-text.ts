@@ -6,7 +6,8 @@ import type {
   UrgentEventKind,
 } from '../../model/content/urgent-timeline.js';
 
-export const withheldNote = "Only the sender and the channel's owners can see deliveries to other people.";
+export const withheldNote =
+  "Only the sender and the channel's owners can see how other people were notified.";
 
 const methods: Readonly<Record<DeliveryMethod, string>> = {
   app: 'open app',

@@ -229,7 +229,11 @@ describe('readConfig', () => {
       {},
       'sign_in.ldap.tls: must not be "none"',
     ],
-    ['{"sign_in": {"passwords": "owners"}}', {}, 'sign_in.passwords: is "owners", so no one else'],
+    [
+      '{"sign_in": {"passwords": "owners"}}',
+      {},
+      'sign_in.passwords: is "owners", but there is no sign-in provider',
+    ],
     [providerWith({ issuer: 'http://sso.example' }), {}, 'providers.0.issuer: must be an https URL'],
     [providerWith({ groups: { a: { group: '#b' } } }), {}, 'providers.0.groups_claim: is missing'],
     [

@@ -110,7 +110,7 @@ export function readSignIn(
   if (passwords === 'owners' && providers.length === 0 && !ldap)
     throw source.error(
       ['sign_in', 'passwords'],
-      'is "owners", so no one else could sign in. Add a provider.',
+      'is "owners", but there is no sign-in provider, so only owners could sign in. Add a provider.',
     );
   const seen = new Set<string>();
   return {

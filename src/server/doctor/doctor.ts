@@ -57,7 +57,7 @@ export async function diagnose(request: LocalConfigRequest, timeout: number): Pr
     if (check.run === checkConfiguration && problems.length > 0) return problems;
     if (!context) return [skipped('Not checked', 'the configuration is not valid')];
     if (check.isForClusters && !context.config.cluster)
-      return [skipped('Not checked', 'this is a single server')];
+      return [skipped('Not checked', 'this server is not part of a cluster')];
     const invalid = check.needs?.find((key) => ignored.includes(key));
     if (invalid !== undefined) return [skipped('Not checked', `the setting ${invalid} is not valid`)];
     const findings = await attempt(maxSteps * timeout, async () => check.run(context));

@@ -48,7 +48,9 @@ export class PreservedCopies {
   /** `only`: the name of one copy. Throws StartError. */
   static async find(config: Config, only?: string): Promise<PreservedCopies> {
     if (!config.cluster)
-      throw new StartError('this is a single server, and only cluster nodes preserve data after a conflict');
+      throw new StartError(
+        'this command only works on a cluster node, and this server is not part of a cluster',
+      );
     const node = join(config.serverData, config.cluster.nodeId);
     const parent = join(node, conflictsFolder);
     const names = await listFolder(parent).catch((cause: unknown): string[] => {
@@ -82,7 +84,7 @@ export class PreservedCopies {
       withDataSource(config, options, async (now) => {
         if ((await incarnationOf(old)) !== (await incarnationOf(now)))
           throw new StartError(
-            `this node does not have the data of the cluster that ${folder} came from. Wait until the node has rejoined, or use --export.`,
+            `${folder} cannot be compared with the cluster's data, because this node does not have that data. Wait until the node has rejoined, or use --export.`,
           );
         // Chunks are checked by their hashes, so each side can use those of the other.
         const blobs: Pick<BlobStore, 'read'> = {

@@ -145,7 +145,7 @@ export class Recovery {
     const earlier = await readReport(this.folder);
     if (!earlier)
       throw new StartError(
-        `${id} is a majority on its own, so there is nothing to recover. Start it normally.`,
+        `${id} can run without any other node, so there is nothing to recover. Start it normally.`,
       );
     return (withoutSessions && earlier.sessions) || peerPort !== config.peerPort ? undefined : earlier;
   }

@@ -136,14 +136,14 @@ export class Survivors {
       // Whether a cluster of one node needs a recovery depends on what is asked for.
       if (members.length > 0 && this.isMajority(names))
         throw new StartError(
-          `a majority is reachable (${names.join(', ')}), so there is nothing to recover. ` +
+          `a majority of the nodes is reachable (${names.join(', ')}), so there is nothing to recover. ` +
             `Start ${nodeId} if it is stopped${this.isOwnIntact ? '' : ', so that it repairs itself'}, and replace any failed machines (docs/admin/failures.md).`,
         );
       const led = up.find(({ hasLeader }) => hasLeader);
       if (!led) return members;
       if (performance.now() > end)
         throw new StartError(
-          `${led.name} can still reach a majority, so there is nothing to recover. Check this machine's network connection.`,
+          `${led.name} can still reach a majority of the nodes, so there is nothing to recover. Check this machine's network connection.`,
         );
       await sleep(interval);
     }

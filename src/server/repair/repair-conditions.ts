@@ -9,7 +9,7 @@ const causes: Readonly<Record<Damage['kind'], string>> = {
   missing: 'part of its data is missing',
   crash: 'its data makes etcd crash',
   'rolled-back': 'its data folder is an old copy',
-  conflict: 'it has acknowledged writes that the rest of the cluster has lost',
+  conflict: 'it holds confirmed writes that the rest of the cluster has lost',
   diverged: "its data differs from the other nodes' data",
   requested: 'an operator requested a repair',
 };
@@ -89,7 +89,7 @@ export function nodeRepaired(nodeId: string, time: number): Condition {
 export function nodeRolledBack(nodeId: string, witness: string): Condition {
   return {
     ...{ id: 'NODE_ROLLED_BACK', severity: 'warning', nodeId },
-    message: `${nodeId} rejoined with an old copy of its data folder before ${witness} could warn it.`,
+    message: `${nodeId} rejoined the cluster with an old copy of its data folder. ${witness} noticed this only afterward.`,
     remedy:
       'Start any nodes that are down, because they may have writes that the cluster has lost. ' +
       `Make sure that no second copy of the folder is running. Restart ${nodeId} to clear this warning.`,
@@ -100,9 +100,9 @@ export function dataConflict(nodeId: string): Condition {
   return {
     ...{ id: 'DATA_CONFLICT', severity: 'critical', nodeId },
     message:
-      `The cluster lost acknowledged writes because it continued with an outdated node while ${nodeId} was offline. ` +
+      `The cluster lost acknowledged writes because it relied on a node with outdated data while ${nodeId} was offline. ` +
       `${nodeId} has kept a copy of those writes.`,
-    remedy: `Once ${nodeId} is back in service, run "holdfast node lost-messages" on its machine to export them. Then run it again with --discard.`,
+    remedy: `Once ${nodeId} is back in service, run "holdfast node lost-messages" on its machine to export the lost messages. Then run the command again with --discard.`,
   };
 }
 

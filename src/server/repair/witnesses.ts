@@ -75,8 +75,7 @@ export class Witnesses {
       observer: dependencies.jobObserver,
       interval,
       run: async () => this.run(),
-      onError: (err) =>
-        dependencies.logger.debug({ err }, 'the progress of the nodes cannot be recorded now'),
+      onError: (err) => dependencies.logger.debug({ err }, 'could not record the progress of the nodes'),
     });
   }
 
@@ -273,7 +272,10 @@ export class Witnesses {
     if (histories === 'prevails') return;
     const hasForgotten = isRolledBack(own, other.seen);
     if ((hasForgotten && isStarting) || isRewound(own, other.seen))
-      return this.condemn({ kind: 'rolled-back', detail: `${nodeId} has seen newer data from it` });
+      return this.condemn({
+        kind: 'rolled-back',
+        detail: `${nodeId} remembers that this node had newer data`,
+      });
     // The member has caught up with a leader, so stopping it would protect nothing.
     if (hasForgotten) this.lateWitness = nodeId;
     if (isRewound(other, own.seen)) return;

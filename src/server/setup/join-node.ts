@@ -44,7 +44,7 @@ export async function isOfCluster(folder: string, { pin }: JoinToken): Promise<b
 async function requireSameCluster({ folder, node }: NodeSetup, token: JoinToken): Promise<void> {
   if (await isOfCluster(folder, token)) return;
   throw new StartError(
-    `${node.id} belongs to a different cluster than the token, or has missed a CA rotation. ` +
+    `${node.id} is not in the cluster that issued this token, or has missed a rotation of the certificate authority (CA). ` +
       `If you no longer need its data, stop the node and add --after-recovery, which moves ${folder} aside.`,
   );
 }
@@ -107,7 +107,7 @@ async function archiveUnusedServer(setup: NodeSetup, config: Config): Promise<vo
   const isUsed = format === singleServerFormat && (await hasAccounts(config));
   if (isUsed || (await setup.withServiceStopped(archive)))
     throw new StartError(
-      `${serverData} contains a single server's accounts, which cannot be merged into a cluster. ` +
+      `${serverData} contains accounts from a standalone server, and they cannot be merged into an existing cluster. ` +
         'Create the cluster on this machine with "holdfast init", or move the data somewhere else.',
     );
 }

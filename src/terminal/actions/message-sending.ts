@@ -58,7 +58,7 @@ export class MessageSending {
       this.submitText(open, { type: 'urgent', mode });
     };
     const whom = open.group
-      ? "This alerts the people you mention. Without mentions, it alerts the channel's first escalation step, or all members if there is none."
+      ? "This alerts the people you mention. If you mention no one, it alerts the people in the channel's first escalation step. If the channel has no steps, it alerts all members."
       : '';
     this.host.show(
       new ChoicePanel(this.host, 'Send as urgent?', whom, [
@@ -169,7 +169,7 @@ export class MessageSending {
         return true;
       }
       if (await this.parts.outbox.edit(purpose.key, text)) return true;
-      say('The original is already being sent. Your edited text is in the message box.', 'bad');
+      say('Too late to edit: the message is being sent. Your new text is in the message box.', 'bad');
       editor.set(text + editor.text);
     } catch (error) {
       // Nobody sees the field any more once the person has quit.

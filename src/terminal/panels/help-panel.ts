@@ -16,7 +16,7 @@ export const helpLines: readonly Line[] = [
   ['Tab, Shift-Tab', 'switch between the conversation list, messages and the message box'],
   ['Esc', 'go from the message box to the messages, then to the conversation list'],
   ['Alt-↑ Alt-↓', 'open the previous or next conversation'],
-  ['Ctrl-N', 'find people and your channels'],
+  ['Ctrl-N', 'find people, or channels you have joined'],
   ['Ctrl-R', 'search all conversations'],
   ['Ctrl-F', 'search this conversation'],
   ['Ctrl-G', 'show conversation details: members, notifications, leave'],

@@ -24,7 +24,7 @@ export function watchRewinds(
   signal.addEventListener('abort', unsubscribe);
   lost.subscribe(() => {
     const { length } = lost.getSnapshot();
-    if (length > 0 && !navigation.panel) warn(`${lostSummary(length)} Ctrl-O, then r.`);
+    if (length > 0 && !navigation.panel) warn(`${lostSummary(length)} Press Ctrl-O, then r.`);
   });
   lost.watch(signal);
   let refusals = 0;
@@ -36,6 +36,6 @@ export function watchRewinds(
     if (connection.state !== 'reconnecting') refusals = 0;
     // Old nodes beside new ones are no reason to warn.
     else if (connection.error.reason === 'SERVER_SUPERSEDED' && (refusals += 1) > client.servers.length)
-      warn("This server's data is older. To use it anyway, sign out: Ctrl-O, then o.");
+      warn('This server lacks recent data. To use it, sign out (Ctrl-O, o) and back in.');
   });
 }

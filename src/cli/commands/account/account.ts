@@ -185,7 +185,7 @@ export function addAccountCommands(program: Command): void {
     .command('privacy')
     .description('show or change your privacy settings')
     .option('--hide <what>', `hide these from others: ${privacyHelp}`, privacyNames)
-    .option('--show <what>', 'stop hiding these', privacyNames)
+    .option('--show <what>', 'show these to others again; takes the same values as --hide', privacyNames)
     .addHelpText(
       'after',
       `${examples('holdfast account privacy --hide reading', 'holdfast account privacy --show presence,typing')}

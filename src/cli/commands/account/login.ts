@@ -34,7 +34,7 @@ async function tellSecurity(session: CliSession): Promise<void> {
     await calls.dismissReset();
   } else if (requiredTime !== undefined && codesTime === undefined && passkeys.length === 0) {
     session.output.note(
-      `Two-factor authentication is required from ${localTime(requiredTime)}. To set it up: ${how}`,
+      `Two-factor authentication is required starting ${localTime(requiredTime)}. To set it up: ${how}`,
     );
   }
 }
@@ -51,8 +51,8 @@ export function addSessionCommands(program: Command): void {
   program
     .command('login')
     .argument('[username]', 'your username; with --with, the username for a new account')
-    .option('--with <provider>', 'sign in with this single sign-on provider, in a browser')
-    .option('--no-browser', 'print the URL and code for --with instead of opening a browser')
+    .option('--with <provider>', 'sign in through a browser, using this single sign-on provider')
+    .option('--no-browser', 'with --with: print the sign-in URL and code instead of opening a browser')
     .description('sign in; later commands run as this user')
     .addHelpText(
       'after',
@@ -99,7 +99,7 @@ export function addSessionCommands(program: Command): void {
         const { client, saved } = await session.loggedIn();
         if (!(await logOut(client)))
           session.output.note(
-            'The session could not be ended on the server, so it was only removed from this device.',
+            'You are signed out on this device, but the session could not be ended on the server.',
           );
         await session.logOut(saved);
         session.output.print(

@@ -24,7 +24,7 @@ export function addSecurityCommands(account: Command): void {
         if (security.requiredTime !== undefined && !isOn(security)) {
           const how = session.output.commandLine('account codes');
           session.output.note(
-            `This workspace requires two-factor authentication from ${localTime(security.requiredTime)}. To set it up: ${how}`,
+            `This workspace requires two-factor authentication starting ${localTime(security.requiredTime)}. To set it up: ${how}`,
           );
         }
       }),

@@ -123,7 +123,7 @@ export function addAccessCommands(admin: Command): void {
         if (secondFactor && secondFactor !== 'optional') {
           const until = localTime(settings.secondFactorTime + 7 * day);
           session.output.note(
-            `They have until ${until} to set it up. After that, they must set it up the next time they sign in.`,
+            `The deadline to set it up is ${until}. Anyone who misses it must set it up at their next sign-in.`,
           );
         }
       }),

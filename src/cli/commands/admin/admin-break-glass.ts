@@ -11,7 +11,7 @@ const readinessTexts = {
   ready: 'ready',
   untested: 'passkey not tested',
   noPasskey: 'no passkey',
-  ineligible: 'disabled, refused or not linked to a provider',
+  ineligible: 'not eligible: the account is disabled, rejected by the provider, or not linked to one',
 } as const;
 
 /** Adds `break-glass` to `admin`. */

@@ -17,7 +17,7 @@ export function addClockCommand(admin: Command): void {
         const { time, confirmed } = await client.confirmDate(noonOf(date));
         const outcome = confirmed
           ? terminalOr(
-              'Data that has expired by then will be deleted.',
+              'Data that expired before this time will now be deleted.',
               'What has expired by that time will be deleted.',
             )
           : terminalOr(

@@ -33,7 +33,7 @@ export function addComplianceCommands(admin: Command): void {
 
   command(
     'hold',
-    'place a legal hold on a person or channel, which preserves even deleted data; or list the holds',
+    'list legal holds, or place one on a person or channel to preserve even deleted data',
     'hold ben',
     "hold '#ops' --end",
     'hold',
@@ -77,7 +77,7 @@ export function addComplianceCommands(admin: Command): void {
         const line =
           count === 0
             ? terminalOr(
-                `${name} now follows its owners' retention setting, or else the server's.`,
+                `${name} now keeps messages for as long as its owners choose. If they set no limit, the server's limit applies.`,
                 `${name} keeps messages as the server does, or as its owners choose.`,
               )
             : terminalOr(

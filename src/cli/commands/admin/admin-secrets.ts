@@ -17,7 +17,7 @@ type Choices = { readonly endSessions: boolean; readonly resetTwoFactor: boolean
 
 const questions = {
   endSessions:
-    'A thief may already be signed in. Ending all sessions also lets Holdfast replace the push key,\nbut no one gets notifications or urgent messages on a device until they sign in on it again.\nSign everyone out?',
+    'A thief may already be signed in. Signing everyone out also replaces the key for push notifications.\nDevices then get no notifications or urgent messages until people sign in again.\nSign everyone out?',
   resetTwoFactor:
     'A stolen disk contains the secrets of authenticator apps. After a reset, people sign in with a passkey\nor a recovery code and set up their app again. Anyone who has neither needs help from an admin.\nReset all authenticator apps?',
 };
@@ -29,7 +29,7 @@ export function addRotateSecretsCommand(admin: Command): void {
     'rotate-secrets',
     'rotate-secrets --end-sessions --reset-two-factor',
   )
-    .option('--end-sessions', 'sign everyone out, and replace the push key')
+    .option('--end-sessions', 'sign everyone out, and replace the key for push notifications')
     .option('--no-end-sessions', 'keep all sessions without asking')
     .option('--reset-two-factor', 'make everyone set up their authenticator app again')
     .option('--no-reset-two-factor', 'keep all authenticator apps without asking')

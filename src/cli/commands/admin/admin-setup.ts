@@ -23,7 +23,7 @@ export function addSetupCommands(admin: Command): void {
     .addOption(
       new Option(
         '--layout <layout>',
-        "the layout for people who haven't chosen one; team is the Standard layout",
+        'the layout for people who haven\'t chosen one; use "team" for the Standard layout',
       ).choices(['bubbles', 'team']),
     )
     .action(

@@ -50,7 +50,7 @@ it('names the tokens and hooks of a leaver that have not ended', async () => {
     'ann created bot tokens or outgoing webhooks that may still work:',
     '  reader[bot]: token aaaa (read) in #ops',
     '  paused[bot]: webhook to https://ann.example in #ops',
-    "The owners of these channels can replace them. To stop a bot now: holdfast admin disable 'reader[bot]'",
+    "Each channel's owners can replace its tokens and webhooks. To stop a bot now: holdfast admin disable 'reader[bot]'",
   ]);
   expect(await notesFor('cat')).toEqual([]);
 });

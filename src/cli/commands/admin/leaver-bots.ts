@@ -45,7 +45,9 @@ export async function noteBotsOf(
   output.note(`${printable(username)} created bot tokens or outgoing webhooks that may still work:`);
   for (const { bot, what } of left) output.note(printable(`  ${bot}: ${what}`));
   const command = output.commandLine(`admin disable ${shellWord(first.bot)}`);
-  output.note(`The owners of these channels can replace them. To stop a bot now: ${printable(command)}`);
+  output.note(
+    `Each channel's owners can replace its tokens and webhooks. To stop a bot now: ${printable(command)}`,
+  );
   const maker = makers.find((one) => one?.username.toLowerCase() === username.toLowerCase());
   if (!maker) return;
   const revoke = output.commandLine(`admin revoke-tokens ${shellWord(maker.username)}`);

@@ -107,7 +107,7 @@ export function addBotCommands(program: Command): void {
     .action(
       act<{ yes?: boolean }>(async (session, [group = '', name = ''], { yes }) => {
         const bots = await botsOf(session, group);
-        const who = `the owners of ${printable(name)}'s home channel, and anyone who has one of its tokens,`;
+        const who = `the owners of the channel that manages ${printable(name)}, and anyone who has one of the bot's tokens,`;
         await confirm(session, {
           question: `Let ${who} read this channel?`,
           effect: `This lets ${who} read this channel`,
@@ -204,7 +204,7 @@ export function addBotCommands(program: Command): void {
     .argument('<url>', urlHelp)
     .option(
       '--events <kinds>',
-      `the events to send, separated by commas: ${hookEvents.join(', ')}; group means changes to the channel and its members (default: messages)`,
+      `the events to send, separated by commas: ${hookEvents.join(', ')}; "group" means changes to the channel and its members (default: messages)`,
       eventsIn,
     )
     .option('--with-bots', 'also send messages from other bots')
@@ -279,10 +279,7 @@ function withTokenOptions(command: Command): Command {
         .default('home'),
     )
     .option('--label <text>', 'a note about where the token is used, shown by "bot list"')
-    .option(
-      '--urgent',
-      'mark every post to the webhook as urgent, except recognized repeats and resolved alerts',
-    )
+    .option('--urgent', 'mark every post to the webhook as urgent, except for repeated or resolved alerts')
     .option('--urgent-alerts', 'mark only recognized alerts from monitoring tools as urgent');
 }
 
@@ -335,9 +332,10 @@ function printToken({ output }: CliSession, username: string, made: CreatedToken
   output.note(`${use} Keep it secret. It won't be shown again.`);
   if (scope === 'post' && made.urgentAlerts)
     output.note(
-      `Tools that send to PagerDuty can use ${printable(url.replace(/\/hooks\/[\w-]+$/, '/v2/enqueue'))}, with the part after /hooks/ as the integration key. Their warning and info events are not marked as urgent.`,
+      `Tools with a PagerDuty integration can send events to ${printable(url.replace(/\/hooks\/[\w-]+$/, '/v2/enqueue'))} instead. The integration key is the part of the webhook URL after /hooks/. Warning and info events are not marked as urgent.`,
     );
-  if (scope === 'post' && others.length > 0) output.note('The same path works on every server.');
+  if (scope === 'post' && others.length > 0)
+    output.note('This URL also works with the address of any other server in the cluster.');
 }
 
 async function createHook(

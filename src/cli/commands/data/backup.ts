@@ -26,7 +26,10 @@ export function addBackupCommands(program: Command): void {
     .argument('[config]', "the server's configuration file, if this machine has several")
     .option('--node-id <id>', 'the ID of the cluster node on this machine')
     .addOption(
-      new Option('--recipient <key>', 'encrypt the backup with this age public key; can be repeated')
+      new Option(
+        '--recipient <key>',
+        'encrypt the backup with this public key from age-keygen; can be repeated',
+      )
         .argParser(collect)
         .conflicts(['now', 'list', 'verify']),
     )
@@ -44,8 +47,9 @@ export function addBackupCommands(program: Command): void {
     .addHelpText(
       'after',
       `
-The backup is checked before it gets its final file name, and only the file's
-owner can read it. Without --recipient, it contains every message unencrypted.` +
+The backup is written under a temporary name, checked, and then renamed. Only
+the file's owner can read it. Without --recipient, it contains every message
+unencrypted.` +
         `\n${examples(
           'holdfast backup monday.backup config.json --node-id node1',
           'holdfast backup - | gzip > monday.backup.gz',
@@ -73,15 +77,15 @@ owner can read it. Without --recipient, it contains every message unencrypted.` 
       'after',
       `
 To restore a single server, stop it first. Its data folder must be empty. To
-restore a cluster, use a new one: restore before its first start, or after
-"holdfast init --await-restore".
+restore a cluster, set up a new cluster. Run this command before you first
+start it, or after "holdfast init --await-restore".
 
 The whole backup is checked before anything changes. If a restore is
 interrupted, run the same command again to continue.
 
-Everyone who was signed in when the backup was made is signed in again, even if
-they have signed out since. Use --no-sessions to prevent this. If you forgot it,
-run the restore again with --no-sessions to end those sessions.` +
+Sessions are restored too, including those that have been signed out since the
+backup was made. To prevent this, add --no-sessions. If you have already
+restored without it, run the restore again with --no-sessions.` +
         `\n${examples(
           'holdfast restore monday.backup config.json --node-id node1',
           'holdfast restore /backups config.json --identity key.txt',
@@ -102,7 +106,7 @@ function withSourceOptions(command: Command): Command {
   return command
     .option(
       '--identity <file>',
-      'a file with the age private key of an encrypted backup, or - for standard input',
+      'a file with the private key (from age-keygen) that decrypts the backup, or - for standard input',
       collect,
     )
     .option('--snapshot <name>', 'the snapshot to use (default: the newest)')

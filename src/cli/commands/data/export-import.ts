@@ -23,9 +23,9 @@ export function addTransferCommands(program: Command): void {
     .addHelpText(
       'after',
       `
-The server can be running or stopped. An export from a node that is stopped or
-has no majority may miss the latest changes. The file contains every message
-unencrypted.` +
+The server can be running or stopped. If a node is stopped or can't reach a
+majority of the cluster, its export may lack the latest changes. The file
+contains every message unencrypted.` +
         `\n${examples('holdfast export backup.jsonl', 'holdfast export - config.json | gzip > backup.jsonl.gz')}`,
     )
     .action(
@@ -39,7 +39,7 @@ unencrypted.` +
     .argument('<file>', 'a Holdfast, Slack or Mattermost export, or a CSV file of people')
     .argument(
       '[config]',
-      "the server's configuration file; without one, a Holdfast export uses the default settings",
+      "the server's configuration file; without one, a Holdfast export is imported using the default settings",
     )
     .option('--node-id <id>', 'the ID of the cluster node on this machine')
     .description('import data from Holdfast, Slack or Mattermost, or people from a CSV file');
@@ -52,8 +52,8 @@ server first. In a cluster, the node on this machine must be running. Afterward,
 everyone signs in again with their existing password.
 
 A Slack or Mattermost export (zipped or unpacked) or a CSV file is added to the
-existing data of a running server. For an export, the command first shows what
-it would import. Running it again adds only what is new.
+existing data of a running server. For Slack and Mattermost, you see a preview
+first. If you run the import again, only new data is added.
 
 If an import is interrupted, run the same command again to continue.` +
         `\n${examples(

@@ -7,7 +7,7 @@ import type { CliSession } from '../../session/session.js';
 import { describe, lacks, loadBackup, sourceName, warn } from './backup-report.js';
 
 const sessionsEnded = terminalOr(
-  'its sessions have now been ended, but newer sessions remain active',
+  'the sessions from the backup have now been signed out, but newer sessions remain active',
   'its sessions have ended now, and those that began since then go on',
 );
 
@@ -43,7 +43,7 @@ export async function restoreBackup(
   if (earlier !== undefined && !already)
     warn(
       session,
-      `the interrupted restore of ${earlier} was continued, although ${source} has a newer snapshot`,
+      `this command finished the interrupted restore of ${earlier}, instead of restoring the newer snapshot in ${source}`,
     );
   const sentence = already
     ? terminalOr(

@@ -33,18 +33,20 @@ export function addEscalationCommand(program: Command): void {
     .addOption(
       new Option(
         '--senders <role>',
-        "who can send urgent messages; admins means the channel's owners and moderators",
+        'who can send urgent messages; "admins" means the channel\'s owners and moderators',
       ).choices(['members', 'admins', 'nobody']),
     )
     .option('--repeat <time>', 'how often to repeat notifications, from 30s to 1h', seconds)
     .option(
       '--step <step>',
-      'an escalation step: a delay after sending, then people, teams, +email or hook:ID; repeat for each step',
+      'a delay, followed by who to notify after it (people, teams, +email or hook:ID); use once per step',
       appendStep,
     )
     .addOption(new Option('--clear-steps', 'remove all steps').conflicts('step'))
     .option('--dry-run', 'show who the new policy would reach, without saving it')
-    .description("show a channel's escalation policy; owners can also change it and see who it reaches")
+    .description(
+      "show a channel's escalation policy; owners can also change it and see who would be notified",
+    )
     .addHelpText(
       'after',
       examples(

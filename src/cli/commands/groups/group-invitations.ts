@@ -27,7 +27,7 @@ export function addInvitationCommands(group: Command): void {
     .argument('<channel>', groupHelp)
     .option('--uses <count>', 'how many people can use the link (default: no limit)', countFrom1)
     .option('--days <count>', 'days until the link expires, up to 30 (default: 7)', countFrom1)
-    .option('--with-history', 'let people who join read all the history that you can read')
+    .option('--with-history', 'give people who join access to the same message history as you')
     .description('create an invite link to a channel')
     .addHelpText(
       'after',
@@ -45,10 +45,10 @@ export function addInvitationCommands(group: Command): void {
         });
         const link = linkOf(invitation);
         session.output.print(printable(link), invitationJson(invitation));
-        const who = uses === undefined ? 'Everybody' : uses === 1 ? 'One person' : `${uses} people`;
+        const who = uses === undefined ? 'Anyone' : uses === 1 ? 'One person' : `Up to ${uses} people`;
         const until = localTime(invitation.expireTime);
         session.output.note(
-          `${who} with this link can join ${printable(nameOf(found))} until ${until}: ` +
+          `${who} can use this link to join ${printable(nameOf(found))}. It expires on ${until}. To use it: ` +
             `${programName()} channel join ${shellWord(link)}`,
         );
       }),

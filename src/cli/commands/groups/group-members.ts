@@ -113,7 +113,7 @@ export function addMemberCommands(group: Command): void {
     .command('add')
     .argument('<channel>', groupHelp)
     .argument('<people...>', 'usernames, or teams such as @oncall')
-    .option('--with-history', 'let them read all the history that you can read')
+    .option('--with-history', 'give the new members access to the same message history as you')
     .description('add people to a channel')
     .addHelpText('after', examples("holdfast channel add '#ops' ben cleo"))
     .action(
@@ -151,7 +151,7 @@ export function addMemberCommands(group: Command): void {
         );
         if (known.length === 0) return;
         const advice = allHistory
-          ? ' To give an existing member the history, remove them and add them again.'
+          ? ' To give an existing member access to earlier messages, remove them and add them again.'
           : '';
         session.output.note(`Already in the channel: ${printable(known.join(', '))}.${advice}`);
       }),

@@ -105,7 +105,7 @@ export function addGroupCommands(program: Command): void {
   group
     .command('with')
     .argument('<people...>', 'the usernames of the other members')
-    .description('find or create an unnamed channel with just you and these people')
+    .description('find or create an unnamed channel for just you and the people you list')
     .addHelpText('after', examples('holdfast channel with ben cleo'))
     .action(
       act(async (session, usernames) => {

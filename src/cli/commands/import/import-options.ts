@@ -56,7 +56,7 @@ export function withImportOptions(command: Command): Command {
     .option('--download', 'download the files that a Slack export links to')
     .option(
       '--download-from <address>',
-      'like --download, for links that point to this server instead of Slack',
+      'like --download, but for an export whose file links point to this address instead of Slack',
       origin,
     )
     .option(

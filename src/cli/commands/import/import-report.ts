@@ -212,7 +212,7 @@ function conversationNotes({ label, renamedFrom, beside, tally }: ConversationRe
     ...(tally.removed.length > 0
       ? [
           terminalOr(
-            `${label}: removed because they are no longer in the private channel: ${listed(tally.removed)}.`,
+            `${label}: these people were removed, because the export no longer lists them in this private channel: ${listed(tally.removed)}.`,
             `${label}: no longer in the private channel, so removed here: ${listed(tally.removed)}.`,
           ),
         ]
@@ -220,7 +220,7 @@ function conversationNotes({ label, renamedFrom, beside, tally }: ConversationRe
     ...(tally.withheld.length > 0
       ? [
           terminalOr(
-            `${label}: not added, because the history here may belong to a different channel with the same name: ${listed(tally.withheld)}.`,
+            `${label}: these people were not added, because the messages imported earlier may be from a different channel with the same name: ${listed(tally.withheld)}.`,
             `${label}: its history here may be that of another channel with this name, so not added: ${listed(tally.withheld)}.`,
           ),
         ]
@@ -231,7 +231,7 @@ function conversationNotes({ label, renamedFrom, beside, tally }: ConversationRe
     ...(tally.late > 0
       ? [
           terminalOr(
-            `${label}: ${amount(tally.late, 'message')} added after newer ones, with the original time shown before the text.`,
+            `${label}: ${amount(tally.late, 'message')} imported out of order, after newer messages. Each one starts with its original time.`,
             `${label}: ${amount(tally.late, 'message')} after newer ones, each with its time before its text.`,
           ),
         ]

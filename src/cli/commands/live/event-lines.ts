@@ -52,11 +52,11 @@ export class EventLines {
       case 'resync':
         return event.conversationId === undefined
           ? terminalOr(
-              '       some changes were missed; read your conversations again to catch up',
+              '       some updates were missed; use the "read" command to see the latest messages',
               '       some changes were missed: read the conversations again',
             )
           : terminalOr(
-              `       ${this.nameOf(event.conversationId)} has changed; read it again to catch up`,
+              `       some updates in ${this.nameOf(event.conversationId)} were missed; use the "read" command to see the latest messages`,
               `       something has changed in ${this.nameOf(event.conversationId)}: read it again`,
             );
       default:

@@ -61,10 +61,10 @@ export function addWatchCommand(program: Command): void {
       )}
 
 With --exec, the command runs for one message at a time, in order. It receives
-the text on standard input, or with --mentions the whole message as JSON. These
-environment variables are set: HOLDFAST_TEXT, HOLDFAST_SENDER,
-HOLDFAST_CONVERSATION, HOLDFAST_SEQ, HOLDFAST_TIME, HOLDFAST_GROUP (the
-channel), HOLDFAST_MENTIONED and HOLDFAST_FILES.
+the text on standard input. With --mentions, it receives the whole message as
+JSON instead. These environment variables are set: HOLDFAST_TEXT,
+HOLDFAST_SENDER, HOLDFAST_CONVERSATION, HOLDFAST_SEQ, HOLDFAST_TIME,
+HOLDFAST_GROUP (the channel), HOLDFAST_MENTIONED and HOLDFAST_FILES.
 
 For an example bot, see docs/api/scripting.md.`,
     )

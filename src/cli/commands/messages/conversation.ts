@@ -57,7 +57,7 @@ export function addConversationCommands(program: Command): void {
         }
         if (items.some(({ estimated }) => estimated))
           session.output.note(
-            "Some unread counts are estimates, because the server can't read older messages right now.",
+            "Some unread counts are estimates, because the server can't load older messages right now.",
           );
         session.output.more(`conversations --limit ${options.limit}`, nextPageToken);
         // Older servers have no scheduled messages.

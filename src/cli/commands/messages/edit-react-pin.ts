@@ -121,7 +121,7 @@ export function addChangeCommands(program: Command): void {
           }
           if (unreadableSeqs.length === 0) return;
           // No script must take a part of the list for all of it.
-          const problem = `The server can't read ${unreadableSeqs.length} of the pinned messages right now. Try again later.`;
+          const problem = `The server can't load ${unreadableSeqs.length} of the pinned messages right now. Try again later.`;
           throw new CliError(exitStatus.unreachable, problem, { reason: 'FILES_UNAVAILABLE' });
         }
         const seq = seqFrom(number);
@@ -140,7 +140,7 @@ export function addChangeCommands(program: Command): void {
       '--id <id>',
       'a unique ID of your choice; repeating the command with the same ID does not forward the message twice',
     )
-    .description('forward a message, showing who wrote it')
+    .description("forward a message with its author's name")
     .addHelpText('after', examples("holdfast forward bob 7 '#ops'"))
     .action(
       act<{ id?: string }>(async (session, [who = '', number = '', to = ''], { id }) => {

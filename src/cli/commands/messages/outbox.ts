@@ -67,7 +67,7 @@ export function addOutboxCommand(program: Command): void {
             const remove = session.output.commandLine(`outbox --drop ${again}`);
             throw new CliError(
               exitStatus.refused,
-              `${again} was already sent, but not as an urgent message. To remove it from the outbox: ${remove}`,
+              `${again} was already sent, but not as an urgent message. To clear its entry from the outbox: ${remove}`,
             );
           }
           await ('change' in entry ? outbox.retry(entry) : outbox.edit(entry.key, entry.text));

@@ -52,7 +52,9 @@ export function addReadCommand(program: Command): void {
         .conflicts(['before', 'after', 'all']),
     )
     .addOption(
-      new Option('--all', 'show all messages, or with --after all later messages').conflicts('limit'),
+      new Option('--all', 'show all messages; with --after, all messages after that number').conflicts(
+        'limit',
+      ),
     )
     .option('--peek', "don't mark the messages as read")
     .option('--page <page>', 'continue "read --unread --peek" from this page token')
@@ -122,7 +124,7 @@ function check(who: string | undefined, { unread, peek, page, before, after, aro
     refuse("--unread covers all conversations, so it can't be used with a name");
   }
   if (unread && (before ?? after ?? around) !== undefined) {
-    refuse('--before, --after and --around need a conversation name instead of --unread');
+    refuse("--before, --after and --around need a conversation, and can't be used with --unread");
   }
   if (page !== undefined && !(unread && peek)) refuse('--page needs --unread and --peek');
 }

@@ -69,9 +69,8 @@ export function addMessageCommands(program: Command): void {
         'holdfast send bob --id backup-2026-11-24 The backup is done.',
       )}
 
-Put options before the message. They can also follow a message that is a single
-argument, such as one in quotes. Otherwise, everything from the first word of
-the message on is sent as text.
+Put options before the message, because anything after its first word is sent
+as text. If the message is one word or is in quotes, options can also follow it.
 
 If no server can be reached, the message stays in your outbox and is sent the
 next time you run send, read or watch.

@@ -117,7 +117,7 @@ export function addThreadCommands(program: Command): void {
     .command('move')
     .argument('<channel>', groupHelp)
     .argument('<number>', 'the number of the message to move', countFrom1)
-    .argument('[thread]', 'the number of the earlier message whose thread to move it to', countFrom1)
+    .argument('[thread]', 'the number of an earlier message in the destination thread', countFrom1)
     .option('--out', 'move the message out of its thread and into the channel')
     .description('move a message into or out of a thread (author and moderators only)')
     .addHelpText(

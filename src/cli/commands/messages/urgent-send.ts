@@ -49,7 +49,7 @@ export async function printSentUrgent(
   const note = unreachableNote(people);
   if (note !== undefined) output.note(note);
   if (message.content.addressedCount === 0)
-    output.note('No one in the channel was alerted, so the message escalates now.');
+    output.note('There was no one to alert in the channel, so the message is being escalated right away.');
 }
 
 /** Waits for the acknowledgement, and prints it. Throws CliError if none comes. */

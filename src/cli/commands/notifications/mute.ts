@@ -20,7 +20,7 @@ export function addMuteCommands(program: Command): void {
       'how long to mute it, such as 30m, 8h, 2d or 1w (default: until you unmute it)',
       duration,
     )
-    .option('--mentions', 'still notify you of mentions')
+    .option('--mentions', 'keep notifications on for mentions')
     .description('mute a conversation on all your devices')
     .addHelpText('after', examples('holdfast mute bob --for 8h', "holdfast mute '#ops' --mentions"))
     .action(

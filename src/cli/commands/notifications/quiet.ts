@@ -85,9 +85,15 @@ export function addQuietCommand(program: Command): void {
       "a time range such as 22:00-7:00, or days and ranges such as 'mon-fri 22:00-7:00 sat,sun 0:00-24:00'",
     )
     .option('--none', 'turn off quiet hours')
-    .option('--in <who>', `set different hours for one conversation, or exempt it with --none: ${whoHelp}`)
+    .option(
+      '--in <who>',
+      `set the hours for only this conversation (${whoHelp}); with --none, it has no quiet hours`,
+    )
     .option('--as-usual', 'with --in: use your default quiet hours again')
-    .option('--zone <name>', "your time zone, such as Europe/Berlin (initially this machine's)")
+    .option(
+      '--zone <name>',
+      "your time zone, such as Europe/Berlin (default: your saved time zone, or this machine's if none is saved)",
+    )
     .description('set your weekly quiet hours')
     .addHelpText(
       'after',

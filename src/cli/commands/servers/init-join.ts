@@ -6,14 +6,17 @@ import type { JoinFlags } from './run-setup.js';
 
 export function addSetupCommands(program: Command): void {
   withNodeOptions(program.command('init'))
-    .description("set up this machine as a cluster's first node, keeping any data from its single server")
-    .option('--url <url>', 'the URL that people open; for https://, a certificate is obtained through ACME')
+    .description('create a cluster with this machine as its first node; existing data is kept')
+    .option(
+      '--url <url>',
+      'the public URL of the workspace; an https:// URL gets a certificate automatically through ACME',
+    )
     .option('--acme-email <address>', 'your contact email for the certificate authority (CA)')
     .option(
       '--acme-directory <url>',
       "the ACME directory of a CA other than Let's Encrypt (or HOLDFAST_ACME_DIRECTORY)",
     )
-    .option('--acme-ca <file>', 'the CA certificate to trust when connecting to that directory')
+    .option('--acme-ca <file>', 'the CA certificate to trust when connecting to the ACME directory')
     .option('--await-restore', "don't accept requests until a backup has been restored")
     .addHelpText(
       'after',
@@ -31,7 +34,10 @@ export function addSetupCommands(program: Command): void {
     .argument('[token]', 'a token from "node token" on a running node, or - for standard input')
     .option('--token-file <file>', 'read the token from a file')
     .option('--replace <node>', 'replace this failed node')
-    .option('--after-recovery', 'after "recover": first move aside this machine\'s data from the old cluster')
+    .option(
+      '--after-recovery',
+      'join a cluster that was rebuilt with "recover"; the old data on this machine is moved aside',
+    )
     .addHelpText(
       'after',
       examples(
@@ -66,7 +72,11 @@ function withNodeOptions(command: Command): Command {
       "the web port (default: the URL's port, or 8080 behind a proxy)",
       portNumber,
     )
-    .option('--peer-port <number>', 'the second port for traffic between nodes (default: 9889)', portNumber)
+    .option(
+      '--peer-port <number>',
+      'the port for requests between nodes, in addition to the Raft port (default: 9889)',
+      portNumber,
+    )
     .option('--acme-http-port <number>', 'the port for ACME challenges (default: 80)', portNumber)
     .option('--cert <file>', 'use this TLS certificate for clients instead of ACME')
     .option('--key <file>', 'the private key for --cert')

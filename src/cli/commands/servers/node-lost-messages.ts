@@ -6,10 +6,13 @@ import type { LostMessagesFlags } from './run-lost-messages.js';
 
 export function addLostMessages(node: Command): void {
   withServerOptions(node.command('lost-messages'))
-    .description("show messages that the cluster lost in a data conflict, using this node's preserved copy")
-    .option('--out <folder>', 'also save their attachments in this folder')
+    .description('show messages that the cluster lost in a data conflict, but that this node preserved')
+    .option('--out <folder>', "also save the messages' attachments in this folder")
     .addOption(
-      new Option('--export <file>', 'export the whole preserved copy to this file instead').conflicts('out'),
+      new Option(
+        '--export <file>',
+        'export all of the preserved data to this file, instead of listing messages',
+      ).conflicts('out'),
     )
     .addOption(new Option('--discard', 'delete the preserved copies').conflicts(['out', 'export']))
     .option('--copy <name>', 'use only this preserved copy, if there are several')

@@ -107,7 +107,7 @@ async function create(
   if (!info) throw new Error('the response describes no token');
   output.print(token, { token, ...tokenJson(info) });
   output.note(
-    `This token (ID ${info.id}) lets ${uses === 1 ? 'one machine' : `${uses} machines`} join until ${localTime(info.expireTime)}. Keep it secret, because every node gets a copy of all data.\n` +
+    `This token (ID ${info.id}) lets ${uses === 1 ? 'one machine' : `${uses} machines`} join until ${localTime(info.expireTime)}. Keep it secret, because any machine that joins gets a copy of all your data.\n` +
       `On each new machine, run: ${programName()} join TOKEN --address HOST`,
   );
 }
@@ -144,7 +144,7 @@ async function revoke(client: TokenClient, output: Output, typed: string): Promi
   );
   if (info.uses > 0)
     output.note(
-      `Nodes that already joined with this token stay in the cluster. Check them with "${programName()} node list". If any other machine used the token, the cluster now rotates its certificate authority (CA) to lock it out.`,
+      `Nodes that already joined with this token stay in the cluster. Check them with "${programName()} node list". If a machine used the token but is not in the cluster, it is locked out by a rotation of the certificate authority (CA).`,
     );
 }
 
@@ -176,7 +176,7 @@ async function ask<T extends { readonly refusal: string }>(request: () => Promis
     if (performance.now() > end)
       throw new CliError(
         exitStatus.unreachable,
-        'This node is still starting or has no majority. Try again, or use another node.',
+        "This node is still starting, or can't reach a majority of the cluster. Try again, or use another node.",
         { cause },
       );
     await sleep(500);

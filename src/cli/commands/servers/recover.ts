@@ -13,15 +13,22 @@ export function addRecoverCommand(program: Command): void {
       '--address <host>',
       "the node's new address for other nodes, if it has changed; use HOST:PORT if the Raft port is not 9888",
     )
-    .option('--peer-port <number>', 'the second port for traffic between nodes', portNumber)
+    .option(
+      '--peer-port <number>',
+      'the port for requests between nodes, in addition to the Raft port',
+      portNumber,
+    )
     .option(
       '--from <folder>',
       'the data folder of another surviving node, or a copy of it; can be repeated',
       (value: string, previous: readonly string[] | undefined) => [...(previous ?? []), value],
     )
-    .option('--salvage', 'use a damaged folder if it has newer data than the intact ones')
+    .option('--salvage', 'use a damaged data folder if it is newer than the undamaged ones')
     .option('--no-sessions', 'sign everyone out')
-    .option('--allow-second-cluster', 'continue even if an unidentified or already recovered node responds')
+    .option(
+      '--allow-second-cluster',
+      'continue even if another node may already be running a recovered cluster',
+    )
     .option('-y, --yes', 'skip the confirmation')
     .addHelpText(
       'after',

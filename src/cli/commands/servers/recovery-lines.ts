@@ -14,10 +14,11 @@ const maxListed = 50;
 
 const states: Readonly<Record<Copy['state'], string>> = {
   folder: 'readable',
-  damaged: "its database can't be used from here, so only its files are used",
-  'same-cluster': 'responds, but does not tell how new its data is',
-  'other-cluster': 'belongs to another cluster; if it was recovered already, join it instead',
-  unidentified: 'something unknown responds; if it was recovered already, join it instead',
+  damaged: "its database can't be used, but its uploaded files can",
+  'same-cluster': "responds, but doesn't report how recent its data is",
+  'other-cluster': 'belongs to another cluster; if you already ran recover there, join that cluster instead',
+  unidentified:
+    'an unidentified server responds; if you already ran recover there, join that cluster instead',
   unreachable: 'unreachable',
 };
 
@@ -62,7 +63,7 @@ export function describePlan(plan: RecoveryReport, survivors: Survivors): string
     );
   lines.push(
     terminalOr(
-      'Warning: recent deletions may be undone. Deleted messages, and revoked sessions, passwords, tokens and memberships, can come back.',
+      'Warning: recent changes may be undone. Deleted messages can reappear, and revoked sessions, passwords, tokens and memberships can become valid again.',
       'Warning: recently revoked access and deleted texts can return: sessions, passwords, tokens, memberships.',
     ),
     plan.sessions
@@ -75,14 +76,14 @@ export function describePlan(plan: RecoveryReport, survivors: Survivors): string
   if (mayHaveMajority)
     lines.push(
       terminalOr(
-        `Warning: most of the machines accept connections, and may just be rejecting this node's certificate. Run "${programName()} status" on one of them. If the cluster works, replace this node instead.`,
+        `Warning: most of the machines are reachable, so the cluster may still be running and only rejecting this node's certificate. Run "${programName()} status" on one of them. If the cluster works, replace this node instead.`,
         `Warning: a majority of the machines accepts connections, and may only refuse this node's certificate. Run "${programName()} status" there: if the cluster works, replace this node instead.`,
       ),
     );
   if (couldRestart && copies.length > 1)
     lines.push(
       terminalOr(
-        'Warning: the surviving nodes are enough for a majority. If you can start them instead, no data is lost.',
+        "Warning: enough nodes survive to form a majority. If you can start them, you don't need to recover, and no data is lost.",
         'Warning: these survivors would be a majority. If you can start them instead, nothing is lost.',
       ),
     );

@@ -45,7 +45,7 @@ export function addRotateAuthority(node: Command): void {
           const line = `Replaced the certificate authority (CA) on ${printable(members.join(', '))}, and revoked all join tokens.`;
           output.print(line, { fingerprint, members });
           output.note(
-            `After a theft, also run "${programName()} admin rotate-secrets" (docs/admin/security.md).`,
+            `If a machine or disk was stolen, also run "${programName()} admin rotate-secrets" (docs/admin/security.md).`,
           );
         } catch (cause) {
           if (!(cause instanceof ConnectError)) throw cause;
@@ -79,7 +79,7 @@ export async function followRotation(
     const state = await client.getAuthority({}, request).catch((error: unknown) => {
       const silence = performance.now() - lastResponse;
       if (silence > maxSilence) throw error;
-      if (silence > reportAfter) say('Waiting for this node to reach a majority again.');
+      if (silence > reportAfter) say('Waiting for this node to reconnect to a majority of the cluster.');
     });
     if (!state) continue;
     if (state.step === RotationStep.UNSPECIFIED || shouldStop(state)) return state;

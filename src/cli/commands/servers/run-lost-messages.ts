@@ -64,7 +64,7 @@ async function list(
     const onBehind = (found: Behind) => {
       behind = found;
       output.note(
-        `${behindWarning(found)} The cluster may have some of these messages, or have deleted them.`,
+        `${behindWarning(found)} Some messages in this list may not be lost: the cluster may still have them, or they may have been deleted on purpose.`,
       );
     };
     await copies.compare(copy, { signal, onBehind, onWarning }, async (message) => {
@@ -87,7 +87,7 @@ async function list(
   output.note(
     'Other changes may be lost too, such as new accounts, memberships, edits and deletions. To export the whole copy:\n' +
       `  ${command} --export FILE\n` +
-      'When you have saved what you need, delete the copy. That clears the critical condition:\n' +
+      'When you have saved what you need, delete the copy. This also clears the DATA_CONFLICT alert:\n' +
       `  ${command} --discard`,
   );
   if (unreadable > 0)

@@ -64,7 +64,7 @@ async function createRecovery(
   if (!cluster)
     throw new CliError(
       exitStatus.refused,
-      `${configPath} configures a single server, and recover is only for clusters. Start the server, or restore a backup.`,
+      `The recover command is only for clusters, and ${configPath} does not configure one. Start the server, or restore a backup.`,
     );
   const file = ConfigDraft.read(configPath);
   const isInstalled = (await realpath(configPath)) === (await realpath(servicePaths.config).catch(() => ''));

@@ -133,7 +133,7 @@ async function describe(
   if (trustedProxies.length === 0 && (webPort !== urlPort || isHidden))
     lines.push(
       terminalOr(
-        `It listens on ${host}, port ${webPort}. If the URL does not reach that address, run this command again with --host or --web-port.`,
+        `It listens on ${host}, port ${webPort}. If the public URL points somewhere else, run this command again with --host or --web-port.`,
         `It listens on ${host}, port ${webPort}. If the URL does not lead there, run this again with --host or --web-port.`,
       ),
     );

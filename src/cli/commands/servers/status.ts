@@ -159,7 +159,7 @@ function differences({ nodes }: ClusterStatus): string {
 
 export function addStatusCommand(program: Command): void {
   withServerOptions(program.command('status'))
-    .description("show each server's health, and how many more can fail")
+    .description("show each server's health, and how many failures the cluster can survive")
     .addHelpText(
       'after',
       `

@@ -49,7 +49,7 @@ function judge({ id, clockState, clockOffsetMs }: Node): Finding[] {
     return [
       warning(
         'CLOCK_UNCONFIRMED',
-        `The time on ${id} is not confirmed by a majority of the nodes, so it has paused age-based deletion.`,
+        `${id} has stopped deleting expired data until a majority of the nodes confirms that its clock is correct.`,
         useNtp,
       ),
     ];

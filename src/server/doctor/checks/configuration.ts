@@ -63,7 +63,7 @@ export async function checkConfiguration({ config, record, network }: CheckConte
       warning(
         'PEERS_DIFFER',
         `"peers" does not match the cluster members that this node knows about: ${difference}.`,
-        'Before the next start, update it to match "holdfast node list".',
+        'Before the next start, update "peers" to match "holdfast node list".',
       ),
     );
   return orOk(findings, 'The configuration is valid.');

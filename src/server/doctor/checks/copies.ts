@@ -11,14 +11,14 @@ export async function checkCopies({ config, status }: CheckContext): Promise<Fin
   if (known instanceof Unavailable) return [skipped('Not checked', known.reason)];
   const usesBucket = config.files.s3?.retire === false;
   const advice =
-    "The node copies them automatically. Keep every node's disk until it has finished. " +
+    "The node copies the missing data automatically. Do not erase or replace any node's disk until it has finished. " +
     "If the number does not go down, check the node's ports, free space and log.";
   const findings = known.nodes.flatMap((node) => {
     const { id, underReplicatedFiles: files, underReplicatedPacks: packs, missingFileBytes } = node;
     if (node.health === NodeHealth.UNREACHABLE)
       return [skipped(`File copies on ${id}`, 'the node is unreachable')];
     if (node.checkingCopies)
-      return [skipped(`File copies on ${id}`, 'the node has not finished checking them since it started')];
+      return [skipped(`File copies on ${id}`, 'the node is still checking its files after starting')];
     if (files + packs > 0)
       return [
         warning(

@@ -43,7 +43,7 @@ export async function checkNames({
       ? [
           failure(
             'NAME_MISDIRECTED',
-            `${name} resolves to ${shared}, which is this node instead of ${twin.id}.`,
+            `${name} resolves to ${shared}, which is this node's address. It should point to ${twin.id}.`,
             'Correct it in DNS or /etc/hosts.',
           ),
         ]

@@ -58,7 +58,7 @@ async function checkRaftPort(member: Member, { network, raft, record }: CheckCon
   const what = `the Raft port of ${member.id} at ${formatAddress(member)}`;
   const [connection, responses] = await Promise.all([network.connect(member), raft]);
   if (connection instanceof Unavailable) return [closed(what, member, connection.reason)];
-  if (responses instanceof Unavailable) return [skipped(`The member on ${what}`, responses.reason)];
+  if (responses instanceof Unavailable) return [skipped(`Cluster membership at ${what}`, responses.reason)];
   const response = responses.get(member.id);
   if (response === undefined)
     return [

@@ -12,7 +12,7 @@ export async function checkSettings({ status }: CheckContext): Promise<Finding[]
     differingSettings.map(({ key, nodeIds }) =>
       warning(
         'SETTING_DIFFERS',
-        `The ${key} setting on ${id} is different from ${nodeIds.join(', ')}.`,
+        `The ${key} setting on ${id} differs from the one on ${nodeIds.join(', ')}.`,
         'Use the same value on all nodes, then restart the nodes you changed, one at a time.',
       ),
     ),

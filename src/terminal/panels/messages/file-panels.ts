@@ -45,7 +45,7 @@ export class FilePanels {
     this.host.show(
       new PathPanel(this.host, {
         title: `Send files to ${open.title}`,
-        text: "Enter the paths of one or more files. Any message you've typed is sent with them. Private metadata is removed from images. Press Alt-Enter to keep it, which lets everyone here see where they were taken.",
+        text: "Enter the paths of one or more files. Any message you've typed is sent with them. Metadata, such as where a photo was taken, is removed from images. To send images with their metadata, press Alt-Enter.",
         label: 'Files',
         other: 'keep metadata',
         doing: () => 'Reading files…',

@@ -56,7 +56,7 @@ export class PeoplePanel extends SearchPanel<Found> {
         ['Esc', 'back'],
       ],
       label: 'Name',
-      nothing: 'No people or channels of yours match this name.',
+      nothing: 'No people or joined channels match this name.',
       load: async ({ pattern, text, ...page }, options) => {
         if (text !== '') groups ??= await listOwnGroups(client, options);
         const own = page.pageToken ? [] : (groups ?? []).filter((group) => matches(group, text));

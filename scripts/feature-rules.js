@@ -89,6 +89,7 @@ export function errorsIn(path, source, features) {
   /** @type {Set<string>} */
   const errors = new Set();
   visit(parseSync(path, source).program, (node) => {
+    if (path.startsWith('src/chat/errors/') && isSentence(node)) return;
     const problem = wrongImport(node, path) ?? (isCore ? namedFeature(node, patterns) : rawAccess(node));
     if (problem) errors.add(`${path}:${source.slice(0, node.start).split('\n').length} ${problem}`);
   });
@@ -111,6 +112,15 @@ function textOf(node) {
   const { name, value } = /** @type {{ name?: unknown, value?: unknown }} */ (node ?? {});
   const text = name ?? (typeof value === 'object' && value !== null && 'raw' in value ? value.raw : value);
   return typeof text === 'string' ? text : '';
+}
+
+/**
+ * A sentence for people may use a feature's name as an ordinary word: "Ask an admin."
+ * @type {(node: Node) => boolean}
+ */
+function isSentence(node) {
+  // The text of a property is the source of its value, with the quotes.
+  return /^['"]?[A-Z].* .*\.['"]?$/.test(textOf(node));
 }
 
 /** @type {(node: Node, patterns: { name: string, pattern: RegExp }[]) => string | undefined} */

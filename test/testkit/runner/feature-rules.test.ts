@@ -4,6 +4,7 @@ import { errorsIn } from '../../../scripts/feature-rules.js';
 const features = ['drafts', 'reminders', 'saved-messages'];
 const service = 'src/features/reminders/reminders.ts';
 const feed = 'src/chat/delivery/feed.ts';
+const reasons = 'src/chat/errors/service-reasons.ts';
 
 it.each([
   [service, 'await store.commit(commit);', 'commits by hand'],
@@ -17,6 +18,9 @@ it.each([
   [feed, 'type SavedMessageEvent = object;', 'feature saved-messages'],
   [feed, 'const reason = `${name} REMINDERS_TOO_MANY`;', 'feature reminders'],
   [feed, "if (change.type === 'draft') tell();", 'feature drafts'],
+  [feed, "const text = 'Check your reminders.';", 'feature reminders'],
+  [reasons, "const all = { REMINDERS_TOO_MANY: 'Delete one first.' };", 'feature reminders'],
+  [reasons, "const kind = 'saved message';", 'feature saved-messages'],
 ])('%s may not have %s', (path, source, problem) => {
   expect(errorsIn(path, `\n${source}`, features)).toEqual([expect.stringMatching(`^${path}:2 .*${problem}`)]);
 });
@@ -27,6 +31,7 @@ it.each([
   ['src/features/reminders/export-lines.ts', "import { x } from '../../data/export/format/line.js';"],
   [feed, 'await store.commit(remainder); // Such as reminders.'],
   ['src/chat/commits/groups/group-log.ts', 'draft.announce();'],
+  [reasons, "const all = { STORE_FULL: 'There is no space. Delete some reminders.' };"],
 ])('%s may have %s', (path, source) => {
   expect(errorsIn(path, source, features)).toEqual([]);
 });

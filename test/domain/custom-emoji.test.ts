@@ -3,7 +3,16 @@ import type { Caller } from '../../src/chat/context/types.js';
 import { emojiUse } from '../../src/chat/tables/file-tables.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
 import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
-import { epoch, folderOf, mattermostExport, move, said, slackTeam, total } from '../testkit/data/imports.js';
+import {
+  epoch,
+  folderOf,
+  mattermostExport,
+  move,
+  printed,
+  said,
+  slackTeam,
+  total,
+} from '../testkit/data/imports.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { startWithKinds } from '../testkit/domain/file-kinds.js';
 import { operator } from '../testkit/domain/admin.js';
@@ -136,4 +145,5 @@ it.each(Object.entries(exported))('imports the emoji of %s with their reactions,
   const [first, second] = [await move(chat, folder), await move(chat, folder)];
   expect([first.notes, total(first, 'reactions', 'added')]).toEqual([['Custom emoji: 2 new.'], 1]);
   expect([second.notes, total(second, 'reactions', 'added')]).toEqual([['Custom emoji: 2 already here.'], 0]);
+  expect(printed(second)).toContain('Custom emoji: 2 there already.');
 });

@@ -154,7 +154,7 @@ it.each(['', 'export/'])(
       chat,
       await folderOf(Object.fromEntries(files.map(([name, one]) => [top + name, one]))),
     );
-    expect(printed(report)).toContain(`the folder ${top}teams/a/, which must be imported separately`);
+    expect(printed(report)).toContain(`the folder ${top}teams/a/, which needs an import of its own`);
     expect(report.conversations.find(({ label }) => label === '#deck')).toMatchObject({
       result: 'added',
       open: false,

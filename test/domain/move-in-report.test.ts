@@ -47,7 +47,7 @@ it("counts Mattermost's other lines whatever is in them", async () => {
   expect(Object.fromEntries(report.others)).toEqual({
     'custom emoji': 1,
     roles: 1,
-    'lines with the unknown type "rank"': 1,
+    'lines of the unknown type "rank"': 1,
   });
 });
 
@@ -70,8 +70,8 @@ it('a first import has nothing that is there already, and names each conversatio
       ['#empty', 'it has no members'],
       ['FC:F01:Notes', 'comments on a canvas or a list'],
       ['bridge', 'the export does not list it'],
-      ['ida', 'it is a direct message with no messages to import'],
-      ['ida, kim', 'it is a direct message with no messages to import'],
+      ['ida', 'a direct conversation without a message to import'],
+      ['ida, kim', 'a direct conversation without a message to import'],
     ]);
   }
 });
@@ -84,7 +84,7 @@ it('names an attachment that is damaged in the zip file, and takes it from a sou
   const zip = zipBytes(files);
   zip.writeUInt8(zip.readUInt8(5_000) ^ 1, 5_000);
   const report = await move(chat, join(await folderOf({ 'export.zip': zip }), 'export.zip'));
-  expect(printed(report)).toMatch(/1 file: could not be read\n +__uploads\/F1\/chart.bin/);
+  expect(printed(report)).toMatch(/1 file: not readable\n +__uploads\/F1\/chart.bin/);
 
   await move(chat, await zipOf(files));
   const ida = await claim(chat, 'ida');

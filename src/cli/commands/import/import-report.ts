@@ -2,12 +2,13 @@ import { printable } from '../../../client/display-text/printable.js';
 import type { ConversationReport, ImportReport } from '../../../data/importers/import-history.js';
 import { isUndecided } from '../../../data/importers/people-plan.js';
 import type { PlannedPerson } from '../../../data/importers/people-plan.js';
-import { countedKinds, whyConversationLeftOut, whyLeftOut } from '../../../data/importers/tally.js';
+import { countedKinds } from '../../../data/importers/tally.js';
 import type { Count, Counted } from '../../../data/importers/tally.js';
 import { amount } from '../../files/data-file-task.js';
 import { table } from '../../output/lines.js';
 import type { Output } from '../../output/output.js';
 import { terminalOr } from '../../output/terminal-or.js';
+import { conversationReasonText, noteText, reasonText } from './report-texts.js';
 
 /** Names that one sentence lists. */
 const shown = 20;
@@ -39,7 +40,7 @@ export function printReport(output: Pick<Output, 'print'>, report: ImportReport)
         )
       : `Imported from ${program}.`,
     '',
-    ...report.notes,
+    ...report.notes.map(noteText),
     ...peopleNotes(report.people),
     ...conversations.flatMap(conversationNotes),
     ...(others.size > 0
@@ -241,10 +242,10 @@ function conversationNotes({ label, renamedFrom, beside, tally }: ConversationRe
 
 function leftOutLines({ label, tally, why: whole }: ConversationReport): readonly string[] {
   const lines = tally.leftOut.flatMap(({ kind, why, count, places }) => [
-    `    ${amount(count, kind.slice(0, -1))}: ${why === whole ? terminalOr('skipped with the conversation', 'with the conversation') : whyLeftOut[why]}`,
+    `    ${amount(count, kind.slice(0, -1))}: ${why === whole ? terminalOr('skipped with the conversation', 'with the conversation') : reasonText(why)}`,
     ...places.map((place) => `      ${place}`),
   ]);
-  if (whole !== undefined) lines.unshift(`    the conversation: ${whyConversationLeftOut[whole]}`);
+  if (whole !== undefined) lines.unshift(`    the conversation: ${conversationReasonText(whole)}`);
   const { inFile, leftOut } = tally.counts.messages;
   return lines.length === 0
     ? []

@@ -116,7 +116,7 @@ class MattermostReader {
       this.thread(this.chat(keysIn(fields, 'channel_members'), ''), fields, place, false);
     else if (['post', 'direct_post', 'channel', 'user'].some((name) => isFields(line[name])))
       throw new SourceError(`has the type "${type}", which does not match its content`);
-    else this.sink.other(others.get(type) ?? `lines with the unknown type "${type}"`);
+    else this.sink.other(others.get(type) ?? `lines of the unknown type "${type}"`);
   }
 
   source(): Source {

@@ -29,6 +29,6 @@ function readIndex(archive: Archive, path: string, sink: SourceSink): Fields {
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
   }
-  sink.other('emoji aliases in an unreadable index.json');
+  sink.other('unreadable index.json, with the aliases of emoji');
   return {};
 }

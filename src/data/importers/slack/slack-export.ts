@@ -47,7 +47,7 @@ const peopleFiles = ['users.json', 'org_users.json'];
 const otherFiles = [
   ['canvases.json', 'canvases'],
   ['lists.json', 'lists'],
-  ['huddle_transcripts.json', 'huddle transcripts'],
+  ['huddle_transcripts.json', 'transcripts of huddles'],
 ] as const;
 /** Where tools such as slackdump put a file: `__uploads/ID/NAME` or `[CHANNEL/]attachments/ID-NAME`. */
 const uploadPath = /^__uploads\/([^/]+)|^(?:[^/]+\/)?attachments\/(F[A-Z\d]+)-/;
@@ -87,7 +87,7 @@ export async function readSlack(archive: Archive, root: string, sink: SourceSink
   const further = entriesOf('org_users.json', (user) => authors.list(user, own.length > 0));
   const people = [...own, ...further.filter(({ key }) => !ownKeys.has(key))];
   const workspaces = foldersWithLists(archive.names, root).filter((folder) => folder !== root);
-  for (const folder of workspaces) sink.other(`the folder ${folder}, which must be imported separately`);
+  for (const folder of workspaces) sink.other(`the folder ${folder}, which needs an import of its own`);
   // The channels at the top of an Enterprise Grid's export may be public to only some of its workspaces.
   const isShared = workspaces.length > 0;
   const listed = lists.flatMap(([file, kind]) =>

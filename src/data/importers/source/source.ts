@@ -83,7 +83,7 @@ export interface SourceSink {
     why: 'notice' | 'damaged',
     place?: string,
   ): void;
-  /** Things that belong to no conversation and are not imported, such as "custom emoji". */
+  /** Things that belong to no conversation and are not imported, such as "custom emoji". `what` is a key in the output of --json. */
   other(what: string): void;
   /** Lets other work run. `part`: how much has been read, from 0 to 1. */
   pause(part: number): Promise<void>;

@@ -128,7 +128,7 @@ ID 1  TIME, between two people
 line 2: dan: boss is not a role: owner, administrator, member, guest
 line 4: EVA: is also in line 3
 line 5: f g: This username isn't valid. Use only letters a to z, numbers, periods, underscores and hyphens.
-holdfast: FILE: nothing was created, because the table has mistakes
+holdfast: FILE has errors, so no accounts were created.
 `,
     ]);
     await writeFile(table, 'Username;Role;Status\ndan;Owner;\neva;;\nflo;;Retired\n');

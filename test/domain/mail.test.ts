@@ -237,7 +237,7 @@ it('names only what the person may read and wants to hear of, in one line each',
   await chat.messages.delete(ben, { conversationId, seqs: [seq], forEveryone: true });
   await pass(5 * hour);
   const [letter] = await server.received(1);
-  const [, listed] = /away:\n\n([^]*?)\n\nTo read/.exec(letter?.text ?? '') ?? [];
+  const [, listed] = /away:\n\n([^]*?)\n\nRead them/.exec(letter?.text ?? '') ?? [];
   expect(listed?.split('\n')).toEqual([
     '# Called: 1 unread',
     '    ben: @ann come',

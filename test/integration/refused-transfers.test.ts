@@ -78,7 +78,9 @@ describe.each(['HTTP/1.1', 'HTTP/2'])('over %s', (protocol) => {
   ])('answers and counts an upload that is refused %s', async (_, size) => {
     const before = await count('PutFile', 'RESOURCE_EXHAUSTED');
     service().proxy.intercept = () => s3Refusal(507, 'XMinioStorageFull');
-    expect(await send('PUT', await createFile(size), Buffer.alloc(size))).toMatch(/^429 .*no space/);
+    expect(await send('PUT', await createFile(size), Buffer.alloc(size))).toMatch(
+      /^429 .*out of file storage/,
+    );
     expect(await count('PutFile', 'RESOURCE_EXHAUSTED')).toBe(before + 1);
   });
 

@@ -223,7 +223,7 @@ export const configKeys = {
   bots: {
     outgoing: 'allow [outgoing webhooks](../api/bots.md#outgoing-webhooks) and slash commands',
     allowed_addresses:
-      'private addresses or networks that hooks may connect to, even without TLS. Every channel owner can then send requests to those addresses',
+      'private addresses or networks that outgoing webhooks may connect to, even without TLS. Every channel owner can then send requests to those addresses',
   },
   sign_in: {
     providers: ['list of OpenID Connect providers', 'none'],

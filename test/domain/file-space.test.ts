@@ -222,7 +222,7 @@ it('finds damaged copies, and removes what nothing refers to', async () => {
   const [[row] = []] = (await store.read([tables.piece.range(id)])).results;
   const piece = tables.piece.decode(row?.value ?? new Uint8Array());
   await contents.remove([piece.name]);
-  await expect(reconciler.round()).rejects.toThrow('1 parts of files are missing');
+  await expect(reconciler.round()).rejects.toThrow('1 file chunks are missing');
 });
 
 it('shows pictures of people to everybody, those of groups to their members, and keeps them', async () => {

@@ -132,7 +132,7 @@ export class BlobReconciler {
   private report(error: unknown): void {
     if (this.reported) return;
     this.reported = true;
-    this.context.logger.warn({ err: error }, "this node's copies of files could not be checked yet");
+    this.context.logger.warn({ err: error }, "could not check this node's copies of files; will retry");
   }
 
   private async removeStrays(): Promise<void> {
@@ -206,9 +206,8 @@ export class BlobReconciler {
     const wasComplete = this.complete;
     this.complete = failures === 0;
     if (this.complete && !isEmpty && (count > 0 || !wasComplete))
-      this.context.logger.info({ copied: count }, 'all files are where they belong');
-    if (failures > 0)
-      throw new Error(`${failures} parts of files are missing on this node`, { cause: failure });
+      this.context.logger.info({ copied: count }, 'all files are fully replicated');
+    if (failures > 0) throw new Error(`${failures} file chunks are missing on this node`, { cause: failure });
   }
 
   private note(missing: MissingBlobs): void {

@@ -57,7 +57,8 @@ export class BlobScrubber {
       interval: (failures) => (failures > 0 ? Math.min(interval, retryDelay) : interval),
       run: async () => this.pass(),
       onError: (err, failures) => {
-        if (failures === 1) context.logger.warn({ err }, 'the check of files for damage is interrupted');
+        if (failures === 1)
+          context.logger.warn({ err }, 'the background check for damaged files was interrupted; will retry');
       },
     });
   }

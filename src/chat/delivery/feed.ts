@@ -178,7 +178,7 @@ export class Feed {
       } catch (error) {
         const code = error instanceof StoreError ? error.code : undefined;
         if (this.stopping.signal.aborted || code === 'CLOSED') return;
-        logger.warn({ err: error }, 'the change feed broke and is resumed');
+        logger.warn({ err: error }, 'the change feed was interrupted; resuming');
         lost = code !== 'UNAVAILABLE';
       }
       await delay(backOffDelay(failures, retryDelays), undefined, { signal }).catch(() => undefined);
@@ -203,7 +203,7 @@ export class Feed {
         listener.reset();
       }
     } catch (error) {
-      this.context.logger.warn({ err: error }, 'the store cannot be read for the change feed');
+      this.context.logger.warn({ err: error }, 'could not read the change feed from the store');
     }
   }
 

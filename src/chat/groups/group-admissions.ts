@@ -71,7 +71,7 @@ export class GroupAdmissions {
       } catch (error) {
         if (!isPermanent(error)) throw error;
         const details = { err: error, accountId, groupId: admission.groupId };
-        this.context.logger.warn(details, 'a new account could not join a group');
+        this.context.logger.warn(details, 'a new account could not join a channel');
       }
     }
   }

@@ -56,7 +56,7 @@ export class GroupOwners {
           await this.provideForAccount(account);
         } catch (error) {
           isWhole = false;
-          logger.warn({ err: error }, 'the groups of a disabled account have no other owner yet');
+          logger.warn({ err: error }, "could not assign new owners to a disabled account's channels yet");
         }
       }
       if (this.isStopped) return;

@@ -98,7 +98,7 @@ export class SignInLog {
       if (isRefusal(error, 'UPGRADE_UNFINISHED')) return;
       this.context.logger.warn(
         { err: error, entries: entries.length },
-        'sign-ins are missing in the audit log',
+        'could not write some sign-ins to the audit log',
       );
     }
   }

@@ -51,7 +51,7 @@ export class UnfinishedTasks {
       range: tables.task.range(),
       complete: async (accountId: string, revision: number) => this.tryToRun(accountId, revision),
       resume: async (accountId: string) => this.resume(accountId),
-      warning: 'a task on an account could not be completed yet; it is tried again',
+      warning: 'could not complete an account task; will retry',
     };
     this.left = new WorkReconciler(context, kind, options);
   }

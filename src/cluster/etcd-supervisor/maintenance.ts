@@ -114,7 +114,7 @@ export class Maintenance {
       cooldown,
       run: async () => this.look(),
       // Maintenance needs a leader and a member that answers.
-      onError: (err) => options.logger.debug({ err }, 'maintenance could not go on'),
+      onError: (err) => options.logger.debug({ err }, 'database maintenance could not continue'),
     });
   }
 

@@ -38,7 +38,7 @@ export class MembershipReconciler {
       firstDelay: 0,
       interval: options.poll ?? 2_000,
       run: async () => this.look(),
-      onError: (err) => options.logger.debug({ err }, 'the members could not be looked at'),
+      onError: (err) => options.logger.debug({ err }, 'could not check the cluster members'),
     });
   }
 

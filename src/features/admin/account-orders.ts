@@ -50,7 +50,7 @@ export class AccountOrders {
       // An order that fails blocks neither other orders nor the start.
       complete: async (folded: string) => this.finish(folded).catch(() => undefined),
       resume: async (folded: string) => this.finish(folded),
-      warning: 'a decision of an administrator could not be carried out yet; it is tried again',
+      warning: 'could not complete an admin action; will retry',
     };
     this.reconciler = new WorkReconciler(parts.context, kind, parts.timing);
   }

@@ -44,7 +44,7 @@ export class AuditLog {
       interval,
       fixedRate: true,
       run: async () => this.prune(),
-      onError: (err) => logger.warn({ err }, 'old entries of the audit log cannot be deleted now'),
+      onError: (err) => logger.warn({ err }, 'could not delete old audit log entries'),
     });
   }
 

@@ -90,7 +90,7 @@ export class DrillSender {
             .advance('email', isWanted, this.closing.signal)
             .catch((error: unknown) => {
               if (isWanted())
-                this.context.logger.warn({ err: error }, "a drill's emails have to be tried again");
+                this.context.logger.warn({ err: error }, "could not send a drill's emails; will retry");
             })
             .finally(() => this.mailing.delete(drill.id)),
         );

@@ -53,7 +53,10 @@ export class AttemptDelivery {
       const isDone = await (method === 'push' ? this.silencer.push(one) : channels[method](one));
       results.tried(method);
       if (isLast && !isDone)
-        context.logger.warn({ attempt: attempt.id, channel: method }, 'an urgent notification was given up');
+        context.logger.warn(
+          { attempt: attempt.id, channel: method },
+          'gave up delivering an urgent notification',
+        );
       return isDone || isLast;
     };
     const sends = Promise.all(
@@ -110,7 +113,7 @@ export class AttemptDelivery {
       return true;
     } catch (error) {
       if (!this.tasks.job.closed)
-        context.logger.warn({ err: error }, 'the timeline of an urgent message is behind');
+        context.logger.warn({ err: error }, "could not update an urgent message's timeline; will retry");
       await this.tasks.job.sleep(2 * runInterval);
       return false;
     }

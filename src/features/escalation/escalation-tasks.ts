@@ -48,7 +48,7 @@ export class EscalationTasks {
         await this.job.sleep(delay ?? runInterval);
       } catch (error) {
         if (!hasWarned && !this.job.signal.aborted)
-          context.logger.warn({ err: error }, 'an escalation has to be tried again');
+          context.logger.warn({ err: error }, 'an escalation failed; will retry');
         hasWarned = true;
         await this.job.sleep(2 * runInterval);
       }

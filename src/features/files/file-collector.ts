@@ -68,7 +68,8 @@ export class FileCollector {
       else if (await this.delete(file)) deleted += 1;
     }
     this.seen = found;
-    if (deleted > 0) this.context.logger.info({ files: deleted }, 'files that no message has were deleted');
+    if (deleted > 0)
+      this.context.logger.info({ files: deleted }, 'deleted files that are not attached to any message');
     return deleted;
   }
 

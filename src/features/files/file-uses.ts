@@ -31,7 +31,7 @@ export class FileUses {
         throw err;
       logger.warn(
         { err, conversationId },
-        'all files of a conversation stay, because its messages cannot be read',
+        "keeping all of a conversation's files because its messages cannot be read",
       );
       this.unreadable.add(conversationId);
       return true;

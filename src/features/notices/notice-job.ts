@@ -95,7 +95,7 @@ export class NoticeJob {
       const name = pointer.parts.join(' ');
       if (this.tasks.has(name) || this.job.closed) continue;
       const task = this.deliver(pointer)
-        .catch((err: unknown) => logger.warn({ err }, 'a notice has to be tried again'))
+        .catch((err: unknown) => logger.warn({ err }, 'could not deliver a notice; will retry'))
         .finally(() => this.tasks.delete(name));
       this.tasks.set(name, task);
     }
@@ -148,7 +148,7 @@ export class NoticeJob {
       this.job.wake(delay);
       return false;
     }
-    if (!isDone) context.logger.warn({ kind: first.kind, method }, 'a notice was given up');
+    if (!isDone) context.logger.warn({ kind: first.kind, method }, 'gave up delivering a notice');
     this.retries.delete(name);
     await this.markSent(accountId, method, due, isReached);
     return !partly && due.length === unsent.length;

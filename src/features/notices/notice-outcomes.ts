@@ -33,7 +33,7 @@ export class NoticeOutcomes {
       tx.useReserve();
       return true;
     });
-    if (hasBegun && !canNotify) logger.warn({ kind, conversationId }, 'a notice has nobody to notify');
+    if (hasBegun && !canNotify) logger.warn({ kind, conversationId }, 'a notice has no recipients');
   }
 
   /** A push or an email was accepted, or somebody has dismissed the notice. */

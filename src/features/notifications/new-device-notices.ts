@@ -36,7 +36,7 @@ export class NewDeviceNotices {
     for (const work of [this.push(opened), this.mail(opened)]) {
       const done = work.catch((error: unknown) => {
         if (!this.stopping.signal.aborted)
-          this.context.logger.warn({ err: error }, 'an account was not told of a new device');
+          this.context.logger.warn({ err: error }, 'could not notify someone of a sign-in from a new device');
       });
       this.running.add(done);
       void done.then(() => this.running.delete(done));

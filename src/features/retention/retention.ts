@@ -134,7 +134,7 @@ export class Retention {
     } finally {
       const olderThan = oldest > 0 ? new Date(oldest) : undefined;
       const details = { conversationId: id, messages, fromSeq, toSeq: done, olderThan, maxMessages };
-      if (messages > 0) this.parts.context.logger.info(details, 'retention has deleted expired messages');
+      if (messages > 0) this.parts.context.logger.info(details, 'deleted expired messages');
     }
   }
 

@@ -97,7 +97,7 @@ export class StickerStore {
       // Neither a full store nor a disabled account may stop retention.
       await this.current(accountId).catch((err: unknown) => {
         if (isRefusal(err, 'SESSION_ENDED')) return;
-        logger.warn({ err, accountId }, 'the stickers in the notes of a person could not be taken over yet');
+        logger.warn({ err, accountId }, "could not migrate the stickers in someone's notes to self yet");
       });
     }
     const head = await readRow(store, stickerTables.head.at(accountId));

@@ -143,7 +143,10 @@ export class ClusterTrust {
       this.members = await this.dependencies.engine.membership.list();
       await this.pki?.seed();
     } catch (err) {
-      this.dependencies.logger.debug({ err }, "the members or the cluster's authority cannot be read yet");
+      this.dependencies.logger.debug(
+        { err },
+        "the members or the cluster's certificate authority (CA) cannot be read yet",
+      );
       return false;
     }
     this.job.start();

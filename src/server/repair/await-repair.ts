@@ -138,7 +138,7 @@ function abandoned(folder: string): EngineError {
   return new EngineError(
     'START_FAILED',
     'the other nodes have stopped repairing this node. Check that they can reach its Raft port. ' +
-      `If this node was removed from the cluster, delete ${folder}.`,
+      `If this node was removed from its cluster, delete ${folder}.`,
   );
 }
 

@@ -160,7 +160,7 @@ export class Passkeys {
     let cause: unknown;
     const found = await check().catch((error: unknown) => void (cause = error));
     if (found) return found;
-    this.context.logger.info({ err: cause }, 'the answer of a passkey was refused');
+    this.context.logger.info({ err: cause }, 'a passkey response was rejected');
     throw new ChatError('PASSKEY_REFUSED', { cause });
   }
 }

@@ -33,10 +33,10 @@ const repairStates: Readonly<Record<string, string>> = {
 
 function healthOf(node: ClusterNode): string {
   const [repairState] = (node.conditions ?? []).flatMap(({ id }) => repairStates[id] ?? []);
-  return (
-    repairState ??
-    (node.diverged ? 'data differs' : node.fault ? faultNames[node.fault] : health[node.health])
-  );
+  if (repairState !== undefined) return repairState;
+  if (node.diverged) return 'data differs';
+  if (node.fault === 'disk-failing') return terminalOr(faultNames[node.fault], 'disk fails');
+  return node.fault ? faultNames[node.fault] : health[node.health];
 }
 
 function row(node: ClusterNode, status: ClusterStatus): readonly string[] {

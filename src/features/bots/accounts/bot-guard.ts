@@ -91,7 +91,7 @@ export class BotGuard {
       const notice = { text: floodNotice, clientMessageId: `flood:${knownSeq}`, knownSeq };
       await messages.send(bot, { target: { conversationId }, ...notice });
     } catch (err) {
-      context.logger.warn({ err }, 'a group was not told that posts of its bot are refused');
+      context.logger.warn({ err }, "could not warn a channel that its bot's posts are being rejected");
     }
   }
 }

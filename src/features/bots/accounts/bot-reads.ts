@@ -39,7 +39,7 @@ export class BotReads {
       });
     } catch (err) {
       this.noted.delete(name);
-      logger.info({ err }, 'the read of a bot was not noted');
+      logger.info({ err }, 'could not record when a bot last read a channel');
     }
   }
 

@@ -19,7 +19,9 @@ export class BotUse {
     const { elapsed, logger } = this.context;
     if (elapsed() - (this.noted.get(botId) ?? -Infinity) < interval) return;
     this.noted.set(botId, elapsed());
-    void this.write(botId).catch((err: unknown) => logger.info({ err }, 'the use of a bot was not noted'));
+    void this.write(botId).catch((err: unknown) =>
+      logger.info({ err }, 'could not record when a bot was last used'),
+    );
   }
 
   private async write(botId: string): Promise<void> {

@@ -54,7 +54,10 @@ export class UrgentAlerts {
     } catch (error) {
       if (!(error instanceof ChatError && isUrgencyRefused(error))) throw error;
       if (!canMerge || !isLimit(error)) {
-        context.logger.warn({ err: error }, 'an alert is posted without its urgency');
+        context.logger.warn(
+          { err: error },
+          'posting an alert as a normal message because it could not be made urgent',
+        );
         // Under the same id, a repeated send could not tell this message from a merged one.
         const clientMessageId = `${request.clientMessageId}${canMerge ? ':plain' : ''}`;
         return this.warn(

@@ -170,7 +170,10 @@ export class Webhooks {
       await this.tracked.once(poster, subject, warn, true);
     } catch (error) {
       // The post itself is stored, and an error would make the sender repeat it.
-      this.parts.context.logger.warn({ err: error }, 'a channel was not told that a post did not page');
+      this.parts.context.logger.warn(
+        { err: error },
+        'could not warn a channel that a post did not page anyone',
+      );
     }
   }
 

@@ -88,7 +88,7 @@ export class EscalationHooks {
     const { store, logger } = this.parts.context;
     if (problem === hook.record.problem || hook.record.queue.length > 0) return;
     await saveHook(store, hook, { problem }).catch((err: unknown) =>
-      logger.warn({ err }, 'the state of a hook cannot be stored'),
+      logger.warn({ err }, 'could not save the state of an outgoing webhook'),
     );
   }
 }

@@ -54,7 +54,7 @@ export class HookJob {
       onSkip: () => (this.isFollowing = false),
       onError: (err) => {
         this.isFollowing = false;
-        core.context.logger.warn({ err }, 'bots cannot be served for the moment');
+        core.context.logger.warn({ err }, 'outgoing webhooks are temporarily not being delivered');
       },
     });
   }
@@ -149,7 +149,8 @@ export class HookJob {
     const { groupId, id } = hook;
     const step = withReadBarrier(() => this.sender.step(groupId, id, this.job.signal));
     const due = await step.catch((error: unknown) => {
-      if (!this.job.closed) context.logger.warn({ err: error }, 'a hook cannot be served for the moment');
+      if (!this.job.closed)
+        context.logger.warn({ err: error }, 'could not process an outgoing webhook; will retry');
       return context.now() + pause;
     });
     hook.isBusy = false;

@@ -65,7 +65,8 @@ export class MailJob {
       run: async () =>
         (await hasSchema(parts.context.store, mailTables.box.sinceSchema)) ? this.round() : 'skipped',
       onSkip: () => this.looked.clear(),
-      onError: (err) => parts.context.logger.warn({ err }, 'nobody can be sent mail for the moment'),
+      onError: (err) =>
+        parts.context.logger.warn({ err }, 'emails about unread messages temporarily cannot be sent'),
     });
   }
 
@@ -100,7 +101,7 @@ export class MailJob {
     } catch (err) {
       if (err instanceof StoreError && err.retryable) throw err;
       const [accountId] = box.parts;
-      this.parts.context.logger.warn({ err, accountId }, 'somebody cannot be sent mail for the moment');
+      this.parts.context.logger.warn({ err, accountId }, 'could not email one person about unread messages');
     }
   }
 
@@ -179,7 +180,7 @@ export class MailJob {
     if (result === 'accepted' || note.lost || (result !== 'down' && note.begun && this.job.closed)) return;
     if (result === 'later') {
       const details = { accountId, answer: answer.replaceAll(address, '…') };
-      context.logger.warn(details, 'the mail server has not taken a letter');
+      context.logger.warn(details, 'the mail server temporarily rejected an email');
     }
     if (result !== 'down' || note.begun) await this.takeBack(box, told, result);
   }
@@ -215,7 +216,10 @@ export class MailJob {
         if (await this.put(stored, change)) return;
       } catch (error) {
         if (this.job.closed) {
-          logger.warn({ err: error }, 'an email was not sent, and the server stops before it can retry');
+          logger.warn(
+            { err: error },
+            'an email was not sent, and the server is stopping before it can retry',
+          );
           throw error;
         }
         await this.job.sleep(storePause);
@@ -234,7 +238,7 @@ export class MailJob {
     const { failures } = this.server;
     const pause = backOffDelay(failures, serverPauses);
     this.server = { failures: failures + 1, until: elapsed() + pause };
-    logger.warn({ answer, pause }, 'the mail server takes no letters');
+    logger.warn({ answer, pause }, 'the mail server is not accepting email');
   }
 
   /** Returns false if somebody else has changed the record. */

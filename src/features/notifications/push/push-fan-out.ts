@@ -105,7 +105,7 @@ export class PushFanOut {
         await withLocalReads(() => this.spread(id, changed));
       } catch (error) {
         this.add(id, changed);
-        this.context.logger.warn({ err: error }, 'the store cannot be read for notifications');
+        this.context.logger.warn({ err: error }, 'could not read the store to send notifications');
         await pause(retryPause);
       }
       this.current = Infinity;

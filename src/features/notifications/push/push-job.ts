@@ -63,7 +63,7 @@ export class PushJob {
       firstDelay: 0,
       interval,
       run: async () => this.run(),
-      onError: (err) => context.logger.warn({ err }, 'devices cannot be notified for the moment'),
+      onError: (err) => context.logger.warn({ err }, 'push notifications temporarily cannot be sent'),
     });
     this.audience = new PushAudience(context.store, context.now);
     this.journal = new PushJournal(context, this.node, () => this.position, this.job.signal);
@@ -149,7 +149,10 @@ export class PushJob {
       (await this.repeat(before.record.revision, revision)) ||
       (await this.repeat(before.revision - 1, revision));
     if (!isWhole) {
-      logger.info({}, 'the history since devices were last notified is gone: looking at what is unread');
+      logger.info(
+        {},
+        'the changes since the last push notifications are no longer available; checking unread messages instead',
+      );
       // A node that has ended its work has also taken away what was read elsewhere.
       const left = before.record.node === '' ? [] : shown;
       for (const { device, conversationId } of left) this.sender.queue.tell(device, conversationId, revision);

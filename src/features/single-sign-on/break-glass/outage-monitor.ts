@@ -40,7 +40,8 @@ export class OutageMonitor {
       fixedRate: true,
       run: async () => this.round(),
       onError: (err, failures) => {
-        if (failures === 1) logger.warn({ err }, 'break-glass access could not be checked');
+        if (failures === 1)
+          logger.warn({ err }, 'could not check whether emergency (break-glass) access is needed');
       },
     });
   }
@@ -60,7 +61,8 @@ export class OutageMonitor {
     }
     await votes.cast();
     const providers = await votes.outages();
-    if (providers.length > 0 && !this.hasOutage) logger.warn({ providers }, 'break-glass access is open');
+    if (providers.length > 0 && !this.hasOutage)
+      logger.warn({ providers }, 'emergency (break-glass) access is now available');
     this.outageUntil = providers.length > 0 ? elapsed() + voteLifetime : -Infinity;
     if (!isMyTurn()) return;
     await withReadBarrier(async () => {

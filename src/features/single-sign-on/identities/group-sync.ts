@@ -171,7 +171,7 @@ export class GroupSync {
         if (!(error instanceof ChatError)) throw error;
         this.parts.context.logger.warn(
           { handle },
-          'there is no group with the handle that the configuration names',
+          'the sign-in configuration refers to a channel that does not exist',
         );
       }
     }

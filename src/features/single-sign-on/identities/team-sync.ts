@@ -33,7 +33,8 @@ export class TeamSync {
     const teams = await readTeams(this.context.store, [...wanted.keys()]);
     for (const [name, belongs] of wanted) {
       const team = teams.find((one) => one.name === name);
-      if (!team) this.warn(name, 'the configuration names a team that does not exist: create it');
+      if (!team)
+        this.warn(name, 'the sign-in configuration refers to a team that does not exist. Create the team.');
       else if (needsChange(team, person, belongs)) await this.set(name, person, belongs);
     }
   }
@@ -61,7 +62,7 @@ export class TeamSync {
         } else if (team.members.length < maxTeamMembers) {
           putTeam(tx, name, [...team.members, [accountId, username, sourceHash(person)]]);
           tx.log(undefined, { action: 'team.add', actor, subject: name, after: username });
-        } else this.warn(name, 'a team is full, so people from a provider are missing in it');
+        } else this.warn(name, 'a team is full, so some people from an identity provider were not added');
       },
     });
   }

@@ -27,7 +27,10 @@ export class DirectoryAccounts {
     await outsideGroups
       .withdraw({ accountId, source: directoryId, sourceName: directory.name })
       .catch((error: unknown) =>
-        context.logger.warn({ err: error, accountId }, 'a leaver has kept its groups'),
+        context.logger.warn(
+          { err: error, accountId },
+          'could not remove the roles and channels of someone who left the LDAP directory',
+        ),
       );
     try {
       if (!(await this.change(accountId, 'disabled'))) return;
@@ -36,7 +39,7 @@ export class DirectoryAccounts {
       await sessions.endAll(accountId, '');
       context.logger.error(
         { accountId },
-        'the last owner of the service has left the directory, and is only logged out: make somebody else an owner, then disable the account',
+        'the last workspace owner has left the LDAP directory, and was signed out but not disabled. Make someone else an owner, then disable the account.',
       );
     }
     for (const link of links) await this.parts.links.setAdmitted(link, false);

@@ -37,7 +37,7 @@ export class DirectoryLogin implements DirectoryAuthenticator {
       return await directory.prove(name, password);
     } catch (cause) {
       if (!(cause instanceof DirectoryError)) throw cause;
-      context.logger.warn({ err: cause }, 'nobody can sign in through the directory for the moment');
+      context.logger.warn({ err: cause }, 'LDAP sign-in is currently unavailable');
       throw new ChatError(signOnReasons.DIRECTORY_DOWN, { cause });
     }
   }

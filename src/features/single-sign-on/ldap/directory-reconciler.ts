@@ -54,7 +54,11 @@ export class DirectoryReconciler {
       onError: (err) => {
         // Who was missing may have been missing in a directory that was about to fail.
         this.missing = new Set();
-        this.report('down', { err }, 'the directory does not tell who has left; everybody stays');
+        this.report(
+          'down',
+          { err },
+          'could not check who has left the LDAP directory, so no one was disabled',
+        );
       },
     });
   }
@@ -94,7 +98,7 @@ export class DirectoryReconciler {
       this.report(
         'many',
         { missing: gone.length, people: known },
-        'the directory no longer finds so many people that nobody is disabled: check base and filter of sign_in.ldap; if they have really left, raise max_leavers or disable them by hand',
+        'too many people are missing from the LDAP directory, so no one was disabled. Check base and filter in sign_in.ldap. If these people really have left, raise max_leavers or disable them manually.',
       );
       return this.syncTeams(remaining);
     }
@@ -127,7 +131,11 @@ export class DirectoryReconciler {
       }
     } catch (err) {
       // A failed round would forget who is missing, and leavers would stay.
-      this.report('teams', { err }, 'teams could not be updated from the directory; their members stay');
+      this.report(
+        'teams',
+        { err },
+        'could not update teams from the LDAP directory, so their members are unchanged',
+      );
     }
   }
 

@@ -36,7 +36,7 @@ export class ProviderLeavers {
     if (!(await hasSchema(store, tables.suspension.sinceSchema))) {
       logger.warn(
         { accountId, provider: provider.id },
-        'a provider refuses a person, who cannot be suspended before the data is upgraded: if the person has left, disable the account',
+        'an identity provider rejected someone, but accounts cannot be suspended until the data is upgraded. If this person has left, disable the account.',
       );
       return;
     }
@@ -64,7 +64,7 @@ export class ProviderLeavers {
     if (isExempt) {
       logger.warn(
         { accountId, provider: provider.id },
-        'a provider refuses the last owner of the service, or the last one with a password, who keeps the role: if the person has left, make somebody else an owner, then disable the account',
+        'an identity provider rejected the last workspace owner (or the last owner with a password), who remains an owner. If this person has left, make someone else an owner, then disable the account.',
       );
       return;
     }

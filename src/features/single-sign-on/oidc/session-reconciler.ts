@@ -83,11 +83,7 @@ export class SessionReconciler {
       onSkip: () => {
         this.turnSince = undefined;
       },
-      onError: (err) =>
-        parts.context.logger.warn(
-          { err },
-          'sessions that were opened through a provider could not be checked',
-        ),
+      onError: (err) => parts.context.logger.warn({ err }, 'could not check single sign-on sessions'),
     });
   }
 

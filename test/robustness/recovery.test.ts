@@ -36,7 +36,7 @@ itLong(
     const recover = async () => first.command('recover', first.configPath, '--yes', '--json');
     await third.kill();
     const refusal = await recover();
-    expect(refusal.stdout + refusal.stderr).toContain('a majority is reachable (node1, node2)');
+    expect(refusal.stdout + refusal.stderr).toContain('a majority of the nodes is reachable (node1, node2)');
     expect(await readdir(dirname(first.folder))).toEqual(['node1']);
 
     await second.kill();

@@ -65,14 +65,14 @@ export function createProgram(output: { readonly json: boolean }): Command {
     .usage('[options] <command>')
     .option(
       '--server <host:port>',
-      'the server to connect to, with https:// for TLS; can be repeated (or HOLDFAST_SERVER)',
+      'the server to connect to; start with https:// for TLS; can be repeated (env: HOLDFAST_SERVER)',
       append,
     )
     .option(
       '--ca <file>',
-      'the certificate authority (CA) to trust; remembered after you sign in (or HOLDFAST_CA)',
+      'the certificate authority (CA) to trust; remembered after you sign in (env: HOLDFAST_CA)',
     )
-    .option('--as <username>', 'run as this user, who must be signed in on this machine (or HOLDFAST_AS)')
+    .option('--as <username>', 'run as this user, who must be signed in on this machine (env: HOLDFAST_AS)')
     .option('--json', 'print results and errors as JSON, one object per line')
     .version(versionText({ version, build }), '-V, --version', 'show the version')
     .helpOption('-h, --help', 'show help')

@@ -30,7 +30,7 @@ it('a server learns at its start of a backup that was made while it was stopped,
   await rm(join(folder, 'data', 'files'), { recursive: true });
   const lacking = join(folder, 'b.backup');
   const backedUp = await shell.run(['backup', lacking, config]);
-  expect(backedUp.err).toContain('1 piece of uploaded files could not be read');
+  expect(backedUp.err).toContain('1 chunk of file data could not be read');
   expect(backedUp.status).toBe(6);
   expect((await shell.run(['backup', '--verify', lacking])).out).toMatch(
     /is undamaged: .*1 file.* It lacks 1 piece/,

@@ -6,7 +6,7 @@ export const botReasons = {
   ],
   BOT_CONTACT_DENIED: [
     'PERMISSION_DENIED',
-    "A bot can only exchange direct messages with people who share a channel with it, or who message it first if it's available to everyone. Use a channel instead.",
+    'Direct messages between a bot and a person require a shared channel. If the bot is available to everyone, the person can also start the conversation without one.',
   ],
   BOT_SCOPE_DENIED: [
     'PERMISSION_DENIED',

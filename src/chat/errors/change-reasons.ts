@@ -48,11 +48,11 @@ export const changeReasons = {
   ],
   CONTENT_INVALID: [
     'INVALID_ARGUMENT',
-    "This message's content isn't valid. A poll or call can't include files or a forwarded message, and a call must be shorter than 100,000 minutes.",
+    "This message's content isn't valid. Polls and calls can't include files or forwarded messages. A call must be shorter than 100,000 minutes.",
   ],
   POLL_INVALID: [
     'INVALID_ARGUMENT',
-    "A poll needs a question and 2 to 10 options. Keep each on one line, and don't repeat an option ID.",
+    "A poll needs a question and 2 to 10 options. The question and the options can't contain line breaks. Option IDs must be unique.",
   ],
   NOT_A_POLL: ['FAILED_PRECONDITION', "This message isn't a poll. Check the message number."],
   POLL_OPTION_NOT_FOUND: ['NOT_FOUND', "This option isn't in the poll. Choose one of the current options."],
@@ -62,7 +62,7 @@ export const changeReasons = {
   ],
   POLL_HAS_VOTES: [
     'FAILED_PRECONDITION',
-    "This poll already has votes, so you can't change it to single choice or to a regular message. Send a new one instead.",
+    "This poll already has votes, so it can't become a single-choice poll or a regular message. Send a new poll or message instead.",
   ],
   POLL_NOT_YOURS: ['PERMISSION_DENIED', "Only the poll's author or a moderator can close it."],
   PINS_TOO_MANY: [
@@ -71,7 +71,7 @@ export const changeReasons = {
   ],
   CHANGES_NOT_KEPT: [
     'FAILED_PRECONDITION',
-    'The changes after this number are no longer available. Reload the messages, then call this method without a number.',
+    'The changes you requested are no longer available. Reload the messages, then call this method without a change number.',
   ],
   DELETION_TOO_LARGE: [
     'FAILED_PRECONDITION',

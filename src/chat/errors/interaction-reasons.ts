@@ -3,6 +3,6 @@ export const interactionReasons = {
   BOTS_ONLY: ['PERMISSION_DENIED', 'Only bots can do this. Use a bot token.'],
   BUTTONS_INVALID: [
     'INVALID_ARGUMENT',
-    'A message can have up to 25 buttons, totaling 8 KiB. Each needs a unique ID and a one-line label of up to 75 characters, and any URL must use HTTP or HTTPS.',
+    'A message can have up to 25 buttons, with a total size of up to 8 KiB. Each button needs a unique ID and a label. A label must be one line of up to 75 characters. URLs must use HTTP or HTTPS.',
   ],
 } as const;

@@ -3,7 +3,7 @@ export const profileReasons = {
   DISPLAY_NAME_TOO_LONG: ['INVALID_ARGUMENT', 'This display name is too long. Use 64 characters or fewer.'],
   DISPLAY_NAME_INVALID: [
     'INVALID_ARGUMENT',
-    "A display name can't start with @ or #, and must be a single line of text. Choose another name.",
+    "A display name must be a single line that doesn't start with @ or #. Choose another name.",
   ],
   STATUS_TOO_LONG: ['INVALID_ARGUMENT', 'This status is too long. Use 100 characters or fewer.'],
   STATUS_INVALID: [

@@ -6,7 +6,7 @@ export const secondFactorReasons = {
   ],
   SECOND_FACTOR_SETUP_NEEDED: [
     'FAILED_PRECONDITION',
-    'This workspace requires two-factor authentication. Set it up in the web app, when you sign in or in Settings.',
+    "This workspace requires two-factor authentication. Sign in to the web app to set it up. If you're already signed in there, open Settings.",
   ],
   SECOND_FACTOR_REQUIRED: [
     'FAILED_PRECONDITION',
@@ -30,7 +30,7 @@ export const secondFactorReasons = {
   ],
   CODES_PAUSED: [
     'RESOURCE_EXHAUSTED',
-    'Too many incorrect codes. Wait before trying another, or use a passkey or recovery code now.',
+    'Too many incorrect codes. Wait before trying another. You can still use a passkey or a recovery code.',
   ],
   PASSKEY_REFUSED: [
     'PERMISSION_DENIED',

@@ -13,7 +13,7 @@ export const serviceReasons = {
   ACCOUNT_DISABLED: ['PERMISSION_DENIED', 'This account is disabled. Ask an admin to enable it.'],
   SETTING_INVALID: [
     'INVALID_ARGUMENT',
-    'This value is out of range. Use 1 to 30 days for invitations, and 1 to 3,650 days for the audit log.',
+    'This value is out of range. Invitations can be valid for 1 to 30 days. The audit log can be kept for 1 to 3,650 days.',
   ],
   SELECTED_GROUPS_TOO_MANY: ['INVALID_ARGUMENT', 'You can select up to 20 channels. Remove some first.'],
   SILENCED: [

@@ -6,7 +6,10 @@ export const adminReasons = defineReasons({
     'FAILED_PRECONDITION',
     "This date doesn't match the server's clock. Check the date, or correct the clock.",
   ],
-  GROUP_HAS_OWNER: ['FAILED_PRECONDITION', 'This channel already has an owner. Ask them to change roles.'],
+  GROUP_HAS_OWNER: [
+    'FAILED_PRECONDITION',
+    'This channel already has an owner. Ask that owner to assign the role.',
+  ],
   OWNER_INELIGIBLE: [
     'FAILED_PRECONDITION',
     'Only an active workspace member can become the owner. Choose someone else.',

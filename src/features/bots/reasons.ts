@@ -3,7 +3,7 @@ import { defineReasons } from '../../chat/errors/chat-error.js';
 export const botReasons = defineReasons({
   BOT_NAME_INVALID: [
     'INVALID_ARGUMENT',
-    "This bot name isn't valid. Use 1 to 27 letters (a to z), numbers, periods, hyphens or underscores.",
+    "This bot name isn't valid. It must be 1 to 27 characters long. Use only letters a to z, numbers, periods, hyphens and underscores.",
   ],
   BOT_NAME_TAKEN: [
     'ALREADY_EXISTS',
@@ -12,7 +12,7 @@ export const botReasons = defineReasons({
   BOT_NOT_FOUND: ['NOT_FOUND', "This channel has no bot with this name. Check the channel's list of bots."],
   BOTS_TOO_MANY: [
     'FAILED_PRECONDITION',
-    'A channel can have up to 100 bots, including removed ones. Reuse the name of one of them.',
+    'A channel can have up to 100 bots, and removed bots count toward this limit. Reuse the name of a removed bot.',
   ],
   BOT_EXTERNAL: [
     'PERMISSION_DENIED',
@@ -30,7 +30,7 @@ export const botReasons = defineReasons({
   BOT_TOKENS_TOO_MANY: ['FAILED_PRECONDITION', 'A bot can have up to 10 tokens. Revoke one first.'],
   BOT_LOOP: [
     'FAILED_PRECONDITION',
-    'Bots seem to be replying to each other in a loop: they sent the last 20 messages. Wait until a person posts, or use a bot whose tokens can only post.',
+    "The last 20 messages all came from bots, which may be replying to each other in a loop. Wait until a person posts, or use a bot that doesn't read the channel.",
   ],
   HOOK_URL_INVALID: [
     'INVALID_ARGUMENT',
@@ -38,11 +38,11 @@ export const botReasons = defineReasons({
   ],
   HOOK_EVENTS_INVALID: [
     'INVALID_ARGUMENT',
-    'An outgoing webhook needs either events or a slash command. Choose one, but not both.',
+    'An outgoing webhook is triggered either by events or by a slash command. Specify one or the other.',
   ],
   HOOK_COMMAND_INVALID: [
     'INVALID_ARGUMENT',
-    "This command name isn't valid. Start with a letter, and use up to 32 lowercase letters, numbers, hyphens or underscores.",
+    "This command name isn't valid. It must start with a letter and can be up to 32 characters long. Use only lowercase letters, numbers, hyphens and underscores.",
   ],
   HOOK_COMMAND_TAKEN: [
     'ALREADY_EXISTS',
@@ -78,6 +78,6 @@ export const botReasons = defineReasons({
   ],
   COMMANDS_INVALID: [
     'INVALID_ARGUMENT',
-    'SetCommands accepts up to 50 commands. Each needs a unique name and a one-line description of up to 100 characters.',
+    'SetCommands accepts up to 50 commands. Each needs a unique name and a description. A description must be one line of up to 100 characters.',
   ],
 });

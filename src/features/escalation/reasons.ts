@@ -3,7 +3,7 @@ import { defineReasons } from '../../chat/errors/chat-error.js';
 export const escalationReasons = defineReasons({
   ESCALATION_POLICY_INVALID: [
     'INVALID_ARGUMENT',
-    "This escalation policy isn't valid. It must repeat every 30 to 3,600 seconds and have up to 10 steps, in time order and within one day. Each step needs 1 to 100 people or teams, email, or a webhook.",
+    "This escalation policy isn't valid. Choose a repeat interval between 30 seconds and 1 hour. Use up to 10 steps, in order of increasing delay. No delay can be longer than a day. Each step must notify someone, send email or call a webhook. A step can list up to 100 people and teams.",
   ],
   ESCALATION_TEAMS_DENIED: [
     'PERMISSION_DENIED',

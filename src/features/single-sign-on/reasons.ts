@@ -39,7 +39,7 @@ export const signOnReasons = defineReasons({
   DIRECTORY_OFF: ['FAILED_PRECONDITION', "This workspace isn't connected to an organization's directory."],
   DIRECTORY_NAME_TAKEN: [
     'ALREADY_EXISTS',
-    "An account with your username already exists. If it's yours, sign in with its Holdfast password and connect it to your organization. Otherwise, contact an admin.",
+    "An account with your username already exists. If it's yours, sign in with your Holdfast password, then connect the account to your organization. Otherwise, contact an admin.",
   ],
   LINK_TAKEN: [
     'ALREADY_EXISTS',

@@ -65,7 +65,7 @@ const privacyFields = {
 type PrivacyName = keyof typeof privacyFields;
 type PrivacyOptions = { readonly hide?: readonly PrivacyName[]; readonly show?: readonly PrivacyName[] };
 
-const privacyHelp = 'presence, typing or reading, separated by commas';
+const privacyHelp = '"presence", "typing" or "reading", separated by commas';
 
 function privacyNames(text: string): readonly PrivacyName[] {
   const names = text.split(',').map((name) => name.trim());
@@ -185,7 +185,7 @@ export function addAccountCommands(program: Command): void {
     .command('privacy')
     .description('show or change your privacy settings')
     .option('--hide <what>', `hide these from others: ${privacyHelp}`, privacyNames)
-    .option('--show <what>', 'show these to others again; takes the same values as --hide', privacyNames)
+    .option('--show <what>', 'show these to others again; takes the same values as "--hide"', privacyNames)
     .addHelpText(
       'after',
       `${examples('holdfast account privacy --hide reading', 'holdfast account privacy --show presence,typing')}
@@ -248,7 +248,7 @@ can require read receipts from all members, and tells you if it does.`,
       "your username in your organization's directory (default: your Holdfast username)",
     )
     .description(
-      "link your account to your organization's directory, so you can also sign in with that password",
+      "link your account to your organization's directory, so you can also sign in with your directory password",
     )
     .addHelpText('after', examples('holdfast account connect', 'holdfast account connect ann.baker'))
     .action(

@@ -50,9 +50,12 @@ function showCode({ output }: CliSession, { url, code, urlWithCode }: ShownCode,
 export function addSessionCommands(program: Command): void {
   program
     .command('login')
-    .argument('[username]', 'your username; with --with, the username for a new account')
+    .argument(
+      '[username]',
+      'your username; with single sign-on, the username to use if a new account is created',
+    )
     .option('--with <provider>', 'sign in through a browser, using this single sign-on provider')
-    .option('--no-browser', 'with --with: print the sign-in URL and code instead of opening a browser')
+    .option('--no-browser', 'for single sign-on, print the URL and code instead of opening a browser')
     .description('sign in; later commands run as this user')
     .addHelpText(
       'after',
@@ -137,7 +140,7 @@ export function addSessionCommands(program: Command): void {
 
 function addDevicesCommand(command: Command): void {
   command
-    .argument('[name]', 'the new device name, for --rename')
+    .argument('[name]', 'the new device name, if you use "--rename"')
     .option('--revoke <id>', 'sign out this device')
     .option('--revoke-others', 'sign out all other devices')
     .option('--rename <id>', 'rename this device')

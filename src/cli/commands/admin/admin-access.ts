@@ -71,7 +71,7 @@ export function addAccessCommands(admin: Command): void {
     .addArgument(
       new Argument(
         '[who]',
-        'open: anyone; invited: people with an invitation; closed: only admins create accounts',
+        'who can create an account: "open" (anyone), "invited" (people with an invitation) or "closed" (only admins)',
       ).choices(Object.keys(meanings)),
     )
     .option(
@@ -112,7 +112,7 @@ export function addAccessCommands(admin: Command): void {
     .addArgument(
       new Argument(
         '[who]',
-        'optional: no one; administrators: owners and admins; everybody: all accounts',
+        'who must use it: "optional" (no one), "administrators" (owners and admins) or "everybody" (all accounts)',
       ).choices(Object.keys(factorRules)),
     )
     .action(
@@ -141,7 +141,10 @@ export function addAccessCommands(admin: Command): void {
     .addOption(
       new Option('--role <role>', 'the role of the new accounts (default: member)').choices(serviceRoles),
     )
-    .option('--channel <channels...>', "channels to add them to, each as '#handle' or an ID")
+    .option(
+      '--channel <channels...>',
+      "the channels that the new accounts join, each given as '#handle' or an ID",
+    )
     .action(
       administrate<InviteOptions>(async ({ admin: calls, session }, _, { uses, days, role, channel }) => {
         // Any response tells the service's time.
@@ -173,7 +176,7 @@ export function addAccessCommands(admin: Command): void {
   );
 
   command('revoke', 'revoke an invitation', 'revoke q3Zt81Xw', 'revoke all')
-    .argument('<invitation>', 'the ID shown by "admin invitations", or \'all\'')
+    .argument('<invitation>', 'the ID shown by "admin invitations"; use \'all\' to revoke every invitation')
     .action(
       administrate(async ({ admin: calls, session }, [which = '']) => {
         const known = await calls.listInvitations();

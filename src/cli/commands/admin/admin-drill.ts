@@ -51,7 +51,7 @@ export function addDrillCommands(admin: Command): void {
     "drill schedule --at 'tomorrow 10:00' --every 4w",
   )
     .option('--to <names...>', toHelp)
-    .option('--at <time>', 'when to send the first drill (default: one --every interval from now)')
+    .option('--at <time>', 'when to send the first drill (default: after the interval set by "--every")')
     .option(
       '--every <interval>',
       "repeat at this interval in whole days, such as 30d or 4w (default: don't repeat)",

@@ -26,7 +26,7 @@ export function addModerationCommands(admin: Command): void {
     );
 
   command('erase', 'delete reported messages for everyone', 'erase XzZ1bWn0aGVyZSBpcyBubw 12 13')
-    .argument('<conversation>', 'the conversation ID, as shown by "admin reports" or --json')
+    .argument('<conversation>', 'the conversation ID, as shown by "admin reports" or in JSON output')
     .argument('<numbers...>', 'the message numbers', (text: string, before: string[] | undefined) => [
       ...(before ?? []),
       String(countFrom1(text)),

@@ -30,9 +30,9 @@ export function addRotateSecretsCommand(admin: Command): void {
     'rotate-secrets --end-sessions --reset-two-factor',
   )
     .option('--end-sessions', 'sign everyone out, and replace the key for push notifications')
-    .option('--no-end-sessions', 'keep all sessions without asking')
+    .option('--no-end-sessions', 'keep everyone signed in, and skip the question about it')
     .option('--reset-two-factor', 'make everyone set up their authenticator app again')
-    .option('--no-reset-two-factor', 'keep all authenticator apps without asking')
+    .option('--no-reset-two-factor', "keep everyone's authenticator app, and skip the question about it")
     .action(
       act<ServerOptions & Partial<Choices>>(async (session, _, options) => {
         const { as, server = [] } = session.options;

@@ -43,7 +43,10 @@ export function addAdminCommand(program: Command): void {
   const admin = program
     .command('admin')
     .description("manage the workspace's accounts, roles and settings")
-    .addHelpText('after', "\nRun these commands on a server's machine, or as a signed-in admin with --as.");
+    .addHelpText(
+      'after',
+      '\nRun these commands on the machine that runs the server. To run them as a\nsigned-in admin instead, add "--as USERNAME".',
+    );
   const command = commandsOf(admin);
 
   command('role', "change a person's workspace role", 'role ann owner', 'role ben member')
@@ -66,7 +69,7 @@ export function addAdminCommand(program: Command): void {
   withListOptions(
     command(
       'accounts',
-      'list all accounts and their roles, including disabled accounts',
+      'list all accounts, including disabled ones, with their roles',
       'accounts',
       'accounts müller',
       "accounts 'al*'",

@@ -51,7 +51,11 @@ export function botLines({
 }
 
 function eventsText({ command, events, withBots }: Hook): string {
-  return command === '' ? `${events.join(',')}${withBots ? ' with bots' : ''}` : 'command';
+  if (command !== '') return 'command';
+  return terminalOr(
+    `${events.join(', ')}${withBots ? ' (including from bots)' : ''}`,
+    `${events.join(',')}${withBots ? ' with bots' : ''}`,
+  );
 }
 
 function stateText({ stopped, problem, lastNumber, events }: Hook): string {

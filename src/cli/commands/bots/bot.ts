@@ -80,7 +80,7 @@ export function addBotCommands(program: Command): void {
   add('set', "change a bot's display name, profile photo or availability", 'helper --available')
     .argument('<bot>', nameHelp)
     .option('--available', 'let other channels add the bot, and let people message it')
-    .option('--no-available', 'stop more channels from adding the bot')
+    .option('--no-available', "don't let any more channels add the bot")
     .option('--display-name <text>', "the bot's display name; '' removes it")
     .option('--picture <file>', 'an image to use as its profile photo')
     .option('--no-picture', 'remove its profile photo')
@@ -197,7 +197,7 @@ export function addBotCommands(program: Command): void {
 
   add(
     'hook',
-    "add an outgoing webhook that sends a channel's events to a URL, and print its signing secret",
+    "add an outgoing webhook that sends a channel's events to a URL; prints the signing secret",
     'archive https://example.org/in',
   )
     .argument('<bot>', nameHelp)
@@ -266,14 +266,14 @@ export function addBotCommands(program: Command): void {
 
 function withTokenOptions(command: Command): Command {
   const help =
-    'what the token can do: post (use the webhook URL), read (read only), write (act like a member) or manage (also change members and settings)';
+    'what the token can do: "post" (use the webhook URL), "read" (read only), "write" (act like a member) or "manage" (also change members and settings)';
   return command
     .argument('<bot>', nameHelp)
     .addOption(new Option('--scope <scope>', help).choices(botScopes).default('post'))
     .addOption(
       new Option(
         '--reach <reach>',
-        "where the token works: home (this channel) or all (all the bot's channels and direct messages)",
+        'where the token works: "home" (this channel) or "all" (all the bot\'s channels and direct messages)',
       )
         .choices(botReaches)
         .default('home'),

@@ -15,15 +15,15 @@ export function sourceName(source: string, snapshot?: string): string {
   return source === '-' ? 'The backup' : source;
 }
 
-export function pieces(count: number): string {
-  return `${amount(count, 'piece')} of uploaded files`;
+export function chunks(count: number): string {
+  return `${amount(count, 'chunk')} of file data`;
 }
 
 export function lacks({ unreadable }: BackupCounts): string {
   return unreadable
     ? terminalOr(
-        ` It is missing ${pieces(unreadable)}, which could not be read during the backup.`,
-        ` It lacks ${pieces(unreadable)}, which could not be read when it was made.`,
+        ` It is missing ${chunks(unreadable)}, which could not be read during the backup.`,
+        ` It lacks ${amount(unreadable, 'piece')} of uploaded files, which could not be read when it was made.`,
       )
     : '';
 }

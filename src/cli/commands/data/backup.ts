@@ -21,7 +21,7 @@ export function addBackupCommands(program: Command): void {
     .command('backup')
     .argument(
       '[file]',
-      'the file to create, or - for standard output; with --list or --verify, the backup to read',
+      'the file to create, or - for standard output; with "--list" or "--verify", this is the backup to read',
     )
     .argument('[config]', "the server's configuration file, if this machine has several")
     .option('--node-id <id>', 'the ID of the cluster node on this machine')
@@ -48,7 +48,7 @@ export function addBackupCommands(program: Command): void {
       'after',
       `
 The backup is written under a temporary name, checked, and then renamed. Only
-the file's owner can read it. Without --recipient, it contains every message
+the file's owner can read it. Without "--recipient", it contains every message
 unencrypted.` +
         `\n${examples(
           'holdfast backup monday.backup config.json --node-id node1',
@@ -76,16 +76,17 @@ unencrypted.` +
     .addHelpText(
       'after',
       `
-To restore a single server, stop it first. Its data folder must be empty. To
-restore a cluster, set up a new cluster. Run this command before you first
-start it, or after "holdfast init --await-restore".
+To restore a single server, stop it first. Its data folder must be empty.
+
+To restore a cluster, set up a new one, and run this command before you start it
+for the first time. You can also run it after "holdfast init --await-restore".
 
 The whole backup is checked before anything changes. If a restore is
 interrupted, run the same command again to continue.
 
 Sessions are restored too, including those that have been signed out since the
-backup was made. To prevent this, add --no-sessions. If you have already
-restored without it, run the restore again with --no-sessions.` +
+backup was made. To prevent this, add "--no-sessions". If you have already
+restored without that option, run the restore again with it.` +
         `\n${examples(
           'holdfast restore monday.backup config.json --node-id node1',
           'holdfast restore /backups config.json --identity key.txt',
@@ -106,7 +107,7 @@ function withSourceOptions(command: Command): Command {
   return command
     .option(
       '--identity <file>',
-      'a file with the private key (from age-keygen) that decrypts the backup, or - for standard input',
+      'decrypt the backup with the private key in this file, created by age-keygen; use - for standard input',
       collect,
     )
     .option('--snapshot <name>', 'the snapshot to use (default: the newest)')
@@ -118,7 +119,7 @@ function withSourceOptions(command: Command): Command {
       `
 A backup can be read from a file, from standard input (-), or from a folder or
 s3://BUCKET/PREFIX that holds scheduled backups. For a bucket that is not in the
-configuration, pass --s3-endpoint and set AWS_ACCESS_KEY_ID and
+configuration, pass "--s3-endpoint" and set AWS_ACCESS_KEY_ID and
 AWS_SECRET_ACCESS_KEY.`,
     );
 }

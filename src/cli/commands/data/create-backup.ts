@@ -11,7 +11,7 @@ import { amount, incomplete, runOnFile } from '../../files/data-file-task.js';
 import { openTarget } from '../../files/export-target.js';
 import { openSocket, operatorName } from '../../session/admin-session.js';
 import type { CliSession } from '../../session/session.js';
-import { describe, loadBackup, pieces } from './backup-report.js';
+import { chunks, describe, loadBackup } from './backup-report.js';
 
 /** The server whose data it is. */
 type Server = Pick<TransferOptions, 'configPath' | 'nodeId'>;
@@ -66,7 +66,7 @@ export async function createBackup(
   if (path === '-') output.incomplete(`Backed up ${describe(counts)}.`, json);
   else output.print(`Backed up ${describe(counts)} to ${path}.`, json);
   if (!behind) await tellServer(session, server, Date.parse(header.backup_time));
-  if (counts.unreadable) throw incomplete(pieces(counts.unreadable));
+  if (counts.unreadable) throw incomplete(chunks(counts.unreadable));
 }
 
 export async function createSnapshot(session: CliSession, server: Server): Promise<void> {
@@ -87,7 +87,7 @@ export async function createSnapshot(session: CliSession, server: Server): Promi
       ...(unreadable > 0 && { unreadable }),
     },
   );
-  if (unreadable > 0) throw incomplete(pieces(unreadable));
+  if (unreadable > 0) throw incomplete(chunks(unreadable));
 }
 
 /** Administrators see when the last backup was made: a server that is stopped learns it at its next start. */

@@ -42,18 +42,18 @@ contains every message unencrypted.` +
       "the server's configuration file; without one, a Holdfast export is imported using the default settings",
     )
     .option('--node-id <id>', 'the ID of the cluster node on this machine')
-    .description('import data from Holdfast, Slack or Mattermost, or people from a CSV file');
+    .description('import a Holdfast, Slack or Mattermost export, or a CSV file of people');
   withImportOptions(command)
     .addHelpText(
       'after',
       `
-A Holdfast export can only be imported into an empty server. Stop a single
-server first. In a cluster, the node on this machine must be running. Afterward,
-everyone signs in again with their existing password.
+A Holdfast export can only be imported into an empty server. If you run a single
+server, stop it first. In a cluster, the node on this machine must be running.
+Afterward, everyone signs in again with their existing password.
 
-A Slack or Mattermost export (zipped or unpacked) or a CSV file is added to the
-existing data of a running server. For Slack and Mattermost, you see a preview
-first. If you run the import again, only new data is added.
+Imports from Slack, Mattermost or a CSV file add to the existing data of a
+running server. Slack and Mattermost exports can be zipped or unpacked, and you
+see a preview first. If you run the import again, only new data is added.
 
 If an import is interrupted, run the same command again to continue.` +
         `\n${examples(

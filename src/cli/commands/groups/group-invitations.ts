@@ -74,7 +74,10 @@ export function addInvitationCommands(group: Command): void {
   group
     .command('revoke')
     .argument('<channel>', groupHelp)
-    .argument('<invitation>', 'the link, its ID as shown by "channel invitations", or \'all\'')
+    .argument(
+      '<invitation>',
+      'the link, or its ID as shown by "channel invitations"; use \'all\' to revoke every link',
+    )
     .description('revoke an invite link')
     .addHelpText(
       'after',

@@ -105,7 +105,7 @@ export function addGroupCommands(program: Command): void {
   group
     .command('with')
     .argument('<people...>', 'the usernames of the other members')
-    .description('find or create an unnamed channel for just you and the people you list')
+    .description('find or create an unnamed channel whose only members are you and the people you list')
     .addHelpText('after', examples('holdfast channel with ben cleo'))
     .action(
       act(async (session, usernames) => {
@@ -122,7 +122,7 @@ export function addGroupCommands(program: Command): void {
       .command('list')
       .argument(
         '[name]',
-        'words in the name, or a handle pattern: * matches any text, ? matches one character',
+        "words in the channel's name, or a pattern for its handle (* matches any text, ? matches one character)",
         '*',
       ),
     1_000,
@@ -213,8 +213,8 @@ export function addGroupCommands(program: Command): void {
 
 Moderators can change the title and description. Owners can change everything.
 
-With --read-receipts required, the channel also shows read receipts for people
-who hide them elsewhere. To remove the handle, use --handle ''.`,
+With "--read-receipts required", the channel also shows read receipts for people
+who hide them elsewhere. To remove the handle, use "--handle ''".`,
     )
     .action(
       act<SetOptions>(

@@ -40,23 +40,27 @@ export function withImportOptions(command: Command): Command {
       '--dry-run',
       'show what would be imported from Slack, Mattermost or a CSV file, without importing it',
     )
-    .option('--yes', 'import from Slack or Mattermost without a dry run or confirmation')
+    .option('--yes', 'skip the dry run and the confirmation when importing from Slack or Mattermost')
     .option(
       '--same <names>',
-      "people who already have an account here, such as ann,ben=benjamin; '*' matches everyone by username",
+      "people who already have an account here, separated by commas; write ben=benjamin if ben's account here is benjamin; use '*' to match everyone by username",
       names,
     )
     .option(
       '--separate <names>',
-      "people who need a new account because their username here belongs to someone else; '*' for everyone not in --same",
+      'people who need a new account because someone else here has their username; use \'*\' for everyone not listed in "--same"',
       names,
     )
-    .option('--renamed <names>', 'people renamed in Mattermost since an earlier import, as old=new', renames)
+    .option(
+      '--renamed <names>',
+      'people who were renamed in Mattermost since an earlier import, each written as OLD=NEW',
+      renames,
+    )
     .option('--closed', 'import public channels as private channels')
     .option('--download', 'download the files that a Slack export links to')
     .option(
       '--download-from <address>',
-      'like --download, but for an export whose file links point to this address instead of Slack',
+      'like "--download", for an export whose file links point to this address instead of Slack',
       origin,
     )
     .option(

@@ -38,7 +38,7 @@ export function addImportCommand(admin: Command): void {
   )
     .argument(
       '<file>',
-      'a CSV file with a username column and optional name, role and password columns, or - for standard input',
+      'a CSV file, or - for standard input; it needs a "username" column, and can also have "name", "role" and "password" columns',
     )
     .option('--dry-run', 'check the file without creating accounts')
     .option('--new-links', 'also print new password links for existing accounts that have no password yet')

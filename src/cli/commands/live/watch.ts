@@ -43,11 +43,11 @@ export function addWatchCommand(program: Command): void {
     .option('--channels', 'with --exec or --json: include channel messages')
     .option(
       '--mentions',
-      'only show direct messages, mentions and keyword matches, except in muted conversations and during quiet hours',
+      'only show direct messages, mentions and keyword matches; mute settings and quiet hours apply',
     )
     .option(
       '--changes',
-      'include edits, reactions and pins (always on in a terminal); with --json, also changes to drafts and other personal data',
+      'include edits, reactions and pins (always on in a terminal); JSON output then also includes changes to your drafts and other personal data',
     )
     .description('print new messages as they arrive, until you press Ctrl-C')
     .addHelpText(
@@ -60,8 +60,8 @@ export function addWatchCommand(program: Command): void {
         'holdfast watch --mentions --exec \'notify-send -- "$HOLDFAST_SENDER" "$HOLDFAST_TEXT"\'',
       )}
 
-With --exec, the command runs for one message at a time, in order. It receives
-the text on standard input. With --mentions, it receives the whole message as
+With "--exec", the command runs for one message at a time, in order. It receives
+the text on standard input. With "--mentions", it receives the whole message as
 JSON instead. These environment variables are set: HOLDFAST_TEXT,
 HOLDFAST_SENDER, HOLDFAST_CONVERSATION, HOLDFAST_SEQ, HOLDFAST_TIME,
 HOLDFAST_GROUP (the channel), HOLDFAST_MENTIONED and HOLDFAST_FILES.

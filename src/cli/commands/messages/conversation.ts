@@ -73,7 +73,7 @@ export function addConversationCommands(program: Command): void {
 
   program
     .command('mark-read')
-    .argument('[who]', `${whoHelp}; not needed with --all`)
+    .argument('[who]', `${whoHelp}; not needed with "--all"`)
     .argument('[number]', 'mark messages up to this number (default: all)', wholeNumber)
     .option('--all', 'mark all conversations and their threads as read')
     .option('--channels', 'with --all and --json: include channels')

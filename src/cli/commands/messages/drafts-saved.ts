@@ -43,7 +43,7 @@ export function addPersonalCommands(program: Command): void {
     .command('mark-unread')
     .argument('<who>', whoHelp)
     .argument('[number]', 'mark this message and all later ones as unread', countFrom1)
-    .description('mark a conversation as unread until you next read it or post in it')
+    .description('mark a conversation as unread; reading it or posting in it clears the mark')
     .addHelpText('after', examples('holdfast mark-unread bob', 'holdfast mark-unread bob 12'))
     .action(
       act(async (session, [who = '', number]) => {

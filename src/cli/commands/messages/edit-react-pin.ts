@@ -46,7 +46,10 @@ export function addChangeCommands(program: Command): void {
     .command('react')
     .argument('<who>', whoHelp)
     .argument('<number>', numberHelp)
-    .argument('[emoji]', 'an emoji, or 1 to 10 to vote for a poll option; leave it out to see who reacted')
+    .argument(
+      '[emoji]',
+      'an emoji, or the number of a poll option (1 to 10) to vote for it; leave it out to see who reacted',
+    )
     .option('--remove', 'remove your reaction')
     .description('react to a message with an emoji, or vote in a poll')
     .addHelpText(
@@ -140,7 +143,7 @@ export function addChangeCommands(program: Command): void {
       '--id <id>',
       'a unique ID of your choice; repeating the command with the same ID does not forward the message twice',
     )
-    .description("forward a message with its author's name")
+    .description('forward a message, showing who wrote it')
     .addHelpText('after', examples("holdfast forward bob 7 '#ops'"))
     .action(
       act<{ id?: string }>(async (session, [who = '', number = '', to = ''], { id }) => {

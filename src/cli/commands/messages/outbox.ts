@@ -25,10 +25,10 @@ export function addOutboxCommand(program: Command): void {
     .command('outbox')
     .option('--send', 'try to send the waiting messages now')
     .option('--again <key>', 'resend a rejected message as a new message')
-    .option('--drop <key>', "discard a message, or 'all'")
+    .option('--drop <key>', "discard this message; use 'all' to discard every message")
     .option(
       '--lost',
-      'list your sent messages that were lost in a restore; add --send or --drop all to resend or discard them',
+      'list your sent messages that were lost in a restore; add "--send" to resend them, or "--drop all" to discard them',
     )
     .description('list messages that are waiting to be sent or were rejected')
     .addHelpText('after', examples('holdfast outbox', 'holdfast outbox --send', 'holdfast outbox --drop all'))

@@ -78,7 +78,7 @@ export function addPollCommands(program: Command): void {
     .addOption(
       new Option(
         '--by <what>',
-        'whether <option> is a position or text, for polls whose options are numbers',
+        "if the poll's options are themselves numbers, say whether <option> is a position or the option's text",
       ).choices(['position', 'text']),
     )
     .description('vote for an option; in a single-choice poll, this replaces your previous vote')

@@ -37,7 +37,7 @@ type ReadTarget = ReadableTarget & { readonly who: string };
 export function addReadCommand(program: Command): void {
   program
     .command('read')
-    .argument('[who]', `${whoHelp}; not needed with --unread`)
+    .argument('[who]', `${whoHelp}; not needed with "--unread"`)
     .option('--unread', 'show unread messages from all conversations')
     .option('--limit <count>', 'maximum number of messages', countFrom1, 50)
     .addOption(
@@ -52,7 +52,7 @@ export function addReadCommand(program: Command): void {
         .conflicts(['before', 'after', 'all']),
     )
     .addOption(
-      new Option('--all', 'show all messages; with --after, all messages after that number').conflicts(
+      new Option('--all', 'show all messages, or all that follow the number given with "--after"').conflicts(
         'limit',
       ),
     )

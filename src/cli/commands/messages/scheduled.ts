@@ -74,7 +74,10 @@ export function addScheduledCommands(program: Command): void {
   program
     .command('reschedule')
     .argument('<id>', 'the message ID, as shown by "scheduled"')
-    .argument('<time...>', 'now, or any time that "schedule" accepts')
+    .argument(
+      '<time...>',
+      'the new time, in any form that "schedule" accepts; use \'now\' to send it right away',
+    )
     .description('send a scheduled message now or at a different time')
     .addHelpText(
       'after',

@@ -52,7 +52,7 @@ export function addSearchCommand(program: Command): void {
     .addOption(
       new Option('--has <what>', 'only messages that contain a file or a link').choices(['file', 'link']),
     )
-    .option('--best', 'show exact word matches first, instead of the newest messages');
+    .option('--best', 'sort exact word matches first (default: newest first)');
   withListOptions(command, 20)
     .description('search messages for words or parts of words')
     .addHelpText(
@@ -67,11 +67,11 @@ export function addSearchCommand(program: Command): void {
         'holdfast search -- --verbose',
       )}
 
-You can also type filters in the query: from:ben in:#ops before:2026-11-01
-after:2026 on:2026-11-01 has:file
+You can also type filters in the query, such as:
+  from:ben  in:#ops  before:2026-11-01  after:2026  on:2026-11-01  has:file
 
 Put a dash before a word, phrase or filter to exclude it. Inside a quoted
-phrase, -, * and OR have no special meaning.`,
+phrase, "-", "*" and "OR" have no special meaning.`,
     )
     .action(
       act<SearchOptions>(

@@ -34,8 +34,8 @@ export function addMessageCommands(program: Command): void {
     .command('send')
     .argument('<who>', whoHelp)
     .argument('[text...]', 'the message; leave it out or use - to read standard input')
-    .option('--file <path>', 'attach a file, or - for standard input; can be repeated', append)
-    .option('--name <name>', 'the file name that recipients see, for a single --file')
+    .option('--file <path>', 'attach this file (use - for standard input); can be repeated', append)
+    .option('--name <name>', 'the file name that recipients see, if you attach only one file')
     .option('--keep-details', 'keep image metadata, including where a photo was taken')
     .option(
       '--id <id>',
@@ -73,9 +73,9 @@ Put options before the message, because anything after its first word is sent
 as text. If the message is one word or is in quotes, options can also follow it.
 
 If no server can be reached, the message stays in your outbox and is sent the
-next time you run send, read or watch.
+next time you run "send", "read" or "watch".
 
-Reusing an --id with different text is an error.`,
+Using the same "--id" again with different text is an error.`,
     )
     .action(
       act<SendOptions>(async (session, [who = '', ...words], options) => {

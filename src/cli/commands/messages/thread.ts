@@ -41,8 +41,8 @@ export function addThreadCommands(program: Command): void {
     thread.command(name).argument('<channel>', groupHelp).argument('<number>', numberHelp, countFrom1);
 
   withListOptions(thread.command('list').argument('[channel]', `list all threads in ${groupHelp}`), 50)
-    .option('--unread', 'only followed threads that have unread replies')
-    .option('--followed', 'with a channel: only threads that you follow')
+    .option('--unread', 'only list threads that you follow and that have unread replies')
+    .option('--followed', 'if you name a channel, only list the threads that you follow in it')
     .option('--replies', "include each thread's latest replies")
     .description('list the threads you follow, most recent reply first')
     .addHelpText('after', examples('holdfast thread list --unread', "holdfast thread list '#ops'"))

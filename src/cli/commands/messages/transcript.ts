@@ -22,14 +22,14 @@ export function addTranscriptCommand(program: Command): void {
     .argument('<who>', whoHelp)
     .requiredOption(
       '--since <time>',
-      "the start time, such as 8h (ago), yesterday, 2027-01-04 or '2027-01-04 9:00'",
+      "the start time, such as yesterday, 2027-01-04 or '2027-01-04 9:00'; 8h means eight hours ago",
       bound('since'),
     )
     .option('--until <time>', 'the end time; a date includes that whole day (default: now)', bound('until'))
     .addOption(
       new Option(
         '--format <format>',
-        'the output format (default: html if --to is an HTML file, otherwise markdown)',
+        'the output format (default: markdown, or html if "--to" names an HTML file)',
       ).choices(['markdown', 'html']),
     )
     .option('--to <path>', 'write to this new file instead of standard output')

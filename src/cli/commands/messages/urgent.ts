@@ -42,7 +42,9 @@ export function addUrgentCommands(program: Command): void {
     );
 
   onMessage(command.command('show'), show)
-    .description("show who has and hasn't acknowledged an urgent message, and every attempt to notify them")
+    .description(
+      "show who has and hasn't acknowledged an urgent message, and list every attempt to notify them",
+    )
     .addHelpText('after', examples("holdfast urgent show '#ops' 12"));
 
   onMessage(command.command('cancel'), async (session, urgent, target) =>

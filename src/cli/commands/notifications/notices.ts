@@ -10,7 +10,7 @@ import { act, examples } from '../../session/command.js';
 export function addNoticesCommand(program: Command): void {
   program
     .command('notices')
-    .option('--dismiss <id>', "dismiss this notice on all your devices, or 'all'")
+    .option('--dismiss <id>', "dismiss this notice on all your devices; use 'all' to dismiss every notice")
     .description('list problems that need your attention, such as urgent messages that reached nobody')
     .addHelpText('after', examples('holdfast notices', 'holdfast notices --dismiss all'))
     .action(

@@ -58,7 +58,7 @@ export function addCertsCommand(program: Command): void {
     .description('create a private certificate authority (CA) and a certificate for each node')
     .requiredOption(
       '--nodes <host...>',
-      "each node's host name or IP address; separate several names for one node with commas",
+      "each node's host name or IP address; if a node has several, join them with commas",
     )
     .option(...dir)
     .option(...days)

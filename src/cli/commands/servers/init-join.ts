@@ -14,7 +14,7 @@ export function addSetupCommands(program: Command): void {
     .option('--acme-email <address>', 'your contact email for the certificate authority (CA)')
     .option(
       '--acme-directory <url>',
-      "the ACME directory of a CA other than Let's Encrypt (or HOLDFAST_ACME_DIRECTORY)",
+      "the ACME directory of a CA other than Let's Encrypt (env: HOLDFAST_ACME_DIRECTORY)",
     )
     .option('--acme-ca <file>', 'the CA certificate to trust when connecting to the ACME directory')
     .option('--await-restore', "don't accept requests until a backup has been restored")
@@ -78,8 +78,8 @@ function withNodeOptions(command: Command): Command {
       portNumber,
     )
     .option('--acme-http-port <number>', 'the port for ACME challenges (default: 80)', portNumber)
-    .option('--cert <file>', 'use this TLS certificate for clients instead of ACME')
-    .option('--key <file>', 'the private key for --cert')
+    .option('--cert <file>', 'serve clients with this TLS certificate, instead of getting one through ACME')
+    .option('--key <file>', 'the private key of the certificate given with "--cert"')
     .option(
       '--proxy <address>',
       'the IP address or network of a reverse proxy that provides TLS; can be repeated',

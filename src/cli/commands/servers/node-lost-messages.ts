@@ -6,7 +6,7 @@ import type { LostMessagesFlags } from './run-lost-messages.js';
 
 export function addLostMessages(node: Command): void {
   withServerOptions(node.command('lost-messages'))
-    .description('show messages that the cluster lost in a data conflict, but that this node preserved')
+    .description("show this node's copies of messages that the cluster lost in a data conflict")
     .option('--out <folder>', "also save the messages' attachments in this folder")
     .addOption(
       new Option(

@@ -11,7 +11,7 @@ export function addRecoverCommand(program: Command): void {
     .option('--node-id <id>', 'the ID of the surviving node on this machine')
     .option(
       '--address <host>',
-      "the node's new address for other nodes, if it has changed; use HOST:PORT if the Raft port is not 9888",
+      'the address at which other nodes reach this node, if it has changed; use HOST:PORT if the Raft port is not 9888',
     )
     .option(
       '--peer-port <number>',

@@ -27,7 +27,9 @@ const stepLines = {
 
 export function addRotateAuthority(node: Command): void {
   withServerOptions(node.command('rotate-authority'))
-    .description("replace the cluster's certificate authority (CA) now, and wait for it to finish")
+    .description(
+      "replace the cluster's certificate authority (CA) now, and wait until the change is complete",
+    )
     .addHelpText('after', examples('holdfast node rotate-authority'))
     .action(
       act<ServerOptions>(async ({ options: { as, server = [] }, output }, _, options) => {

@@ -11,7 +11,7 @@ export const quietReasons = defineReasons({
   ],
   QUIET_HOURS_INVALID: [
     'INVALID_ARGUMENT',
-    "These quiet hours aren't valid. Choose at least one day, and times between 0:00 and 23:59.",
+    "These quiet hours aren't valid. Choose at least one day. Times must be between 0:00 and 23:59.",
   ],
   QUIET_HOURS_TOO_MANY: [
     'INVALID_ARGUMENT',

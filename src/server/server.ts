@@ -515,7 +515,7 @@ async function listening(key: string, port: number, listen: () => Promise<number
   } catch (cause) {
     const text = errorMessage(cause);
     if (text.includes('EADDRNOTAVAIL')) {
-      throw new StartError('host: is not an address of this machine. Choose another address.', { cause });
+      throw new StartError('host is not an address of this machine. Choose another address.', { cause });
     }
     const reason = text.includes('EADDRINUSE')
       ? 'is in use by another program. Stop that program, or choose another port.'

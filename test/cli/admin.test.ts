@@ -125,8 +125,8 @@ ID 1  TIME, between two people
       2,
       '',
       `Ignored columns: Phone.
-line 2: dan: boss is not a role: owner, administrator, member, guest
-line 4: EVA: is also in line 3
+line 2: dan: boss is not a valid role. Choose one of: owner, administrator, member, guest
+line 4: EVA: this username is already on line 3
 line 5: f g: This username isn't valid. Use only letters a to z, numbers, periods, underscores and hyphens.
 holdfast: FILE has errors, so no accounts were created.
 `,

@@ -112,9 +112,9 @@ it('backup and restore copy a server while people write, into a cluster, and tha
     [['restore', files.cut, fresh], 1, `${files.cut} is truncated: the end of the file is missing`],
     [['restore', files.flipped, fresh], 1, `${files.flipped} is damaged: `],
     [['restore', files.foreign, fresh], 1, `${files.foreign} is not a Holdfast backup`],
-    [['restore', files.zipped, fresh], 1, `${files.zipped} is compressed: unpack it first`],
-    [['import', files.zipped, fresh, '--dry-run'], 1, `${files.zipped} is compressed: unpack it first`],
-    [['import', alone, fresh], 1, `${alone} is a backup: use holdfast restore`],
+    [['restore', files.zipped, fresh], 1, `${files.zipped} is compressed. Unpack it first.`],
+    [['import', files.zipped, fresh, '--dry-run'], 1, `${files.zipped} is compressed. Unpack it first.`],
+    [['import', alone, fresh], 1, `${alone} is a backup. Use "holdfast restore" instead.`],
     [['restore', alone, from], 1, 'is in use by another server. Stop that server first.'],
     [['restore', missing, fresh], 1, `${missing} cannot be read`],
   ];

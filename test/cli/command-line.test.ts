@@ -336,7 +336,7 @@ describe('mistakes', () => {
       [3, "is the web app's port", ['--server', server.webAddress, '--as', 'ann', 'status']],
       [1, 'holdfast devices', ['--as', 'ann', 'sessions', '--revoke', 'x']],
       [1, 'conversations --json', ['--as', 'ann', 'read', 'id:x']],
-      [2, "can't be used with a name", ['--as', 'ann', 'read', 'ben', '--unread']],
+      [2, "can't be used with a username or channel", ['--as', 'ann', 'read', 'ben', '--unread']],
       [2, 'specify a conversation', ['--as', 'ann', 'read']],
       [2, 'not UTF-8', ['--as', 'ann', 'send', 'ben', '-'], Buffer.from([0x68, 0xff, 0x69])],
     ];

@@ -104,7 +104,7 @@ it('says why a file cannot be sent, and sends nothing', async () => {
     [['--file', large], 'More than 100 MB'],
     [['--file', one, one], 'put --file before each one'],
     [['See', 'this', '--file', one], 'Put --file before the message text'],
-    [['--file', '-'], 'needs a file name'],
+    [['--file', '-'], 'give it a file name'],
   ];
   for (const [args, why] of cases) {
     const { status, err } = await ann.run(['send', 'ben', ...args]);

@@ -185,7 +185,7 @@ it('asks before many people are notified, or a group is deleted', async () => {
   expect((await ana.run(['send', '#ops', '@channel'])).err).toContain('@channel notifies all 11 members');
   expect((await ana.run(['send', '--yes', '#ops', '@channel'])).err).not.toContain('did not notify');
   expect((await ana.run(['send', '#ops', '@everyone is a member'])).status).toBe(0);
-  const question = 'Delete #ops and all its messages for 11 members? [y/N]';
+  const question = '#ops has 11 members. Delete the channel and all its messages for everyone? [y/N]';
   expect(await answer(['group', 'delete', '#ops'], question, '\r')).toEqual([
     1,
     'holdfast: Canceled. Nothing was changed.',

@@ -115,7 +115,7 @@ describe('export and import', () => {
       [['export', file, from], 1, `${file} already exists. Choose another name`],
       [['export', join(folder, 'no', 'x'), from], 1, 'cannot be written'],
       [['export', missing, to], 1, `there is no data in ${join(folder, 'new')}`],
-      [['export', missing, wrong], 2, 'prot: is not a known key'],
+      [['export', missing, wrong], 2, 'prot is not a known key'],
       [['export', missing, from, '--node-id', 'a'], 2, '--node-id'],
       [['import', missing, to], 1, `${missing} cannot be read`],
       [['import', folder, to], 1, `${folder} is not a regular file`],
@@ -125,7 +125,7 @@ describe('export and import', () => {
       [['import', newer, to], 1, `${newer} was created by a newer version of Holdfast`],
       [['import', foreign, to], 1, `${foreign} is not a Holdfast export`],
       [['import', file, from], 1, 'this server already has data. You can only import into an empty server.'],
-      [['import', file, wrong], 2, 'prot: is not a known key'],
+      [['import', file, wrong], 2, 'prot is not a known key'],
       [['import'], 2, "missing required argument 'file'"],
     ];
     for (const [args, status, expected] of cases) {

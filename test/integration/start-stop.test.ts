@@ -21,13 +21,13 @@ async function failure(folder: string, config: object, wrapper: readonly string[
 
 describe('starting', () => {
   it.each([
-    [{ prot: 1 }, 'prot: is not a known key'],
-    [{ port: 'one' }, 'port: must be'],
-    [{ port: 70_000 }, 'port: must be'],
-    [{ port: 5, web_port: 5 }, 'web_port: is the same'],
-    [{ host: '' }, 'host: must not be empty'],
-    [{ server_addresses: 'x' }, 'server_addresses: must be'],
-    [{ distributed_mode: 1 }, 'distributed_mode: must be'],
+    [{ prot: 1 }, 'prot is not a known key'],
+    [{ port: 'one' }, 'port must be'],
+    [{ port: 70_000 }, 'port must be'],
+    [{ port: 5, web_port: 5 }, 'web_port is the same'],
+    [{ host: '' }, 'host must not be empty'],
+    [{ server_addresses: 'x' }, 'server_addresses must be'],
+    [{ distributed_mode: 1 }, 'distributed_mode must be'],
     [{ host: '0.0.0.0' }, 'host: 0.0.0.0 can be reached from other machines'],
     [
       { host: '127.0.0.1', tls: { cert: '/none.pem', key: '/none.key' } },

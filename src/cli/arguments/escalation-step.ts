@@ -13,7 +13,9 @@ export function parseStep(text: string): EscalationStep {
     another !== undefined ||
     !words.every((word) => /^(\+email|(hook:)?[^+:]+)$/.test(word))
   )
-    throw new InvalidArgumentError('After the delay, list people, teams, +email or one hook:ID.');
+    throw new InvalidArgumentError(
+      "Write a delay followed by who to notify, such as '5m ann @oncall'. A step can also include +email and one hook:ID.",
+    );
   return {
     afterSeconds,
     people: words.filter((word) => !/[+:]/.test(word)),

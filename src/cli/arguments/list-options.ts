@@ -15,7 +15,7 @@ export function withListOptions(
   return command
     .option('--limit <count>', what, countFrom1, limit)
     .addOption(new Option('--all', 'show all results').conflicts('limit'))
-    .option('--page <page>', 'continue a list from this page token');
+    .option('--page <page>', 'show more results, starting from this page token');
 }
 
 export function partOf({ limit, all, page }: ListOptions): Part {

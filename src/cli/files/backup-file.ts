@@ -58,7 +58,7 @@ export async function readIdentities(paths: readonly string[], signal: AbortSign
     if (/AGE-SECRET-KEY-(PQ-)?1/i.test(path))
       throw new CliError(
         exitStatus.usage,
-        '--identity takes a file, or - for standard input, not the key itself',
+        '--identity takes the path of a key file (or - for standard input), not the key itself',
       );
     const chunks: Uint8Array[] = [];
     let size = 0;
@@ -85,7 +85,7 @@ function decode(raw: AsyncIterable<Uint8Array>, identities: readonly string[]): 
     if (!isAgeFile(start)) return requireBackup(start, chunks, '');
     requireKey(identities);
     return byStart(decryptStream(chunks, identities), (inner, plain) =>
-      requireBackup(inner, plain, ', after "age --decrypt"'),
+      requireBackup(inner, plain, ' The file is also encrypted, so start with "age --decrypt".'),
     );
   });
 }

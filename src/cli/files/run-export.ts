@@ -1,3 +1,4 @@
+import { withPeriod } from '../../platform/text/with-period.js';
 import type { Counts } from '../../data/export/format/export-line.js';
 import type { TransferOptions } from '../../server/backup/export-import.js';
 import type { Behind } from '../../server/operator/data-source.js';
@@ -23,7 +24,7 @@ export async function runExport(session: CliSession, path: string, server: Serve
         env: process.env,
         signal,
         write: (text) => target.write(text),
-        onWarning: (warning) => session.output.note(`Warning: ${warning}.`),
+        onWarning: (warning) => session.output.note(`Warning: ${withPeriod(warning)}`),
         onBehind: (found) => {
           behind = found;
           session.output.note(behindWarning(found));

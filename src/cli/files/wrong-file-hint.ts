@@ -1,8 +1,8 @@
 import { open, stat } from 'node:fs/promises';
 
-export const compressed = 'is compressed: unpack it first';
+export const compressed = 'is compressed. Unpack it first.';
 
-const isBackup = 'is a backup: use holdfast restore';
+const isBackup = 'is a backup. Use "holdfast restore" instead.';
 
 /** The start of a file that tells its kind. */
 export const hintBytes = 200;
@@ -11,7 +11,7 @@ const signs = [
   // gzip, bzip2, xz, zstd, 7z
   [/^(?:\x1f\x8b|BZh\d|\xfd7zXZ|\x28\xb5\x2f\xfd|7z\xbc\xaf)/, compressed],
   [/^\{[^\n]*"format":"holdfast-backup"/, isBackup],
-  [/^\{[^\n]*"format":"holdfast-export"/, 'is an export: use holdfast import'],
+  [/^\{[^\n]*"format":"holdfast-export"/, 'is an export. Use "holdfast import" instead.'],
 ] as const;
 
 /** For a file that a command can't read: what it is instead, and what to do. The words follow the file's name. */

@@ -51,11 +51,10 @@ export class PasswordInput {
     this.lines ??= (await text(this.input)).split(/\r?\n/);
     const line = this.lines.shift();
     if (line === undefined || line === '') {
-      const what = isFirst ? 'the password' : `another line for "${prompt.replace(/: $/, '')}"`;
-      throw new CliError(
-        exitStatus.usage,
-        `Pass ${what} on standard input, or run this command in a terminal.`,
-      );
+      const advice = isFirst
+        ? 'Pass the password on standard input'
+        : `Standard input has no line for "${prompt.replace(/: $/, '')}". Add that line`;
+      throw new CliError(exitStatus.usage, `${advice}, or run this command in a terminal.`);
     }
     return line;
   }

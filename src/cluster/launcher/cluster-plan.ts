@@ -39,11 +39,11 @@ export function planCluster(request: {
 }): ClusterPlan {
   const { nodes: count, startPort, tls = false, awaitRestore = false } = request;
   if (!Number.isInteger(count) || count < 1 || count > maxNodes) {
-    throw new PlanError(`--nodes: must be a whole number from 1 to ${maxNodes}`);
+    throw new PlanError(`--nodes must be a whole number from 1 to ${maxNodes}`);
   }
   const last = 65_535 - raftOffset - count + 1;
   if (!Number.isInteger(startPort) || startPort <= -webOffset || startPort > last) {
-    throw new PlanError(`--start-port: must be a whole number from ${1 - webOffset} to ${last}`);
+    throw new PlanError(`--start-port must be a whole number from ${1 - webOffset} to ${last}`);
   }
   const folder = resolve(request.data);
   const nodes = Array.from({ length: count }, (_, i) => ({

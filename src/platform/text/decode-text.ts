@@ -14,7 +14,7 @@ export function decodeText(bytes: Buffer): string {
     return read(bytes);
   } catch (cause) {
     const line = encoding === 'utf-8' ? `${firstUnreadable(bytes, read)}: ` : '';
-    const message = `${line}is not encoded as UTF-8 or UTF-16. Save it as UTF-8`;
+    const message = `${line}the text is not encoded as UTF-8 or UTF-16. Save the file as UTF-8.`;
     throw new EncodingError(message, { cause });
   }
 }

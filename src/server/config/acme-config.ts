@@ -66,7 +66,8 @@ export function readAcme(
   }
   const variable = env.HOLDFAST_ACME_DIRECTORY ?? '';
   const directory = acme.directory ?? (variable === '' ? letsEncrypt : variable);
-  if (!isHttps(directory)) throw new ConfigError(`environment: HOLDFAST_ACME_DIRECTORY: ${directoryForm}`);
+  if (!isHttps(directory))
+    throw new ConfigError(`the environment variable HOLDFAST_ACME_DIRECTORY ${directoryForm}`);
   const ca = acme.ca === undefined ? undefined : resolve(acme.ca);
   return { name, directory, email: acme.email, ca, httpPort: acme.http_port };
 }

@@ -122,7 +122,7 @@ function readBucket(
   if (protocol === 'http:' && !isLocalHost(hostname) && !insecure)
     throw source.error(
       ['backup', 's3', 'endpoint'],
-      'is not encrypted. Use https://, or allow it with "insecure": true.',
+      'is not encrypted. Use https://, or set "insecure": true to allow http://.',
     );
   // The reverse is safe: files stay in a folder with a random name below their prefix.
   if (

@@ -58,7 +58,7 @@ export class ConfigFile {
   /** `name`: for messages. Throws ConfigError. */
   static parse(name: string, text: string): ConfigFile {
     if (text.trim() === '')
-      throw new ConfigError(`${name}: is empty. To use the default settings, write {} in the file.`);
+      throw new ConfigError(`${name} is empty. To use the default settings, write {} in the file.`);
     const errors: ParseError[] = [];
     const root = parseTree(text, errors, { allowTrailingComma: true });
     const file = new ConfigFile(name, text, root);
@@ -81,10 +81,10 @@ export class ConfigFile {
     return this.root && (getNodeValue(this.root) as unknown);
   }
 
-  /** `path`: the key that the message is about, which may be missing in the file. */
+  /** `path`: the key, which may be missing in the file. It is the subject of the sentence that `message` completes. */
   error(path: KeyPath, message: string): ConfigError {
-    const line = this.lineOf(path);
-    const error = new ConfigError([this.name, line, path.join('.'), message].filter(Boolean).join(': '));
+    const subject = [this.name, this.lineOf(path), path.join('.')].filter(Boolean).join(': ');
+    const error = new ConfigError(`${subject} ${message}`);
     return Object.assign(error, { key: path[0]?.toString() });
   }
 
@@ -94,7 +94,7 @@ export class ConfigFile {
     if (offset < 0) return;
     throw new ConfigError(
       `${this.name}: ` +
-        `${this.line(offset)}: contains a private key, which must not be stored on a server. "backup.recipients" needs the public key, which "age-keygen -y KEYFILE" prints.`,
+        `${this.line(offset)} contains a private key, which must not be stored on a server. "backup.recipients" needs the public key, which "age-keygen -y KEYFILE" prints.`,
     );
   }
 
@@ -132,7 +132,7 @@ export class ConfigFile {
     const found = this.text.slice(offset, offset + Math.max(1, length)).split(/[\r\n]/, 1)[0] ?? '';
     const shown = found.trim() === '' ? 'this' : found.slice(0, 40);
     const mistake = mistakes[printParseErrorCode(error)] ?? 'is not allowed here';
-    return new ConfigError(`${this.name}: is not valid JSON: ${this.line(offset)}: ${shown} ${mistake}`);
+    return new ConfigError(`${this.name} is not valid JSON: ${this.line(offset)}: ${shown} ${mistake}`);
   }
 }
 
@@ -140,7 +140,7 @@ function readBytes(path: string): Buffer {
   try {
     return readFileSync(path);
   } catch (cause) {
-    throw new ConfigError(`${path}: cannot be read: ${whyUnreadable(cause)}`, { cause });
+    throw new ConfigError(`${path} cannot be read: ${whyUnreadable(cause)}`, { cause });
   }
 }
 

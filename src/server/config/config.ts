@@ -142,7 +142,7 @@ const peers = z.record(nodeName, raftAddress, {
   error: ({ code }) =>
     code === 'invalid_key'
       ? "is not a valid node ID. Use only letters, digits, '.', '_' and '-'."
-      : 'must list a Raft address for each node, such as {"node1": "host:9888", …}',
+      : 'must specify a Raft address for each node, such as {"node1": "host:9888", …}',
 });
 const clientAddress = filled
   .trim()
@@ -152,7 +152,7 @@ const clientAddress = filled
 const addresses = z.array(clientAddress, { error: 'must be a list of addresses' });
 const tls = section(
   { cert: filled, key: filled, ca: filled.optional() },
-  'must list the certificate files, as in {"cert": "…", "key": "…", "ca": "…"}',
+  'must specify the certificate files, as in {"cert": "…", "key": "…", "ca": "…"}',
 );
 
 const retention = section(
@@ -274,7 +274,7 @@ export function parseConfig(source: ConfigFile, env: Environment, nodeId?: strin
       : readCluster(source, file, nodeId, raftPort, env),
   };
   if (config.port !== 0 && config.port === config.webPort) {
-    throw source.error(['web_port'], `is the same as port (${config.port}). Choose a different port.`);
+    throw source.error(['web_port'], `is the same as "port" (${config.port}). Choose a different port.`);
   }
   if (file.node && (config.peerPort === 0 || config.peerPort === config.port))
     throw source.error(['peer_port'], 'must be a fixed port that differs from "port"');
@@ -369,19 +369,23 @@ function readCluster(
   }
   const { peers } = file;
   if (!peers || Object.keys(peers).length === 0) {
-    throw source.error(['peers'], 'is missing. It must list a Raft address for each node.');
+    throw source.error(['peers'], 'is missing. It must specify a Raft address for each node.');
   }
   const known = Object.keys(peers).join(', ');
-  if (nodeId === undefined) throw new ConfigError(`--node-id: is missing. Use one of ${known}.`);
+  if (nodeId === undefined)
+    throw new ConfigError(
+      `This configuration is for a cluster. Add --node-id with one of these IDs: ${known}`,
+    );
   const own = peers[nodeId];
   if (own === undefined) throw new ConfigError(`--node-id: ${nodeId} is not one of the peers (${known})`);
-  if (raftPort === 0) throw new ConfigError('environment: RAFT_PORT: must be a whole number from 1 to 65535');
+  if (raftPort === 0)
+    throw new ConfigError('the environment variable RAFT_PORT must be a whole number from 1 to 65535');
   const address = raftPort === undefined ? own : own.replace(/\d+$/, String(raftPort));
   const all = { ...peers, [nodeId]: address };
   const owners = new Map<string, string>();
   for (const [id, at] of Object.entries(all)) {
     const other = owners.get(at);
-    if (other !== undefined) throw source.error(['peers'], `${other} and ${id} have the same address ${at}`);
+    if (other !== undefined) throw source.error(['peers'], `gives ${other} and ${id} the same address ${at}`);
     owners.set(at, id);
   }
   return {
@@ -436,7 +440,7 @@ function readPort(name: string, env: Environment): number | undefined {
   const text = env[name];
   if (text === undefined || text === '') return undefined;
   if (!/^\d{1,5}$/.test(text) || Number(text) > 65_535) {
-    throw new ConfigError(`environment: ${name}: must be a whole number from 0 to 65535`);
+    throw new ConfigError(`the environment variable ${name} must be a whole number from 0 to 65535`);
   }
   return Number(text);
 }

@@ -29,9 +29,9 @@ it('is about the only node that has data here', async () => {
   const peers = { node1: 'alpha:9888', node2: 'beta:9888' };
   const { path: configPath, data } = await configFile({ distributed_mode: true, peers });
   const node = () => readLocalConfig({ ...here, configPath }).cluster?.nodeId;
-  expect(node).toThrow('--node-id: is missing. Use one of node1, node2.');
+  expect(node).toThrow('Add --node-id with one of these IDs: node1, node2');
   await mkdir(join(data, 'node2'), { recursive: true });
   expect(node()).toBe('node2');
   await mkdir(join(data, 'node1'));
-  expect(node).toThrow('--node-id: is missing');
+  expect(node).toThrow('Add --node-id with one of these IDs');
 });

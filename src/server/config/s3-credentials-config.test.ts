@@ -50,15 +50,12 @@ it('completes a web identity from the variables of AWS', async () => {
 });
 
 it.each([
-  [{ session_token: 'c' }, 'files.s3.access_key: is missing'],
-  [{ ...keys, web_identity: {} }, 'web_identity: cannot be combined'],
-  [{ web_identity: {} }, 'token_file: is missing'],
-  [{ web_identity: { token_file: 't' } }, 'sts_endpoint: is missing'],
-  [{ web_identity: { token_file: 't', sts_endpoint: 'sts' } }, 'sts_endpoint: must be a URL'],
-  [
-    { web_identity: { token_file: 't', sts_endpoint: 'http://s3.example' } },
-    'sts_endpoint: is not encrypted',
-  ],
+  [{ session_token: 'c' }, 'files.s3.access_key is missing'],
+  [{ ...keys, web_identity: {} }, 'web_identity cannot be combined'],
+  [{ web_identity: {} }, 'token_file is missing'],
+  [{ web_identity: { token_file: 't' } }, 'sts_endpoint is missing'],
+  [{ web_identity: { token_file: 't', sts_endpoint: 'sts' } }, 'sts_endpoint must be a URL'],
+  [{ web_identity: { token_file: 't', sts_endpoint: 'http://s3.example' } }, 'sts_endpoint is not encrypted'],
 ])('refuses %j', async (s3, message) => {
   await expect(read(s3)).rejects.toThrow(message);
 });

@@ -69,7 +69,7 @@ const provider = section(
     exclusive: flag.default(true),
     suspend: flag.default(true),
   },
-  'must be an object, {"id": "…", "name": "…", "issuer": "…", "client_id": "…"}',
+  'must be an object, such as {"id": "…", "name": "…", "issuer": "…", "client_id": "…"}',
 );
 
 export const signInSchema = section(

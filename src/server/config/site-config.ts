@@ -28,7 +28,7 @@ export function readSites(
   }
   const own = env.HOLDFAST_SITE ?? '';
   if (own !== '') {
-    if (!namePattern.test(own)) throw new ConfigError(`environment: HOLDFAST_SITE: ${nameForm}`);
+    if (!namePattern.test(own)) throw new ConfigError(`the environment variable HOLDFAST_SITE ${nameForm}`);
     sites.set(nodeId, own);
   }
   return sites.size > 0 ? sites : undefined;

@@ -28,7 +28,7 @@ export function createLogger(env: Environment): Logger {
   const given = env.HOLDFAST_LOG === '' ? undefined : env.HOLDFAST_LOG;
   const level = given ?? (process.stderr.isTTY ? 'warn' : 'info');
   if (!isLogLevel(level)) {
-    throw new ConfigError(`environment: HOLDFAST_LOG: must be one of ${levels.join(', ')}`);
+    throw new ConfigError(`the environment variable HOLDFAST_LOG must be one of ${levels.join(', ')}`);
   }
   const output = openOutput(2);
   return pino({ level }, isJournal(env) ? withPriorities(output) : output);

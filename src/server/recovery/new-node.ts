@@ -44,7 +44,7 @@ export async function planNode(config: NodeConfig, flags: NewNodeFlags, oldPeers
     .filter((address) => address?.host === node.host);
   const taken = [0, listen.port, config.port, config.webPort];
   if (flags.peerPort !== undefined && taken.includes(flags.peerPort))
-    throw new ConfigError("--peer-port: must be a fixed port that differs from the node's other ports");
+    throw new ConfigError("--peer-port must be a fixed port that differs from the node's other ports");
   const chosen = flags.peerPort ?? config.peerPort ?? 0;
   if (!taken.includes(chosen)) return { ...node, listen, raftHost: listenHost, peerPort: chosen };
   const sharesMachine = new Set(Object.values(oldPeers).map((at) => parseAddress(at)?.host)).size === 1;

@@ -50,7 +50,7 @@ it.each([
 });
 
 it.each([
-  [{}, '--url: is missing'],
+  [{}, '--url is missing'],
   [{ url: `${url}/chat` }, 'without a path'],
   [{ url: 'https://192.0.2.1' }, 'public certificates are not available'],
   [{ url, cert: '/a' }, 'must be used together'],

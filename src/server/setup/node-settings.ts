@@ -71,7 +71,7 @@ export function flagSettings(flags: NodeFlags, current: Settings): Settings {
     ca: flags.acmeCa && resolve(flags.acmeCa),
     http_port: flags.acmeHttpPort,
   }).filter(([, value]) => value !== undefined);
-  if (tls && acme.length > 0) throw new ConfigError('--cert: cannot be combined with the ACME options');
+  if (tls && acme.length > 0) throw new ConfigError('--cert cannot be combined with the ACME options');
   return {
     url: url.data && new URL(url.data).origin,
     site: flags.site,
@@ -102,11 +102,11 @@ export function withNodeDefaults(
   // A cluster that was recovered from hand-written peers may have none.
   if (!url && needsUrl)
     throw new ConfigError(
-      '--url: is missing. Set it to the address that people will open, such as https://chat.example.org',
+      '--url is missing. Set it to the address that people will open, such as https://chat.example.org',
     );
   const isHttps = url?.protocol === 'https:';
   if (url && !isHttps && tls)
-    throw new ConfigError('--url: must start with https:// if the node has a certificate');
+    throw new ConfigError('--url must start with https:// if the node has a certificate');
   const proxies = Array.isArray(trusted) ? trusted.map(String) : [];
   const needsAcme = isHttps && !tls && proxies.length === 0;
   if (needsAcme && !isDomainName(url.hostname))

@@ -181,7 +181,7 @@ export class MessageActions {
     this.host.show(
       new FormPanel(this.host, {
         title: 'Report this message',
-        text: `${group ? 'Channel moderators and admins' : 'Admins'} will see the message, your name and your reason.`,
+        text: `${group ? 'Admins and channel moderators' : 'Admins'} will see the message, your name and your reason.`,
         fields: [{ label: 'Reason' }],
         doing: 'Reporting…',
         submit: async ([reason = '']) => {

@@ -50,10 +50,7 @@ function showCode({ output }: CliSession, { url, code, urlWithCode }: ShownCode,
 export function addSessionCommands(program: Command): void {
   program
     .command('login')
-    .argument(
-      '[username]',
-      'your username; with single sign-on, the username to use if a new account is created',
-    )
+    .argument('[username]', 'your username; single sign-on only uses it if a new account is created')
     .option('--with <provider>', 'sign in through a browser, using this single sign-on provider')
     .option('--no-browser', 'for single sign-on, print the URL and code instead of opening a browser')
     .description('sign in; later commands run as this user')

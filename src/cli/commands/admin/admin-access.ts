@@ -94,7 +94,7 @@ export function addAccessCommands(admin: Command): void {
         const lines = [
           `${meanings[settings.registration]}${way === undefined ? '.' : `: ${session.output.commandLine(way)}`}`,
           terminalOr(
-            `Invitations last up to ${settings.invitationDays} days and can be used by ${uses}.`,
+            `An invitation lasts up to ${settings.invitationDays === 1 ? '1 day' : `${settings.invitationDays} days`} and can be used by ${settings.invitationUses === 1 ? 'one person' : uses}.`,
             `Invitations are valid for ${settings.invitationDays} days at most, for ${uses}.`,
           ),
           `The audit log is kept for ${settings.logDays} days.`,

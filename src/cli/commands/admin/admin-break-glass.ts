@@ -18,7 +18,7 @@ const readinessTexts = {
 export function addBreakGlassCommand(admin: Command): void {
   commandsOf(admin)(
     'break-glass',
-    'show or change who has emergency access while the identity provider is down',
+    'manage emergency access, which lets chosen people sign in when the identity provider is down',
     'break-glass',
     'break-glass --add ann ben',
   )

@@ -39,7 +39,7 @@ export function addComplianceCommands(admin: Command): void {
     'hold',
   )
     .argument('[name]', `a username, or ${anyGroup}`)
-    .option('--end', 'release the hold, and erase the data that was deleted during it')
+    .option('--end', 'release the hold, and erase the deleted data that it preserved')
     .action(
       administrate<{ readonly end?: boolean }>(
         async ({ admin: calls, session }, [name = ''], { end = false }) => {

@@ -17,7 +17,7 @@ type Choices = { readonly endSessions: boolean; readonly resetTwoFactor: boolean
 
 const questions = {
   endSessions:
-    'A thief may already be signed in. Signing everyone out also replaces the key for push notifications.\nDevices then get no notifications or urgent messages until people sign in again.\nSign everyone out?',
+    'A thief may already be signed in. Signing everyone out ends that session, and replaces the key for push\nnotifications. Devices then get no notifications or urgent messages until people sign in again.\nSign everyone out?',
   resetTwoFactor:
     'A stolen disk contains the secrets of authenticator apps. After a reset, people sign in with a passkey\nor a recovery code and set up their app again. Anyone who has neither needs help from an admin.\nReset all authenticator apps?',
 };
@@ -30,9 +30,9 @@ export function addRotateSecretsCommand(admin: Command): void {
     'rotate-secrets --end-sessions --reset-two-factor',
   )
     .option('--end-sessions', 'sign everyone out, and replace the key for push notifications')
-    .option('--no-end-sessions', 'keep everyone signed in, and skip the question about it')
+    .option('--no-end-sessions', 'skip the prompt, and keep everyone signed in')
     .option('--reset-two-factor', 'make everyone set up their authenticator app again')
-    .option('--no-reset-two-factor', "keep everyone's authenticator app, and skip the question about it")
+    .option('--no-reset-two-factor', "skip the prompt, and keep everyone's authenticator app")
     .action(
       act<ServerOptions & Partial<Choices>>(async (session, _, options) => {
         const { as, server = [] } = session.options;

@@ -57,7 +57,7 @@ export function addSetupCommands(admin: Command): void {
       administrate<{ readonly none?: boolean }>(
         async ({ admin: calls, session }, names, { none = false }) => {
           if (none && names.length > 0)
-            throw new CliError(exitStatus.usage, 'list channels or use --none, but not both');
+            throw new CliError(exitStatus.usage, 'specify either channel names or --none, not both');
           const isChange = none || names.length > 0;
           const { defaultGroups } = await (isChange
             ? calls.updateSetup({ defaultGroups: names.map(groupReference) })

@@ -96,7 +96,10 @@ export function addAdminCommand(program: Command): void {
   )
     .argument('<username>', "1 to 32 characters: letters, digits, '.', '_' and '-'")
     .addOption(new Option('--role <role>', "the account's role (default: member)").choices(serviceRoles))
-    .option('--no-password', 'create it without a password; no one can sign in until one is set')
+    .option(
+      '--no-password',
+      'create the account without a password; no one can sign in to it until a password is set',
+    )
     .action(
       administrate<CreateOptions>(async ({ admin: calls, session }, [username = ''], { role, password }) => {
         const create = async (chosen: string) => calls.createAccount({ username, password: chosen, role });

@@ -22,7 +22,7 @@ export function replacedText({ id, count }: Item): string {
     channel_invitations: `Revoked ${amount(count, 'channel invite link')}. Members can create new ones.`,
     remembered_devices: `Cleared the remembered devices of ${amount(count, 'account')}. Two-factor authentication is required again at the next sign-in.`,
     authenticator_apps: `Reset the authenticator apps of ${amount(count, 'account')}. Tell people to sign in with a passkey or a recovery code, and to set up their app again. For anyone who has lost both: ${programName()} admin reset-second-factor NAME`,
-    sessions: `Ended ${amount(count, 'session')}. Devices get no notifications or urgent messages until people sign in again, so tell everyone who is on call now.`,
+    sessions: `Ended ${amount(count, 'session')}. Devices get no notifications or urgent messages until people sign in again, so you should immediately tell everyone who is on call.`,
   };
   return texts[id] ?? printable(id);
 }
@@ -33,7 +33,7 @@ export function remainingText({ id, count, names }: Item): string {
   const list = `${printable(names.slice(0, shownNames).join(', '))}${more}`;
   const program = programName();
   const texts: Readonly<Record<string, string>> = {
-    older_nodes: `Upgrade ${list} now, then run this command again. Nodes on version 0.4.0 or older keep the old secret for signing links until they restart. They accept anything signed with it, including sign-ins, and upgraded nodes reject their links.`,
+    older_nodes: `Upgrade ${list} now, then run this command again. Until they restart, nodes on version 0.4.0 or older keep using the old secret to sign links. They accept anything signed with it, including sign-ins, and upgraded nodes reject their links.`,
     unavailable_nodes: `These nodes are unavailable: ${list}. They will get the new secrets when they reconnect. If one of them was stolen, remove it with "${program} node remove" and run this command again.`,
     node_secrets: `The nodes still use their old secrets to authenticate each other. Check the cluster with "${program} status", then run this command again.`,
     authority_rotation: `The cluster is still rotating its certificate authority (CA). Until that finishes, a thief who can connect to a Raft port can read the new secrets. Run "${program} node rotate-authority" to wait for the rotation, then run this command again.`,

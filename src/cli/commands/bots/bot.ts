@@ -92,7 +92,7 @@ export function addBotCommands(program: Command): void {
       }),
     );
 
-  add('available', 'list bots from other channels that you can add to this one', '').action(
+  add('available', "list other channels' bots that are available to this channel", '').action(
     act(async (session, [group = '']) => {
       const all = await (await botsOf(session, group)).listAvailable();
       for (const one of all)
@@ -107,10 +107,10 @@ export function addBotCommands(program: Command): void {
     .action(
       act<{ yes?: boolean }>(async (session, [group = '', name = ''], { yes }) => {
         const bots = await botsOf(session, group);
-        const who = `the owners of the channel that manages ${printable(name)}, and anyone who has one of the bot's tokens,`;
+        const effect = `${printable(name)} is managed by another channel. If you add the bot, that channel's owners can read this channel, and so can anyone who has one of the bot's tokens`;
         await confirm(session, {
-          question: `Let ${who} read this channel?`,
-          effect: `This lets ${who} read this channel`,
+          question: `${effect}. Add the bot?`,
+          effect,
           yes,
         });
         const added = await bots.add(name);

@@ -1,3 +1,4 @@
+import { withPeriod } from '../../../platform/text/with-period.js';
 import type { BackupCounts } from '../../../data/backup/backup-line.js';
 import { amount } from '../../files/data-file-task.js';
 import { terminalOr } from '../../output/terminal-or.js';
@@ -6,7 +7,7 @@ import type { CliSession } from '../../session/session.js';
 export const loadBackup = async () => import('../../../server/backup/backup.js');
 
 export function warn({ output }: CliSession, warning: string): void {
-  output.incomplete(`Warning: ${warning}.`, { warning });
+  output.incomplete(`Warning: ${withPeriod(warning)}`, { warning });
 }
 
 /** For the start of a sentence. */

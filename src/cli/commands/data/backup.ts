@@ -140,7 +140,7 @@ async function runBackup(
     return (await import('./create-backup.js')).createSnapshot(session, { configPath: file, nodeId });
   }
   if (!list && !verify) {
-    if (!file) throw usage('specify a file to create, - for standard output, or --now');
+    if (!file) throw usage('specify a file to create (- for standard output), or use --now');
     return (await import('./create-backup.js')).createBackup(
       session,
       file,

@@ -1,3 +1,4 @@
+import { withPeriod } from '../../../platform/text/with-period.js';
 import { ClientError } from '../../../client/client-error.js';
 import { AdminClient } from '../../../client/rpc/admin-client.js';
 import { serverClock } from '../../../client/transport/server-clock.js';
@@ -23,7 +24,7 @@ export async function createBackup(
   recipients: readonly string[],
 ): Promise<void> {
   const problem = recipients.map((one) => recipientProblem(one)).find(Boolean);
-  if (problem !== undefined) throw new CliError(exitStatus.usage, `the recipient ${problem}`);
+  if (problem !== undefined) throw new CliError(exitStatus.usage, `The recipient ${problem}`);
   if (path === '-' && process.stdout.isTTY)
     throw new CliError(
       exitStatus.usage,
@@ -48,7 +49,7 @@ export async function createBackup(
         env: process.env,
         signal,
         write: (text) => writer.write(text),
-        onWarning: (warning) => output.note(`Warning: ${warning}.`),
+        onWarning: (warning) => output.note(`Warning: ${withPeriod(warning)}`),
         onBehind: (found) => {
           behind = found;
           output.note(behindWarning(found));

@@ -27,7 +27,7 @@ export function addInvitationCommands(group: Command): void {
     .argument('<channel>', groupHelp)
     .option('--uses <count>', 'how many people can use the link (default: no limit)', countFrom1)
     .option('--days <count>', 'days until the link expires, up to 30 (default: 7)', countFrom1)
-    .option('--with-history', 'give people who join access to the same message history as you')
+    .option('--with-history', 'let people who use the link read the same message history as you')
     .description('create an invite link to a channel')
     .addHelpText(
       'after',

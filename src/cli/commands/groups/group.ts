@@ -105,7 +105,7 @@ export function addGroupCommands(program: Command): void {
   group
     .command('with')
     .argument('<people...>', 'the usernames of the other members')
-    .description('find or create an unnamed channel whose only members are you and the people you list')
+    .description('find or create an unnamed channel for just you and these people')
     .addHelpText('after', examples('holdfast channel with ben cleo'))
     .action(
       act(async (session, usernames) => {
@@ -253,9 +253,9 @@ who hide them elsewhere. To remove the handle, use "--handle ''".`,
         const found = await groupFrom(client, argument);
         const name = printable(nameOf(found));
         const count = membersText(found.group.memberCount);
-        const effect = `This deletes ${name} and all its messages for ${count}`;
+        const effect = `${name} has ${count}. This deletes the channel and all its messages for everyone`;
         await confirm(session, {
-          question: `Delete ${name} and all its messages for ${count}?`,
+          question: `${name} has ${count}. Delete the channel and all its messages for everyone?`,
           effect,
           yes,
         });
@@ -295,10 +295,10 @@ function withSettings(command: Command): Command {
     .addOption(new Option('--posting <who>', 'who can post').choices(['all', 'moderators']))
     .addOption(new Option('--adding <who>', 'who can add and invite people').choices(['all', 'moderators']))
     .addOption(
-      new Option(
-        '--titles <rule>',
-        'whether every new message must have a title, which starts a thread',
-      ).choices(['required', 'optional']),
+      new Option('--titles <rule>', 'whether every new message must start a thread with a title').choices([
+        'required',
+        'optional',
+      ]),
     );
 }
 

@@ -193,9 +193,9 @@ async function planOf(
     lines.set(name, before ?? line);
     const wrong = (why: string) =>
       problems.push(`line ${line}: ${[username, why].filter(Boolean).join(': ')}`);
-    if (before !== undefined && name !== '') wrong(`is also in line ${before}`);
+    if (before !== undefined && name !== '') wrong(`this username is already on line ${before}`);
     else if (role !== '' && roleNamed(role) === undefined)
-      wrong(`${role} is not a role: ${serviceRoles.join(', ')}`);
+      wrong(`${role} is not a valid role. Choose one of: ${serviceRoles.join(', ')}`);
     else {
       try {
         await calls.checkNewAccount({ username, displayName, password, role: roleNamed(role) });

@@ -87,7 +87,7 @@ it.each([
   // Russian in Windows-1251.
   [
     Buffer.from('username,name\nivan,\xc8\xe2\xe0\xed\n', 'latin1'),
-    /^line 2: is not encoded as .* "CSV UTF-8"$/,
+    /^line 2: the text is not encoded as .* "CSV UTF-8"\.$/,
   ],
 ])('says what is wrong with %j', (text, message) => {
   expect(() => readPeople(Buffer.from(text))).toThrow(TableError);

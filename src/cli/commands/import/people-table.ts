@@ -119,7 +119,7 @@ function decode(bytes: Buffer): { readonly text: string; readonly guessed?: stri
     if (!(cause instanceof EncodingError)) throw cause;
     const text = readWindowsText(bytes);
     if (text !== undefined) return { text, guessed: /[\w.-]*[^\0-\x7f][^\s,;"]*/.exec(text)?.[0] ?? '' };
-    throw new TableError(`${cause.message}, in a spreadsheet as "CSV UTF-8"`, { cause });
+    throw new TableError(`${cause.message} In a spreadsheet, choose "CSV UTF-8".`, { cause });
   }
 }
 

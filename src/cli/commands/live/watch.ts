@@ -36,8 +36,11 @@ export function addWatchCommand(program: Command): void {
   program
     .command('watch')
     .argument('[who]', `${whoHelp} (default: all conversations)`)
-    .option('--resume', 'continue from where the last "watch --resume" stopped; the first run starts now')
-    .option('--exec <command>', 'run this command for each incoming message instead of printing it')
+    .option(
+      '--resume',
+      'continue from where the last "watch --resume" stopped; the first run shows only new messages',
+    )
+    .option('--exec <command>', 'run this command for each incoming message, instead of printing the message')
     .addOption(new Option('--own', 'with --exec: include your own messages'))
     .addOption(new Option('--stop-on-failure', 'with --exec: exit with status 5 if the command fails'))
     .option('--channels', 'with --exec or --json: include channel messages')
@@ -47,7 +50,7 @@ export function addWatchCommand(program: Command): void {
     )
     .option(
       '--changes',
-      'include edits, reactions and pins (always on in a terminal); JSON output then also includes changes to your drafts and other personal data',
+      'include edits, reactions and pins (always on in a terminal); with "--json", also include changes to your drafts and other personal data',
     )
     .description('print new messages as they arrive, until you press Ctrl-C')
     .addHelpText(
@@ -82,7 +85,7 @@ For an example bot, see docs/api/scripting.md.`,
         if (who !== undefined && options.resume) {
           throw new CliError(
             exitStatus.usage,
-            "--resume covers all conversations, so it can't be used with a name",
+            "--resume covers all conversations, so it can't be used with a username or channel",
           );
         }
         const { client, saved } = await session.loggedIn();

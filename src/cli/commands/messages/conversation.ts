@@ -74,7 +74,7 @@ export function addConversationCommands(program: Command): void {
   program
     .command('mark-read')
     .argument('[who]', `${whoHelp}; not needed with "--all"`)
-    .argument('[number]', 'mark messages up to this number (default: all)', wholeNumber)
+    .argument('[number]', 'the number of the last message to mark as read (default: the newest)', wholeNumber)
     .option('--all', 'mark all conversations and their threads as read')
     .option('--channels', 'with --all and --json: include channels')
     .description('mark messages as read without showing them')

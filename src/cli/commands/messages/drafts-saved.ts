@@ -146,7 +146,7 @@ export function addPersonalCommands(program: Command): void {
             exitStatus.refused,
             'This conversation already has a draft. It was not changed.',
             {
-              hint: `To see it: ${session.output.commandLine(`draft ${shellWord(who)}`)}. To replace it, add --replace.`,
+              hint: `To replace it, add --replace. To see it: ${session.output.commandLine(`draft ${shellWord(who)}`)}`,
             },
           );
         }

@@ -121,7 +121,7 @@ async function withFate(
   const when =
     status === exitStatus.notLoggedIn
       ? 'when you sign in again'
-      : `the next time you run send, read, watch or ${output.commandLine('outbox --send')}`;
+      : `the next time you run "send", "read", "watch" or "${output.commandLine('outbox --send')}"`;
   const drop = output.commandLine(`outbox --drop ${key.slice(0, shownKey)}`);
   const twice = isRepeated ? ` ${repeated} Both will be delivered unless you discard this one: ${drop}` : '';
   const fate = `The message is saved in your outbox, so don't send it again. It will be sent ${when}.${twice}`;

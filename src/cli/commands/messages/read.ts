@@ -121,7 +121,7 @@ function check(who: string | undefined, { unread, peek, page, before, after, aro
   };
   if (who === undefined && !unread) refuse('specify a conversation, or use --unread', quotesHint);
   if (who !== undefined && unread) {
-    refuse("--unread covers all conversations, so it can't be used with a name");
+    refuse("--unread covers all conversations, so it can't be used with a username or channel");
   }
   if (unread && (before ?? after ?? around) !== undefined) {
     refuse("--before, --after and --around need a conversation, and can't be used with --unread");

@@ -63,7 +63,7 @@ export function addScheduledCommands(program: Command): void {
           if (messages.some(({ refusal }) => refusal)) {
             const { output } = session;
             output.note(
-              `To send one now (or replace "now" with a time): ${output.commandLine('reschedule ID now')}`,
+              `To send one now: ${output.commandLine('reschedule ID now')}\nTo send it later, replace "now" with a time.`,
             );
             output.note(`To delete one: ${output.commandLine('unschedule ID')}`);
           }

@@ -41,7 +41,11 @@ export function addMessageCommands(program: Command): void {
       '--id <id>',
       'a unique ID of your choice; repeating the command with the same ID does not send the message twice',
     )
-    .option('--known <number>', 'with --id: only check for duplicates after this message number', wholeNumber)
+    .option(
+      '--known <number>',
+      'with --id: ignore messages up to this number when checking for a duplicate',
+      wholeNumber,
+    )
     .option('--reply-to <number>', 'reply to this message, quoting it', countFrom1)
     .option('--thread <number>', "reply in this message's thread (channels only)", countFrom1)
     .option('--also-to-channel', 'with --thread: also show the reply in the channel')

@@ -40,7 +40,10 @@ export function addThreadCommands(program: Command): void {
   const named = (name: string) =>
     thread.command(name).argument('<channel>', groupHelp).argument('<number>', numberHelp, countFrom1);
 
-  withListOptions(thread.command('list').argument('[channel]', `list all threads in ${groupHelp}`), 50)
+  withListOptions(
+    thread.command('list').argument('[channel]', `${groupHelp}; shows all of that channel's threads`),
+    50,
+  )
     .option('--unread', 'only list threads that you follow and that have unread replies')
     .option('--followed', 'if you name a channel, only list the threads that you follow in it')
     .option('--replies', "include each thread's latest replies")
@@ -117,7 +120,11 @@ export function addThreadCommands(program: Command): void {
     .command('move')
     .argument('<channel>', groupHelp)
     .argument('<number>', 'the number of the message to move', countFrom1)
-    .argument('[thread]', 'the number of an earlier message in the destination thread', countFrom1)
+    .argument(
+      '[thread]',
+      'the number of any message in the thread to move it to; the thread must be older than the message you are moving',
+      countFrom1,
+    )
     .option('--out', 'move the message out of its thread and into the channel')
     .description('move a message into or out of a thread (author and moderators only)')
     .addHelpText(

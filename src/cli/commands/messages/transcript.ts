@@ -42,7 +42,7 @@ export function addTranscriptCommand(program: Command): void {
         if (since >= until)
           throw new CliError(exitStatus.usage, '--since must be earlier than --until, which defaults to now');
         if (to === '-' && wantsJson(command))
-          throw new CliError(exitStatus.usage, '--json needs --to with a file');
+          throw new CliError(exitStatus.usage, '--json can only be used if --to names a file');
         const { transcript } = await import('../../../client/transcript/transcript.js');
         const { client, saved } = await session.loggedIn();
         const target = await findTarget(client, who);

@@ -29,7 +29,7 @@ export function urgentContent(options: UrgentOptions): UrgentInput | undefined {
   }
   const to = options.to && usernamesIn(options.to);
   // An empty variable in a script must not wake the whole group.
-  if (to?.length === 0) throw new CliError(exitStatus.usage, '--to needs a name');
+  if (to?.length === 0) throw new CliError(exitStatus.usage, '--to needs at least one username or team');
   return { type: 'urgent', mode: options.each ? 'each' : 'any', ...(to && { to }) };
 }
 

@@ -76,7 +76,7 @@ export function addCertsCommand(program: Command): void {
         const line =
           `${made.length + 1} certificates are in ${folder.path}.\n` +
           terminalOr(
-            'Give each node a copy of ca.pem and its own .pem and .key files, and set their paths under "tls" in its configuration. Clients also need ca.pem.\n',
+            'Give each node its own .pem and .key files and a copy of ca.pem. Set their paths under "tls" in the node\'s configuration. Clients also need ca.pem.\n',
             `Copy ca.pem and its own .pem and .key to each node, and name them under "tls" in its configuration. Clients need ca.pem.\n`,
           ) +
           terminalOr(

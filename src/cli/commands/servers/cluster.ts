@@ -17,13 +17,13 @@ export function addClusterCommand(program: Command): void {
     .description('run a whole cluster on this machine, for testing and development')
     .option(
       '--nodes <count>',
-      'the number of nodes; a cluster of five keeps working if two fail, and a cluster of three if one fails',
+      'the number of nodes; five nodes can survive two failures, and three nodes can survive one',
       wholeNumber,
       5,
     )
     .option(
       '--start-port <port>',
-      "the first node's gRPC port; its other ports move with it (for example, 8888 gives web port 8080 and Raft port 9888)",
+      "the first node's gRPC port; the other ports are derived from it (for example, 8888 gives web port 8080 and Raft port 9888)",
       wholeNumber,
       8_888,
     )

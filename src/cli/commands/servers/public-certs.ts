@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { ConnectError, createClient } from '@connectrpc/connect';
 import type { Client } from '@connectrpc/connect';
 import type { Command } from 'commander';
+import { withPeriod } from '../../../platform/text/with-period.js';
 import { CertificateService } from '../../../api/holdfast/internal/v1/certificate_pb.js';
 import type {
   ListCertificatesResponse,
@@ -100,7 +101,7 @@ async function renew(
       const next = `The server will try again at ${localTime(state.retryTime)}.`;
       throw new CliError(
         exitStatus.refused,
-        `Could not get a new certificate for ${name}: ${state.error}. ${next}`,
+        `Could not get a new certificate for ${name}: ${withPeriod(state.error)} ${next}`,
       );
     }
     if (state?.requested === false) {

@@ -158,7 +158,9 @@ function describeSalvage({ source, salvaged }: RecoveryReport): string[] {
 function recommendIntact({ salvaged }: RecoveryReport, copies: readonly Copy[]): string[] {
   const names = copies.filter(({ state }) => state === 'same-cluster').map(({ nodeId }) => nodeId);
   return salvaged && names.length > 0
-    ? [`Recommended: run recover on an intact node instead (${names.join(', ')}), unless its data is older.`]
+    ? [
+        `Recommended: run recover on an intact node instead (${names.join(', ')}), unless its data is older${terminalOr(' than the damaged data', '')}.`,
+      ]
     : [];
 }
 

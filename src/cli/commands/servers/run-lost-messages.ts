@@ -1,5 +1,6 @@
 import { mkdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { withPeriod } from '../../../platform/text/with-period.js';
 import { saveFile } from '../../../client-node/save-file.js';
 import { unusableFile } from '../../../client-node/unusable-file.js';
 import { printable } from '../../../client/display-text/printable.js';
@@ -56,7 +57,7 @@ async function list(
     output.note('This node has no preserved copy.');
     return;
   }
-  const onWarning = (warning: string) => output.incomplete(`Warning: ${warning}.`, { warning });
+  const onWarning = (warning: string) => output.incomplete(`Warning: ${withPeriod(warning)}`, { warning });
   let unreadable = 0;
   for (const copy of copies.names) {
     let messages = 0;

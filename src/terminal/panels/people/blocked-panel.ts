@@ -30,7 +30,7 @@ export function askBlock(
     say(`${name} is blocked.`);
   };
   const text =
-    "You won't get their messages, invitations or mentions. In channels, their messages are collapsed. They won't be told that you blocked them.";
+    "You won't get their direct messages, invitations or mentions. In channels, their messages are collapsed. They won't be told that you blocked them.";
   host.show(
     new ChoicePanel(host, `Block ${name}?`, text, [
       { key: 'n', label: 'cancel', run: () => host.back() },

@@ -6,7 +6,7 @@ export const fileReasons = {
   ],
   FILE_INCOMPLETE: [
     'FAILED_PRECONDITION',
-    "This file hasn't finished uploading. Resume the upload from stored_bytes.",
+    "This file hasn't finished uploading. Wait for the upload to finish, or resume it.",
   ],
   FILES_TOO_MANY: [
     'INVALID_ARGUMENT',

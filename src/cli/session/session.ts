@@ -265,7 +265,7 @@ export class CliSession {
   ): Promise<Login> {
     const { showCodeSetup, showRecoveryCodes } = await import('./second-factor.js');
     if (setup) showCodeSetup(this.output, setup);
-    const usual = codes ? 'Code from your app, or a recovery code: ' : 'Recovery code: ';
+    const usual = codes ? 'Code from your authenticator app, or a recovery code: ' : 'Recovery code: ';
     const prompt = setup ? 'Code from the app: ' : usual;
     const login = await this.passwords.readKnown(prompt, async (code) =>
       attempt({ ticket, code, ...(setup && { setup: setup.setup }) }),
@@ -281,7 +281,7 @@ export class CliSession {
     const calls = SecurityClient.of(this.client);
     const { password, loginOnly, codes } = await calls.startProof('');
     if (loginOnly) return false;
-    const code = codes ? 'A code from your app' : 'A recovery code';
+    const code = codes ? 'A code from your authenticator app' : 'A recovery code';
     const prompt = `${password ? 'Your password' : code} (to confirm it's you): `;
     await this.passwords.readKnown(prompt, async (text) =>
       calls.prove(password ? { password: text } : { code: text }),

@@ -314,7 +314,7 @@ ${examples('holdfast account export me.jsonl', 'holdfast account export me.jsonl
   account
     .command('delete')
     .description('delete your account permanently')
-    .option('--yes', 'skip the confirmation (for accounts without a password)')
+    .option('--yes', 'skip the confirmation; if you have a password, you must still enter it')
     .addHelpText(
       'after',
       `

@@ -60,7 +60,7 @@ export function withImportOptions(command: Command): Command {
     .option('--download', 'download the files that a Slack export links to')
     .option(
       '--download-from <address>',
-      'like "--download", for an export whose file links point to this address instead of Slack',
+      "download files from this address instead of Slack; use this if the export's file links point there",
       origin,
     )
     .option(

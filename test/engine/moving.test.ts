@@ -53,7 +53,7 @@ it('moves a folder only where that is needed, and never lets its original run ag
   await refuses('node2', { ...moved, peers: { ...peers, node4: one } }, 'do not match the cluster');
 
   const starting = cluster.startNode('node2', moved);
-  await eventually('it waits', () => cluster.log.find('warn', 'still has its original address').length > 0);
+  await eventually('it waits', () => cluster.log.find('warn', 'has kept its own address').length > 0);
   await cluster.startNode('node1', { peers });
   await starting;
   await known('node2', address);

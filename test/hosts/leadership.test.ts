@@ -99,7 +99,7 @@ describeOnBed('a leader far from the majority', () => {
     await cluster.start();
     const load = await Load.start(cluster.nodes, 'far', 1);
     await leadUntilTransfer(cluster.nodes, far, 'distance');
-    expect(far.log).toMatch(/leadership moved to node[2-5] because it reaches a majority in \d+ ms/);
+    expect(far.log).toMatch(/leadership has moved to node[2-5]: it reaches a majority in \d+ ms/);
     await load.progress();
 
     // An election can come between finding the leader and stopping it.
@@ -108,7 +108,7 @@ describeOnBed('a leader far from the majority', () => {
       await cluster.healthy(load.caller);
       const leader = cluster.node(await cluster.leader(load.caller));
       await leader.stop();
-      return /leadership moved to (\w+) because this node is stopping/.exec(leader.log)?.[1];
+      return /leadership has moved to (\w+): this node is stopping/.exec(leader.log)?.[1];
     };
     expect((await stopLeader()) ?? (await stopLeader()) ?? (await stopLeader())).toMatch(/node[2-5]/);
     await load.progress();

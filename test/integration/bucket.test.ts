@@ -131,7 +131,7 @@ it('logs that the bucket is full, and that it works again', async () => {
   expect(logger.find('warn', 'is full or over its quota')).toHaveLength(1);
   proxy.heal();
   await put();
-  expect(logger.find('info', 'the bucket is working again')).toHaveLength(1);
+  expect(logger.find('info', 'the bucket works again')).toHaveLength(1);
 });
 
 it('starts without the store, which may be back soon', async () => {

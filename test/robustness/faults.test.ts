@@ -147,7 +147,7 @@ it('a node whose member finds a failing disk, or no memory, says why, and goes o
   await eventually('etcd exited', () => member() !== first);
   await repair();
   await ann.sendsAgain();
-  expect(node.log).toMatch(/etcd exited \(exit status 1: .*input\/output error\) and will be restarted/);
+  expect(node.log).toMatch(/etcd has ended \(exit status 1: .*input\/output error\) and will be restarted/);
   await ann.expectKept();
 
   const second = member();
@@ -161,7 +161,7 @@ it('a node whose member finds a failing disk, or no memory, says why, and goes o
   await ann.sendsAgain();
   // Now and then, etcd dies of a segmentation fault before it can name the lack of memory.
   expect(node.log).toMatch(
-    /etcd exited .*(out of memory|allocate memory|pthread_create failed|SIGSEGV).* and will be restarted/,
+    /etcd has ended .*(out of memory|allocate memory|pthread_create failed|SIGSEGV).* and will be restarted/,
   );
   await ann.expectKept();
 
@@ -203,7 +203,7 @@ itLong(
 
     const filler = joinPath('/proc', String(third.pid), 'root', own, 'filler');
     await expect(writeFile(filler, Buffer.alloc(160 << 20))).rejects.toMatchObject({ code: 'ENOSPC' });
-    const full = /"level":40.*etcd exited \(.*no space left on device.*\) and will be restarted/;
+    const full = /"level":40.*etcd has ended \(.*no space left on device.*\) and will be restarted/;
     await eventually('etcd exited', async () => {
       await ann.send(10_000);
       return full.test(third.log);
@@ -229,7 +229,7 @@ itLong(
       return member() !== before;
     });
     await repair();
-    const reason = /etcd exited \(exit status 1: .*input\/output error\) and will be restarted/;
+    const reason = /etcd has ended \(exit status 1: .*input\/output error\) and will be restarted/;
     await eventually('it says why', () => reason.test(third.log));
     await ann.sendsAgain();
     await eventually('it takes part again', async () => (await health()) === NodeHealth.HEALTHY);

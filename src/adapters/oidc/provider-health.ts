@@ -25,7 +25,7 @@ export class ProviderHealth {
     const { provider, logger } = this;
     this.counts[outcome] += 1;
     if (outcome === 'down') {
-      if (!this.isDown) logger.warn({ err: error, provider }, 'an identity provider is not responding');
+      if (!this.isDown) logger.warn({ err: error, provider }, 'a provider of sign-ins does not answer');
       this.isDown = true;
       return;
     }

@@ -97,7 +97,7 @@ export class WebPush implements PushServices {
     if (!this.isContactChecked && contact !== undefined && !isPublicContact(contact))
       logger.warn(
         { contact },
-        'iPhones and Safari may not receive notifications because the push contact has no public domain. Set push.contact to mailto:NAME@DOMAIN.',
+        'iPhones and Safari may get no notifications because the push contact has no public domain. Set push.contact to mailto:NAME@DOMAIN.',
       );
     this.isContactChecked = true;
   }

@@ -206,7 +206,7 @@ export class BlobReconciler {
     const wasComplete = this.complete;
     this.complete = failures === 0;
     if (this.complete && !isEmpty && (count > 0 || !wasComplete))
-      this.context.logger.info({ copied: count }, 'all files are fully replicated');
+      this.context.logger.info({ copied: count }, 'all files are where they belong');
     if (failures > 0) throw new Error(`${failures} file chunks are missing on this node`, { cause: failure });
   }
 

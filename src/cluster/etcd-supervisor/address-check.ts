@@ -36,7 +36,7 @@ export async function awaitSafeStart(options: AddressCheckOptions): Promise<void
       warnAt = Infinity;
       logger.warn(
         {},
-        `this node's address has changed, so it is waiting for a member that still has its original address (${unmoved(folder.record, configured).join(', ')}). ` +
+        `this node's address has changed, so it waits for a member that has kept its own address (${unmoved(folder.record, configured).join(', ')}). ` +
           `Start one of them, and check the firewall and certificates. If every node has moved, ${recoverAdvice}.`,
       );
     }

@@ -77,7 +77,7 @@ export class AddressMove {
     if (await this.stopIfOriginalRuns()) return;
     await folder.noteMove({ claimed: [...new Set([...claimed, from, to])] });
     await etcd.memberUpdate({ ID: own.ID, peerURLs: own.peerURLs.map((url) => url.replace(from, to)) }, call);
-    logger.info({ from, to }, `the cluster now has ${to} as the address of ${nodeId}`);
+    logger.info({ from, to }, `the cluster now knows ${nodeId} at ${to}`);
     // Further members that move know only this one's old address, and could not reach it as their leader.
     await handOver(etcd, client, 3_000, signal);
   }
@@ -115,7 +115,7 @@ export class AddressMove {
     this.warnAt = Infinity;
     logger.warn(
       {},
-      'this node cannot find a leader to report its new address to. If the cluster is working without this node, replace the node. ' +
+      'this node finds no leader to tell its new address to. If the cluster is working without this node, replace the node. ' +
         `Otherwise, start more nodes. If a majority is already running, ${recoverAdvice}.`,
     );
   }

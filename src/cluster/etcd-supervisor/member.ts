@@ -193,7 +193,7 @@ export class Member {
       const reason = this.changing ?? describeExit(exit);
       this.enter({ name: 'restarting', reason, attempt });
       if (this.changing === undefined)
-        this.options.logger.warn({ attempt, delay }, `etcd exited (${reason}) and will be restarted`);
+        this.options.logger.warn({ attempt, delay }, `etcd has ended (${reason}) and will be restarted`);
       this.changing = undefined;
       // The time for checking the files is part of the delay.
       const rest = Math.max(0, ended + delay - performance.now());

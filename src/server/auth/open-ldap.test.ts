@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { reportLdap } from './open-ldap.js';
 
 it.each([
-  ['answers', async () => Promise.resolve(true), 'info: connected to the LDAP server'],
+  ['answers', async () => Promise.resolve(true), 'info: the directory answers'],
   ['finds nobody', async () => Promise.resolve(false), 'warn: the LDAP search found no people'],
   ['fails', async () => Promise.reject(new Error('refused')), 'warn: LDAP sign-in is currently unavailable'],
 ])('tells at the start that a directory %s', async (_, hasPeople, line) => {

@@ -25,7 +25,7 @@ export async function reportLdap(
 ): Promise<void> {
   const { name } = directory;
   try {
-    if (await directory.hasPeople()) logger.info({ directory: name }, 'connected to the LDAP server');
+    if (await directory.hasPeople()) logger.info({ directory: name }, 'the directory answers');
     else
       logger.warn(
         { directory: name },

@@ -40,7 +40,7 @@ export class BucketLog {
   }
 
   succeed(operation: S3Operation): void {
-    if (this.failing.delete(operation)) this.logger.info({ operation }, 'the bucket is working again');
+    if (this.failing.delete(operation)) this.logger.info({ operation }, 'the bucket works again');
   }
 }
 

@@ -79,7 +79,7 @@ describe('a distant leader', () => {
     expect(cluster.nodes[0]?.transfers.distance).toEqual({ moved: 1, failed: 0 });
     expect(cluster.logger.info).toHaveBeenCalledWith(
       { to: '3', reason: 'distance' },
-      'leadership moved to 3 because it reaches a majority in 4 ms, compared with 195 ms for this node',
+      'leadership has moved to 3: it reaches a majority in 4 ms, compared with 195 ms for this node',
     );
   });
 

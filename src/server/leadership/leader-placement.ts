@@ -95,7 +95,7 @@ export class LeaderPlacement {
     const moved = await transfer(to);
     this.transfers[reason][moved ? 'moved' : 'failed'] += 1;
     const successor = to ?? 'another node';
-    if (moved) logger.info({ to, reason }, `leadership moved to ${successor} because ${why}`);
+    if (moved) logger.info({ to, reason }, `leadership has moved to ${successor}: ${why}`);
     else
       logger.warn(
         { to, reason },

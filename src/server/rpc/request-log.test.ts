@@ -20,7 +20,7 @@ it('logs every failure of its own as an error, and what a store without quorum r
   expect(lines.find('warn', '')).toEqual(['requests are being rejected']);
   expect(fail(new StoreError('CORRUPT', 'not what was written'))).toBe('INTERNAL');
   expect(fail(new TypeError('a bug'))).toBe('INTERNAL');
-  expect(lines.find('error', '')).toEqual(['a request failed', 'a request failed']);
+  expect(lines.find('error', '')).toEqual(['a call failed', 'a call failed']);
 });
 
 it('says at debug level where a call that was refused came from', () => {

@@ -179,7 +179,7 @@ export class RequestLog {
       return;
     }
     if (reason === 'INTERNAL') {
-      this.logger.error({ err: error, method }, 'a request failed');
+      this.logger.error({ err: error, method }, 'a call failed');
       return;
     }
     const now = performance.now();

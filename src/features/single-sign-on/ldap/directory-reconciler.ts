@@ -98,7 +98,9 @@ export class DirectoryReconciler {
       this.report(
         'many',
         { missing: gone.length, people: known },
-        'too many people are missing from the LDAP directory, so no one was disabled. Check base and filter in sign_in.ldap. If these people really have left, raise max_leavers or disable them manually.',
+        // Alerts match the released phrase in parentheses.
+        'too many people are missing from the LDAP directory, so no one was disabled. Check base and filter in sign_in.ldap. If these people really have left, raise max_leavers or disable them manually. ' +
+          '(Formerly: the directory no longer finds so many people that nobody is disabled.)',
       );
       return this.syncTeams(remaining);
     }

@@ -64,7 +64,7 @@ export class ProviderLeavers {
     if (isExempt) {
       logger.warn(
         { accountId, provider: provider.id },
-        'an identity provider rejected the last workspace owner (or the last owner with a password), who remains an owner. If this person has left, make someone else an owner, then disable the account.',
+        'a provider refuses the last owner of the workspace (or the last owner with a password), who remains an owner. If this person has left, make someone else an owner, then disable the account.',
       );
       return;
     }

@@ -39,7 +39,7 @@ export async function checkCopies({ config, status }: CheckContext): Promise<Fin
   });
   return orOk(
     [...findings, ...suspectLoss(known.nodes)],
-    usesBucket ? 'No node has files left to move to the bucket.' : 'Every node has a copy of all files.',
+    usesBucket ? 'No node has files left to move to the bucket.' : 'Every node has its copies of all files.',
   );
 }
 

@@ -8,12 +8,14 @@ import { PkiFolder } from '../cluster/certs/pki-folder.js';
 import { checkDataLayout, refuseInterruptedRecovery } from '../cluster/etcd-supervisor/data-layout.js';
 import type { DataLayout } from '../cluster/etcd-supervisor/data-layout.js';
 import { EngineError } from '../cluster/etcd-supervisor/engine-error.js';
+import { ownerLinkText } from '../platform/text/owner-link-text.js';
 import { programName } from '../platform/text/program-name.js';
 import { serverWords } from '../platform/text/server-words.js';
 import { backupCommand } from './backup/backup-command.js';
 import { readConfig } from './config/config.js';
 import type { ClusterConfig, Config } from './config/config.js';
 import { pageLink } from './http/page-link.js';
+import { bannerTexts } from './process/banner-texts.js';
 import { forceExit } from './process/force-exit.js';
 import type { StopSignal } from './process/force-exit.js';
 import { createLogger } from './process/logger.js';
@@ -194,16 +196,13 @@ async function offerLater(
 }
 
 function ownerLines(link: string): string {
-  return `This workspace has no owner yet. The first person to open this link becomes its owner:\n  ${link}\n`;
+  return `${ownerLinkText(link, process.stdout.isTTY)}\n`;
 }
 
 /** Names a command instead of a link, because the output may be kept in a log. Empty if the store does not answer. */
 async function ownerHint(server: HoldfastServer, words: string): Promise<string> {
   if (await server.chat.invitations.hasOwner().catch(() => true)) return '';
-  return (
-    'This workspace has no owner yet. ' +
-    `To become its owner, run this command on this machine and open the link it prints:\n  ${programName()} admin invite --role owner${words}\n`
-  );
+  return `${bannerTexts().ownerHint}\n  ${programName()} admin invite --role owner${words}\n`;
 }
 
 /**
@@ -219,14 +218,15 @@ async function registrationOf(server: HoldfastServer): Promise<string | null> {
 
 /** Warns an operator who makes the ports reachable for others. */
 function openLine(server: string): string {
-  return `  Anyone who can reach these ports can create an account. To change this, use ${programName()} admin registration${server}\n`;
+  return `  ${bannerTexts().openRegistration} To change this, use ${programName()} admin registration${server}\n`;
 }
 
 function waitingLine({ nodeId, peers, managed }: ClusterConfig, { awaitRestore }: DataLayout): string {
-  if (managed)
-    return `Holdfast ${nodeId} is starting. It will be ready once a majority of its cluster is up${awaitRestore ? ' and has data' : ''}.\n`;
   const needed = Math.floor(Object.keys(peers).length / 2) + 1;
-  return `Holdfast ${nodeId} is starting. It will be ready once ${needed} of ${Object.keys(peers).join(', ')} are up${awaitRestore ? ' and have data' : ''}.\n`;
+  const condition = managed
+    ? `a majority of its cluster is up${awaitRestore ? ' and has data' : ''}`
+    : `${needed} of ${Object.keys(peers).join(', ')} are up${awaitRestore ? ' and have data' : ''}`;
+  return `${bannerTexts().starting(nodeId, condition)}\n`;
 }
 
 async function banner(
@@ -242,11 +242,14 @@ async function banner(
   ]);
   const where = (data: string) =>
     `  gRPC  ${listening.server}${(config.tls ?? config.acme) ? '  with TLS' : ''}\n  web   ${listening.web}\n  data  ${data}\n${registration === 'open' ? openLine(words) : ''}${owner}Stop it with Ctrl-C.\n`;
-  if (!config.cluster) return `Holdfast is running as a single server.\n${where(config.serverData)}`;
+  const texts = bannerTexts();
+  if (!config.cluster) return `${texts.single}\n${where(config.serverData)}`;
   const { nodeId, peers } = config.cluster;
   const { faultsToleratedMax, faultsToleratedNow, nodes } = await cluster.status();
   const size = config.cluster.managed ? nodes.length : Object.keys(peers).length;
-  return `Holdfast ${nodeId} is running in a cluster of ${size} ${size === 1 ? 'node' : 'nodes'}.\n  ${tolerates(faultsToleratedMax)} when all are up (${faultsToleratedNow} right now)\n  raft  ${peers[nodeId] ?? ''}\n${where(join(config.serverData, nodeId))}`;
+  const title = texts.cluster(nodeId, `${size} ${size === 1 ? 'node' : 'nodes'}`);
+  const tolerance = texts.tolerance(failedNodes(faultsToleratedMax), faultsToleratedNow);
+  return `${title}\n  ${tolerance}\n  raft  ${peers[nodeId] ?? ''}\n${where(join(config.serverData, nodeId))}`;
 }
 
 /** The same information as one line of JSON. */
@@ -270,8 +273,8 @@ async function facts(
   return `${JSON.stringify(line)}\n`;
 }
 
-function tolerates(faults: number): string {
-  return faults === 1 ? 'tolerates 1 failed node' : `tolerates ${faults} failed nodes`;
+function failedNodes(faults: number): string {
+  return faults === 1 ? '1 failed node' : `${faults} failed nodes`;
 }
 
 /** Resolves with the first signal. A second one ends the program at once, which is the default behaviour. */

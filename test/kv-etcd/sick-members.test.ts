@@ -133,7 +133,7 @@ it('a node that has stopped because its data differs is named by the others, unt
   await diverged.kill();
   const said = await status(well);
   expect(said).toMatch(/^node3 .* data differs/m);
-  expect(said).toContain('The data on node3 differs from the other nodes');
+  expect(said).toContain('The data of node3 differs from that of the other nodes');
   const metrics = async () => (await fetch(`${well.webAddress}/metrics`)).text();
   await eventually('the metrics tell', async () => /^holdfast_nodes_diverged 1$/m.test(await metrics()));
   await diverged.start();

@@ -2,6 +2,8 @@
 import { faultTolerance } from '../../client/display-text/fault-tolerance.js';
 import { readersText } from '../../client/display-text/readers-text.js';
 import { durationText, retentionText } from '../../client/display-text/retention-text.js';
+import type { LostMessage } from '../../client/rewind/find-lost.js';
+import { lostDetails } from '../../client/rewind/lost-text.js';
 import type { ClusterStatus, Group, Readers } from '../../client/types.js';
 import { terminalOr } from './terminal-or.js';
 
@@ -35,4 +37,18 @@ export function retentionCell(group: Group): string {
   const text = retentionText(group);
   if (retentionDays === 0 || !retentionFixed) return text;
   return terminalOr(text, `${durationText(retentionDays)}, as an administrator has set`);
+}
+
+export function lostDetailsLine(message: LostMessage): string {
+  return terminalOr(
+    lostDetails(message),
+    lostDetails(message, {
+      conversation: 'Its conversation is lost too.',
+      original: 'The forwarded message is lost too.',
+      thread: 'Its thread is lost, so it goes to the conversation.',
+      quote: 'The message that it replied to is lost.',
+      files: 'Add its files again yourself:',
+      urgency: 'It is over an hour old, so it will not be urgent again.',
+    }),
+  );
 }

@@ -2,7 +2,6 @@ import { retry } from '../../platform/retry/retry.js';
 import type { Clock } from '../async/clock.js';
 import type { ChatClient } from '../chat-client.js';
 import { ClientError } from '../client-error.js';
-import { senderText } from '../display-text/people-text.js';
 import { UrgentClient } from '../rpc/urgent-client.js';
 import type { UrgentTarget } from '../rpc/urgent-client.js';
 import type { Message, Target } from '../types.js';
@@ -12,6 +11,8 @@ import { messageFields, timeTextIn } from './message-fields.js';
 import { messagesIn } from './period.js';
 import type { Period } from './period.js';
 import { timelineFields, urgentFields } from './urgent-fields.js';
+import { defaultWording } from './wording.js';
+import type { TranscriptWording } from './wording.js';
 
 export type TranscriptRequest = Period & {
   readonly target: Target;
@@ -20,6 +21,7 @@ export type TranscriptRequest = Period & {
   readonly reader: string;
   /** An IANA name. By default the zone of this machine. */
   readonly timeZone?: string;
+  readonly wording?: TranscriptWording | undefined;
 };
 
 /** Milliseconds for which each request tries the servers: longer than an election. */
@@ -36,6 +38,7 @@ export async function* transcript(
 ): AsyncGenerator<string> {
   const { clock, rewinds } = client;
   const { since, until, timeZone = new Intl.DateTimeFormat().resolvedOptions().timeZone } = request;
+  const wording = request.wording ?? defaultWording;
   const [writer, at, options] = [writers[request.format], timeTextIn(timeZone), { signal, patience }];
   const read = <T>(call: () => Promise<T>) => withinRate(call, clock, signal);
   const {
@@ -64,15 +67,15 @@ export async function* transcript(
     try {
       const versions =
         editTime === undefined || deleted ? [] : await read(() => client.changes.listVersions(name, options));
-      fields.push(...messageFields(message, versions, at));
+      fields.push(...messageFields(message, versions, at, wording));
       if (content?.type === 'urgent') fields.push(...(await urgencyOf(name)));
     } catch (error) {
       if (!(error instanceof ClientError && error.final)) throw error;
       const [now] = await read(() => client.changes.get({ conversationId, seqs: [seq] }, options));
       if (now && !now.deleted) throw error;
-      fields.push({ label: 'This message was deleted while the transcript was being created.' });
+      fields.push({ label: wording.deletedMeanwhile });
     }
-    const heading = { label: `${seq} · ${at(createTime)} ·`, value: senderText(message) };
+    const heading = { label: `${seq} · ${at(createTime)} ·`, value: wording.sender(message) };
     return writer.entry({
       heading,
       fields,
@@ -86,7 +89,7 @@ export async function* transcript(
     fields: [
       { label: `From ${at(since)} until ${at(until)}, time zone`, value: timeZone },
       { label: `As visible on ${at(clock.time())} to`, value: request.reader },
-      { label: 'A complete transcript ends with a count of its messages.' },
+      { label: wording.completeness },
     ],
   });
   const messages = messagesIn(
@@ -103,10 +106,7 @@ export async function* transcript(
     if (threadSeq && threadSeq < firstSeq && !olderRoots.has(threadSeq)) {
       olderRoots.add(threadSeq);
       const [root] = await read(() => client.changes.get({ conversationId, seqs: [threadSeq] }, options));
-      if (root)
-        yield await entryOf(root, [
-          { label: 'This message is from before the period. Its thread continues below.' },
-        ]);
+      if (root) yield await entryOf(root, [{ label: wording.olderRoot }]);
     }
     yield await entryOf(message);
     count += 1;

@@ -4,11 +4,12 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { createLogUpdate } from 'log-update';
 import { makeFolder } from '../../platform/folder/make-folder.js';
 import { errorMessage } from '../../platform/text/error-message.js';
+import { ownerLinkText } from '../../platform/text/owner-link-text.js';
 import { CertificateFolder, authorityDays } from '../certs/certificate-folder.js';
 import type { MemberStatus } from '../etcd-supervisor/member-status.js';
 import { PlanError, certificatesOf, configOf, raftCertificatesOf, webAddressOf } from './cluster-plan.js';
 import type { ClusterPlan, NodePlan } from './cluster-plan.js';
-import { countFaults, faultsLine, renderPage } from './cluster-table.js';
+import { countFaults, faultsLine, pipedFaultsLine, renderPage } from './cluster-table.js';
 import type { NodeRow } from './cluster-table.js';
 import { NodeProcess } from './node-process.js';
 import { NodeView } from './node-view.js';
@@ -103,7 +104,7 @@ export class ClusterLauncher {
     const link = this.offered ? undefined : this.processes.get(this.plan.nodes[0]?.id ?? '')?.ownerLink;
     if (link === undefined) return;
     this.offered = true;
-    const line = `This workspace has no owner yet. The first person to open this link becomes its owner:\n  ${link}`;
+    const line = ownerLinkText(link, this.output.isTTY);
     if (this.drawn) screen.persist(line);
     else this.tell(line, { owner_link: link });
   }
@@ -167,7 +168,7 @@ export class ClusterLauncher {
       this.tell(`${node.id} ${state}, gRPC ${server}, web ${web}${why}`, fields);
     }
     const { now, max, majority } = countFaults(rows);
-    const faults = faultsLine({ now, max, majority });
+    const faults = (this.output.isTTY ? faultsLine : pipedFaultsLine)({ now, max, majority });
     if (this.shown.get('') === faults) return;
     this.shown.set('', faults);
     const fields = { majority, faults_tolerated_now: now, faults_tolerated_max: max };

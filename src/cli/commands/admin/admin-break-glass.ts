@@ -11,7 +11,10 @@ const readinessTexts = {
   ready: 'ready',
   untested: 'passkey not tested',
   noPasskey: 'no passkey',
-  ineligible: 'not eligible: the account is disabled, rejected by the provider, or not linked to one',
+  ineligible: terminalOr(
+    'not eligible: the account is disabled, rejected by the provider, or not linked to one',
+    'disabled, refused or not linked to a provider',
+  ),
 } as const;
 
 /** Adds `break-glass` to `admin`. */

@@ -7,6 +7,7 @@ import type { Period } from '../../../client/transcript/period.js';
 import { findTarget, whoHelp } from '../../arguments/target.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { writeParts } from '../../files/write-parts.js';
+import { releasedTranscriptWording } from '../../output/released-transcript-wording.js';
 import { act, examples, wantsJson } from '../../session/command.js';
 
 type Options = {
@@ -46,8 +47,9 @@ export function addTranscriptCommand(program: Command): void {
         const { transcript } = await import('../../../client/transcript/transcript.js');
         const { client, saved } = await session.loggedIn();
         const target = await findTarget(client, who);
+        const wording = process.stdout.isTTY ? undefined : releasedTranscriptWording;
         await writeParts(to, (signal) =>
-          transcript(client, { target, since, until, format, reader: saved.username }, { signal }),
+          transcript(client, { target, since, until, format, reader: saved.username, wording }, { signal }),
         );
         if (to !== '-') session.output.print(`Saved ${printable(to)}.`, { path: to, format });
       }),

@@ -14,11 +14,22 @@ const maxListed = 50;
 
 const states: Readonly<Record<Copy['state'], string>> = {
   folder: 'readable',
-  damaged: "its database can't be used, but its uploaded files can",
-  'same-cluster': "responds, but doesn't report how recent its data is",
-  'other-cluster': 'belongs to another cluster; if you already ran recover there, join that cluster instead',
-  unidentified:
+  damaged: terminalOr(
+    "its database can't be used, but its uploaded files can",
+    'its database cannot be read, so only its files are used',
+  ),
+  'same-cluster': terminalOr(
+    "responds, but doesn't report how recent its data is",
+    'responds, but does not tell how new its data is',
+  ),
+  'other-cluster': terminalOr(
+    'belongs to another cluster; if you already ran recover there, join that cluster instead',
+    'belongs to another cluster; if it was recovered already, join it instead',
+  ),
+  unidentified: terminalOr(
     'an unidentified server responds; if you already ran recover there, join that cluster instead',
+    'something unknown responds; if it was recovered already, join it instead',
+  ),
   unreachable: 'unreachable',
 };
 

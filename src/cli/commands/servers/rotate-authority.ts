@@ -8,6 +8,7 @@ import { printable } from '../../../client/display-text/printable.js';
 import { programName } from '../../../platform/text/program-name.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import type { Output } from '../../output/output.js';
+import { terminalOr } from '../../output/terminal-or.js';
 import { openSocket, withServerOptions } from '../../session/admin-session.js';
 import type { ServerOptions } from '../../session/admin-session.js';
 import { act, examples } from '../../session/command.js';
@@ -44,7 +45,11 @@ export function addRotateAuthority(node: Command): void {
           const { refusal } = await client.rotateAuthority({}, request);
           if (refusal !== '') throw new CliError(exitStatus.refused, printable(refusal));
           const { fingerprint, members } = await followRotation(client, output, () => false);
-          const line = `Replaced the certificate authority (CA) on ${printable(members.join(', '))}, and revoked all join tokens.`;
+          const nodes = printable(members.join(', '));
+          const line = terminalOr(
+            `Replaced the certificate authority (CA) on ${nodes}, and revoked all join tokens.`,
+            `The authority is replaced on ${nodes}, and all join tokens are revoked.`,
+          );
           output.print(line, { fingerprint, members });
           output.note(
             `If a machine or disk was stolen, also run "${programName()} admin rotate-secrets" (docs/admin/security.md).`,

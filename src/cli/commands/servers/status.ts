@@ -154,7 +154,10 @@ function differences({ nodes }: ClusterStatus): string {
       '\netcd found that the nodes hold different data, so all writes are blocked. See docs/admin/failures.md.',
       '\netcd has found that the data of the nodes differs, and nothing can be written: see docs/admin/failures.md.',
     );
-  return `\nThe data on ${differ.join(' and ')} differs from the other nodes. Check the machine, then start the node so that it repairs itself.`;
+  return terminalOr(
+    `\nThe data on ${differ.join(' and ')} differs from the other nodes. Check the machine, then start the node so that it repairs itself.`,
+    `\nThe data of ${differ.join(' and ')} differs from that of the other nodes: check the machine, and start the node so that it repairs itself.`,
+  );
 }
 
 export function addStatusCommand(program: Command): void {
@@ -176,7 +179,7 @@ folder.
         const warnings = status.nodes.flatMap(nodeWarnings).map((text) => printable(text));
         session.output.print(
           [lines, ...warnings, ...backupScheduleLines(status.backupSchedule), ...siteLines(status)]
-            .map(withManualPaths)
+            .map((text) => terminalOr(withManualPaths(text), text))
             .join('\n'),
           statusJson(status),
         );

@@ -1,0 +1,33 @@
+type BannerTexts = {
+  readonly single: string;
+  readonly cluster: (nodeId: string, size: string) => string;
+  readonly tolerance: (max: string, now: number) => string;
+  readonly starting: (nodeId: string, condition: string) => string;
+  readonly openRegistration: string;
+  readonly ownerHint: string;
+};
+
+const terminal: BannerTexts = {
+  single: 'Holdfast is running as a single server.',
+  cluster: (nodeId, size) => `Holdfast ${nodeId} is running in a cluster of ${size}.`,
+  tolerance: (max, now) => `tolerates ${max} when all are up (${now} right now)`,
+  starting: (nodeId, condition) => `Holdfast ${nodeId} is starting. It will be ready once ${condition}.`,
+  openRegistration: 'Anyone who can reach these ports can create an account.',
+  ownerHint:
+    'This workspace has no owner yet. To become its owner, run this command on this machine and open the link it prints:',
+};
+
+const piped: BannerTexts = {
+  single: 'Holdfast is running, as a single server.',
+  cluster: (nodeId, size) => `Holdfast ${nodeId} is running, in a cluster of ${size}.`,
+  tolerance: (max, now) => `tolerates ${max} when all are up, ${now} more now`,
+  starting: (nodeId, condition) => `Holdfast ${nodeId} is starting; it serves once ${condition}.`,
+  openRegistration: 'Everybody who can reach these ports can create an account.',
+  ownerHint:
+    'This service has no owner yet. To become its owner, run this on this machine and open the link that it prints:',
+};
+
+/** The sentences that a server prints when it starts. Scripts wait for the piped ones, which must never change. */
+export function bannerTexts(isTerminal = process.stdout.isTTY): BannerTexts {
+  return isTerminal ? terminal : piped;
+}

@@ -1,0 +1,33 @@
+import { readFile } from 'node:fs/promises';
+import { expect, it } from 'vitest';
+
+// Scripts and alerts match these phrases (docs/api/scripting.md#what-is-stable). Most appear only after a fault, so this
+// test looks for them in the source.
+it.each([
+  ['adapters/oidc/provider-health.ts', 'a provider of sign-ins does not answer'],
+  ['adapters/push/web-push.ts', 'iPhones and Safari may get no notifications'],
+  ['chat/blob-replication/blob-reconciler.ts', 'all files are where they belong'],
+  ['cli/commands/admin/admin-break-glass.ts', 'disabled, refused or not linked to a provider'],
+  ['cli/commands/servers/recovery-lines.ts', 'its database cannot be read, so only its files are used'],
+  ['cli/commands/servers/recovery-lines.ts', 'responds, but does not tell how new its data is'],
+  ['cli/commands/servers/recovery-lines.ts', 'belongs to another cluster; if it was recovered already'],
+  ['cli/commands/servers/recovery-lines.ts', 'something unknown responds; if it was recovered already'],
+  ['cli/commands/servers/rotate-authority.ts', 'The authority is replaced on '],
+  ['cluster/etcd-supervisor/address-check.ts', 'waits for a member that has kept its own'],
+  ['cluster/etcd-supervisor/address-move.ts', 'finds no leader to tell its new address'],
+  ['cluster/etcd-supervisor/address-move.ts', 'the cluster now knows '],
+  ['cluster/etcd-supervisor/member.ts', 'etcd has ended ('],
+  [
+    'features/single-sign-on/ldap/directory-reconciler.ts',
+    'the directory no longer finds so many people that nobody is disabled',
+  ],
+  ['features/single-sign-on/oidc/provider-leavers.ts', 'a provider refuses the last owner'],
+  ['server/auth/open-ldap.ts', 'the directory answers'],
+  ['server/blobs/bucket-log.ts', 'the bucket works again'],
+  ['server/doctor/checks/copies.ts', 'Every node has its copies of all files.'],
+  ['server/leadership/leader-placement.ts', 'leadership has moved to '],
+  ['server/rpc/request-log.ts', 'a call failed'],
+])('%s still says "%s"', async (file, phrase) => {
+  const source = await readFile(new URL(`../../src/${file}`, import.meta.url), 'utf8');
+  expect(source.replaceAll(/^\s*(\/\/|\/?\*).*$/gm, '')).toContain(phrase);
+});

@@ -3,6 +3,8 @@ import type { ClusterNode, ClusterStatus } from '../../../src/client/types.js';
 import { faultText } from '../../../src/client/display-text/node-fault.js';
 import { nodeWarnings } from '../../../src/client/display-text/node-warnings.js';
 import { versionMark, versionText } from '../../../src/client/display-text/version-text.js';
+import { manualOrigin } from '../session/service-addresses.js';
+import { useSession } from '../session/session-context.js';
 import { classes } from '../ui/styles/classes.js';
 import { ManualText } from '../ui/text/manual-text.js';
 import { wordFor } from './cluster-diagram.js';
@@ -18,7 +20,7 @@ export function NodeCard({ node, status }: { readonly node: ClusterNode; readonl
   const mark = versionMark(node, status);
   const behind = newest - appliedRevision;
   const fault = faultText(node);
-  const origin = manualOrigin(status);
+  const origin = manualOrigin(useSession().session.client);
   return (
     <li className={classes(styles.card, !up && styles.down, health === 'no-quorum' && styles.cutOff)}>
       <div className={styles.head}>
@@ -55,15 +57,6 @@ export function NodeCard({ node, status }: { readonly node: ClusterNode; readonl
         <p className={styles.silent}>{t('cluster.silent')}</p>
       )}
     </li>
-  );
-}
-
-/** The node that served the web app, unless that node is down. */
-function manualOrigin({ nodes }: ClusterStatus): string {
-  const own = nodes.find(({ webAddress }) => webAddress === location.origin);
-  if (own?.health !== 'unreachable') return '';
-  return (
-    nodes.find(({ health, webAddress }) => health !== 'unreachable' && webAddress !== '')?.webAddress ?? ''
   );
 }
 

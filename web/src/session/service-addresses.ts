@@ -21,3 +21,8 @@ export function linkOrigin(): string {
 export function areLinksLocal(): boolean {
   return /^(localhost|127\.[\d.]+|\[::1\])$/.test(new URL(linkOrigin()).hostname);
 }
+
+/** Where the user's own links to the manual lead: to the node in use, because the one that served the app may be down. */
+export function manualOrigin({ servers }: { readonly servers: readonly string[] }): string {
+  return servers[0] ?? location.origin;
+}

@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useState } from 'react';
 import { manualUrl } from '../../../../src/client/display-text/manual-links.js';
 import type { Conversation, Invitation } from '../../../../src/client/types.js';
-import { areLinksLocal, linkOrigin } from '../../session/service-addresses.js';
+import { areLinksLocal, linkOrigin, manualOrigin } from '../../session/service-addresses.js';
 import { RadioGroup } from '../../ui/controls/radio-group.js';
 import { t } from '../../i18n/translate.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
@@ -66,7 +66,10 @@ export function Invitations({ conversation: { id, group } }: { readonly conversa
       </p>
       {areLinksLocal() && (
         <Notice>
-          <LinkedText text={t('details.onlyHere')} href={manualUrl('docs/admin/README.md')} />
+          <LinkedText
+            text={t('details.onlyHere')}
+            href={manualOrigin(session.client) + manualUrl('docs/admin/README.md')}
+          />
         </Notice>
       )}
       <RadioGroup

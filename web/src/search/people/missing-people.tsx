@@ -1,6 +1,7 @@
 import { manualUrl } from '../../../../src/client/display-text/manual-links.js';
-import { areLinksLocal, linkOrigin } from '../../session/service-addresses.js';
+import { areLinksLocal, linkOrigin, manualOrigin } from '../../session/service-addresses.js';
 import { runsService, useServiceRole } from '../../session/service-role.js';
+import { useSession } from '../../session/session-context.js';
 import { useRegistration } from '../../session/use-registration.js';
 import { Button } from '../../ui/controls/button.js';
 import { copyText } from '../../ui/feedback/copy-text.js';
@@ -11,6 +12,7 @@ import styles from './missing-people.module.css';
 
 /** How somebody without an account gets one, for those who look for them. */
 export function MissingPeople() {
+  const { session } = useSession();
   const registration = useRegistration();
   const runs = runsService(useServiceRole());
   if (registration === undefined) return null;
@@ -20,7 +22,10 @@ export function MissingPeople() {
         <p>{t('finding.canRegister')}</p>
         {areLinksLocal() ? (
           <p>
-            <LinkedText text={t('finding.onlyHere')} href={manualUrl('docs/admin/README.md')} />
+            <LinkedText
+              text={t('finding.onlyHere')}
+              href={manualOrigin(session.client) + manualUrl('docs/admin/README.md')}
+            />
           </p>
         ) : (
           <Button onClick={() => void copyText(linkOrigin())}>{t('finding.copyAddress')}</Button>

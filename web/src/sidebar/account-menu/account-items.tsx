@@ -23,6 +23,7 @@ import { QuietDialog } from '../../notifications/quiet-hours/quiet-dialog.js';
 import { useQuiet } from '../../notifications/quiet-hours/use-quiet.js';
 import { ScheduledDialog } from '../../conversation/scheduled/scheduled-dialog.js';
 import { scheduledMessages } from '../../conversation/scheduled/scheduled-list.js';
+import { manualOrigin } from '../../session/service-addresses.js';
 import { Standing, runsService, useStanding } from '../../session/service-role.js';
 import { useSession } from '../../session/session-context.js';
 import { useLiveList } from '../../session/use-live-list.js';
@@ -112,7 +113,7 @@ export function AccountItems({ trigger, onShortcuts, onLogOut }: AccountItemsPro
     {
       label: t('menus.help'),
       icon: <HelpIcon size={18} />,
-      onSelect: () => void window.open('/help/', '_blank', 'noopener'),
+      onSelect: () => void window.open(`${manualOrigin(session.session.client)}/help/`, '_blank', 'noopener'),
     },
     { label: t('common.logOut'), icon: <LogOutIcon size={18} />, onSelect: onLogOut },
   ];

@@ -4,7 +4,7 @@ export function LinkedText({ text, href }: { readonly text: string; readonly hre
   return (
     <>
       {before}
-      <a href={href} target={href.startsWith('/help/') ? '_blank' : undefined}>
+      <a href={href} target={href.includes('/help/') ? '_blank' : undefined}>
         {link}
       </a>
       {after}

@@ -181,7 +181,8 @@ export function compile() {
     }
   });
   step('manual', 'building the manual', manualSources, 'dist-help', () => {
-    run(process.execPath, [join('scripts', 'manual', 'build.js')]);
+    const eleventy = join('node_modules', '@11ty', 'eleventy', 'cmd.cjs');
+    run(process.execPath, [eleventy, '--quiet', '--config=scripts/manual/eleventy.config.js']);
   });
   nameBuild();
 }

@@ -1,12 +1,11 @@
 // @ts-check
-import { escapeHtml } from './html.js';
-
 /**
  * Shows a Mermaid flowchart or sequence diagram as a table of its arrows. Mermaid itself is several megabytes, and needs
  * inline styles. A line of another form is shown as it is written.
  * @param {string} source
+ * @param {(text: string) => string} escapeHtml
  */
-export function diagramHtml(source) {
+export function diagramHtml(source, escapeHtml) {
   const [kind = '', ...lines] = source.split('\n').map((line) => line.trim());
   /** @type {Map<string, string>} */
   const names = new Map();

@@ -2,79 +2,63 @@
 // The navigation of a part comes from the lists of links in its README.md, each under its heading. Pages that no list
 // names are grouped by folder, and generated reference comes last.
 import { posix } from 'node:path';
-import { childrenOf, plainText, targetOf } from './pages.js';
 
 /**
- * @typedef {import('./pages.js').Page} Page
- * @typedef {import('./pages.js').Token} Token
- * @typedef {{ label: string, page: Page }} Entry
- * @typedef {{ title: string, entries: Entry[] }} Group
+ * @typedef {import('./page.js').Page} Page
+ * @typedef {import('./page.js').Link} Link
+ * @typedef {{ title: string, links: Link[] }} Group
  */
 
 /**
- * @param {import('./pages.js').Part} part
- * @param {ReadonlyMap<string, Page>} pages
+ * @param {import('./page.js').Part} part
+ * @param {readonly Page[]} pages
  * @returns {Group[]}
  */
-export function navigationOf(part, pages) {
-  const start = pages.get(`docs/${part.folder}/README.md`);
-  if (!start) throw new Error(`docs/${part.folder} has no README.md`);
-  const own = [...pages.values()].filter((page) => page.part === part && page !== start);
-  const unlisted = new Set(own.filter((page) => !page.isGenerated));
+export function navigationOf({ folder }, pages) {
+  const start = pages.find(({ source }) => source === `docs/${folder}/README.md`);
+  if (!start) throw new Error(`docs/${folder} has no README.md`);
+  const own = pages.filter((page) => page.part?.folder === folder && page !== start);
+  const unlisted = new Map(own.filter((page) => !page.isGenerated).map((page) => [page.url, page]));
+  /** @param {Link} link */
+  const take = (link) => {
+    const page = unlisted.get(link.url);
+    unlisted.delete(link.url);
+    // The text of a link in the middle of a sentence makes a poor label.
+    return page ? [/^\p{Lu}/u.test(link.label) ? link : linkTo(page)] : [];
+  };
   // From the end, so that the lists that close the README win over those in its tutorial.
-  const listed = linkLists(start, pages)
-    .reverse()
-    .map(({ title, entries }) => ({ title, entries: entries.filter(({ page }) => unlisted.delete(page)) }))
+  const listed = start.sections
+    .toReversed()
+    .map(({ title, depth, links }) => ({ title: depth === 1 ? 'Guides' : title, links: links.flatMap(take) }))
     .reverse();
-  const rest = [...unlisted].map((page) => {
-    const name = posix.basename(posix.dirname(page.path));
-    const title = name === part.folder ? 'More' : name.charAt(0).toUpperCase() + name.slice(1);
-    return { title, entries: [entryOf(page)] };
+  const rest = [...unlisted.values()].map((page) => {
+    const name = posix.basename(posix.dirname(page.source));
+    const title = name === folder ? 'More' : name.charAt(0).toUpperCase() + name.slice(1);
+    return { title, links: [linkTo(page)] };
   });
   // The index of the API reference lists its other pages.
-  const reference = own.filter(({ isGenerated, path }) => isGenerated && !/reference\/(?!README)/.test(path));
+  const reference = own.filter(({ isGenerated, url }) => isGenerated && !/reference\/./.test(url));
   return merged([
-    { title: '', entries: [{ label: 'Get started', page: start }] },
+    { title: '', links: [{ label: 'Get started', url: start.url }] },
     ...listed,
     ...rest,
-    { title: 'Generated reference', entries: reference.map(entryOf) },
+    { title: 'Generated reference', links: reference.map(linkTo) },
   ]);
 }
 
+/**
+ * @param {readonly Group[]} groups
+ * @param {string} url
+ */
+export function neighborsOf(groups, url) {
+  const links = groups.flatMap((group) => group.links);
+  const index = links.findIndex((link) => link.url === url);
+  return index < 0 ? undefined : { previous: links[index - 1], next: links[index + 1] };
+}
+
 /** @param {Page} page */
-function entryOf(page) {
-  return { label: page.title, page };
-}
-
-/**
- * @param {Page} start
- * @param {ReadonlyMap<string, Page>} pages
- * @returns {Group[]}
- */
-function linkLists(start, pages) {
-  let title = '';
-  return start.tokens.flatMap((token) => {
-    if (token.type === 'heading') title = token.depth === 1 ? 'Guides' : plainText(token);
-    const isList = token.type === 'list' && token.items.every((item) => linksIn(item).length > 0);
-    if (!isList && token.type !== 'table') return [];
-    const entries = linksIn(token).flatMap((link) => {
-      const { path, hash } = targetOf(start, link.href);
-      const page = pages.get(path);
-      if (!page || hash !== '') return [];
-      // The text of a link in the middle of a sentence makes a poor label.
-      const label = plainText(link);
-      return [/^\p{Lu}/u.test(label) ? { label, page } : entryOf(page)];
-    });
-    return [{ title, entries }];
-  });
-}
-
-/**
- * @param {Token} token
- * @returns {import('marked').Tokens.Link[]}
- */
-function linksIn(token) {
-  return token.type === 'link' ? [token] : childrenOf(token).flatMap(linksIn);
+function linkTo({ title, url }) {
+  return { label: title, url };
 }
 
 /**
@@ -83,9 +67,9 @@ function linksIn(token) {
  * @returns {Group[]}
  */
 function merged(groups) {
-  const filled = groups.filter(({ entries }) => entries.length > 0);
+  const filled = groups.filter(({ links }) => links.length > 0);
   return [...new Set(filled.map(({ title }) => title))].map((title) => ({
     title,
-    entries: filled.filter((group) => group.title === title).flatMap(({ entries }) => entries),
+    links: filled.filter((group) => group.title === title).flatMap(({ links }) => links),
   }));
 }

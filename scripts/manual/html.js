@@ -1,5 +1,0 @@
-// @ts-check
-/** @param {string} text */
-export function escapeHtml(text) {
-  return text.replaceAll(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
-}

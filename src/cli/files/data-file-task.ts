@@ -104,7 +104,7 @@ export function incomplete(what: string): CliError {
   return new CliError(
     exitStatus.incomplete,
     `${what} could not be read, so the affected files won't open on a server restored from this copy. ` +
-      'Check the bucket, or the "files" folder in the data folder. In a cluster, use a running node, and wait until "holdfast status" shows no files left to copy.',
+      'Check the bucket, or the "files" folder in the data folder. In a cluster, also make sure that this node is running, and wait until "holdfast status" shows no files left to copy. Then run this command again.',
   );
 }
 

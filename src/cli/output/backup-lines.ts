@@ -6,9 +6,13 @@ import { terminalOr } from './terminal-or.js';
 export function backupScheduleLines(schedule: BackupSchedule | undefined): string[] {
   if (!schedule) return [];
   const { target, overdue, failures, runningOn, lastSuccess: good, lastFailure: bad } = schedule;
+  const time = localTime(schedule.nextTime);
+  const due = overdue
+    ? terminalOr(`overdue (scheduled for ${time})`, `overdue since ${time}`)
+    : `due ${time}`;
   const lines = [
     runningOn === undefined
-      ? `The next backup to ${target} is ${overdue ? 'overdue since' : 'due'} ${localTime(schedule.nextTime)}.`
+      ? `The next backup to ${target} is ${due}.`
       : `A backup to ${target} is running${on(runningOn)}.`,
     good
       ? terminalOr(

@@ -29,7 +29,7 @@ async function tellSecurity(session: CliSession): Promise<void> {
   const how = session.output.commandLine('account codes');
   if (resetTime !== undefined) {
     session.output.note(
-      `An admin reset your two-factor authentication on ${localTime(resetTime)}. If you didn't ask for this, change your password. To set it up again: ${how}`,
+      `An admin reset your two-factor authentication on ${localTime(resetTime)}. If you didn't ask for this, change your password. To turn two-factor authentication back on, run: ${how}`,
     );
     await calls.dismissReset();
   } else if (requiredTime !== undefined && codesTime === undefined && passkeys.length === 0) {

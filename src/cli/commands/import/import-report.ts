@@ -175,7 +175,7 @@ function peopleNotes(people: readonly PlannedPerson[]): readonly string[] {
     ),
     ...note(
       terminalOr(
-        'Not full members in the export, but members here (change with admin role)',
+        'Guests or possible outsiders in the export, but full members here (change with admin role)',
         'No full members there, members here (admin role)',
       ),
       existing.filter(
@@ -245,7 +245,10 @@ function leftOutLines({ label, tally, why: whole }: ConversationReport): readonl
     `    ${amount(count, kind.slice(0, -1))}: ${why === whole ? terminalOr('skipped with the conversation', 'with the conversation') : reasonText(why)}`,
     ...places.map((place) => `      ${place}`),
   ]);
-  if (whole !== undefined) lines.unshift(`    the conversation: ${conversationReasonText(whole)}`);
+  if (whole !== undefined) {
+    const subject = terminalOr('entire conversation skipped', 'the conversation');
+    lines.unshift(`    ${subject}: ${conversationReasonText(whole)}`);
+  }
   const { inFile, leftOut } = tally.counts.messages;
   return lines.length === 0
     ? []

@@ -50,6 +50,7 @@ export const arrows = {
     'cluster/launcher',
     'data',
     'model/content',
+    'model/i18n',
     'platform',
     'server',
     'terminal',

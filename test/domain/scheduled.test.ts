@@ -236,7 +236,7 @@ it('sends what it lists, wherever scheduling was interrupted', async () => {
     const { chat, clock, ann, ben, request, failing } = await start();
     const node = await failing(at, 'killedAfter');
     await expect(node.chat.scheduled.schedule(ann, request('a'))).rejects.toThrow(
-      at < 2 ? 'killed' : 'does not know',
+      at < 2 ? 'killed' : "couldn't confirm",
     );
     const waiting = await chat.scheduled.list(ann);
     listed.push(waiting.length);

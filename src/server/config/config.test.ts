@@ -271,7 +271,7 @@ describe('readConfig', () => {
     [
       '{"limits": {"calls": {"burst": 5}}}',
       {},
-      'limits.calls.per_minute is missing. It must be a whole number.',
+      'limits.calls.per_minute is missing. It must be a whole number of at least 1, or false.',
     ],
     ['{"limits": {"calls": {"burst": 5, "per_minute": 5, "x": 5}}}', {}, 'limits.calls.x is not a known key'],
     ['{"limits": {"streams": 0}}', {}, 'limits.streams must be a whole number of at least 1'],

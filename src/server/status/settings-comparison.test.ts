@@ -54,7 +54,7 @@ it('logs a difference once, and its end', () => {
   const logger = newLogger();
   const node = nodeWith({ url: 'a' }, 'shared', logger);
   for (const url of ['a', 'b', 'b', 'a', 'a']) node.note('beta', nodeWith({ url }).own);
-  expect(logger.warn.mock.calls).toEqual([[{}, expect.stringContaining('beta and this node: url;')]]);
+  expect(logger.warn.mock.calls).toEqual([[{}, expect.stringContaining('beta and this node: url.')]]);
   expect(logger.info).toHaveBeenCalledOnce();
 });
 

@@ -10,6 +10,6 @@ it('finds the ending of a name', () => {
 
 it('names what was pasted or photographed after its time', () => {
   const lastModified = new Date(2026, 4, 3, 14, 5, 9).getTime();
-  expect(sentName({ name: 'image.png', lastModified })).toBe('Picture 2026-05-03 14.05.09.png');
+  expect(sentName({ name: 'image.png', lastModified })).toBe('Image 2026-05-03 14.05.09.png');
   expect(sentName({ name: 'Harbour.png', lastModified })).toBe('Harbour.png');
 });

@@ -14,7 +14,7 @@ export function parseStep(text: string): EscalationStep {
     !words.every((word) => /^(\+email|(hook:)?[^+:]+)$/.test(word))
   )
     throw new InvalidArgumentError(
-      "Write a delay followed by who to notify, such as '5m ann @oncall'. A step can also include +email and one hook:ID.",
+      "Enter a delay, then the people or teams to notify, such as '5m ann @oncall'. You can also add +email to send email, and one hook:ID to call a webhook.",
     );
   return {
     afterSeconds,

@@ -184,8 +184,12 @@ export function addAccountCommands(program: Command): void {
   account
     .command('privacy')
     .description('show or change your privacy settings')
-    .option('--hide <what>', `hide these from others: ${privacyHelp}`, privacyNames)
-    .option('--show <what>', 'show these to others again; takes the same values as "--hide"', privacyNames)
+    .option(
+      '--hide <what>',
+      'hide your "presence" (online status), "typing" or "reading" (read receipts); separate values with commas',
+      privacyNames,
+    )
+    .option('--show <what>', 'undo "--hide"; takes the same values', privacyNames)
     .addHelpText(
       'after',
       `${examples('holdfast account privacy --hide reading', 'holdfast account privacy --show presence,typing')}

@@ -50,10 +50,10 @@ function showCode({ output }: CliSession, { url, code, urlWithCode }: ShownCode,
 export function addSessionCommands(program: Command): void {
   program
     .command('login')
-    .argument('[username]', 'your username; single sign-on only uses it if a new account is created')
+    .argument('[username]', 'your username; with single sign-on, it is only used to name a new account')
     .option('--with <provider>', 'sign in through a browser, using this single sign-on provider')
     .option('--no-browser', 'for single sign-on, print the URL and code instead of opening a browser')
-    .description('sign in; later commands run as this user')
+    .description('sign in, and stay signed in for later commands')
     .addHelpText(
       'after',
       examples(
@@ -138,10 +138,10 @@ export function addSessionCommands(program: Command): void {
 function addDevicesCommand(command: Command): void {
   command
     .argument('[name]', 'the new device name, if you use "--rename"')
-    .option('--revoke <id>', 'sign out this device')
+    .option('--revoke <id>', 'sign out the device with this ID')
     .option('--revoke-others', 'sign out all other devices')
-    .option('--rename <id>', 'rename this device')
-    .option('--confirm <id>', 'confirm that this new device is yours')
+    .option('--rename <id>', 'rename the device with this ID')
+    .option('--confirm <id>', 'confirm that the new device with this ID is yours')
     .description('list, rename or sign out your devices')
     .addHelpText(
       'after',
@@ -192,7 +192,7 @@ function addDevicesCommand(command: Command): void {
         if (strange) {
           const line = (words: string) => output.commandLine(`${words} ${strange.id}`);
           output.note(
-            `A new device has signed in. If it's yours, run: ${line('devices --confirm')}\nIf it isn't, run: ${line('devices --revoke')}\nThen change your password: ${output.commandLine('account password')}`,
+            `A new device has signed in. If it's yours, run: ${line('devices --confirm')}\nIf it isn't, sign it out: ${line('devices --revoke')}\nAfter signing it out, change your password: ${output.commandLine('account password')}`,
           );
         }
       }),

@@ -12,7 +12,7 @@ export function addSecurityCommands(account: Command): void {
   account
     .command('security')
     .description('show your two-factor authentication settings')
-    .option('--forget-devices', 'ask for two-factor authentication again on remembered devices')
+    .option('--forget-devices', 'make remembered devices use two-factor authentication again')
     .addHelpText('after', examples('holdfast account security'))
     .action(
       act<{ readonly forgetDevices?: boolean }>(async (session, _, { forgetDevices }) => {

@@ -123,7 +123,7 @@ export function addAccessCommands(admin: Command): void {
         if (secondFactor && secondFactor !== 'optional') {
           const until = localTime(settings.secondFactorTime + 7 * day);
           session.output.note(
-            `The deadline to set it up is ${until}. Anyone who misses it must set it up at their next sign-in.`,
+            `The deadline to set it up is ${until}. Anyone who misses the deadline must set it up at their next sign-in.`,
           );
         }
       }),

@@ -39,7 +39,7 @@ export function addBotAdminCommands(admin: Command): void {
     'revoke-tokens ann',
   )
     .argument('<person>', 'a username')
-    .option('--id', 'treat <person> as the ID of a deleted account, as shown by "admin bots"')
+    .option('--id', 'for a deleted account: <person> is the account ID shown by "admin bots"')
     .option('--yes', 'skip the confirmation')
     .action(
       administrate<{ id?: boolean; yes?: boolean }>(
@@ -84,7 +84,10 @@ function makerText(maker: BotMaker | undefined): string {
 
 function credentialLine({ bot, isHook, name, maker }: BotCredential): string {
   return printable(
-    `  ${isHook ? terminalOr('webhook to', 'hook to') : 'token'} ${name} of ${bot}, ${makerText(maker)}`,
+    terminalOr(
+      `  ${bot}: ${isHook ? 'webhook to' : 'token'} ${name}, ${makerText(maker)}`,
+      `  ${isHook ? 'hook to' : 'token'} ${name} of ${bot}, ${makerText(maker)}`,
+    ),
   );
 }
 

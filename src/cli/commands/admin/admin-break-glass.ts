@@ -12,7 +12,7 @@ const readinessTexts = {
   untested: 'passkey not tested',
   noPasskey: 'no passkey',
   ineligible: terminalOr(
-    'not eligible: the account is disabled, rejected by the provider, or not linked to one',
+    'not eligible: the account is disabled, not linked to an identity provider, or rejected by its provider',
     'disabled, refused or not linked to a provider',
   ),
 } as const;
@@ -26,7 +26,10 @@ export function addBreakGlassCommand(admin: Command): void {
     'break-glass --add ann ben',
   )
     .option('--add <usernames...>', 'give these people emergency access')
-    .option('--remove <usernames...>', 'remove their emergency access, and end their emergency sessions')
+    .option(
+      '--remove <usernames...>',
+      'remove emergency access from these people, and end their emergency sessions',
+    )
     .action(
       administrate<Options>(async ({ client, session }, _, { add = [], remove = [] }) => {
         const calls = BreakGlassClient.of(client);

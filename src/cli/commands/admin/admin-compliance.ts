@@ -33,7 +33,7 @@ export function addComplianceCommands(admin: Command): void {
 
   command(
     'hold',
-    "list legal holds, or place one to preserve a person's or channel's deleted data",
+    'list legal holds, or place a hold on a person or channel to preserve deleted data',
     'hold ben',
     "hold '#ops' --end",
     'hold',

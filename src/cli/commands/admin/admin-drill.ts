@@ -51,10 +51,7 @@ export function addDrillCommands(admin: Command): void {
     "drill schedule --at 'tomorrow 10:00' --every 4w",
   )
     .option('--to <names...>', toHelp)
-    .option(
-      '--at <time>',
-      'when to send the first drill (default: one interval from now, as set by "--every")',
-    )
+    .option('--at <time>', 'when to send the first drill (default: after the "--every" interval)')
     .option(
       '--every <interval>',
       "how often to repeat the drill, in days or weeks, such as 30d or 4w (default: don't repeat)",

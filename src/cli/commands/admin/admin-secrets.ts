@@ -17,7 +17,7 @@ type Choices = { readonly endSessions: boolean; readonly resetTwoFactor: boolean
 
 const questions = {
   endSessions:
-    'A thief may already be signed in. Signing everyone out ends that session, and replaces the key for push\nnotifications. Devices then get no notifications or urgent messages until people sign in again.\nSign everyone out?',
+    'A thief may already be signed in. Signing everyone out ends all sessions and replaces the key for push\nnotifications. Devices then get no notifications or urgent messages until people sign in again.\nSign everyone out?',
   resetTwoFactor:
     'A stolen disk contains the secrets of authenticator apps. After a reset, people sign in with a passkey\nor a recovery code and set up their app again. Anyone who has neither needs help from an admin.\nReset all authenticator apps?',
 };

@@ -19,7 +19,7 @@ export function addSetupCommands(admin: Command): void {
     'service',
     'service --name Acme --layout team',
   )
-    .option('--name <name>', "the name shown in the web app, including the sign-in page; '' removes it")
+    .option('--name <name>', "the name shown in the web app and on its sign-in page; '' removes it")
     .addOption(
       new Option(
         '--layout <layout>',

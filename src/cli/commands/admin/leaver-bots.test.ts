@@ -50,7 +50,7 @@ it('names the tokens and hooks of a leaver that have not ended', async () => {
     'ann created bot tokens or outgoing webhooks that may still work:',
     '  reader[bot]: token aaaa (read) in #ops',
     '  paused[bot]: webhook to https://ann.example in #ops',
-    "Each channel's owners can replace its tokens and webhooks. To stop a bot now: holdfast admin disable 'reader[bot]'",
+    "Channel owners can replace these tokens and webhooks. To stop a bot now: holdfast admin disable 'reader[bot]'",
   ]);
   expect(await notesFor('cat')).toEqual([]);
 });
@@ -60,6 +60,6 @@ it('leaves out what no longer exists, and says how to end the rest', async () =>
   const credentials = [{ bot: 'reader[bot]', isHook: false, name: 'aaaa (read)', maker }];
   const notes = await notesFor('ann', [{ username: 'reader[bot]', groups: [], useTime: null, credentials }]);
   expect(notes.join()).not.toContain('paused');
-  expect(notes.at(-1)).toBe('To revoke them all: holdfast admin revoke-tokens Ann');
+  expect(notes.at(-1)).toBe('To revoke all of these tokens and webhooks: holdfast admin revoke-tokens Ann');
   expect(await notesFor('ann', [])).toEqual([]);
 });

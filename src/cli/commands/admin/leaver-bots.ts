@@ -46,12 +46,12 @@ export async function noteBotsOf(
   for (const { bot, what } of left) output.note(printable(`  ${bot}: ${what}`));
   const command = output.commandLine(`admin disable ${shellWord(first.bot)}`);
   output.note(
-    `Each channel's owners can replace its tokens and webhooks. To stop a bot now: ${printable(command)}`,
+    `Channel owners can replace these tokens and webhooks. To stop a bot now: ${printable(command)}`,
   );
   const maker = makers.find((one) => one?.username.toLowerCase() === username.toLowerCase());
   if (!maker) return;
   const revoke = output.commandLine(`admin revoke-tokens ${shellWord(maker.username)}`);
-  output.note(`To revoke them all: ${printable(revoke)}`);
+  output.note(`To revoke all of these tokens and webhooks: ${printable(revoke)}`);
 }
 
 function isSame(one: Named, other: Named): boolean {

@@ -21,7 +21,7 @@ export function replacedText({ id, count }: Item): string {
     unsubscribe_links: `Replaced the unsubscribe links for ${amount(count, 'email address', 'email addresses')}. Links in earlier emails no longer work.`,
     channel_invitations: `Revoked ${amount(count, 'channel invite link')}. Members can create new ones.`,
     remembered_devices: `Cleared the remembered devices of ${amount(count, 'account')}. Two-factor authentication is required again at the next sign-in.`,
-    authenticator_apps: `Reset the authenticator apps of ${amount(count, 'account')}. Tell people to sign in with a passkey or a recovery code, and to set up their app again. For anyone who has lost both: ${programName()} admin reset-second-factor NAME`,
+    authenticator_apps: `Reset the authenticator apps of ${amount(count, 'account')}. Tell people to sign in with a passkey or a recovery code, and to set up their app again. If someone has neither a passkey nor a recovery code, run: ${programName()} admin reset-second-factor NAME`,
     sessions: `Ended ${amount(count, 'session')}. Devices get no notifications or urgent messages until people sign in again, so you should immediately tell everyone who is on call.`,
   };
   return texts[id] ?? printable(id);
@@ -33,23 +33,23 @@ export function remainingText({ id, count, names }: Item): string {
   const list = `${printable(names.slice(0, shownNames).join(', '))}${more}`;
   const program = programName();
   const texts: Readonly<Record<string, string>> = {
-    older_nodes: `Upgrade ${list} now, then run this command again. Until they restart, nodes on version 0.4.0 or older keep using the old secret to sign links. They accept anything signed with it, including sign-ins, and upgraded nodes reject their links.`,
+    older_nodes: `Upgrade ${list} now, then run this command again. A node on version 0.4.0 or older keeps using the old signing secret until it restarts. That node accepts anything signed with the old secret, including sign-ins. Upgraded nodes reject the links that it creates.`,
     unavailable_nodes: `These nodes are unavailable: ${list}. They will get the new secrets when they reconnect. If one of them was stolen, remove it with "${program} node remove" and run this command again.`,
     node_secrets: `The nodes still use their old secrets to authenticate each other. Check the cluster with "${program} status", then run this command again.`,
     authority_rotation: `The cluster is still rotating its certificate authority (CA). Until that finishes, a thief who can connect to a Raft port can read the new secrets. Run "${program} node rotate-authority" to wait for the rotation, then run this command again.`,
-    authority_due: `A rotation of the cluster's certificate authority (CA) is due but has not begun, so a thief who can connect to a Raft port can read the new secrets. Run "${program} node rotate-authority", then run this command again.`,
+    authority_due: `The cluster's certificate authority (CA) still needs to be rotated. Until it is, a thief who can connect to a Raft port can read the new secrets. Run "${program} node rotate-authority", then run this command again.`,
     authority: `This command does not replace the cluster's certificate authority (CA). If a node's disk was stolen or copied and that node is still in the cluster, remove it with "${program} node remove", which also rotates the CA. Then run this command again.`,
     locked_out: `These people have no passkey or recovery code left: ${list}. Verify each person's identity, then run "${program} admin reset-second-factor NAME".`,
     authenticator_apps: `The authenticator apps of ${amount(count, 'account')} were not reset, so a thief can generate valid codes. To reset the apps, run this command with --reset-two-factor.`,
-    passwords: `A thief can try to crack the password hashes of ${amount(count, 'account')}. Have people change their passwords and create new recovery codes, admins first.`,
+    passwords: `A thief can try to crack the password hashes of ${amount(count, 'account')}. Have people change their passwords and create new recovery codes. Start with the admins.`,
     push_key: `The key for push notifications is unchanged, so a thief can send fake notifications to ${amount(count, 'device')}. To replace the key, make sure all nodes are on the current version, then run this command with --end-sessions.`,
-    hooks: `The signing secrets of ${amount(count, 'outgoing webhook')} are unchanged, because receivers would reject new ones. Have channel owners recreate the webhooks and update the receivers. To list the webhooks, run "${program} admin bots".`,
+    hooks: `The signing secrets of ${amount(count, 'outgoing webhook')} are unchanged, because new secrets would make the receiving services reject requests. Have channel owners recreate the webhooks and give the new secrets to those services. To list the webhooks, run "${program} admin bots".`,
     bot_tokens: `Kept ${amount(count, 'bot token')}, so alerts still arrive. A stolen disk doesn't reveal tokens, because only their hashes are stored. Replace the tokens only if the machine was compromised while it was running.`,
     certificates: `Replace the keys and certificates in ${list}, and revoke the old ones. If the nodes use these certificates to authenticate each other, switch to a new certificate authority (CA), then run this command again.`,
-    acme: `Replace the ACME account and the public certificates with "${program} certs renew --new-account". First read "After a key is stolen" in docs/admin/tls.md.`,
+    acme: `Read "After a key is stolen" in docs/admin/tls.md. Then run "${program} certs renew --new-account" to replace the ACME account and the public certificates.`,
     configuration: `These settings contain credentials: ${list}. Get new credentials from each provider, then update the configuration of every server.`,
     refresh_tokens:
-      "Revoke people's refresh tokens at your sign-in provider. Sign everyone out first. Otherwise, Holdfast may suspend an account when the provider rejects its token.",
+      'Sign everyone out, then revoke their refresh tokens at your sign-in provider. If you revoke a token while its user is still signed in, Holdfast may suspend their account.',
   };
   return texts[id] ?? printable(id);
 }

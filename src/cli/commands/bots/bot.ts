@@ -107,7 +107,7 @@ export function addBotCommands(program: Command): void {
     .action(
       act<{ yes?: boolean }>(async (session, [group = '', name = ''], { yes }) => {
         const bots = await botsOf(session, group);
-        const effect = `${printable(name)} is managed by another channel. If you add the bot, that channel's owners can read this channel, and so can anyone who has one of the bot's tokens`;
+        const effect = `${printable(name)} is managed by another channel. If you add the bot, the other channel's owners can read the messages here. So can anyone who has one of the bot's tokens`;
         await confirm(session, {
           question: `${effect}. Add the bot?`,
           effect,
@@ -335,7 +335,9 @@ function printToken({ output }: CliSession, username: string, made: CreatedToken
       `Tools with a PagerDuty integration can send events to ${printable(url.replace(/\/hooks\/[\w-]+$/, '/v2/enqueue'))} instead. The integration key is the part of the webhook URL after /hooks/. Warning and info events are not marked as urgent.`,
     );
   if (scope === 'post' && others.length > 0)
-    output.note('This URL also works with the address of any other server in the cluster.');
+    output.note(
+      'You can replace the host in the webhook URL with the address of any other server in the cluster.',
+    );
 }
 
 async function createHook(

@@ -21,9 +21,9 @@ export function addBackupCommands(program: Command): void {
     .command('backup')
     .argument(
       '[file]',
-      'the file to create, or - for standard output; with "--list" or "--verify", this is the backup to read',
+      'the file to create, or "-" for standard output; with "--list" or "--verify": the existing backup to read',
     )
-    .argument('[config]', "the server's configuration file, if this machine has several")
+    .argument('[config]', "the server's configuration file, if this machine runs several servers")
     .option('--node-id <id>', 'the ID of the cluster node on this machine')
     .addOption(
       new Option(
@@ -34,7 +34,7 @@ export function addBackupCommands(program: Command): void {
         .conflicts(['now', 'list', 'verify']),
     )
     .addOption(
-      new Option('--now', 'run a scheduled backup now, instead of writing a file').conflicts([
+      new Option('--now', 'back up to the configured folder or bucket now, instead of to a file').conflicts([
         'list',
         'verify',
       ]),
@@ -107,7 +107,7 @@ function withSourceOptions(command: Command): Command {
   return command
     .option(
       '--identity <file>',
-      'decrypt the backup with the private key in this file, created by age-keygen; use - for standard input',
+      'the age-keygen private key file that decrypts the backup, or "-" for standard input',
       collect,
     )
     .option('--snapshot <name>', 'the snapshot to use (default: the newest)')

@@ -106,7 +106,7 @@ async function tellServer(session: CliSession, server: Server, time: number): Pr
       (error: unknown) => {
         if (!(error instanceof Error && 'code' in error)) throw error;
         session.output.note(
-          `The backup succeeded, but could not be recorded as the latest one: ${error.message}`,
+          `The backup succeeded, but the time of the last backup could not be updated: ${error.message}`,
         );
       },
     );
@@ -120,7 +120,7 @@ async function tellServer(session: CliSession, server: Server, time: number): Pr
   } catch (error) {
     if (!(error instanceof ClientError)) throw error;
     session.output.note(
-      `The backup succeeded, but could not be recorded as the latest one: ${error.message}`,
+      `The backup succeeded, but the time of the last backup could not be updated: ${error.message}`,
     );
   } finally {
     await opened.close();

@@ -17,7 +17,7 @@ export function addTransferCommands(program: Command): void {
   program
     .command('export')
     .argument('<file>', 'the file to create, or - for standard output')
-    .argument('[config]', "the server's configuration file, if this machine has several")
+    .argument('[config]', "the server's configuration file, if this machine runs several servers")
     .option('--node-id <id>', 'the ID of the cluster node on this machine')
     .description("export a server's data to a file, without sessions")
     .addHelpText(

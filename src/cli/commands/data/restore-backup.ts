@@ -69,7 +69,7 @@ function nextSteps({ server, config }: RestoreOutcome): string[] {
   return [
     start,
     terminalOr(
-      `Set "await_restore": true on any node that might start before ${nodeId}. Otherwise it starts with an empty workspace.`,
+      `Set "await_restore": true on any node that might start before ${nodeId}. Without this setting, such a node starts with an empty workspace.`,
       `Nodes that may start before ${nodeId} need "await_restore": true, or they serve an empty cluster.`,
     ),
   ];

@@ -39,7 +39,7 @@ export function addEscalationCommand(program: Command): void {
     .option('--repeat <time>', 'how often to repeat notifications, from 30s to 1h', seconds)
     .option(
       '--step <step>',
-      "a delay and who to notify, such as '5m ann @oncall'; add +email to send email, or hook:ID to call a webhook; repeat this option for each step",
+      "a delay, then the people or teams to notify, such as '5m ann @oncall'; add +email to send email, or hook:ID to call a webhook; repeat this option for each step",
       appendStep,
     )
     .addOption(new Option('--clear-steps', 'remove all steps').conflicts('step'))

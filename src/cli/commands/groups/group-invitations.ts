@@ -27,7 +27,7 @@ export function addInvitationCommands(group: Command): void {
     .argument('<channel>', groupHelp)
     .option('--uses <count>', 'how many people can use the link (default: no limit)', countFrom1)
     .option('--days <count>', 'days until the link expires, up to 30 (default: 7)', countFrom1)
-    .option('--with-history', 'let people who use the link read the same message history as you')
+    .option('--with-history', 'let people who join with the link read all the earlier messages that you can')
     .description('create an invite link to a channel')
     .addHelpText(
       'after',
@@ -48,7 +48,7 @@ export function addInvitationCommands(group: Command): void {
         const who = uses === undefined ? 'Anyone' : uses === 1 ? 'One person' : `Up to ${uses} people`;
         const until = localTime(invitation.expireTime);
         session.output.note(
-          `${who} can use this link to join ${printable(nameOf(found))}. It expires on ${until}. To use it: ` +
+          `${who} can use this link to join ${printable(nameOf(found))}. The link expires on ${until}. To join, run: ` +
             `${programName()} channel join ${shellWord(link)}`,
         );
       }),

@@ -113,7 +113,7 @@ export function addMemberCommands(group: Command): void {
     .command('add')
     .argument('<channel>', groupHelp)
     .argument('<people...>', 'usernames, or teams such as @oncall')
-    .option('--with-history', 'let the new members read the same message history as you')
+    .option('--with-history', 'let the new members read all the earlier messages that you can')
     .description('add people to a channel')
     .addHelpText('after', examples("holdfast channel add '#ops' ben cleo"))
     .action(

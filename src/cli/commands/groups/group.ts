@@ -295,10 +295,9 @@ function withSettings(command: Command): Command {
     .addOption(new Option('--posting <who>', 'who can post').choices(['all', 'moderators']))
     .addOption(new Option('--adding <who>', 'who can add and invite people').choices(['all', 'moderators']))
     .addOption(
-      new Option('--titles <rule>', 'whether every new message must start a thread with a title').choices([
-        'required',
-        'optional',
-      ]),
+      new Option('--titles <rule>', 'whether every new message must have a title and start a thread').choices(
+        ['required', 'optional'],
+      ),
     );
 }
 

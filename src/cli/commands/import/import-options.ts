@@ -43,12 +43,12 @@ export function withImportOptions(command: Command): Command {
     .option('--yes', 'skip the dry run and the confirmation when importing from Slack or Mattermost')
     .option(
       '--same <names>',
-      "people who already have an account here, separated by commas; write ben=benjamin if ben's account here is benjamin; use '*' to match everyone by username",
+      "people who already have a Holdfast account, separated by commas; ben=benjamin matches ben in the export to the account benjamin; '*' matches everyone by username",
       names,
     )
     .option(
       '--separate <names>',
-      'people who need a new account because someone else here has their username; use \'*\' for everyone not listed in "--same"',
+      'people who need a new account because their username belongs to someone else in Holdfast; use \'*\' for everyone not listed in "--same"',
       names,
     )
     .option(
@@ -60,7 +60,7 @@ export function withImportOptions(command: Command): Command {
     .option('--download', 'download the files that a Slack export links to')
     .option(
       '--download-from <address>',
-      "download files from this address instead of Slack; use this if the export's file links point there",
+      "the server to download files from, if the export's file links don't point to Slack",
       origin,
     )
     .option(
@@ -68,7 +68,7 @@ export function withImportOptions(command: Command): Command {
       'a name that distinguishes this Slack workspace or Mattermost server from one imported earlier',
       sourceName,
     )
-    .option('--new-links', 'print a password link for each person who has no password yet');
+    .option('--new-links', 'print a link to set a password for each person who does not have one yet');
 }
 
 /** Imports what another program has written. Returns false if the file is nothing of that kind. */

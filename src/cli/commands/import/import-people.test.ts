@@ -59,7 +59,7 @@ it('says how to go on with an import that was interrupted', async () => {
   expect(await run('ben')).toEqual([
     'ann  /ann',
     '(2 of 3 accounts created. Run the same command again to create the rest.)',
-    "(Keep the links printed so far. They won't be printed again, but --new-links creates new ones.)",
+    "(Keep the links printed so far. They won't be printed again. If you lose them, use --new-links to create new ones.)",
     '(To get a link for ben: npx holdfast admin reset ben --config chat.json)',
   ]);
 });

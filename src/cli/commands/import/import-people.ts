@@ -56,13 +56,13 @@ export async function importTable(
   const { people, gone, ignored, guessed } = await readTable(file);
   if (guessed !== undefined)
     output.note(
-      `This file is not UTF-8, so it was read as Windows-1252. Check this word: ${printable(guessed)}. If it looks wrong, save the file as "CSV UTF-8".`,
+      `This file is not UTF-8, so it was read as Windows-1252. Check that this word from the file looks right: ${printable(guessed)}. If it doesn't, save the file as "CSV UTF-8".`,
     );
   if (ignored.length > 0) output.note(`Ignored columns: ${printable(ignored.join(', '))}.`);
   if (gone.length > 0) {
-    output.note(`Skipped because the file lists them as bots or inactive: ${some(gone)}.`);
+    output.note(`These users were skipped, because the file lists them as bots or inactive: ${some(gone)}.`);
     output.note(
-      `If any of them already has an account, it stays active. To disable it: ${output.commandLine('admin disable NAME')}`,
+      `If any of them already has an account, that account stays active. To disable it, run: ${output.commandLine('admin disable NAME')}`,
     );
   }
   const shows = process.stderr.isTTY && session.options.json !== true;
@@ -94,7 +94,7 @@ export async function importTable(
   output.note(`${countOf(add.length)} created.`);
   if (latest > 0)
     output.note(
-      `Send each person their own link to set a password. Each link works once, until ${localTime(latest)}.`,
+      `Send each person their own link to set a password. Each link works once and expires on ${localTime(latest)}.`,
     );
 }
 
@@ -137,7 +137,7 @@ export async function createAll(
     // It prints links only for the accounts that it creates.
     if (latest > 0)
       output.note(
-        "Keep the links printed so far. They won't be printed again, but --new-links creates new ones.",
+        "Keep the links printed so far. They won't be printed again. If you lose them, use --new-links to create new ones.",
       );
     if (waiting !== '')
       output.note(`To get a link for ${printable(waiting)}: ${output.commandLine(`admin reset ${waiting}`)}`);

@@ -82,7 +82,7 @@ export function undecidedText(people: readonly PlannedPerson[]): string {
     const { name } = taken[0];
     lines.push(
       `These usernames already exist here: ${listed(taken.map(described))}.`,
-      "If you match the wrong person, they get someone else's private conversations. Choose for each username:",
+      "Choose one of these options for each username. Be careful: a wrong match gives someone another person's private conversations.",
       `  --same ${name}        same person (for a different account: --same ${name}=NAME; for all known members of the exported workspace: --same '*')`,
       `  --separate ${name}    different person, who gets a new account (for all: --separate '*')`,
     );
@@ -91,7 +91,7 @@ export function undecidedText(people: readonly PlannedPerson[]): string {
     const { name, outcome } = other[0];
     lines.push(
       `These people were imported earlier with different email addresses: ${listed(other.map(described))}.`,
-      `If only their addresses changed, add --same ${name}=${outcome.username}. If this export is from a different server, add --source NAME.`,
+      `If they are the same people with new addresses, add --same ${name}=${outcome.username}. If this export is from a different server, add --source NAME.`,
       'If the username now belongs to someone else, rename that person in Slack or Mattermost and export again.',
     );
   }
@@ -138,35 +138,35 @@ function peopleNotes(people: readonly PlannedPerson[]): readonly string[] {
     ),
     ...note(
       terminalOr(
-        'Imported as disabled (to activate, use admin enable and admin reset)',
+        'Imported as disabled (to activate an account, run "admin enable", then "admin reset")',
         'Disabled until they are claimed (admin enable, admin reset)',
       ),
       fresh.filter(({ request }) => request.inactive),
     ),
     ...note(
       terminalOr(
-        'Imported as guests, because the export does not show that they were full members (change with admin role)',
+        'Imported as guests, because the export does not show that they were full members (run "admin role" to change a role)',
         'Guests here, because the export does not show that they were full members (admin role)',
       ),
       fresh.filter(({ person, request }) => request.guest && person.kind !== 'guest'),
     ),
     ...note(
       terminalOr(
-        'Admins in the export, imported as members (change with admin role)',
+        'Admins in the export, imported as members (run "admin role" to change a role)',
         'Administrators there, members here (admin role)',
       ),
       fresh.filter(({ person }) => person.administrator),
     ),
     ...note(
       terminalOr(
-        'Deactivated in the export, but active here (change with admin disable)',
+        'Deactivated in the export, but active here (run "admin disable" to disable an account)',
         'Deactivated there, active here (admin disable)',
       ),
       existing.filter(({ person, outcome }) => person.deactivated && outcome.canOwn),
     ),
     ...note(
       terminalOr(
-        'Deactivated in the export, but may still have guest access here (change with admin disable)',
+        'Deactivated in the export, but may still have guest access here (run "admin disable" to disable an account)',
         'Deactivated there, guests here unless they are disabled (admin disable)',
       ),
       existing.filter(
@@ -175,7 +175,7 @@ function peopleNotes(people: readonly PlannedPerson[]): readonly string[] {
     ),
     ...note(
       terminalOr(
-        'Guests or possible outsiders in the export, but full members here (change with admin role)',
+        'Full members here, but guests or possibly external users in the export (run "admin role" to change a role)',
         'No full members there, members here (admin role)',
       ),
       existing.filter(
@@ -232,7 +232,7 @@ function conversationNotes({ label, renamedFrom, beside, tally }: ConversationRe
     ...(tally.late > 0
       ? [
           terminalOr(
-            `${label}: ${amount(tally.late, 'message')} imported out of order, after newer messages. Each one starts with its original time.`,
+            `${label}: ${amount(tally.late, 'message')} imported out of order, after newer messages. The original send time is shown at the start of each message.`,
             `${label}: ${amount(tally.late, 'message')} after newer ones, each with its time before its text.`,
           ),
         ]

@@ -120,13 +120,13 @@ it.each([
 
 it('does not guess whether somebody has left', () => {
   expect(() => read('username,Enabled\nben,yes\ncat,\n')).toThrow(
-    'line 3: the column Enabled must say yes or no',
+    'line 3: the value in the Enabled column must be yes or no',
   );
   expect(() => read('username,Deactivated\nben,2024-03-01\n')).toThrow(
-    'line 2: the column Deactivated must say yes or no',
+    'line 2: the value in the Deactivated column must be yes or no',
   );
   expect(() => read('username,Status\nben,0\n')).toThrow(
-    'line 2: the column Status must say active or disabled',
+    'line 2: the value in the Status column must be active or disabled',
   );
   expect(read('username,Enabled\nben,\ncat,\n')).toEqual(['ben', 'cat']);
 });

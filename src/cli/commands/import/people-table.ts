@@ -100,7 +100,7 @@ function leaverTest(head: readonly string[], rows: readonly Row[]): (row: Row) =
       if (isGone !== undefined) return isGone;
       const words = state === 'status' ? 'active or disabled' : 'yes or no';
       throw new TableError(
-        `line ${line}: the column ${title} must say ${words}. Fix the cell or remove the column.`,
+        `line ${line}: the value in the ${title} column must be ${words}. Fix the cell or remove the column.`,
       );
     });
 }

@@ -29,7 +29,7 @@ export function addChatCommand(program: Command): void {
       act<{ readonly exec?: string }>(async (session, _, { exec }) => {
         const { stdin, stdout, stderr, env } = process;
         if (!stdin.isTTY || !stdout.isTTY || env.TERM === 'dumb') {
-          const instead = `Run "${programName()} --help" for commands that work without one.`;
+          const instead = `Run "${programName()} --help" for commands that work without a terminal.`;
           throw new CliError(exitStatus.usage, `The chat command needs a terminal. ${instead}`);
         }
         // Loaded on demand, because of its size. In production mode React skips its checks for developers.

@@ -50,7 +50,7 @@ export function addWatchCommand(program: Command): void {
     )
     .option(
       '--changes',
-      'include edits, reactions and pins (always on in a terminal); with "--json", also include changes to your drafts and other personal data',
+      'include edits, reactions and pins (a terminal always shows these); with "--json", also include changes to your drafts and other personal data',
     )
     .description('print new messages as they arrive, until you press Ctrl-C')
     .addHelpText(

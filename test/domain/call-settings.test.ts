@@ -41,7 +41,7 @@ it.each([
   [{ stun: ['stun://a.example'] }, 'must be a URL such as stun:HOST:3478'],
   [{ turn: ['a.example:3478'] }, 'must be a URL such as turn:HOST:3478'],
   [{ turn: ['turn:a.example'] }, 'calls.turn_secret is missing'],
-  [{ relay_only: true }, 'calls.relay_only needs a server in "turn"'],
+  [{ relay_only: true }, 'calls.relay_only requires at least one server in "turn"'],
 ])('refuses %j', async (calls, sentence) => {
   await expect(callsOf(calls)).rejects.toThrow(sentence);
 });

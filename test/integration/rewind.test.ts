@@ -175,7 +175,7 @@ itLong('the command line and the terminal client offer lost messages, and a logo
 
   await service.serve('old');
   expect((await shell.run(['read', 'ben'])).err).toMatch(/data is older[^]*logout/);
-  await screen.shows('This server lacks recent data');
+  await screen.shows('Server data is outdated');
   expect(await shell.run(['logout'])).toMatchObject({ status: 0 });
   expect(await shell.run(['login', 'ann'], `${password}\n`)).toMatchObject({ status: 0 });
 });

@@ -25,7 +25,7 @@ it('changes the password, ends other sessions, and asks to log in again when its
   const isMarked = () => /▌.*the old phone/.test(screen.text);
   if (!isMarked()) screen.type(down);
   await screen.until('it is marked', isMarked);
-  await screen.answer(['the old phone', 'x'], ['Sign out that device?', 'x']);
+  await screen.answer(['the old phone', 'x'], ['Sign out the selected device?', 'x']);
   // The account was not used on it before.
   await screen.shows('Change password');
   await expect(clientOf(servers).as(phone.saved.token).listSessions()).rejects.toMatchObject({

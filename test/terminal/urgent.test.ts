@@ -46,7 +46,7 @@ it('offers no edit of a message that has only lost its urgency, which would send
     ['as a regular message', escape],
     ['choose', `${escape}[Ae`],
     ['was already sent', 'x'],
-    ["The message was sent and won't be deleted.", 'x'],
+    ["The message was already sent. Discarding the notice won't delete it.", 'x'],
   );
   await screen.shows('Discarded.');
 });

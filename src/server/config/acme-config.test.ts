@@ -24,7 +24,7 @@ it.each([
   [{ url: 'https://192.0.2.1' }, 'a domain name'],
   [{ acme: { directory: 'http://a.test' } }, 'starts with https://'],
   [{ acme: { email: 'ops' } }, 'must be an email address'],
-  [{ distributed_mode: true, peers: { a: 'localhost:9888' } }, 'requires "peer_port" to be set'],
+  [{ distributed_mode: true, peers: { a: 'localhost:9888' } }, 'requires a separate "peer_port"'],
 ])('refuses %j', async (settings, message) => {
   await expect(read(settings)).rejects.toThrow(message);
 });

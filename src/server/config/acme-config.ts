@@ -61,7 +61,7 @@ export function readAcme(
   if ((file.peer_port ?? file.port) === file.port && peers.some(showsPublic)) {
     throw source.error(
       ['acme'],
-      'requires "peer_port" to be set in this cluster, because nodes cannot use public certificates to connect to each other',
+      'requires a separate "peer_port" in this cluster, because nodes cannot use public certificates to connect to each other',
     );
   }
   const variable = env.HOLDFAST_ACME_DIRECTORY ?? '';

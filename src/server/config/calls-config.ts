@@ -34,7 +34,7 @@ export function readCalls(
   env: Readonly<Record<string, string | undefined>>,
 ): CallOptions {
   if (turn.length === 0) {
-    if (only) throw source.error(['calls', 'relay_only'], 'needs a server in "turn"');
+    if (only) throw source.error(['calls', 'relay_only'], 'requires at least one server in "turn"');
     return { enabled, stun };
   }
   const secret = findSecret(source, {

@@ -94,7 +94,7 @@ export class ConfigFile {
     if (offset < 0) return;
     throw new ConfigError(
       `${this.name}: ` +
-        `${this.line(offset)} contains a private key, which must not be stored on a server. "backup.recipients" needs the public key, which "age-keygen -y KEYFILE" prints.`,
+        `${this.line(offset)} contains a private key, which must not be stored on a server. "backup.recipients" needs the public key. To print the public key, run "age-keygen -y KEYFILE".`,
     );
   }
 

@@ -238,7 +238,11 @@ describe('readConfig', () => {
       'providers.0.admit is missing, so anyone',
     ],
     [providerWith({ scopes: ['email'] }), {}, 'providers.0.scopes must contain "openid"'],
-    [providerWith({ parameters: { state: 'a' } }), {}, 'parameters.state is set by Holdfast itself'],
+    [
+      providerWith({ parameters: { state: 'a' } }),
+      {},
+      'parameters.state cannot be changed, because it is set by Holdfast itself',
+    ],
     [providerWith({ id: 'Our SSO' }), {}, 'providers.0.id must contain only lowercase letters'],
     ['{"port": null}', {}, 'port must be a whole number'],
     ['{"web_port": 65536}', {}, 'web_port must be a whole number'],

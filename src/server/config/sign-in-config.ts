@@ -122,7 +122,11 @@ export function readSignIn(
       if (seen.has(id)) throw source.error([...at, 'id'], `"${id}" is already used by another provider`);
       seen.add(id);
       const fixed = Object.keys(parameters).find((key) => ownParameters.has(key));
-      if (fixed !== undefined) throw source.error([...at, 'parameters', fixed], 'is set by Holdfast itself');
+      if (fixed !== undefined)
+        throw source.error(
+          [...at, 'parameters', fixed],
+          'cannot be changed, because it is set by Holdfast itself',
+        );
       const needsGroups = Object.keys(groups).length > 0 || admit.length > 0;
       if (needsGroups && given.groups_claim === undefined)
         throw source.error(

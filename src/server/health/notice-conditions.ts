@@ -13,9 +13,8 @@ export function noticeConditions(nodeId: string, kinds: ReadonlySet<string>): Co
   if (kinds.has('step-emptied'))
     conditions.push({
       ...{ id: 'STEP_UNOWNED', severity: 'warning', nodeId },
-      message:
-        'An escalation step has no one to notify, and there is no channel or workspace owner to warn about it.',
-      remedy: 'Find the channel in the log, and give it an owner.',
+      message: 'An escalation step has no one to notify, and no channel or workspace owner could be warned.',
+      remedy: 'Check the log to see which channel is affected, and give that channel an owner.',
     });
   return conditions;
 }

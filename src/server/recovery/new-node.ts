@@ -78,7 +78,7 @@ export async function planConfig(
   await Promise.all([path, dirname(path)].map(async (one) => access(one, constants.W_OK))).catch(
     (cause: unknown) => {
       throw new StartError(
-        `${file.path} cannot be written. Add ${JSON.stringify(settingsOf(node, file)).slice(1, -1)} to it yourself, then run this command again.`,
+        `${file.path} cannot be written. Add ${JSON.stringify(settingsOf(node, file)).slice(1, -1)} to the file manually, then run this command again.`,
         { cause },
       );
     },

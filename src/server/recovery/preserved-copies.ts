@@ -84,7 +84,7 @@ export class PreservedCopies {
       withDataSource(config, options, async (now) => {
         if ((await incarnationOf(old)) !== (await incarnationOf(now)))
           throw new StartError(
-            `${folder} cannot be compared with the cluster's data, because this node does not have that data. Wait until the node has rejoined, or use --export.`,
+            `${folder} cannot be compared with the cluster's data, because this node has no copy of the cluster's data. Wait until the node has rejoined, or use --export.`,
           );
         // Chunks are checked by their hashes, so each side can use those of the other.
         const blobs: Pick<BlobStore, 'read'> = {

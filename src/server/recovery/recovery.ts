@@ -93,7 +93,7 @@ export class Recovery {
       const report = existsSync(this.folder) ? undefined : await readReport(this.staged.folder);
       if (report && this.options.withoutSessions && report.sessions)
         throw new StartError(
-          'an interrupted recovery was started without --no-sessions. Finish it without that option, then run it again with --no-sessions.',
+          'an interrupted recovery was started without --no-sessions. Run this command without that option to finish the recovery, then run it again with --no-sessions.',
         );
       if (report) await this.install();
       const outcome = report ? { report, already: false } : await this.recoverIfNeeded();

@@ -73,7 +73,7 @@ export class StagedNode {
     const needed = copies * (size + packBytes) + (files.s3 && !files.s3.retire ? 0 : fileBytes) + fileReserve;
     if (needed > bavail * bsize)
       throw new StartError(
-        `the disk for ${serverData} needs ${Math.ceil((needed - bavail * bsize) / 2 ** 20)} MiB more free space, because recovery keeps the old folder`,
+        `the disk for ${serverData} needs ${Math.ceil((needed - bavail * bsize) / 2 ** 20)} MiB more free space, because recovery keeps the old data folder alongside the new one`,
       );
   }
 

@@ -137,7 +137,7 @@ export class Survivors {
       if (members.length > 0 && this.isMajority(names))
         throw new StartError(
           `a majority of the nodes is reachable (${names.join(', ')}), so there is nothing to recover. ` +
-            `Start ${nodeId} if it is stopped${this.isOwnIntact ? '' : ', so that it repairs itself'}, and replace any failed machines (docs/admin/failures.md).`,
+            `If ${nodeId} is stopped, start it${this.isOwnIntact ? '' : ' so that it repairs itself'}. Replace any failed machines (docs/admin/failures.md).`,
         );
       const led = up.find(({ hasLeader }) => hasLeader);
       if (!led) return members;
@@ -283,8 +283,8 @@ export function mayBeOtherCluster({ state }: Pick<Copy, 'state'>): boolean {
 export function secondCluster(others: readonly Pick<Copy, 'nodeId' | 'place'>[]): StartError {
   const names = others.map(({ nodeId, place }) => `${nodeId} (${place})`).join(', ');
   return new StartError(
-    `this could create a second live cluster, because ${names} may belong to a cluster that is still working or has already been recovered. ` +
-      'Run "holdfast status" there, and join that cluster if it works. ' +
+    `recovering could create a second live cluster, because ${names} may belong to a cluster that is still working or has already been recovered. ` +
+      'Run "holdfast status" on each machine listed. If its cluster is working, join that cluster instead. ' +
       'If you are sure that no such cluster exists, add --allow-second-cluster.',
   );
 }

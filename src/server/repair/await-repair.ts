@@ -92,7 +92,7 @@ export async function awaitRepair(wait: RepairWait): Promise<{ learnerId: string
     throw new EngineError(
       'DUPLICATE',
       `${folder.path} is a damaged or old copy of the data folder of ${nodeId}, and must not be started at a new address. ` +
-        'Move it somewhere else, and replace the node (docs/admin/failures.md).',
+        'Move the folder somewhere else, and replace the node (docs/admin/failures.md).',
     );
   let notice: RepairNotice | undefined;
   const began = performance.now();

@@ -10,7 +10,7 @@ const machineFault =
 const verdicts: readonly (readonly [RegExp, Damage])[] = [
   [
     /tocommit\(\d+\) is out of range/,
-    { kind: 'rolled-back', detail: 'the leader remembers that this node had newer data' },
+    { kind: 'rolled-back', detail: 'the leader reports that this node previously had newer data' },
   ],
   [
     /conflict with committed entry/,

@@ -36,8 +36,8 @@ export function damageConditions(node: DamagedNode, waiting?: string): Condition
     ...{ id: 'NODE_DAMAGED', severity: 'critical', nodeId },
     message: `${nodeId} is out of service because ${describeDamage(node)}.${waiting === undefined ? '' : ` Its repair is on hold: ${withPeriod(waiting)}`}`,
     remedy: diskFailing
-      ? 'It will not repair itself until an operator steps in.'
-      : 'Keep it running. It repairs itself as long as a majority of the nodes is healthy.',
+      ? 'The node will not repair itself until an operator steps in.'
+      : 'Keep the node running. It repairs itself as long as a majority of the nodes is healthy.',
   };
   const failing: Condition = {
     ...{ id: 'DISK_FAILING', severity: 'critical', nodeId },
@@ -73,7 +73,7 @@ export function nodeRepairing(nodeId: string): Condition {
   return {
     ...{ id: 'NODE_REPAIRING', severity: 'warning', nodeId },
     message: `${nodeId} is copying data from the other nodes and is not a voting member yet.`,
-    remedy: 'Keep it and the other nodes running.',
+    remedy: 'Keep that node and the other nodes running.',
   };
 }
 
@@ -89,10 +89,10 @@ export function nodeRepaired(nodeId: string, time: number): Condition {
 export function nodeRolledBack(nodeId: string, witness: string): Condition {
   return {
     ...{ id: 'NODE_ROLLED_BACK', severity: 'warning', nodeId },
-    message: `${nodeId} rejoined the cluster with an old copy of its data folder. ${witness} noticed this only afterward.`,
+    message: `${nodeId} rejoined the cluster with an old copy of its data folder. ${witness} detected this only after the node had rejoined.`,
     remedy:
       'Start any nodes that are down, because they may have writes that the cluster has lost. ' +
-      `Make sure that no second copy of the folder is running. Restart ${nodeId} to clear this warning.`,
+      `Make sure that no other server is running from a copy of that folder. Restart ${nodeId} to clear this warning.`,
   };
 }
 

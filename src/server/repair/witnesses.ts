@@ -274,7 +274,7 @@ export class Witnesses {
     if ((hasForgotten && isStarting) || isRewound(own, other.seen))
       return this.condemn({
         kind: 'rolled-back',
-        detail: `${nodeId} remembers that this node had newer data`,
+        detail: `${nodeId} reports that this node previously had newer data`,
       });
     // The member has caught up with a leader, so stopping it would protect nothing.
     if (hasForgotten) this.lateWitness = nodeId;

@@ -38,6 +38,6 @@ async function refuseSecondCluster({ existing, folder, node, options }: NodeSetu
   if ((await NodeFolder.readRecord(folder))?.origin?.command === 'init') return;
   throw new StartError(
     `${existing.path} is for an existing cluster, but the node's data is missing from ${folder}. ` +
-      `Put the data back, or run "holdfast join" with --replace ${node.id}. To create a new cluster, remove "node" from that file.`,
+      `Put the data back, or run "holdfast join" with --replace ${node.id}. To create a new cluster, remove "node" from the configuration file.`,
   );
 }

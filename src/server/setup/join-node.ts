@@ -45,7 +45,7 @@ async function requireSameCluster({ folder, node }: NodeSetup, token: JoinToken)
   if (await isOfCluster(folder, token)) return;
   throw new StartError(
     `${node.id} is not in the cluster that issued this token, or has missed a rotation of the certificate authority (CA). ` +
-      `If you no longer need its data, stop the node and add --after-recovery, which moves ${folder} aside.`,
+      `If you no longer need its data, stop the node and run this command again with --after-recovery. That option moves ${folder} aside.`,
   );
 }
 

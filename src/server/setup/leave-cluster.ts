@@ -55,7 +55,7 @@ async function findNode(serverData: string): Promise<string | undefined> {
     if ((await NodeFolder.look(join(serverData, name)))?.nodeId === name) ids.push(name);
   if (ids.length > 1)
     throw new StartError(
-      `${ids.join(', ')} share ${serverData}. Join with a separate, new --dir for each node.`,
+      `${serverData} contains the data of several nodes (${ids.join(', ')}). When you join, give each node its own new folder with --dir.`,
     );
   return ids[0] === undefined ? undefined : join(serverData, ids[0]);
 }

@@ -55,7 +55,7 @@ export async function requireFiles(settings: Settings): Promise<void> {
   for (const { key, path } of findFileSettings(settings))
     await access(path, constants.R_OK).catch((cause: unknown) => {
       throw new StartError(
-        `"${key}" needs the file ${path} on this machine (${whyUnreadable(cause)}). Put it there, then run this command again.`,
+        `"${key}" needs the file ${path} on this machine (${whyUnreadable(cause)}). Copy the file to that path, then run this command again.`,
         { cause },
       );
     });

@@ -42,7 +42,7 @@ export function nameNode({ address: given, nodeId }: NodeFlags, configured?: Par
   const parsed = parseAddress(text) ?? parseAddress(`${text}:${defaultRaftPort}`);
   if (!parsed || parsed.host === '0.0.0.0' || parsed.host === '::')
     throw new ConfigError(
-      `--address: "${given}" is not valid. Use the host name or IP address that other nodes can reach this machine at, such as alpha.example.`,
+      `--address: "${given}" is not valid. Use the host name or IP address that other nodes use to reach this machine, such as alpha.example.`,
     );
   const host = parsed.host.replace(/\.$/, '');
   const address = formatAddress({ host, port: parsed.port });

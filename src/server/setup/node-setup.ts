@@ -54,7 +54,7 @@ export class NodeSetup {
     const { settings } = existing;
     if (settings.peers !== undefined && settings.distributed_mode !== false)
       throw new StartError(
-        `${existing.path} is for a cluster configured with "peers", and was not changed. ` +
+        `${existing.path} was not changed, because it is for a cluster configured with "peers". ` +
           'Add members to that cluster with "holdfast node add", or use another --dir. ' +
           'If you ran "holdfast recover" on another node, join with --after-recovery.',
       );
@@ -67,7 +67,7 @@ export class NodeSetup {
     const listen = await raftListenAddress({ nodeId: node.id, peers, listenHost, peerTls: {} }).catch(
       (cause: unknown) => {
         throw new StartError(
-          `the name ${listenHost ?? node.host} does not resolve on this machine. Correct it, or add it to DNS.`,
+          `the name ${listenHost ?? node.host} does not resolve on this machine. Correct the name, or add it to DNS.`,
           { cause },
         );
       },

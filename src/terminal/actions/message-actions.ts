@@ -221,10 +221,10 @@ export class MessageActions {
     const { session, say } = this.parts;
     const fate =
       entry.tried && entry.state !== 'refused'
-        ? "The server hasn't confirmed it, but it may already have been sent."
+        ? "It may already have been sent, although the server hasn't confirmed that."
         : "It hasn't been sent.";
     const [title, text] = hasLostUrgency(entry)
-      ? ['Discard this notice?', "The message was sent and won't be deleted."]
+      ? ['Discard this notice?', "The message was already sent. Discarding the notice won't delete it."]
       : ['Discard this message?', fate];
     this.host.show(
       new ChoicePanel(this.host, title, text, [

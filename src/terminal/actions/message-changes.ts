@@ -111,7 +111,7 @@ export class MessageChanges {
     const { session, say } = this.parts;
     try {
       await PersonalClient.of(session.client).markUnreadFrom(message);
-      say('Marked as unread from here until you reopen the conversation.');
+      say('Marked as unread from here. Reopening the conversation clears the mark.');
     } catch (error) {
       say(sentence(error), 'bad');
     }

@@ -89,7 +89,7 @@ export class MessageSending {
     this.host.show(
       new FormPanel(this.host, {
         title: 'New topic',
-        text: 'Every topic in this channel has a title. If you leave it empty, the start of your message is used. To reply to a topic instead, choose its message and press t.',
+        text: 'Every topic in this channel has a title. If you leave the title empty, the start of your message is used. To reply to an existing topic instead, choose it and press t.',
         fields: [{ label: 'Title' }],
         doing: 'Sending…',
         submit: async ([title = '']) => {

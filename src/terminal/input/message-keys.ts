@@ -37,7 +37,7 @@ const messageKeys: readonly MessageKey[] = [
   { key: 'a', action: 'reply', hint: 'reply', help: 'reply' },
   { key: 't', action: 'thread', hint: 'thread', help: 'open the thread (channels only)' },
   { key: '+', action: 'react', hint: 'react', help: 'add a reaction' },
-  { key: 'e', action: 'edit', hint: 'edit', help: 'edit your message, sent or unsent', of: 'all' },
+  { key: 'e', action: 'edit', hint: 'edit', help: 'edit one of your sent or unsent messages', of: 'all' },
   { key: 'p', action: 'pin', hint: 'pin', help: 'pin or unpin' },
   { key: 'f', action: 'forward', hint: 'forward', help: 'forward' },
   {

@@ -49,7 +49,7 @@ export function startListNotices({ client, model, say }: ListNoticesDependencies
     keyOf: ({ id }) => id,
     announce: (_, { length }) => {
       const what = length === 1 ? 'A scheduled message was' : `${length} scheduled messages were`;
-      say(`${what} not sent. Press Ctrl-O, then l.`, 'bad');
+      say(`${what} not sent. To review, press Ctrl-O, then l.`, 'bad');
     },
   });
   follow({

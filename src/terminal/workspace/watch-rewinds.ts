@@ -36,6 +36,6 @@ export function watchRewinds(
     if (connection.state !== 'reconnecting') refusals = 0;
     // Old nodes beside new ones are no reason to warn.
     else if (connection.error.reason === 'SERVER_SUPERSEDED' && (refusals += 1) > client.servers.length)
-      warn('This server lacks recent data. To use it, sign out (Ctrl-O, o) and back in.');
+      warn('Server data is outdated. To connect anyway, sign out (Ctrl-O, o) and back in.');
   });
 }

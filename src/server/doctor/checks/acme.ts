@@ -29,7 +29,7 @@ function judge({ name, shared, expireTime, renewTime, error }: PublicCertificate
   if (expireTime === 0)
     return shared
       ? failure('ACME_NOT_ISSUED', `${what} has not been issued${why}.`, advice)
-      : skipped(what, `not issued, but a certificate for the node's own name is optional${why}`);
+      : skipped(what, `optional for a node's own name, and not issued${why}`);
   if (now > expireTime)
     return failure('CERTIFICATE_EXPIRED', `${what} expired on ${dateOf(expireTime)}${why}.`, advice);
   const isOverdue = now > (renewTime + expireTime) / 2;

@@ -44,12 +44,12 @@ export async function checkClocks(context: CheckContext): Promise<Finding[]> {
 function judge({ id, clockState, clockOffsetMs }: Node): Finding[] {
   const offset = describe(Number(clockOffsetMs));
   if (clockState === ClockState.OUTVOTED)
-    return [warning('CLOCK_OFF', `The clock on ${id} is ${offset} the majority of the nodes.`, useNtp)];
+    return [warning('CLOCK_OFF', `The clock on ${id} is ${offset} the clocks on most nodes.`, useNtp)];
   if (clockState === ClockState.UNCONFIRMED)
     return [
       warning(
         'CLOCK_UNCONFIRMED',
-        `${id} has stopped deleting expired data until a majority of the nodes confirms that its clock is correct.`,
+        `${id} will not delete expired data until a majority of the nodes confirms that its clock is correct.`,
         useNtp,
       ),
     ];

@@ -11,8 +11,8 @@ export async function checkCopies({ config, status }: CheckContext): Promise<Fin
   if (known instanceof Unavailable) return [skipped('Not checked', known.reason)];
   const usesBucket = config.files.s3?.retire === false;
   const advice =
-    "The node copies the missing data automatically. Do not erase or replace any node's disk until it has finished. " +
-    "If the number does not go down, check the node's ports, free space and log.";
+    "The node copies the missing data automatically. Do not erase or replace any node's disk until the copying is done. " +
+    "If the amount of missing data does not go down, check the node's ports, free space and log.";
   const findings = known.nodes.flatMap((node) => {
     const { id, underReplicatedFiles: files, underReplicatedPacks: packs, missingFileBytes } = node;
     if (node.health === NodeHealth.UNREACHABLE)
@@ -52,7 +52,7 @@ function suspectLoss(nodes: readonly Node[]): Finding[] {
     warning(
       'COPIES_MAY_BE_LOST',
       'Every node is missing copies, so some files or old messages may be lost.',
-      'If the nodes can reach each other and the numbers do not go down, see "Lost files and packs" in docs/admin/failures.md.',
+      'If the nodes can reach each other and the number of missing copies does not go down, see "Lost files and packs" in docs/admin/failures.md.',
     ),
   ];
 }

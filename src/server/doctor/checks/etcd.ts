@@ -47,7 +47,7 @@ export async function checkEtcd(context: CheckContext): Promise<Finding[]> {
       failure(
         'ETCD_UNUSABLE',
         error.message,
-        'Fix this before the next start. If the server runs with a different PATH, set etcd_program.',
+        'Fix this before the next start. If the server uses a different PATH than this shell, set etcd_program.',
       ),
     ];
   }

@@ -31,7 +31,7 @@ export async function checkNames({
           `${name} does not resolve (${addresses.reason}).` +
             (lastKnown === undefined ? '' : ` This node uses its last known address, ${lastKnown}.`),
           lastKnown === undefined
-            ? 'Add it to DNS, or to /etc/hosts on every node.'
+            ? 'Add the name to DNS, or to /etc/hosts on every node.'
             : 'Fix DNS, or add the name to /etc/hosts on every node.',
         ),
       ];
@@ -43,8 +43,8 @@ export async function checkNames({
       ? [
           failure(
             'NAME_MISDIRECTED',
-            `${name} resolves to ${shared}, which is this node's address. It should point to ${twin.id}.`,
-            'Correct it in DNS or /etc/hosts.',
+            `${name} resolves to ${shared}, which is this node's address. The name should point to ${twin.id}.`,
+            'Correct the entry in DNS or /etc/hosts.',
           ),
         ]
       : [];

@@ -37,7 +37,7 @@ export async function checkServer(context: CheckContext): Promise<Finding[]> {
       failure(
         'SERVER_STOPPED',
         `No server is running with the data in ${folder}.`,
-        'Start the server, or use --config to check a different one. If it keeps exiting, its log says why.',
+        'Start the server, or use --config to check a different server. If the server keeps exiting, see its log for the cause.',
       ),
     ];
   if (status === waiting)
@@ -129,6 +129,6 @@ function diverged(id: string): Finding {
   return failure(
     'DATA_DIFFERS',
     `The data on ${id} differs from the data on the other nodes.`,
-    'Check that machine, then start the node so that it can repair itself (docs/admin/failures.md).',
+    'Check that machine for faults, then start the node so that it can repair itself (docs/admin/failures.md).',
   );
 }

@@ -75,7 +75,12 @@ async function judgeCertificate(
 ): Promise<Finding[]> {
   if (!certificate) return [];
   const what = `The certificate for ${where}`;
-  const expiry = judgeExpiry(what, certificate, now, 'Renew it on that machine (docs/admin/tls.md).');
+  const expiry = judgeExpiry(
+    what,
+    certificate,
+    now,
+    'Renew the certificate on that machine (docs/admin/tls.md).',
+  );
   const dates = expiry.level === 'ok' ? [] : [expiry];
   if (distrust === undefined || expiry.level === 'error') return dates;
   const ca = config.tls?.ca === undefined ? undefined : await readFile(config.tls.ca).catch(() => undefined);

@@ -124,7 +124,7 @@ export class AccountPanels {
     this.host.show(
       new FormPanel(this.host, {
         title: 'Delete account',
-        text: `This permanently deletes the account ${name}, and someone else can take the username. Other people keep the messages you sent. If you don't have a password, leave the field empty.`,
+        text: `This permanently deletes the account ${name}. Someone else can then take the username. Other people keep the messages you sent. If you don't have a password, leave the field empty.`,
         fields: [{ label: 'Password', secret: true }],
         doing: 'Deleting…',
         submit: async ([password = '']) => {

@@ -72,8 +72,8 @@ export class SessionsPanel implements Panel {
         this.asking === 'others'
           ? ' Sign out all other devices? Press o to confirm.'
           : chosen?.current
-            ? ' Sign out here? Press x to confirm.'
-            : ' Sign out that device? Press x to confirm.';
+            ? ' Sign out this device? Press x to confirm.'
+            : ' Sign out the selected device? Press x to confirm.';
       rows.push(row(''), row(cut(question, columns), { bold: true }));
     }
     return { rows };

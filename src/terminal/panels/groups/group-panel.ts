@@ -27,7 +27,7 @@ export function askHistory(
     return;
   }
   host.show(
-    new ChoicePanel(host, 'Which messages can they see?', '', [
+    new ChoicePanel(host, 'Which messages can new members see?', '', [
       { key: 'n', label: 'only new messages', run: () => go(false) },
       { key: 'e', label: 'all the messages you can see', run: () => go(true) },
     ]),

@@ -281,7 +281,7 @@ export class GroupPanels {
   private askLeave({ client, conversation, say }: GroupPanelDependencies): void {
     const heir =
       conversation.group.role === 'owner'
-        ? " If you're the only owner, the longest-standing moderator becomes the owner. If there are no moderators, a member does."
+        ? " If you're the only owner, the longest-standing moderator becomes the owner. If there are no moderators, another member becomes the owner."
         : '';
     this.ask(
       `Leave ${titleOf(conversation)}?`,

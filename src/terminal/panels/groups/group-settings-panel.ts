@@ -51,7 +51,7 @@ export class GroupSettingsPanel extends ChoicePanel {
       },
       {
         key: 'r',
-        label: `history for new members: ${history === 'all' ? 'all messages sent while history is on' : 'since joining'}`,
+        label: `history for new members: ${history === 'all' ? 'all messages sent while history is on' : 'only since they joined'}`,
         run: () => this.change({ history: history === 'all' ? 'sinceJoining' : 'all' }),
       },
       {

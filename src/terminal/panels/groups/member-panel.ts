@@ -55,7 +55,7 @@ export class MemberPanel extends ChoicePanel {
       host.close();
     };
     const allowed = memberActions(group.role, member, accountId === me);
-    const what = allowed.length === 0 ? "You don't have permission to change this member." : '';
+    const what = allowed.length === 0 ? "You don't have permission to manage this member." : '';
     super(host, `${name} · ${role}`, what, [
       ...allowed.map((action) => ({ ...choices[action], run: () => run(action) })),
       ...(accountId === me ? [] : [{ key: 'i', label: 'block this person', run: () => block(username) }]),

@@ -26,7 +26,7 @@ export class NewGroupPanel extends FormPanel {
     const clientGroupId = client.random.id();
     super(host, {
       title: 'New channel',
-      text: 'Separate usernames with spaces. The handle is an optional short name: with "ops", people can refer to the channel as #ops.',
+      text: 'Separate usernames with spaces. The handle is an optional short name for the channel. For example, enter "ops" for #ops.',
       fields: [{ label: 'Title' }, { label: 'People', value: people }, { label: 'Handle' }],
       doing: 'Creating…',
       submit: async ([title = '', others = '', name = '']) => {

@@ -79,7 +79,7 @@ export class ThreadPanels {
     const toListed = () =>
       this.showList({
         ...{ title: 'Move to a thread', query: { conversationId } },
-        nothing: 'No threads found that started before this message.',
+        nothing: 'No threads older than this message were found.',
         offers: ({ thread }) => thread.seq < seq && thread.seq !== message.threadSeq,
         choose: async ({ thread }) => move(thread.seq),
       });

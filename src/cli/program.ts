@@ -65,7 +65,7 @@ export function createProgram(output: { readonly json: boolean }): Command {
     .usage('[options] <command>')
     .option(
       '--server <host:port>',
-      'the server to connect to; start with https:// for TLS; can be repeated (env: HOLDFAST_SERVER)',
+      'the server to connect to; prefix it with https:// to use TLS; can be repeated (env: HOLDFAST_SERVER)',
       append,
     )
     .option(

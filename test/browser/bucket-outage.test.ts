@@ -150,7 +150,7 @@ it('pages from the web app and the command line while their files wait for a sil
 
   proxy.heal();
   const { status, err } = await sending;
-  expect([status, err]).toEqual([0, expect.stringContaining('Its files follow in a reply.')]);
+  expect([status, err]).toEqual([0, expect.stringContaining('Its files will be sent in a reply.')]);
   await note.waitFor({ state: 'detached' });
   const { messages } = await client.messages.listMessages({ target, afterSeq: 360n }, bensLogin);
   const replies = messages.flatMap(({ files, replyToSeq }) =>

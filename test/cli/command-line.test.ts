@@ -310,7 +310,7 @@ describe('mistakes', () => {
     });
     for (const address of [server.webAddress.replace(/^\w+:\/\//, ''), await listen(other)]) {
       const { status, err } = await shell.hasty.run(['--as', 'ann', '--server', address, 'conversations']);
-      expect(err).toMatch(/^holdfast: [^\n]+\n(Tried .* Leave out --server .*\n)?$/);
+      expect(err).toMatch(/^holdfast: [^\n]+\n(Tried .* Run the command without --server .*\n)?$/);
       expect(status).toBe(3);
     }
   });

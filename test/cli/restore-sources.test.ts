@@ -32,7 +32,7 @@ it('backups pass through pipes and age, and bad ones change nothing', async () =
 
   const encrypt = ['--json', 'backup', at('sealed'), config, '--recipient'];
   const other = await openTarget(at('sealed'), { replacesPart: true });
-  expect(await shell.run([...encrypt, recipient])).toEqual(refused('another run is either writing it'));
+  expect(await shell.run([...encrypt, recipient])).toEqual(refused('Another command is still writing it'));
   await other.discard();
   const { sha256 } = jsonOf(await shell.run([...encrypt, recipient]));
   const sealed = await readFile(at('sealed'));

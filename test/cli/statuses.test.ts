@@ -179,7 +179,7 @@ describe('a message with an id of its own', () => {
     expect([kept.status, told.replace(/^holdfast: .*\((UNREACHABLE|CONNECTION_LOST)\) /, '')]).toEqual([
       3,
       'The message is saved in your outbox, so don\'t send it again. It will be sent the next time you run "send", "read", "watch" or "outbox --send".\n' +
-        `Tried ${dead.address}. Leave out --server to try your saved servers: ${server.address}.\n`,
+        `Tried ${dead.address}. Run the command without --server to try your saved servers: ${server.address}.\n`,
     ]);
     // Servers then look for it in all of the conversation.
     const [entry] = await new OutboxFolder(home, ann.saved.accountId).load();

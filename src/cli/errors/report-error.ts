@@ -28,7 +28,7 @@ const ownWords: Readonly<Record<string, string>> = {
   PICTURE_UNREADABLE:
     "This image's metadata can't be removed, because the file is damaged, too large or in an unsupported format. To send it unchanged, add --keep-details.",
   PROOF_NEEDED:
-    'You need to confirm your identity. Pass your password or a code on standard input, or sign in again.',
+    'You need to confirm your identity. Pass your password or two-factor code on standard input, or sign in again.',
   METHOD_UNKNOWN: 'The server is too old for this command. Ask its operator to upgrade it.',
   HANDLE_MISSING: 'A public channel needs a handle so that people can find it. Add --handle NAME.',
   LAST_MEMBER: 'You are the last member. Delete the channel instead.',

@@ -85,7 +85,11 @@ function decode(raw: AsyncIterable<Uint8Array>, identities: readonly string[]): 
     if (!isAgeFile(start)) return requireBackup(start, chunks, '');
     requireKey(identities);
     return byStart(decryptStream(chunks, identities), (inner, plain) =>
-      requireBackup(inner, plain, ' The file is also encrypted, so start with "age --decrypt".'),
+      requireBackup(
+        inner,
+        plain,
+        ' The file is also encrypted, so you need to run "age --decrypt" on it before anything else.',
+      ),
     );
   });
 }

@@ -54,7 +54,7 @@ function bucketSettings(url: string, options: LocationOptions): S3Settings {
   if (!isEndpoint(endpoint))
     throw new CliError(
       exitStatus.usage,
-      `${url} needs the URL of its server, such as --s3-endpoint https://s3.example.org`,
+      `Specify the S3 server for ${url}, such as --s3-endpoint https://s3.example.org`,
     );
   const region = [options.s3Region, env.AWS_REGION, env.AWS_DEFAULT_REGION].find(Boolean) ?? 'us-east-1';
   const location = { endpoint, bucket, region, prefix, pathStyle: !options.s3VirtualHost };

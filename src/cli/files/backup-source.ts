@@ -43,7 +43,10 @@ export async function withBackupSource<T>(
     );
   const target = await findRepository(source, options, signal);
   if (!target && options.snapshot !== undefined)
-    throw new CliError(exitStatus.usage, '--snapshot needs a folder or a bucket of scheduled backups');
+    throw new CliError(
+      exitStatus.usage,
+      '--snapshot only works with a folder or bucket that contains scheduled backups',
+    );
   const identities = await readIdentities(identity, signal);
   if (target) return withSnapshot(target, identities, options, use);
   const file = await openBackupFile(source, { ...options, identities });

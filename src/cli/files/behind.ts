@@ -8,7 +8,8 @@ export function behindWarning({ nodeId, lastWriteTime, salvaged, insteadOf, inta
       ? `${nodeId} is stopped or can't reach a majority of the cluster, so its data may be out of date.`
       : `the data on ${insteadOf} is damaged, so the data from ${nodeId} was used instead. That data may be out of date.`;
   const time = `Its last write was at ${new Date(lastWriteTime).toISOString()}, and later changes may be missing.`;
-  const advice = intactNodes.length > 0 ? ` Run this on an intact node too: ${intactNodes.join(', ')}.` : '';
+  const advice =
+    intactNodes.length > 0 ? ` Also run this command on an intact node: ${intactNodes.join(', ')}.` : '';
   return printable(`Warning: ${cause} ${time}${advice}`);
 }
 

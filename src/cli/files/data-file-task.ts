@@ -89,7 +89,7 @@ export async function sizeOf(path: string): Promise<number> {
   if (!found.isFile()) {
     throw new CliError(
       exitStatus.refused,
-      `${path} is not a regular file. This command needs one, because it reads its input twice.`,
+      `${path} is not a regular file. This command reads its input twice, so it needs a regular file.`,
     );
   }
   return found.size;

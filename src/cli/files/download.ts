@@ -59,7 +59,7 @@ export async function saveAll(
   { force, ...target }: SaveTarget & { readonly force: boolean },
 ): Promise<readonly SavedFile[]> {
   if ('path' in target && files.length > 1) {
-    const message = `The message has ${files.length} files. Name one of them, or pass an existing folder to --to.`;
+    const message = `The message has ${files.length} files. Specify a file name to download one, or use --to with an existing folder to download them all.`;
     throw new CliError(exitStatus.usage, message);
   }
   const paths =
@@ -97,7 +97,10 @@ export async function printFile(
 ): Promise<void> {
   const [file] = files;
   if (!file || files.length > 1) {
-    throw new CliError(exitStatus.usage, `The message has ${files.length} files. Name the one you want.`);
+    throw new CliError(
+      exitStatus.usage,
+      `The message has ${files.length} files. Specify the name of the file to download.`,
+    );
   }
   await untilInterrupted(session, source.calls, async (read) => {
     for await (const chunk of read(file, source.message)) await session.output.write(chunk);

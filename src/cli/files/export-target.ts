@@ -55,7 +55,7 @@ class ExportFile implements ExportTarget {
       throw taken
         ? new CliError(
             exitStatus.refused,
-            `${partOf(path)} already exists, so another run is either writing it or was interrupted. If no other run is active, delete the file.`,
+            `${partOf(path)} already exists. Another command is still writing it, or was interrupted. If that command is no longer running, delete the file.`,
           )
         : unwritable(path, cause);
     });

@@ -56,7 +56,7 @@ export async function explain(
 function otherServers({ untriedServers, options }: CliSession): string {
   if (untriedServers.length === 0) return 'To use a different server, add --server HOST:PORT.';
   const naming = options.server ? '--server' : 'HOLDFAST_SERVER';
-  return `Leave out ${naming} to try your saved servers: ${untriedServers.join(', ')}.`;
+  return `Run the command without ${naming} to try your saved servers: ${untriedServers.join(', ')}.`;
 }
 
 /** People sometimes use the address that they know from their browser. */

@@ -93,7 +93,7 @@ function tellUrgentSent(
 ): void {
   if (message.content?.type !== 'urgent') return;
   const sent = `Sent urgent message ${message.seq}.`;
-  if (entry.files && !message.files?.length) output.note(`${sent} Its files follow in a reply.`);
+  if (entry.files && !message.files?.length) output.note(`${sent} Its files will be sent in a reply.`);
   else if (!outbox.idle) output.note(`${sent} Other messages are still being sent …`);
   if (entry.threadSeq !== undefined && message.threadSeq === undefined)
     output.note(

@@ -63,7 +63,8 @@ export class ServerChoice {
   async secure(known: KnownServers | undefined): Promise<void> {
     const security = chooseSecurity(this.parsed, this.ca, known);
     if (!security) {
-      const message = 'Use https:// for all servers or for none. --ca only works with https://.';
+      const message =
+        "You can't mix http:// and https:// server addresses, or use --ca with an http:// address.";
       throw new CliError(exitStatus.usage, message);
     }
     const { ca } = security;

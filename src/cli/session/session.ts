@@ -270,7 +270,7 @@ export class CliSession {
     const login = await this.passwords.readKnown(prompt, async (code) =>
       attempt({ ticket, code, ...(setup && { setup: setup.setup }) }),
     );
-    if (isStep(login)) throw new Error('the login needs a third step');
+    if (isStep(login)) throw new Error('the server asked for an unexpected third sign-in step');
     if (login.recoveryCodes.length > 0) showRecoveryCodes(this.output, login.recoveryCodes);
     return login;
   }

@@ -17,7 +17,7 @@ export async function textToSend(session: CliSession, words: readonly string[]):
 
 function missing(message: string): CliError {
   return new CliError(exitStatus.usage, message, {
-    hint: 'Type the message at the end of the command, or pipe it in. To wait for input, use - as the message.',
+    hint: 'Type the message at the end of the command, or pipe it in. To make the command wait for standard input, pass "-" as the message.',
   });
 }
 

@@ -89,7 +89,7 @@ export function addChangeCommands(program: Command): void {
     .command('readers')
     .argument('<who>', whoHelp)
     .argument('<number>', numberHelp)
-    .description('show who has read a message, unless you or they hide read receipts')
+    .description('show who has read a message; read receipts must be on for both you and the reader')
     .addHelpText('after', examples('holdfast readers bob 7', "holdfast readers '#ops' 7"))
     .action(
       act(async (session, [who = '', number = '']) => {
@@ -143,7 +143,7 @@ export function addChangeCommands(program: Command): void {
       '--id <id>',
       'a unique ID of your choice; repeating the command with the same ID does not forward the message twice',
     )
-    .description('forward a message, showing who wrote it')
+    .description('forward a message, along with the name of its author')
     .addHelpText('after', examples("holdfast forward bob 7 '#ops'"))
     .action(
       act<{ id?: string }>(async (session, [who = '', number = '', to = ''], { id }) => {

@@ -25,7 +25,8 @@ export async function checkFiles(
   if (paths.length !== 1 && name !== undefined) refuse('--name needs exactly one --file');
   if (inputs > 0 && name === undefined)
     refuse('To attach standard input, give it a file name, such as --name report.pdf.');
-  if (inputs + (words.join() === '-' ? 1 : 0) > 1) refuse('standard input can only be used once');
+  if (inputs + (words.join() === '-' ? 1 : 0) > 1)
+    refuse('only one "-" is allowed, because standard input can only be used once');
   if (paths.length > maxFiles)
     refuse(`A message can have up to ${maxFiles} files. Send the rest in another message.`);
   // A shell replaces --file *.jpg by --file a.jpg b.jpg.

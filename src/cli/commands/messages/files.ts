@@ -18,7 +18,11 @@ import { act, examples } from '../../session/command.js';
 type DownloadOptions = { readonly to?: string; readonly force?: boolean };
 
 export function addFileCommands(program: Command): void {
-  withListOptions(program.command('files').argument('<who>', whoHelp), 50, 'maximum number of messages')
+  withListOptions(
+    program.command('files').argument('<who>', whoHelp),
+    50,
+    'maximum number of messages to list files from',
+  )
     .description('list the files in a conversation, newest first')
     .addHelpText('after', examples('holdfast files bob', "holdfast files '#ops' --all"))
     .action(

@@ -16,10 +16,7 @@ type LostOptions = {
 /** Lists, resends or discards the messages that a restore has lost. */
 export async function handleLost(session: CliSession, { send, again, drop }: LostOptions): Promise<void> {
   if (again !== undefined || (drop !== undefined && (drop !== 'all' || send)))
-    throw new CliError(
-      exitStatus.usage,
-      '"--lost" can only be combined with either "--send" or "--drop all"',
-    );
+    throw new CliError(exitStatus.usage, 'use --lost alone, with --send, or with --drop all');
   const { output } = session;
   const { client } = await session.loggedIn();
   // Any request learns of a rewind.

@@ -28,7 +28,7 @@ export function addOutboxCommand(program: Command): void {
     .option('--drop <key>', "discard this message; use 'all' to discard every message")
     .option(
       '--lost',
-      'list your sent messages that were lost in a restore; add "--send" to resend them, or "--drop all" to discard them',
+      'list messages you sent that were lost when the workspace was restored; add "--send" to resend them, or "--drop all" to discard them',
     )
     .description('list messages that are waiting to be sent or were rejected')
     .addHelpText('after', examples('holdfast outbox', 'holdfast outbox --send', 'holdfast outbox --drop all'))
@@ -61,7 +61,7 @@ export function addOutboxCommand(program: Command): void {
           if (entry.state !== 'refused')
             throw new CliError(
               exitStatus.refused,
-              `${again} was not rejected. To send waiting messages, use --send.`,
+              `--again only resends rejected messages, and ${again} was not rejected. To send waiting messages, use --send.`,
             );
           if (!('change' in entry) && hasLostUrgency(entry)) {
             const remove = session.output.commandLine(`outbox --drop ${again}`);

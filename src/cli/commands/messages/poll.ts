@@ -78,7 +78,7 @@ export function addPollCommands(program: Command): void {
     .addOption(
       new Option(
         '--by <what>',
-        "if the poll's options are themselves numbers, say whether <option> is a position or the option's text",
+        'whether to match <option> by position or by text, for polls whose options are numbers',
       ).choices(['position', 'text']),
     )
     .description('vote for an option; in a single-choice poll, this replaces your previous vote')

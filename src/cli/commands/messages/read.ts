@@ -52,7 +52,7 @@ export function addReadCommand(program: Command): void {
         .conflicts(['before', 'after', 'all']),
     )
     .addOption(
-      new Option('--all', 'show all messages, or all that follow the number given with "--after"').conflicts(
+      new Option('--all', 'show all messages; with --after, show all messages after that number').conflicts(
         'limit',
       ),
     )

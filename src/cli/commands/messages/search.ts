@@ -48,7 +48,7 @@ export function addSearchCommand(program: Command): void {
     .option('--from <username>', "only messages from this person; use 'me' for your own", username)
     .option('--before <day>', 'only messages before this day, month or year, such as 2026-11', day)
     .option('--after <day>', 'only messages after this day, month or year', day)
-    .option('--on <day>', 'only messages from this day, month or year', day)
+    .option('--on <day>', 'only messages sent during this day, month or year', day)
     .addOption(
       new Option('--has <what>', 'only messages that contain a file or a link').choices(['file', 'link']),
     )

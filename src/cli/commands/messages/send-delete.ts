@@ -43,7 +43,7 @@ export function addMessageCommands(program: Command): void {
     )
     .option(
       '--known <number>',
-      'with --id: ignore messages up to this number when checking for a duplicate',
+      'with --id: only look for a duplicate in messages after this number',
       wholeNumber,
     )
     .option('--reply-to <number>', 'reply to this message, quoting it', countFrom1)

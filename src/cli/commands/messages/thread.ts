@@ -41,11 +41,11 @@ export function addThreadCommands(program: Command): void {
     thread.command(name).argument('<channel>', groupHelp).argument('<number>', numberHelp, countFrom1);
 
   withListOptions(
-    thread.command('list').argument('[channel]', `${groupHelp}; shows all of that channel's threads`),
+    thread.command('list').argument('[channel]', `list all threads in this channel (${groupHelp})`),
     50,
   )
-    .option('--unread', 'only list threads that you follow and that have unread replies')
-    .option('--followed', 'if you name a channel, only list the threads that you follow in it')
+    .option('--unread', 'only list followed threads that have unread replies')
+    .option('--followed', 'with a channel: only list the threads that you follow')
     .option('--replies', "include each thread's latest replies")
     .description('list the threads you follow, most recent reply first')
     .addHelpText('after', examples('holdfast thread list --unread', "holdfast thread list '#ops'"))
@@ -122,7 +122,7 @@ export function addThreadCommands(program: Command): void {
     .argument('<number>', 'the number of the message to move', countFrom1)
     .argument(
       '[thread]',
-      'the number of any message in the thread to move it to; the thread must be older than the message you are moving',
+      'the destination thread, given as the number of any message in it; the thread must be older than the message you are moving',
       countFrom1,
     )
     .option('--out', 'move the message out of its thread and into the channel')

@@ -45,7 +45,7 @@ export function addActivityCommands(program: Command): void {
 
   program
     .command('keywords')
-    .description('list or change your keywords, which notify you like a mention')
+    .description('list or change the keywords that you get notified about')
     .option('--add <words...>', 'add keywords; put phrases in quotes')
     .option('--remove <words...>', 'remove keywords')
     .addHelpText(

@@ -82,12 +82,12 @@ export function addQuietCommand(program: Command): void {
     .command('hours')
     .argument(
       '[times...]',
-      "a time range, such as 22:00-7:00; to vary it by day, write 'mon-fri 22:00-7:00 sat,sun 0:00-24:00'",
+      "a time range, such as 22:00-7:00; for different hours on different days, write 'mon-fri 22:00-7:00 sat,sun 0:00-24:00'",
     )
     .option('--none', 'turn off quiet hours')
     .option(
       '--in <who>',
-      `set the hours for one conversation only (${whoHelp}); add "--none" to turn off quiet hours there`,
+      `set quiet hours for only this conversation, or turn them off with "--none" (${whoHelp})`,
     )
     .option('--as-usual', 'with --in: use your default quiet hours again')
     .option(

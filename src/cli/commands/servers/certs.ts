@@ -58,7 +58,7 @@ export function addCertsCommand(program: Command): void {
     .description('create a private certificate authority (CA) and a certificate for each node')
     .requiredOption(
       '--nodes <host...>',
-      "each node's host name or IP address; if a node has several, join them with commas",
+      "each node's host name or IP address; put spaces between nodes, and commas between addresses of the same node",
     )
     .option(...dir)
     .option(...days)
@@ -90,7 +90,10 @@ export function addCertsCommand(program: Command): void {
   certs
     .command('node')
     .description('create a certificate for an additional node')
-    .argument('<name...>', "the node's host names and IP addresses; its files are named after the first one")
+    .argument(
+      '<name...>',
+      "the node's host names and IP addresses; the first one is used to name the certificate files",
+    )
     .option(...dir)
     .option(...days)
     .addHelpText('after', examples('holdfast certs node zeta.example 10.0.0.6'))

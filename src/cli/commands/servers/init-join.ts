@@ -9,7 +9,7 @@ export function addSetupCommands(program: Command): void {
     .description('create a cluster with this machine as its first node; existing data is kept')
     .option(
       '--url <url>',
-      'the public URL of the workspace; an https:// URL gets a certificate automatically through ACME',
+      'the public URL of the workspace; for an https:// URL, the server gets a certificate automatically through ACME',
     )
     .option('--acme-email <address>', 'your contact email for the certificate authority (CA)')
     .option(
@@ -31,7 +31,10 @@ export function addSetupCommands(program: Command): void {
 
   withNodeOptions(program.command('join'))
     .description('add this machine to a cluster as a new node')
-    .argument('[token]', 'a token from "node token" on a running node, or - for standard input')
+    .argument(
+      '[token]',
+      'a join token, or - for standard input; to create one, run "node token" on a running node',
+    )
     .option('--token-file <file>', 'read the token from a file')
     .option('--replace <node>', 'replace this failed node')
     .option(
@@ -56,7 +59,7 @@ function withNodeOptions(command: Command): Command {
   return command
     .requiredOption(
       '--address <host>',
-      'the address at which other nodes reach this machine; use HOST:PORT if the Raft port is not 9888',
+      'the address that other nodes use to reach this machine; use HOST:PORT if the Raft port is not 9888',
     )
     .option(
       '--dir <folder>',
@@ -64,8 +67,8 @@ function withNodeOptions(command: Command): Command {
     )
     .option('--node-id <id>', "the node's ID (default: derived from its address)")
     .option('--site <name>', "the node's data center or zone")
-    .option('--host <address>', 'the address to listen on for clients')
-    .option('--raft-host <address>', 'the address to listen on for other nodes')
+    .option('--host <address>', 'the listen address for client connections')
+    .option('--raft-host <address>', 'the listen address for connections from other nodes')
     .option('--port <number>', 'the gRPC port (default: 8888)', portNumber)
     .option(
       '--web-port <number>',
@@ -74,7 +77,7 @@ function withNodeOptions(command: Command): Command {
     )
     .option(
       '--peer-port <number>',
-      'the port for requests between nodes, in addition to the Raft port (default: 9889)',
+      'the port for requests between nodes; separate from the Raft port (default: 9889)',
       portNumber,
     )
     .option('--acme-http-port <number>', 'the port for ACME challenges (default: 80)', portNumber)

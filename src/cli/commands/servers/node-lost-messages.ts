@@ -6,7 +6,7 @@ import type { LostMessagesFlags } from './run-lost-messages.js';
 
 export function addLostMessages(node: Command): void {
   withServerOptions(node.command('lost-messages'))
-    .description("show this node's copies of messages that the cluster lost in a data conflict")
+    .description('show messages that the cluster lost in a data conflict, from a copy preserved on this node')
     .option('--out <folder>', "also save the messages' attachments in this folder")
     .addOption(
       new Option(
@@ -15,7 +15,7 @@ export function addLostMessages(node: Command): void {
       ).conflicts('out'),
     )
     .addOption(new Option('--discard', 'delete the preserved copies').conflicts(['out', 'export']))
-    .option('--copy <name>', 'use only this preserved copy, if there are several')
+    .option('--copy <name>', 'the preserved copy to use, if there are several')
     .option('-y, --yes', 'with --discard: skip the confirmation')
     .addHelpText(
       'after',

@@ -104,7 +104,7 @@ async function create(
 ): Promise<void> {
   const request = { lifetimeSeconds: ttl / 1_000, maxUses: Math.min(uses, maxUint32) };
   const { token, info } = await ask(async () => client.createJoinToken(request, { timeoutMs }));
-  if (!info) throw new Error('the response describes no token');
+  if (!info) throw new Error("the server's response has no token details");
   output.print(token, { token, ...tokenJson(info) });
   output.note(
     `This token (ID ${info.id}) lets ${uses === 1 ? 'one machine' : `${uses} machines`} join until ${localTime(info.expireTime)}. Keep it secret, because any machine that joins gets a copy of all your data.\n` +
@@ -130,7 +130,7 @@ async function list(client: TokenClient, output: Output): Promise<void> {
 async function revoke(client: TokenClient, output: Output, typed: string): Promise<void> {
   const id = await idOf(typed.trim());
   const { info } = await ask(async () => client.revokeJoinToken({ id }, { timeoutMs }));
-  if (!info) throw new Error('the response describes no token');
+  if (!info) throw new Error("the server's response has no token details");
   const ended =
     info.pendingNodes.length > 0
       ? terminalOr(
@@ -144,7 +144,7 @@ async function revoke(client: TokenClient, output: Output, typed: string): Promi
   );
   if (info.uses > 0)
     output.note(
-      `Nodes that already joined with this token stay in the cluster. Check them with "${programName()} node list". If a machine used the token but is not in the cluster, it is locked out by a rotation of the certificate authority (CA).`,
+      `Nodes that already joined with this token stay in the cluster. To review them, run "${programName()} node list". If any other machine used the token, the cluster will lock it out by rotating the certificate authority (CA).`,
     );
 }
 

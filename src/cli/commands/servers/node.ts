@@ -188,7 +188,10 @@ export function addNodeCommands(program: Command): void {
     `replace ${configured} node4`,
   )
     .argument('<node>', "the failed node's ID")
-    .argument('[raft-address]', "the new node's Raft address as HOST:PORT, if it is different")
+    .argument(
+      '[raft-address]',
+      "the new node's Raft address as HOST:PORT, if it differs from the failed node's",
+    )
     .action(
       through(async (membership, [which = '', address], setup) => {
         if (setup.managed) throw useJoin(` --replace ${which}`);

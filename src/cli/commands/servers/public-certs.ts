@@ -40,7 +40,10 @@ export function addPublicCertsCommands(certs: Command): void {
 
   withServerOptions(certs.command('renew'))
     .description('renew a public certificate now with a new key, and wait for the result')
-    .argument('[name]', "the node's own host name (default: the host of the public URL)")
+    .argument(
+      '[name]',
+      "the host name to renew, such as this node's own name (default: the host name in the public URL)",
+    )
     .option('--new-account', 'also replace the ACME account, in case its key was stolen')
     .addHelpText('after', examples('holdfast certs renew', 'holdfast certs renew alpha.example'))
     .action(onServer(renew));

@@ -11,11 +11,11 @@ export function addRecoverCommand(program: Command): void {
     .option('--node-id <id>', 'the ID of the surviving node on this machine')
     .option(
       '--address <host>',
-      'the address at which other nodes reach this node, if it has changed; use HOST:PORT if the Raft port is not 9888',
+      "this node's new address, if it has changed; use HOST:PORT if the Raft port is not 9888",
     )
     .option(
       '--peer-port <number>',
-      'the port for requests between nodes, in addition to the Raft port',
+      'the port for requests between nodes; separate from the Raft port',
       portNumber,
     )
     .option(

@@ -23,11 +23,11 @@ const states: Readonly<Record<Copy['state'], string>> = {
     'responds, but does not tell how new its data is',
   ),
   'other-cluster': terminalOr(
-    'belongs to another cluster; if you already ran recover there, join that cluster instead',
+    'belongs to another cluster; if you already ran "recover" on that node, join its cluster instead',
     'belongs to another cluster; if it was recovered already, join it instead',
   ),
   unidentified: terminalOr(
-    'an unidentified server responds; if you already ran recover there, join that cluster instead',
+    'an unidentified server responds; if you already ran "recover" on that node, join its cluster instead',
     'something unknown responds; if it was recovered already, join it instead',
   ),
   unreachable: 'unreachable',
@@ -87,14 +87,14 @@ export function describePlan(plan: RecoveryReport, survivors: Survivors): string
   if (mayHaveMajority)
     lines.push(
       terminalOr(
-        `Warning: most of the machines are reachable, so the cluster may still be running and only rejecting this node's certificate. Run "${programName()} status" on one of them. If the cluster works, replace this node instead.`,
+        `Warning: most of the machines are reachable, so the cluster may still be running. It may just be rejecting this node's certificate. Run "${programName()} status" on one of those machines. If the cluster works, replace this node instead.`,
         `Warning: a majority of the machines accepts connections, and may only refuse this node's certificate. Run "${programName()} status" there: if the cluster works, replace this node instead.`,
       ),
     );
   if (couldRestart && copies.length > 1)
     lines.push(
       terminalOr(
-        "Warning: enough nodes survive to form a majority. If you can start them, you don't need to recover, and no data is lost.",
+        'Warning: enough nodes survive to form a majority. If you can, start them instead of recovering, so that no data is lost.',
         'Warning: these survivors would be a majority. If you can start them instead, nothing is lost.',
       ),
     );
@@ -116,7 +116,7 @@ export function describeOutcome(
   if (bucketFolder !== null)
     lines.push(
       terminalOr(
-        `The files were copied. When you delete the old folder, also delete ${bucketFolder} in the bucket.`,
+        `Uploaded files were copied to a new folder in the bucket. When you delete the old data folder, also delete ${bucketFolder} in the bucket.`,
         `The files were copied. Delete ${bucketFolder} in the bucket when you delete the old folder.`,
       ),
     );
@@ -132,13 +132,13 @@ export function describeOutcome(
     lines.push('Start it:', `  ${asUser}${programName()} serve ${shellWord(configPath)} --node-id ${id}`);
   lines.push(
     terminalOr(
-      `To add machines, make sure they can also reach port ${peerPort}. Then create a token here, and run join on each machine:`,
+      `To add machines, make sure they can reach port ${peerPort} as well as the Raft port. Then create a token here, and run "join" on each machine:`,
       `To add machines, let them reach port ${peerPort} too, print a token here, and join on each of them:`,
     ),
     `  ${programName()} node token${serverWords(configPath, id)}`,
     `  ${programName()} join TOKEN --address NAME${options.service ? '' : ' --dir FOLDER'}`,
     terminalOr(
-      'On other surviving nodes, add --after-recovery to the join command. Never start or recover another node of the old cluster.',
+      'On other surviving nodes, add --after-recovery to the join command. Never start another node of the old cluster with its old data, and never run "recover" on one.',
       'Other survivors add --after-recovery to that. Never start or recover another node of the old cluster.',
     ),
   );
@@ -155,7 +155,7 @@ function describeChoice(source: string, newer: Copy | undefined): string {
   return damage
     ? `Warning: ${nodeId} has the newest data but is damaged, so the intact data from ${source} will be used. To lose less data, add --salvage.`
     : terminalOr(
-        `Warning: ${nodeId} has the newest data, but the data from ${source} will be used. To lose less data, run recover on ${nodeId}, or copy its folder here and add --from.`,
+        `Warning: ${nodeId} has the newest data, but the data from ${source} will be used. To lose less data, run "recover" on ${nodeId}, or copy its data folder to this machine and pass it with --from.`,
         `Warning: the newest survivor is ${nodeId}, but the data of ${source} is used. To lose less, recover on ${nodeId}, or copy its folder here for --from.`,
       );
 }

@@ -65,7 +65,7 @@ async function list(
     const onBehind = (found: Behind) => {
       behind = found;
       output.note(
-        `${behindWarning(found)} Some messages in this list may not be lost: the cluster may still have them, or they may have been deleted on purpose.`,
+        `${behindWarning(found)} This list may include messages that the cluster still has, or that were deleted on purpose.`,
       );
     };
     await copies.compare(copy, { signal, onBehind, onWarning }, async (message) => {

@@ -36,12 +36,15 @@ export async function runInit(session: CliSession, flags: NodeFlags): Promise<vo
     if (link !== undefined) lines.push('Open this link to become the owner:', `  ${link}`);
     if (config.awaitRestore)
       lines.push(
-        terminalOr('It accepts requests once you restore a backup:', 'It serves once it has data:'),
+        terminalOr(
+          "The node won't accept requests until you restore a backup:",
+          'It serves once it has data:',
+        ),
         `  ${programName()} restore FILE ${shellWord(setup.configPath)}`,
       );
     lines.push(
       terminalOr(
-        'To add machines, create a token here, then run join on each machine:',
+        'To add machines, create a token here, then run "join" on each machine:',
         'To add machines, print a token here, and join on each of them:',
       ),
       `  ${programName()} node token${words}`,
@@ -123,7 +126,7 @@ async function describe(
   else if (insecure && !tls)
     lines.push(
       terminalOr(
-        "Its client ports don't use TLS, so others on the network can read the traffic.",
+        "The node's client ports don't use TLS, so others on the network can read the traffic.",
         'Its ports for clients have no TLS, so others on the network can read that traffic.',
       ),
     );
@@ -133,7 +136,7 @@ async function describe(
   if (trustedProxies.length === 0 && (webPort !== urlPort || isHidden))
     lines.push(
       terminalOr(
-        `It listens on ${host}, port ${webPort}. If the public URL points somewhere else, run this command again with --host or --web-port.`,
+        `The node listens on ${host}, port ${webPort}. If the public URL points somewhere else, run this command again with --host or --web-port.`,
         `It listens on ${host}, port ${webPort}. If the URL does not lead there, run this again with --host or --web-port.`,
       ),
     );

@@ -155,7 +155,7 @@ function differences({ nodes }: ClusterStatus): string {
       '\netcd has found that the data of the nodes differs, and nothing can be written: see docs/admin/failures.md.',
     );
   return terminalOr(
-    `\nThe data on ${differ.join(' and ')} differs from the other nodes. Check the machine, then start the node so that it repairs itself.`,
+    `\nThe data on ${differ.join(' and ')} differs from the other nodes. Check the machine for faults, then start the node. It will repair its data automatically.`,
     `\nThe data of ${differ.join(' and ')} differs from that of the other nodes: check the machine, and start the node so that it repairs itself.`,
   );
 }

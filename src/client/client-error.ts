@@ -36,7 +36,7 @@ const sentences = {
     'The connection was lost before the server responded. The request may still have succeeded.',
   HISTORY_REWOUND: 'The workspace was restored to an earlier state. Reload to see the current data.',
   SERVER_SUPERSEDED:
-    "This server's data is older than the data this device has already seen. Contact the server operator.",
+    "This server's data is out of date. Your device has already seen newer data. Contact the server operator.",
 };
 
 /** Reasons that concern one server. Another one may succeed. */
@@ -123,13 +123,13 @@ export class ClientError extends Error {
 
   static messageRewound(): ClientError {
     const message =
-      'The workspace was restored to an earlier state, and the original message may have been lost. Check the conversation.';
+      'The workspace was restored to an earlier state, so the message you selected may no longer exist. Check the conversation.';
     return new ClientError(Code.FailedPrecondition, 'MESSAGE_REWOUND', message);
   }
 
   static urgencyLost(): ClientError {
     const message =
-      'The message was sent as a regular message because the server is too old for urgent messages. Contact the recipients another way.';
+      "Your message was sent, but not as urgent, because this server's version doesn't support urgent messages. Contact the recipients another way.";
     return new ClientError(Code.FailedPrecondition, 'URGENCY_LOST', message);
   }
 

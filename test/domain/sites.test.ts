@@ -47,7 +47,7 @@ it.each([
   ['a A b', false, false, /can't survive the loss of site a:/],
   ['a a+ b c', true, true, /can survive the loss of any one site\.$/],
   ['a b c+', false, false, /can't survive the loss of site a:/],
-  ['a a b b ?', undefined, undefined, /^It isn't known .* configuration of n5\.$/],
+  ['a a b b ?', undefined, undefined, /^Holdfast can't tell .* configuration of n5\.$/],
   ['a b c d ?', true, true, /can survive the loss of any one site\. Set "site"/],
   ['a a ?', false, false, /can't survive the loss of site a:/],
   ['? ? ?', undefined, undefined, /^$/],

@@ -174,7 +174,7 @@ itLong('the command line and the terminal client offer lost messages, and a logo
   expect(texts(await read(ben.client))).toEqual(['kept', 'from the terminal', 'from the shell']);
 
   await service.serve('old');
-  expect((await shell.run(['read', 'ben'])).err).toMatch(/data is older[^]*logout/);
+  expect((await shell.run(['read', 'ben'])).err).toMatch(/data is out of date[^]*logout/);
   await screen.shows('Server data is outdated');
   expect(await shell.run(['logout'])).toMatchObject({ status: 0 });
   expect(await shell.run(['login', 'ann'], `${password}\n`)).toMatchObject({ status: 0 });

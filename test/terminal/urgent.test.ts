@@ -43,7 +43,7 @@ it('offers no edit of a message that has only lost its urgency, which would send
   const screen = ann.chat();
   await screen.answer(
     ['ben', '\r'],
-    ['as a regular message', escape],
+    ['but not as urgent', escape],
     ['choose', `${escape}[Ae`],
     ['was already sent', 'x'],
     ["The message was already sent. Discarding the notice won't delete it.", 'x'],

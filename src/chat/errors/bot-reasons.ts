@@ -2,11 +2,11 @@
 export const botReasons = {
   BOT_NOT_A_PERSON: [
     'INVALID_ARGUMENT',
-    "This name belongs to a bot, not a person. Channel owners can add or remove it in the channel's list of bots.",
+    "This name belongs to a bot, not a person. To add or remove a bot, a channel owner must use the channel's list of bots.",
   ],
   BOT_CONTACT_DENIED: [
     'PERMISSION_DENIED',
-    'Direct messages between a bot and a person require a shared channel. If the bot is available to everyone, the person can also start the conversation without one.',
+    'A bot and a person must share a channel to send each other direct messages, unless the bot is available to everyone and the person starts the conversation.',
   ],
   BOT_SCOPE_DENIED: [
     'PERMISSION_DENIED',

@@ -11,7 +11,7 @@ export const changeReasons = {
   ],
   REPLY_NOT_FOUND: [
     'NOT_FOUND',
-    "The message you're replying to doesn't exist, or you don't have access to it. Send yours as a new message, without reply_to_seq.",
+    "The message you're replying to doesn't exist, or you don't have access to it. Send a new message instead of a reply.",
   ],
   FORWARD_NOT_FOUND: [
     'NOT_FOUND',
@@ -32,7 +32,7 @@ export const changeReasons = {
   ],
   EDIT_TOO_LATE: [
     'FAILED_PRECONDITION',
-    'Messages can only be edited for 24 hours. Send a new message, or delete this one.',
+    'You can only edit a message within 24 hours of sending it. Send a new message, or delete this one.',
   ],
   EDIT_CONFLICT: [
     'FAILED_PRECONDITION',
@@ -44,7 +44,7 @@ export const changeReasons = {
   ],
   REACTIONS_TOO_MANY: [
     'FAILED_PRECONDITION',
-    'A message can have up to 50 different reactions. Choose one that it already has.',
+    'A message can have up to 50 different reactions. Choose one of the existing reactions.',
   ],
   CONTENT_INVALID: [
     'INVALID_ARGUMENT',
@@ -62,7 +62,7 @@ export const changeReasons = {
   ],
   POLL_HAS_VOTES: [
     'FAILED_PRECONDITION',
-    "This poll already has votes, so it can't become a single-choice poll or a regular message. Send a new poll or message instead.",
+    "This poll already has votes, so you can't change it to a single-choice poll or a regular message. Send a new poll or message instead.",
   ],
   POLL_NOT_YOURS: ['PERMISSION_DENIED', "Only the poll's author or a moderator can close it."],
   PINS_TOO_MANY: [

@@ -150,7 +150,7 @@ export const reasons = {
     "You can't send messages here because the other person's account was deleted.",
   ],
   PERSON_BLOCKED: ['FAILED_PRECONDITION', 'You blocked this person. Unblock them to send a message.'],
-  BLOCKED_YOURSELF: ['FAILED_PRECONDITION', "That's your own username. Choose someone else."],
+  BLOCKED_YOURSELF: ['FAILED_PRECONDITION', "You can't block yourself. Choose someone else."],
   KEYWORD_INVALID: [
     'INVALID_ARGUMENT',
     "This keyword isn't valid. Use 1 to 64 characters, without line breaks.",
@@ -206,7 +206,7 @@ export const reasons = {
   ],
   OUTCOME_UNKNOWN: [
     'UNAVAILABLE',
-    "The server couldn't confirm that this request succeeded. Check the result, or retry with the same client_message_id.",
+    "The server couldn't confirm that this request succeeded. Check the result before you try again. API clients can retry with the same client_message_id.",
   ],
   IMPORT_UNFINISHED: [
     'UNAVAILABLE',
@@ -218,7 +218,7 @@ export const reasons = {
   ],
   SERVER_SUPERSEDED: [
     'UNAVAILABLE',
-    "This server's data is older than the data this device has already seen. Contact the server operator.",
+    "This server's data is out of date. Your device has already seen newer data. Contact the server operator.",
   ],
   UPGRADE_UNFINISHED: [
     'FAILED_PRECONDITION',

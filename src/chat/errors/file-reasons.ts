@@ -2,7 +2,7 @@
 export const fileReasons = {
   FILE_NOT_FOUND: [
     'NOT_FOUND',
-    "This file doesn't exist, or you don't have access to it. It may have been deleted. Uploads also expire if they aren't sent within a day.",
+    "This file doesn't exist, or you don't have access to it. It may have been deleted. An uploaded file also expires if it isn't sent in a message within a day.",
   ],
   FILE_INCOMPLETE: [
     'FAILED_PRECONDITION',

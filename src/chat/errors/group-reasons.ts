@@ -96,10 +96,10 @@ export const groupReasons = {
   ],
   RETENTION_INVALID: [
     'INVALID_ARGUMENT',
-    "This retention period isn't valid. Choose 1 to 3,650 days, or 0 to use the workspace's limit.",
+    "This retention period isn't valid. Enter 1 to 3,650 days, or enter 0 to use the workspace's limit.",
   ],
   RETENTION_FIXED: [
     'FAILED_PRECONDITION',
-    'An admin has set how long this channel keeps messages. Ask an admin to change it.',
+    'An admin has set how long this channel keeps messages. Ask an admin to change this setting.',
   ],
 } as const;

@@ -6,7 +6,7 @@ export const secondFactorReasons = {
   ],
   SECOND_FACTOR_SETUP_NEEDED: [
     'FAILED_PRECONDITION',
-    "This workspace requires two-factor authentication. Sign in to the web app to set it up. If you're already signed in there, open Settings.",
+    "This workspace requires two-factor authentication. To set it up, sign in to the web app. If you're already signed in there, set it up in Settings.",
   ],
   SECOND_FACTOR_REQUIRED: [
     'FAILED_PRECONDITION',
@@ -26,7 +26,7 @@ export const secondFactorReasons = {
   ],
   CODE_OF_OTHER_TIME: [
     'PERMISSION_DENIED',
-    "Your phone's clock doesn't match the server's. Set your phone's time to automatic and try the next code. If your phone's time is correct, the server's clock is wrong.",
+    "Your phone's clock doesn't match the server's. Set your phone's time to automatic and try the next code. If your phone's time is already correct, ask the server operator to fix the server's clock.",
   ],
   CODES_PAUSED: [
     'RESOURCE_EXHAUSTED',
@@ -43,7 +43,7 @@ export const secondFactorReasons = {
   PASSKEYS_TOO_MANY: ['FAILED_PRECONDITION', 'You can have up to 20 passkeys. Remove one first.'],
   PASSKEYS_NEED_DOMAIN: [
     'FAILED_PRECONDITION',
-    "Passkeys don't work on an IP address. Open the web app by its domain name, or use a code.",
+    "Passkeys don't work when you open the web app by its IP address. Open it by its domain name, or use a code instead.",
   ],
   SETUP_TOO_OLD: ['FAILED_PRECONDITION', 'Setup timed out after 10 minutes. Start again.'],
   PROOF_NEEDED: [

@@ -2,7 +2,7 @@
 export const signInReasons = {
   SIGN_IN_ADDRESS_UNKNOWN: [
     'FAILED_PRECONDITION',
-    "You can't sign in from this address. Open the web app at the workspace's usual address.",
+    "Sign-in doesn't work at this URL. Open the web app at the workspace's usual URL.",
   ],
   LAST_WAY_IN: [
     'FAILED_PRECONDITION',

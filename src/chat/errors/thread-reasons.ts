@@ -16,7 +16,7 @@ export const threadReasons = {
   ],
   MOVED_BEFORE_THREAD: [
     'FAILED_PRECONDITION',
-    "You can't move a message into a thread that's newer than the message. Choose an older thread.",
+    'You can only move a message into a thread that started before the message was sent. Choose an older thread.',
   ],
   AUTHOR_OR_MODERATORS_ONLY: [
     'PERMISSION_DENIED',

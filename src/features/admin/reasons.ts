@@ -8,7 +8,7 @@ export const adminReasons = defineReasons({
   ],
   GROUP_HAS_OWNER: [
     'FAILED_PRECONDITION',
-    'This channel already has an owner. Ask that owner to assign the role.',
+    'This channel already has an owner. Ask that person to add another owner.',
   ],
   OWNER_INELIGIBLE: [
     'FAILED_PRECONDITION',
@@ -45,7 +45,7 @@ export const adminReasons = defineReasons({
   ],
   HOLD_NOT_ENDED: [
     'FAILED_PRECONDITION',
-    'A legal hold applies to this account or to a channel it was in. Release the hold first, or disable the account instead.',
+    "This account can't be deleted because it, or a channel it was in, is under a legal hold. Release the hold first, or disable the account instead.",
   ],
   LOG_LEVEL_INVALID: [
     'INVALID_ARGUMENT',

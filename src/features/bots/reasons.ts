@@ -34,11 +34,11 @@ export const botReasons = defineReasons({
   ],
   HOOK_URL_INVALID: [
     'INVALID_ARGUMENT',
-    "The server isn't allowed to call this URL. Use a public HTTPS URL without a password, or ask the server operator to allow it.",
+    "The server isn't allowed to call this URL. Use a public HTTPS URL that doesn't contain a password, or ask the server operator to allow this URL.",
   ],
   HOOK_EVENTS_INVALID: [
     'INVALID_ARGUMENT',
-    'An outgoing webhook is triggered either by events or by a slash command. Specify one or the other.',
+    'Specify what triggers this outgoing webhook: either events or a slash command, but not both.',
   ],
   HOOK_COMMAND_INVALID: [
     'INVALID_ARGUMENT',
@@ -62,7 +62,7 @@ export const botReasons = defineReasons({
   ],
   PRESSES_TOO_MANY: [
     'FAILED_PRECONDITION',
-    "The bot hasn't picked up earlier button presses yet. Try again when the bot is running.",
+    'The bot has too many button presses waiting. Try again when the bot is running.',
   ],
   INTERACTION_ID_INVALID: [
     'INVALID_ARGUMENT',

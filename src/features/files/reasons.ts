@@ -28,7 +28,7 @@ export const fileReasons = defineReasons({
   ],
   PICTURE_UNREADABLE: [
     'INVALID_ARGUMENT',
-    "Private metadata can't be removed from this image because it's damaged, too large or in an unsupported format. You can send the original instead, but it may include location data.",
+    "This image is damaged, too large or in an unsupported format, so its private metadata can't be removed. You can send the original instead, but it may include location data.",
   ],
   FILE_SPACE_USED: [
     'RESOURCE_EXHAUSTED',

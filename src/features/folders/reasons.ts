@@ -9,6 +9,6 @@ export const folderReasons = defineReasons({
   FOLDER_NOT_FOUND: ['NOT_FOUND', "This folder doesn't exist. Choose one from your list."],
   FOLDERS_FULL: [
     'FAILED_PRECONDITION',
-    'You can have up to 50 folders, holding up to 1,000 conversations in total. Remove some first.',
+    'You can have up to 50 folders, with up to 1,000 conversations in total. Remove a folder, or take some conversations out of your folders.',
   ],
 });

@@ -7,6 +7,6 @@ export const importReasons = defineReasons({
   ],
   IMPORT_TOO_LARGE: [
     'INVALID_ARGUMENT',
-    'This batch of messages is too large for one commit. Import fewer at a time.',
+    'This batch of messages is too large to save at once. Import fewer at a time.',
   ],
 });

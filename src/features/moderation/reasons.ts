@@ -5,7 +5,7 @@ export const moderationReasons = defineReasons({
   OWN_MESSAGE_REPORTED: ['FAILED_PRECONDITION', "You can't report your own message. Delete it instead."],
   REPORTS_IN_GROUPS_ONLY: [
     'FAILED_PRECONDITION',
-    'Direct messages have no moderators to report to. Block the person instead.',
+    "You can't report a direct message, because only channels have moderators. Block the person instead.",
   ],
   REPORT_REASON_TOO_LONG: ['INVALID_ARGUMENT', 'This reason is too long. Use 500 characters or fewer.'],
   REPORT_REASON_INVALID: [

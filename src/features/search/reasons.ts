@@ -5,7 +5,7 @@ export const searchReasons = defineReasons({
   QUERY_TOO_LONG: ['INVALID_ARGUMENT', 'This search is too long. Use 1,000 characters or fewer.'],
   QUERY_OR_INVALID: [
     'INVALID_ARGUMENT',
-    'Use OR between two words, or between two filters of the same type. It doesn\'t work with dates or excluded terms. To search for the word "OR", put it in quotes.',
+    'OR only works between two words or two filters of the same type. It doesn\'t work with dates or excluded terms. To search for the word "OR", put it in quotes.',
   ],
   SEARCH_UNAVAILABLE: [
     'UNAVAILABLE',

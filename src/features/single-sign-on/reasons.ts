@@ -3,7 +3,7 @@ import { defineReasons } from '../../chat/errors/chat-error.js';
 export const signOnReasons = defineReasons({
   SIGN_IN_PROVIDER_UNKNOWN: [
     'NOT_FOUND',
-    "This workspace doesn't offer this sign-in method. Use one that ListSignInWays returns.",
+    "This workspace doesn't offer this sign-in method. Choose another one. API clients can list the available methods with ListSignInWays.",
   ],
   // UNAVAILABLE would make clients ask another server at once.
   SIGN_IN_PROVIDER_DOWN: [
@@ -36,7 +36,7 @@ export const signOnReasons = defineReasons({
     'FAILED_PRECONDITION',
     "Your password can't be checked because your organization's directory isn't responding. Try again in a few minutes.",
   ],
-  DIRECTORY_OFF: ['FAILED_PRECONDITION', "This workspace isn't connected to an organization's directory."],
+  DIRECTORY_OFF: ['FAILED_PRECONDITION', "This workspace isn't connected to a user directory (LDAP)."],
   DIRECTORY_NAME_TAKEN: [
     'ALREADY_EXISTS',
     "An account with your username already exists. If it's yours, sign in with your Holdfast password, then connect the account to your organization. Otherwise, contact an admin.",

@@ -83,5 +83,5 @@ it('refuses what is no time zone, no time and no word', () => {
   expect(refused({ timeZone: 'UTC', hours: [{ ...night, end: 1_440 }] })).toThrow('23:59');
   expect(refused({ until: 0 })).toThrow('within the next year');
   expect(refused({ addWords: [' '] })).toThrow('1 to 64 characters');
-  expect(refused({ addWords: Array.from({ length: 101 }, (_, i) => `w${i}`) })).toThrow('Up to 100 keywords');
+  expect(refused({ addWords: Array.from({ length: 101 }, (_, i) => `w${i}`) })).toThrow('up to 100 keywords');
 });

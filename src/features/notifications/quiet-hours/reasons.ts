@@ -27,7 +27,7 @@ export const quietReasons = defineReasons({
   ],
   QUIET_WORDS_TOO_MANY: [
     'FAILED_PRECONDITION',
-    'Up to 100 keywords can notify you during quiet hours. Remove one first.',
+    'You can have up to 100 keywords that notify you during quiet hours. Remove one first.',
   ],
   QUIET_PEOPLE_TOO_MANY: [
     'FAILED_PRECONDITION',

@@ -52,7 +52,12 @@ export const users = {
     ),
   ],
   chromium: ['harness/chromium'],
-  strace: ['test/testkit/server/failing-disk', 'test/integration/durability', 'test/cli/outbox'],
+  strace: [
+    'test/testkit/server/failing-disk',
+    'test/integration/durability',
+    'test/integration/online-backup',
+    'test/cli/outbox',
+  ],
   namespaces: [
     ...['test/testkit/hosts/test-bed', 'test/robustness/faults', 'test/cli/minimal-system'],
     ...['postponed-upgrade', 'start-stop', 'deletion', 'upgrade', 'full-disk'].map(

@@ -12,6 +12,7 @@ import { openToRead, readRevision } from './lmdb-files.js';
 import type { Databases } from './lmdb-files.js';
 import { readFrom, countFrom } from './lmdb-read.js';
 import { lockToRead } from './reading-lock.js';
+import { whileWritesPause } from './write-pause.js';
 
 /**
  * The state of a store at one moment. Can be read while another process has the store open. Meanwhile, the
@@ -32,20 +33,21 @@ export class LmdbMoment implements Moment {
     const database = await DataFolder.find(folder);
     const lock = await lockToRead(folder);
     try {
-      return await LmdbMoment.ofDatabase(database, lock);
+      const files = await whileWritesPause(folder, async () => openDatabase(database));
+      return await LmdbMoment.of(files, database, lock);
     } catch (error) {
       await lock.release();
       throw error;
     }
   }
 
-  /** For the process that has locked the folder. `lock`: released by `close`. Throws FolderError DAMAGED. */
-  static async ofDatabase(database: string, lock?: FolderLock): Promise<LmdbMoment> {
-    const files = await orDamaged(database, async () => {
-      const opened = openToRead(database);
-      await chmod(`${database}-lock`, 0o600);
-      return opened;
-    });
+  /** For the process that has locked the folder. Throws FolderError DAMAGED. */
+  static async ofDatabase(database: string): Promise<LmdbMoment> {
+    return LmdbMoment.of(await openDatabase(database), database);
+  }
+
+  /** `lock`: released by `close`. */
+  private static async of(files: Databases, database: string, lock?: FolderLock): Promise<LmdbMoment> {
     await giveToOwner(dirname(database));
     const snapshot = files.root.useReadTransaction();
     return new LmdbMoment(files, snapshot, readRevision(files, snapshot), lock);
@@ -79,4 +81,12 @@ export class LmdbMoment implements Moment {
     await this.files.root.close();
     await this.lock?.release();
   }
+}
+
+async function openDatabase(database: string): Promise<Databases> {
+  return orDamaged(database, async () => {
+    const opened = openToRead(database);
+    await chmod(`${database}-lock`, 0o600);
+    return opened;
+  });
 }

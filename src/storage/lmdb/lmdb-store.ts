@@ -30,6 +30,7 @@ import type { LmdbFiles } from './lmdb-files.js';
 import { LmdbMoment } from './lmdb-moment.js';
 import { preallocate } from './preallocate.js';
 import { lockReadersOut } from './reading-lock.js';
+import { WritePauses } from './write-pause.js';
 import { WriteWatch } from './write-watch.js';
 
 /** Milliseconds after a failed write until the store tests the disk with an empty write. */
@@ -82,8 +83,12 @@ export class LmdbStore implements Store {
   private copy: DatabaseCopy | undefined;
   /** Set while the database is closed, to be replaced by its copy. */
   private replacing: Promise<void> | undefined;
-  /** Runs before the next batch of commits. */
-  private interlude: (() => Promise<void>) | undefined;
+  /** These run before the next batch of commits. */
+  private readonly interludes: (() => Promise<void>)[] = [];
+  private readonly pauses = new WritePauses(async (work) => {
+    this.requireOpen({});
+    await this.betweenBatches(work);
+  });
   private readonly ring: ChangeRing;
 
   private constructor(
@@ -109,16 +114,19 @@ export class LmdbStore implements Store {
     const { folder, create = true, accept, feedBytes = 32 * 1_024 * 1_024 } = options;
     const { onFault = () => undefined, observe = () => undefined, watchInterval = 1_000 } = options;
     const opened = await DataFolder.open(folder, create);
+    let store: LmdbStore | undefined;
     try {
       const { database } = opened;
       if (accept && existsSync(database)) await inspect(database, accept);
       const lockOut = () => lockReadersOut(folder);
       const files = await orDamaged(database, () => openFiles(database, lockOut));
       await opened.made();
+      store = new LmdbStore(opened, files, onFault, feedBytes, observe, watchInterval);
+      await store.pauses.listen(folder);
       await giveToOwner(folder);
-      return new LmdbStore(opened, files, onFault, feedBytes, observe, watchInterval);
+      return store;
     } catch (error) {
-      await opened.close();
+      await (store ?? opened).close();
       throw error;
     }
   }
@@ -244,7 +252,7 @@ export class LmdbStore implements Store {
   /** Keeps commits waiting during `work`. Throws if the store fails first. */
   private async betweenBatches(work: () => Promise<void> | undefined): Promise<void> {
     const done = new Promise<void>((resolve, reject) => {
-      this.interlude = async () => Promise.resolve().then(work).then(resolve, reject);
+      this.interludes.push(async () => Promise.resolve().then(work).then(resolve, reject));
     });
     this.flushing ??= this.flush();
     const failure = await Promise.race([done, this.failure]);
@@ -303,6 +311,7 @@ export class LmdbStore implements Store {
     this.watch.close();
     this.ring.close();
     if (this.flushing) throw this.failed ?? unanswered();
+    await this.pauses.close();
     await watchEnded;
     // After a failure, LMDB may already have released it.
     if (!this.failed) this.durable.close();
@@ -354,10 +363,9 @@ export class LmdbStore implements Store {
   private async flush(): Promise<void> {
     // Lets commits from the same turn of the event loop join the first transaction.
     await Promise.resolve();
-    while (this.queue.length > 0 || this.interlude) {
+    while (this.queue.length > 0 || this.interludes.length > 0) {
       this.watch.begin();
-      const { interlude } = this;
-      this.interlude = undefined;
+      const interlude = this.interludes.shift();
       if (interlude) {
         await interlude();
         this.watch.end();

@@ -242,9 +242,9 @@ export type MessageArguments = {
   'log.sentences.bot.remove': { subject: string; after: string };
   'log.sentences.bot.token': { before: string; subject: string; after: string };
   'log.sentences.bot.token-revoke': { before: string; subject: string; after: string };
-  'log.sentences.bot.hook': { before: string; subject: string; after: string };
-  'log.sentences.bot.hook-resume': { before: string; subject: string; after: string };
-  'log.sentences.bot.hook-delete': { before: string; subject: string; after: string };
+  'log.sentences.bot.hook': { subject: string; after: string; before: string };
+  'log.sentences.bot.hook-resume': { subject: string; after: string; before: string };
+  'log.sentences.bot.hook-delete': { subject: string; after: string; before: string };
   'log.sentences.account.unsilence': { subject: string };
   'log.sentences.account.reset-link': { subject: string };
   'log.sentences.account.suspend': { subject: string };

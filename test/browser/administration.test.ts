@@ -147,7 +147,10 @@ it('an owner creates accounts, disables one, decides who can sign up, and reads 
   expect(file.trimEnd().split('\n').at(-1)).toContain('"type":"end"');
 
   await page.getByRole('link', named('admin.parts.servers')).click();
-  await page.getByRole('list', named('forms.nodes')).getByText(t('cluster.states.standalone')).waitFor();
+  await page
+    .getByRole('list', named('forms.nodes'))
+    .getByText(t('cluster.states.standalone'), { exact: true })
+    .waitFor();
   await page.getByText(t('cluster.free')).waitFor();
   await page.getByText(t('admin.noBackup')).waitFor();
   // What is shown works as it is.

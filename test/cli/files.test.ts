@@ -121,7 +121,7 @@ it('keeps files that cannot be sent now, in their place, whatever happens to the
   expect(await send('--file', path)).toMatchObject({ status: 3 });
   await writeFile(path, 'changed');
   expect(await send('later')).toMatchObject({ status: 3 });
-  expect((await ann.run(['outbox', '--send'])).err).toContain('number 1: [note.txt, 9 bytes]');
+  expect((await ann.run(['outbox', '--send'])).err).toContain('message 1 to ben: [note.txt, 9 bytes]');
   expect((await read(ben)).map(({ text }) => text)).toEqual(['note.txt', 'later']);
   expect((await ben.run(['download', 'ann', '1', '--to', '-'])).out).toBe('as it was');
   expect(await copies()).toEqual([]);

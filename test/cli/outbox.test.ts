@@ -175,7 +175,7 @@ describe('a message that cannot be sent', () => {
     await ann('sessions', '--revoke', String(session?.id));
     const { status, err } = await ann('send', 'ben', 'one');
     const again = "don't send it again. It will be sent when you sign in again.";
-    expect([status, err]).toEqual([4, expect.stringMatching(`SESSION_ENDED.*${kept}, and ${again}`)]);
+    expect([status, err]).toEqual([4, expect.stringMatching(`SESSION_ENDED.*${kept}, so ${again}`)]);
     const told = await ann('--json', 'send', 'ben', 'two');
     expect(parse(told.err)).toMatchObject([{ error: 'SESSION_ENDED', exit_status: 4, kept: true }]);
     expect(await waiting()).toHaveLength(2);

@@ -137,7 +137,10 @@ describe('export and import', () => {
     }
     await save('next.part', '');
     const taken = await shell.run(['export', join(folder, 'next'), from]);
-    expect([taken.status, taken.err]).toEqual([1, expect.stringContaining('next.part exists') as string]);
+    expect([taken.status, taken.err]).toEqual([
+      1,
+      expect.stringContaining('next.part already exists') as string,
+    ]);
     const unchanged = await shell.run(['export', '-', from]);
     expect(unchanged.out.split('\n').slice(1, -2)).toEqual(content.split('\n').slice(1, -2));
   });

@@ -47,7 +47,7 @@ it("changes a part of a group's policy, and the choice for quiet hours", async (
     expect((await policy('--step', step)).status).toBe(2);
   await policy('--step', '0s @ben', '--step', '5m ana,ben +email');
   expect((await policy('--step', '0s ben zoe +email', '--dry-run')).out).toMatch(
-    /step 1 reaches no one\.\n.*notifications: ben\n.*not in this channel: zoe\n.*has no mail server/,
+    /step 1 reaches no one\.\n.*on any device: ben\n.*not in this channel: zoe\n.*has no mail server/,
   );
   expect((await policy('--senders', 'admins')).out).toMatch(/step 1 +0s ben\nstep 2 +5m ana ben \+email/);
   expect((await ben.run(['send', '#ops', '--urgent', 'Fire'])).err).toContain('URGENT_DENIED');

@@ -35,8 +35,8 @@ it('forms a cluster of five, started at once', async () => {
 it('begins with a majority, and takes in the others when they come', async () => {
   const cluster = await EngineCluster.create(5, { formation: { patience: 300 } });
   const early = ['node1', 'node2'].map((id) => cluster.startNode(id));
-  await eventually('it is said who is missing', () => cluster.log.find('warn', 'start node').length === 2);
-  expect(cluster.log.find('warn', 'start node')).toContain(
+  await eventually('it is said who is missing', () => cluster.log.find('warn', 'Start node').length === 2);
+  expect(cluster.log.find('warn', 'Start node')).toContain(
     'a new cluster needs 3 running nodes to form. Start node3, node4, node5.',
   );
   for (const id of ['node1', 'node2']) expect(cluster.get(id).state.name).toBe('forming');
@@ -73,7 +73,7 @@ it('never begins anew with a member that has lost its data', async () => {
   await Promise.all(['node1', 'node2'].map((id) => cluster.closeNode(id)));
   // While none runs, it waits for a majority without data, which there is not.
   const refusal = cluster.refusal('node3');
-  await eventually('it waits', () => cluster.log.find('warn', 'start node1, node2').length > 0);
+  await eventually('it waits', () => cluster.log.find('warn', 'Start node1, node2').length > 0);
   expect((await readdir(cluster.nodeFolder('node3'))).sort()).toEqual(['holdfast.json', 'lock']);
   await cluster.startNode('node1');
   expect(await refusal).toMatchObject({ code: 'DATA_LOST' });
@@ -83,7 +83,7 @@ it('refuses peers that are not the members, with data and without, and leaves th
   const cluster = await EngineCluster.start(3, { formation: { patience: 300 } });
   const [port = 0, other = 0] = await freePorts(2);
   const peers = { ...cluster.peers, node2: `127.0.0.1:${port}` };
-  const difference = `node2 is 127.0.0.1:${port} instead of ${cluster.peers.node2 ?? ''}`;
+  const difference = `node2 at 127.0.0.1:${port} instead of ${cluster.peers.node2 ?? ''}`;
   await cluster.closeNode('node1');
   const marker = join(cluster.nodeFolder('node1'), 'holdfast.json');
   const before = await readFile(marker, 'utf8');

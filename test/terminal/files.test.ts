@@ -32,7 +32,7 @@ it('sends files by their paths, which Tab completes, and saves what came', async
   await screen.shows('[my report.pdf, 1.2 MB]');
 
   const other = ben.chat();
-  await other.answer(['ann', '\r'], ['my report.pdf, 1.2 MB', escape], ['↑↓ choose', up], ['download', 'o']);
+  await other.answer(['▌ann', '\r'], ['my report.pdf, 1.2 MB', escape], ['↑↓ choose', up], ['download', 'o']);
   await other.answer(['Download this file', '\u0001'], ['Download this file', `${folder}/`]);
   await other.shows(`${folder}/my`);
   await rm(join(folder, 'my report.pdf'));

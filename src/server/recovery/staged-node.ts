@@ -82,7 +82,7 @@ export class StagedNode {
     const { env, withoutSessions, keptUntil, note } = options;
     await this.create(node);
     const incarnation = await this.chooseIncarnation(data);
-    note('Collecting files and packs …');
+    note('Collecting files and old messages …');
     const blobs = await this.openBlobs(incarnation);
     const missing = await copyBlobs(data, blobs);
     note('Copying the database …');

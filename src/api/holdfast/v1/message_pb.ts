@@ -1312,7 +1312,7 @@ export type SubscribeRequest = Message<"holdfast.v1.SubscribeRequest"> & {
   cursors: { [key: string]: bigint };
 
   /**
-   * The resume_token of the last event that you received. If this is set, `cursors` is ignored.
+   * The resume_token of the last event that you received. Set either this or `cursors`, but not both.
    *
    * @generated from field: string resume_token = 2;
    */
@@ -1492,7 +1492,8 @@ export type SubscribeResponse = Message<"holdfast.v1.SubscribeResponse"> & {
   } | { case: undefined; value?: undefined };
 
   /**
-   * To continue after this event, pass this token in a new subscription on any server.
+   * To continue after this event, pass this token in a new subscription on any server. If it is empty, keep
+   * using the previous token.
    *
    * @generated from field: string resume_token = 15;
    */

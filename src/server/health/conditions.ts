@@ -11,6 +11,7 @@ export type Condition = {
   /** Stable, such as NODE_DAMAGED. */
   readonly id: string;
   readonly severity: 'warning' | 'critical';
+  /** The node that it is about. Empty if it is about the whole cluster or workspace. */
   readonly nodeId: string;
   /** What is wrong, in full sentences. */
   readonly message: string;
@@ -19,11 +20,12 @@ export type Condition = {
 };
 
 type ConditionSource = () => readonly Condition[];
-type ConditionFields = Omit<WireCondition, '$typeName' | '$unknown'>;
+type ConditionFields = Pick<WireCondition, 'id' | 'severity' | 'message' | 'remedy'>;
 
 /** The health conditions that a server knows. The log, `status`, `doctor` and the metrics all show this list. */
 export class Conditions {
   private readonly sources: ConditionSource[] = [];
+  private readonly silences: ((condition: Condition) => boolean)[] = [];
   private readonly job: Job;
   private logged: ReadonlyMap<string, Condition> = new Map();
 
@@ -45,10 +47,29 @@ export class Conditions {
     return this.sources.flatMap((source) => source());
   }
 
+  /** Everything that this node knows, about itself, the other nodes and the cluster. */
+  get all(): Condition[] {
+    return [...this.own, ...this.ofOthers()];
+  }
+
+  /** The conditions that operators are told about. */
+  get announced(): Condition[] {
+    return this.all.filter((condition) => !this.silences.some((isSilenced) => isSilenced(condition)));
+  }
+
+  /** False after a start, while a condition may be missing only because this node has not learned of it yet. */
+  get isSettled(): boolean {
+    return this.sources.length > 0;
+  }
+
+  /** Keeps matching conditions from being announced. They are still listed and logged. */
+  silence(isSilenced: (condition: Condition) => boolean): void {
+    this.silences.push(isSilenced);
+  }
+
   /** Logs each condition once when it begins or its message changes, and once when it ends. */
   log(): void {
-    const all = [...this.own, ...this.ofOthers()];
-    const current = new Map(all.map((one) => [`${one.nodeId} ${one.id}`, one]));
+    const current = new Map(this.all.map((one) => [`${one.nodeId} ${one.id}`, one]));
     for (const [key, { id, nodeId, severity, message, remedy }] of current) {
       if (this.logged.get(key)?.message === message) continue;
       const level = severity === 'critical' ? 'error' : 'warn';

@@ -46,7 +46,7 @@ it('a named person logs in with a passkey while the provider is down, until it r
   await ann.page.getByText(t('breakGlass.readiness.ready')).waitFor();
 
   ben.foreseen = / 40[13] /;
-  await page.getByRole('button', named('list.account', { username: 'ben' })).click();
+  await ben.accountButton('ben').click();
   await page.getByRole('menuitem', named('common.logOut')).click();
   await page.getByRole('button', named('outside.with', { provider: 'Example' })).waitFor();
   const offer = page.getByText(t('breakGlass.offer'));

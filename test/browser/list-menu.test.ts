@@ -39,7 +39,7 @@ it('offers what can be done with a conversation where it is listed', async () =>
   await pressAtRest(page, 'Escape');
   await row(ann, /ben/).and(page.locator(':focus')).waitFor();
   await page.keyboard.press('Shift+F10');
-  for (const name of [t('common.mute'), t('muting.hours')]) {
+  for (const name of [t('common.mute'), t('menus.muteFor', { time: t('muting.hours') })]) {
     await page.getByRole('menuitem', { name, exact: true }).waitFor();
     // A menu takes the focus a moment after it is shown.
     await atRest(page);

@@ -86,7 +86,7 @@ it('says who can sign up, takes an invitation, and lets somebody choose a new pa
   identity.next = 'cara';
   await cara.page.goto(server.webAddress);
   await cara.page.getByRole('button', continues).click();
-  await cara.page.getByRole('button', named('list.account', { username: 'cara' })).waitFor();
+  await cara.loggedInAs('cara');
   expect(cara.page.url()).not.toContain('signed-in');
   identity.next = 'ann';
   const third = await browser.person();

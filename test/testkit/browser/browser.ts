@@ -10,7 +10,7 @@ import { CallInterceptor } from './call-interceptor.js';
 import type { Interception } from './call-interceptor.js';
 import { PageCalls } from './page-calls.js';
 import { createLogin, storeLogin } from './stored-login.js';
-import { named, pattern, regex } from './texts.js';
+import { named, pattern, regex, t } from './texts.js';
 import { afterAll, beforeAll, expect, onTestFinished } from 'vitest';
 
 /** Milliseconds after which something that should be on the page is missed: generous, against hanging. */
@@ -202,8 +202,14 @@ export class Person {
     await this.loggedInAs(username);
   }
 
+  /** The button that opens the account menu. If it shows two initials, its name ends with them: "Account ann, AB". */
+  accountButton(username: string): Locator {
+    const label = t('list.account', { username: username.trim() });
+    return this.page.getByRole('button', { name: regex`^${label}(?:, \S+)?$` });
+  }
+
   async loggedInAs(username: string): Promise<void> {
-    await this.page.getByRole('button', named('list.account', { username: username.trim() })).waitFor();
+    await this.accountButton(username).waitFor();
   }
 
   /** Finds somebody by name, and opens the conversation. */

@@ -124,7 +124,10 @@ export function WelcomePage({
         {notice !== '' && <Notice>{notice}</Notice>}
         {isInvited && <Notice>{isNew ? t('welcome.invitedNew') : t('welcome.invited')}</Notice>}
         {isNew && (
-          <div className={isInvited ? styles.more : styles.note}>
+          <div
+            className={isInvited ? styles.more : styles.note}
+            data-expected={invitation === '' ? t('links.everybody') : t('links.invited')}
+          >
             <LazyBoundary>
               <RegistrationNote code={invitation} toGroup={isInvited} />
             </LazyBoundary>

@@ -43,7 +43,7 @@ export async function captureScenes(browser, cluster, { password, launchId, thre
   await open(`conversation/${launchId}/thread/${threadSeq}`, desktop);
   await capture(page, 'conversation', 'Mostly from the podcast');
 
-  await open(`conversation/${operationsId}`, { width: 640, height: 480 });
+  await open(`conversation/${operationsId}`, { width: 640, height: 468 });
   await capture(page, 'webhook', 'DiskAlmostFull');
 
   await open('', { width: 1_000, height: 520 });

@@ -143,6 +143,10 @@ export type BackupSchedule = {
   readonly lastFailure?: { readonly time: Time; readonly nodeId: string; readonly error: string };
   /** Since the last attempt without an error. */
   readonly failures: number;
+  /** These are the daily snapshots in the data folder, which don't replace an off-site backup. */
+  readonly local?: true;
+  /** Of the last backup that had all data, and that was read back and checked. */
+  readonly verifiedTime?: Time;
 };
 
 /** While a legal hold exists, nothing of its account or group is erased. */

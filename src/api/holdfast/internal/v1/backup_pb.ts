@@ -10,7 +10,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file holdfast/internal/v1/backup.proto.
  */
 export const file_holdfast_internal_v1_backup: GenFile = /*@__PURE__*/
-  fileDesc("CiFob2xkZmFzdC9pbnRlcm5hbC92MS9iYWNrdXAucHJvdG8SFGhvbGRmYXN0LmludGVybmFsLnYxIhMKEVRha2VCYWNrdXBSZXF1ZXN0In4KElRha2VCYWNrdXBSZXNwb25zZRIQCghzbmFwc2hvdBgBIAEoCRINCgVlcnJvchgCIAEoCRIOCgZ0YXJnZXQYAyABKAkSDAoEdGltZRgEIAEoARIVCg13cml0dGVuX2J5dGVzGAUgASgBEhIKCnVucmVhZGFibGUYBiABKA0ycAoNQmFja3VwU2VydmljZRJfCgpUYWtlQmFja3VwEicuaG9sZGZhc3QuaW50ZXJuYWwudjEuVGFrZUJhY2t1cFJlcXVlc3QaKC5ob2xkZmFzdC5pbnRlcm5hbC52MS5UYWtlQmFja3VwUmVzcG9uc2ViBnByb3RvMw");
+  fileDesc("CiFob2xkZmFzdC9pbnRlcm5hbC92MS9iYWNrdXAucHJvdG8SFGhvbGRmYXN0LmludGVybmFsLnYxIhMKEVRha2VCYWNrdXBSZXF1ZXN0Io8BChJUYWtlQmFja3VwUmVzcG9uc2USEAoIc25hcHNob3QYASABKAkSDQoFZXJyb3IYAiABKAkSDgoGdGFyZ2V0GAMgASgJEgwKBHRpbWUYBCABKAESFQoNd3JpdHRlbl9ieXRlcxgFIAEoARISCgp1bnJlYWRhYmxlGAYgASgNEg8KB21pc3NpbmcYByADKAkycAoNQmFja3VwU2VydmljZRJfCgpUYWtlQmFja3VwEicuaG9sZGZhc3QuaW50ZXJuYWwudjEuVGFrZUJhY2t1cFJlcXVlc3QaKC5ob2xkZmFzdC5pbnRlcm5hbC52MS5UYWtlQmFja3VwUmVzcG9uc2ViBnByb3RvMw");
 
 /**
  * @generated from message holdfast.internal.v1.TakeBackupRequest
@@ -61,11 +61,18 @@ export type TakeBackupResponse = Message<"holdfast.internal.v1.TakeBackupRespons
   writtenBytes: number;
 
   /**
-   * Chunks of uploaded files that the snapshot lacks.
+   * Chunks of uploaded files, and packs, that the snapshot lacks.
    *
    * @generated from field: uint32 unreadable = 6;
    */
   unreadable: number;
+
+  /**
+   * One line for each such file or pack.
+   *
+   * @generated from field: repeated string missing = 7;
+   */
+  missing: string[];
 };
 
 /**

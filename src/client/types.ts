@@ -286,6 +286,19 @@ export type ClusterNode = {
   }[];
 };
 
+/** A problem that an operator has to know about. The texts are English. */
+export type ClusterCondition = {
+  /** Stable, such as NODE_DOWN. */
+  readonly id: string;
+  /** The node that it is about. Empty if it is about the whole cluster or workspace. */
+  readonly nodeId: string;
+  readonly severity: 'warning' | 'critical';
+  readonly message: string;
+  readonly remedy: string;
+  /** It has lasted long enough for operators to be told, and is not caused by planned maintenance. */
+  readonly announced: boolean;
+};
+
 export type ClusterSite = {
   readonly name: string;
   readonly nodeIds: readonly string[];
@@ -301,6 +314,8 @@ export type ClusterStatus = {
   /** The node that answered. */
   readonly nodeId: string;
   readonly nodes: readonly ClusterNode[];
+  /** All that the answering node knows of, causes first. Missing if there are none. */
+  readonly conditions?: readonly ClusterCondition[];
   /** Number of further nodes that may fail now. */
   readonly faultsToleratedNow: number;
   readonly faultsToleratedMax: number;

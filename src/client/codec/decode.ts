@@ -19,6 +19,7 @@ import { clientKinds, presences, sections } from '../../wire/names.js';
 import type {
   Account,
   ChatEvent,
+  ClusterCondition,
   ClusterNode,
   ClusterStatus,
   Conversation,
@@ -118,12 +119,20 @@ function decodeNode(node: cluster.Node): ClusterNode {
   };
 }
 
+function decodeCondition(condition: cluster.Condition): ClusterCondition {
+  return {
+    ...pick(condition, 'id', 'nodeId', 'message', 'remedy', 'announced'),
+    severity: condition.severity === ConditionSeverity.WARNING ? 'warning' : 'critical',
+  };
+}
+
 export function decodeStatus(status: cluster.GetStatusResponse): ClusterStatus {
   const { nodeId, nodes, faultsToleratedNow, faultsToleratedMax, limits, packs } = status;
   const quotaBytes = Number(limits?.quotaBytes ?? 0n);
   return {
     nodeId,
     nodes: nodes.map(decodeNode),
+    ...(status.conditions.length > 0 && { conditions: status.conditions.map(decodeCondition) }),
     faultsToleratedNow,
     faultsToleratedMax,
     sites: status.sites.map(({ name, nodeIds, voters, loss, lossNow }) => ({

@@ -55,6 +55,14 @@ export const configKeys = {
     sign_in: ['[OpenID Connect](sign-in.md) and [LDAP](ldap.md)', 'local accounts'],
     push: ['[push notifications](notifications.md#push-notifications)', 'on'],
     mail: ['[email about unread messages](notifications.md#email)', 'off'],
+    alert_webhook: [
+      'URL that receives [outage alerts](outage-alerts.md#add-a-webhook). Variable: `HOLDFAST_ALERT_WEBHOOK`',
+      'none',
+    ],
+    heartbeat_url: [
+      'URL that is [requested every minute](outage-alerts.md#set-up-a-heartbeat) while messages can be saved. Variable: `HOLDFAST_HEARTBEAT_URL`',
+      'none',
+    ],
     calls: ['[voice and video calls](calls.md)', 'on'],
     link_previews: ['[link previews](configuration.md#link-previews)', 'off'],
     bots: ['[outgoing requests from bots](configuration.md#bots)', 'on'],

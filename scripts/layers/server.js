@@ -14,7 +14,7 @@ export const layers = {
     ['exchange'],
     ['grpc', 'slack'],
     ['backup', 'http'],
-    ['public-url', 'scheduled-backups'],
+    ['direct-alerts', 'public-url', 'scheduled-backups'],
     ['backends', 'doctor', 'routes', 'setup'],
     ['.'],
     ['recovery'],

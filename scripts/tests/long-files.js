@@ -18,7 +18,7 @@ const byFolder = {
   'test/engine': ['maintenance', 'moving', 'other-cluster'],
   'test/hosts': [
     ...['dns-outage', 'doctor', 'drills', 'escalation', 'five-machines', 'leader-stream', 'leadership'],
-    ...['peer-links', 'public-url', 'sites', 'slack-bot'],
+    ...['peer-links', 'public-url', 'self-alerts', 'sites', 'slack-bot'],
   ],
   'test/integration': ['change-of-mode', 'node-trust', 'slow-download', 'slow-readers'],
   'test/robustness': ['space'],

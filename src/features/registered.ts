@@ -16,6 +16,7 @@ export { linkPreviewsFeature } from './link-previews/feature.js';
 export { moderationFeature } from './moderation/feature.js';
 export { noticesFeature } from './notices/feature.js';
 export { notificationsFeature } from './notifications/feature.js';
+export { operatorContactsFeature } from './operator-contacts/feature.js';
 export { policyReachFeature } from './policy-reach/feature.js';
 export { remindersFeature } from './reminders/feature.js';
 export { retentionFeature } from './retention/feature.js';

@@ -17,6 +17,7 @@ import type { BlobReconcilerOptions } from '../chat/blob-replication/blob-reconc
 import { noHookClient } from '../features/bots/outgoing-hooks/hook-client.js';
 import { createChat } from '../features/create-chat.js';
 import type { Pictures } from '../features/files/pictures.js';
+import type { Contacts } from '../features/operator-contacts/operator-contacts.js';
 import { PackFiles } from '../chat/packs/pack-files.js';
 import { Packer } from '../chat/packs/packer.js';
 import type { PacksOptions } from '../chat/packs/packs.js';
@@ -58,6 +59,7 @@ export type ChatParts = {
   readonly turns: BlockScheduler;
   readonly addresses: () => Addresses;
   readonly gate: () => RestoreGate | undefined;
+  readonly saveContacts?: (contacts: Contacts) => Promise<void>;
 };
 
 /** Creates the chat with the adapters that the configuration asks for. */
@@ -172,6 +174,7 @@ export class ChatWiring {
       },
       signIn: config.signIn && { ...config.signIn, providers: this.providers, url: config.url },
       push,
+      saveContacts: this.parts.saveContacts,
       hooks: {
         caller:
           config.bots?.outgoing === false

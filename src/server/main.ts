@@ -8,12 +8,14 @@ import { PkiFolder } from '../cluster/certs/pki-folder.js';
 import { checkDataLayout, refuseInterruptedRecovery } from '../cluster/etcd-supervisor/data-layout.js';
 import type { DataLayout } from '../cluster/etcd-supervisor/data-layout.js';
 import { EngineError } from '../cluster/etcd-supervisor/engine-error.js';
+import { FolderError } from '../platform/folder/folder-error.js';
 import { ownerLinkText } from '../platform/text/owner-link-text.js';
 import { programName } from '../platform/text/program-name.js';
 import { serverWords } from '../platform/text/server-words.js';
 import { backupCommand } from './backup/backup-command.js';
 import { readConfig } from './config/config.js';
 import type { ClusterConfig, Config } from './config/config.js';
+import { DirectAlerts } from './direct-alerts/direct-alerts.js';
 import { pageLink } from './http/page-link.js';
 import { bannerTexts } from './process/banner-texts.js';
 import { forceExit } from './process/force-exit.js';
@@ -57,38 +59,56 @@ export type ServeOptions = {
 export async function serve(options: ServeOptions): Promise<void> {
   goOnWithoutReaders();
   const config = readConfig(options.configPath, options.env, options.nodeId);
+  const logger = createLogger(options.env);
+  const alerts = new DirectAlerts({ config, logger });
   try {
-    await serveWith(config, options);
+    await alerts.load();
+    await serveWith(config, options, logger, alerts);
   } catch (error) {
     if (error instanceof EngineError && error.code === 'REMOVED' && config.cluster?.managed)
       await new PkiFolder(join(config.serverData, config.cluster.nodeId))
         .removeAuthorities()
         .catch((err: unknown) =>
-          createLogger(options.env).error(
+          logger.error(
             { err },
             "this node was removed from the cluster, but could not delete its copy of the CA's key",
           ),
         );
+    if (alerts.wouldRepeat) await Promise.race([alerts.awaitRecord(error), stopSignal()]);
     throw error;
+  } finally {
+    await alerts.close();
   }
 }
 
-async function serveWith(config: Config, options: ServeOptions): Promise<void> {
+async function serveWith(
+  config: Config,
+  options: ServeOptions,
+  logger: Logger,
+  alerts: DirectAlerts,
+): Promise<void> {
   const { configPath, nodeId, env, json = false, ownerLink = false } = options;
-  const logger = createLogger(env);
   // lmdb writes errors here that it also throws. Standard error may only have log lines.
   console.error = (...words: unknown[]) => logger.info(format(...words));
   await refuseInterruptedRecovery(config);
   requireSetUp(config);
   const warning = await checkDataLayout(config);
   if (warning !== undefined) logger.warn(warning);
-  const open = async () =>
-    HoldfastServer.open({
+  const open = async () => {
+    const opened = await HoldfastServer.open({
       config,
       logger,
       path: env.PATH,
       backupCommand: backupCommand({ configPath, nodeId }),
+      saveContacts: alerts.saveContacts,
+    }).catch(async (error: unknown) => {
+      if (isFolderBroken(error)) await alerts.reportExit(error);
+      throw error;
     });
+    alerts.follow(opened.cluster);
+    alerts.start();
+    return opened;
+  };
   let server = await open();
   const hungUp = onHangUp(() => void server.reloadCertificates());
   const stop = Promise.race([stopSignal(), hungUp.gone]);
@@ -101,6 +121,7 @@ async function serveWith(config: Config, options: ServeOptions): Promise<void> {
         break;
       } catch (error) {
         const purpose = error instanceof EngineError ? restartPurposes[error.code] : undefined;
+        if (purpose === undefined && (await hasEndedStore(server, error))) await alerts.reportExit(error);
         if (purpose === undefined) throw error;
         logger.warn({}, `restarting to ${purpose}`);
       } finally {
@@ -114,6 +135,18 @@ async function serveWith(config: Config, options: ServeOptions): Promise<void> {
   }
   // Node.js cannot exit cleanly once its terminal has gone.
   if (signal === 'SIGHUP') process.kill(process.pid, signal);
+}
+
+/** Other refusals, such as a port in use, usually meet an operator who is at the keyboard. */
+function isFolderBroken(error: unknown): boolean {
+  const cause = error instanceof StartError ? error.cause : error;
+  return cause instanceof FolderError && (cause.code === 'DAMAGED' || cause.code === 'UNWRITABLE');
+}
+
+/** Whether the error is the failure of the server's store. A node that is removed or misconfigured has not failed. */
+async function hasEndedStore(server: HoldfastServer, error: unknown): Promise<boolean> {
+  if (error instanceof EngineError) return error.code === 'START_FAILED' || error.code === 'NO_PROGRAM';
+  return (await Promise.race([server.failure, Promise.resolve()])) === error;
 }
 
 function requireSetUp({ cluster, raftTls, serverData }: Config): void {

@@ -26,7 +26,15 @@ async function runNode<Started, T>(
   work: (started: Started) => Promise<T>,
 ): Promise<T> {
   const server = await HoldfastServer.open({
-    config: { ...config, host: '127.0.0.1', port: 0, webPort: 0, acme: undefined, search: false },
+    config: {
+      ...config,
+      host: '127.0.0.1',
+      port: 0,
+      webPort: 0,
+      acme: undefined,
+      search: false,
+      heartbeatUrl: undefined,
+    },
     logger: createLogger({ HOLDFAST_LOG: 'error', ...env }),
     path: env.PATH,
   });

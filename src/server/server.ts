@@ -8,6 +8,7 @@ import { requireInvitationsIfNew } from '../chat/service/service-settings.js';
 import { retry } from '../platform/retry/retry.js';
 import { errorMessage } from '../platform/text/error-message.js';
 import type { Chat } from '../features/create-chat.js';
+import type { Contacts } from '../features/operator-contacts/operator-contacts.js';
 import type { BlobStore } from '../storage/blobs/blob-store.js';
 import { BlockScheduler } from '../storage/blobs/block-scheduler.js';
 import { StoreError } from '../storage/kv/store-error.js';
@@ -22,6 +23,7 @@ import { ClockMonitor } from './clock/clock-monitor.js';
 import type { Config } from './config/config.js';
 import { configuredSecrets } from './config/configured-secrets.js';
 import type { ConfiguredSecrets } from './config/configured-secrets.js';
+import { Heartbeat } from './direct-alerts/heartbeat.js';
 import { GrpcServer } from './grpc/grpc-server.js';
 import { PeerListener, isUnspecified } from './grpc/peer-listener.js';
 import { WebFiles } from './http/web-files.js';
@@ -74,6 +76,8 @@ export type ServerOptions = {
   readonly path: string | undefined;
   /** A shell command that backs up the data, to be run on this machine. */
   readonly backupCommand?: string;
+  /** Keeps the operators' contacts for direct alerts. */
+  readonly saveContacts?: (contacts: Contacts) => Promise<void>;
 };
 
 /** The composition root: creates all parts, and starts and stops them in order. */
@@ -83,6 +87,7 @@ export class HoldfastServer implements ServerContext {
   private readonly peers: PeerListener;
   private readonly clockMonitor: ClockMonitor;
   private readonly cutOffMonitor: CutOffMonitor;
+  private readonly heartbeat: Heartbeat | undefined;
   private readonly log: RequestLog;
   private operators: OperatorSocket | undefined;
   readonly limits: RequestLimits;
@@ -164,6 +169,7 @@ export class HoldfastServer implements ServerContext {
       addresses: () => backend.addresses,
     });
     this.clockMonitor = new ClockMonitor(backend.cluster.clock, this.folder, logger, jobMetrics);
+    this.heartbeat = createHeartbeat(config, backend, metrics, jobMetrics);
   }
 
   /**
@@ -357,6 +363,7 @@ export class HoldfastServer implements ServerContext {
     await this.noteBackup(chat);
     this.serving = chat;
     this.scheduledBackups.start(store, contents);
+    this.heartbeat?.start(store);
     this.backend.executeForwarded = chat.executeForwarded;
     this.showReady();
     this.showing = setInterval(() => this.showReady(), readyInterval);
@@ -418,6 +425,7 @@ export class HoldfastServer implements ServerContext {
     this.certificates.grpc?.close();
     this.certificates.raft?.close();
     this.clockMonitor.close();
+    void this.heartbeat?.close();
     clearInterval(this.showing);
     this.showReady();
     // Closing `created` ends the streams that the ports wait for. It may itself wait for a bucket that hangs.
@@ -495,6 +503,23 @@ function createAdmission({ config, logger }: ServerOptions, cluster: Cluster): A
       else logger.info('the server is no longer overloaded');
     },
   });
+}
+
+function createHeartbeat(
+  { heartbeatUrl: url, cluster }: Config,
+  backend: Backend,
+  metrics: StoreMetrics,
+  observer: JobMetrics,
+): Heartbeat | undefined {
+  if (url === undefined) return undefined;
+  const heartbeat = new Heartbeat({
+    ...{ url, nodeId: cluster?.nodeId, cluster: backend.cluster, observer },
+    isMyTurn: () => backend.leads || backend.standsIn === true,
+    areWritesFailing: () => metrics.areWritesFailing,
+    elapsed: () => performance.now(),
+  });
+  backend.cluster.conditions.watch(() => heartbeat.conditions);
+  return heartbeat;
 }
 
 function isPassing(error: unknown): boolean {

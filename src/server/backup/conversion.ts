@@ -46,7 +46,14 @@ import { wait } from './export-import.js';
 const archiveName = 'before-cluster';
 const dataNames = ['data.mdb', filesFolder, 'clock.json', 'last-backup.json'];
 /** What a server makes again by itself. */
-const derivedNames = ['data.mdb-lock', 'search', 'previews', 'public-certificates'];
+const derivedNames = [
+  'data.mdb-lock',
+  'search',
+  'previews',
+  'public-certificates',
+  'operator-contacts.json',
+  'outage.json',
+];
 /** Of a typical message (docs/admin/scale.md). */
 const etcdRowBytes = 400;
 /** The rest is reserved for deleting. */

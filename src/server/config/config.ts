@@ -8,6 +8,8 @@ import { isNodeId, nodeIdProblem } from '../../cluster/etcd-supervisor/peers.js'
 import { withPeriod } from '../../platform/text/with-period.js';
 import { acmeSchema, readAcme } from './acme-config.js';
 import type { AcmeConfig } from './acme-config.js';
+import { alertKeys, readAlerts } from './alert-config.js';
+import type { AlertConfig } from './alert-config.js';
 import { backupSchema, readBackup } from './backup-config.js';
 import type { BackupConfig } from './backup-config.js';
 import { botsSchema } from './bots-config.js';
@@ -65,7 +67,7 @@ export type ClusterConfig = {
   readonly quotaBytes: number;
 };
 
-export type Config = {
+export type Config = AlertConfig & {
   /** The public URL of the service, as an origin: `https://chat.example.org`. Undefined: each node has only its own. */
   readonly url?: string | undefined;
   /** Whether a node that is not ready closes its web port. Undefined: if it is one of several records of `url`. */
@@ -210,6 +212,7 @@ export const fileSchema = section(
     calls: callsSchema.optional(),
     link_previews: previewsSchema.optional(),
     mail: mailSchema.optional(),
+    ...alertKeys,
     sign_in: signInSchema.optional(),
     trusted_proxies: proxiesSchema.default([]),
   },
@@ -267,6 +270,7 @@ export function parseConfig(source: ConfigFile, env: Environment, nodeId?: strin
     calls: file.calls && readCalls(source, file.calls, env),
     linkPreviews: file.link_previews?.enabled ? { allowed: file.link_previews.allowed_addresses } : undefined,
     mail: file.mail && readMail(source, file.mail, env),
+    ...readAlerts(source, file, env),
     signIn: file.sign_in && readSignIn(source, file.sign_in, env),
     trustedProxies: file.trusted_proxies,
     cluster: file.node

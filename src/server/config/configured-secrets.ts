@@ -21,6 +21,8 @@ export function configuredSecrets(config: Config): ConfiguredSecrets {
       'files.s3': files.s3 !== undefined,
       'backup.s3': backup !== undefined && 's3' in backup.target,
       'calls.turn_secret': calls?.turn !== undefined,
+      alert_webhook: config.alertWebhook !== undefined,
+      heartbeat_url: config.heartbeatUrl !== undefined,
     }),
     // A managed node's own certificate is replaced with the cluster's authority.
     certificates: present({ tls: tls !== undefined, raft_tls: raftTls !== undefined && !cluster?.managed }),

@@ -6,6 +6,9 @@ import type { ChangeBatch, Commit, CommitResult, Store } from '../../storage/kv/
 
 /** Maximum of own commits that are tracked until the feed delivers them. */
 const maxAwaited = 10_000;
+/** Milliseconds for which a failed commit counts, unless a later one succeeds. */
+const failureMemory = 60_000;
+const failureCodes: readonly string[] = ['UNAVAILABLE', 'UNKNOWN_OUTCOME', 'OUT_OF_SPACE'];
 const seconds = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5];
 const forwardedOutcomes = {
   done: 'answered',
@@ -66,6 +69,7 @@ export class StoreMetrics {
   private readonly feedLag: Gauge;
   /** The last revision that the feed has delivered. */
   private seen = 0;
+  private failureTime = -Infinity;
   /** Own commits that the feed has not delivered yet, oldest first. */
   private readonly awaited: { readonly revision: number; readonly since: number }[] = [];
 
@@ -98,6 +102,11 @@ export class StoreMetrics {
     onForwarded: (status) => this.forwarded.inc({ outcome: forwardedOutcomes[status] }),
   };
 
+  /** Whether this node's last commit has failed because of the store, within the last minute. */
+  get areWritesFailing(): boolean {
+    return performance.now() - this.failureTime < failureMemory;
+  }
+
   addTo(registry: Registry): void {
     for (const outcome of ['applied', 'conflict', 'unknown']) this.conversationCommits.inc({ outcome }, 0);
     for (const outcome of Object.values(forwardedOutcomes)) this.forwarded.inc({ outcome }, 0);
@@ -126,11 +135,14 @@ export class StoreMetrics {
     this.waiting.inc();
     try {
       const result = await act();
+      this.failureTime = -Infinity;
       this.commits.inc({ outcome: result.ok ? 'ok' : 'conflict' });
       // Deletes may change nothing, and then the feed does not report the commit.
       if (result.ok && writes.some(({ type }) => type === 'put')) this.await(result.revision);
       return result;
     } catch (error) {
+      if (error instanceof StoreError && failureCodes.includes(error.code))
+        this.failureTime = performance.now();
       const unknown = error instanceof StoreError && error.code === 'UNKNOWN_OUTCOME';
       this.commits.inc({ outcome: unknown ? 'unknown' : 'error' });
       throw error;

@@ -32,5 +32,7 @@ export function sharedSettings(config: Config): Readonly<Record<string, unknown>
     bots: bots ?? { outgoing: true, allowed: [] },
     calls: calls ?? { enabled: true, stun: [] },
     link_previews: config.linkPreviews,
+    alert_webhook: config.alertWebhook,
+    heartbeat_url: config.heartbeatUrl,
   };
 }

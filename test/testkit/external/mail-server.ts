@@ -38,7 +38,7 @@ export class MailServer {
   maxConcurrent = 0;
   private readonly submitting = new Set<Socket>();
   private readonly sockets = new Set<Socket>();
-  private readonly server = createServer((socket) => {
+  readonly server = createServer((socket) => {
     this.connections += 1;
     this.sockets.add(socket);
     socket.on('close', () => this.sockets.delete(socket)).on('error', () => undefined);

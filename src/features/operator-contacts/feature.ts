@@ -1,0 +1,17 @@
+import { defineFeature } from '../define-feature.js';
+import { notificationsFeature } from '../notifications/feature.js';
+import { OperatorContacts } from './operator-contacts.js';
+import type { Contacts } from './operator-contacts.js';
+
+type OperatorContactsOptions = {
+  /** Keeps the contacts outside the store. It also gets unchanged ones. Default: they are not kept. */
+  readonly saveContacts?: ((contacts: Contacts) => Promise<void>) | undefined;
+};
+
+export const operatorContactsFeature = defineFeature({
+  needs: [notificationsFeature],
+  create(parts, { saveContacts }: OperatorContactsOptions) {
+    const operatorContacts = new OperatorContacts(parts, saveContacts);
+    return { services: { operatorContacts }, jobs: [operatorContacts] };
+  },
+});

@@ -1,0 +1,126 @@
+import type { Core } from '../../chat/chat-host.js';
+import { readStaff } from '../../chat/service/staff.js';
+import { readSuspensions } from '../../chat/service/suspension.js';
+import { readRow } from '../../chat/store-access/read-rows.js';
+import { tables } from '../../chat/tables/tables.js';
+import type { Background } from '../../chat/tasks/background.js';
+import { Job } from '../../platform/jobs/job.js';
+import { backOffDelay } from '../../platform/retry/back-off.js';
+import type { Change, ChangeBatch } from '../../storage/kv/store.js';
+import type { MailOptions } from '../notifications/email/mail-service.js';
+import { readMailBox } from '../notifications/email/mail-store.js';
+import { mailTables } from '../notifications/email/mail-tables.js';
+import type { DevicePush } from '../notifications/push/device-push.js';
+import type { PushKeyPair, PushSubscription } from '../notifications/push/push-service.js';
+import { pushTables } from '../notifications/push/push-tables.js';
+
+/** Milliseconds between reads without a change. A session expires without a commit. */
+const refreshInterval = 3_600_000;
+const retryDelays = { first: 1_000, longest: 60_000 };
+
+export type OperatorContact = {
+  readonly accountId: string;
+  /** A verified email address. */
+  readonly email?: string | undefined;
+  readonly devices: readonly (Omit<PushSubscription, 'withText'> & { readonly sessionId: string })[];
+};
+
+/** Everything that a node needs to notify the owners and admins without the store. */
+export type Contacts = {
+  /** Only people who have an address or a device. */
+  readonly operators: readonly OperatorContact[];
+  /** Undefined if no one has a device. */
+  readonly pushKeys?: PushKeyPair | undefined;
+};
+
+/** `operators`: the owners and admins who are not suspended. `reachable`: how many have an address or a device. */
+export type DirectReach = { readonly operators: number; readonly reachable: number };
+
+type Dependencies = Pick<Core, 'context'> & {
+  readonly devicePush: DevicePush;
+  readonly mailOptions: MailOptions | undefined;
+};
+
+/** Reads how owners and admins can be reached, and passes that on whenever it may have changed. Runs on every node. */
+export class OperatorContacts implements Background {
+  private readonly job: Job;
+  private staffIds: ReadonlySet<string> = new Set();
+
+  /** `save`: is called again later if it throws. */
+  constructor(
+    private readonly dependencies: Dependencies,
+    private readonly save: ((contacts: Contacts) => Promise<void>) | undefined,
+  ) {
+    const { jobObserver, logger } = dependencies.context;
+    this.job = new Job({
+      name: 'operator_contacts',
+      observer: jobObserver,
+      firstDelay: 0,
+      cooldown: 200,
+      interval: (failures) => (failures === 0 ? refreshInterval : backOffDelay(failures - 1, retryDelays)),
+      run: async () => {
+        this.staffIds = new Set((await readStaff(dependencies.context.store)).record.accountIds);
+        await save?.(await this.contactsOf(await this.active([...this.staffIds])));
+      },
+      onError: (err, failures) => {
+        // An election makes a few attempts fail.
+        if (failures === 5)
+          logger.warn({ err }, "could not update this server's copy of the admins' contacts");
+      },
+    });
+  }
+
+  start(): void {
+    if (this.save) this.job.start();
+  }
+
+  readonly take = (batch: ChangeBatch | undefined): void => {
+    if (this.save && (!batch || batch.changes.some((change) => this.isAffectedBy(change)))) this.job.wake();
+  };
+
+  async close(): Promise<void> {
+    await this.job.close();
+  }
+
+  async reach(): Promise<DirectReach> {
+    const ids = await this.active((await readStaff(this.dependencies.context.store)).record.accountIds);
+    return { operators: ids.length, reachable: (await this.contactsOf(ids)).operators.length };
+  }
+
+  private async active(accountIds: readonly string[]): Promise<string[]> {
+    const suspended = await readSuspensions(this.dependencies.context.store, accountIds);
+    return accountIds.filter((id) => !suspended.has(id)).sort();
+  }
+
+  private async contactsOf(accountIds: readonly string[]): Promise<Contacts> {
+    const { context, devicePush, mailOptions } = this.dependencies;
+    const operators: OperatorContact[] = [];
+    for (const accountId of accountIds) {
+      const email = mailOptions && (await readMailBox(context.store, accountId))?.address;
+      const subscriptions = await devicePush.devices(accountId);
+      const devices = subscriptions.map(({ sessionId, endpoint, key, secret }) => ({
+        sessionId,
+        endpoint,
+        key,
+        secret,
+      }));
+      if (email !== undefined || devices.length > 0) operators.push({ accountId, email, devices });
+    }
+    const hasDevices = operators.some(({ devices }) => devices.length > 0);
+    const keys = hasDevices ? await readRow(context.store, pushTables.keys.at()) : undefined;
+    return { operators, pushKeys: keys?.record };
+  }
+
+  private isAffectedBy({ key, type }: Change): boolean {
+    if (tables.staff.has(key)) return true;
+    if (this.staffIds.size === 0) return false;
+    if (pushTables.keys.has(key)) return true;
+    if (tables.session.has(key))
+      return type === 'delete' && this.staffIds.has(tables.session.partsOf(key)[0]);
+    const table = personalTables.find((one) => one.has(key));
+    return table !== undefined && this.staffIds.has(table.partsOf(key)[0]);
+  }
+}
+
+/** Their keys begin with an account id. */
+const personalTables = [mailTables.box, pushTables.subscription, tables.suspension];

@@ -1,0 +1,133 @@
+import { createHash } from 'node:crypto';
+import type { Logger } from 'pino';
+import { requestUrl } from '../../adapters/outbound-http/request-url.js';
+import { PushPost } from '../../adapters/push/push-post.js';
+import { WebPush } from '../../adapters/push/web-push.js';
+import { SmtpMail } from '../../adapters/smtp/smtp-mail.js';
+import { encodePayload } from '../../features/notifications/push/encode-payload.js';
+import type { PushKeyPair, PushSubscription } from '../../features/notifications/push/push-service.js';
+import type { Contacts } from '../../features/operator-contacts/operator-contacts.js';
+import type { PushPayload } from '../../model/push-payload.js';
+import type { Config } from '../config/config.js';
+import type { AlertText } from './alert-text.js';
+import type { Delivery } from './outage.js';
+
+/** Milliseconds that the mail server has for each response. */
+const mailTimeout = 15_000;
+/** Seconds for which a push service keeps a notification. */
+const pushLifetime = 86_400;
+/** Characters, so that the payload fits into a push message. */
+const maxPushText = 600;
+
+/** `tag`: the same for all alerts of one server. `seq`: grows with each of them. */
+export type Alert = AlertText & { readonly tag: string; readonly seq: number; readonly isOver: boolean };
+
+/** `reason`: for the log, so it names no address. */
+export type SendResult = { readonly delivery: Delivery; readonly reason: string };
+
+export interface Recipient {
+  /** The method, and for a person an id. It is stored, so it is not an address. */
+  readonly id: string;
+  send(alert: Alert): Promise<SendResult>;
+}
+
+/** The addresses, devices and webhook that direct alerts go to. Its connections are its own, because the chat may not run. */
+export class Recipients {
+  /** Set while the webhook's last response was an error. A node that is cut off gets no response at all. */
+  webhookProblem: string | undefined;
+  private readonly mail: SmtpMail | undefined;
+  private readonly push: WebPush | undefined;
+  private readonly closing = new AbortController();
+
+  constructor(
+    private readonly config: Pick<Config, 'mail' | 'push' | 'alertWebhook'>,
+    now: () => number,
+    logger: Pick<Logger, 'warn'>,
+  ) {
+    const { mail, push } = config;
+    const elapsed = (): number => performance.now();
+    this.mail = mail && new SmtpMail({ ...mail, patience: mailTimeout }, now);
+    this.push =
+      push && new WebPush({ allowed: push.allowed, poster: new PushPost(push, now), elapsed, logger });
+  }
+
+  of({ operators, pushKeys }: Contacts): Recipient[] {
+    const { mail, push } = this;
+    const { alertWebhook } = this.config;
+    const recipients: Recipient[] = [];
+    if (alertWebhook !== undefined)
+      recipients.push({ id: 'webhook', send: async (alert) => this.post(alertWebhook, alert) });
+    for (const { accountId, email, devices } of operators) {
+      if (mail && email !== undefined)
+        recipients.push({ id: `email ${accountId}`, send: async (alert) => sendEmail(mail, email, alert) });
+      if (!push || !pushKeys) continue;
+      for (const { sessionId, ...device } of devices)
+        recipients.push({
+          id: `push ${sessionId}`,
+          send: async (alert) => sendPush(push, { ...device, withText: true }, pushKeys, alert),
+        });
+    }
+    return recipients;
+  }
+
+  /** Ends what is being sent. */
+  close(): void {
+    this.closing.abort();
+    this.mail?.close();
+    this.push?.close();
+  }
+
+  private async post(url: string, { title, paragraphs }: Alert): Promise<SendResult> {
+    // Slack reads these three characters as markup.
+    const text = [title, ...paragraphs]
+      .join('\n\n')
+      .replaceAll('&', '&amp;')
+      .replaceAll('<', '&lt;')
+      .replaceAll('>', '&gt;');
+    const { status, problem } = await requestUrl(url, { json: { text }, signal: this.closing.signal });
+    if (status !== 0) this.webhookProblem = problem;
+    return { delivery: problem === undefined ? 'accepted' : 'failed', reason: problem ?? '' };
+  }
+}
+
+async function sendEmail(
+  mail: SmtpMail,
+  to: string,
+  { title, paragraphs, tag, seq }: Alert,
+): Promise<SendResult> {
+  const id = createHash('sha256').update(`${tag} ${seq} ${to}`).digest('hex').slice(0, 32);
+  const footer = 'You are receiving this email because you are an owner or admin of this workspace.';
+  const { result, answer } = await mail.send({
+    to,
+    id,
+    subject: title,
+    text: [...paragraphs, footer].join('\n\n'),
+  });
+  const failure = result === 'refused' ? 'rejected' : 'failed';
+  return { delivery: result === 'accepted' ? result : failure, reason: answer.replaceAll(to, '…') };
+}
+
+async function sendPush(
+  push: WebPush,
+  to: PushSubscription,
+  keys: PushKeyPair,
+  alert: Alert,
+): Promise<SendResult> {
+  const { tag, seq, title, paragraphs, isOver } = alert;
+  // Workers of 0.4 show `sender` above `text`. Newer ones do the same for a kind of notice that they don't know.
+  const payload: PushPayload = {
+    ...{ id: tag, seq, notice: { kind: 'outage', count: 1 } },
+    ...{ sender: title, text: paragraphs.join(' ').slice(0, maxPushText) },
+    ...(!isOver && { rings: true }),
+  };
+  const message = {
+    text: encodePayload(payload),
+    subject: tag,
+    urgent: true,
+    skipsBackoff: true,
+    lifetime: pushLifetime,
+  };
+  const outcome = await push.send(to, message, keys);
+  if (typeof outcome === 'number') return { delivery: 'failed', reason: 'the push service is unavailable' };
+  return { delivery: outcome === 'accepted' ? outcome : 'rejected', reason: outcome };
+}

@@ -1,0 +1,302 @@
+import { mkdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { eventually } from '../../harness/deadline.js';
+import { PushPost } from '../../src/adapters/push/push-post.js';
+import { WebPush } from '../../src/adapters/push/web-push.js';
+import { SmtpMail } from '../../src/adapters/smtp/smtp-mail.js';
+import { SpaceLevel } from '../../src/api/holdfast/v1/cluster_pb.js';
+import type { ServiceRole } from '../../src/chat/context/types.js';
+import { raiseSchema } from '../../src/chat/store-access/schema.js';
+import { DirectAlerts } from '../../src/server/direct-alerts/direct-alerts.js';
+import type { Condition } from '../../src/server/health/conditions.js';
+import { joinAs, operator } from '../testkit/domain/admin.js';
+import { silentLogger, startChat } from '../testkit/domain/test-chat.js';
+import { MailServer } from '../testkit/external/mail-server.js';
+import { PushService } from '../testkit/external/push-service.js';
+import { UrlReceiver } from '../testkit/external/url-receiver.js';
+import { MemoryStore } from '../testkit/store/memory-store.js';
+import { temporaryFolder } from '../testkit/temporary-folder.js';
+
+const [minute, hour] = [60, 3_600];
+const noMajority: Condition = {
+  ...{ id: 'NO_MAJORITY', severity: 'critical', nodeId: 'alpha' },
+  ...{ message: 'alpha reaches only <beta>.', remedy: 'Start the others.' },
+};
+const storeFull: Condition = { ...noMajority, id: 'FULL', nodeId: '', message: 'The database is full.' };
+
+/** The node alpha, whose checks the test runs, and the services that it sends to. */
+async function startWorld() {
+  const [service, mail, webhook] = [
+    await PushService.start(),
+    await MailServer.start(),
+    await UrlReceiver.start(),
+  ];
+  const serverData = await temporaryFolder();
+  const folder = join(serverData, 'alpha');
+  await mkdir(folder);
+  const push = { contact: 'mailto:admin@example.org', allowed: ['127.0.0.1'] };
+  const config = {
+    ...{
+      serverData,
+      url: 'https://chat.example.org',
+      cluster: { nodeId: 'alpha' },
+      push,
+      alertWebhook: webhook.url,
+    },
+    mail: { ...mail.settings, awayTime: Infinity, page: undefined },
+  };
+  const node = { announced: [] as Condition[], isSettled: true, ready: true, space: SpaceLevel.OK };
+  // The push service checks the tokens against the real time, so the tests begin in the past.
+  let time = Date.now() - 11 * hour * 1_000;
+  let ownConditions = (): readonly Condition[] => [];
+  const open = async (): Promise<DirectAlerts> => {
+    const opened = new DirectAlerts({ config, logger: silentLogger });
+    onTestFinished(() => opened.close());
+    await opened.load();
+    opened.follow({
+      get ready() {
+        return node.ready;
+      },
+      node: () => Promise.resolve({ id: 'alpha', space: node.space }),
+      conditions: Object.assign(node, {
+        watch: (source: typeof ownConditions) => void (ownConditions = source),
+      }),
+      clock: { now: () => time },
+    });
+    return opened;
+  };
+  let alerts = await open();
+  const restart = async (): Promise<DirectAlerts> => {
+    await alerts.close();
+    return (alerts = await open());
+  };
+  const after = async (seconds: number): Promise<void> => {
+    time += seconds * 1_000;
+    await alerts.check();
+  };
+  const arm = async (): Promise<void> => alerts.saveContacts({ operators: [] });
+  const setOutage = (...announced: Condition[]) =>
+    Object.assign(node, { announced, ready: announced.length === 0 });
+  const titles = (): string[] => webhook.texts.map((text) => /: alpha (.*)/.exec(text)?.[1] ?? '');
+  const conditionIds = (): string[] => ownConditions().map(({ id }) => id);
+  return {
+    service,
+    mail,
+    webhook,
+    folder,
+    push,
+    node,
+    alerts,
+    restart,
+    after,
+    arm,
+    setOutage,
+    titles,
+    conditionIds,
+  };
+}
+
+/** With a chat that keeps the contacts up to date. Everybody who joins has an address and a phone. */
+async function startPeople() {
+  const world = await startWorld();
+  const { service, mail, push, folder, alerts } = world;
+  const store = new MemoryStore();
+  await raiseSchema(store);
+  let saves = 0;
+  const started = await startChat({
+    ...{ store, isMyTurn: () => false },
+    push: new WebPush({ ...push, poster: new PushPost(push), elapsed: () => 0, logger: silentLogger }),
+    mail: { service: new SmtpMail(mail.settings), pages: () => [], patience: Infinity },
+    saveContacts: async (contacts) => alerts.saveContacts(contacts).then(() => void (saves += 1)),
+  });
+  const { chat } = started;
+  const path = join(folder, 'operator-contacts.json');
+  const stored = async (): Promise<string> => readFile(path, 'utf8').catch(() => '');
+  const add = async (name: string, role: ServiceRole) => {
+    const caller = await joinAs(started, name, role);
+    const phone = service.device();
+    await chat.push.state(caller);
+    await chat.push.subscribe(caller, phone.subscription);
+    await chat.mail.set(caller, { address: `${name}@example.org`, withText: true, language: 'en' });
+    await chat.mail.confirm(caller, /code is (\d+)/.exec(mail.letters.pop()?.text ?? '')?.[1] ?? '');
+    if (role !== 'member')
+      await eventually(`${name} is saved`, async () => (await stored()).includes(`${name}@`));
+    return { caller, phone };
+  };
+  return { ...world, started, chat, path, stored, add, saves: () => saves };
+}
+
+it('notifies owners and admins by email, push and webhook after a restart without the store, and says when it is over', async () => {
+  const { mail, webhook, chat, add, restart, after, setOutage, node } = await startPeople();
+  const [cat, ann, ben] = [
+    await add('cat', 'member'),
+    await add('ann', 'owner'),
+    await add('ben', 'administrator'),
+  ];
+  await chat.close();
+  await restart();
+  setOutage(noMajority);
+  await after(0);
+  await after(1);
+  const title = 'Holdfast at chat.example.org: alpha cannot reach a majority of the nodes';
+  expect(mail.letters.map(({ to }) => to).sort()).toEqual(['ann@example.org', 'ben@example.org']);
+  expect(mail.letters[0]?.headers.subject).toBe(title);
+  expect(mail.letters[0]?.text).toMatch(
+    /only <beta>\. Start the others\.[^]*other nodes may still be working/,
+  );
+  expect(webhook.texts).toEqual([expect.stringContaining('only &lt;beta&gt;.')]);
+  // These are the fields that a worker of 0.4.0 shows.
+  expect(ann.phone.pushed).toMatchObject([{ payload: { id: 'outage-alpha', sender: title, rings: true } }]);
+  expect(ben.phone.texts).toEqual([expect.stringContaining('Start the others.')]);
+  expect(cat.phone.pushed).toEqual([]);
+
+  await restart();
+  setOutage();
+  node.isSettled = false;
+  await after(0);
+  await after(minute);
+  expect(mail.letters).toHaveLength(2);
+  node.isSettled = true;
+  await after(1);
+  await after(minute);
+  expect(mail.letters.slice(2).map(({ headers }) => headers.subject)).toEqual(
+    Array(2).fill('Holdfast at chat.example.org: alpha is working again'),
+  );
+  const [alarm, end] = ann.phone.pushed.map(({ payload }) => payload);
+  expect(end?.seq).toBeGreaterThan(alarm?.seq ?? Infinity);
+  expect(end?.rings).toBeUndefined();
+});
+
+it('keeps only current admins and devices in a private file, and rewrites it only for a change', async () => {
+  const { started, chat, path, stored, add, saves } = await startPeople();
+  const ann = await add('ann', 'owner');
+  const ben = await add('ben', 'administrator');
+  await add('cat', 'administrator');
+  await joinAs(started, 'dan', 'administrator');
+  expect(await chat.operatorContacts.reach()).toEqual({ operators: 4, reachable: 3 });
+  const leaves = async (text: string) =>
+    eventually(`${text} is gone`, async () => !(await stored()).includes(text));
+  await chat.administration.setRole(operator, { username: 'ben', role: 'member' });
+  await leaves('ben@');
+  expect(await stored()).not.toContain(ben.phone.subscription.endpoint);
+  await chat.administration.delete(operator, { username: 'cat', freeName: false });
+  await leaves('cat@');
+
+  const before = await stat(path, { bigint: true });
+  expect(before.mode & 0o777n).toBe(0o600n);
+  const count = saves();
+  await chat.push.subscribe(ann.caller, ann.phone.subscription);
+  await eventually('the contacts are read again', () => saves() > count);
+  expect((await stat(path, { bigint: true })).mtimeNs).toBe(before.mtimeNs);
+
+  await chat.sessions.logout(ann.caller);
+  await leaves(ann.phone.subscription.endpoint);
+  expect(await stored()).not.toContain('privateKey');
+  await chat.mail.remove(ann.caller);
+  await leaves('ann@');
+});
+
+it('retries only the recipient that has failed, with growing pauses', async () => {
+  const { mail, webhook, add, after, setOutage, conditionIds } = await startPeople();
+  const { phone } = await add('ann', 'owner');
+  webhook.response = { status: 500 };
+  setOutage(noMajority);
+  const counts: number[] = [];
+  for (const seconds of [0, 4, 1, 9, 1])
+    counts.push(await after(seconds).then(() => webhook.requests.length));
+  expect(counts).toEqual([1, 1, 2, 2, 3]);
+  expect(conditionIds()).toEqual(['ALERT_WEBHOOK_FAILING']);
+  webhook.response = { status: 200 };
+  await after(20);
+  await after(10 * minute);
+  expect([webhook.requests.length, mail.letters.length, phone.pushed.length]).toEqual([4, 1, 1]);
+  expect(conditionIds()).toEqual([]);
+});
+
+it('alarms no one from a node that has never served', async () => {
+  const { webhook, after, setOutage, alerts } = await startWorld();
+  setOutage(noMajority);
+  await after(hour);
+  await alerts.reportExit(new Error('damaged'));
+  expect(webhook.requests).toEqual([]);
+});
+
+it('reminds after one hour, four hours and then daily, also across restarts', async () => {
+  const { webhook, arm, after, restart, setOutage } = await startWorld();
+  await arm();
+  setOutage(noMajority);
+  const sent: number[] = [];
+  for (let hours = 0; hours <= 54; hours += 1) {
+    await after(hours === 0 ? 0 : hour);
+    if (webhook.requests.length > sent.length) sent.push(hours);
+    await restart();
+  }
+  expect(sent).toEqual([0, 1, 5, 29, 53]);
+  expect(webhook.texts[1]).toContain('This is a reminder');
+});
+
+it('sends few alerts for a flapping node, and never leaves "working again" as the last word of an outage', async () => {
+  const { arm, after, setOutage, titles } = await startWorld();
+  await arm();
+  for (let round = 0; round < 10; round += 1) {
+    setOutage(noMajority);
+    await after(minute);
+    expect(titles().at(-1)).toContain('cannot reach');
+    setOutage();
+    await after(minute);
+    await after(minute);
+  }
+  await after(10 * minute);
+  expect(titles().map((title) => title.split(' ')[0])).toEqual(['cannot', 'is', 'cannot', 'is']);
+});
+
+it('sends other critical conditions only while the store takes no message', async () => {
+  const { webhook, arm, after, node, titles } = await startWorld();
+  await arm();
+  node.announced = [storeFull, { ...noMajority, nodeId: 'beta', severity: 'warning' }];
+  await after(0);
+  await after(hour);
+  node.space = SpaceLevel.FULL;
+  await after(1);
+  await after(29);
+  expect(titles()).toEqual([]);
+  await after(1);
+  expect(titles()).toEqual(['cannot save messages']);
+  expect(webhook.texts[0]).toContain('The database is full.');
+  expect(webhook.texts[0]).not.toContain('beta');
+});
+
+it('reports an exit once in a crash loop', async () => {
+  const { webhook, arm, restart } = await startWorld();
+  await arm();
+  for (let start = 0; start < 3; start += 1) {
+    const alerts = await restart();
+    await alerts.reportExit(new Error('the database is damaged'));
+    expect(alerts.wouldRepeat).toBe(false);
+  }
+  expect(webhook.texts).toEqual([expect.stringMatching(/alpha has stopped[^]*the database is damaged\./)]);
+});
+
+it('still alerts if its folder cannot be written, and delays the exit until it can', async () => {
+  const { webhook, folder, alerts, arm, conditionIds } = await startWorld();
+  await rm(folder, { recursive: true });
+  await expect(arm()).rejects.toThrow('ENOENT');
+  expect(conditionIds()).toEqual(['CONTACTS_NOT_SAVED']);
+  await alerts.reportExit(new Error('the disk has failed'));
+  expect([webhook.requests.length, alerts.wouldRepeat]).toEqual([1, true]);
+  await mkdir(folder);
+  await alerts.awaitRecord(new Error('the disk has failed'));
+  expect(alerts.wouldRepeat).toBe(false);
+});
+
+it('starts with damaged files, and replaces them', async () => {
+  const { webhook, folder, arm, after, restart, setOutage } = await startWorld();
+  for (const name of ['operator-contacts.json', 'outage.json']) await writeFile(join(folder, name), '{"ver');
+  await restart();
+  await arm();
+  await restart();
+  setOutage(noMajority);
+  await after(0);
+  expect(webhook.requests).toHaveLength(1);
+});

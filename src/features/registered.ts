@@ -26,4 +26,5 @@ export { searchFeature } from './search/feature.js';
 export { secretRotationFeature } from './secret-rotation/feature.js';
 export { singleSignOnFeature } from './single-sign-on/feature.js';
 export { stickersFeature } from './stickers/feature.js';
+export { systemAlertsFeature } from './system-alerts/feature.js';
 export { teamsFeature } from './teams/feature.js';

@@ -108,6 +108,7 @@ export class ChatWiring {
     const { pki, conditions } = this.parts.backend.cluster;
     const nodeId = this.parts.config.cluster?.nodeId ?? 'standalone';
     conditions.watch(() => noticeConditions(nodeId, chat.notices.unreached));
+    conditions.watch(() => chat.systemAlerts.conditions);
     if (pki) pki.audit = async (strays) => chat.joinAuditLog.writeRotation(undefined, strays);
     return chat;
   }
@@ -161,6 +162,10 @@ export class ChatWiring {
       push?.checkContact();
     return createChat(context, {
       isMyTurn: () => this.parts.backend.leads,
+      health: {
+        nodeId: config.cluster?.nodeId ?? 'standalone',
+        conditions: this.parts.backend.cluster.conditions,
+      },
       retention: config.retention,
       files,
       packs: this.packs,

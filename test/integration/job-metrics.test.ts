@@ -27,6 +27,7 @@ it('has the same metrics for all jobs from their start, and counts their runs', 
     'row_merging',
     'scheduled_messages',
     'search_index',
+    'system_alerts',
     'tasks_retry',
     'tasks_sweep',
   ];

@@ -70,6 +70,11 @@ export const adminRows: readonly Row[] = [
   reads('setLogLevel', () => ({ level: 'debug' })),
   reads('confirmDate', () => ({ time: timestampNow() })),
   reads('sendTestMail', () => ({ address: 'ann@chat.example' })),
+  // Only the first request creates the channel.
+  reads('openSystemChannel', (f) => f.ann.openSystemChannel({}).then(() => ({}))),
+  writes('sendTestAlert', [9, 9], (f) =>
+    f.ann.openSystemChannel({}).then(() => ({ clientMessageId: 'one' })),
+  ),
   reads('getLastBackup'),
   writes('noteBackup', [2, 2]),
   writes('endSessions', [5, 5], ben),

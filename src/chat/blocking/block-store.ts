@@ -3,6 +3,7 @@ import type { ChatContext } from '../context/chat-context.js';
 import { directConversationId } from '../context/ids.js';
 import type { BlockedPerson, Caller, Page, PageRequest } from '../context/types.js';
 import { afterCommit } from '../errors/after-commit.js';
+import { systemAccountId } from '../context/system-ids.js';
 import { ChatError } from '../errors/chat-error.js';
 import type { DirectConversations } from '../membership/direct-conversations.js';
 import { namePosition } from '../paging/name-scan.js';
@@ -45,6 +46,7 @@ export class BlockStore {
   /** Does nothing if the person is already blocked. */
   async block(caller: Caller, username: string): Promise<void> {
     const blockedId = await this.find(caller, username);
+    if (blockedId === systemAccountId) throw new ChatError('SYSTEM_ACCOUNT_MANAGED');
     await this.requireRoom(caller, blockedId);
     const id = directConversationId(caller.accountId, blockedId);
     // The deletion of the caller's account finds the conversation through this entry.

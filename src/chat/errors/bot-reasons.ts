@@ -12,5 +12,9 @@ export const botReasons = {
     'PERMISSION_DENIED',
     "This bot token doesn't have permission to do that. Ask an owner of the bot's channel for a token with a different scope.",
   ],
+  SYSTEM_ACCOUNT_MANAGED: [
+    'FAILED_PRECONDITION',
+    "Holdfast uses this account to post system alerts, so it can't be changed or blocked.",
+  ],
   BOT_TOO_FAST: ['RESOURCE_EXHAUSTED', 'This token is sending too quickly. Wait a moment and try again.'],
 } as const;

@@ -60,6 +60,10 @@ export const groupReasons = {
     'FAILED_PRECONDITION',
     'A channel needs at least one owner. Make another member an owner first.',
   ],
+  SYSTEM_CHANNEL_MANAGED: [
+    'FAILED_PRECONDITION',
+    "Holdfast manages this channel. It's always private, its members are the workspace's owners and admins, and it can't be archived or deleted.",
+  ],
   LAST_MEMBER: [
     'FAILED_PRECONDITION',
     "You can't leave because you're the last member. Delete the channel instead.",

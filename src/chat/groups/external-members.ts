@@ -1,6 +1,7 @@
 import { admit, dismiss, findHeir, heirOf, isLastPerson, promote } from '../commits/groups/group-roster.js';
 import type { Heir } from '../commits/groups/group-roster.js';
 import type { ChatContext } from '../context/chat-context.js';
+import { isSystemGroup } from '../context/system-ids.js';
 import { ChatError } from '../errors/chat-error.js';
 import { findMember } from '../membership/find-member.js';
 import { findProfile } from '../people/account-lookup.js';
@@ -26,9 +27,12 @@ export class ExternalMembers {
     return state === 'in' || state === 'banned' ? state : 'no';
   }
 
-  /** Does nothing for a member or a banned person. Throws GROUP_FULL, GROUPS_TOO_MANY or CONVERSATION_NOT_FOUND. */
+  /**
+   * Does nothing for a member, a banned person or the system channel. Throws GROUP_FULL, GROUPS_TOO_MANY or
+   * CONVERSATION_NOT_FOUND.
+   */
   async add(accountId: string, groupId: string): Promise<void> {
-    if ((await this.stateOf(accountId, groupId)) !== 'no') return;
+    if (isSystemGroup(groupId) || (await this.stateOf(accountId, groupId)) !== 'no') return;
     const newcomers = await this.members.enter([accountId], groupId);
     await changeGroup(this.writers.group(groupId), {
       names: newcomers.map(({ folded }) => folded),
@@ -42,10 +46,10 @@ export class ExternalMembers {
     });
   }
 
-  /** Does nothing for people who are not in the group, and for its last member. */
+  /** Does nothing for people who are not in the group, for its last member, and in the system channel. */
   async remove(accountId: string, groupId: string): Promise<void> {
     const row = await this.row(accountId, groupId);
-    if (row?.state !== 'in') return;
+    if (row?.state !== 'in' || isSystemGroup(groupId)) return;
     const folded = foldUsername(row.username);
     let heir: Heir | undefined;
     const gone = await changeGroup<MemberRecord | undefined>(this.writers.group(groupId), {

@@ -4,6 +4,7 @@ import { admit } from '../commits/groups/group-roster.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { isGroupId } from '../context/ids.js';
 import type { GroupHandles } from '../conversations/group-handles.js';
+import { requireOrdinaryGroup } from '../context/system-ids.js';
 import { ChatError } from '../errors/chat-error.js';
 import { findMember } from '../membership/find-member.js';
 import { authorize, refusal, requireWritable } from '../membership/group-permissions.js';
@@ -79,6 +80,7 @@ export class GroupAdmissions {
   private async grant(actor: Actor, groupId: string, forGuests: boolean): Promise<Admission> {
     const group = isGroupId(groupId) ? await this.handles.summary(groupId) : undefined;
     if (!group) throw new ChatError('GROUP_NOT_FOUND');
+    requireOrdinaryGroup(groupId);
     const isOpen = group.join === 'open';
     const sponsorId = actor.kind === 'account' ? actor.accountId : '';
     // Guests can't join an open group by themselves.

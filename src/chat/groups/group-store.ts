@@ -2,6 +2,7 @@ import type { Attachments } from '../attachments/attachments.js';
 import { Overtaken } from '../commits/groups/group-change.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { checkConversationId, groupIdOf, isGroupId, newGroupId } from '../context/ids.js';
+import { requireOrdinaryGroup } from '../context/system-ids.js';
 import type { Caller, Conversation, GroupSummary, JoinTarget, MemberRole, Page } from '../context/types.js';
 import type { ConversationStore } from '../conversations/conversation-store.js';
 import type { GroupHandles } from '../conversations/group-handles.js';
@@ -92,6 +93,7 @@ export class GroupStore {
     assertNotSilenced(caller);
     const { conversationId: id, handle } = request;
     await this.requireGroup(id);
+    if (handle || request.join === 'open') requireOrdinaryGroup(id);
     if (request.readReceipts) await requireSchema(context.store, 3);
     if (request.topics) await requireSchema(context.store, tables.thread.sinceSchema);
     if (request.preview) await requireSchema(context.store, firstSchemaWith.groupPreviews);
@@ -167,6 +169,7 @@ export class GroupStore {
     const { tasks, accesses, usernames, deletion } = this.parts;
     await this.requireGroup(id);
     authorize((await accesses.requireGroup(caller, id)).member, 'own');
+    requireOrdinaryGroup(id);
     const by = await usernames.writer(caller);
     const record = { kind: 'deleteGroup' as const, ...by, keepSession: '', passwordHash: '' };
     // Replaces another member's task, because that member may not be allowed to delete the group.
@@ -212,6 +215,7 @@ export class GroupStore {
   /** Returns the username of the new owner if the last owner has left; otherwise undefined. */
   async leave(caller: Caller, id: string): Promise<string | undefined> {
     await this.requireGroup(id);
+    requireOrdinaryGroup(id);
     return this.parts.members.leave(caller, id);
   }
 
@@ -225,6 +229,7 @@ export class GroupStore {
     checkConversationId(id);
     if (usernames.length === 0) throw new ChatError('USERNAMES_MISSING');
     if (isGroupId(id)) {
+      requireOrdinaryGroup(id);
       await members.add(caller, request);
       return this.show(caller, id);
     }
@@ -241,6 +246,7 @@ export class GroupStore {
 
   async removeMember(caller: Caller, request: RemoveMemberRequest): Promise<Conversation> {
     await this.requireGroup(request.conversationId);
+    requireOrdinaryGroup(request.conversationId);
     await this.parts.members.remove(caller, request);
     return this.show(caller, request.conversationId);
   }
@@ -256,6 +262,7 @@ export class GroupStore {
     const { role, conversationId } = request;
     await this.requireGroup(conversationId);
     if (!role) throw new ChatError('ROLE_MISSING');
+    requireOrdinaryGroup(conversationId);
     await this.parts.members.setRole(caller, { ...request, role });
     return this.show(caller, conversationId);
   }
@@ -268,6 +275,7 @@ export class GroupStore {
   async createInvitation(caller: Caller, request: CreateInvitationRequest) {
     requireMember(caller);
     await this.requireGroup(request.conversationId);
+    requireOrdinaryGroup(request.conversationId);
     return this.parts.invitations.create(caller, request);
   }
 

@@ -1,4 +1,5 @@
 import type { Key, Store } from '../../storage/kv/store.js';
+import { isSystemGroup } from '../context/system-ids.js';
 import { ChatError } from '../errors/chat-error.js';
 import { activeProfile } from '../people/account-lookup.js';
 import { foldUsername } from '../people/username.js';
@@ -71,6 +72,7 @@ export class GroupEntries {
       const unreadFrom = entry.joined ? entry.unreadFrom : 0;
       tx.check(place, found);
       tx.put(place, { ...entry, ...endedMark(entry), unreadFrom, joined: true, turn });
+      if (isSystemGroup(groupId)) tx.useReserve();
       return { accountId, username, folded, turn, readSeq: entry.readSeq };
     });
   }

@@ -6,6 +6,7 @@ import { aliasesOfAll } from '../../model/markup/mentions.js';
 import type { Append, NewEscalation } from '../commits/messages/message-operations.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { isGroupId } from '../context/ids.js';
+import { systemAccountId } from '../context/system-ids.js';
 import type { Caller } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
 import type { Accesses, GroupAccess } from '../membership/access.js';
@@ -119,8 +120,8 @@ export class UrgentSends {
     const policy = await readPolicy(this.context.store, id);
     // An owner has put a bot here to raise alerts.
     const isTrusted = member.role !== 'member' || isBot(member.username);
-    if (policy.senders === 'nobody' || (policy.senders === 'admins' && !isTrusted))
-      throw new ChatError('URGENT_DENIED');
+    const isDenied = policy.senders === 'nobody' || (policy.senders === 'admins' && !isTrusted);
+    if (isDenied && caller.accountId !== systemAccountId) throw new ChatError('URGENT_DENIED');
     const found = send.to?.length
       ? { addressed: await this.named(caller, access, send.to) }
       : await this.implied(access, send, policy);

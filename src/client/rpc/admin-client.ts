@@ -180,6 +180,25 @@ export class AdminClient extends ServiceClient<Requester> {
     return pick(await this.once(rpc.sendTestMail, { address }, rules), 'sent', 'answer');
   }
 
+  /** The channel for system alerts, and how its members can be notified. Creates the channel if needed. */
+  async openSystemChannel(options: RequestOptions = {}): Promise<{
+    readonly conversationId: string;
+    readonly recipients: readonly {
+      readonly username: string;
+      readonly push: boolean;
+      readonly email: boolean;
+    }[];
+  }> {
+    const { conversationId, recipients } = await this.repeat(rpc.openSystemChannel, {}, options);
+    return { conversationId, recipients: recipients.map((one) => pick(one, 'username', 'push', 'email')) };
+  }
+
+  /** Pages the system channel. Returns the number of the test message. */
+  async sendTestAlert(options: RequestOptions = {}): Promise<number> {
+    const clientMessageId = crypto.getRandomValues(new Uint32Array(2)).join('-');
+    return Number((await this.repeat(rpc.sendTestAlert, { clientMessageId }, options)).seq);
+  }
+
   async lastBackup(options: RequestOptions = {}): Promise<LastBackup> {
     const { backupTime, command, schedule } = await this.repeat(rpc.getLastBackup, {}, options);
     return {

@@ -1,4 +1,5 @@
 import { isBot } from '../../model/bots.js';
+import { systemAccountId } from '../../chat/context/system-ids.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { foldUsername, validateAnyName, validateUsername } from '../../chat/people/username.js';
 import { tables } from '../../chat/tables/tables.js';
@@ -44,6 +45,9 @@ export class AccountDecisions {
       tx.staff.requireAdministrator(actor);
       if (!account || account.state === 'reserved') throw new ChatError('ACCOUNT_NOT_FOUND');
       tx.staff.requirePower(actor, account.id);
+      // An older version may have disabled or silenced it, and an admin must be able to undo that.
+      if (account.id === systemAccountId && account.state === 'active' && !account.silenced)
+        throw new ChatError('SYSTEM_ACCOUNT_MANAGED');
       const order = apply(tx, account);
       return order && orderFor(account, order);
     });

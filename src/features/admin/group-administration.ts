@@ -2,6 +2,7 @@ import type { Core } from '../../chat/chat-host.js';
 import { Overtaken } from '../../chat/commits/groups/group-change.js';
 import { setRole } from '../../chat/commits/groups/group-roster.js';
 import { readGroup } from '../../chat/commits/groups/group-state.js';
+import { requireOrdinaryGroup } from '../../chat/context/system-ids.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { requireWritable } from '../../chat/membership/group-permissions.js';
 import { foldUsername, validateAnyName } from '../../chat/people/username.js';
@@ -38,6 +39,7 @@ export class GroupAdministration {
     const { context, writers } = this.parts;
     const found = await this.find(actor, wanted);
     if (found.group.readOnly === readOnly) return;
+    if (readOnly) requireOrdinaryGroup(found.id);
     await requireSchema(context.store, firstSchemaWith.archivedGroups);
     await this.log(actor, readOnly ? 'group.archive' : 'group.reopen', found);
     await changeGroup(writers.group(found.id), {

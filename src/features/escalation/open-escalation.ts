@@ -1,3 +1,4 @@
+import { isSystemGroup } from '../../chat/context/system-ids.js';
 import type { Time } from '../../chat/context/types.js';
 import { tables } from '../../chat/tables/tables.js';
 import { dueTimeOf, nextStepTime, noticeStep, ownersStep } from '../../chat/tables/urgent-tables.js';
@@ -45,6 +46,8 @@ function kindOf({ step, number }: StoredAttempt): Attempt['kind'] {
 }
 
 export function toOpen({ conversationId, seq }: UrgentTarget, row: EscalationRecord): OpenEscalation {
+  // Without steps, the system channel uses every method that needs no setup.
+  const mailsFirst = isSystemGroup(conversationId) && row.steps.length === 0;
   const begun = row.begun.map((attempt): Attempt => {
     const step = row.steps[attempt.step - 1];
     const kind = kindOf(attempt);
@@ -53,7 +56,7 @@ export function toOpen({ conversationId, seq }: UrgentTarget, row: EscalationRec
       id: `${conversationId}-${seq}-${row.startTime}-${attempt.number}`,
       kind,
       needsVerdict: kind !== 'repeat' || row.reach !== 'delivered',
-      email: step?.email ?? kind === 'owners',
+      email: step?.email ?? (kind === 'owners' || (kind === 'first' && mailsFirst)),
       hook: step?.hookId === '' ? undefined : step?.hookId,
     };
   });

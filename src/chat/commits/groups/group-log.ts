@@ -1,5 +1,6 @@
 import { withLocalReads } from '../../../storage/kv/read-barrier.js';
 import type { Key, Store } from '../../../storage/kv/store.js';
+import { isSystemGroup, systemAccountId } from '../../context/system-ids.js';
 import type { Message } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
 import type { GroupPeople } from '../../membership/group-people.js';
@@ -127,7 +128,8 @@ export class GroupLog implements LogKind<GroupState, GroupOperation> {
     return (
       operation.type === 'delete' ||
       (operation.type === 'change' && operation.frees) ||
-      changesUrgent(operation)
+      changesUrgent(operation) ||
+      (isSystemGroup(this.groupId) && isSystemWork(operation))
     );
   }
 
@@ -160,6 +162,15 @@ export class GroupLog implements LogKind<GroupState, GroupOperation> {
       if (entry) blocks.set(block, tables.senders.decode(entry.value).senders);
     });
   }
+}
+
+/** Holdfast must be able to report that the store is full, and to create the channel for that. */
+function isSystemWork(operation: GroupOperation): boolean {
+  if (operation.type === 'change') return true;
+  return (
+    (operation.type === 'append' || operation.type === 'edit') &&
+    operation.sender.accountId === systemAccountId
+  );
 }
 
 function namesIn(operation: GroupOperation): readonly string[] {

@@ -15,6 +15,7 @@ import { confirm } from '../../session/confirmation.js';
 import { addImportCommand } from '../import/import-people.js';
 import { serviceRoles } from '../import/service-roles.js';
 import { addAccessCommands } from './admin-access.js';
+import { addAlertsCommand } from './admin-alerts.js';
 import { addAuditCommand } from './admin-audit.js';
 import { addLastBackupCommand } from './admin-backup.js';
 import { addBotAdminCommands } from './admin-bots.js';
@@ -219,6 +220,7 @@ export function addAdminCommand(program: Command): void {
   addAuditCommand(admin);
   addLastBackupCommand(admin);
   addMailCommand(admin);
+  addAlertsCommand(admin);
   addBreakGlassCommand(admin);
   addDrillCommands(admin);
   addBotAdminCommands(admin);

@@ -1,5 +1,6 @@
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import { newAccountId } from '../../../chat/context/ids.js';
+import { isSystemName } from '../../../chat/context/system-ids.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { foldUsername } from '../../../chat/people/username.js';
 import { optimistically } from '../../../chat/store-access/optimistic.js';
@@ -42,6 +43,7 @@ export async function provideBot(
         throw new ChatError(botReasons.BOT_NAME_TAKEN);
       return bot;
     }
+    if (isSystemName(unmarked(username))) throw new ChatError(botReasons.BOT_NAME_TAKEN);
     if (!row && all.length >= maxBots) throw new ChatError(botReasons.BOTS_TOO_MANY);
     const profile = bot && (await readRow(store, tables.profile.at(bot.accountId)));
     // Without a profile, the id may be that of an account which an administrator has deleted.

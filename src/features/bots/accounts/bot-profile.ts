@@ -1,9 +1,12 @@
 import { Readable } from 'node:stream';
 import type { Core } from '../../../chat/chat-host.js';
+import { isSystemName } from '../../../chat/context/system-ids.js';
 import type { Caller } from '../../../chat/context/types.js';
+import { ChatError } from '../../../chat/errors/chat-error.js';
 import { botMark, unmarked } from '../../../model/bots.js';
 import type { BotChange } from '../../../model/bots.js';
 import type { FileStore } from '../../files/file-store.js';
+import { botReasons } from '../reasons.js';
 
 /** Sets the display names and pictures of bots. */
 export class BotProfiles {
@@ -14,6 +17,7 @@ export class BotProfiles {
     if (displayName === undefined && !picture) return;
     const bot = { accountId, sessionId: '' };
     const name = displayName && unmarked(displayName.trim()).trim();
+    if (name && isSystemName(name)) throw new ChatError(botReasons.BOT_NAME_TAKEN);
     await this.parts.profiles.set(bot, {
       displayName: name && `${name} ${botMark}`,
       picture: picture && (await this.upload(bot, picture)),

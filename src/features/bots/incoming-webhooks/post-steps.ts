@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { Time } from '../../../chat/context/types.js';
 import type { Alert } from './incoming-post.js';
-import type { PostRecord } from './webhook-tables.js';
+import type { PostRecord, PostRow } from './webhook-tables.js';
 
 // Decides what a request does to the message that earlier requests about its subject have posted. Edits notify nobody, so
 // news that people must not miss also gets a short reply.
@@ -16,7 +16,8 @@ export const mostKnown = 1_000;
 
 /** How a request is recognised. */
 export type Tracking =
-  | { readonly kind: 'alert'; readonly alert: Alert }
+  /** `place`: the alert's row, for a sender that has listed its rows and no longer knows the subject. */
+  | { readonly kind: 'alert'; readonly alert: Alert; readonly place?: PostRow }
   /** The sender has a key for the message, and replaces its text. */
   | { readonly kind: 'key'; readonly subject: string }
   /** Repeating the request within this many milliseconds does nothing. */

@@ -1,4 +1,5 @@
 import type { Core } from '../../../chat/chat-host.js';
+import { systemAccountId } from '../../../chat/context/system-ids.js';
 import type { Caller } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { UnreadablePack, unlessUnreadable } from '../../../chat/errors/unreadable-pack.js';
@@ -16,6 +17,7 @@ import { PostQueue } from './post-queue.js';
 import { hashOf, hour, isAbout, postLifetime, stepFor } from './post-steps.js';
 import type { Step, Tracking } from './post-steps.js';
 import { UrgentAlerts } from './urgent-alerts.js';
+import type { PageLimit } from './urgent-alerts.js';
 import { webhookTables } from './webhook-tables.js';
 import type { PostRecord, PostRow } from './webhook-tables.js';
 
@@ -48,8 +50,11 @@ export class TrackedPosts {
   private readonly urgent: UrgentAlerts;
   private readonly queue = new PostQueue();
 
-  constructor(private readonly parts: WebhookDependencies) {
-    this.urgent = new UrgentAlerts(parts);
+  constructor(
+    private readonly parts: WebhookDependencies,
+    ownPages?: PageLimit,
+  ) {
+    this.urgent = new UrgentAlerts(parts, ownPages);
   }
 
   /** Returns the number of the message. */
@@ -90,6 +95,7 @@ export class TrackedPosts {
         tx.check(tables.profile.at(caller.accountId), await callerProfile(store, caller.accountId));
         tx.check(place, row);
         tx.put(place, record);
+        if (caller.accountId === systemAccountId) tx.useReserve();
       });
       if (!result.ok) return undefined;
       return this.finish(poster, place.table.row({ ...place.with(record), revision: result.revision }));
@@ -184,6 +190,8 @@ export class TrackedPosts {
 
   /** The record that a request concerns, and the place for a new one. Equal requests choose the same place. */
   private async find({ caller: { accountId, homeId }, groupId }: Poster, tracking: Tracking) {
+    if (tracking.kind === 'alert' && tracking.place)
+      return { row: await readRow(this.parts.context.store, tracking.place), free: tracking.place };
     const name = `${tracking.kind} ${tracking.kind === 'alert' ? tracking.alert.subject : tracking.subject}`;
     const subject = hashOf(groupId === homeId ? name : `${groupId} ${name}`);
     const stored = await readRows(this.parts.context.store, webhookTables.post.range(accountId, subject));
@@ -201,8 +209,8 @@ export class TrackedPosts {
     }
   }
 
-  /** Carries out the record's step. Returns the number of the message. */
-  private async finish(poster: Poster, row: PostRow): Promise<number> {
+  /** Carries out the record's step, if it is unfinished. Returns the number of the message. */
+  async finish(poster: Poster, row: PostRow): Promise<number> {
     const { record } = row;
     const { text, reply, knownSeq, thread, urgentAction } = record;
     const { caller, groupId } = poster;

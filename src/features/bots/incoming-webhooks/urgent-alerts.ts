@@ -18,6 +18,9 @@ type AlertRequest = SendRequest & { readonly target: { readonly conversationId: 
 /** `pages`: the message is urgent, or merged into a storm's page. */
 export type SentAlert = { readonly message: Message; readonly pages: boolean };
 
+/** A bot's alerts beyond `most` within so many milliseconds are merged. */
+export type PageLimit = { readonly most: number; readonly within: number };
+
 const warning = "⚠️ This alert couldn't be sent as urgent, so it won't ring or escalate.";
 const causes: Partial<Record<string, string>> = {
   URGENT_DENIED: "This channel doesn't allow urgent messages.",
@@ -36,7 +39,10 @@ export class UrgentAlerts {
   /** By bot: the sends that are being counted on this node. */
   private readonly charging = new Map<string, Set<string>>();
 
-  constructor(private readonly core: Pick<Core, 'context' | 'messages' | 'changes' | 'urgent'>) {
+  constructor(
+    private readonly core: Pick<Core, 'context' | 'messages' | 'changes' | 'urgent'>,
+    private readonly ownPages: PageLimit = stormLimits.ownPages,
+  ) {
     this.merged = new MergedAlerts(core.context);
   }
 
@@ -126,10 +132,10 @@ export class UrgentAlerts {
     const name = urgentSendName(conversationId, request);
     const names = this.charging.get(accountId) ?? new Set<string>();
     // These will use up the pages, and a whole burst would contend for one record.
-    if (names.size >= stormLimits.ownPages.most && !names.has(name)) return false;
+    if (names.size >= this.ownPages.most && !names.has(name)) return false;
     this.charging.set(accountId, names.add(name));
     try {
-      await chargeUrgentSend(context, accountId, name, stormLimits.ownPages);
+      await chargeUrgentSend(context, accountId, name, this.ownPages);
       return true;
     } finally {
       if (names.delete(name) && names.size === 0) this.charging.delete(accountId);

@@ -262,6 +262,8 @@ export type MessageArguments = {
   'log.sentences.message.delete': { count: number; subject: string; inGroup: boolean; group: string };
   'log.sentences.report.dismiss': { count: number; subject: string; inGroup: boolean; group: string };
   'log.sentences.settings.change': { subject: string; before: string; after: string };
+  'log.sentences.maintenance.begin': { subject: string; after: string };
+  'log.sentences.maintenance.end': { subject: string };
   'log.sentences.join-token.create': { subject: string };
   'log.sentences.join-token.use': { subject: string; after: string };
   'log.sentences.join-token.revoke': { subject: string };

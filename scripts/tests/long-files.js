@@ -14,7 +14,7 @@ const byFolder = {
     ...['public-url', 'registration', 'rewind', 'suspension', 'team-layout', 'teams', 'without-a-node'],
     ...['wrong-turns'],
   ],
-  'test/cli': ['cluster', 'init-join', 'node-token'],
+  'test/cli': ['cluster', 'init-join', 'node-move', 'node-token'],
   'test/engine': ['maintenance', 'moving', 'other-cluster'],
   'test/hosts': [
     ...['dns-outage', 'doctor', 'drills', 'escalation', 'five-machines', 'leader-stream', 'leadership'],

@@ -34,7 +34,7 @@ thisMachine.addSubnet('127.0.0.0', 8);
 thisMachine.addAddress('::1', 'ipv6');
 
 /** Whether connections to HOST:PORT stay on this machine, judging by the name. */
-function isLocal(address: string): boolean {
+export function isLocal(address: string): boolean {
   const host = address.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1');
   if (isIP(host) !== 0) return thisMachine.check(host, isIP(host) === 6 ? 'ipv6' : 'ipv4');
   return /^(.+\.)?localhost$/i.test(host);

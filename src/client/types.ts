@@ -273,6 +273,8 @@ export type ClusterNode = {
   readonly underReplicatedPacks?: number;
   /** These two numbers are not known yet, because it has just started. */
   readonly checkingCopies?: boolean;
+  /** When its planned maintenance ends, in milliseconds since 1970. Missing if there is none. */
+  readonly maintenanceEndTime?: number;
   /** Where it stands, if that is configured. */
   readonly site?: string | undefined;
   /** To the nodes that it reaches: the minimum of the last minute. */

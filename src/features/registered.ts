@@ -13,6 +13,7 @@ export { filesFeature } from './files/feature.js';
 export { foldersFeature } from './folders/feature.js';
 export { importsFeature } from './imports/feature.js';
 export { linkPreviewsFeature } from './link-previews/feature.js';
+export { maintenanceFeature } from './maintenance/feature.js';
 export { moderationFeature } from './moderation/feature.js';
 export { noticesFeature } from './notices/feature.js';
 export { notificationsFeature } from './notifications/feature.js';

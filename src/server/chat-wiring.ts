@@ -37,6 +37,7 @@ import type { Config } from './config/config.js';
 import { ErasingJobs } from './erasure/erasing-jobs.js';
 import { indexNotErased } from './erasure/erasure-conditions.js';
 import { noticeConditions } from './health/notice-conditions.js';
+import { isPlannedWork } from './health/planned-work.js';
 import { OldCopies } from './erasure/old-copies.js';
 import { linkOrigins } from './http/page-link.js';
 import type { JobMetrics } from './metrics/job-metrics.js';
@@ -109,6 +110,9 @@ export class ChatWiring {
     const nodeId = this.parts.config.cluster?.nodeId ?? 'standalone';
     conditions.watch(() => noticeConditions(nodeId, chat.notices.unreached));
     conditions.watch(() => chat.systemAlerts.conditions);
+    conditions.silence((one) =>
+      isPlannedWork(one, chat.maintenance.current, this.parts.backend.cluster.unavailableNodes ?? []),
+    );
     if (pki) pki.audit = async (strays) => chat.joinAuditLog.writeRotation(undefined, strays);
     return chat;
   }

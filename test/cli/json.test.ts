@@ -406,6 +406,11 @@ it('every command prints one object a line with --json, and nothing else', async
   expect([unmanaged.status, objects(unmanaged.err)]).toMatchObject([1, [{ error: 'REFUSED' }]]);
   walked.add('node rotate-authority');
   await walk('node list', own, ['members']);
+  await walk('node maintenance', ['--config', ...own], ['nodes']);
+  // Needs a stopped node; node-move.test.ts has the object.
+  const running = await shell.run(['--json', 'node', 'move', ...own, 'node1', 'localhost:1']);
+  expect([running.status, objects(running.err)]).toMatchObject([1, [{ error: 'REFUSED' }]]);
+  walked.add('node move');
   // survivor.test.ts has the objects of the messages.
   await walk('node lost-messages', ['--discard', '--config', ...own], ['discarded']);
   // A node alone has nothing to copy from; test/robustness/self-repair.test.ts has the object.
@@ -446,7 +451,7 @@ it('every command prints one object a line with --json, and nothing else', async
   expect((await shell.run(['node', 'add', ...own, 'no de', 'localhost:3'])).err).toContain(
     'is not a valid node ID',
   );
-  await walk('node remove', [...own, 'localhost:1'], ['removed', 'advice']);
+  await walk('node remove', [...own, 'localhost:1'], ['removed', 'advice', 'warning']);
   const tree = processTree(cluster.child.pid ?? 0);
   cluster.signal('SIGTERM');
   expect((await cluster.ended()).status).toBe(0);

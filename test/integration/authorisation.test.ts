@@ -920,6 +920,7 @@ const unserved = () =>
       'CertificateService',
       'JoinService',
       'JoinTokenService',
+      'MaintenanceService',
       'SecretService',
     ].includes(name),
   );
@@ -934,7 +935,7 @@ it('needs no token exactly where the API reference says so', () => {
 
 it("serves nobody the methods for operators and for joining on the clients' ports", async () => {
   const { transports, authorization } = await createWorld();
-  expect(unserved()).toHaveLength(6);
+  expect(unserved()).toHaveLength(7);
   for (const method of unserved().flatMap(({ methods }) => methods))
     for (const transport of [transports.grpc, transports.web])
       for (const who of callers)

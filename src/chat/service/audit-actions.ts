@@ -40,6 +40,8 @@ export const auditActions = {
   'join-token.create': 'a join token for the cluster was created',
   'join-token.use': 'a machine used a join token to get a node certificate',
   'join-token.revoke': 'a join token was revoked',
+  'maintenance.begin': "a node's maintenance began or was extended",
+  'maintenance.end': "a node's maintenance was ended early",
   'authority.rotate': "a rotation of the cluster's certificate authority (CA) began",
   'secrets.rotate': 'a rotation of the secrets began',
   'secrets.end-sessions': 'a rotation of the secrets signed everyone out',

@@ -2,6 +2,7 @@ import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { addAbortSignal } from 'node:stream';
 import { TransferError } from '../../data/store-io/transfer-error.js';
+import { FolderError } from '../../platform/folder/folder-error.js';
 import { whyUnreadable } from '../../platform/text/why-unreadable.js';
 import { CliError, exitStatus } from '../errors/cli-error.js';
 import { ProgressLine } from '../output/progress-line.js';
@@ -40,13 +41,19 @@ export async function runOnFile<T, Server extends KnowsStatuses>(
     const status = server.exitStatusOf(error);
     if (status === undefined || !(error instanceof Error)) throw error;
     const isForeign = error instanceof TransferError && error.code === 'FOREIGN';
-    const message = (isForeign ? await wrongFileHint(path) : undefined) ?? error.message;
+    const message = (isForeign ? await wrongFileHint(path) : undefined) ?? withConfigHint(error);
     const name = path === '-' ? 'the backup' : path;
     throw new CliError(status, `${isOfFile(error) ? `${name} ` : ''}${message}`, { cause: error });
   } finally {
     progress.clear();
     process.off('SIGINT', onSignal).off('SIGTERM', onSignal);
   }
+}
+
+/** Without a configuration, a command looks for data in the default folder. */
+function withConfigHint({ message, cause }: Error): string {
+  if (!(cause instanceof FolderError) || cause.code !== 'MISSING') return message;
+  return `${message}. If the data is elsewhere, add the server's configuration file as the last argument.`;
 }
 
 /** Whether the message has to follow the name of the file. */

@@ -57,6 +57,7 @@ function nodeJson(node: ClusterNode) {
     checking_copies: node.checkingCopies ?? false,
     under_replicated_files: node.underReplicatedFiles ?? 0,
     under_replicated_packs: node.underReplicatedPacks ?? 0,
+    maintenance_end_time: node.maintenanceEndTime === undefined ? null : iso(node.maintenanceEndTime),
     site: node.site ?? null,
     round_trips: (node.roundTrips ?? []).map(({ nodeId, milliseconds }) => ({
       node_id: nodeId,

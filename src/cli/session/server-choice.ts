@@ -6,10 +6,12 @@ import { GrpcTransports } from '../../client-node/grpc-transports.js';
 import type { KnownServers } from '../../client-node/servers-file.js';
 import { ChatClient } from '../../client/chat-client.js';
 import type { ChatClientOptions } from '../../client/chat-client.js';
+import { errorMessage } from '../../platform/text/error-message.js';
 import { whyUnreadable } from '../../platform/text/why-unreadable.js';
 import { variable } from '../arguments/global-options.js';
 import type { Environment, GlobalOptions } from '../arguments/global-options.js';
 import { CliError, exitStatus } from '../errors/cli-error.js';
+import { findServersOf, linkOrigin } from './link-servers.js';
 
 const timeoutSeconds = { usual: 5, min: 0.1, max: 3_600 };
 
@@ -20,6 +22,8 @@ export class ServerChoice {
   /** Whether a client has called a server. */
   isUsed = false;
   private trusted: Buffer | undefined;
+  /** Set by `follow`. */
+  private linked: readonly string[] = [];
   private readonly transports = new GrpcTransports();
 
   constructor(
@@ -57,6 +61,20 @@ export class ServerChoice {
   relevant(known: KnownServers | undefined): KnownServers | undefined {
     const { named } = this;
     return !named || named.some((server) => known?.servers.includes(server)) ? known : undefined;
+  }
+
+  /** Uses the servers of a link's workspace, unless the command names some. Returns why it can't. Throws CliError. */
+  async follow(link: string): Promise<string | undefined> {
+    const origin = linkOrigin(link);
+    if (!origin || this.named) return undefined;
+    const { ca, requestTimeout } = this;
+    const trusted = ca === undefined ? undefined : await readAuthorities(ca);
+    try {
+      this.linked = await findServersOf(origin, trusted, requestTimeout);
+      return undefined;
+    } catch (error) {
+      return `Could not connect to ${origin.origin}: ${errorMessage(error).replace(/^\[\w+\] /, '')}`;
+    }
   }
 
   /** Chooses between TLS and plain text. `known`: the servers of earlier logins. Throws CliError. */
@@ -108,6 +126,7 @@ export class ServerChoice {
   }
 
   private get typed(): readonly string[] {
+    if (this.linked.length > 0) return this.linked;
     const { server = [] } = this.options;
     return server.length > 0
       ? server

@@ -13,6 +13,7 @@ import { systemRandom } from '../../client/async/random.js';
 import { isStep } from '../../client/chat-client.js';
 import type { ChatClient, DeviceInfo, Login, LoginAttempt, LoginStep } from '../../client/chat-client.js';
 import { ClientError } from '../../client/client-error.js';
+import { printable } from '../../client/display-text/printable.js';
 import type { FileClient } from '../../client/files/file-client.js';
 import { grpcFiles } from '../../client/files/grpc-file-transfer.js';
 import type { ReadableContent } from '../../client/files/grpc-file-transfer.js';
@@ -203,6 +204,14 @@ export class CliSession {
       await new StreamFile(this.stateFolder, accountId).clear();
       await new DraftFolder(this.stateFolder, accountId).clear();
     });
+  }
+
+  /** Makes the command use the workspace of an invitation or reset link, if no server is named or saved. */
+  async followLink(link: string, username = ''): Promise<void> {
+    if (await this.file.serversFor(username)) return;
+    const problem = await this.servers.follow(link);
+    // A server's own machine may not reach its public address.
+    if (problem !== undefined) this.output.note(`${printable(problem)}. Trying ${defaultServer} instead.`);
   }
 
   /** Asks for a new password if an administrator's link works, sets it, logs in and saves the session. */

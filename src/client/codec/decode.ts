@@ -108,6 +108,7 @@ function decodeNode(node: cluster.Node): ClusterNode {
     differingSettings: node.differingSettings.map(({ key, nodeIds }) => ({ key, nodeIds })),
     brokenLinks: node.brokenLinks.map(({ nodeId, address, reason }) => ({ nodeId, address, reason })),
     ...pick(node, 'checkingCopies', 'underReplicatedFiles', 'underReplicatedPacks'),
+    ...(node.maintenanceEndTime && { maintenanceEndTime: decodeTime(node.maintenanceEndTime) }),
     site: node.site || undefined,
     roundTrips: node.roundTrips.map(({ nodeId, milliseconds }) => ({ nodeId, milliseconds })),
     conditions: node.conditions.map(({ id, severity, message, remedy }) => ({

@@ -24,6 +24,23 @@ type Views = ReadonlyMap<string, ClusterView>;
 export const recoverAdvice =
   'create a new cluster from one node\'s data folder with "holdfast recover" (docs/admin/recovery.md)';
 
+const moveGuide = 'docs/admin/cluster.md#change-the-address-of-a-node';
+
+/** For a node whose machine no longer has the IP address `host`. */
+export function addressLost(record: FolderRecord, host: string): EngineError {
+  const { nodeId, peers } = record;
+  const confirm =
+    Object.keys(peers).length === 1
+      ? ''
+      : `, run "holdfast node move ${nodeId} NEW_ADDRESS" on another node,`;
+  return new EngineError(
+    'START_FAILED',
+    `${nodeId} is configured for ${host}, but this machine does not have that IP address. ` +
+      `If the machine's address has changed, set "${addressKey(record)}" to the new one${confirm} and start the node again (${moveGuide}). ` +
+      `If this machine is a clone and ${nodeId} still runs elsewhere, do not start it.`,
+  );
+}
+
 /**
  * Resolves when the member may start. One that has moved waits, without a time limit, for a member that has not. Throws
  * what `checkAddresses` throws, or EngineError CLOSED.
@@ -37,7 +54,7 @@ export async function awaitSafeStart(options: AddressCheckOptions): Promise<void
       logger.warn(
         {},
         `this node's address has changed, so it waits for a member that has kept its own address (${unmoved(folder.record, configured).join(', ')}). ` +
-          `Start one of them, and check the firewall and certificates. If every node has moved, ${recoverAdvice}.`,
+          `Start one of them, and check that their firewalls allow the new address. If every node has moved, ${recoverAdvice}.`,
       );
     }
     await sleep(interval, undefined, { signal }).catch(() => undefined);
@@ -48,9 +65,18 @@ export async function awaitSafeStart(options: AddressCheckOptions): Promise<void
 /** Returns whether the member may start now. Throws EngineError DUPLICATE, PEERS_DIFFER. */
 export async function checkAddresses(options: AddressCheckOptions): Promise<boolean> {
   const { folder, configured } = options;
-  const { record } = folder;
-  if (record.supersededAt !== undefined) throw superseded(folder, record.supersededAt);
+  const earlier = folder.record.supersededAt;
+  // A start at the old address may have come between `node move` and the change of the configuration.
+  if (earlier !== undefined && earlier !== configured[folder.record.nodeId])
+    throw superseded(folder, earlier);
   const views = await askMembers(options);
+  await acceptMove(options, views);
+  const { record } = folder;
+  if (record.supersededAt !== undefined) {
+    // Nobody responds until the node has a certificate for its new address.
+    if (views.size === 0) return false;
+    throw superseded(folder, record.supersededAt);
+  }
   const members = [...views.values()].flatMap((view) => view.members);
   const supersededAt = findSuccessor(record, members);
   if (supersededAt !== undefined) {
@@ -110,7 +136,8 @@ export function findSuccessor(
 export function superseded({ record, path }: AddressCheckOptions['folder'], address: string): EngineError {
   return new EngineError(
     'DUPLICATE',
-    `${record.nodeId} has moved to ${address}, so ${path} is an old copy of its data folder and must never be started again. Move it somewhere else.`,
+    `${record.nodeId} has moved to ${address}, so ${path} is an old copy of its data folder and must never be started again. Move it somewhere else. ` +
+      `But if you ran "holdfast node move" for this folder, set "${addressKey(record)}" to the new address, and start the node while a majority of the others is running.`,
   );
 }
 
@@ -120,6 +147,30 @@ export function stillRuns({ nodeId, peers }: FolderRecord): EngineError {
     `${nodeId} is already running at ${peers[nodeId] ?? ''}, and a copy of its data folder must not run at the same time. ` +
       'Keep that node, and move this copy somewhere else.',
   );
+}
+
+/**
+ * Claims the configured address if `node move` has given it to this member. An old copy of a folder that has moved by
+ * itself looks the same. So this needs a majority of other members, whose nodes know it for an old copy (witnesses.ts).
+ */
+async function acceptMove({ folder, configured }: AddressCheckOptions, views: Views): Promise<void> {
+  const { record } = folder;
+  const { nodeId, memberId, peers, claimed = [] } = record;
+  const [from = '', to = ''] = [peers[nodeId], configured[nodeId]];
+  if (from === to || claimed.includes(to) || views.has(from) || views.has(to)) return;
+  const isListed = [...views.values()].some(({ members }) =>
+    members.some(({ id, address }) => id === memberId && address === to),
+  );
+  if (isListed && isMajority(record, views, [...views.keys()]))
+    await folder.noteMove({ claimed: [...new Set([...claimed, from, to])], supersededAt: undefined });
+}
+
+/** Whether the members at these addresses are a majority of the voters. */
+function isMajority({ peers }: FolderRecord, views: Views, addresses: readonly string[]): boolean {
+  const members = [...views.values()].flatMap((view) => view.members);
+  const learners = new Set(members.filter(({ learner }) => learner).map((member) => member.address));
+  const voters = (some: readonly string[]): number => some.filter((one) => !learners.has(one)).length;
+  return voters(addresses) > voters(Object.values(peers)) / 2;
 }
 
 function refuseRunningCopies(record: FolderRecord, views: Views): void {
@@ -148,16 +199,17 @@ function mayMove(record: FolderRecord, configured: Peers, views: Views): boolean
   // A copy that was left behind would take a former address for old news.
   if (vacated.some((one) => one.memberId === memberId && one.address === address))
     throw refuse('a node cannot go back to an address it used before', replace);
+  // The only member has nobody to ask, and nobody to confuse.
+  if (Object.keys(peers).length === 1) return true;
   const anchors = unmoved(record, configured);
   if (anchors.length === 0) throw refuse('no member still has its original address', recoverAdvice);
-  const members = [...views.values()].flatMap((view) => view.members);
-  const learners = new Set(members.filter(({ learner }) => learner).map((member) => member.address));
-  const voters = (addresses: readonly string[]): number =>
-    addresses.filter((one) => !learners.has(one)).length;
   const up = anchors.filter((one) => views.has(one));
   // A move that has begun may be committed already, and must be finished.
-  if (voters(up) > voters(Object.values(peers)) / 2 && !claimed.includes(address))
-    throw refuse('a majority of the cluster is already running without this node', replace);
+  if (isMajority(record, views, up) && !claimed.includes(address))
+    throw refuse(
+      'a majority of the cluster is already running without this node, and expects it at its old address',
+      `confirm the new address by running "holdfast node move ${nodeId} ${address}" on another node (${moveGuide})`,
+    );
   return up.length > 0;
 }
 
@@ -166,6 +218,10 @@ function unmoved({ peers }: FolderRecord, configured: Peers): string[] {
   return Object.entries(peers).flatMap(([id, address]) =>
     (configured[id] ?? address) === address ? [address] : [],
   );
+}
+
+function addressKey({ origin }: FolderRecord): string {
+  return origin ? 'node.address' : 'peers';
 }
 
 function refusal(
@@ -177,7 +233,7 @@ function refusal(
 ): EngineError {
   return new EngineError(
     'PEERS_DIFFER',
-    `"${record.origin ? 'node.address' : 'peers'}" lists ${id} at ${address} instead of ${record.peers[id] ?? ''}, but ${reason}. ` +
+    `"${addressKey(record)}" lists ${id} at ${address} instead of ${record.peers[id] ?? ''}, but ${reason}. ` +
       `Correct the configuration${advice === undefined ? '' : `, or ${advice}`}.`,
   );
 }

@@ -6,7 +6,7 @@ import { errorMessage } from '../../platform/text/error-message.js';
 import { EtcdClient } from '../etcd-client/etcd-client.js';
 import { AddressBook } from '../names/address-book.js';
 import { NameFallback } from '../names/name-fallback.js';
-import { awaitSafeStart, checkAddresses } from './address-check.js';
+import { addressLost, awaitSafeStart, checkAddresses } from './address-check.js';
 import { AddressMove } from './address-move.js';
 import { planToJoin } from './admission-plan.js';
 import type { RequestAdmission } from './admission-plan.js';
@@ -23,7 +23,7 @@ import type { EtcdProgram } from './find-etcd.js';
 import { isPlain, planToBegin, planToResume, peersOf } from './formation.js';
 import type { FormationTiming, StartPlan } from './formation.js';
 import { handOver } from './leadership.js';
-import { ownAddress, raftListenAddress } from './listen-address.js';
+import { isForeign, ownAddress, raftListenAddress } from './listen-address.js';
 import type { ListenAddress } from './listen-address.js';
 import { Maintenance } from './maintenance.js';
 import type { MaintenanceTiming } from './maintenance.js';
@@ -40,7 +40,7 @@ import { flagsWithoutDns, optionalFlags } from './optional-flags.js';
 import { endOrphans } from './orphan.js';
 import { openTransport, PeerClient } from './peer-client.js';
 import type { PeerTls, PeerTransport } from './peer-client.js';
-import { describeDifference, findPeersProblem } from './peers.js';
+import { describeDifference, findPeersProblem, parseAddress } from './peers.js';
 import type { Peers } from './peers.js';
 import { isOf, isRemoved } from './removal-check.js';
 import { SocketAddress } from './socket-address.js';
@@ -216,6 +216,9 @@ export class Engine {
     taken.folder = folder;
     try {
       if (folder.hasData && folder.record.diverged && !guarded) throw diverged(nodeId, folder.path);
+      const isOwnIp = listen.host === parseAddress(peers[nodeId] ?? '')?.host;
+      if (folder.hasData && isOwnIp && (await isForeign(listen.host)))
+        throw addressLost(folder.record, listen.host);
       // At the start, the versions of the other members are checked as well.
       chooseEtcd(programs, { data: dataOf(folder), others: [] });
       const orphans = await endOrphans(folder.path, nodeId, 10_000);

@@ -138,6 +138,19 @@ export async function leadsTo(address: string, listen: ListenAddress, names?: Ad
   }
 }
 
+/** Whether no program on this machine can listen on this IP address. Sends nothing. */
+export async function isForeign(address: string): Promise<boolean> {
+  const socket = createSocket(isIP(address) === 6 ? 'udp6' : 'udp4');
+  try {
+    await once(socket.bind(0, address), 'listening');
+    return false;
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'EADDRNOTAVAIL';
+  } finally {
+    socket.close();
+  }
+}
+
 async function isLocal(address: string): Promise<boolean> {
   return isLoopback(address) || (await system.sourceFor(address).catch(() => undefined)) === address;
 }

@@ -10,6 +10,7 @@ import { handOver } from './leadership.js';
 import { addressOf } from './peer-client.js';
 import type { PeerClient } from './peer-client.js';
 import { isNodeId, nodeIdProblem, parseAddress } from './peers.js';
+import { isRemoved } from './removal-check.js';
 
 /** A member of the cluster. */
 export type ClusterMember = {
@@ -109,8 +110,43 @@ export class Membership {
     const target = find(members, which);
     if (!target) return false;
     await this.requireSafe(members, target);
-    await this.removeMember(target);
+    await this.removeMember(members, target);
     return true;
+  }
+
+  /** How many voters `remove` would leave. Undefined unless `which` is a voter. Changes nothing, and throws like `remove`. */
+  async votersWithout(which: string): Promise<number | undefined> {
+    const members = await this.members(true);
+    const target = find(members, which);
+    if (!target || target.learner) return undefined;
+    await this.requireSafe(members, target);
+    return members.filter(({ learner }) => !learner).length - 1;
+  }
+
+  /** Gives a member that is down another Raft address. Throws EngineError NO_SUCH_MEMBER, MEMBER_EXISTS, UNSAFE. */
+  async move(which: string, address: string): Promise<ClusterMember> {
+    requireAddress(address);
+    const members = await this.members(true);
+    const target = find(members, which);
+    if (!target?.started) throw new EngineError('NO_SUCH_MEMBER', `there is no node named ${which}`);
+    if (target.address === address) return target;
+    const owner = members.find((member) => member.address === address);
+    if (owner)
+      throw new EngineError(
+        'MEMBER_EXISTS',
+        `${address} is already used by ${owner.name || 'a node that is joining'}. Choose another address.`,
+      );
+    for (const { up, address: at } of await this.probe([target, { ...target, address }])) {
+      if (!up) continue;
+      const name = at === address ? 'a node' : target.name;
+      throw new EngineError('UNSAFE', `${name} is still running at ${at}. Stop it first.`);
+    }
+    const request = { ID: BigInt(`0x${target.id}`), peerURLs: [`http${target.tls ? 's' : ''}://${address}`] };
+    await this.change(
+      () => this.options.client.memberUpdate(request, this.call()),
+      async () => find(await this.members(true), target.id)?.address === address,
+    );
+    return { ...target, address };
   }
 
   /**
@@ -131,7 +167,7 @@ export class Membership {
     // The member was already replaced, and the new one has not started yet.
     if (!target.started && target.learner && target.address === address) return target;
     await this.requireReplaceable(members, target, which);
-    await this.removeMember(target);
+    await this.removeMember(members, target);
     return this.add(target.name || which, address);
   }
 
@@ -210,16 +246,33 @@ export class Membership {
     );
   }
 
-  private async removeMember({ id }: ClusterMember): Promise<void> {
+  private async removeMember(members: readonly ClusterMember[], { id }: ClusterMember): Promise<void> {
     const { client, peers } = this.options;
     const ID = BigInt(`0x${id}`);
     // If the member removes itself, it hands over leadership first, so that the others need no election.
     const { header } = await this.answered(() => client.memberList({}, this.call()));
-    if (header?.memberId === ID) await handOver(client, peers, 3_000);
+    const isOwn = header?.memberId === ID;
+    if (isOwn) await handOver(client, peers, 3_000);
     await this.change(
       () => client.memberRemove({ ID }, this.call()),
-      async () => !(await this.members(true)).some((member) => member.id === id),
+      async () =>
+        isOwn
+          ? this.hasLeft(members, id, header.clusterId.toString(16))
+          : !(await this.members(true)).some((member) => member.id === id),
     );
+  }
+
+  /** A member stops when it applies its own removal, often before it has responded. Then only the others can tell. */
+  private async hasLeft(members: readonly ClusterMember[], id: string, clusterId: string): Promise<boolean> {
+    const { client, peers } = this.options;
+    const voters = members.filter((member) => !member.learner || member.id === id);
+    const addresses = Object.fromEntries(voters.map((member) => [member.id, member.address]));
+    const record = { nodeId: id, memberId: id, clusterId, peers: addresses };
+    return this.answered(async () => {
+      if (await isRemoved(record, peers)) return true;
+      const own = await client.memberList({ linearizable: true }, { deadline: probeDeadline });
+      return !own.members.some(({ ID }) => ID.toString(16) === id);
+    });
   }
 
   /** `done`: checks whether the change was made, after a refusal or a missing answer. */

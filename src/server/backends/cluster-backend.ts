@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
+import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
 import type { LiveShare } from '../../chat/presence/live-signals.js';
 import type { IndexResponse, IndexQuery } from '../../features/search/search-index.js';
 import type { Electorate } from '../../features/single-sign-on/break-glass/outage-votes.js';
@@ -418,6 +419,14 @@ export class ClusterBackend implements Backend, Cluster {
   async node(): Promise<NodeStatus> {
     const fresh = await Promise.race([this.engine.status(), sleep(memberTimeout, undefined, { ref: false })]);
     return fresh ? this.reporter.status(fresh.member) : this.cachedNode;
+  }
+
+  get unavailableNodes(): readonly string[] {
+    const isHealthy = (id: string): boolean =>
+      id === this.settings.nodeId
+        ? this.reaching
+        : this.peers.statuses.get(id)?.health === NodeHealth.HEALTHY;
+    return this.members.filter(({ name, learner }) => learner || !isHealthy(name)).map(({ name }) => name);
   }
 
   get settingDigests(): Cluster['settingDigests'] {

@@ -4,7 +4,7 @@ import { nodeFolders, readConfig } from './config.js';
 import type { Config } from './config.js';
 
 /** Where the packages and the systemd units have it. */
-const installedPath = '/etc/holdfast/config.json';
+export const installedPath = '/etc/holdfast/config.json';
 
 export type LocalConfigRequest = {
   /** The server's configuration file; undefined: that of the only server here. */
@@ -22,9 +22,13 @@ export function readLocalConfig(
   { configPath, nodeId, env }: LocalConfigRequest,
   { installed = installedPath, ignored = [] }: { installed?: string; ignored?: readonly string[] } = {},
 ): Config {
-  const isInstalled = configPath === undefined && !existsSync('server_data') && existsSync(installed);
-  const path = isInstalled ? installed : configPath;
+  const path = localConfigPath(configPath, installed);
   return readConfig(path, env, nodeId ?? onlyNode(path, ignored), ignored);
+}
+
+/** The file that `readLocalConfig` reads. Undefined: it uses the default settings. */
+export function localConfigPath(given: string | undefined, installed = installedPath): string | undefined {
+  return given === undefined && !existsSync('server_data') && existsSync(installed) ? installed : given;
 }
 
 function onlyNode(configPath: string | undefined, ignored: readonly string[]): string | undefined {

@@ -22,8 +22,14 @@ export type RepairOutcome = {
   readonly state: 'repaired' | 'repairing' | 'requested';
 };
 
-/** Has the node on this machine copy its data anew from the others. Throws ConfigError, StartError. */
-export async function repairNode(request: LocalConfigRequest): Promise<RepairOutcome> {
+/**
+ * Has the node on this machine copy its data anew from the others. `isBack`: whether it serves requests. Throws
+ * ConfigError, StartError.
+ */
+export async function repairNode(
+  request: LocalConfigRequest,
+  isBack: () => Promise<boolean>,
+): Promise<RepairOutcome> {
   const config = readLocalConfig(request);
   if (!config.cluster)
     throw new ConfigError(
@@ -52,10 +58,12 @@ export async function repairNode(request: LocalConfigRequest): Promise<RepairOut
     if (isRepairRequested(folder)) continue;
     const { damage, rejoining, memberId } = await readRepairRecord(folder);
     if (damage ?? rejoining) continue;
-    if (memberId !== before) return { nodeId, state: 'repaired' };
-    throw new StartError(
-      `${nodeId} was not repaired because the other nodes lost their majority. Try again.`,
-    );
+    if (memberId === before)
+      throw new StartError(
+        `${nodeId} was not repaired because the other nodes lost their majority. Try again.`,
+      );
+    // The new member votes before its node has finished starting, and a script may go on to the next node.
+    if (await isBack()) return { nodeId, state: 'repaired' };
   }
   return { nodeId, state: 'repairing' };
 }

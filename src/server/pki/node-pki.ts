@@ -134,7 +134,7 @@ export class NodePki {
     } else if (!namesHost(certificates.current.cert.toString(), host)) {
       logger.error(
         {},
-        `this node cannot create a certificate for ${host} without the CA's key. Go back to its old address, replace the node, or use holdfast recover.`,
+        `this node's address has changed to ${host}, but it cannot create a certificate for that address without the CA's key. Go back to its old address, replace the node, or use holdfast recover.`,
       );
     }
     this.job.start();

@@ -1,3 +1,4 @@
+import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { ClusterService, NodeRole } from '../../api/holdfast/v1/cluster_pb.js';
 import { maxPageSize } from '../../chat/paging/paging.js';
 import type { Chat } from '../../features/create-chat.js';
@@ -9,6 +10,7 @@ import { encodeBackupSchedule } from '../codec/encode-backup.js';
 import type { RequestContext } from '../rpc/request-context.js';
 import { unary } from '../rpc/route.js';
 import type { Routes } from '../rpc/route.js';
+import type { NodeStatus } from '../status/cluster.js';
 import { publicClusterId } from '../status/public-cluster-id.js';
 
 const { method } = ClusterService;
@@ -28,7 +30,7 @@ export const clusterRoutes: Routes<Chat> = [
     return {
       ...status,
       raftProbes,
-      nodes: [...status.nodes],
+      nodes: withMaintenance(call, status.nodes),
       url: call.addresses.url ?? '',
       servers: [...call.addresses.servers],
       webServers: [...call.addresses.webServers],
@@ -45,9 +47,10 @@ export const clusterRoutes: Routes<Chat> = [
   }),
 
   // Needs no login: checking one can take a round trip to the leader, which would add to the measured time.
-  unary(method.ping, 'read', { ...anybody, breakGlass: true, priority: 'exempt' }, ({ cluster }) => {
-    const { identity, ready, cachedNode } = cluster;
+  unary(method.ping, 'read', { ...anybody, breakGlass: true, priority: 'exempt' }, (call, request) => {
+    const { identity, ready, cachedNode } = call.cluster;
     return {
+      ...(request.listServers && { servers: [...call.addresses.servers] }),
       ready: ready && cachedNode?.role !== NodeRole.LEARNER,
       ...(identity && {
         nodeId: identity.nodeId,
@@ -56,6 +59,19 @@ export const clusterRoutes: Routes<Chat> = [
     };
   }),
 ];
+
+function withMaintenance(call: RequestContext<Chat>, nodes: readonly NodeStatus[]): NodeStatus[] {
+  try {
+    const { current } = call.chat.maintenance;
+    return nodes.map((node) => {
+      const end = current.get(node.id);
+      return end === undefined ? node : { ...node, maintenanceEndTime: timestampFromMs(end) };
+    });
+  } catch {
+    // A node that has not reached its store yet knows of no maintenance.
+    return [...nodes];
+  }
+}
 
 /** Only for those who may see the last backup, because it names paths and errors. */
 async function visibleSchedule(call: RequestContext<Chat>): Promise<BackupSchedule | undefined> {

@@ -36,7 +36,7 @@ const declared = (some: readonly DescService[]) => some.flatMap(({ methods }) =>
 const routed = (list: readonly Route[]) => list.map(({ method }) => nameOf(method)).sort();
 const namesOf = (test: (policy: Rules) => unknown) =>
   routes.flatMap(({ method, policy }) => (test(policy) ? method.name : [])).sort();
-const operatorServices = ['Authority', 'Backup', 'Certificate', 'JoinToken', 'Secret'];
+const operatorServices = ['Authority', 'Backup', 'Certificate', 'JoinToken', 'Maintenance', 'Secret'];
 const ofServices = (names: readonly string[]) =>
   declared(services.filter(({ name }) => names.includes(name.replace(/Service$/, ''))));
 

@@ -35,6 +35,8 @@ export interface Cluster {
   node(): Promise<NodeStatus>;
   /** The same as of the last check of its member. Undefined for a single server. */
   readonly cachedNode?: NodeStatus;
+  /** The members that were not healthy voters at the last check. Undefined for a single server. */
+  readonly unavailableNodes?: readonly string[];
   /** For other nodes only. Undefined for a single server. */
   readonly settingDigests?: SettingDigests | undefined;
   /** Whether reads and writes reach the store now. */

@@ -93,6 +93,7 @@ export function addAccountCommands(program: Command): void {
         checkUsername(username);
         requirePurpose('signup', invitation ?? '');
         await session.file.requireWritable(username);
+        await session.followLink(invitation ?? '', username);
         const created = await session.passwords.readNew(
           'Password (8 characters or more): ',
           async (password) => session.signUp(username, password, invitation),
@@ -276,6 +277,7 @@ can require read receipts from all members, and tells you if it does.`,
     .action(
       act(async (session, [link = '']) => {
         requirePurpose('reset', link);
+        await session.followLink(link);
         const account = await session.resetPassword(link);
         session.output.print(
           terminalOr(

@@ -1,5 +1,6 @@
 import { statSync } from 'node:fs';
 import type { Command } from 'commander';
+import { AdminClient } from '../../../client/rpc/admin-client.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { programName } from '../../../platform/text/program-name.js';
 import type { LocalConfigRequest } from '../../../server/config/local-config.js';
@@ -12,15 +13,17 @@ import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { jsonLine } from '../../errors/json-line.js';
 import { table } from '../../output/lines.js';
 import { terminalOr } from '../../output/terminal-or.js';
-import { withServerOptions } from '../../session/admin-session.js';
+import { openSocket, withServerOptions } from '../../session/admin-session.js';
 import type { ServerOptions } from '../../session/admin-session.js';
 import { examples } from '../../session/command.js';
+import { askYesOrNo, canAsk } from '../../session/confirmation.js';
 import { addLostMessages } from './node-lost-messages.js';
+import { addMaintenanceCommand } from './node-maintenance.js';
 import { addTokenCommand } from './node-token.js';
-import { removalAdvice } from './removal-advice.js';
+import { removalAdvice, shrinkWarning } from './removal-advice.js';
 import { addRotateAuthority } from './rotate-authority.js';
 
-type Options = ServerOptions & { readonly json?: boolean };
+type Options = ServerOptions & { readonly json?: boolean; readonly yes?: boolean };
 
 const configured = '--config config_distributed.json --node-id node1';
 
@@ -82,15 +85,18 @@ function useJoin(option: string): CliError {
 type Outcome = { readonly line: string; readonly json: object; readonly note?: string | undefined };
 
 /** Runs an action for the node on this machine, and prints its outcome. */
-function locally(act: (request: LocalConfigRequest, args: readonly string[]) => Promise<Outcome>) {
+function locally(
+  act: (request: LocalConfigRequest, args: readonly string[], options: Options) => Promise<Outcome>,
+) {
   return async (...received: unknown[]): Promise<void> => {
     const command = received.at(-1) as Command;
-    const { config, nodeId, json } = command.optsWithGlobals<Options>();
+    const options = command.optsWithGlobals<Options>();
+    const { config, nodeId, json } = options;
     const { configPath, args } = splitArguments(command, config);
     const { isExpectedFailure } = await import('../../../server/operator/membership-command.js');
     const { ConfigError } = await import('../../../server/config/config.js');
     try {
-      const outcome = await act({ configPath, nodeId, env: process.env }, args);
+      const outcome = await act({ configPath, nodeId, env: process.env }, args, options);
       process.stdout.write(`${json ? jsonLine(outcome.json) : outcome.line}\n`);
       if (outcome.note !== undefined && !json) process.stderr.write(`${outcome.note}\n`);
     } catch (error) {
@@ -103,17 +109,44 @@ function locally(act: (request: LocalConfigRequest, args: readonly string[]) => 
 
 /** Runs an action on the members through the node on this machine. */
 function through(
-  act: (membership: MembershipChanges, args: readonly string[], setup: ClusterSetup) => Promise<Outcome>,
+  act: (
+    membership: MembershipChanges,
+    args: readonly string[],
+    setup: ClusterSetup,
+    options: Options,
+  ) => Promise<Outcome>,
 ) {
-  return locally(async (request, args) => {
+  return locally(async (request, args, options) => {
     const { withMembership } = await import('../../../server/operator/membership-command.js');
-    return withMembership(request, (membership, setup) => act(membership, args, setup));
+    return withMembership(request, (membership, setup) => act(membership, args, setup, options));
   });
+}
+
+/** Scripts have always removed nodes without a question, so only a person who watches the output is asked. */
+async function warnOfShrinking(which: string, warning: string, options: Options): Promise<void> {
+  if (options.json) return;
+  process.stderr.write(`Warning: ${warning}\n`);
+  if (options.yes || !canAsk({ options }) || !process.stdout.isTTY) return;
+  if (!(await askYesOrNo(`Remove ${printable(which)} anyway?`)))
+    throw new CliError(exitStatus.refused, 'Canceled. Nothing was changed.');
+}
+
+/** Whether the node serves requests, and reports itself as a healthy voter. */
+async function isBack({ configPath, nodeId }: LocalConfigRequest): Promise<boolean> {
+  const { client, close } = await openSocket({ config: configPath, nodeId });
+  try {
+    await AdminClient.of(client).settings();
+    const status = await client.status();
+    const own = status.nodes.find(({ id }) => id === status.nodeId);
+    return own?.health === 'healthy' && own.role !== 'learner';
+  } finally {
+    await close();
+  }
 }
 
 async function repair(request: LocalConfigRequest): Promise<Outcome> {
   const { repairNode } = await import('../../../server/operator/repair-command.js');
-  const { nodeId, state } = await repairNode(request);
+  const { nodeId, state } = await repairNode(request, async () => isBack(request).catch(() => false));
   const lines = {
     repaired: `${nodeId} has copied its data from the other nodes and is a voting member again.`,
     repairing: `The repair of ${nodeId} continues in the background. "${programName()} status" shows its progress.`,
@@ -133,6 +166,7 @@ export function addNodeCommands(program: Command): void {
   addTokenCommand(node);
   addRotateAuthority(node);
   addLostMessages(node);
+  addMaintenanceCommand(node);
 
   command('list', "list the cluster's nodes", 'list').action(
     through(async (membership) => {
@@ -163,8 +197,11 @@ export function addNodeCommands(program: Command): void {
 
   command('remove', 'remove a node from the cluster', 'remove beta')
     .argument('<node>', "the node's ID, Raft address or member ID")
+    .option('--yes', "don't ask for confirmation if the cluster would tolerate fewer failures")
     .action(
-      through(async (membership, [which = ''], setup) => {
+      through(async (membership, [which = ''], setup, options) => {
+        const shrinking = shrinkWarning(which, await membership.votersWithout(which));
+        if (shrinking) await warnOfShrinking(which, shrinking.before, options);
         // Listed first, because the member that this command uses may be the one that it removes.
         const rest = (await membership.list()).filter(
           ({ id, name, address }) => ![id, name, address].includes(which),
@@ -173,8 +210,24 @@ export function addNodeCommands(program: Command): void {
         const line = removed
           ? `${which} is no longer a member.${setup.managed ? '' : ' Remove it from "peers" in the configuration of every node.'}`
           : `${which} is not a member.${await unstarted(membership)}`;
-        const note = removed ? removalAdvice(rest, setup) : undefined;
-        return { line, json: { removed, advice: note ?? null }, note };
+        if (!removed) return { line, json: { removed, advice: null, warning: null } };
+        const advice = removalAdvice(rest, setup);
+        const note = shrinking ? `${advice}\nWarning: ${shrinking.after}` : advice;
+        return { line, json: { removed, advice, warning: shrinking?.after ?? null }, note };
+      }),
+    );
+
+  command('move', 'give a stopped node a new address; run this on another node', 'move beta 10.0.0.9')
+    .argument('<node>', "the node's ID")
+    .argument('<address>', 'its new IP address or host name; add :PORT if its Raft port changes too')
+    .action(
+      through(async (membership, [which = '', typed = ''], { managed }) => {
+        const member = await membership.move(which, typed);
+        const { name, address } = member;
+        const note = managed
+          ? `On ${name}, set "node.address" to "${address}" in the configuration, and start the node.`
+          : `Set ${name} to "${address}" in "peers" on every node. If you use TLS, give ${name} a certificate for that address. Then start it.`;
+        return { line: `The cluster now expects ${name} at ${address}.`, json: { member }, note };
       }),
     );
 

@@ -16,3 +16,20 @@ export function removalAdvice(members: readonly ClusterMember[], { managed, tls 
     [tls.caFile, tls.certFile, tls.keyFile].map((file) => `  ${file}`).join('\n')
   );
 }
+
+/** What to say before and after a removal that leaves an even number of `voters`, which tolerate one failure less. */
+export function shrinkWarning(
+  node: string,
+  voters: number | undefined,
+): { readonly before: string; readonly after: string } | undefined {
+  if (voters === undefined || voters % 2 === 1) return undefined;
+  const tolerated = voters / 2 - 1;
+  const effect =
+    voters === 2
+      ? 'If either one fails, the workspace stops.'
+      : `They can survive only ${tolerated} node ${tolerated === 1 ? 'failure' : 'failures'}, the same as ${voters - 1} nodes.`;
+  return {
+    before: `Without ${node}, the cluster will have ${voters} nodes. ${effect}`,
+    after: `The cluster now has ${voters} nodes. ${effect} Add a node to restore fault tolerance (docs/admin/cluster.md#add-and-remove-nodes).`,
+  };
+}

@@ -12,12 +12,12 @@ import { table } from '../../output/lines.js';
 import { keepReleasedStatusTexts } from '../../output/released-status-texts.js';
 import { faultToleranceLine } from '../../output/released-texts.js';
 import { terminalOr } from '../../output/terminal-or.js';
-import { openSocket, withServerOptions } from '../../session/admin-session.js';
+import { withServerOptions } from '../../session/admin-session.js';
 import type { ServerOptions } from '../../session/admin-session.js';
 import { withManualPaths } from '../../errors/manual-paths.js';
 import { act, examples } from '../../session/command.js';
-import type { CliSession } from '../../session/session.js';
-import { withStatusHint } from './status-hint.js';
+import { maintenanceLine } from './node-maintenance.js';
+import { readStatus } from './read-status.js';
 
 const health = { healthy: 'healthy', 'no-quorum': 'no majority', unreachable: 'unreachable' };
 
@@ -160,6 +160,12 @@ function differences({ nodes }: ClusterStatus): string {
   );
 }
 
+function maintenanceLines({ nodes }: ClusterStatus): string[] {
+  return nodes.flatMap(({ id, maintenanceEndTime: end }) =>
+    end === undefined ? [] : maintenanceLine(id, end),
+  );
+}
+
 export function addStatusCommand(program: Command): void {
   withServerOptions(program.command('status'))
     .description("show each server's health, and how many failures the cluster can survive")
@@ -172,46 +178,25 @@ folder.
     )
     .action(
       act<ServerOptions>(async (session, _, options) => {
-        const status = await read(session, options);
+        const status = await readStatus(session, options);
         keepReleasedStatusTexts();
         const head = ['node', 'role', 'health', 'gRPC', 'web', 'Raft', 'version', 'revision', 'database'];
         const lines = `${table([head, ...status.nodes.map((node) => row(node, status))])}\n${faultToleranceLine(status)}${recovery(status)}${upgrade(status)}${packed(status)}${disks(status)}${differences(status)}`;
         const warnings = status.nodes.flatMap(nodeWarnings).map((text) => printable(text));
         session.output.print(
-          [lines, ...warnings, ...backupScheduleLines(status.backupSchedule), ...siteLines(status)]
+          [
+            lines,
+            ...maintenanceLines(status),
+            ...warnings,
+            ...backupScheduleLines(status.backupSchedule),
+            ...siteLines(status),
+          ]
             .map((text) => terminalOr(withManualPaths(text), text))
             .join('\n'),
           statusJson(status),
         );
       }),
     );
-}
-
-/**
- * Asks as the user who is logged in. If nobody is, or if no session can be checked because the nodes have no majority, asks
- * the server on this machine.
- */
-async function read(session: CliSession, options: ServerOptions): Promise<ClusterStatus> {
-  if (options.config !== undefined || options.nodeId !== undefined) return readHere(options);
-  try {
-    const { client } = await session.loggedIn();
-    return await client.status();
-  } catch (cause) {
-    const error = withStatusHint(cause, programName());
-    if (session.as !== undefined || session.options.server !== undefined) throw error;
-    return readHere(options).catch(() => {
-      throw error;
-    });
-  }
-}
-
-async function readHere(options: ServerOptions): Promise<ClusterStatus> {
-  const { client, close } = await openSocket(options);
-  try {
-    return await client.status();
-  } finally {
-    await close();
-  }
 }
 
 /**

@@ -9,6 +9,7 @@ it.each([
   ['NODE_DOWN', 'gamma', false],
   ['NO_MAJORITY', 'beta', false],
   ['NODE_DAMAGED', 'beta', false],
+  ['DATA_DIFFERS', 'beta', false],
   ['FILES_DAMAGED', 'beta', false],
   ['PAGE_UNNOTICED', 'beta', false],
   ['BACKUP_OVERDUE', '', false],
@@ -19,9 +20,9 @@ it.each([
 it('explains a loss of fault tolerance only if no other node has a part in it', () => {
   const lost = { id: 'NO_FAULT_TOLERANCE', nodeId: '' };
   expect(isPlannedWork(lost, beta, ['beta'])).toBe(true);
-  // The condition outlasts its cause for a moment.
-  expect(isPlannedWork(lost, beta, [])).toBe(true);
+  expect(isPlannedWork({ id: 'SITE_CRITICAL', nodeId: '' }, beta, ['beta'])).toBe(true);
+  expect(isPlannedWork(lost, beta, [])).toBe(false);
   expect(isPlannedWork(lost, beta, ['beta', 'gamma'])).toBe(false);
   expect(isPlannedWork(lost, beta, ['gamma'])).toBe(false);
-  expect(isPlannedWork(lost, new Set(), [])).toBe(false);
+  expect(isPlannedWork(lost, new Set(), ['beta'])).toBe(false);
 });

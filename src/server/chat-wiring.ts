@@ -34,6 +34,7 @@ import type { RestoreGate } from './backup/restore-gate.js';
 import { damageConditions } from './blobs/damage-condition.js';
 import { ScrubFile } from './blobs/scrub-file.js';
 import type { Config } from './config/config.js';
+import { DeliveryHealth } from './delivery-health.js';
 import { ErasingJobs } from './erasure/erasing-jobs.js';
 import { indexNotErased } from './erasure/erasure-conditions.js';
 import { noticeConditions } from './health/notice-conditions.js';
@@ -73,6 +74,7 @@ export class ChatWiring {
   private isIndexStuck = false;
   private readonly oldCopies: OldCopies;
   private readonly erasingJobs: ErasingJobs;
+  private readonly deliveries: DeliveryHealth;
 
   constructor(private readonly parts: ChatParts) {
     const { config, logger, backend } = parts;
@@ -86,6 +88,8 @@ export class ChatWiring {
     backend.cluster.conditions.watch(() => this.oldCopies.conditions);
     this.erasingJobs = new ErasingJobs(nodeId, parts.jobMetrics, () => Boolean(backend.missing?.bytes));
     backend.cluster.conditions.watch(() => this.erasingJobs.conditions);
+    this.deliveries = new DeliveryHealth(nodeId);
+    backend.cluster.conditions.watch(() => this.deliveries.conditions);
   }
 
   async open(store: Store, contents: BlobStore): Promise<Chat> {
@@ -107,12 +111,11 @@ export class ChatWiring {
     if (directory) void reportLdap(directory, logger);
     const chat = this.createChat(store, contents, this.pictures, directory);
     const { pki, conditions } = this.parts.backend.cluster;
-    const nodeId = this.parts.config.cluster?.nodeId ?? 'standalone';
-    conditions.watch(() => noticeConditions(nodeId, chat.notices.unreached));
     conditions.watch(() => chat.systemAlerts.conditions);
     conditions.silence((one) =>
       isPlannedWork(one, chat.maintenance.current, this.parts.backend.cluster.unavailableNodes ?? []),
     );
+    conditions.watch(() => noticeConditions(chat.notices.unreached));
     if (pki) pki.audit = async (strays) => chat.joinAuditLog.writeRotation(undefined, strays);
     return chat;
   }
@@ -160,7 +163,12 @@ export class ChatWiring {
     const files = { contents, pictures, limits: config.files, reconciler: this.reconciler };
     const push =
       config.push &&
-      new WebPush({ ...config.push, poster: new ThreadedPost(config.push, now), elapsed, logger });
+      new WebPush({
+        ...config.push,
+        poster: this.deliveries.watchPush(new ThreadedPost(config.push, now)),
+        elapsed,
+        logger,
+      });
     // Without HTTPS no device subscribes.
     if (config.tls || this.parts.addresses().webServers.some((page) => page.startsWith('https:')))
       push?.checkContact();
@@ -176,7 +184,7 @@ export class ChatWiring {
       search: this.search,
       pages: () => linkOrigins(this.parts.addresses()),
       mail: config.mail && {
-        service: new SmtpMail(config.mail, now),
+        service: this.deliveries.watchMail(new SmtpMail(config.mail, now)),
         patience: config.mail.awayTime,
         pages: () =>
           config.mail?.page === undefined ? linkOrigins(this.parts.addresses()) : [config.mail.page],

@@ -26,6 +26,7 @@ import type { ConfiguredSecrets } from './config/configured-secrets.js';
 import { Heartbeat } from './direct-alerts/heartbeat.js';
 import { GrpcServer } from './grpc/grpc-server.js';
 import { PeerListener, isUnspecified } from './grpc/peer-listener.js';
+import { HealthSampler } from './health-sampler.js';
 import { WebFiles } from './http/web-files.js';
 import { WebServer } from './http/web-server.js';
 import { Admission } from './limits/admission.js';
@@ -34,6 +35,7 @@ import { RequestLimits } from './limits/request-limits.js';
 import { addAcmeMetrics } from './metrics/acme-metrics.js';
 import { addBackupMetrics } from './metrics/backup-metrics.js';
 import { addCertificateMetrics } from './metrics/certificate-metrics.js';
+import { addConditionMetrics } from './metrics/condition-metrics.js';
 import { JobMetrics } from './metrics/job-metrics.js';
 import { addLeadershipMetrics } from './metrics/leadership-metrics.js';
 import { addLimitMetrics, addNodeMetrics } from './metrics/node-metrics.js';
@@ -86,6 +88,7 @@ export class HoldfastServer implements ServerContext {
   private readonly web: WebServer;
   private readonly peers: PeerListener;
   private readonly clockMonitor: ClockMonitor;
+  private readonly healthSampler: HealthSampler;
   private readonly cutOffMonitor: CutOffMonitor;
   private readonly heartbeat: Heartbeat | undefined;
   private readonly log: RequestLog;
@@ -127,12 +130,18 @@ export class HoldfastServer implements ServerContext {
     this.dataStart = new DataStart(config, logger);
     this.limits = new RequestLimits(config.limits, backend.cluster.clock.now);
     addNodeMetrics(log.registry, backend.cluster);
+    addConditionMetrics(log.registry, backend.cluster.conditions);
     addLeadershipMetrics(log.registry, backend.cluster.leadership);
     addPackMetrics(log.registry, backend.cluster);
     this.admission = createAdmission(options, backend.cluster);
     addLimitMetrics(log.registry, this.limits, this.admission);
     addAcmeMetrics(log.registry, acme);
-    addCertificateMetrics(log.registry, { ...certificates, acme, now: backend.cluster.clock.now });
+    const allCertificates = { ...certificates, acme, now: backend.cluster.clock.now };
+    addCertificateMetrics(log.registry, allCertificates);
+    this.healthSampler = new HealthSampler({
+      ...{ config, logger, folder: this.folder, cluster: backend.cluster },
+      ...{ registry: log.registry, certificates: allCertificates, jobs: jobMetrics },
+    });
     this.scheduledBackups = new ScheduledBackups({ config, node: backend, logger, observer: jobMetrics });
     addBackupMetrics(log.registry, this.scheduledBackups, config.backup);
     metrics.addTo(log.registry);
@@ -263,6 +272,7 @@ export class HoldfastServer implements ServerContext {
 
   /** The first part of `start`. Called instead of it, the server serves nobody and runs no job of the chat. */
   async startStore(): Promise<Store> {
+    this.healthSampler.start();
     const store = this.metrics.watch(await this.backend.start(async (early) => this.dataStart.claim(early)));
     await this.clockMonitor.start();
     await this.dataStart.fill(store);
@@ -426,6 +436,7 @@ export class HoldfastServer implements ServerContext {
     this.certificates.raft?.close();
     this.clockMonitor.close();
     void this.heartbeat?.close();
+    this.healthSampler.close();
     clearInterval(this.showing);
     this.showReady();
     // Closing `created` ends the streams that the ports wait for. It may itself wait for a bucket that hangs.

@@ -262,6 +262,7 @@ it('every command prints one object a line with --json, and nothing else', async
       'sites',
       'site_loss_survived',
       'site_loss_survived_now',
+      'conditions',
     ],
   );
   await walk(

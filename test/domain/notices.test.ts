@@ -58,7 +58,7 @@ async function start(schema?: number) {
     clock.now += wait;
     await chat.notices.job.round();
   };
-  const conditions = () => noticeConditions('node', chat.notices.unreached).map((one) => one.id);
+  const conditions = () => noticeConditions(chat.notices.unreached).map((one) => one.id);
   return { ...world, options, services, pushes, emails, addPhone, event, round, conditions };
 }
 

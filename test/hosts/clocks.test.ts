@@ -37,7 +37,7 @@ describeOnBed('a wrong clock (G13)', () => {
       .poll(async () => statusOn(right), slowly)
       .toContain("The clock of node2 is off by +365 d, so it uses the majority's time");
     expect(await metricOf(wrong, 'holdfast_clock_offset_seconds')).toBeCloseTo(year / 1_000, -2);
-    await expect.poll(() => wrong.log).toContain('clock differs from the majority of the nodes');
+    await expect.poll(() => wrong.log, slowly).toContain('The clock on node2 is more than a day ahead');
 
     await cluster.node(2).host.destroy();
     await wrong.kill();
@@ -72,12 +72,12 @@ describeOnBed('a wrong clock (G13)', () => {
       await server.start();
       expect(await firstSession()).toBe('Unauthenticated SESSION_EXPIRED');
     }
-    expect(server.log).toContain('admin confirm-date');
+    await expect.poll(() => server.log, slowly).toContain('admin confirm-date');
     expect(await holdfast('status')).toContain('has jumped by +365 d');
     await expect(confirm(Date.now())).rejects.toThrow("This date doesn't match the server's clock");
     expect(await confirm(Date.now() + year)).toContain('will be deleted');
     expect(await firstSession()).toBe('Unauthenticated SESSION_ENDED');
-    await expect.poll(() => server.log).toContain('the clock is trusted again');
+    await expect.poll(() => server.log, slowly).toContain('CLOCK_JUMPED is resolved');
     await server.stop();
     await server.start();
     expect(await holdfast('status')).not.toContain('jumped');

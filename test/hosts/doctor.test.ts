@@ -39,7 +39,9 @@ describeOnBed('holdfast doctor', () => {
       .toEqual(
         lines('OK Inbound', 'OK Outbound', 'OK The server', 'is served by node2', differs, 'URL_UNREACHABLE'),
       );
-    expect(first.log).toContain('settings differ between node3 and this node: retention.max_messages');
+    await expect
+      .poll(() => first.log, slowly)
+      .toContain('These settings on node3 differ from other nodes: retention.max_messages');
 
     await bed.blockPort(first.host, first.raftPort, 'drop');
     await bed.blockPort(first.host, 8888, 'reject');

@@ -66,7 +66,9 @@ describeOnBed('nodes that serve clients on localhost only', () => {
       .toMatch(
         /node3 cannot reach node1 at node1\.example:8888 \(timed out\).*node3 has no copy of 1 file and 1 pack/s,
       );
-    expect(third.log).toContain('node2 responds on its Raft port, but not at node2.example:8888');
+    await expect
+      .poll(() => third.log, slowly)
+      .toContain('node2 responds on its Raft port, but not at node2.example:8888');
 
     for (const { host } of [first, second]) await bed.heal(third.host, host, 8888);
     await expect.poll(async () => (await piecesOn(third)).length, slowly).toBeGreaterThanOrEqual(2);

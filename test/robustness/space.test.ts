@@ -70,7 +70,7 @@ it('refuses sends when the store is full, reads and deletes on, and sends again 
     },
     90_000,
   );
-  await eventually('operators are warned', () => (first.log + second.log).includes('% of its quota'));
+  await eventually('operators are warned', () => (first.log + second.log).includes('"condition":"DATABASE_'));
 
   // Everything that was acknowledged can be read through the node that had none of it sent.
   const byId = { case: 'conversationId' as const, value: conversationId };

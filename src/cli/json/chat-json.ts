@@ -87,6 +87,10 @@ export function statusJson(status: ClusterStatus) {
     })),
     site_loss_survived: status.siteLossSurvived ?? null,
     site_loss_survived_now: status.siteLossSurvivedNow ?? null,
+    conditions: (status.conditions ?? []).map(({ id, severity, nodeId, message, remedy, announced }) => ({
+      ...{ id, severity, node_id: nodeId || null },
+      ...{ message, remedy, announced },
+    })),
   };
 }
 

@@ -195,25 +195,10 @@ export class Maintenance {
     this.current = space;
     if (space.level !== 'full') this.lastWithRoom = status.revision;
     if (before !== space.level) {
-      this.report(space);
+      this.options.logger.debug({ space }, "the database's space level has changed");
       for (const listener of this.listeners) listener(space);
     }
     return space;
-  }
-
-  private report(space: SpaceStatus): void {
-    const { logger } = this.options;
-    const percent = `${Math.round((100 * space.sizeBytes) / space.quotaBytes)}%`;
-    if (space.level === 'full') {
-      logger.warn({ space }, `the database is full (${percent} of its quota) and only accepts deletions`);
-    } else if (space.level === 'warn') {
-      logger.warn(
-        { space },
-        `the database has reached ${percent} of its quota. Delete data, or raise the quota.`,
-      );
-    } else {
-      logger.info({ space }, `the database has free space again (${percent} of its quota is used)`);
-    }
   }
 
   private remember(revision: number): void {

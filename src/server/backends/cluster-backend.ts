@@ -50,6 +50,7 @@ import { OwnCopy } from '../survivor/own-copy.js';
 import type { StoredCluster } from '../survivor/stored-cluster.js';
 import type { Backend } from './backend.js';
 import { ClusterBlobs } from './cluster-blobs.js';
+import { ClusterHealth } from './cluster-health.js';
 import { ClusterRepair } from './cluster-repair.js';
 import { ClusterSchema } from './cluster-schema.js';
 import { admissionClient, awaitCondition, awaitTime, retryStore } from './cluster-start.js';
@@ -91,6 +92,7 @@ export class ClusterBackend implements Backend, Cluster {
   private readonly blobs: ClusterBlobs;
   readonly ownCopy: OwnCopy;
   readonly conditions: Conditions;
+  private readonly health: ClusterHealth;
   private readonly repair: ClusterRepair;
   private readonly erasure: MemberErasure;
   private readonly reporter: NodeStatusReporter;
@@ -145,7 +147,6 @@ export class ClusterBackend implements Backend, Cluster {
         calls: this.nodeClient,
         raft: engine.peers,
         clock,
-        logger,
         jobObserver,
       },
       identity: () => this.identity,
@@ -188,8 +189,19 @@ export class ClusterBackend implements Backend, Cluster {
       announce: async () => this.directory.announce(nodeId, this.own),
       listMembers: async () => this.listMembers(),
     });
+    this.health = new ClusterHealth({
+      ...{ nodeId, engine, peers: this.peers, directory: this.directory, calls: this.nodeClient, logger },
+      member: () => this.member,
+      members: () => this.members,
+      ownStatus: () => this.cachedNode,
+      hasDiskFault: () => this.reporter.hasFault,
+      isRaftPortBlocked: () => this.leadership.isRaftPortBlocked,
+      damageOf: (id) => this.repair.damageOf(id),
+    });
+    this.conditions = this.health.conditions;
     this.blobs = new ClusterBlobs({
       ...{ s3: config.files.s3, nodeClient: this.nodeClient, logger, signal },
+      ...{ nodeId, conditions: this.conditions },
       nodeFolder: join(config.serverData, nodeId),
       otherNodes: () => this.otherNodes,
       leads: () => this.leads,
@@ -207,6 +219,7 @@ export class ClusterBackend implements Backend, Cluster {
         trust: this.trust,
         peers: this.peers,
         leadership: this.leadership,
+        conditions: this.conditions,
         logger,
         jobObserver,
       },
@@ -215,14 +228,13 @@ export class ClusterBackend implements Backend, Cluster {
       adopt: (stored) => this.adopt(stored),
       fail: (failure) => this.fail(failure),
     });
-    this.conditions = this.repair.conditions;
     this.erasure = new MemberErasure({
       ...{ nodeId, engine, now: clock.now, logger, jobObserver },
       others: () => this.peers.statuses.values(),
     });
     this.reporter = new NodeStatusReporter({
       conditions: this.conditions,
-      ...{ config, settings, engine, peers: this.peers, ownCopy: this.ownCopy, clock, logger },
+      ...{ config, settings, engine, peers: this.peers, ownCopy: this.ownCopy, clock },
       commitSecret: () => this.directory.commitSecret,
       addresses: () => this.own,
       missing: () => this.missing,
@@ -280,6 +292,7 @@ export class ClusterBackend implements Backend, Cluster {
     this.conditions.watch(() => this.erasure.conditions);
     this.erasure.start();
     this.ownCopy.start();
+    this.health.start();
     this.member = await this.engine.whenServing();
     this.store = await this.openStore();
     await this.ownCopy.close();
@@ -405,14 +418,15 @@ export class ClusterBackend implements Backend, Cluster {
     const members = engine ? await this.listMembers() : this.members;
     const { directory, peers, nodeClient } = this;
     const settings = { peers: this.engine.knownPeers };
-    return collectClusterStatus(own, members, {
+    const status = await collectClusterStatus(own, members, {
       settings,
       engine,
       directory,
       monitor: peers,
       nodeClient,
-      conditionsOf: (id) => this.repair.conditionsOf(id),
+      conditionsOf: (id) => this.repair.damageOf(id),
     });
+    return { ...status, conditions: this.health.listFor(status.nodes) };
   }
 
   /** The state of this node, for the other nodes. A member whose disk hangs may not answer, and the node is still there. */
@@ -449,6 +463,7 @@ export class ClusterBackend implements Backend, Cluster {
       this.statusJob.close(),
       this.erasure.close(),
       this.ownCopy.close(),
+      this.health.close(),
       this.repair.close(),
       this.peers.close(),
       this.leadership.close(),

@@ -13,6 +13,7 @@ import { fileReserve, filesFolder } from '../blobs/files-folder.js';
 import { ReplicatedBlobs } from '../blobs/replicated-blobs.js';
 import type { OtherNodes } from '../blobs/replicated-blobs.js';
 import type { S3Config } from '../config/files-config.js';
+import type { Conditions } from '../health/conditions.js';
 import type { NodeClient } from '../peers/node-client.js';
 import type { LocalChunks } from '../status/cluster.js';
 import { retryStore } from './cluster-start.js';
@@ -20,6 +21,8 @@ import { retryStore } from './cluster-start.js';
 export type ClusterBlobsDependencies = {
   /** The data folder of this node. */
   readonly nodeFolder: string;
+  readonly nodeId: string;
+  readonly conditions: Conditions;
   readonly s3: S3Config | undefined;
   readonly nodeClient: NodeClient;
   readonly logger: Logger;
@@ -63,7 +66,9 @@ export class ClusterBlobs {
     const random = (count: number) => randomBytes(count);
     if (!store) throw new StoreError('UNAVAILABLE', 'the node is still starting');
     const incarnation = await retryStore(signal, () => readIncarnation({ store, random }));
-    const bucket = await openBucket({ s3, folder, disk, nodes, incarnation, leads, logger });
+    const { nodeId, conditions } = this.dependencies;
+    const health = { nodeId, conditions };
+    const bucket = await openBucket({ s3, folder, disk, nodes, incarnation, leads, logger, health });
     this.localChunks = {
       ...this.localChunks,
       readHere: (chunk, from, to) => bucket.readForOthers(chunk, from, to),

@@ -7,11 +7,10 @@ import type { Peers } from '../../cluster/etcd-supervisor/peers.js';
 import { RepairStore } from '../../cluster/repair/repair-store.js';
 import type { JobObserver } from '../../platform/jobs/job.js';
 import type { ClusterConfig } from '../config/config.js';
-import { Conditions, decodeCondition } from '../health/conditions.js';
-import type { Condition } from '../health/conditions.js';
+import type { Condition, Conditions } from '../health/conditions.js';
 import type { Leadership } from '../leadership/leadership.js';
 import type { PeerMonitor } from '../peers/peer-monitor.js';
-import { damageConditions } from '../repair/repair-conditions.js';
+import { damageConditions, isUnderRepair } from '../repair/repair-conditions.js';
 import { RepairCoordinator } from '../repair/repair-coordinator.js';
 import { SelfRepair } from '../repair/self-repair.js';
 import type { Contacts } from '../repair/witness-record.js';
@@ -25,6 +24,7 @@ export type ClusterRepairDependencies = {
   readonly trust: ClusterTrust;
   readonly peers: PeerMonitor;
   readonly leadership: Leadership;
+  readonly conditions: Conditions;
   readonly member: () => MemberStatus | undefined;
   readonly members: () => readonly ClusterMember[];
   readonly adopt: (cluster: StoredCluster) => void;
@@ -37,15 +37,12 @@ export type ClusterRepairDependencies = {
 export class ClusterRepair {
   readonly guard: SelfRepair;
   readonly witnesses: Witnesses;
-  readonly conditions: Conditions;
-  private readonly lastConditions = new Map<string, Condition[]>();
   private readonly coordinator: RepairCoordinator;
 
   constructor(private readonly dependencies: ClusterRepairDependencies) {
     const { settings, engine, trust, peers, leadership, member, adopt, fail, logger, jobObserver } =
       dependencies;
     const common = { member, logger, jobObserver };
-    this.conditions = new Conditions(logger, () => this.others.flatMap(([id]) => this.lastConditionsOf(id)));
     this.witnesses = new Witnesses({
       ...common,
       nodeFolder: engine.folder.path,
@@ -57,7 +54,7 @@ export class ClusterRepair {
     });
     this.guard = new SelfRepair({
       ...{ ...common, engine, adopt, fail, configured: settings.peers, witnesses: this.witnesses },
-      onChange: () => this.conditions.log(),
+      onChange: () => dependencies.conditions.log(),
     });
     this.coordinator = new RepairCoordinator({
       ...{
@@ -75,31 +72,23 @@ export class ClusterRepair {
 
   /** Starts the member once its data can be trusted. Throws like `Engine.start`. */
   async startEngine(): Promise<void> {
-    this.conditions.watch(() => this.guard.conditions);
+    this.dependencies.conditions.watch(() => this.guard.conditions);
     this.coordinator.start();
     await this.dependencies.engine.start(this.guard);
     this.guard.start();
     this.witnesses.start();
   }
 
-  /** What another node has last reported about itself. A damaged one may only be able to use its Raft port. */
-  conditionsOf(nodeId: string): Condition[] {
-    const reported = this.dependencies.peers.statuses.get(nodeId)?.conditions ?? [];
+  /** What a damaged node has reported on its Raft port, unless it responds to probes. */
+  damageOf(nodeId: string): Condition[] {
     const waiting = this.coordinator.damageOf(nodeId);
-    if (waiting && reported.length === 0) return damageConditions(waiting);
-    return reported.map((condition) => decodeCondition(nodeId, condition));
+    const reported = this.dependencies.peers.statuses.get(nodeId)?.conditions ?? [];
+    return waiting && !isUnderRepair({ conditions: reported }) ? damageConditions(waiting) : [];
   }
 
   async close(): Promise<void> {
     this.coordinator.close();
-    await Promise.all([this.guard.close(), this.witnesses.close(), this.conditions.close()]);
-  }
-
-  /** The conditions of a node do not end because it is silent. */
-  private lastConditionsOf(nodeId: string): Condition[] {
-    if (this.dependencies.peers.statuses.has(nodeId) || this.coordinator.damageOf(nodeId))
-      this.lastConditions.set(nodeId, this.conditionsOf(nodeId));
-    return this.lastConditions.get(nodeId) ?? [];
+    await Promise.all([this.guard.close(), this.witnesses.close()]);
   }
 
   private get others(): [string, string][] {

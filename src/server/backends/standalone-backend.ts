@@ -8,6 +8,7 @@ import { tables } from '../../chat/tables/tables.js';
 import { importUnfinished } from '../../chat/store-access/import-state.js';
 import { readIncarnation } from '../../chat/store-access/incarnation.js';
 import { newestSchema, raiseSchema, readSchema, requireKnownSchema } from '../../chat/store-access/schema.js';
+import { Job } from '../../platform/jobs/job.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import type { BlockScheduler } from '../../storage/blobs/block-scheduler.js';
 import { DiskBlobs } from '../../storage/blobs/disk-blobs.js';
@@ -26,6 +27,7 @@ import type { Config } from '../config/config.js';
 import { DatabaseErasure } from '../erasure/database-erasure.js';
 import { Conditions, encodeCondition } from '../health/conditions.js';
 import type { Condition } from '../health/conditions.js';
+import { nodeConditions } from '../health/node-conditions.js';
 import type { StoreMetrics } from '../metrics/store-metrics.js';
 import type { OwnAddresses } from '../peers/node-directory.js';
 import { StartError } from '../process/start-error.js';
@@ -40,6 +42,9 @@ const low = 256 * 1_024 * 1_024;
 
 /** Milliseconds between two log entries about a failing disk. */
 const faultPause = 10_000;
+
+/** Milliseconds between measurements of the free space. */
+const spaceInterval = 10_000;
 
 /** The oldest schema with which the server starts if it cannot upgrade. Older ones lack too many features. */
 const oldestServedSchema = 5;
@@ -71,6 +76,9 @@ export class StandaloneBackend implements Backend, Cluster {
   readonly failure: Promise<Error>;
   readonly conditions: Conditions;
   private readonly erasure: DatabaseErasure;
+  private readonly spaceJob: Job;
+  /** As last measured. */
+  private space: { readonly space: SpaceLevel; readonly diskFreeBytes: bigint } | undefined;
   addresses: Addresses = { servers: [], webServers: [] };
   private own: OwnAddresses = { server: '', web: '' };
 
@@ -80,7 +88,11 @@ export class StandaloneBackend implements Backend, Cluster {
     private readonly logger: Pick<Logger, 'info' | 'warn' | 'error'>,
     readonly clock: ServiceClock,
   ) {
-    this.conditions = new Conditions(logger);
+    this.conditions = new Conditions(logger, () => nodeConditions({ ...this.ownStatus, ...this.space }));
+    this.spaceJob = new Job({
+      ...{ name: 'free_space', observer: undefined, interval: spaceInterval, firstDelay: 0 },
+      run: async () => void (await this.node()),
+    });
     this.erasure = new DatabaseErasure(nodeId, store, logger);
     this.failure = store.failure.then(
       ({ message, cause }) =>
@@ -142,6 +154,7 @@ export class StandaloneBackend implements Backend, Cluster {
   async start(): Promise<Store> {
     this.conditions.watch(() => this.erasure.conditions);
     this.erasure.start();
+    this.spaceJob.start();
     return Promise.resolve(this.store);
   }
 
@@ -154,8 +167,9 @@ export class StandaloneBackend implements Backend, Cluster {
     const random = (count: number) => randomBytes(count);
     const incarnation = await readIncarnation({ store: this.store, random });
     const leads = () => this.leads;
-    const { logger } = this;
-    return openBucket({ s3: files.s3, folder, disk, nodes: disk, incarnation, leads, logger });
+    const { logger, conditions } = this;
+    const health = { nodeId, conditions };
+    return openBucket({ s3: files.s3, folder, disk, nodes: disk, incarnation, leads, logger, health });
   }
 
   announce(own: OwnAddresses): void {
@@ -174,11 +188,23 @@ export class StandaloneBackend implements Backend, Cluster {
 
   async status(): Promise<ClusterStatus> {
     const nodes = [await this.node()];
-    return { nodeId, nodes, faultsToleratedNow: 0, faultsToleratedMax: 0 };
+    return {
+      nodeId,
+      nodes,
+      faultsToleratedNow: 0,
+      faultsToleratedMax: 0,
+      conditions: this.conditions.encode(),
+    };
   }
 
   async node(): Promise<NodeStatus> {
-    const base = {
+    const stored = await this.storeStatus().catch(() => undefined);
+    if (stored) this.space = { space: stored.space, diskFreeBytes: stored.diskFreeBytes };
+    return { ...this.ownStatus, ...stored, conditions: this.conditions.own.map(encodeCondition) };
+  }
+
+  private get ownStatus() {
+    return {
       id: nodeId,
       serverAddress: this.own.server,
       webAddress: this.own.web,
@@ -191,9 +217,7 @@ export class StandaloneBackend implements Backend, Cluster {
       ...this.underReplicated,
       ...encodeClock(this.clock.read()),
       unindexedMessages: BigInt(this.unindexedMessages),
-      conditions: this.conditions.own.map(encodeCondition),
     };
-    return { ...base, ...(await this.storeStatus().catch(() => undefined)) };
   }
 
   private get underReplicated() {
@@ -216,6 +240,7 @@ export class StandaloneBackend implements Backend, Cluster {
 
   async close(): Promise<void> {
     await this.conditions.close();
+    await this.spaceJob.close();
     await this.erasure.close();
     await this.store.close();
   }

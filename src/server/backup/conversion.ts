@@ -53,6 +53,7 @@ const derivedNames = [
   'public-certificates',
   'operator-contacts.json',
   'outage.json',
+  'conditions.json',
 ];
 /** Of a typical message (docs/admin/scale.md). */
 const etcdRowBytes = 400;

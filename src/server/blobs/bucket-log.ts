@@ -8,6 +8,9 @@ import {
   messageOf,
 } from '../../storage/blobs/s3/s3-error.js';
 import type { S3Settings } from '../../storage/blobs/s3/s3-settings.js';
+import { nodeName } from '../health/conditions.js';
+import type { Condition } from '../health/conditions.js';
+import { FailureStreaks, serviceRule } from '../health/failure-streaks.js';
 
 /** Milliseconds between two warnings about the same operation. */
 const warnInterval = 60_000;
@@ -22,13 +25,24 @@ const consequences: Readonly<Record<S3Operation, string>> = {
 export class BucketLog {
   private readonly warnedAt = new Map<S3Operation, number>();
   private readonly failing = new Set<S3Operation>();
+  private readonly streaks = new FailureStreaks(serviceRule);
 
   constructor(
     private readonly s3: S3Settings,
     private readonly logger: Pick<ChatLogger, 'info' | 'warn'>,
   ) {}
 
+  /** Only the log names the bucket and the error, because everybody can read a condition. */
+  conditionsOf(nodeId: string): Condition[] {
+    const { failing } = this.streaks;
+    if (failing.length === 0) return [];
+    const message = `File storage is failing: ${nodeName(nodeId)} cannot ${failing.join(' or ')} files in the bucket.`;
+    const remedy = 'See its log for the cause (docs/admin/file-storage.md#when-the-bucket-fails).';
+    return [{ id: 'FILE_STORAGE_FAILING', severity: 'warning', nodeId, message, remedy }];
+  }
+
   fail(error: unknown, operation: S3Operation): void {
+    this.streaks.note(operation, true);
     const now = performance.now();
     if (now - (this.warnedAt.get(operation) ?? -Infinity) < warnInterval) return;
     this.warnedAt.set(operation, now);
@@ -40,6 +54,7 @@ export class BucketLog {
   }
 
   succeed(operation: S3Operation): void {
+    this.streaks.note(operation, false);
     if (this.failing.delete(operation)) this.logger.info({ operation }, 'the bucket works again');
   }
 }

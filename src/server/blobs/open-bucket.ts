@@ -7,6 +7,7 @@ import type { S3Settings } from '../../storage/blobs/s3/s3-settings.js';
 import { Spool } from '../../storage/blobs/s3/s3-spool.js';
 import { ToBucket } from '../../storage/blobs/s3/to-bucket.js';
 import type { S3Config } from '../config/files-config.js';
+import type { Conditions } from '../health/conditions.js';
 import { BucketLog } from './bucket-log.js';
 import { fileReserve, sendingFolder } from './files-folder.js';
 
@@ -25,14 +26,17 @@ export type BucketDependencies = {
   /** Whether this is the node that deletes from the bucket what nothing refers to. */
   readonly leads: () => boolean;
   readonly logger: Pick<ChatLogger, 'info' | 'warn'>;
+  /** Where a bucket that keeps failing is reported. */
+  readonly health?: { readonly nodeId: string; readonly conditions: Pick<Conditions, 'watch'> };
 };
 
 /** Opens the bucket of the configuration. Does not wait for the bucket, because messages do not need it. */
 export async function openBucket(parts: BucketDependencies): Promise<ToBucket | FromBucket> {
-  const { s3, folder, disk, nodes, incarnation, leads, logger } = parts;
+  const { s3, folder, disk, nodes, incarnation, leads, logger, health } = parts;
   const spool = new Spool(join(folder, sendingFolder), fileReserve);
   await spool.open();
   const log = new BucketLog(s3, logger);
+  health?.conditions.watch(() => log.conditionsOf(health.nodeId));
   const bucket = new S3Blobs(ownFolder(s3, incarnation), spool, {
     onFault: (error, operation) => log.fail(error, operation),
     onSuccess: (operation) => log.succeed(operation),

@@ -4,7 +4,6 @@ import type { Logger } from 'pino';
 import { z } from 'zod';
 import { Job } from '../../platform/jobs/job.js';
 import type { JobObserver } from '../../platform/jobs/job.js';
-import { programName } from '../../platform/text/program-name.js';
 import type { StoredTime } from './jump-detector.js';
 import type { ClockReading, ServiceClock } from './service-clock.js';
 
@@ -23,7 +22,7 @@ export async function readStoredTime(folder: string): Promise<StoredTime | undef
   }
 }
 
-/** Logs when the state of the clock changes, and stores the trusted time for the next start. */
+/** Stores the trusted time for the next start: regularly, and when the state of the clock changes. */
 export class ClockMonitor {
   private state: ClockReading['state'] = 'confirmed';
   /** On the monotonic clock. */
@@ -34,7 +33,7 @@ export class ClockMonitor {
   constructor(
     private readonly clock: ServiceClock,
     private readonly folder: string,
-    private readonly logger: Pick<Logger, 'debug' | 'info' | 'warn'>,
+    private readonly logger: Pick<Logger, 'debug'>,
     jobObserver?: JobObserver,
   ) {
     this.job = new Job({
@@ -64,8 +63,6 @@ export class ClockMonitor {
     if (state !== this.state) {
       this.state = state;
       this.nextWrite = -Infinity;
-      const details = { clock: new Date(wall), secondsAhead: Math.round(offset / 1_000) };
-      this.logger[state === 'confirmed' ? 'info' : 'warn'](details, messageOf(state));
     }
     if (!anchored || machine.monotonic() < this.nextWrite) return;
     this.nextWrite = machine.monotonic() + storeInterval;
@@ -84,17 +81,4 @@ export class ClockMonitor {
       this.logger.debug({ err: error }, 'the time cannot be stored now');
     }
   }
-}
-
-function messageOf(state: ClockReading['state']): string {
-  return {
-    confirmed: 'the clock is trusted again',
-    outvoted:
-      "this machine's clock differs from the majority of the nodes, so their time is being used instead. Check NTP.",
-    unconfirmed:
-      'the time is not confirmed by a majority of the nodes, so age-based deletion is paused. Check the other nodes and their clocks.',
-    jumped:
-      'the clock has jumped, so age-based deletion is paused. Correct the clock. ' +
-      `If it is already correct, run "${programName()} admin confirm-date YYYY-MM-DD" with today's date.`,
-  }[state];
 }

@@ -53,17 +53,15 @@ export class RaftPortGuard {
   }
 
   private async check(): Promise<void> {
-    const { checkPort, now, logger } = this.dependencies;
+    const { checkPort, now } = this.dependencies;
     const port = await checkPort(!this.stalled && !this.blocked);
     this.last.check = now();
     this.confirmations = port === 'blocked' ? this.confirmations + 1 : 0;
     if (port === 'blocked' && !this.blocked) {
       this.blocked = true;
-      logger.warn({}, "the other nodes cannot reach this node's Raft port. Check the firewall.");
     } else if (port === 'open' && this.blocked) {
       this.blocked = false;
       this.last.restart = -Infinity;
-      logger.info({}, "the other nodes can reach this node's Raft port again");
     }
   }
 

@@ -16,14 +16,12 @@ export type CertificateSources = {
 };
 
 /** `notice`: the last part of the lifetime, in milliseconds, before which an automatic renewal has happened. */
-type Expiry = { readonly until: Time; readonly notice: number };
+export type Expiry = { readonly until: Time; readonly notice: number };
 
 const maxNotice = 14 * 86_400_000;
 
 /** Every certificate that this node uses. Of several of one kind, the first to expire counts. */
 export function addCertificateMetrics(registry: Registry, sources: CertificateSources): void {
-  const isExpiring = ({ until, notice }: Expiry): boolean =>
-    until - sources.now() < Math.min(notice, maxNotice);
   const gauges = [
     {
       name: 'holdfast_certificate_expiry_timestamp_seconds',
@@ -36,7 +34,7 @@ export function addCertificateMetrics(registry: Registry, sources: CertificateSo
       name: 'holdfast_certificate_expiring',
       help: '1 if a certificate expires within 14 days or, for a short-lived certificate, is in the last quarter of its lifetime',
       labelNames: ['kind'],
-      read: (all: readonly Expiry[]) => Number(all.some(isExpiring)),
+      read: (all: readonly Expiry[]) => Number(all.some((one) => isExpiring(one, sources.now()))),
     },
   ];
   for (const { read, ...declaration } of gauges) {
@@ -50,7 +48,12 @@ export function addCertificateMetrics(registry: Registry, sources: CertificateSo
   }
 }
 
-function expiries({ grpc, raft, acme }: CertificateSources): Record<string, readonly Expiry[]> {
+export function isExpiring({ until, notice }: Expiry, now: Time): boolean {
+  return until - now < Math.min(notice, maxNotice);
+}
+
+/** By kind. */
+export function expiries({ grpc, raft, acme }: CertificateSources): Record<string, readonly Expiry[]> {
   return {
     acme: (acme?.status().certificates ?? [])
       .filter(({ expireTime }) => expireTime > 0)

@@ -2,9 +2,16 @@ import { Counter, Gauge, Histogram } from 'prom-client';
 import type { Registry } from 'prom-client';
 import { jobOutcomes } from '../../platform/jobs/job.js';
 import type { JobObserver, JobOutcome } from '../../platform/jobs/job.js';
+import { FailureStreaks } from '../health/failure-streaks.js';
+
+/** Milliseconds of failures after which a job counts as stuck. */
+const stuckAfter = 15 * 60_000;
+/** Other conditions explain the failures of these jobs better. */
+const reportedElsewhere = /^(blob_copies|acme_\w*renewal|backup)$/;
 
 /** Metrics of this node's background jobs. The label is `job_name`, because Prometheus sets `job` itself. */
 export class JobMetrics implements JobObserver {
+  readonly failures = new FailureStreaks({ span: stuckAfter, expiry: Infinity });
   private readonly runs = new Counter({
     name: 'holdfast_job_runs_total',
     help: "Completed background job runs by outcome: ok, error or skipped (usually because it was another node's turn)",
@@ -38,6 +45,7 @@ export class JobMetrics implements JobObserver {
 
   onRun(name: string, outcome: JobOutcome, milliseconds: number): void {
     this.runs.inc({ job_name: name, outcome });
+    if (!reportedElsewhere.test(name)) this.failures.note(name, outcome === 'error');
     if (outcome !== 'skipped') this.seconds.observe({ job_name: name }, milliseconds / 1_000);
     if (outcome === 'ok') this.lastSuccess.setToCurrentTime({ job_name: name });
   }

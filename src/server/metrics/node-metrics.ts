@@ -1,13 +1,6 @@
 import { Counter, Gauge } from 'prom-client';
 import type { Registry } from 'prom-client';
-import {
-  ClockState,
-  ConditionSeverity,
-  NodeHealth,
-  NodeRole,
-  SiteLoss,
-  SpaceLevel,
-} from '../../api/holdfast/v1/cluster_pb.js';
+import { ClockState, NodeHealth, NodeRole, SiteLoss, SpaceLevel } from '../../api/holdfast/v1/cluster_pb.js';
 import type { Admission } from '../limits/admission.js';
 import type { RequestLimits } from '../limits/request-limits.js';
 import type { Cluster, ClusterStatus, NodeStatus } from '../status/cluster.js';
@@ -120,14 +113,6 @@ const clusterFigures: readonly Figure<ClusterStatus>[] = [
     name: 'holdfast_nodes_diverged',
     help: "Nodes that have stopped because their data differs from the other nodes. Counts every node while etcd's CORRUPT alarm blocks writes",
     of: ({ nodes }) => nodes.filter(({ diverged }) => diverged).length,
-  },
-  {
-    name: 'holdfast_conditions_critical',
-    help: 'Critical health conditions across all nodes, such as damaged data',
-    of: ({ nodes }) =>
-      nodes
-        .flatMap(({ conditions = [] }) => conditions)
-        .filter(({ severity }) => severity === ConditionSeverity.CRITICAL).length,
   },
   {
     name: 'holdfast_sites',

@@ -1,4 +1,3 @@
-import type { Logger } from 'pino';
 import { NodeService } from '../../api/holdfast/internal/v1/node_pb.js';
 import type { SettingDigests } from '../../api/holdfast/internal/v1/node_pb.js';
 import type { Node } from '../../api/holdfast/v1/cluster_pb.js';
@@ -43,7 +42,6 @@ export type PeerMonitorDependencies = {
   readonly onReachable: () => void;
   /** Called for each response to a probe. */
   readonly onSettings?: (nodeId: string, settings: SettingDigests | undefined) => void;
-  readonly logger: Pick<Logger, 'info' | 'warn'>;
   readonly jobObserver?: JobObserver | undefined;
 };
 
@@ -53,6 +51,8 @@ type PeerState = {
   reachable?: boolean;
   /** From the last probe, if that has succeeded. */
   status?: Node | undefined;
+  /** The keys of the conditions that it had announced then. */
+  announced?: readonly string[];
   readonly roundTrip: RoundTripWindow;
   /** On the monotonic clock. */
   brokenSince?: number | undefined;
@@ -68,6 +68,7 @@ export class PeerMonitor {
   /** All other nodes have answered in the last round. */
   private isWhole = true;
   private readonly job: Job;
+  isStarted = false;
 
   constructor(private readonly dependencies: PeerMonitorDependencies) {
     this.job = new Job({
@@ -104,7 +105,21 @@ export class PeerMonitor {
     return new Map(statuses.map((status) => [status.id, status]));
   }
 
+  /** The keys of the conditions that the responding nodes have announced. */
+  get announcedConditions(): string[] {
+    return [...this.statuses.keys()].flatMap((nodeId) => this.stateOf(nodeId).announced ?? []);
+  }
+
+  /** How a node has responded to its last probe. */
+  contactWith(nodeId: string): 'unknown' | 'full' | 'raft-only' | 'none' {
+    const { reachable, brokenSince } = this.stateOf(nodeId);
+    if (reachable === undefined) return 'unknown';
+    if (reachable) return 'full';
+    return brokenSince === undefined ? 'none' : 'raft-only';
+  }
+
   start(): void {
+    this.isStarted = true;
     this.job.start();
   }
 
@@ -155,10 +170,11 @@ export class PeerMonitor {
       if (signal?.aborted) return undefined;
       try {
         const begin = clock.machine.monotonic();
-        const { clock: other, node: status, settings } = await calls.probe(node);
+        const { clock: other, node: status, settings, announced } = await calls.probe(node);
         const { middle, error } = this.since(begin);
         this.noteReachable(state, node);
         state.status = status;
+        state.announced = announced;
         this.dependencies.onSettings?.(node.nodeId, settings);
         // Older versions do not tell their time.
         if (!other) {
@@ -206,8 +222,7 @@ export class PeerMonitor {
   }
 
   private noteReachable(state: PeerState, node: NodeAddress): void {
-    const { logger, onReachable } = this.dependencies;
-    if (state.broken) logger.info({}, `${node.nodeId} is reachable again at ${node.address}`);
+    const { onReachable } = this.dependencies;
     const isBack = state.reachable === false;
     state.endpoint = node;
     state.reachable = true;
@@ -217,18 +232,10 @@ export class PeerMonitor {
 
   /** `link`: undefined if it works, or if the whole node is away. */
   private noteBroken(state: PeerState, link: BrokenLink | undefined): void {
-    const { logger, clock } = this.dependencies;
+    const { clock } = this.dependencies;
     const now = clock.machine.monotonic();
     state.brokenSince = link && (state.brokenSince ?? now);
-    const lasting = now - (state.brokenSince ?? now) >= reportAfter ? link : undefined;
-    if (lasting && !state.broken) {
-      logger.warn(
-        {},
-        `${lasting.nodeId} responds on its Raft port, but not at ${lasting.address} (${lasting.reason}). ` +
-          'Files and old messages cannot be copied until this node can reach that address.',
-      );
-    }
-    state.broken = lasting;
+    state.broken = now - (state.brokenSince ?? now) >= reportAfter ? link : undefined;
   }
 
   /** The one that has worked last comes first. */

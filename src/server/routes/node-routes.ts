@@ -9,6 +9,7 @@ import { clusterNode, policy, runningNode } from '../auth/policies.js';
 import { requireNode } from '../auth/require-node.js';
 import { ForwardingHandler } from '../forwarding/forwarding-handler.js';
 import { dataBytes } from '../grpc/data-bytes.js';
+import { conditionKey } from '../health/conditions.js';
 import { generatorStream } from '../rpc/generator-stream.js';
 import type { RequestContext } from '../rpc/request-context.js';
 import { duplex, stream, unary } from '../rpc/route.js';
@@ -41,9 +42,10 @@ export const coreNodeRoutes: readonly Route[] = [
         logEnd && node.health !== NodeHealth.HEALTHY ? await call.cluster.ownCopy?.logEnd() : undefined;
       return { node, ...(end && { logEnd: { ...end, term: BigInt(end.term), index: BigInt(end.index) } }) };
     }
-    const { cachedNode, clock, settingDigests } = call.cluster;
+    const { cachedNode, clock, settingDigests, conditions } = call.cluster;
     return {
       node: cachedNode ?? {},
+      announced: conditions.announced.map(conditionKey),
       ...(settingDigests && { settings: settingDigests }),
       clock: {
         wallTime: clock.machine.wall(),

@@ -5,7 +5,7 @@ import type { PackTotals } from '../../chat/packs/pack-tables.js';
 import type { ReplicatedBlobs } from '../blobs/replicated-blobs.js';
 import type { ServiceClock } from '../clock/service-clock.js';
 import type { ForwardingTarget } from '../forwarding/forwarding-target.js';
-import type { Conditions } from '../health/conditions.js';
+import type { Conditions, ListedCondition } from '../health/conditions.js';
 import type { Leadership } from '../leadership/leadership.js';
 import type { PeerAccess } from '../peers/peer-access.js';
 import type { NodeIdentity } from '../peers/peer-headers.js';
@@ -26,6 +26,8 @@ export type ClusterStatus = Partial<SiteStatus> & {
   readonly nodes: readonly NodeStatus[];
   readonly faultsToleratedNow: number;
   readonly faultsToleratedMax: number;
+  /** Of all nodes and the cluster. */
+  readonly conditions?: ListedCondition[];
 };
 
 /** What a server knows of itself and of the other nodes. */

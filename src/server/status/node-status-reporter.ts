@@ -1,6 +1,5 @@
 import { statfs } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Logger } from 'pino';
 import { NodeFault, NodeHealth, NodeRole, SpaceLevel } from '../../api/holdfast/v1/cluster_pb.js';
 import { nothingMissing } from '../../chat/blob-replication/blob-reconciler.js';
 import type { MissingBlobs } from '../../chat/blob-replication/blob-reconciler.js';
@@ -34,7 +33,6 @@ export type NodeStatusDependencies = {
   readonly ownCopy: Pick<OwnCopy, 'database'>;
   readonly clock: ServiceClock;
   readonly conditions: Conditions;
-  readonly logger: Logger;
   readonly commitSecret: () => string | undefined;
   readonly addresses: () => OwnAddresses;
   /** What this node still has to copy from others. Undefined until it has checked. */
@@ -53,8 +51,8 @@ export class NodeStatusReporter {
   readonly comparison: SettingsComparison;
 
   constructor(private readonly dependencies: NodeStatusDependencies) {
-    const { config, commitSecret, logger } = dependencies;
-    this.comparison = new SettingsComparison(sharedSettings(config), commitSecret, logger);
+    const { config, commitSecret } = dependencies;
+    this.comparison = new SettingsComparison(sharedSettings(config), commitSecret);
   }
 
   get hasFault(): boolean {

@@ -1,14 +1,13 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { temporaryFolder } from '../../../test/testkit/temporary-folder.js';
 import { readConfig } from '../config/config.js';
 import { SettingsComparison } from './settings-comparison.js';
 import { sharedSettings } from './shared-settings.js';
 
-const newLogger = () => ({ info: vi.fn<() => void>(), warn: vi.fn<() => void>() });
-const nodeWith = (settings: Record<string, unknown>, secret = 'shared', logger = newLogger()) =>
-  new SettingsComparison(settings, () => secret, logger);
+const nodeWith = (settings: Record<string, unknown>, secret = 'shared') =>
+  new SettingsComparison(settings, () => secret);
 
 /** What each node reports. Its id is its position. */
 function reports(...settings: Record<string, unknown>[]) {
@@ -48,14 +47,6 @@ it('raises no alarm for an old node, or while the secret is rotated', () => {
   node.note('old', undefined);
   node.note('rotated', rotated);
   expect([node.differences(['old', 'rotated']), node.compared(['old', 'rotated'])]).toEqual([[], []]);
-});
-
-it('logs a difference once, and its end', () => {
-  const logger = newLogger();
-  const node = nodeWith({ url: 'a' }, 'shared', logger);
-  for (const url of ['a', 'b', 'b', 'a', 'a']) node.note('beta', nodeWith({ url }).own);
-  expect(logger.warn.mock.calls).toEqual([[{}, expect.stringContaining('beta and this node: url.')]]);
-  expect(logger.info).toHaveBeenCalledOnce();
 });
 
 it('takes written defaults for equal, and leaves out what belongs to one machine', async () => {

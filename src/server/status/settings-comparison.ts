@@ -1,5 +1,4 @@
 import { createHmac } from 'node:crypto';
-import type { Logger } from 'pino';
 
 /** As `SettingDigests` in node.proto. */
 export type SettingDigests = { readonly keyId: string; readonly digests: Record<string, string> };
@@ -19,7 +18,6 @@ export class SettingsComparison {
   constructor(
     private readonly settings: Readonly<Record<string, unknown>>,
     private readonly secret: () => string | undefined,
-    private readonly logger: Pick<Logger, 'info' | 'warn'>,
   ) {}
 
   get own(): SettingDigests | undefined {
@@ -37,24 +35,15 @@ export class SettingsComparison {
     return this.cached.own;
   }
 
-  /** Takes what another node has sent, and logs changes. Nodes up to 0.3.0 send nothing. */
+  /** Takes what another node has sent. Nodes up to 0.3.0 send nothing. */
   note(nodeId: string, theirs: SettingDigests | undefined): void {
-    const { own, logger } = this;
+    const { own } = this;
     if (!theirs) this.others.delete(nodeId);
     // While the secret is rotated, the last result stands.
     if (!theirs || theirs.keyId !== own?.keyId) return;
     const common = Object.entries(theirs.digests).filter(([key]) => Object.hasOwn(own.digests, key));
     const differing = new Map(common.filter(([key, digest]) => digest !== own.digests[key]));
-    const before = [...(this.others.get(nodeId)?.differing.keys() ?? [])].join(', ');
-    const now = [...differing.keys()].join(', ');
     this.others.set(nodeId, { known: new Set(common.map(([key]) => key)), differing });
-    if (now === before) return;
-    if (now === '') logger.info({}, `${nodeId} has the same settings as this node again`);
-    else
-      logger.warn(
-        {},
-        `settings differ between ${nodeId} and this node: ${now}. Use the same values on all nodes.`,
-      );
   }
 
   /** Which of these nodes have sent their settings. */

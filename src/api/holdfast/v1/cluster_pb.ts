@@ -134,8 +134,7 @@ export type Condition = Message<"holdfast.v1.Condition"> & {
   remedy: string;
 
   /**
-   * The node that the condition is about. Empty if it is about the whole cluster or workspace. Set only in
-   * GetStatusResponse.conditions.
+   * The node that the condition is about. Empty if it is about the whole cluster or workspace.
    *
    * @generated from field: string node_id = 5;
    */
@@ -353,7 +352,8 @@ export type Node = Message<"holdfast.v1.Node"> & {
   settingsComparedWith: string[];
 
   /**
-   * The health conditions of this node. Empty if it runs 0.4.0 or older.
+   * The health conditions that this node reports itself. GetStatusResponse.conditions has the complete list. Empty if
+   * the node runs 0.4.0 or older.
    *
    * @generated from field: repeated holdfast.v1.Condition conditions = 28;
    */

@@ -8,6 +8,7 @@ import type { ClusterNode, ClusterStatus } from '../../../client/types.js';
 import { programName } from '../../../platform/text/program-name.js';
 import { statusJson } from '../../json/chat-json.js';
 import { backupScheduleLines } from '../../output/backup-lines.js';
+import { conditionLines } from '../../output/condition-lines.js';
 import { table } from '../../output/lines.js';
 import { keepReleasedStatusTexts } from '../../output/released-status-texts.js';
 import { faultToleranceLine } from '../../output/released-texts.js';
@@ -182,11 +183,14 @@ folder.
         keepReleasedStatusTexts();
         const head = ['node', 'role', 'health', 'gRPC', 'web', 'Raft', 'version', 'revision', 'database'];
         const lines = `${table([head, ...status.nodes.map((node) => row(node, status))])}\n${faultToleranceLine(status)}${recovery(status)}${upgrade(status)}${packed(status)}${disks(status)}${differences(status)}`;
-        const warnings = status.nodes.flatMap(nodeWarnings).map((text) => printable(text));
+        const warnings = status.nodes
+          .flatMap((node) => nodeWarnings({ ...node, conditions: [] }))
+          .map((text) => printable(text));
         session.output.print(
           [
             lines,
             ...maintenanceLines(status),
+            ...conditionLines(status),
             ...warnings,
             ...backupScheduleLines(status.backupSchedule),
             ...siteLines(status),

@@ -1,0 +1,67 @@
+import type { PushPoster } from '../adapters/push/push-post.js';
+import type { MailService } from '../features/notifications/email/mail-service.js';
+import { nodeName } from './health/conditions.js';
+import type { Condition } from './health/conditions.js';
+import { FailureStreaks, serviceRule } from './health/failure-streaks.js';
+
+/** Statuses with which a working push service rejects one device or one message. */
+const deviceErrors: readonly number[] = [404, 410, 413];
+
+/** Reports when this node's emails or push notifications keep failing. It only watches the real ones. */
+export class DeliveryHealth {
+  private readonly mail: FailureStreaks;
+  private readonly push: FailureStreaks;
+
+  constructor(
+    private readonly nodeId: string,
+    elapsed?: () => number,
+  ) {
+    this.mail = new FailureStreaks(serviceRule, elapsed);
+    this.push = new FailureStreaks(serviceRule, elapsed);
+  }
+
+  /** They name no host, because that of a push service can be a person's own. */
+  get conditions(): Condition[] {
+    const { nodeId } = this;
+    const conditions: Condition[] = [];
+    if (this.mail.failing.length > 0)
+      conditions.push({
+        ...{ id: 'MAIL_FAILING', severity: 'warning', nodeId },
+        message: `The mail server is not accepting email from ${nodeName(nodeId)}.`,
+        remedy:
+          'Run "holdfast doctor" on that machine to see why. This clears with the next email that is sent.',
+      });
+    if (this.push.failing.length > 0)
+      conditions.push({
+        ...{ id: 'PUSH_FAILING', severity: 'warning', nodeId },
+        message: `A push service is not accepting notifications from ${nodeName(nodeId)}, so some devices get none.`,
+        remedy: 'Run "holdfast doctor" on that machine, and check its log and outgoing connections.',
+      });
+    return conditions;
+  }
+
+  watchMail(service: MailService): MailService {
+    return {
+      digestsPerMinute: service.digestsPerMinute,
+      send: async (email, onReady) => {
+        const outcome = await service.send(email, onReady);
+        if (outcome.result !== 'later') this.mail.note('', outcome.result === 'down');
+        return outcome;
+      },
+      close: () => service.close(),
+    };
+  }
+
+  watchPush(poster: PushPoster): PushPoster {
+    return {
+      post: async (to, message, keys) => {
+        const response = await poster.post(to, message, keys);
+        const { status } = response;
+        const works = (status >= 200 && status < 300) || deviceErrors.includes(status);
+        this.push.note(new URL(to.endpoint).origin, !works);
+        return response;
+      },
+      close: () => poster.close(),
+    };
+  }
+}

@@ -1,0 +1,108 @@
+const second = 1_000;
+const minute = 60 * second;
+const hour = 60 * minute;
+
+/** How the conditions with one ID are treated. All times are in milliseconds. */
+export type ConditionKind = {
+  /** How long it has to last until it is announced. Infinity: never. Default: a minute. */
+  readonly delay?: number;
+  /** A shorter episode is normal, such as an election. It is listed, but is not logged and is not a flap. */
+  readonly grace?: number;
+  /** Its effects on the same node, and those on any node. They are left out of the list. */
+  readonly hides?: readonly string[];
+  readonly hidesEverywhere?: readonly string[];
+  /** The rules in ops/alerts.yaml that report the same. */
+  readonly alerts?: readonly string[];
+};
+
+const slowness = ['SLOW_SENDS', 'COMMITS_WAITING', 'FEED_LAGGING'];
+/** What goes wrong on a node that cannot use the store. */
+const needsStore = [
+  ...['CLOCK_UNCONFIRMED', 'COPIES_MISSING', 'ACME_NOT_ISSUED', 'ACME_NOT_RENEWED', 'CA_ROTATION_DUE'],
+  ...['BACKUP_FAILED', 'BACKUP_OLD', 'JOB_FAILING', 'ERASURE_OVERDUE', 'FILES_NOT_ERASED', 'FILES_REFUSED'],
+  ...['REQUESTS_FAILING', 'OUTCOMES_UNKNOWN', 'LEADER_CHANGING', 'SLOW_STORE', ...slowness],
+];
+
+/** In the order of the list: causes first. The conditions from counters have no delay, because their rules have one. */
+export const conditionKinds: Readonly<Record<string, ConditionKind>> = {
+  DISK_FAILING: {},
+  NODE_DAMAGED: { hides: ['NODE_DOWN', 'DATA_DIFFERS'] },
+  REPAIR_BLOCKED: {},
+  DATA_DIFFERS: { delay: 0, hides: ['NODE_DOWN'], alerts: ['HoldfastNodeDiverged'] },
+  DATA_DISPUTED: {},
+  DATA_CONFLICT: {},
+  CA_OUTDATED: {},
+  CERTIFICATE_EXPIRED: { delay: 0, hides: ['CERTIFICATE_EXPIRING'], alerts: ['HoldfastCertificateExpired'] },
+  DISK_FULL: { hides: ['DISK_LOW', 'FILES_REFUSED', 'COPIES_MISSING'] },
+  DATABASE_FULL: { delay: 0, hides: ['DATABASE_LOW'], alerts: ['HoldfastSpaceFull'] },
+  STORE_UNAVAILABLE: { delay: 30 * second, grace: 5 * second, hidesEverywhere: needsStore },
+  NO_MAJORITY: {
+    delay: 30 * second,
+    grace: 10 * second,
+    hidesEverywhere: ['NO_FAULT_TOLERANCE', 'SITE_CRITICAL', ...needsStore],
+    alerts: ['HoldfastNoMajority'],
+  },
+  NODE_REPAIRING: { delay: 5 * minute, hides: ['NODE_DOWN', 'COPIES_MISSING'] },
+  NODE_DOWN: {
+    grace: 5 * second,
+    hides: needsStore,
+    alerts: ['HoldfastNodeDown', 'HoldfastFaultsToleratedLow'],
+  },
+  NO_FAULT_TOLERANCE: {
+    grace: 5 * second,
+    hidesEverywhere: ['SITE_CRITICAL', 'TWO_NODES'],
+    alerts: ['HoldfastNoFaultTolerated'],
+  },
+  // As prompt as NODE_DOWN, because a hung node whose etcd member still runs looks like this.
+  PEER_LINK_BROKEN: { alerts: ['HoldfastPeerLinkBroken'] },
+  RAFT_PORT_BLOCKED: { delay: 2 * minute, alerts: ['HoldfastRaftPortBlocked'] },
+  FILES_DAMAGED: { hides: ['COPIES_MISSING'] },
+  PAGE_UNNOTICED: { delay: 0 },
+  CLOCK_JUMPED: { delay: 10 * minute },
+  CLOCK_OFF: { delay: 5 * minute, alerts: ['HoldfastClockWrong'] },
+  CLOCK_UNCONFIRMED: { delay: 10 * minute, grace: 10 * second, alerts: ['HoldfastClockUnconfirmed'] },
+  DNS_FAILING: { delay: 5 * minute },
+  SITE_CRITICAL: { delay: 15 * minute, grace: 5 * second, alerts: ['HoldfastSiteCritical'] },
+  TWO_NODES: { delay: Infinity, grace: minute },
+  DISK_LOW: { delay: 10 * minute, alerts: ['HoldfastDiskAlmostFull'] },
+  DATABASE_LOW: { delay: 10 * minute, alerts: ['HoldfastSpaceLow'] },
+  FILE_STORAGE_FAILING: { delay: 2 * minute, hides: ['FILES_REFUSED'] },
+  COPIES_MISSING: { delay: 10 * minute, grace: 10 * second, alerts: ['HoldfastUnderReplicated'] },
+  MAIL_FAILING: { delay: 5 * minute },
+  PUSH_FAILING: { delay: 5 * minute },
+  ACME_NOT_ISSUED: { delay: 3 * hour },
+  ACME_NOT_RENEWED: { delay: 3 * hour, alerts: ['HoldfastCertificateOverdue'] },
+  CERTIFICATE_EXPIRING: { delay: hour, alerts: ['HoldfastCertificateExpiring'] },
+  CA_ROTATION_WAITING: { delay: 15 * minute },
+  CA_ROTATION_DUE: { delay: hour, grace: minute },
+  BACKUP_FAILED: { delay: hour, alerts: ['HoldfastBackupFailing'] },
+  BACKUP_OLD: { delay: hour, alerts: ['HoldfastBackupOld'] },
+  BACKUP_NONE: { delay: 2 * hour, alerts: ['HoldfastBackupNeverSucceeded'] },
+  SETTING_DIFFERS: { delay: 15 * minute },
+  VERSIONS_DIFFER: { delay: hour },
+  INTERNAL_ERRORS: { delay: 0, alerts: ['HoldfastInternalErrors'] },
+  SLOW_STORE: { delay: 0, hides: slowness, alerts: ['HoldfastSlowStore'] },
+  OVERLOADED: { delay: 0, hides: ['CPU_BUSY', ...slowness], alerts: ['HoldfastOverloaded'] },
+  CPU_BUSY: { delay: 0, hides: slowness, alerts: ['HoldfastEventLoopDelay'] },
+  MEMORY_HIGH: { delay: 0, alerts: ['HoldfastMemory'] },
+  LEADER_CHANGING: { delay: 0, hidesEverywhere: ['OUTCOMES_UNKNOWN'], alerts: ['HoldfastLeaderChanges'] },
+  COMMITS_WAITING: { delay: 0, hides: ['SLOW_SENDS'], alerts: ['HoldfastCommitsWaiting'] },
+  FEED_LAGGING: { delay: 0, alerts: ['HoldfastFeedLag'] },
+  SLOW_SENDS: { delay: 0, alerts: ['HoldfastSlowSends'] },
+  OUTCOMES_UNKNOWN: { delay: 0, alerts: ['HoldfastUnknownOutcomes'] },
+  REQUESTS_FAILING: { delay: 0, alerts: ['HoldfastUnavailable'] },
+  FILES_REFUSED: { delay: 0, alerts: ['HoldfastFilesRefused'] },
+  PASSWORDS_GUESSED: { delay: 0, alerts: ['HoldfastPasswordsGuessed'] },
+  LIMITS_REACHED: { delay: 0, alerts: ['HoldfastLimitsReached'] },
+  SLOW_READERS: { delay: 0, alerts: ['HoldfastSlowReaders'] },
+  CONNECTIONS_HIGH: { delay: 0, alerts: ['HoldfastConnections'] },
+  JOB_FAILING: {},
+};
+
+const ranks = new Map(Object.keys(conditionKinds).map((id, rank) => [id, rank]));
+
+/** An ID that is not in the table gets the defaults, and comes last. */
+export function kindOf(id: string): Required<ConditionKind> & { readonly rank: number } {
+  const defaults = { delay: minute, grace: 0, hides: [], hidesEverywhere: [], alerts: [] };
+  return { ...defaults, ...conditionKinds[id], rank: ranks.get(id) ?? ranks.size };
+}

@@ -16,6 +16,8 @@ export const layers = {
     ['backup', 'http'],
     ['direct-alerts', 'public-url', 'scheduled-backups'],
     ['backends', 'doctor', 'routes', 'setup'],
+    ['upgrade'],
+    ['support'],
     ['.'],
     ['recovery'],
   ],

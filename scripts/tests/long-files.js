@@ -21,7 +21,7 @@ const byFolder = {
     ...['peer-links', 'public-url', 'self-alerts', 'sites', 'slack-bot'],
   ],
   'test/integration': ['change-of-mode', 'node-trust', 'slow-download', 'slow-readers'],
-  'test/robustness': ['space'],
+  'test/robustness': ['upgrade-hold', 'space'],
   'test/scheduled-backups': ['cluster', 'page'],
   'test/terminal': ['held-scheduled'],
 };

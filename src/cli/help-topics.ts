@@ -51,7 +51,10 @@ export const helpTopics: readonly HelpTopic[] = [
   {
     name: 'servers',
     summary: 'run, check and repair a server or cluster',
-    commands: ['serve', 'status', 'doctor', 'init', 'join', 'node', 'certs', 'recover', 'cluster'],
+    commands: [
+      ...['serve', 'status', 'doctor', 'support-bundle', 'upgrade'],
+      ...['init', 'join', 'node', 'certs', 'recover', 'cluster'],
+    ],
   },
   {
     name: 'scripting',

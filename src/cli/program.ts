@@ -48,6 +48,8 @@ import { addNodeCommands } from './commands/servers/node.js';
 import { addRecoverCommand } from './commands/servers/recover.js';
 import { addServeCommand } from './commands/servers/serve.js';
 import { addStatusCommand } from './commands/servers/status.js';
+import { addSupportBundleCommand } from './commands/servers/support-bundle.js';
+import { addUpgradeCommands } from './commands/servers/upgrade.js';
 import { plainUsage } from './errors/report-error.js';
 import { addHelp, commandHelp } from './help.js';
 import { addReleasedNames } from './released-names.js';
@@ -133,6 +135,8 @@ export function createProgram(output: { readonly json: boolean }): Command {
   addAdminCommand(program);
   addStatusCommand(program);
   addDoctorCommand(program);
+  addSupportBundleCommand(program);
+  addUpgradeCommands(program);
   addSetupCommands(program);
   addServeCommand(program);
   addClusterCommand(program);

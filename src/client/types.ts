@@ -330,6 +330,8 @@ export type ClusterStatus = {
   readonly quotaBytes: number;
   /** Only for administrators, and only if backups are scheduled. */
   readonly backupSchedule?: BackupSchedule;
+  /** When an operator put the upgrade on hold, in milliseconds since 1970. Missing if it is not on hold. */
+  readonly upgradeHoldTime?: number;
   /** Old messages in compressed files, and those that are due. Missing until there is something to pack. */
   readonly packs?: { readonly messages: number; readonly bytes: number; readonly waiting: number };
 };

@@ -21,6 +21,7 @@ import { bannerTexts } from './process/banner-texts.js';
 import { forceExit } from './process/force-exit.js';
 import type { StopSignal } from './process/force-exit.js';
 import { createLogger } from './process/logger.js';
+import { RecentLog } from './process/recent-log.js';
 import { StartError } from './process/start-error.js';
 import { HoldfastServer } from './server.js';
 
@@ -59,11 +60,12 @@ export type ServeOptions = {
 export async function serve(options: ServeOptions): Promise<void> {
   goOnWithoutReaders();
   const config = readConfig(options.configPath, options.env, options.nodeId);
-  const logger = createLogger(options.env);
+  const recentLog = new RecentLog();
+  const logger = createLogger(options.env, recentLog);
   const alerts = new DirectAlerts({ config, logger });
   try {
     await alerts.load();
-    await serveWith(config, options, logger, alerts);
+    await serveWith(config, options, logger, recentLog, alerts);
   } catch (error) {
     if (error instanceof EngineError && error.code === 'REMOVED' && config.cluster?.managed)
       await new PkiFolder(join(config.serverData, config.cluster.nodeId))
@@ -85,6 +87,7 @@ async function serveWith(
   config: Config,
   options: ServeOptions,
   logger: Logger,
+  recentLog: RecentLog,
   alerts: DirectAlerts,
 ): Promise<void> {
   const { configPath, nodeId, env, json = false, ownerLink = false } = options;
@@ -98,6 +101,7 @@ async function serveWith(
     const opened = await HoldfastServer.open({
       config,
       logger,
+      recentLog,
       path: env.PATH,
       backupCommand: backupCommand({ configPath, nodeId }),
       saveContacts: alerts.saveContacts,

@@ -49,11 +49,12 @@ import { advertisedName } from './network/tls-files.js';
 import { OperatorSocket } from './operator/operator-socket.js';
 import type { OwnAddresses } from './peers/node-directory.js';
 import { isLogLevel } from './process/logger.js';
+import type { RecentLog } from './process/recent-log.js';
 import { StartError } from './process/start-error.js';
 import { CutOffMonitor } from './public-url/cut-off-monitor.js';
 import { joinRoutes } from './routes/join-routes.js';
 import { nodeRoutes, operatorRoutes, routes } from './routes/routes.js';
-import type { Addresses, ServerContext } from './rpc/request-context.js';
+import type { Addresses, Diagnostics, ServerContext } from './rpc/request-context.js';
 import { RequestLog } from './rpc/request-log.js';
 import { requireValidUtf8 } from './rpc/strict-utf8.js';
 import { ScheduledBackups } from './scheduled-backups/scheduled-backups.js';
@@ -74,6 +75,8 @@ const recheckDelay = 5_000;
 export type ServerOptions = {
   readonly config: Config;
   readonly logger: Logger;
+  /** The last lines that `logger` has written. */
+  readonly recentLog?: RecentLog;
   /** The PATH in which a cluster's node searches for etcd. */
   readonly path: string | undefined;
   /** A shell command that backs up the data, to be run on this machine. */
@@ -124,7 +127,7 @@ export class HoldfastServer implements ServerContext {
     readonly acme: Acme | undefined,
   ) {
     const { config, logger } = options;
-    const log = new RequestLog(logger);
+    const log = new RequestLog(logger, () => backend.cluster.upgradeHold !== undefined);
     this.log = log;
     this.jobObserver = jobMetrics;
     this.dataStart = new DataStart(config, logger);
@@ -233,6 +236,13 @@ export class HoldfastServer implements ServerContext {
     if (!isLogLevel(level)) return false;
     logger.level = level;
     return true;
+  }
+
+  async diagnostics(): Promise<Diagnostics> {
+    return {
+      logLines: [...(this.options.recentLog?.lines ?? [])],
+      metrics: await this.log.registry.metrics(),
+    };
   }
 
   get backupCommand(): string | undefined {

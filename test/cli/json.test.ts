@@ -247,6 +247,18 @@ it('every command prints one object a line with --json, and nothing else', async
   expect([connected.status, connected.out, objects(connected.err)]).toMatchObject([1, '', [{}]]);
   walked.add('account connect');
   await walk('doctor', ['--config', server.configPath], ['ok', 'errors', 'warnings', 'skipped', 'findings']);
+  const onServer = ['--config', server.configPath];
+  await walk('upgrade status', onServer, [
+    'state',
+    'schema',
+    'supported_schema',
+    'hold_time',
+    'nodes',
+    'rejected_keys',
+  ]);
+  await walk('upgrade finalize', onServer, ['schema', 'changed', 'backup']);
+  // upgrade-hold.test.ts and support-bundle.test.ts have their objects.
+  walked.add('upgrade hold').add('support-bundle');
   await walk(
     'status',
     [],

@@ -922,6 +922,8 @@ const unserved = () =>
       'JoinTokenService',
       'MaintenanceService',
       'SecretService',
+      'SupportService',
+      'UpgradeService',
     ].includes(name),
   );
 const served = () => services.filter((service) => !unserved().includes(service));
@@ -935,7 +937,7 @@ it('needs no token exactly where the API reference says so', () => {
 
 it("serves nobody the methods for operators and for joining on the clients' ports", async () => {
   const { transports, authorization } = await createWorld();
-  expect(unserved()).toHaveLength(7);
+  expect(unserved()).toHaveLength(9);
   for (const method of unserved().flatMap(({ methods }) => methods))
     for (const transport of [transports.grpc, transports.web])
       for (const who of callers)

@@ -53,3 +53,13 @@ it('a node that says meanwhile that it runs an older program keeps it from risin
   expect(await raiseClusterSchema(late, ['c'], 9)).toBeUndefined();
   expect(await raiseClusterSchema(client, ['c'], 9)).toBe(8);
 });
+
+it("a member's hold keeps the schema from rising, unless the hold is overridden or outdated", async () => {
+  const { client } = cluster.member(0);
+  const record = { server: 'd:1', web: 'http://d:2', schema: 22, hold: { schema: 20, time: 0 } };
+  await putSurely(client, 'n/d', Buffer.from(JSON.stringify(record)));
+  expect(await raiseClusterSchema(client, ['d'], 21)).toBe(20);
+  expect(await raiseClusterSchema(client, ['d'], 21)).toBeUndefined();
+  expect(await raiseClusterSchema(client, ['d'], 21, { ignoreHolds: true })).toBe(21);
+  expect(await raiseClusterSchema(client, ['d'], 22)).toBe(22);
+});

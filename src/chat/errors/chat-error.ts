@@ -222,7 +222,7 @@ export const reasons = {
   ],
   UPGRADE_UNFINISHED: [
     'FAILED_PRECONDITION',
-    "One of the servers runs an older version that doesn't support this. Upgrade all servers first.",
+    "This isn't available until the upgrade is finished. A server runs an older version, or the upgrade is on hold.",
   ],
   CONTENDED: ['UNAVAILABLE', 'Too many people are changing the same data at once. Try again.'],
   WRONG_NODE: [

@@ -11,6 +11,9 @@ import { readRow } from './read-rows.js';
  */
 export const newestSchema = 7;
 
+/** The oldest schema with which a single server starts without upgrading. Older ones lack too many features. */
+export const oldestServedSchema = 5;
+
 /** The first schema with groups. */
 const groupsSchema = 2;
 

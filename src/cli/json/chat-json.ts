@@ -77,6 +77,7 @@ export function statusJson(status: ClusterStatus) {
     packed_messages: status.packs?.messages ?? 0,
     pack_bytes: status.packs?.bytes ?? 0,
     messages_to_pack: status.packs?.waiting ?? 0,
+    ...(status.upgradeHoldTime !== undefined && { upgrade_hold_time: iso(status.upgradeHoldTime) }),
     ...(status.backupSchedule && { backup_schedule: backupScheduleJson(status.backupSchedule) }),
     sites: (status.sites ?? []).map((site) => ({
       name: site.name,

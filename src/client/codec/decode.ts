@@ -146,6 +146,7 @@ export function decodeStatus(status: cluster.GetStatusResponse): ClusterStatus {
     siteLossSurvived: survivals[status.siteLoss],
     siteLossSurvivedNow: survivals[status.siteLossNow],
     quotaBytes,
+    ...(status.upgradeHoldTime && { upgradeHoldTime: decodeTime(status.upgradeHoldTime) }),
     ...(status.backupSchedule && { backupSchedule: decodeBackupSchedule(status.backupSchedule) }),
     ...(packs && {
       packs: {

@@ -185,7 +185,8 @@ export class ClusterBackend implements Backend, Cluster {
     const { nodeId } = settings;
     const { signal } = this.end;
     this.schema = new ClusterSchema({
-      ...{ nodeId, engine, logger, signal },
+      ...{ nodeId, engine, logger, signal, serverData: config.serverData, directory: this.directory },
+      onHoldChange: () => this.announce(this.own),
       announce: async () => this.directory.announce(nodeId, this.own),
       listMembers: async () => this.listMembers(),
     });
@@ -314,6 +315,7 @@ export class ClusterBackend implements Backend, Cluster {
     beforeAnnouncing?: (store: Store) => Promise<void>,
   ): Promise<Store> {
     await this.schema.requireKnown(store);
+    this.conditions.watch(() => this.schema.hold.conditions);
     await beforeAnnouncing?.(store);
     await awaitCondition(this.end.signal, async () => (await this.trust.start()) && this.join());
     this.reaching = true;
@@ -376,6 +378,10 @@ export class ClusterBackend implements Backend, Cluster {
       .filter(([id]) => id !== this.settings.nodeId && isMember(id))
       .map(([, addresses]) => addresses);
     return announcedAddresses(this.config, [this.own, ...others]);
+  }
+
+  get upgradeHold(): Cluster['upgradeHold'] {
+    return this.schema.hold.current;
   }
 
   get quotaBytes(): number {
@@ -462,6 +468,7 @@ export class ClusterBackend implements Backend, Cluster {
     await Promise.all([
       this.statusJob.close(),
       this.erasure.close(),
+      this.schema.hold.close(),
       this.ownCopy.close(),
       this.health.close(),
       this.repair.close(),
@@ -564,9 +571,10 @@ export class ClusterBackend implements Backend, Cluster {
     try {
       if (!this.announced) await this.directory.secrets.read();
       await this.directory.refresh();
-      if (this.announced && this.directory.hasOwnToken(this.settings.nodeId)) return;
+      const { nodeId } = this.settings;
+      if (this.announced && this.directory.hasOwnToken(nodeId) && this.directory.hasOwnHold(nodeId)) return;
       const { own } = this;
-      await this.directory.announce(this.settings.nodeId, own);
+      await this.directory.announce(nodeId, own);
       this.announced = own === this.own;
       await this.directory.refresh();
     } catch (error) {

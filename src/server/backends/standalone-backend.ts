@@ -7,7 +7,13 @@ import { nothingMissing } from '../../chat/blob-replication/blob-reconciler.js';
 import { tables } from '../../chat/tables/tables.js';
 import { importUnfinished } from '../../chat/store-access/import-state.js';
 import { readIncarnation } from '../../chat/store-access/incarnation.js';
-import { newestSchema, raiseSchema, readSchema, requireKnownSchema } from '../../chat/store-access/schema.js';
+import {
+  newestSchema,
+  oldestServedSchema,
+  raiseSchema,
+  readSchema,
+  requireKnownSchema,
+} from '../../chat/store-access/schema.js';
 import { Job } from '../../platform/jobs/job.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import type { BlockScheduler } from '../../storage/blobs/block-scheduler.js';
@@ -36,6 +42,8 @@ import { announcedAddresses } from '../public-url/announced-addresses.js';
 import type { Addresses } from '../rpc/request-context.js';
 import type { Cluster, ClusterStatus, NodeStatus } from '../status/cluster.js';
 import type { Backend } from './backend.js';
+import { isInForce, readHold } from './hold-file.js';
+import { UpgradeHold } from './upgrade-hold.js';
 
 /** Free space in bytes below which the level is LOW. The store itself reserves some space. */
 const low = 256 * 1_024 * 1_024;
@@ -45,9 +53,6 @@ const faultPause = 10_000;
 
 /** Milliseconds between measurements of the free space. */
 const spaceInterval = 10_000;
-
-/** The oldest schema with which the server starts if it cannot upgrade. Older ones lack too many features. */
-const oldestServedSchema = 5;
 
 const nodeId = 'standalone';
 
@@ -79,6 +84,7 @@ export class StandaloneBackend implements Backend, Cluster {
   private readonly spaceJob: Job;
   /** As last measured. */
   private space: { readonly space: SpaceLevel; readonly diskFreeBytes: bigint } | undefined;
+  private readonly hold: UpgradeHold;
   addresses: Addresses = { servers: [], webServers: [] };
   private own: OwnAddresses = { server: '', web: '' };
 
@@ -94,6 +100,10 @@ export class StandaloneBackend implements Backend, Cluster {
       run: async () => void (await this.node()),
     });
     this.erasure = new DatabaseErasure(nodeId, store, logger);
+    this.hold = new UpgradeHold({
+      ...{ serverData: config.serverData, logger, now: Date.now },
+      readSchema: async () => readSchema(store),
+    });
     this.failure = store.failure.then(
       ({ message, cause }) =>
         explainDamage(config, cause) ??
@@ -143,7 +153,7 @@ export class StandaloneBackend implements Backend, Cluster {
         logger,
         new ServiceClock(machineClock(), true, stored),
       );
-      if ((await readSchema(store)) < newestSchema) backend.conditions.watch(() => [upgradePostponed]);
+      await backend.hold.check();
       return backend;
     } catch (error) {
       await store.close();
@@ -155,7 +165,22 @@ export class StandaloneBackend implements Backend, Cluster {
     this.conditions.watch(() => this.erasure.conditions);
     this.erasure.start();
     this.spaceJob.start();
+    const { hold } = this;
+    this.conditions.watch(() =>
+      hold.schema < newestSchema && !hold.current ? [upgradePostponed] : hold.conditions,
+    );
+    hold.start();
     return Promise.resolve(this.store);
+  }
+
+  get upgradeHold(): Cluster['upgradeHold'] {
+    return this.hold.current;
+  }
+
+  async finalizeUpgrade(): Promise<void> {
+    await raiseSchema(this.store);
+    this.logger.info({ schema: newestSchema }, 'an operator has finalized the upgrade');
+    await this.hold.check();
   }
 
   async openBlobs(turns: BlockScheduler): Promise<BlobStore> {
@@ -242,6 +267,7 @@ export class StandaloneBackend implements Backend, Cluster {
     await this.conditions.close();
     await this.spaceJob.close();
     await this.erasure.close();
+    await this.hold.close();
     await this.store.close();
   }
 }
@@ -257,7 +283,7 @@ async function lastWrite(folder: string): Promise<StoredTime | undefined> {
   return found && { time: found.mtimeMs, jump: 0 };
 }
 
-/** Upgrades older data, or postpones that if it fails and the data can be served as it is. Throws StartError. */
+/** Upgrades older data unless it is held, or postpones that if it fails and the data can be served as it is. Throws StartError. */
 async function tryUpgrade(
   store: LmdbStore,
   config: Config,
@@ -265,6 +291,12 @@ async function tryUpgrade(
 ): Promise<void> {
   const schema = await readSchema(store);
   if (schema >= newestSchema) return;
+  if (await isHeld(store, config)) {
+    if (schema >= oldestServedSchema) return;
+    throw new StartError(
+      `the upgrade is on hold, but this version cannot run on data with schema ${schema}. Run "holdfast upgrade finalize", or go back to the previous version.`,
+    );
+  }
   if (schema < oldestServedSchema) return upgrade(store, config, logger);
   // The backup must not take the space of the reserve.
   await store.holdReserve();
@@ -273,6 +305,10 @@ async function tryUpgrade(
   } catch (error) {
     logger.warn({ err: error, schema }, 'the data upgrade is postponed until the next start');
   }
+}
+
+async function isHeld(store: Store, { serverData }: Config): Promise<boolean> {
+  return isInForce(await readHold(serverData), await readSchema(store));
 }
 
 /** Raises the data to this program's schema. Makes a backup first, and throws StartError if that fails. */
@@ -285,6 +321,8 @@ async function upgrade(store: Store, config: Config, logger: Pick<Logger, 'info'
   // Loaded only here, because most starts upgrade nothing.
   const { backUpBeforeUpgrade } = await import('../backup/upgrade-backup.js');
   const backup = await backUpBeforeUpgrade(store, config, logger);
+  // A backup can take minutes, during which `upgrade hold` still succeeds.
+  if (await isHeld(store, config)) return;
   await raiseSchema(store);
   logger.info({ backup }, 'the data was upgraded. To go back to the previous version, restore this backup.');
 }

@@ -17,10 +17,10 @@ const timeouts = { deadline: 2_000, timeout: 5_000 };
 
 /**
  * Backs up a single server's data into its folder before its schema is raised, because older programs can't
- * read it after that. Nothing else may write to the store meanwhile. Returns the path. Throws StartError.
+ * read it after that. `store` must not change meanwhile. Returns the path. Throws StartError.
  */
 export async function backUpBeforeUpgrade(
-  store: Store,
+  store: Pick<Store, 'read' | 'count'>,
   config: Config,
   logger: Pick<Logger, 'info'>,
 ): Promise<string> {
@@ -49,7 +49,7 @@ export async function backUpBeforeUpgrade(
     return path;
   } catch (cause) {
     throw new StartError(
-      `the data needs an upgrade, but could not be backed up to ${path} first: ${withPeriod(errorMessage(cause))} Fix this, then start again.`,
+      `the data needs an upgrade, but could not be backed up to ${path} first: ${withPeriod(errorMessage(cause))} Fix this, then try again.`,
       { cause },
     );
   }

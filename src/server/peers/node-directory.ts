@@ -12,6 +12,11 @@ import { NodeSecrets, randomSecret } from './node-secrets.js';
 export const nodePrefix = 'n/';
 const deadline = 3_000;
 
+/** An operator keeps the data at `schema`, since `time` (milliseconds since 1970). */
+const holdSchema = z.object({ schema: z.int().min(1), time: z.number() });
+
+export type Hold = z.infer<typeof holdSchema>;
+
 export const nodeRecordSchema = z.object({
   server: z.string(),
   web: z.string(),
@@ -26,6 +31,11 @@ export const nodeRecordSchema = z.object({
   site: z.string().optional(),
   /** The newest schema that the node's program knows. Programs that know only schema 1 announce none. */
   schema: z.int().min(1).default(1),
+  /**
+   * A held node must not announce an older `schema` instead. After a downgrade, 0.4.0 would take that record for its own
+   * and leave it in place, so nothing would show that the node can no longer read the new schema.
+   */
+  hold: holdSchema.optional(),
 });
 
 /** The addresses of one server. */
@@ -80,6 +90,8 @@ export class NodeDirectory {
   private readonly tokenHash: string | undefined;
   /** Whether etcd has refused the last announcement, or has not responded to it. */
   hasFailedToAnnounce = false;
+  /** This node's hold on the upgrade, for its next announcement. */
+  hold: Hold | undefined;
 
   /** `configuredSites`: by node id, from this node's configuration. `ownKey`: the fingerprint of a managed node's key. */
   constructor(
@@ -121,6 +133,11 @@ export class NodeDirectory {
     return this.records.get(nodeId)?.tokenHash === this.tokenHash;
   }
 
+  /** Whether the last `refresh` has found this node's hold under the id, or none if the node has none. */
+  hasOwnHold(nodeId: string): boolean {
+    return isDeepStrictEqual(this.records.get(nodeId)?.hold, this.hold);
+  }
+
   /** Announces this node's addresses, its site, its credentials and the newest schema that its program knows. Throws EtcdError. */
   async announce(nodeId: string, addresses: OwnAddresses): Promise<void> {
     const site = this.configuredSites?.get(nodeId);
@@ -129,6 +146,7 @@ export class NodeDirectory {
       ...(site !== undefined && { site }),
       ...(this.ownKey === undefined ? { psk: true, tokenHash: this.tokenHash } : { key: this.ownKey }),
       schema: newestSchema,
+      ...(this.hold && { hold: this.hold }),
     };
     try {
       if (!isDeepStrictEqual(this.records.get(nodeId), own))

@@ -13,6 +13,15 @@ import type { NodeDirectory, NodeRecord } from './node-directory.js';
 export const schemaKey = new Keyspace(dataPrefix).toEtcd(tables.schema.key());
 const deadline = 3_000;
 
+/** `serializable`: asks no other member, and may be behind. Throws EtcdError. */
+export async function readClusterSchema(
+  client: Pick<EtcdClient, 'range'>,
+  serializable = false,
+): Promise<number> {
+  const { kvs } = await client.range({ key: schemaKey, serializable }, { deadline });
+  return kvs[0] ? tables.schema.decode(kvs[0].value).version : 1;
+}
+
 /** What a request claims. */
 export type TokenBearer = {
   /** A node id. Nodes up to 0.3.0 name none. */
@@ -35,7 +44,9 @@ export class ProcessTokens {
 
   /** Reads the schema and the announcements from this node's own member. Throws EtcdError. */
   async refresh(): Promise<void> {
-    const isRequired = this.isRequired === true || (await this.readSchema()) >= firstSchemaWith.processTokens;
+    const isRequired =
+      this.isRequired === true ||
+      (await readClusterSchema(this.client, true)) >= firstSchemaWith.processTokens;
     // In this order, the announcements that have let the schema rise are known before they are needed.
     await this.directory.refresh();
     this.isRequired = isRequired;
@@ -59,11 +70,6 @@ export class ProcessTokens {
     const message = `${nodeId} could not register itself in the database at startup, so the other nodes reject its requests for files, presence and calls.`;
     const remedy = 'If the database is full, free up space. The node keeps retrying.';
     return [{ id: 'NODE_UNANNOUNCED', severity: 'warning', nodeId, message, remedy }];
-  }
-
-  private async readSchema(): Promise<number> {
-    const { kvs } = await this.client.range({ key: schemaKey, serializable: true }, { deadline });
-    return kvs[0] ? tables.schema.decode(kvs[0].value).version : 1;
   }
 
   /** The hash is no secret, so the comparison need not take constant time. */

@@ -2,6 +2,7 @@ import { fstatSync } from 'node:fs';
 import { destination, pino } from 'pino';
 import type { Logger } from 'pino';
 import { ConfigError } from '../config/config.js';
+import type { RecentLog } from './recent-log.js';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -23,7 +24,7 @@ export function isLogLevel(text: string): boolean {
 }
 
 /** Has the log levels of pino. A terminal shows only warnings and errors by default. Throws ConfigError. */
-export function createLogger(env: Environment): Logger {
+export function createLogger(env: Environment, recent?: RecentLog): Logger {
   // An empty variable counts as not set.
   const given = env.HOLDFAST_LOG === '' ? undefined : env.HOLDFAST_LOG;
   const level = given ?? (process.stderr.isTTY ? 'warn' : 'info');
@@ -31,7 +32,11 @@ export function createLogger(env: Environment): Logger {
     throw new ConfigError(`the environment variable HOLDFAST_LOG must be one of ${levels.join(', ')}`);
   }
   const output = openOutput(2);
-  return pino({ level }, isJournal(env) ? withPriorities(output) : output);
+  const streamWrite = (line: string): string => {
+    recent?.add(line);
+    return line;
+  };
+  return pino({ level, hooks: { streamWrite } }, isJournal(env) ? withPriorities(output) : output);
 }
 
 /** Lines wait while the log is on a full disk, or while the program that should read them does not. */

@@ -42,6 +42,7 @@ export const clusterRoutes: Routes<Chat> = [
         },
       }),
       ...(schedule && { backupSchedule: encodeBackupSchedule(schedule) }),
+      ...(call.cluster.upgradeHold && { upgradeHoldTime: timestampFromMs(call.cluster.upgradeHold.time) }),
       limits: { quotaBytes: BigInt(quotaBytes), textBytes: maxTextBytes, pageSize: maxPageSize },
     };
   }),

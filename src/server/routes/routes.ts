@@ -17,7 +17,9 @@ import { preferenceRoutes } from './preference-routes.js';
 import { securityRoutes } from './security-routes.js';
 import { sessionRoutes } from './session-routes.js';
 import { streamRoutes } from './stream-routes.js';
+import { supportRoutes } from './support-routes.js';
 import { threadRoutes } from './thread-routes.js';
+import { upgradeRoutes } from './upgrade-routes.js';
 import { urgentRoutes } from './urgent-routes.js';
 
 const coreRoutes: readonly Route[] = [
@@ -38,7 +40,9 @@ const coreRoutes: readonly Route[] = [
   ...securityRoutes,
   ...sessionRoutes,
   ...streamRoutes,
+  ...supportRoutes,
   ...threadRoutes,
+  ...upgradeRoutes,
   ...urgentRoutes,
 ];
 

@@ -24,6 +24,9 @@ export type Addresses = {
   readonly configuredWebServers?: readonly string[];
 };
 
+/** What only a running server can add to a support bundle. */
+export type Diagnostics = { readonly logLines: string[]; readonly metrics: string };
+
 /** What every request needs of the chat: the core, and the limits that authentication applies to bots. */
 export type ServedChat = CoreChat & { readonly botGuard: BotGuard; readonly botReads: BotReads };
 
@@ -44,6 +47,7 @@ export interface ServerContext<Services = object> {
   readonly scheduledBackups?: BackupScheduler | undefined;
   /** Returns false for an invalid level. */
   readonly setLogLevel?: (level: string) => boolean;
+  readonly diagnostics?: () => Promise<Diagnostics>;
   /** A shell command that backs up the data, to be run on this machine. */
   readonly backupCommand?: string | undefined;
   readonly configuredSecrets?: ConfiguredSecrets | undefined;
@@ -101,6 +105,10 @@ export class RequestContext<Services = object> implements ServerContext<Services
 
   setLogLevel(level: string): boolean {
     return this.base.setLogLevel?.(level) ?? false;
+  }
+
+  async diagnostics(): Promise<Diagnostics> {
+    return this.base.diagnostics?.() ?? { logLines: [], metrics: '' };
   }
 
   get backupCommand(): string | undefined {

@@ -1,6 +1,6 @@
 import type { Logger } from 'pino';
 import { Counter, Gauge, Histogram, Registry, collectDefaultMetrics } from 'prom-client';
-import { ChatError } from '../../chat/errors/chat-error.js';
+import { ChatError, isRefusal } from '../../chat/errors/chat-error.js';
 import type { Rules } from './policy.js';
 import { Refusal } from './refusal.js';
 
@@ -38,6 +38,14 @@ const watchedReasons = [
   'BOT_TOO_FAST',
 ];
 
+/** Clients know only the general reason, so a hold changes just the message. */
+const upgradeHeld = {
+  name: 'UPGRADE_UNFINISHED',
+  code: 'FAILED_PRECONDITION',
+  sentence:
+    'This isn\'t available while the upgrade is on hold. An operator can finish it with "holdfast upgrade finalize".',
+} as const;
+
 /** The numbers of a method. They reach the metrics when those are read, which spares each call the look-up of labels. */
 type Tally = {
   readonly labels: { readonly method: string };
@@ -67,7 +75,8 @@ export class RunningRequest {
 
   /** Returns the answer for the caller. `address`: the address of the caller. */
   fail(error: unknown, address?: () => string | undefined): Refusal {
-    const refusal = Refusal.from(error);
+    const isHeld = isRefusal(error, 'UPGRADE_UNFINISHED') && this.log.isUpgradeHeld();
+    const refusal = Refusal.from(isHeld ? new ChatError(upgradeHeld) : error);
     this.log.tell(error, refusal, { method: this.tally.labels.method, address });
     this.log.end(this.tally, refusal.error.code, this.started);
     return refusal;
@@ -136,7 +145,10 @@ export class RequestLog {
   /** Time of the last warning, from `performance.now`. */
   private warned = -Infinity;
 
-  constructor(private readonly logger: Logger) {
+  constructor(
+    private readonly logger: Logger,
+    readonly isUpgradeHeld: () => boolean = () => false,
+  ) {
     collectDefaultMetrics({ register: this.registry });
     for (const reason of watchedReasons) this.refusals.inc({ reason }, 0);
   }

@@ -7,6 +7,7 @@ import type { ServiceClock } from '../clock/service-clock.js';
 import type { ForwardingTarget } from '../forwarding/forwarding-target.js';
 import type { Conditions, ListedCondition } from '../health/conditions.js';
 import type { Leadership } from '../leadership/leadership.js';
+import type { Hold } from '../peers/node-directory.js';
 import type { PeerAccess } from '../peers/peer-access.js';
 import type { NodeIdentity } from '../peers/peer-headers.js';
 import type { NodePki } from '../pki/node-pki.js';
@@ -44,6 +45,10 @@ export interface Cluster {
   /** Whether reads and writes reach the store now. */
   readonly ready: boolean;
   readonly clock: ServiceClock;
+  /** Undefined unless the upgrade is on hold. */
+  readonly upgradeHold?: Hold | undefined;
+  /** Raises a single server's schema. Undefined in a cluster, where the command does that through etcd. */
+  finalizeUpgrade?(): Promise<void>;
   readonly conditions: Conditions;
   /** Undefined for a single server. */
   readonly identity?: NodeIdentity;

@@ -82,6 +82,13 @@ function upgrade(status: ClusterStatus): string {
     : '';
 }
 
+/** A further line while the upgrade is on hold. */
+function upgradeHold({ upgradeHoldTime: time }: ClusterStatus): string {
+  if (time === undefined) return '';
+  const since = new Date(time).toISOString().slice(0, 10);
+  return `\nThe upgrade has been on hold since ${since}. To finish it, run "${programName()} upgrade finalize".`;
+}
+
 /** Free bytes on a disk below which there is a warning. Below 256 MiB, files are refused. */
 const scarce = 1_024 * 1_048_576;
 
@@ -182,7 +189,7 @@ folder.
         const status = await readStatus(session, options);
         keepReleasedStatusTexts();
         const head = ['node', 'role', 'health', 'gRPC', 'web', 'Raft', 'version', 'revision', 'database'];
-        const lines = `${table([head, ...status.nodes.map((node) => row(node, status))])}\n${faultToleranceLine(status)}${recovery(status)}${upgrade(status)}${packed(status)}${disks(status)}${differences(status)}`;
+        const lines = `${table([head, ...status.nodes.map((node) => row(node, status))])}\n${faultToleranceLine(status)}${recovery(status)}${upgrade(status)}${upgradeHold(status)}${packed(status)}${disks(status)}${differences(status)}`;
         const warnings = status.nodes
           .flatMap((node) => nodeWarnings({ ...node, conditions: [] }))
           .map((text) => printable(text));

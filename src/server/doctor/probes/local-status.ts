@@ -33,7 +33,7 @@ export async function readAcmeStatus(
 }
 
 /** Asks the server with this data folder, through its socket. */
-async function ask<T>(
+export async function ask<T>(
   folder: string,
   timeout: number,
   request: (transport: Transport, signal: AbortSignal) => Promise<T>,

@@ -1,0 +1,78 @@
+import { printable } from '../../../client/display-text/printable.js';
+import { programName } from '../../../platform/text/program-name.js';
+import { serverWords } from '../../../platform/text/server-words.js';
+import { readLocalConfig } from '../../../server/config/local-config.js';
+import type { LocalConfigRequest } from '../../../server/config/local-config.js';
+import { finalizeUpgrade } from '../../../server/upgrade/finalize-upgrade.js';
+import { holdUpgrade } from '../../../server/upgrade/hold-upgrade.js';
+import { previousVersion } from '../../../server/upgrade/previous-config.js';
+import { reportUpgrade } from '../../../server/upgrade/upgrade-report.js';
+import type { UpgradeReport } from '../../../server/upgrade/upgrade-report.js';
+import { readUpgradeState } from '../../../server/upgrade/upgrade-state.js';
+import { CliError, exitStatus } from '../../errors/cli-error.js';
+import type { Output } from '../../output/output.js';
+
+export async function runHold(request: LocalConfigRequest, output: Output): Promise<void> {
+  const held = await holdUpgrade(readLocalConfig(request));
+  if (!held.isEffective)
+    throw new CliError(
+      exitStatus.unreachable,
+      'The hold is saved, but this node could not tell the cluster, which may still finish the upgrade. ' +
+        'Start this node and run the command again, or run it on a healthy node.',
+    );
+  print(reportUpgrade(request, held), request, output);
+}
+
+export async function runStatus(request: LocalConfigRequest, output: Output): Promise<void> {
+  print(reportUpgrade(request, await readUpgradeState(readLocalConfig(request))), request, output);
+}
+
+export async function runFinalize(request: LocalConfigRequest, output: Output): Promise<void> {
+  const { schema, changed, backup } = await finalizeUpgrade(readLocalConfig(request));
+  const lines = [
+    `The upgrade ${changed ? 'is' : 'was already'} finished. The data has schema ${schema}.`,
+    ...(backup === undefined ? [] : [`A backup for the previous version is in ${printable(backup)}.`]),
+  ];
+  output.print(lines.join('\n'), { schema, changed, backup: backup ?? null });
+}
+
+function print(report: UpgradeReport, { configPath, nodeId }: LocalConfigRequest, output: Output): void {
+  const command = (verb: string): string =>
+    `"${programName()} upgrade ${verb}${serverWords(configPath, nodeId)}"`;
+  const lines = [...summary(report, command), ...details(report)];
+  output.print(lines.map((line) => printable(line)).join('\n'), report);
+}
+
+function summary(report: UpgradeReport, command: (verb: string) => string): string[] {
+  const { state, schema, supported_schema: supported, hold_time: time } = report;
+  if (state === 'finished') return [`The upgrade is finished. The data has schema ${schema}.`];
+  if (time !== null)
+    return [
+      `The upgrade has been on hold since ${time.slice(0, 16).replace('T', ' ')} UTC. The data keeps schema ${schema}, so you can go back to the previous version.`,
+      `To upgrade the data to schema ${supported} and turn on all new features, run ${command('finalize')}.`,
+    ];
+  const when =
+    report.nodes?.length === 0 ? 'when the new version next starts' : 'once all nodes run the new version';
+  return [
+    `The upgrade is not on hold. The data has schema ${schema}, and gets schema ${supported} ${when}.`,
+    `To keep the option to go back, run ${command('hold')}.`,
+  ];
+}
+
+function details({
+  state,
+  nodes,
+  supported_schema: supported,
+  rejected_keys: keys,
+}: UpgradeReport): string[] {
+  if (state === 'finished') return [];
+  const nodeLines = nodes?.map(({ id, supported_schema: own, held }) => {
+    if (own === null) return `  ${id}: never started`;
+    return `  ${id}: ${own < supported ? 'older' : 'new'} version${held ? ', on hold' : ''}`;
+  }) ?? ['This node is stopped or has no majority, so the cluster may have finished the upgrade without it.'];
+  if (keys.length === 0) return nodeLines;
+  return [
+    ...nodeLines,
+    `Version ${previousVersion} rejects these configuration keys, so remove them before you go back: ${keys.join(', ')}`,
+  ];
+}

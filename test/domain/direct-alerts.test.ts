@@ -124,7 +124,7 @@ async function startPeople() {
       await eventually(`${name} is saved`, async () => (await stored()).includes(`${name}@`));
     return { caller, phone };
   };
-  return { ...world, started, chat, path, stored, add, saves: () => saves };
+  return { ...world, chat, path, stored, add, saves: () => saves };
 }
 
 it('notifies owners and admins by email, push and webhook after a restart without the store, and says when it is over', async () => {
@@ -169,12 +169,10 @@ it('notifies owners and admins by email, push and webhook after a restart withou
 });
 
 it('keeps only current admins and devices in a private file, and rewrites it only for a change', async () => {
-  const { started, chat, path, stored, add, saves } = await startPeople();
+  const { chat, path, stored, add, saves } = await startPeople();
   const ann = await add('ann', 'owner');
   const ben = await add('ben', 'administrator');
   await add('cat', 'administrator');
-  await joinAs(started, 'dan', 'administrator');
-  expect(await chat.operatorContacts.reach()).toEqual({ operators: 4, reachable: 3 });
   const leaves = async (text: string) =>
     eventually(`${text} is gone`, async () => !(await stored()).includes(text));
   await chat.administration.setRole(operator, { username: 'ben', role: 'member' });
@@ -265,6 +263,23 @@ it('sends other critical conditions only while the store takes no message', asyn
   expect(titles()).toEqual(['cannot save messages']);
   expect(webhook.texts[0]).toContain('The database is full.');
   expect(webhook.texts[0]).not.toContain('beta');
+});
+
+it('sends no late alert once the outage has passed, and leaves its own damage to the channel', async () => {
+  const { webhook, arm, after, node, setOutage } = await startWorld();
+  await arm();
+  webhook.response = { status: 503 };
+  setOutage(noMajority);
+  await after(0);
+  node.ready = true;
+  await after(minute);
+  setOutage({ ...noMajority, id: 'NODE_DAMAGED' });
+  await after(minute);
+  await after(minute);
+  setOutage();
+  await after(minute);
+  await after(minute);
+  expect(webhook.requests).toHaveLength(1);
 });
 
 it('reports an exit once in a crash loop', async () => {

@@ -11,7 +11,6 @@ type OperatorContactsOptions = {
 export const operatorContactsFeature = defineFeature({
   needs: [notificationsFeature],
   create(parts, { saveContacts }: OperatorContactsOptions) {
-    const operatorContacts = new OperatorContacts(parts, saveContacts);
-    return { services: { operatorContacts }, jobs: [operatorContacts] };
+    return { services: {}, jobs: [saveContacts && new OperatorContacts(parts, saveContacts)] };
   },
 });

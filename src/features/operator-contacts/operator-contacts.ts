@@ -33,9 +33,6 @@ export type Contacts = {
   readonly pushKeys?: PushKeyPair | undefined;
 };
 
-/** `operators`: the owners and admins who are not suspended. `reachable`: how many have an address or a device. */
-export type DirectReach = { readonly operators: number; readonly reachable: number };
-
 type Dependencies = Pick<Core, 'context'> & {
   readonly devicePush: DevicePush;
   readonly mailOptions: MailOptions | undefined;
@@ -49,7 +46,7 @@ export class OperatorContacts implements Background {
   /** `save`: is called again later if it throws. */
   constructor(
     private readonly dependencies: Dependencies,
-    private readonly save: ((contacts: Contacts) => Promise<void>) | undefined,
+    save: (contacts: Contacts) => Promise<void>,
   ) {
     const { jobObserver, logger } = dependencies.context;
     this.job = new Job({
@@ -60,7 +57,7 @@ export class OperatorContacts implements Background {
       interval: (failures) => (failures === 0 ? refreshInterval : backOffDelay(failures - 1, retryDelays)),
       run: async () => {
         this.staffIds = new Set((await readStaff(dependencies.context.store)).record.accountIds);
-        await save?.(await this.contactsOf(await this.active([...this.staffIds])));
+        await save(await this.contactsOf(await this.active([...this.staffIds])));
       },
       onError: (err, failures) => {
         // An election makes a few attempts fail.
@@ -71,20 +68,15 @@ export class OperatorContacts implements Background {
   }
 
   start(): void {
-    if (this.save) this.job.start();
+    this.job.start();
   }
 
   readonly take = (batch: ChangeBatch | undefined): void => {
-    if (this.save && (!batch || batch.changes.some((change) => this.isAffectedBy(change)))) this.job.wake();
+    if (!batch || batch.changes.some((change) => this.isAffectedBy(change))) this.job.wake();
   };
 
   async close(): Promise<void> {
     await this.job.close();
-  }
-
-  async reach(): Promise<DirectReach> {
-    const ids = await this.active((await readStaff(this.dependencies.context.store)).record.accountIds);
-    return { operators: ids.length, reachable: (await this.contactsOf(ids)).operators.length };
   }
 
   private async active(accountIds: readonly string[]): Promise<string[]> {

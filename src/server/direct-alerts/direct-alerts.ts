@@ -15,8 +15,8 @@ import type { Config } from '../config/config.js';
 import type { Condition, Conditions } from '../health/conditions.js';
 import { alertText, stoppedId } from './alert-text.js';
 import type { AlertOrigin, Problem } from './alert-text.js';
-import { canCommit } from './can-commit.js';
-import type { CommitState } from './can-commit.js';
+import { commitState } from './commit-state.js';
+import type { CommitSource, CommitState } from './commit-state.js';
 import { ContactFile } from './contact-file.js';
 import { isDue, outageSchema, withDeliveries, withProblems, withRecovery } from './outage.js';
 import type { Delivery, Outage } from './outage.js';
@@ -28,8 +28,8 @@ const outageIds: readonly string[] = ['NO_MAJORITY', 'STORE_UNAVAILABLE'];
 
 // All in milliseconds.
 const checkInterval = 1_000;
-/** Other critical conditions are sent once commits have been impossible for this long. An election is shorter. */
-const blockedDelay = 30_000;
+/** Other critical conditions are sent once the store has refused commits for this long. */
+const refusalDelay = 30_000;
 /** For a file on a disk that may hang. */
 const diskTimeout = 2_000;
 /** For the alert of a server that is about to exit. */
@@ -39,7 +39,7 @@ const maxExitDelay = 3_600_000;
 const recordInterval = 5_000;
 
 /** What direct alerts need of a running server. */
-export type WatchedServer = CommitState & {
+export type WatchedServer = CommitSource & {
   readonly conditions: Pick<Conditions, 'announced' | 'isSettled' | 'watch'>;
   readonly clock: { readonly now: () => number };
 };
@@ -64,8 +64,8 @@ export class DirectAlerts {
   /** False while the disk lacks the last attempt. */
   private isRecorded = true;
   private recording: Promise<void> | undefined;
-  /** Whether commits are possible, and since when. */
-  private commits: { readonly work: boolean; readonly since: number } | undefined;
+  /** Tracked only while something is wrong. */
+  private commits: { readonly state: CommitState; readonly since: number } | undefined;
 
   constructor(private readonly options: DirectAlertsOptions) {
     const { config, logger } = options;
@@ -124,14 +124,15 @@ export class DirectAlerts {
       this.commits = undefined;
       return this.deliver([]);
     }
-    const work = outages.length === 0 && (await canCommit(server));
+    const state = await commitState(server);
     const now = this.now();
-    if (this.commits?.work !== work) this.commits = { work, since: now };
-    const isBlocked = !work && Math.abs(now - this.commits.since) >= blockedDelay;
-    const problems = outages.length === 0 && isBlocked ? critical : outages;
-    if (problems.length > 0) return this.report(problems);
+    if (this.commits?.state !== state) this.commits = { state, since: now };
+    // An announcement outlasts its condition, but an alert must be true when it is sent.
+    if (state !== 'working' && outages.length > 0) return this.report(outages);
+    const isRefused = state === 'refused' && Math.abs(now - this.commits.since) >= refusalDelay;
+    if (isRefused && critical.length > 0) return this.report(critical);
     const { outage } = this;
-    if (!outage || !work || !isSettled) return;
+    if (!outage || state !== 'working' || outages.length > 0 || !isSettled) return;
     this.outage = withRecovery(outage, this.commits.since, now);
     if (this.outage !== outage) await this.record();
     // An undelivered alert about the outage is outdated by now.

@@ -5,8 +5,8 @@ import type { JobObserver, JobResult } from '../../platform/jobs/job.js';
 import { backOffDelay } from '../../platform/retry/back-off.js';
 import type { Store } from '../../storage/kv/store.js';
 import type { Condition } from '../health/conditions.js';
-import { canCommit } from './can-commit.js';
-import type { CommitState } from './can-commit.js';
+import { commitState } from './commit-state.js';
+import type { CommitSource } from './commit-state.js';
 
 // All in milliseconds.
 const period = 60_000;
@@ -22,7 +22,7 @@ export type HeartbeatOptions = {
   readonly url: string;
   /** Undefined for a single server. */
   readonly nodeId: string | undefined;
-  readonly cluster: CommitState;
+  readonly cluster: CommitSource;
   /** Whether this node leads, or stands in for a leader that hangs. */
   readonly isMyTurn: () => boolean;
   readonly areWritesFailing: () => boolean;
@@ -86,7 +86,8 @@ export class Heartbeat {
       return 'skipped';
     }
     const began = elapsed();
-    if (began < this.dueTime || areWritesFailing() || !(await canCommit(cluster))) return 'skipped';
+    if (began < this.dueTime || areWritesFailing() || (await commitState(cluster)) !== 'working')
+      return 'skipped';
     // A quorum read: a leader that is cut off does not know it yet. Reading a row also fails during a restore.
     await readStaff(store);
     const { body, problem } = await requestUrl(url, { signal: this.job.signal, ...(timeout && { timeout }) });

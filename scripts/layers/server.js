@@ -21,5 +21,11 @@ export const layers = {
     ['.'],
     ['recovery'],
   ],
-  'src/server/doctor': [['finding.ts', 'probes'], ['check-context.ts'], ['checks'], ['doctor.ts']],
+  'src/server/doctor': [
+    ['finding.ts', 'probes'],
+    ['causes.ts', 'check-context.ts'],
+    ['condition-findings.ts'],
+    ['checks'],
+    ['doctor.ts'],
+  ],
 };

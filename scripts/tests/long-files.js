@@ -17,7 +17,16 @@ const byFolder = {
   'test/cli': ['cluster', 'init-join', 'node-move', 'node-token'],
   'test/engine': ['maintenance', 'moving', 'other-cluster'],
   'test/hosts': [
-    ...['dns-outage', 'doctor', 'drills', 'escalation', 'five-machines', 'leader-stream', 'leadership'],
+    ...[
+      'diagnoses',
+      'dns-outage',
+      'doctor',
+      'drills',
+      'escalation',
+      'five-machines',
+      'leader-stream',
+      'leadership',
+    ],
     ...['peer-links', 'public-url', 'self-alerts', 'sites', 'slack-bot'],
   ],
   'test/integration': ['change-of-mode', 'node-trust', 'slow-download', 'slow-readers'],

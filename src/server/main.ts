@@ -20,6 +20,7 @@ import { pageLink } from './http/page-link.js';
 import { bannerTexts } from './process/banner-texts.js';
 import { forceExit } from './process/force-exit.js';
 import type { StopSignal } from './process/force-exit.js';
+import { clearLastExit, writeLastExit } from './process/last-exit.js';
 import { createLogger } from './process/logger.js';
 import { RecentLog } from './process/recent-log.js';
 import { StartError } from './process/start-error.js';
@@ -67,6 +68,7 @@ export async function serve(options: ServeOptions): Promise<void> {
     await alerts.load();
     await serveWith(config, options, logger, recentLog, alerts);
   } catch (error) {
+    await writeLastExit(folderOf(config), error);
     if (error instanceof EngineError && error.code === 'REMOVED' && config.cluster?.managed)
       await new PkiFolder(join(config.serverData, config.cluster.nodeId))
         .removeAuthorities()
@@ -119,6 +121,7 @@ async function serveWith(
   const output = { json, ownerLink, words: serverWords(configPath, nodeId) };
   let signal: StopSignal | undefined;
   try {
+    await clearLastExit(folderOf(config));
     for (; ; server = await open()) {
       try {
         signal = await run(server, config, logger, output, stop);
@@ -151,6 +154,10 @@ function isFolderBroken(error: unknown): boolean {
 async function hasEndedStore(server: HoldfastServer, error: unknown): Promise<boolean> {
   if (error instanceof EngineError) return error.code === 'START_FAILED' || error.code === 'NO_PROGRAM';
   return (await Promise.race([server.failure, Promise.resolve()])) === error;
+}
+
+function folderOf({ serverData, cluster }: Config): string {
+  return join(serverData, cluster?.nodeId ?? '');
 }
 
 function requireSetUp({ cluster, raftTls, serverData }: Config): void {

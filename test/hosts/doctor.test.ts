@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { CheckedFinding } from '../../src/server/doctor/doctor.js';
+import type { CheckedFinding } from '../../src/server/doctor/finding.js';
 import { TestCluster } from '../testkit/cluster/test-cluster.js';
 import type { TestNode } from '../testkit/cluster/test-cluster.js';
 import { statusOn } from '../testkit/hosts/operator-view.js';
@@ -33,7 +33,7 @@ describeOnBed('holdfast doctor', () => {
     await expect
       .poll(async () => statusOn(first), slowly)
       .toContain('The setting retention.max_messages of node3 differs from that of node1, node2.');
-    const differs = 'The retention.max_messages setting on node3 is different from node1, node2.';
+    const differs = 'These settings on node3 differ from other nodes: retention.max_messages.';
     await expect
       .poll(async () => (await doctorOn(first, 'url', 'ports', 'settings')).sort(), slowly)
       .toEqual(
@@ -50,12 +50,12 @@ describeOnBed('holdfast doctor', () => {
     );
     await expect
       .poll(async () => doctorOn(first, 'ports'), slowly)
-      .toEqual(lines('OK', 'OK Outbound', ...inbound));
+      .toEqual(lines(...inbound, 'OK', 'OK Outbound'));
 
     await second.kill();
     const outbound = ['Raft', 'peer'].map((port) => `cannot reach the ${port} port of node1`);
     await expect
       .poll(async () => doctorOn(second, 'server', 'ports', 'clocks'), slowly)
-      .toEqual(lines('SERVER_STOPPED', 'OK', ...outbound, 'SKIPPED Inbound', 'clock is in sync with node3'));
+      .toEqual(lines('SERVER_STOPPED', ...outbound, 'OK', 'SKIPPED Inbound', 'clock is in sync with node3'));
   }, 400_000);
 });

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import type { CheckedFinding } from '../../src/server/doctor/doctor.js';
+import type { CheckedFinding } from '../../src/server/doctor/finding.js';
 import { connect } from '../testkit/client/api-client.js';
 import { ManagedCluster, succeeded } from '../testkit/cluster/managed-cluster.js';
 import type { ManagedNode } from '../testkit/cluster/managed-cluster.js';
@@ -20,7 +20,7 @@ async function problemsOf(node: ManagedNode): Promise<string[]> {
     .map(({ check, code }) => `${check} ${code}`);
 }
 
-it('finds nothing wrong with managed nodes, and still reads the store without a majority', async () => {
+it('finds nothing wrong with two managed nodes but their number, and still reads the store without a majority', async () => {
   const service = await PushService.start();
   const cluster = await ManagedCluster.start(1, { push: { allowed_addresses: ['127.0.0.1'] } });
   const [first] = cluster.nodes as [ManagedNode];
@@ -33,7 +33,7 @@ it('finds nothing wrong with managed nodes, and still reads the store without a 
   );
   succeeded(await first.command('backup', join(first.dir, 'backup'), first.configPath));
   const second = await cluster.add();
-  await expect.poll(async () => problemsOf(second), slowly).toEqual(['mail SKIPPED']);
+  await expect.poll(async () => problemsOf(second), slowly).toEqual(['server TWO_NODES', 'mail SKIPPED']);
   expect([service.connections > 0, service.requests]).toEqual([true, 0]);
 
   await first.kill();

@@ -1,4 +1,5 @@
 import type { LocalConfigRequest } from '../config/local-config.js';
+import { causesFirst } from './causes.js';
 import { openContext } from './check-context.js';
 import type { CheckContext } from './check-context.js';
 import { checkBackup } from './checks/backup.js';
@@ -15,11 +16,10 @@ import { checkPush } from './checks/push.js';
 import { checkServer } from './checks/server.js';
 import { checkSettings } from './checks/settings.js';
 import { checkUrl } from './checks/url.js';
+import { withConditions } from './condition-findings.js';
 import { failure, skipped } from './finding.js';
-import type { Finding } from './finding.js';
+import type { CheckedFinding, Finding } from './finding.js';
 import { Unavailable, attempt } from './probes/attempt.js';
-
-export type CheckedFinding = Finding & { readonly check: string };
 
 type Check = {
   readonly name: string;
@@ -49,7 +49,7 @@ const checks: readonly Check[] = [
 /** No check makes more probes one after the other. */
 const maxSteps = 4;
 
-/** Runs all checks at once for a server on this machine. `timeout`: milliseconds for each probe. */
+/** Runs all checks at once for a server on this machine. Returns causes first. `timeout`: milliseconds for each probe. */
 export async function diagnose(request: LocalConfigRequest, timeout: number): Promise<CheckedFinding[]> {
   const { config, ignored, problems } = readUsableConfig(request);
   const context = config && (await openContext(config, request.env.PATH, timeout));
@@ -71,8 +71,10 @@ export async function diagnose(request: LocalConfigRequest, timeout: number): Pr
         ]
       : findings;
   };
-  const results = checks.map(async (check) =>
-    (await run(check)).map((finding) => ({ check: check.name, ...finding })),
-  );
-  return (await Promise.all(results)).flat();
+  const results = checks.map(async (check) => {
+    const probed = await run(check);
+    const findings = context ? await withConditions(check.name, probed, context) : probed;
+    return findings.map((finding) => ({ check: check.name, ...finding }));
+  });
+  return causesFirst((await Promise.all(results)).flat(), config?.cluster?.nodeId ?? 'standalone');
 }

@@ -8,6 +8,7 @@ import type { GetStatusResponse } from '../../../src/api/holdfast/v1/cluster_pb.
 import { readConfig } from '../../../src/server/config/config.js';
 import type { Config } from '../../../src/server/config/config.js';
 import type { CheckContext } from '../../../src/server/doctor/check-context.js';
+import { withConditions } from '../../../src/server/doctor/condition-findings.js';
 import type { Finding } from '../../../src/server/doctor/finding.js';
 import { Unavailable } from '../../../src/server/doctor/probes/attempt.js';
 import { Network } from '../../../src/server/doctor/probes/network.js';
@@ -76,13 +77,14 @@ export async function storedWith(facts: Partial<StoredFacts> = {}): Promise<Stor
 
 export type Changes = Partial<Omit<CheckContext, 'config'>> & { readonly config?: Partial<Config> };
 
-/** Runs a check on node a. Returns the codes of all findings but the good ones. */
+/** Runs a check on node a. Returns the codes of all findings but the good ones. `name`: of the check, to add its conditions. */
 export async function codesOf(
   check: (context: CheckContext) => Promise<Finding[]>,
   changes: Changes = {},
+  name = '',
 ): Promise<string[]> {
   const folder = await temporaryFolder();
-  const findings = await check({
+  const context: CheckContext = {
     ...{ folder, record, self: undefined, others: [], path: undefined, now: Date.now() },
     ...{ status: statusWith(), stored: storedWith(), raft: raftWith(), network: new TestNetwork() },
     disk: { freeBytes: async () => Promise.resolve(2 ** 40), syncLatency: async () => Promise.resolve(1) },
@@ -92,7 +94,8 @@ export async function codesOf(
       ...{ host: '127.0.0.1', port: 0, webPort: 0, serverData: folder, cluster },
       ...changes.config,
     },
-  });
+  };
+  const findings = await withConditions(name, await check(context), context);
   expect(findings).not.toEqual([]);
   return findings.filter(({ level }) => level !== 'ok').map(({ code }) => code);
 }

@@ -1,7 +1,6 @@
 import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
-import type { CheckedFinding } from '../../../server/doctor/doctor.js';
-import type { Level } from '../../../server/doctor/finding.js';
+import type { CheckedFinding, Level } from '../../../server/doctor/finding.js';
 import type { GlobalOptions } from '../../arguments/global-options.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { withManualPaths } from '../../errors/manual-paths.js';
@@ -22,9 +21,9 @@ export function addDoctorCommand(program: Command): void {
     .addHelpText(
       'after',
       `
-This command changes nothing, and also works while the server is stopped. It
-exits with status 0 if there are no errors, 1 if there are errors, and 2 if the
-configuration is invalid.
+The most likely cause of a problem comes first. This command changes nothing,
+and also works while the server is stopped. It exits with status 0 if there are
+no errors, 1 if there are errors, and 2 if the configuration is invalid.
 ` + examples('holdfast doctor', 'holdfast --json doctor --config config.json'),
     )
     .action(async ({ config, nodeId, strict = false }: Options, command: Command) => {
@@ -42,7 +41,10 @@ configuration is invalid.
       const summary = `Errors: ${errors}. Warnings: ${warnings}. Skipped: ${skipped}.`;
       new Output(globals).print([...findings.flatMap(linesOf), '', summary].join('\n'), {
         ...{ ok, errors, warnings, skipped },
-        findings: findings.map((one) => ({ ...one, advice: one.advice ?? null })),
+        findings: findings.map(({ check, level, code, message, advice = null, causedBy = null }) => ({
+          ...{ check, level, code, message, advice },
+          caused_by: causedBy,
+        })),
       });
       const isInvalid = findings.some(({ code }) => code === 'CONFIG_INVALID');
       if (!ok) process.exitCode = isInvalid ? exitStatus.usage : exitStatus.refused;

@@ -22,10 +22,15 @@ export async function checkAcme({ acme, now }: CheckContext): Promise<Finding[]>
   return findings;
 }
 
-function judge({ name, shared, expireTime, renewTime, error }: PublicCertificate, now: number): Finding {
+function judge(certificate: PublicCertificate, now: number): Finding {
+  const { name, shared, expireTime, renewTime, failures, error } = certificate;
   const what = `The ACME certificate for ${name}`;
   const why = error === '' ? '' : ` (${error})`;
-  const advice = `Make sure the certificate authority (CA) can reach port 80 at every address of ${name}. Then run "holdfast certs renew".`;
+  // An error without a failed order comes from the database, in which the nodes share their certificates.
+  const isStoreError = error !== '' && failures === 0;
+  const advice = isStoreError
+    ? 'The server needs its database to get a certificate. Fix that first, then run "holdfast certs renew".'
+    : `Make sure the certificate authority (CA) can reach port 80 at every address of ${name}. Then run "holdfast certs renew".`;
   if (expireTime === 0)
     return shared
       ? failure('ACME_NOT_ISSUED', `${what} has not been issued${why}.`, advice)
@@ -33,7 +38,7 @@ function judge({ name, shared, expireTime, renewTime, error }: PublicCertificate
   if (now > expireTime)
     return failure('CERTIFICATE_EXPIRED', `${what} expired on ${dateOf(expireTime)}${why}.`, advice);
   const isOverdue = now > (renewTime + expireTime) / 2;
-  return error !== '' || isOverdue
+  return (isStoreError ? now > renewTime : error !== '') || isOverdue
     ? warning(
         'ACME_NOT_RENEWED',
         `${what} expires on ${dateOf(expireTime)} and has not been renewed${why}.`,

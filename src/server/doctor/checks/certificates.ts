@@ -79,5 +79,9 @@ async function checkFiles(
         'Switch to a new certificate authority (docs/admin/tls.md).',
       ),
     );
-  return issuers.some(({ level }) => level === 'ok') ? findings : [...findings, ...issuers];
+  const all = issuers.some(({ level }) => level === 'ok') ? findings : [...findings, ...issuers];
+  // The other nodes reject this one until the certificate of its Raft port is valid.
+  return all.map((one) =>
+    host !== undefined && one.level === 'error' ? { ...one, topic: 'NODE_CERTIFICATE' } : one,
+  );
 }

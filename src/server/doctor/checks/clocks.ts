@@ -1,8 +1,7 @@
 import { ClockState, NodeHealth } from '../../../api/holdfast/v1/cluster_pb.js';
-import type { Node } from '../../../api/holdfast/v1/cluster_pb.js';
 import { respondingNodes } from '../check-context.js';
 import type { CheckContext } from '../check-context.js';
-import { failure, orOk, skipped, warning } from '../finding.js';
+import { orOk, skipped, warning } from '../finding.js';
 import type { Finding } from '../finding.js';
 import { Unavailable } from '../probes/attempt.js';
 
@@ -10,7 +9,7 @@ import { Unavailable } from '../probes/attempt.js';
 const tolerance = 2_000;
 const useNtp = 'Turn on NTP on the machine with the wrong clock: run "timedatectl set-ntp true".';
 
-/** What the nodes say of their clocks. Without that, compares this machine's clock with the others' Raft ports. */
+/** Running nodes report wrong clocks as conditions. Otherwise, compares this machine's clock with the others' Raft ports. */
 export async function checkClocks(context: CheckContext): Promise<Finding[]> {
   const status = await context.status;
   const nodes = respondingNodes(status).filter(
@@ -20,7 +19,7 @@ export async function checkClocks(context: CheckContext): Promise<Finding[]> {
   );
   if (nodes.length > 0)
     return orOk(
-      nodes.flatMap(judge),
+      [],
       nodes.length > 1
         ? `The clocks on ${nodes.map(({ id }) => id).join(', ')} are in sync.`
         : 'The clock has not jumped.',
@@ -39,29 +38,6 @@ export async function checkClocks(context: CheckContext): Promise<Finding[]> {
       warning('CLOCK_OFF', `The clock on ${id} is ${describe(offset)} this machine's clock.`, useNtp),
     );
   return orOk(findings, `This machine's clock is in sync with ${offsets.map(({ id }) => id).join(', ')}.`);
-}
-
-function judge({ id, clockState, clockOffsetMs }: Node): Finding[] {
-  const offset = describe(Number(clockOffsetMs));
-  if (clockState === ClockState.OUTVOTED)
-    return [warning('CLOCK_OFF', `The clock on ${id} is ${offset} the clocks on most nodes.`, useNtp)];
-  if (clockState === ClockState.UNCONFIRMED)
-    return [
-      warning(
-        'CLOCK_UNCONFIRMED',
-        `${id} will not delete expired data until a majority of the nodes confirms that its clock is correct.`,
-        useNtp,
-      ),
-    ];
-  return clockState === ClockState.JUMPED
-    ? [
-        failure(
-          'CLOCK_JUMPED',
-          `The clock on ${id} has jumped and is ${offset} the expected time.`,
-          'Correct the clock. If it is already correct, run "holdfast admin confirm-date YYYY-MM-DD".',
-        ),
-      ]
-    : [];
 }
 
 function describe(offset: number): string {

@@ -19,15 +19,8 @@ export async function checkCopies({ config, status }: CheckContext): Promise<Fin
       return [skipped(`File copies on ${id}`, 'the node is unreachable')];
     if (node.checkingCopies)
       return [skipped(`File copies on ${id}`, 'the node is still checking its files after starting')];
-    if (files + packs > 0)
-      return [
-        warning(
-          'COPIES_MISSING',
-          `${id} is missing copies (files: ${files}, packs of old messages: ${packs}).`,
-          advice,
-        ),
-      ];
-    return missingFileBytes > 0n
+    // Missing copies are a condition.
+    return files + packs === 0 && missingFileBytes > 0n
       ? [
           warning(
             'COPIES_MISSING',

@@ -1,7 +1,4 @@
 import { existsSync } from 'node:fs';
-import { NodeFault, SpaceLevel } from '../../../api/holdfast/v1/cluster_pb.js';
-import type { Node } from '../../../api/holdfast/v1/cluster_pb.js';
-import { respondingNodes } from '../check-context.js';
 import type { CheckContext } from '../check-context.js';
 import { failure, ok, skipped, warning } from '../finding.js';
 import type { Finding } from '../finding.js';
@@ -16,11 +13,10 @@ const maxLatency = 10;
 const makeRoom =
   'Free up space or enlarge the disk. Do not delete anything in the data folder (docs/admin/failures.md).';
 
-/** Measures this machine's disk, and adds what the nodes report of their disks and databases. */
+/** Measures this machine's disk. The other nodes report theirs as conditions. */
 export async function checkDisk(context: CheckContext): Promise<Finding[]> {
   const [measured, status] = await Promise.all([measure(context), context.status]);
-  if (status === forbidden) return [skipped('Not checked', forbidden.reason)];
-  return [...measured, ...respondingNodes(status).flatMap((node) => judgeNode(node, context))];
+  return status === forbidden ? [skipped('Not checked', forbidden.reason)] : measured;
 }
 
 async function measure({ disk, folder, network: { timeout } }: CheckContext): Promise<Finding[]> {
@@ -57,33 +53,4 @@ function judgeSpace(owner: string, bytes: number): Finding {
   const message = `The disk for ${owner} has ${Math.floor(bytes / mebibyte).toLocaleString('en-US')} MiB free.`;
   if (bytes < free.full) return failure('DISK_FULL', message, makeRoom);
   return bytes < free.low ? warning('DISK_LOW', message, makeRoom) : ok(message);
-}
-
-function judgeNode(
-  { id, fault, diskFreeBytes, space }: Node,
-  { config: { cluster } }: CheckContext,
-): Finding[] {
-  if (fault === NodeFault.DISK_FAILING)
-    return [
-      failure(
-        'DISK_FAILING',
-        `The disk on ${id} is reporting errors.`,
-        'Replace the disk (docs/admin/failures.md).',
-      ),
-    ];
-  if (fault === NodeFault.DISK_FULL) return [failure('DISK_FULL', `The disk on ${id} is full.`, makeRoom)];
-  // Only the disk limits a single server's database.
-  if (!cluster) return [];
-  const findings =
-    id !== cluster.nodeId && diskFreeBytes > 0n && diskFreeBytes < free.low
-      ? [judgeSpace(id, Number(diskFreeBytes))]
-      : [];
-  const advice = 'Raise store_quota_bytes, or keep fewer messages (docs/admin/storage.md).';
-  if (space === SpaceLevel.FULL)
-    findings.push(
-      failure('DATABASE_FULL', `The database on ${id} is full, so new messages are rejected.`, advice),
-    );
-  if (space === SpaceLevel.LOW)
-    findings.push(warning('DATABASE_LOW', `The database on ${id} has used over 70% of its quota.`, advice));
-  return findings;
 }

@@ -17,9 +17,12 @@ import {
   NodeHealth,
   SpaceLevel,
 } from '../../../api/holdfast/v1/cluster_pb.js';
+import type { GetStatusResponse } from '../../../api/holdfast/v1/cluster_pb.js';
+import { FolderError } from '../../../platform/folder/folder-error.js';
+import { readLastExit, writeLastExit } from '../../process/last-exit.js';
 import { Unavailable } from '../probes/attempt.js';
 import { diskOf } from '../probes/disk.js';
-import { forbidden, stopped } from '../probes/local-status.js';
+import { forbidden, stopped, waiting } from '../probes/local-status.js';
 import { checkBackup } from './backup.js';
 import { checkClocks } from './clocks.js';
 import { checkConfiguration, readUsableConfig } from './configuration.js';
@@ -29,27 +32,65 @@ import { checkEtcd } from './etcd.js';
 import { checkServer } from './server.js';
 import { checkSettings } from './settings.js';
 
+const checks = {
+  server: checkServer,
+  clocks: checkClocks,
+  disk: checkDisk,
+  copies: checkCopies,
+  settings: checkSettings,
+};
+
+/** The healthy nodes a, b and c, with changes to b. */
+async function threeNodes(b: object = {}): Promise<GetStatusResponse> {
+  const [status, healthy] = [await statusWith({ version: '0.4.0', ...b }), await statusWith()];
+  const c = healthy.nodes.slice(1).map((node) => ({ ...node, id: 'c' }));
+  const nodes = [...status.nodes, ...c].map((node) =>
+    node.id === 'b' ? node : { ...node, version: '0.4.0', settingsComparedWith: ['a', 'b', 'c'] },
+  );
+  return { ...status, nodes };
+}
+
 it.each([
-  ['NODE_UNREACHABLE', checkServer, { health: NodeHealth.UNREACHABLE }],
-  ['NO_MAJORITY', checkServer, { health: NodeHealth.NO_QUORUM }],
-  ['DATA_DIFFERS', checkServer, { diverged: true }],
-  ['VERSIONS_DIFFER', checkServer, { version: '0.3.0' }],
-  ['CLOCK_OFF', checkClocks, { clockState: ClockState.OUTVOTED }],
-  ['CLOCK_UNCONFIRMED', checkClocks, { clockState: ClockState.UNCONFIRMED }],
-  ['CLOCK_JUMPED', checkClocks, { clockState: ClockState.JUMPED }],
-  ['DISK_FAILING', checkDisk, { fault: NodeFault.DISK_FAILING }],
-  ['DISK_FULL', checkDisk, { fault: NodeFault.DISK_FULL }],
-  ['DISK_LOW', checkDisk, { diskFreeBytes: 2n ** 29n }],
-  ['DATABASE_LOW', checkDisk, { space: SpaceLevel.LOW }],
-  ['DATABASE_FULL', checkDisk, { space: SpaceLevel.FULL }],
-  ['COPIES_MISSING', checkCopies, { underReplicatedPacks: 1 }],
-  ['COPIES_MISSING', checkCopies, { missingFileBytes: 1n }],
-  ['SKIPPED', checkCopies, { checkingCopies: true }],
-  ['SETTING_DIFFERS', checkSettings, { differingSettings: [{ key: 'url', nodeIds: ['a'] }] }],
-  ['SKIPPED', checkSettings, { settingsComparedWith: [] }],
-])("finds %s in another node's status (%#)", async (code, check, node) => {
-  expect(await codesOf(check)).toEqual([]);
-  expect(await codesOf(check, { status: statusWith(node) })).toEqual([code]);
+  ['NODE_UNREACHABLE', 'server', { health: NodeHealth.UNREACHABLE }],
+  ['NO_MAJORITY', 'server', { health: NodeHealth.NO_QUORUM }],
+  ['DATA_DIFFERS', 'server', { diverged: true }],
+  ['VERSIONS_DIFFER', 'server', { version: '0.3.0' }],
+  ['CLOCK_OFF', 'clocks', { clockState: ClockState.OUTVOTED }],
+  ['CLOCK_UNCONFIRMED', 'clocks', { clockState: ClockState.UNCONFIRMED }],
+  ['CLOCK_JUMPED', 'clocks', { clockState: ClockState.JUMPED }],
+  ['DISK_FAILING', 'disk', { fault: NodeFault.DISK_FAILING }],
+  ['DISK_FULL', 'disk', { fault: NodeFault.DISK_FULL }],
+  ['DISK_LOW', 'disk', { diskFreeBytes: 2n ** 29n }],
+  ['DATABASE_LOW', 'disk', { space: SpaceLevel.LOW }],
+  ['DATABASE_FULL', 'disk', { space: SpaceLevel.FULL }],
+  ['COPIES_MISSING', 'copies', { underReplicatedPacks: 1 }],
+  ['COPIES_MISSING', 'copies', { missingFileBytes: 1n }],
+  ['SKIPPED', 'copies', { checkingCopies: true }],
+  ['SETTING_DIFFERS', 'settings', { differingSettings: [{ key: 'url', nodeIds: ['a'] }] }],
+  ['SKIPPED', 'settings', { settingsComparedWith: [] }],
+] as const)(
+  "finds %s in another node's status, although 0.4.0 sends no conditions (%#)",
+  async (code, name, node) => {
+    const check = checks[name];
+    expect(await codesOf(check, { status: threeNodes() }, name)).toEqual([]);
+    const codes = await codesOf(check, { status: threeNodes(node) }, name);
+    expect(codes.filter((one) => one !== 'NO_FAULT_TOLERANCE')).toEqual([code]);
+  },
+);
+
+it('warns about two nodes', async () => {
+  expect(await codesOf(checkServer, {}, 'server')).toEqual(['TWO_NODES']);
+});
+
+it('lists a condition under its check, and only if no probe has found the same', async () => {
+  const conditions = [
+    { id: 'DISK_FULL', nodeId: 'a', severity: ConditionSeverity.CRITICAL },
+    { id: 'DISK_FULL', nodeId: 'b', severity: ConditionSeverity.CRITICAL },
+    { id: 'NOT_KNOWN_YET', nodeId: '', severity: ConditionSeverity.WARNING },
+  ];
+  const changes = { status: statusWith({}, { conditions }), disk: disk(0, 1) };
+  expect(await codesOf(checkDisk, changes, 'disk')).toEqual(['DISK_FULL', 'DISK_FULL']);
+  expect(await codesOf(checkServer, changes, 'server')).toEqual(['NOT_KNOWN_YET']);
 });
 
 it.each([
@@ -72,11 +113,7 @@ it.each([
   ['SERVER_STOPPED', checkServer, { status: Promise.resolve(stopped) }],
   ['NO_PERMISSION', checkServer, { status: Promise.resolve(forbidden) }],
   ['SERVER_SILENT', checkServer, { status: Promise.resolve(new Unavailable('silent')) }],
-  [
-    'STORE_UNAVAILABLE',
-    checkServer,
-    { config: { cluster: undefined }, status: statusWith({ health: NodeHealth.NO_QUORUM }) },
-  ],
+  ['STORE_UNAVAILABLE', checkServer, { config: { cluster: undefined }, status: Promise.resolve(waiting) }],
   ['CLOCK_OFF', checkClocks, { status: Promise.resolve(stopped), raft: raftWith({ clockOffset: -3_000 }) }],
   ['DISK_FULL', checkDisk, { disk: disk(0, 1) }],
   ['DISK_SLOW', checkDisk, { disk: disk(2 ** 40, 11) }],
@@ -149,8 +186,19 @@ it.each([
 
 it('names a condition instead of its symptoms', async () => {
   const conditions = [{ id: 'NODE_DAMAGED', severity: ConditionSeverity.CRITICAL, message: '', remedy: '' }];
-  const status = statusWith({ health: NodeHealth.NO_QUORUM, conditions });
-  expect(await codesOf(checkServer, { status })).toEqual(['NODE_DAMAGED']);
+  const status = threeNodes({ health: NodeHealth.NO_QUORUM, conditions });
+  expect(await codesOf(checkServer, { status }, 'server')).toEqual(['NODE_DAMAGED', 'NO_FAULT_TOLERANCE']);
+});
+
+it('records why a server has exited, but not in a folder that is not its own', async () => {
+  const folder = await temporaryFolder();
+  await writeLastExit(folder, new Error('no luck'));
+  expect(await readdir(folder)).toEqual([]);
+  await writeFile(join(folder, 'holdfast.json'), JSON.stringify({ format: 'holdfast-node', version: 1 }));
+  await writeLastExit(folder, new FolderError('VERSION', 'too new'));
+  expect(await readLastExit(folder)).toBeUndefined();
+  await writeLastExit(folder, new Error('no luck'));
+  expect((await readLastExit(folder))?.reason).toBe('no luck');
 });
 
 it.each([

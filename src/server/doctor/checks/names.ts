@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { AddressBook } from '../../../cluster/names/address-book.js';
 import type { CheckContext } from '../check-context.js';
-import { failure, ok, orOk } from '../finding.js';
+import { about, failure, ok, orOk } from '../finding.js';
 import type { Finding } from '../finding.js';
 import { Unavailable } from '../probes/attempt.js';
 
@@ -24,27 +24,32 @@ export async function checkNames({
   const book = await AddressBook.read(folder);
   const findings = resolved.flatMap(({ name, addresses }) => {
     const lastKnown = book.lastKnown(name)?.join(', ');
-    if (addresses instanceof Unavailable)
-      return [
-        failure(
-          'NAME_UNRESOLVED',
-          `${name} does not resolve (${addresses.reason}).` +
-            (lastKnown === undefined ? '' : ` This node uses its last known address, ${lastKnown}.`),
-          lastKnown === undefined
-            ? 'Add the name to DNS, or to /etc/hosts on every node.'
-            : 'Fix DNS, or add the name to /etc/hosts on every node.',
-        ),
-      ];
+    const nodeId = members.find(({ host }) => host === name)?.id;
+    if (addresses instanceof Unavailable) {
+      const finding = failure(
+        'NAME_UNRESOLVED',
+        `${name} does not resolve (${addresses.reason}).` +
+          (lastKnown === undefined ? '' : ` This node uses its last known address, ${lastKnown}.`),
+        lastKnown === undefined
+          ? 'Add the name to DNS, or to /etc/hosts on every node.'
+          : 'Fix DNS, or add the name to /etc/hosts on every node.',
+      );
+      const isCutOff = nodeId !== undefined && lastKnown === undefined;
+      return [isCutOff ? { ...finding, nodeId, topic: 'NODE_NAME_UNRESOLVED' } : finding];
+    }
     // Nodes that share a machine have different ports, or different loopback addresses.
     const twin = others.find(({ host, port }) => host === name && port === self?.port);
     const own = resolved.find((one) => one.name === self?.host)?.addresses ?? [self?.host];
     const shared = own instanceof Unavailable ? undefined : addresses.find((one) => own.includes(one));
     return twin && shared !== undefined
       ? [
-          failure(
-            'NAME_MISDIRECTED',
-            `${name} resolves to ${shared}, which is this node's address. The name should point to ${twin.id}.`,
-            'Correct the entry in DNS or /etc/hosts.',
+          about(
+            twin.id,
+            failure(
+              'NAME_MISDIRECTED',
+              `${name} resolves to ${shared}, which is this node's address. The name should point to ${twin.id}.`,
+              'Correct the entry in DNS or /etc/hosts.',
+            ),
           ),
         ]
       : [];

@@ -135,7 +135,8 @@ describe('a certificate', () => {
     [['ACME_NOT_ISSUED'], { expireTime: 0 }, ''],
     [['SKIPPED'], { expireTime: 0, shared: false }, ''],
     [['CERTIFICATE_EXPIRED'], { expireTime: 49 }, ''],
-    [['ACME_NOT_RENEWED'], { error: 'refused' }, ''],
+    [['ACME_NOT_RENEWED'], { error: 'refused', failures: 1 }, ''],
+    [[], { error: 'the database is not responding' }, ''],
     [['ACME_NOT_RENEWED'], { renewTime: 30, expireTime: 60 }, ''],
     [['ACME_PORT_CLOSED'], {}, 'taken'],
   ])('from ACME gives %j for %j', async (codes, changes, httpError) => {

@@ -10,10 +10,7 @@ import type { Member } from '../probes/raft-ports.js';
 
 /** The Raft and peer ports in both directions, and whether a stopped server's ports are free. */
 export async function checkPorts(context: CheckContext): Promise<Finding[]> {
-  const outbound = context.others.flatMap((member) => [
-    checkRaftPort(member, context),
-    checkPeerPort(member, context),
-  ]);
+  const outbound = context.others.map(async (member) => checkOutbound(member, context));
   const [own, inbound, ...probed] = await Promise.all([
     checkOwnPorts(context),
     checkInbound(context),
@@ -52,6 +49,17 @@ async function checkOwnPorts({ config, self, network, status }: CheckContext): P
         ],
   );
   return orOk((await Promise.all(findings)).flat(), "This server's ports are free.");
+}
+
+async function checkOutbound(member: Member, context: CheckContext): Promise<Finding[]> {
+  const [raft, peer] = await Promise.all([checkRaftPort(member, context), checkPeerPort(member, context)]);
+  // One closed port points to a firewall. Two usually mean that the node is down.
+  const isDown = raft.some(({ code }) => code === 'PORT_OUTBOUND') && peer.length > 0;
+  return [...raft, ...peer].map((one) => ({
+    ...one,
+    nodeId: member.id,
+    ...(isDown && { topic: 'PORTS_CLOSED' }),
+  }));
 }
 
 async function checkRaftPort(member: Member, { network, raft, record }: CheckContext): Promise<Finding[]> {

@@ -1,51 +1,56 @@
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { NodeHealth } from '../../../api/holdfast/v1/cluster_pb.js';
-import type { Node } from '../../../api/holdfast/v1/cluster_pb.js';
+import type { GetStatusResponse } from '../../../api/holdfast/v1/cluster_pb.js';
 import { etcdFolder } from '../../../cluster/etcd-supervisor/member-flags.js';
 import { NodeFolder } from '../../../cluster/etcd-supervisor/node-folder.js';
 import { readDamage } from '../../../cluster/repair/repair-record.js';
+import { withPeriod } from '../../../platform/text/with-period.js';
 import { checkMemberFiles } from '../../../storage/etcd-files/file-check.js';
-import { decodeCondition } from '../../health/conditions.js';
-import type { Condition } from '../../health/conditions.js';
+import { operatorSocketName } from '../../operator/operator-client.js';
+import { readLastExit } from '../../process/last-exit.js';
 import { damageConditions, isUnderRepair } from '../../repair/repair-conditions.js';
-import { respondingNodes } from '../check-context.js';
 import type { CheckContext } from '../check-context.js';
-import { failure, orOk, warning } from '../finding.js';
+import { findingOf } from '../condition-findings.js';
+import { failure, orOk } from '../finding.js';
 import type { Finding } from '../finding.js';
 import { Unavailable } from '../probes/attempt.js';
 import { forbidden, stopped, waiting } from '../probes/local-status.js';
+import { isOwnEtcdUp } from '../probes/raft-ports.js';
+import { checkAddress } from './address.js';
 import { checkDatabase } from './database.js';
 
-/** Whether this server and the other nodes run and serve. */
+/** What the conditions cannot tell: why this server gives no status, and what is wrong with its machine or its etcd. */
 export async function checkServer(context: CheckContext): Promise<Finding[]> {
-  const { folder, record, config } = context;
   const status = await context.status;
-  if (record?.diverged && status instanceof Unavailable) return [diverged(record.nodeId)];
   if (status === forbidden)
     return [
       failure(
         'NO_PERMISSION',
-        `${folder} belongs to another user.`,
+        `${context.folder} belongs to another user.`,
         'Run this command with sudo, or as the user who runs the server.',
       ),
     ];
-  const damage = status === stopped && !config.cluster ? await checkDatabase(config) : [];
-  if (damage.length > 0) return damage;
-  if (status === stopped)
+  const findings = (await Promise.all([checkAddress(context), checkOwnEtcd(context)])).flat();
+  if (status instanceof Unavailable) return [...findings, ...(await explain(status, context))];
+  return orOk(findings, summaryOf(status, context));
+}
+
+async function explain(status: Unavailable, context: CheckContext): Promise<Finding[]> {
+  const { folder, record, config } = context;
+  if (record?.diverged)
     return [
-      ...(await storedDamage(context)),
       failure(
-        'SERVER_STOPPED',
-        `No server is running with the data in ${folder}.`,
-        'Start the server, or use --config to check a different server. If the server keeps exiting, see its log for the cause.',
+        'DATA_DIFFERS',
+        `The data on ${record.nodeId} differs from the data on the other nodes.`,
+        'Check that machine for faults, then start the node so that it can repair itself (docs/admin/failures.md).',
       ),
     ];
-  if (status === waiting)
-    return judge(
-      { id: config.cluster?.nodeId ?? '', health: NodeHealth.NO_QUORUM, diverged: false },
-      config.cluster !== undefined,
-    );
-  if (status instanceof Unavailable)
+  if (status === stopped) {
+    const damage = config.cluster ? await storedDamage(context) : await checkDatabase(config);
+    return damage.length > 0 && !config.cluster ? damage : [...damage, await describeStop(folder)];
+  }
+  if (status !== waiting)
     return [
       failure(
         'SERVER_SILENT',
@@ -53,29 +58,66 @@ export async function checkServer(context: CheckContext): Promise<Finding[]> {
         "Check the server's log, and the machine's load and disk.",
       ),
     ];
-  // Conditions name causes, so they come first.
-  const findings = [
-    ...status.nodes.flatMap(({ id, conditions }) =>
-      conditions.map((one) => findingOf(decodeCondition(id, one))),
-    ),
-    ...status.nodes.flatMap((node) => (isUnderRepair(node) ? [] : judge(node, config.cluster !== undefined))),
+  return [
+    config.cluster
+      ? failure(
+          'NO_MAJORITY',
+          `${config.cluster.nodeId} cannot reach a majority of the nodes, so it is not serving requests.`,
+          'Start the other nodes, and make sure their ports are open. If most of them are gone for good, see docs/admin/failures.md.',
+        )
+      : failure(
+          'STORE_UNAVAILABLE',
+          'The server cannot use its database.',
+          "Check the server's log and disk.",
+        ),
   ];
-  const versions = new Set(respondingNodes(status).map(({ version }) => version));
-  if (versions.size > 1)
-    findings.push(
-      warning(
-        'VERSIONS_DIFFER',
-        `The nodes run different versions of Holdfast: ${[...versions].join(' and ')}.`,
-        'Finish the upgrade (docs/admin/upgrade.md).',
-      ),
-    );
-  return orOk(
-    findings,
-    config.cluster ? healthyMessage(status.faultsToleratedNow) : 'The server is running.',
-  );
 }
 
-function healthyMessage(faults: number): string {
+async function describeStop(folder: string): Promise<Finding> {
+  const stop = (details: string, advice: string): Finding =>
+    failure('SERVER_STOPPED', `No server is running with the data in ${folder}${details}`, advice);
+  const exit = await readLastExit(folder);
+  if (exit) {
+    const time = new Date(exit.time).toISOString().slice(0, 16).replace('T', ' ');
+    return stop(
+      `. It exited at ${time} UTC: ${withPeriod(exit.reason)}`,
+      'Fix the cause, then start the server.',
+    );
+  }
+  // A server removes its socket when it shuts down.
+  return existsSync(join(folder, operatorSocketName))
+    ? stop(
+        '. It was killed or crashed, or the machine lost power.',
+        'Start the server. To find the cause, see its log, and look for "out of memory" in the kernel log.',
+      )
+    : stop(
+        '.',
+        'Start the server, or use --config to check a different server. If the server keeps exiting, see its log for the cause.',
+      );
+}
+
+/** A node cannot tell a frozen etcd from one that waits for a majority, but the Raft port can. */
+async function checkOwnEtcd({ config, record, self, network, ...context }: CheckContext): Promise<Finding[]> {
+  const status = await context.status;
+  if (!self || !record || status instanceof Unavailable) return [];
+  const own = status.nodes.find(({ id }) => id === self.id);
+  if (!own || own.health === NodeHealth.HEALTHY || isUnderRepair(own)) return [];
+  if ((await isOwnEtcdUp(config, record, network.timeout)) !== false) return [];
+  return [
+    failure(
+      'ETCD_DOWN',
+      `The database process (etcd) on ${self.id} is not responding, so this node is out of service.`,
+      'Look for "etcd" in this node\'s log, and check its disk. Unless the node is still starting, restart it.',
+    ),
+  ];
+}
+
+function summaryOf(
+  { nodes, faultsToleratedNow: faults }: GetStatusResponse,
+  { config }: CheckContext,
+): string {
+  if (!config.cluster || nodes.some(({ health }) => health !== NodeHealth.HEALTHY))
+    return 'The server is running.';
   if (faults === 0) return 'All nodes are healthy, but the next node failure stops the cluster.';
   return `All nodes are healthy. The cluster can survive ${faults} node ${faults === 1 ? 'failure' : 'failures'}.`;
 }
@@ -92,43 +134,4 @@ async function storedDamage({ folder, config }: CheckContext): Promise<Finding[]
   return damage
     ? damageConditions({ ...damage, nodeId: config.cluster.nodeId, diskFailing: false }).map(findingOf)
     : [];
-}
-
-function findingOf({ id, severity, message, remedy }: Condition): Finding {
-  return (severity === 'critical' ? failure : warning)(id, message, remedy);
-}
-
-function judge(node: Pick<Node, 'id' | 'health' | 'diverged'>, isCluster: boolean): Finding[] {
-  const { id, health } = node;
-  if (node.diverged) return [diverged(id)];
-  if (health === NodeHealth.HEALTHY) return [];
-  if (health === NodeHealth.UNREACHABLE)
-    return [
-      failure(
-        'NODE_UNREACHABLE',
-        `This node cannot reach ${id}.`,
-        'Run "holdfast doctor" on that machine. If the machine is gone for good, replace the node (docs/admin/failures.md).',
-      ),
-    ];
-  return [
-    isCluster
-      ? failure(
-          'NO_MAJORITY',
-          `${id} cannot reach a majority of the nodes, so it is not serving requests.`,
-          'Start the other nodes, and make sure their ports are open. If most of them are gone for good, see docs/admin/failures.md.',
-        )
-      : failure(
-          'STORE_UNAVAILABLE',
-          'The server cannot use its database.',
-          "Check the server's log and disk.",
-        ),
-  ];
-}
-
-function diverged(id: string): Finding {
-  return failure(
-    'DATA_DIFFERS',
-    `The data on ${id} differs from the data on the other nodes.`,
-    'Check that machine for faults, then start the node so that it can repair itself (docs/admin/failures.md).',
-  );
 }

@@ -1,22 +1,14 @@
 import { NodeHealth } from '../../../api/holdfast/v1/cluster_pb.js';
 import type { CheckContext } from '../check-context.js';
-import { orOk, skipped, warning } from '../finding.js';
+import { orOk, skipped } from '../finding.js';
 import type { Finding } from '../finding.js';
 import { Unavailable } from '../probes/attempt.js';
 
-/** The settings that differ between the running nodes. */
+/** Whether the nodes have compared their settings. They report differences as conditions. */
 export async function checkSettings({ status }: CheckContext): Promise<Finding[]> {
   const known = await status;
   if (known instanceof Unavailable) return [skipped('Not checked', known.reason)];
-  const findings = known.nodes.flatMap(({ id, differingSettings }) =>
-    differingSettings.map(({ key, nodeIds }) =>
-      warning(
-        'SETTING_DIFFERS',
-        `The ${key} setting on ${id} differs from the one on ${nodeIds.join(', ')}.`,
-        'Use the same value on all nodes, then restart the nodes you changed, one at a time.',
-      ),
-    ),
-  );
+  const findings: Finding[] = [];
   const own = known.nodes.find(({ id }) => id === known.nodeId);
   for (const { id, health, settingsComparedWith } of known.nodes) {
     if (

@@ -9,6 +9,7 @@ import { TLSSocket, checkServerIdentity, connect as connectTls } from 'node:tls'
 import { fromJsonString } from '@bufbuild/protobuf';
 import { ClusterService, PingResponseSchema } from '../../../api/holdfast/v1/cluster_pb.js';
 import type { PingResponse } from '../../../api/holdfast/v1/cluster_pb.js';
+import { isForeign } from '../../../cluster/etcd-supervisor/listen-address.js';
 import { hostOf } from '../../network/bind-address.js';
 import { attempt } from './attempt.js';
 import type { Unavailable } from './attempt.js';
@@ -55,6 +56,11 @@ export class Network {
     return attempt(this.timeout, async () => [
       ...new Set((await lookup(name, { all: true, order: 'ipv4first' })).map(({ address }) => address)),
     ]);
+  }
+
+  /** Whether this machine has the IP address. */
+  async isOwn(address: string): Promise<boolean> {
+    return !(await isForeign(address));
   }
 
   async connect(endpoint: Endpoint): Promise<Handshake | Unavailable> {

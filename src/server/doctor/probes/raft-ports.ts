@@ -1,3 +1,5 @@
+import { ownAddress, raftListenAddress } from '../../../cluster/etcd-supervisor/listen-address.js';
+import type { FolderRecord } from '../../../cluster/etcd-supervisor/node-folder.js';
 import { PeerClient, openTransport } from '../../../cluster/etcd-supervisor/peer-client.js';
 import type { PeerVersions } from '../../../cluster/etcd-supervisor/peer-client.js';
 import type { Address } from '../../../cluster/etcd-supervisor/peers.js';
@@ -5,7 +7,7 @@ import { formatAddress } from '../../../cluster/etcd-supervisor/peers.js';
 import type { AddressBook } from '../../../cluster/names/address-book.js';
 import { peerTlsOf } from '../../config/config.js';
 import type { Config } from '../../config/config.js';
-import { Unavailable } from './attempt.js';
+import { Unavailable, attempt } from './attempt.js';
 
 /** A node and its Raft address. */
 export type Member = Address & { readonly id: string };
@@ -37,6 +39,22 @@ export async function askRaftPorts(
     }),
   );
   return new Map(responses.flat());
+}
+
+/** Asks this node's member where it listens, as the node does. */
+export async function isOwnEtcdUp(
+  config: Config,
+  { nodeId, peers }: FolderRecord,
+  deadline: number,
+): Promise<boolean | Unavailable> {
+  const { cluster } = config;
+  const peerTls = peerTlsOf(config);
+  return attempt(2 * deadline, async () => {
+    const all = { ...peers, ...cluster?.peers };
+    const listen = await raftListenAddress({ nodeId, peers: all, listenHost: cluster?.raftHost, peerTls });
+    const client = new PeerClient(await openTransport(peerTls));
+    return client.answers(ownAddress(listen), { deadline, anyHost: true });
+  });
 }
 
 async function ask(

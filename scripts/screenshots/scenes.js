@@ -13,7 +13,7 @@ const desktop = { width: 1_280, height: 800 };
 const phone = { width: 390, height: 760 };
 
 /**
- * Takes all pictures. The last ones kill two nodes and cut off the browser.
+ * Takes all pictures. The last ones cut off the browser and kill two nodes.
  * @param {Browser} browser
  * @param {Cluster} cluster
  * @param {Sample} sample
@@ -55,16 +55,8 @@ export async function captureScenes(browser, cluster, { password, launchId, thre
   await capture(page, 'search', 'Which one are you taking?');
   await page.getByRole('button', named('list.stopSearching')).click();
 
-  await open('admin', desktop);
+  await open('admin/accounts', desktop);
   await capture(page, 'administration', t('admin.newAccount'));
-
-  await Promise.all([cluster.node(3).kill(), cluster.node(4).kill()]);
-  await open('cluster', desktop);
-  await capture(
-    page,
-    'cluster',
-    t('cluster.down', { names: t('cluster.and', { names: 'node4', last: 'node5' }), count: 2 }),
-  );
 
   await open('with/ben', phone);
   await page
@@ -73,6 +65,20 @@ export async function captureScenes(browser, cluster, { password, launchId, thre
   await page.context().setOffline(true);
   await page.getByRole('button', named('conversation.send')).click();
   await capture(page, 'phone-offline', t('list.offline'));
+  await page.context().setOffline(false);
+
+  await Promise.all([cluster.node(3).kill(), cluster.node(4).kill()]);
+  await open('cluster', desktop);
+  // Problems are announced only once they have lasted for a while.
+  await page.getByRole('region', named('health.title')).getByRole('alert').waitFor({ timeout: 180_000 });
+  await capture(
+    page,
+    'cluster',
+    t('cluster.down', { names: t('cluster.and', { names: 'node4', last: 'node5' }), count: 2 }),
+  );
+
+  await open('admin', { ...desktop, height: 1_000 });
+  await capture(page, 'overview', t('overview.verdicts.critical'));
 }
 
 /**

@@ -18,6 +18,7 @@ export { moderationFeature } from './moderation/feature.js';
 export { noticesFeature } from './notices/feature.js';
 export { notificationsFeature } from './notifications/feature.js';
 export { operatorContactsFeature } from './operator-contacts/feature.js';
+export { overviewFeature } from './overview/feature.js';
 export { policyReachFeature } from './policy-reach/feature.js';
 export { remindersFeature } from './reminders/feature.js';
 export { retentionFeature } from './retention/feature.js';

@@ -192,6 +192,10 @@ export class ChatWiring {
       signIn: config.signIn && { ...config.signIn, providers: this.providers, url: config.url },
       push,
       saveContacts: this.parts.saveContacts,
+      outageAlerts: {
+        alertWebhook: config.alertWebhook !== undefined,
+        heartbeat: config.heartbeatUrl !== undefined,
+      },
       hooks: {
         caller:
           config.bots?.outgoing === false

@@ -33,6 +33,7 @@ it('an owner creates accounts, disables one, decides who can sign up, and reads 
 
   await page.getByRole('button', { name: pattern('list.account') }).click();
   await page.getByRole('menuitem', { name: t('common.administration') }).click();
+  await page.getByRole('link', named('admin.parts.people')).click();
   await page.getByRole('button', named('admin.newAccount')).click();
   await page.getByRole('textbox', named('common.username')).fill('cleo');
   await page.getByRole('textbox', named('common.name')).fill('Cleo Marsh');
@@ -221,6 +222,7 @@ itLong('follows who runs the service, and what is reported, without being loaded
   await page.getByRole('heading', named('links.nowOwner')).waitFor();
   await account.click();
   await page.getByRole('menuitem', { name: t('common.administration') }).click();
+  await page.getByRole('link', named('admin.parts.people')).click();
   const accounts = page.getByRole('list', named('admin.accounts'));
   await accounts.getByText('ann', { exact: true }).waitFor();
 

@@ -42,6 +42,7 @@ it('the command line and the page show a suspended owner, whom another owner ena
   await page.reload();
   await page.getByRole('button', { name: pattern('list.account') }).click();
   await page.getByRole('menuitem', { name: t('common.administration') }).click();
+  await page.getByRole('link', named('admin.parts.people')).click();
   await page.getByText(t('admin.suspended')).waitFor();
   await page.getByRole('button', named('forms.whatToDoWith', { name: 'ben' })).click();
   await page.getByRole('menuitem', named('admin.enable')).click();

@@ -336,6 +336,7 @@ it('every command prints one object a line with --json, and nothing else', async
   await walkHere('admin drill report', here, ['id', 'create_time', 'people']);
   await run('rotate-secrets', [], ['replaced', 'remaining']);
   await run('log-level', ['info'], ['log_level']);
+  await run('overview', [], ['verdict', 'checks', 'unreachable']);
   await run('last-backup', [], ['backup_time', 'due', 'command']);
   await run('alerts', [], ['conversation_id', 'recipients', 'test_seq']);
   // This server sends no mail.

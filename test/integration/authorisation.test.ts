@@ -256,6 +256,7 @@ const rules: Record<string, Rule> = {
   },
   'holdfast.v1.AdminService.OpenSystemChannel': { may: staff },
   'holdfast.v1.AdminService.SendTestAlert': { may: staff, request: () => ({ clientMessageId: 'one' }) },
+  'holdfast.v1.AdminService.GetOverview': { may: staff },
   'holdfast.v1.AdminService.GetLastBackup': { may: staff },
   'holdfast.v1.AdminService.NoteBackup': { may: staff },
   'holdfast.v1.AdminService.CreateResetLink': { may: staff, request: () => ({ username: 'sub' }) },

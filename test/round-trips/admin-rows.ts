@@ -43,6 +43,7 @@ export const adminRows: readonly Row[] = [
     schedule: { nextTime: timestampFromMs(f.clock.now + 60_000) },
   })),
   reads('listDrills'),
+  reads('getOverview'),
   reads('listManagedBots'),
   writes('revokeBotCredentials', [6, 6], () => ({ maker: { case: 'username' as const, value: 'ann' } })),
   reads('listDrillResults', async (f) => {

@@ -1,5 +1,6 @@
 import type { Core } from '../../chat/chat-host.js';
 import type { Caller } from '../../chat/context/types.js';
+import { read } from '../../chat/store-access/read-rows.js';
 import type {
   UrgentDetails,
   UrgentReach,
@@ -7,14 +8,19 @@ import type {
   UrgentTarget,
 } from '../../model/content/urgent.js';
 import type { PendingUrgent } from '../../model/types.js';
+import type { MailOptions } from '../notifications/email/mail-service.js';
+import { mailTables } from '../notifications/email/mail-tables.js';
 import type { DevicePush } from '../notifications/push/device-push.js';
 import { mayRing } from '../notifications/quiet-hours/may-ring.js';
 
+type ReachabilityDependencies = Pick<Core, 'context' | 'urgent' | 'live'> & {
+  readonly devicePush: DevicePush;
+  readonly mailOptions: MailOptions | undefined;
+};
+
 /** Whether and where an urgent message can reach a person. */
 export class Reachability {
-  constructor(
-    private readonly parts: Pick<Core, 'context' | 'urgent' | 'live'> & { readonly devicePush: DevicePush },
-  ) {}
+  constructor(private readonly parts: ReachabilityDependencies) {}
 
   /** Tells the sender and the channel's owners each recipient's reach. */
   async details(caller: Caller, target: UrgentTarget): Promise<UrgentDetails> {
@@ -31,6 +37,15 @@ export class Reachability {
     const recipients: UrgentRecipient[] = [];
     for (const one of details.recipients) recipients.push({ ...one, reach: await reachOf(one.accountId) });
     return { ...details, recipients };
+  }
+
+  /** The accounts that neither a push notification nor an email can reach. Checks no permission. */
+  async unreachable(accountIds: readonly string[]): Promise<readonly string[]> {
+    const { context, devicePush, mailOptions } = this.parts;
+    const boxes = await read(context.store, mailOptions ? accountIds.map((id) => mailTables.box.at(id)) : []);
+    const withoutEmail = accountIds.filter((_, i) => (boxes[i]?.record.address ?? '') === '');
+    const withDevice = await devicePush.withDevice(withoutEmail);
+    return withoutEmail.filter((id) => !withDevice.has(id));
   }
 
   async pending(caller: Caller): Promise<readonly PendingUrgent[]> {

@@ -21,6 +21,7 @@ import { PersonalPanels } from './messages/personal-panels.js';
 import { ScheduledPanels } from './messages/scheduled-panels.js';
 import { ThreadPanels } from './messages/thread-panels.js';
 import { DrillNotice } from './notifications/drill-notice.js';
+import { HealthLine } from './notifications/health-line.js';
 import { NoticeLine } from './notifications/notice-line.js';
 import { QuietPanel } from './notifications/quiet-panel.js';
 import { PeoplePanel } from './people/people-panel.js';
@@ -45,6 +46,7 @@ export class Panels {
   private readonly personal: PersonalPanels;
   readonly drill: DrillNotice;
   readonly notices: NoticeLine;
+  readonly health: HealthLine;
   readonly lost: LostMessages;
   readonly threads: ThreadPanels;
   readonly scheduled: ScheduledPanels;
@@ -56,6 +58,7 @@ export class Panels {
     this.account = new AccountPanels(navigation.panelOpener, { ...parts, people: navigation.people });
     this.drill = new DrillNotice(parts.session.client, parts.model, parts.say);
     this.notices = new NoticeLine(parts.session.client, parts.model);
+    this.health = new HealthLine(parts.session.client, parts.model);
     this.lost = new LostMessages(parts.session.client, parts.session.sent);
     this.threads = new ThreadPanels(navigation, parts);
     this.groups = new GroupPanels(navigation, {

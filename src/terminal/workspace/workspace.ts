@@ -156,6 +156,7 @@ export class Workspace {
     this.panels.drill.start({ ring: this.parts.ring, isPaged: () => this.urgent.hasPending });
     this.urgent.start();
     this.panels.notices.start(() => this.parts.redraw());
+    this.panels.health.start(() => this.parts.redraw());
     this.data.start();
     const { navigation, data, panels, parts } = this;
     const warn = (text: string) => this.say(text, 'bad');
@@ -184,6 +185,7 @@ export class Workspace {
     this.panels.drill.close();
     this.urgent.close();
     this.panels.notices.close();
+    this.panels.health.close();
     this.alarm.close();
     this.stop.abort();
     await this.settleSending();
@@ -215,7 +217,8 @@ export class Workspace {
 
   /** Has a row of its own above the keys, if the screen has room for it. */
   get noticeRow(): Row | undefined {
-    return this.parts.size().rows > smallest.rows ? this.panels.notices.row : undefined;
+    const { notices, health } = this.panels;
+    return this.parts.size().rows > smallest.rows ? (notices.row ?? health.row) : undefined;
   }
 
   get hints(): readonly Hint[] {

@@ -6,9 +6,10 @@ import { ErrorInfoSchema } from '../../../src/api/google/rpc/error_details_pb.js
 import { ExchangeRequestSchema, ExchangeResponseSchema } from '../../../src/api/holdfast/v1/stream_pb.js';
 import { methodOf } from './page-calls.js';
 
-/** `empty`: a response without fields. `lost`: the call fails as if the network had. */
+/** `empty`: a response without fields. Bytes: an encoded response. `lost`: the call fails as if the network had. */
 type Outcome =
   | 'empty'
+  | Uint8Array
   | 'lost'
   | { readonly code: Code; readonly reason?: string; readonly message?: string };
 
@@ -72,6 +73,8 @@ export class CallInterceptor {
     if (outcome === undefined) return response ? route.fulfill({ response }) : route.fallback();
     if (outcome === 'lost') return route.abort();
     if (outcome === 'empty') return route.fulfill({ contentType: 'application/proto', body: '' });
+    if (outcome instanceof Uint8Array)
+      return route.fulfill({ contentType: 'application/proto', body: Buffer.from(outcome) });
     const { code, reason = '', message } = outcome;
     const info = toBinary(ErrorInfoSchema, create(ErrorInfoSchema, { domain: 'holdfast', reason }));
     const details =
@@ -113,8 +116,10 @@ export class CallInterceptor {
 }
 
 function frameOf(id: number, outcome: Outcome): Buffer {
-  const error = outcome === 'lost' ? { code: Code.Unavailable } : outcome;
-  const response = create(ExchangeResponseSchema, error === 'empty' ? { id } : { id, error });
+  const result = outcome === 'lost' ? { code: Code.Unavailable } : outcome;
+  const fields =
+    result === 'empty' ? {} : result instanceof Uint8Array ? { body: result } : { error: result };
+  const response = create(ExchangeResponseSchema, { id, ...fields });
   return Buffer.from(toBinary(ExchangeResponseSchema, response));
 }
 

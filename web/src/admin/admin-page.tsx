@@ -14,6 +14,7 @@ import { RetentionTab } from './retention-tab.js';
 import { AuditLogTab } from './audit-log-tab.js';
 import { AccountsTab } from './accounts-tab.js';
 import { GroupsTab } from './groups-tab.js';
+import { OverviewTab } from './overview-tab.js';
 import { ReportsTab } from './reports-tab.js';
 import { ServersTab } from './servers-tab.js';
 import { TeamsTab } from './teams-tab.js';
@@ -21,6 +22,7 @@ import { useReports } from './use-reports.js';
 
 const parts: readonly (AdminPart | undefined)[] = [
   undefined,
+  'accounts',
   'groups',
   'teams',
   'bots',
@@ -34,7 +36,7 @@ const parts: readonly (AdminPart | undefined)[] = [
 
 /** The administration of the service. */
 export function AdminPage({ part }: { readonly part: AdminPart | undefined }) {
-  const { role, openReports = 0 } = useStanding() ?? {};
+  const { role, openReports = 0, isAssumed = false } = useStanding() ?? {};
   const reports = useReports(runsService(role), `${part} ${openReports}`);
   return (
     <div className={styles.page}>
@@ -46,13 +48,13 @@ export function AdminPage({ part }: { readonly part: AdminPart | undefined }) {
         <nav className={styles.parts} aria-label={t('common.administration')}>
           {parts.map((one) => (
             <a
-              key={one ?? 'people'}
+              key={one ?? 'overview'}
               ref={one === part ? scrollTabIntoView : undefined}
               className={styles.part}
               href={formatRoute({ page: 'admin', part: one })}
               aria-current={one === part ? 'page' : undefined}
             >
-              {t(`admin.parts.${one ?? 'people'}`)}
+              {t(`admin.parts.${one === 'accounts' ? 'people' : (one ?? 'overview')}`)}
               {one === 'reports' && reports.count !== '' && (
                 <>
                   {' '}
@@ -66,8 +68,12 @@ export function AdminPage({ part }: { readonly part: AdminPart | undefined }) {
       <div className={styles.scroller}>
         <div className={styles.body}>
           {role === undefined && <PaneLoading />}
-          {role !== undefined && !runsService(role) && <Notice look="warn">{t('admin.staffOnly')}</Notice>}
-          {runsService(role) && part === undefined && <AccountsTab isOwner={role === 'owner'} />}
+          {role !== undefined && !runsService(role) && !isAssumed && (
+            <Notice look="warn">{t('admin.staffOnly')}</Notice>
+          )}
+          {/* During an outage, no server can confirm the role. The overview says what is wrong. */}
+          {(isAssumed || (runsService(role) && part === undefined)) && <OverviewTab />}
+          {runsService(role) && part === 'accounts' && <AccountsTab isOwner={role === 'owner'} />}
           {runsService(role) && part === 'teams' && <TeamsTab />}
           {runsService(role) && part === 'drills' && <DrillsTab />}
           {runsService(role) && part === 'bots' && <BotsTab />}

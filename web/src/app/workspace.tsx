@@ -30,6 +30,7 @@ const BackgroundTasks = lazy(async () => (await import('./background-tasks.js'))
 const ActivityPage = lazy(async () => (await import('../activity/activity-page.js')).ActivityPage);
 const AdminPage = lazy(async () => (await import('../admin/admin-page.js')).AdminPage);
 const ClusterPage = lazy(async () => (await import('../cluster/cluster-page.js')).ClusterPage);
+const HealthBanner = lazy(async () => (await import('../connection/health-banner.js')).HealthBanner);
 const JoinPage = lazy(async () => (await import('../groups/join-page.js')).JoinPage);
 const NewGroupPage = lazy(async () => (await import('../groups/new-group-page.js')).NewGroupPage);
 const NoticeBanner = lazy(async () => (await import('../conversation/urgent/notice-banner.js')).NoticeBanner);
@@ -79,6 +80,9 @@ export function Workspace() {
       </LazyBoundary>
       <LazyBoundary>
         <NoticeBanner />
+      </LazyBoundary>
+      <LazyBoundary>
+        <HealthBanner />
       </LazyBoundary>
       <main className={classes(styles.workspace, route.page !== 'home' && styles.inside)}>
         <Sidebar onShortcuts={() => setShortcuts(true)} />

@@ -1,6 +1,7 @@
 import type { ClusterNode, ClusterStatus } from '../../../src/client/types.js';
 import { classes } from '../ui/styles/classes.js';
-import { summaryOf } from './cluster-summary.js';
+import { severityOf, summaryOf } from './cluster-summary.js';
+import type { Severity } from './cluster-summary.js';
 import { t } from '../i18n/translate.js';
 import styles from './cluster-diagram.module.css';
 
@@ -52,7 +53,13 @@ export function ClusterDiagram({
         </g>
       )}
       {placed.map(({ node, place }) => (
-        <NodeMark key={node.id} node={node} place={place} here={node.id === status.nodeId} />
+        <NodeMark
+          key={node.id}
+          node={node}
+          place={place}
+          here={node.id === status.nodeId}
+          severity={severityOf(node, status)}
+        />
       ))}
     </svg>
   );
@@ -69,21 +76,29 @@ function Link({ from, to, node }: { readonly from: Point; readonly to: Point; re
   );
 }
 
-type NodeMarkProps = { readonly node: ClusterNode; readonly place: Point; readonly here: boolean };
+type NodeMarkProps = {
+  readonly node: ClusterNode;
+  readonly place: Point;
+  readonly here: boolean;
+  readonly severity: Severity | undefined;
+};
 
-function NodeMark({ node, place, here }: NodeMarkProps) {
+function NodeMark({ node, place, here, severity }: NodeMarkProps) {
   const { x, y } = place;
   const down = node.health === 'unreachable';
   const look = down ? styles.down : node.health === 'no-quorum' ? styles.cutOff : styles.up;
   const leads = node.role === 'leader' && node.health === 'healthy';
   return (
-    <g className={classes(styles.node, look, leads && styles.leader)}>
+    <g
+      className={classes(styles.node, look, leads && styles.leader)}
+      data-severity={down ? undefined : severity}
+    >
       {here && !down && <circle cx={x} cy={y} r={radius + 8} className={styles.here} />}
       <circle cx={x} cy={y} r={radius} className={styles.disc} />
       {down ? (
         <path d={`M${x - 10} ${y - 10}l20 20m0 -20l-20 20`} className={styles.cross} />
       ) : (
-        <Mark x={x} y={y} leads={leads} />
+        <Mark x={x} y={y} leads={leads} hasProblem={severity !== undefined} />
       )}
       <text x={x} y={y + radius + 24} className={styles.name}>
         {node.id}
@@ -96,8 +111,11 @@ function NodeMark({ node, place, here }: NodeMarkProps) {
   );
 }
 
-/** A flag for the leader, a tick for the others. */
-function Mark({ x, y, leads }: { readonly x: number; readonly y: number; readonly leads: boolean }) {
+type MarkProps = Point & { readonly leads: boolean; readonly hasProblem: boolean };
+
+/** An exclamation mark for a node with a problem. Otherwise a flag for the leader, and a check mark for the others. */
+function Mark({ x, y, leads, hasProblem }: MarkProps) {
+  if (hasProblem) return <path d={`M${x} ${y - 14}v17m0 10v1`} className={styles.sign} />;
   return leads ? (
     <path d={`M${x - 8} ${y + 14}v-28h18l-5 7 5 7h-18`} className={styles.sign} />
   ) : (

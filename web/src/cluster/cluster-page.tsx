@@ -1,4 +1,5 @@
 import { fileSize } from '../../../src/client/files/file-name.js';
+import { openConditions } from '../../../src/client/rules/conditions.js';
 import type { ClusterStatus } from '../../../src/client/types.js';
 import { runsService, useServiceRole } from '../session/service-role.js';
 import { Notice } from '../ui/feedback/notice.js';
@@ -8,6 +9,7 @@ import { Section } from '../ui/layout/section.js';
 import { t } from '../i18n/translate.js';
 import { ClusterDiagram } from './cluster-diagram.js';
 import { summaryOf } from './cluster-summary.js';
+import { ConditionList } from './condition-list.js';
 import { EventLog } from './event-log.js';
 import { NodeCard } from './node-card.js';
 import { numberText } from '../i18n/language.js';
@@ -40,6 +42,7 @@ export function ClusterPage() {
             <>
               <h2 className={styles.summary}>{problem === '' ? summaryOf(status) : t('cluster.lastSeen')}</h2>
               <ClusterDiagram status={status} stale={problem !== ''} />
+              <ConditionList conditions={openConditions(status)} />
               <Sites status={status} stale={problem !== ''} />
               <EventLog
                 happenings={happenings}

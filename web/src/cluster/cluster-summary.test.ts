@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ClusterNode, ClusterStatus } from '../../../src/client/types.js';
 import { t } from '../i18n/translate.js';
-import { changesBetween, summaryOf } from './cluster-summary.js';
+import { changesBetween, severityOf, summaryOf } from './cluster-summary.js';
 
 function status(nodes: Partial<ClusterNode>[], now: number, max = 2, nodeId = 'node1'): ClusterStatus {
   const all = nodes.map((node, i) => ({ id: `node${i + 1}`, health: 'healthy', role: 'follower', ...node }));
@@ -55,5 +55,24 @@ it('tells what has happened', () => {
   ]);
   expect(changesBetween(before, status([{ role: 'leader' }, {}], 0))).toEqual([
     t('cluster.news.left', { id: 'node3' }),
+  ]);
+});
+
+it("finds each node's worst problem, wherever the status lists it", () => {
+  const warning = { id: 'A', severity: 'warning', message: '', remedy: '' } as const;
+  const cluster = {
+    ...status([{}, { conditions: [warning] }, { conditions: [warning] }, full], 0),
+    conditions: ['node3', ''].map((nodeId) => ({
+      ...warning,
+      severity: 'critical' as const,
+      nodeId,
+      announced: false,
+    })),
+  };
+  expect(cluster.nodes.map((node) => severityOf(node, cluster))).toEqual([
+    undefined,
+    'warning',
+    'critical',
+    'warning',
   ]);
 });

@@ -19,6 +19,15 @@ export function summaryOf(status: ClusterStatus): string {
   ].join(' ');
 }
 
+export type Severity = 'warning' | 'critical';
+
+/** The severity of a node's worst problem. Undefined if it has none. */
+export function severityOf(node: ClusterNode, { conditions = [] }: ClusterStatus): Severity | undefined {
+  const all = [...(node.conditions ?? []), ...conditions.filter(({ nodeId }) => nodeId === node.id)];
+  if (all.some(({ severity }) => severity === 'critical')) return 'critical';
+  return all.length > 0 || node.health !== 'healthy' ? 'warning' : undefined;
+}
+
 function idsOf(nodes: readonly ClusterNode[], health: ClusterNode['health']): readonly string[] {
   return nodes.filter((node) => node.health === health).map(({ id }) => id);
 }

@@ -51,7 +51,7 @@ export function AcceptInvitationPage({ code }: { readonly code: string }) {
               </Button>
             )}
             {done && (
-              <Button look="main" onClick={() => go({ page: 'admin' })}>
+              <Button look="main" onClick={() => go({ page: 'admin', part: 'accounts' })}>
                 {t('links.openAdministration')}
               </Button>
             )}

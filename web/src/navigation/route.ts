@@ -5,10 +5,11 @@ export type Part = (typeof parts)[number];
 
 export type SettingsPart = (typeof settingsParts)[number];
 
-/** The open part of the administration. Default: people. */
+/** The open part of the administration. Default: the overview. */
 export type AdminPart = (typeof adminParts)[number];
 
 const adminParts = [
+  'accounts',
   'groups',
   'reports',
   'teams',

@@ -3,9 +3,13 @@ import { AdminClient } from '../../../src/client/rpc/admin-client.js';
 import type { ServiceStanding } from '../../../src/client/rpc/admin-client.js';
 import { ClientError } from '../../../src/client/client-error.js';
 import { Observable } from '../../../src/client/async/observable.js';
+import { isRetried } from '../../../src/client/state/live-list.js';
 import type { ServiceRole } from '../../../src/client/types.js';
 import type { OpenSession } from './app.js';
 import { useSession } from './session-context.js';
+
+/** `isAssumed`: no server could be asked, so the user is treated as a member for now. */
+type KnownStanding = ServiceStanding & { readonly isAssumed?: boolean };
 
 const all = new WeakMap<OpenSession, Standing>();
 
@@ -14,7 +18,7 @@ const all = new WeakMap<OpenSession, Standing>();
  * user opens the account menu, returns to the page or is refused, and regularly for administrators.
  */
 export class Standing {
-  private known: ServiceStanding | undefined;
+  private known: KnownStanding | undefined;
   private asked = 0;
   private readonly view = new Observable(() => this.known);
   readonly subscribe = this.view.subscribe;
@@ -37,20 +41,20 @@ export class Standing {
       if (turn === this.asked) this.set(found);
     } catch (error) {
       if (!(error instanceof ClientError)) throw error;
-      if (!this.known) this.set({ role: 'member', openReports: 0 });
+      if (!this.known) this.set({ role: 'member', openReports: 0, isAssumed: isRetried(error) });
     }
   };
 
-  private set(next: ServiceStanding): void {
-    const { role, openReports } = this.known ?? {};
-    if (role === next.role && openReports === next.openReports) return;
+  private set(next: KnownStanding): void {
+    const { role, openReports, isAssumed } = this.known ?? {};
+    if (role === next.role && openReports === next.openReports && isAssumed === next.isAssumed) return;
     this.known = next;
     this.view.changed();
   }
 }
 
 /** Undefined until it is known. */
-export function useStanding(): ServiceStanding | undefined {
+export function useStanding(): KnownStanding | undefined {
   const standing = Standing.of(useSession());
   const known = useSyncExternalStore(standing.subscribe, standing.getSnapshot);
   useEffect(() => void standing.refresh(), [standing]);

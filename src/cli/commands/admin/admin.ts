@@ -26,6 +26,7 @@ import { addDrillCommands } from './admin-drill.js';
 import { addGroupsCommand } from './admin-groups.js';
 import { addMailCommand } from './admin-mail.js';
 import { addModerationCommands } from './admin-moderation.js';
+import { addOverviewCommand } from './admin-overview.js';
 import { addServiceReportsCommands } from './admin-reports.js';
 import { addRotateSecretsCommand } from './admin-secrets.js';
 import { addSetupCommands } from './admin-setup.js';
@@ -218,6 +219,7 @@ export function addAdminCommand(program: Command): void {
   addAccessCommands(admin);
   addSetupCommands(admin);
   addAuditCommand(admin);
+  addOverviewCommand(admin);
   addLastBackupCommand(admin);
   addMailCommand(admin);
   addAlertsCommand(admin);

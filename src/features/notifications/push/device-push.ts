@@ -1,5 +1,5 @@
 import type { ChatContext } from '../../../chat/context/chat-context.js';
-import { readRow, readRows } from '../../../chat/store-access/read-rows.js';
+import { read, readRow, readRows } from '../../../chat/store-access/read-rows.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { PushPayload } from '../../../model/push-payload.js';
 import { encodePayload } from './encode-payload.js';
@@ -31,6 +31,21 @@ export class DevicePush {
       if (session && session.record.expireTime > now()) devices.push({ ...row.record, accountId, sessionId });
     }
     return devices.sort((a, b) => b.createTime - a.createTime).slice(0, maxDevices);
+  }
+
+  /** The accounts for which `devices` would return any. It needs two reads for hundreds of accounts. */
+  async withDevice(accountIds: readonly string[]): Promise<ReadonlySet<string>> {
+    if (!this.services) return new Set();
+    const { store, now } = this.context;
+    const subscriptions = await read(
+      store,
+      accountIds.map((id) => pushTables.subscription.range(id)),
+    );
+    const sessions = await read(
+      store,
+      subscriptions.flat().map(({ parts }) => tables.session.at(...parts)),
+    );
+    return new Set(sessions.flatMap((row) => (row && row.record.expireTime > now() ? [row.parts[0]] : [])));
   }
 
   /** Drops a text that is too large, and removes a subscription that is gone. */

@@ -36,7 +36,7 @@ export function MissingPeople() {
   return (
     <p className={styles.missing}>
       {runs ? (
-        <LinkedText text={t('finding.inviteThem')} href={formatRoute({ page: 'admin' })} />
+        <LinkedText text={t('finding.inviteThem')} href={formatRoute({ page: 'admin', part: 'accounts' })} />
       ) : (
         t('finding.needInvitation')
       )}

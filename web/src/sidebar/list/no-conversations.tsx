@@ -36,7 +36,7 @@ export function NoConversations() {
       {isOwner && isNarrow && <FirstStepsOffer />}
       {isOwner && (
         <p className={styles.owner}>
-          <LinkedText text={t('menus.ownerHint')} href={formatRoute({ page: 'admin' })} />
+          <LinkedText text={t('menus.ownerHint')} href={formatRoute({ page: 'admin', part: 'accounts' })} />
         </p>
       )}
       <p className={styles.title}>{t('menus.noConversations')}</p>

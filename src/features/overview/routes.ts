@@ -1,0 +1,21 @@
+import { timestampFromMs } from '@bufbuild/protobuf/wkt';
+import { AdminService } from '../../api/holdfast/v1/admin_pb.js';
+import { admin } from '../../server/auth/policies.js';
+import { unary } from '../../server/rpc/route.js';
+import type { Routes } from '../../server/rpc/route.js';
+import type { Overview } from './overview.js';
+
+const { method } = AdminService;
+
+export const overviewRoutes: Routes<{ readonly overview: Overview }> = [
+  // It reads all accounts, so an overloaded node may refuse it.
+  unary(method.getOverview, 'long', { ...admin, priority: 'ordinary' }, async (call, _, actor) => {
+    const { manualBackupTime, lastDrill, unreachable, ...outageAlerts } = await call.chat.overview.get(actor);
+    return {
+      ...outageAlerts,
+      ...(manualBackupTime !== undefined && { manualBackupTime: timestampFromMs(manualBackupTime) }),
+      ...(lastDrill && { lastDrill: { ...lastDrill, createTime: timestampFromMs(lastDrill.createTime) } }),
+      unreachable: { ...unreachable, usernames: [...unreachable.usernames] },
+    };
+  }),
+];

@@ -1,0 +1,28 @@
+import { conditionKey } from '../../../src/client/rules/conditions.js';
+import type { ClusterCondition } from '../../../src/client/types.js';
+import { t } from '../i18n/translate.js';
+import { manualOrigin } from '../session/service-addresses.js';
+import { useSession } from '../session/session-context.js';
+import { ManualText } from '../ui/text/manual-text.js';
+import styles from './condition-list.module.css';
+
+/** Health conditions with their remedies. Servers write both in English. */
+export function ConditionList({ conditions }: { readonly conditions: readonly ClusterCondition[] }) {
+  const origin = manualOrigin(useSession().session.client);
+  if (conditions.length === 0) return null;
+  return (
+    <ul className={styles.list} aria-label={t('overview.titles.conditions')}>
+      {conditions.map((condition) => (
+        <li key={conditionKey(condition)} className={styles.condition} data-severity={condition.severity}>
+          <p className={styles.severity}>{t(`overview.states.${condition.severity}`)}</p>
+          <p className={styles.message} lang="en" dir="ltr">
+            <ManualText text={condition.message} origin={origin} />
+          </p>
+          <p className={styles.remedy} lang="en" dir="ltr">
+            <ManualText text={condition.remedy} origin={origin} />
+          </p>
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -201,6 +201,19 @@ it('raises a condition if nobody can be notified, until somebody dismisses the n
   expect(conditions()).toEqual([]);
 });
 
+it('ends the condition once every message that went unnoticed has been acknowledged', async () => {
+  const { chat, cat, dan, id, send, event, round, conditions } = await start();
+  const seqs = [event.seq ?? 0, (await send('@cat the second pump too')).seq];
+  for (const seq of seqs) await chat.notices.tell([dan.accountId], { ...event, id: String(seq), seq });
+  for (const seq of seqs) {
+    await round();
+    expect(conditions()).toEqual(['PAGE_UNNOTICED']);
+    await chat.urgent.acknowledge(cat, { conversationId: id, seq });
+  }
+  await round();
+  expect(conditions()).toEqual([]);
+});
+
 it('waits for the end of quiet hours, unless urgent messages come through them', async () => {
   const { chat, clock, ann, event, pushes, round } = await start();
   await chat.quiet.update(ann, { until: clock.now + hour, urgent: true });

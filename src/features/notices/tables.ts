@@ -33,6 +33,9 @@ export type NoticeOutcomeRecord = {
   readonly kind: string;
   readonly state: 'sending' | 'unreached' | 'reached';
   readonly time: Time;
+  /** The messages that the notices are about. None if that is unknown, or if there are too many. */
+  readonly conversationId: string;
+  readonly seqs: readonly number[];
 };
 
 export const noticeTables = {
@@ -71,11 +74,18 @@ export const noticeTables = {
   }),
   outcome: defineTable({
     key: keyIn.service<[subject: string]>('nto'),
-    record: defineRecord<NoticeOutcomeRecord>('outcome of a notice', 1, {
-      kind: text,
-      state: oneOf('sending', 'unreached', 'reached'),
-      time: number,
-    }),
+    record: defineRecord<NoticeOutcomeRecord>(
+      'outcome of a notice',
+      2,
+      {
+        kind: text,
+        state: oneOf('sending', 'unreached', 'reached'),
+        time: number,
+        conversationId: text,
+        seqs: listOf(number),
+      },
+      { conversationId: { since: 2, before: '' }, seqs: { since: 2, before: [] } },
+    ),
     sinceSchema: 7,
   }),
 };

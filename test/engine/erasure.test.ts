@@ -160,6 +160,9 @@ it('notices only real deletions, and says what keeps it from erasing', async () 
   others.pop();
   clock.now += hour;
   await overdue('because etcd has not purged');
+  const listing = vi.spyOn(MemberFolder.prototype, 'logFiles').mockRejectedValue(new Error('EACCES'));
+  await overdue("because etcd's files or erasure.json cannot be read");
+  listing.mockRestore();
 
   const member = join(dataOf('node1'), 'member');
   await writeFile(join(member, 'snap', 'tmp456'), 'BEING RECEIVED');

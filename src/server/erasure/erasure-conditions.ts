@@ -1,3 +1,4 @@
+import { nodeName } from '../health/conditions.js';
 import type { Condition } from '../health/conditions.js';
 
 const manual = 'See "When deleted data leaves the disk" in docs/admin/storage.md.';
@@ -14,7 +15,7 @@ export function erasureOverdue(nodeId: string, place: string, obstacle: string |
 export function indexNotErased(nodeId: string): Condition {
   return {
     ...{ id: 'INDEX_NOT_ERASED', severity: 'warning', nodeId },
-    message: 'The search index cannot be updated, so it may still contain words from deleted messages.',
+    message: `The search index on ${nodeName(nodeId)} cannot be updated, so it may still contain words from deleted messages.`,
     remedy: 'Fix the cause shown in the log, or stop the server and empty its "search" folder.',
   };
 }
@@ -22,7 +23,7 @@ export function indexNotErased(nodeId: string): Condition {
 export function filesNotErased(nodeId: string, jobs: readonly string[]): Condition {
   return {
     ...{ id: 'FILES_NOT_ERASED', severity: 'warning', nodeId },
-    message: `Packs and uploaded files may still contain deleted data, because these background jobs keep failing: ${jobs.join(', ')}.`,
+    message: `Packs and uploaded files may still contain deleted data, because these background jobs keep failing on ${nodeName(nodeId)}: ${jobs.join(', ')}.`,
     remedy: `Fix the cause shown in the log. Erasure then resumes automatically. ${manual}`,
   };
 }
@@ -31,7 +32,7 @@ export function filesNotErased(nodeId: string, jobs: readonly string[]): Conditi
 export function oldCopyKept(nodeId: string, names: readonly string[]): Condition {
   return {
     ...{ id: 'OLD_COPY_KEPT', severity: 'warning', nodeId },
-    message: `The data folder contains old copies of the data, and deleted messages are never erased from them: ${names.join(', ')}.`,
+    message: `The data folder on ${nodeName(nodeId)} contains old copies of the data, and deleted messages are never erased from them: ${names.join(', ')}.`,
     remedy: `Delete them once you have a newer backup, or move them to your backups. ${manual}`,
   };
 }

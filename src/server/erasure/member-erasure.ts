@@ -4,6 +4,7 @@
 // 2. The database: once its file shows a compaction past the deletion, a defragmentation drops the free pages.
 // 3. The log: the node commits padding until etcd has purged every log file that existed at the deletion.
 import type { Logger } from 'pino';
+import { EtcdError } from '../../cluster/etcd-client/etcd-error.js';
 import type { Engine } from '../../cluster/etcd-supervisor/engine.js';
 import { memberStatus } from '../../cluster/etcd-supervisor/member-status.js';
 import type { MemberStatus } from '../../cluster/etcd-supervisor/member-status.js';
@@ -12,6 +13,7 @@ import type { JobObserver } from '../../platform/jobs/job.js';
 import { dataPrefix } from '../../storage/etcd/etcd-store.js';
 import { Keyspace } from '../../storage/etcd/keyspace.js';
 import { encodePadding, nothingDeletedKey } from '../../storage/etcd/txn-codec.js';
+import { StoreError } from '../../storage/kv/store-error.js';
 import type { Condition } from '../health/conditions.js';
 import { erasureOverdue } from './erasure-conditions.js';
 import { ErasureLedger } from './erasure-ledger.js';
@@ -33,6 +35,10 @@ const steps = {
   compaction: 'the history has not been compacted yet (a running backup can delay this)',
   turn: 'defragmentation is waiting for the other nodes',
   purge: 'etcd has not purged its old log files yet',
+};
+const failures = {
+  member: 'its etcd member cannot reach a majority, is rejecting writes, or is failing',
+  files: "etcd's files or erasure.json cannot be read or changed",
 };
 const stepTimeout = 3_600_000;
 const places = ['database', 'log'] as const;
@@ -86,9 +92,12 @@ export class MemberErasure {
       interval: this.pace.poll,
       run: async () => this.run(),
       onError: (err) => {
-        const obstacle = 'its etcd member cannot reach a majority, is rejecting writes, or is failing';
+        // Other parts report an etcd that does not respond. Nobody else knows of an error in these files.
+        const isOutage = err instanceof EtcdError || err instanceof StoreError;
+        const obstacle = isOutage ? failures.member : failures.files;
+        const level = !isOutage && this.obstacles.log !== obstacle ? 'warn' : 'debug';
         this.obstacles = { database: obstacle, log: obstacle };
-        options.logger.debug({ err }, 'the erasure of deleted data was interrupted');
+        options.logger[level]({ err }, `deleted data cannot be erased now, because ${obstacle}`);
       },
     });
   }
@@ -114,15 +123,12 @@ export class MemberErasure {
   }
 
   private async run(): Promise<void> {
-    const { engine, now, logger } = this.options;
+    const { engine, now } = this.options;
     const ledger = (this.ledger ??= await ErasureLedger.read(engine.folder.path));
     ledger.limitTimes(now());
+    // Its failure must not hold up the rest, but fails the run.
+    const [removal] = await Promise.allSettled([this.folder.removeAbandoned(now())]);
     try {
-      await this.folder
-        .removeAbandoned(now())
-        .catch((err: unknown) =>
-          logger.warn({ err }, "could not remove etcd's leftover files, which may contain deleted data"),
-        );
       const status = await memberStatus(engine.client, this.call);
       await this.noteDatabaseFile(ledger, status);
       await this.noteDeletions(ledger, status);
@@ -136,8 +142,9 @@ export class MemberErasure {
     } finally {
       const isLate = places.some((place) => this.hasWaited(place, 'promised'));
       this.lateSince = isLate ? (this.lateSince ?? now()) : undefined;
-      await ledger.save().catch((err: unknown) => logger.debug({ err }, 'erasure.json could not be written'));
+      await ledger.save();
     }
+    if (removal.status === 'rejected') throw removal.reason;
   }
 
   private async noteDatabaseFile(ledger: ErasureLedger, { revision }: MemberStatus): Promise<void> {

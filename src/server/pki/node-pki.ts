@@ -19,7 +19,7 @@ import type { NodeState } from './member-outages.js';
 import { MemberRestarter } from './member-restarter.js';
 import type { Census, KeyedMember, NodeKeys } from './node-keys.js';
 import { reissue } from './reissue.js';
-import { findRestartObstacle, rotationWaiting } from './rotation-obstacles.js';
+import { findRestartObstacle, rotationDue, rotationWaiting } from './rotation-obstacles.js';
 
 /** Milliseconds between runs. */
 const intervals = { steady: 2_000, rotating: 250, failing: 1_000 };
@@ -79,6 +79,7 @@ export class NodePki {
   private wait:
     | { readonly since: number; readonly condition: Condition; readonly isOwn: boolean }
     | undefined;
+  private due: Condition | undefined;
   private lastWarning = '';
   private beginning: Promise<void> | undefined;
 
@@ -117,7 +118,8 @@ export class NodePki {
   }
 
   get conditions(): Condition[] {
-    return this.lastingWait?.isOwn ? [this.lastingWait.condition] : [];
+    if (this.lastingWait?.isOwn) return [this.lastingWait.condition];
+    return this.due ? [this.due] : [];
   }
 
   /** Call this before the member starts, because the other members refuse a certificate that has expired or names another host. */
@@ -254,6 +256,8 @@ export class NodePki {
 
   private note(census: Census): void {
     this.listed = census.members;
+    const isDue = !this.current && census.strays.length > 0 && this.rotation.isInCharge(census);
+    this.due = isDue ? rotationDue(this.dependencies.nodeId, census.strays) : undefined;
     const obstacle =
       this.rotation.findObstacle(this.current, census) ?? this.rotation.findStall(this.current, census);
     this.wait = obstacle && {

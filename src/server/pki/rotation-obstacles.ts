@@ -75,6 +75,15 @@ export function unexplainedStall(names: readonly string[]): Obstacle {
   };
 }
 
+/** A rotation that is about to begin by itself. */
+export function rotationDue(nodeId: string, strays: readonly string[]): Condition {
+  return {
+    ...{ id: 'CA_ROTATION_DUE', severity: 'warning', nodeId },
+    message: `A certificate authority (CA) rotation is due. Until it has finished, the Raft ports accept the certificate of ${strays.join(', and of ')}.`,
+    remedy: `Keep all nodes running, and it starts by itself. To start it now, run ${byHand}.`,
+  };
+}
+
 /** `strays`: empty once the rotation has begun. */
 export function rotationWaiting(nodeId: string, strays: readonly string[], obstacle: Obstacle): Condition {
   const exposure =

@@ -14,7 +14,7 @@ const byFolder = {
     ...['public-url', 'registration', 'rewind', 'suspension', 'team-layout', 'teams', 'without-a-node'],
     ...['wrong-turns'],
   ],
-  'test/cli': ['cluster', 'init-join', 'node-move', 'node-token'],
+  'test/cli': ['cluster', 'conditions', 'init-join', 'node-move', 'node-token'],
   'test/engine': ['maintenance', 'moving', 'other-cluster'],
   'test/hosts': [
     ...[

@@ -9,8 +9,6 @@ import type { TlsMaterial } from './tls-files.js';
 
 /** Milliseconds between checks of the files. A change is used once two checks in a row find the same files. */
 const lookInterval = 1_000;
-/** Milliseconds between checks of the expiry date. */
-const expiryInterval = 12 * 3_600_000;
 const day = 86_400_000;
 /** Days before the expiry from which the log has a warning. */
 const soon = 30;
@@ -27,7 +25,7 @@ export type PortCertificates = {
  */
 export class Certificates {
   private readonly listeners = new Set<(material: TlsMaterial) => void>();
-  private readonly jobs: Job[] = [];
+  private job: Job | undefined;
   private reloading: Promise<void> = Promise.resolve();
 
   private constructor(
@@ -74,7 +72,7 @@ export class Certificates {
 
   /** Does not wait for a check, because the disk may hang. Idempotent. */
   close(): void {
-    for (const job of this.jobs) void job.close();
+    void this.job?.close();
     this.listeners.clear();
   }
 
@@ -113,17 +111,9 @@ export class Certificates {
       }
       seen = state;
     };
-    const { section } = this;
-    this.jobs.push(
-      new Job({ name: `${section}_reload`, observer, interval: lookInterval, fixedRate: true, run: look }),
-      new Job({
-        name: `${section}_expiry`,
-        observer,
-        interval: expiryInterval,
-        run: () => this.tellExpiry(),
-      }),
-    );
-    for (const job of this.jobs) job.start();
+    const name = `${this.section}_reload`;
+    this.job = new Job({ name, observer, interval: lookInterval, fixedRate: true, run: look });
+    this.job.start();
   }
 
   /** Warns if others can read the key file, because they could impersonate this node. */
@@ -138,6 +128,7 @@ export class Certificates {
     }
   }
 
+  /** Names the file as it is loaded. After that, a health condition watches the date. */
   private tellExpiry(): void {
     const { until } = this.used;
     const { cert } = this.files;

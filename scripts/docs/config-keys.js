@@ -46,7 +46,10 @@ export const configKeys = {
       'never serve an empty database. A cluster node waits for a [restore](backup.md#restore) or import, and a single server refuses to start',
       '`false`',
     ],
-    backup: ['[scheduled backups](scheduled-backups.md)', 'off'],
+    backup: [
+      '[scheduled backups](scheduled-backups.md), or `false` for none',
+      '[daily snapshots](daily-snapshots.md)',
+    ],
     search: 'turn on search on this server and maintain a [search index](storage.md#search-index)',
     retention: ['[how long messages are kept](storage.md#retention)', 'forever'],
     packing: ['[compression of old messages](storage.md#packing)', 'on'],

@@ -24,6 +24,7 @@ import { clearLastExit, writeLastExit } from './process/last-exit.js';
 import { createLogger } from './process/logger.js';
 import { RecentLog } from './process/recent-log.js';
 import { StartError } from './process/start-error.js';
+import { removeSnapshots } from './scheduled-backups/daily-snapshots.js';
 import { HoldfastServer } from './server.js';
 
 export { serveExitStatus } from './process/exit-status.js';
@@ -69,6 +70,14 @@ export async function serve(options: ServeOptions): Promise<void> {
     await serveWith(config, options, logger, recentLog, alerts);
   } catch (error) {
     await writeLastExit(folderOf(config), error);
+    // No server would ever expire them.
+    if (error instanceof EngineError && error.code === 'REMOVED')
+      await removeSnapshots(config).catch((err: unknown) =>
+        logger.error(
+          { err },
+          'this node was removed from the cluster, but could not delete its daily snapshots',
+        ),
+      );
     if (error instanceof EngineError && error.code === 'REMOVED' && config.cluster?.managed)
       await new PkiFolder(join(config.serverData, config.cluster.nodeId))
         .removeAuthorities()
@@ -284,8 +293,9 @@ async function banner(
     registrationOf(server),
     ownerLink === undefined ? ownerHint(server, words) : ownerLines(ownerLink),
   ]);
+  const snapshots = server.scheduledBackups.isLocal ? bannerTexts().dailySnapshots : '';
   const where = (data: string) =>
-    `  gRPC  ${listening.server}${(config.tls ?? config.acme) ? '  with TLS' : ''}\n  web   ${listening.web}\n  data  ${data}\n${registration === 'open' ? openLine(words) : ''}${owner}Stop it with Ctrl-C.\n`;
+    `  gRPC  ${listening.server}${(config.tls ?? config.acme) ? '  with TLS' : ''}\n  web   ${listening.web}\n  data  ${data}\n${snapshots}${registration === 'open' ? openLine(words) : ''}${owner}Stop it with Ctrl-C.\n`;
   const texts = bannerTexts();
   if (!config.cluster) return `${texts.single}\n${where(config.serverData)}`;
   const { nodeId, peers } = config.cluster;

@@ -371,6 +371,7 @@ export class HoldfastServer implements ServerContext {
   private async serve(): Promise<void> {
     const opened = await this.startStore();
     this.acme?.start(opened, this.cluster.clock.now);
+    await this.scheduledBackups.prepare(opened);
     this.gate = await this.awaitData(opened);
     const store = this.gate ?? opened;
     const contents = this.contents ?? (await this.backend.openBlobs(this.turns));

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { tables } from '../../src/chat/tables/tables.js';
 import { manifestPath } from '../../src/data/repository/layout.js';
 import { chooseSnapshot, listSnapshots, manifestNames } from '../../src/data/repository/list-snapshots.js';
+import { RefusedDelete } from '../../src/data/repository/repository-error.js';
 import { retained } from '../../src/data/repository/retention.js';
 import { day, snapshotBefore } from '../../src/data/repository/series.js';
 import { verifySnapshot } from '../../src/data/repository/verify-snapshot.js';
@@ -232,4 +233,16 @@ it('a converted service takes over at once, also after some deletions', async ()
   expect(await chooseSnapshot(target)).toMatchObject({ snapshot: { name }, warning: undefined });
   await run(cluster, target, 20);
   await expectOnly(target, await run(cluster, target, 20));
+});
+
+it('reports a target that refuses to delete, and catches up once its retention period has passed', async () => {
+  const [source, target] = [await newSource(), new MemoryTarget()];
+  const remove = target.remove.bind(target);
+  target.remove = async (name) => Promise.reject(new RefusedDelete(`keeps ${name}`));
+  const first = await run(source, target);
+  await source.addMessages('first', 1, 1);
+  await expect(run(source, target, 1)).rejects.toThrow(`keeps ${manifestPath(first)}`);
+  await expectAllWhole(target);
+  target.remove = remove;
+  await expectOnly(target, await run(source, target, 1));
 });

@@ -10,7 +10,7 @@ import { signInTables } from '../../src/features/single-sign-on/tables.js';
 import { acmeTables } from '../../src/server/acme/acme-tables.js';
 import { carryOver } from '../../src/server/recovery/carry-over.js';
 import { takeInventory } from '../../src/server/recovery/inventory.js';
-import { lostText, replaceLostPacks } from '../../src/server/recovery/lost-packs.js';
+import { lostText, replaceLostPacks } from '../../src/server/backup/lost-packs.js';
 import { BlobError } from '../../src/storage/blobs/blob-store.js';
 import type { Key, Store } from '../../src/storage/kv/store.js';
 import { LmdbMoment } from '../../src/storage/lmdb/lmdb-moment.js';

@@ -53,6 +53,14 @@ export const storeTables = {
       secret: kinds.bytes,
     }),
   }),
+  /** Whether this installation takes daily snapshots by default, and when it first started. Missing: it doesn't. */
+  dailySnapshots: defineTable({
+    key: keyIn.store('daily-snapshots'),
+    record: defineRecord<{ readonly enabled: boolean; readonly since: Time }>('default of snapshots', 1, {
+      enabled: kinds.flag,
+      since: number,
+    }),
+  }),
   /** The last request to yield. Only its change in the feed counts (forwarding/writer-coordinator.ts). */
   yieldRequest: defineTable({
     key: keyIn.store('yield'),

@@ -1,4 +1,6 @@
+import { FolderTarget } from '../../data/repository/folder-target.js';
 import { chooseSnapshot, listSnapshots } from '../../data/repository/list-snapshots.js';
+import { readLocalKey } from '../../data/repository/local-key.js';
 import type { SnapshotInfo } from '../../data/repository/manifest.js';
 import { readSnapshot } from '../../data/repository/read-snapshot.js';
 import { RepositoryError } from '../../data/repository/repository-error.js';
@@ -23,6 +25,8 @@ type Reading = Omit<BackupFileOptions, 'identities'> & { readonly onWarning: (wa
 export type BackupSource = {
   /** Reads the plain text from its start. */
   readonly open: () => AsyncIterable<Uint8Array>;
+  /** Whether the snapshots of a repository can be decrypted. */
+  readonly hasKey?: boolean;
   /** Undefined for a file. */
   readonly repository?: { readonly target: Target; readonly snapshot: SnapshotInfo };
   /** What the same command may have chosen before, newest first. */
@@ -48,6 +52,7 @@ export async function withBackupSource<T>(
       '--snapshot only works with a folder or bucket that contains scheduled backups',
     );
   const identities = await readIdentities(identity, signal);
+  if (target instanceof FolderTarget) identities.push(...(await readLocalKey(target)));
   if (target) return withSnapshot(target, identities, options, use);
   const file = await openBackupFile(source, { ...options, identities });
   try {
@@ -83,7 +88,12 @@ async function withSnapshot<T>(
       .reverse();
   try {
     const listEarlier = wanted === undefined ? listOthers : undefined;
-    return await use({ open: () => read(snapshot), repository: { target, snapshot }, listEarlier });
+    return await use({
+      open: () => read(snapshot),
+      repository: { target, snapshot },
+      hasKey: identities.length > 0,
+      listEarlier,
+    });
   } catch (cause) {
     if (!isDamage(cause)) throw cause;
     const { snapshots } = await listSnapshots(target).catch(() => ({ snapshots: [] }));

@@ -110,7 +110,7 @@ export function unreadable(path: string, cause: unknown): CliError {
 export function incomplete(what: string): CliError {
   return new CliError(
     exitStatus.incomplete,
-    `${what} could not be read, so the affected files won't open on a server restored from this copy. ` +
+    `${what} could not be read, so the affected files or old messages will be missing on a server restored from this copy. ` +
       'Check the bucket, or the "files" folder in the data folder. In a cluster, also make sure that this node is running, and wait until "holdfast status" shows no files left to copy. Then run this command again.',
   );
 }

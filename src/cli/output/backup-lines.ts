@@ -3,8 +3,12 @@ import type { BackupSchedule } from '../../client/types.js';
 import { localTime } from './lines.js';
 import { terminalOr } from './terminal-or.js';
 
+export const localSnapshotsNote =
+  "Daily snapshots are kept in the data folder. They don't replace an off-site backup (docs/admin/scheduled-backups.md).";
+
 export function backupScheduleLines(schedule: BackupSchedule | undefined): string[] {
   if (!schedule) return [];
+  if (schedule.local) return [localSnapshotsNote, ...snapshotLines(schedule)].map((line) => printable(line));
   const { target, overdue, failures, runningOn, lastSuccess: good, lastFailure: bad } = schedule;
   const time = localTime(schedule.nextTime);
   const due = overdue
@@ -26,6 +30,24 @@ export function backupScheduleLines(schedule: BackupSchedule | undefined): strin
       `${failures > 0 ? 'The last' : 'An earlier'} attempt failed ${localTime(bad.time)}${on(bad.nodeId)}: ${bad.error}`,
     );
   return lines.map((line) => printable(line));
+}
+
+function snapshotLines({
+  target,
+  nextTime,
+  failures,
+  lastSuccess: good,
+  lastFailure: bad,
+}: BackupSchedule): string[] {
+  return [
+    ...(good
+      ? [`The last snapshot was made on ${localTime(good.time)}${on(good.nodeId)}: ${good.snapshot}`]
+      : []),
+    `The next snapshot to ${target} is due ${localTime(nextTime)}.`,
+    ...(bad && failures > 0
+      ? [`The last attempt failed ${localTime(bad.time)}${on(bad.nodeId)}: ${bad.error}`]
+      : []),
+  ];
 }
 
 function on(nodeId: string): string {

@@ -28,7 +28,7 @@ const counts = z.strictObject({
   sessions: count,
   /** Missing if there are none, like the next one. */
   files: count.optional(),
-  /** Number of pieces of files whose content could not be read. */
+  /** Number of pieces of files, and of packs, whose content could not be read. */
   unreadable: count.optional(),
 });
 
@@ -46,7 +46,7 @@ export const backupEntry = z.tuple([z.base64(), z.base64()]);
 
 /**
  * In version 2, the entry of a piece (`PieceRecord`) is followed by its blocks, each a line with a text in base64; or
- * by one line `null` if its content could not be read.
+ * by one line `null` if its content could not be read. The same holds for a pack, in both versions.
  */
 export const backupBlock = z.base64().nullable();
 

@@ -50,7 +50,7 @@ export class BackupTally {
     this.packed = { id, last };
   }
 
-  /** Counts a piece whose content could not be read. */
+  /** Counts a piece or a pack whose content could not be read. */
   addUnreadable(): void {
     this.counts.unreadable = (this.counts.unreadable ?? 0) + 1;
   }

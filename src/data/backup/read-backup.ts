@@ -3,6 +3,7 @@ import { tables } from '../../chat/tables/tables.js';
 import { newestSchema } from '../../chat/store-access/schema.js';
 import type { Key } from '../../storage/kv/store.js';
 import { readLines, truncated } from '../store-io/line-reader.js';
+import { MissingContent } from '../store-io/missing-content.js';
 import { TransferError, damaged } from '../store-io/transfer-error.js';
 import { backupParts, kindOf, recordOf } from './backup-kind.js';
 import type { BackupKind } from './backup-kind.js';
@@ -31,7 +32,11 @@ export type BackupEntry = {
   readonly content?: readonly Uint8Array[];
 };
 
-export type CheckedBackup = { readonly header: BackupHeader; readonly trailer: BackupTrailer };
+export type CheckedBackup = {
+  readonly header: BackupHeader;
+  readonly trailer: BackupTrailer;
+  readonly missing: MissingContent;
+};
 
 const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 const order: readonly unknown[] = backupParts;
@@ -44,6 +49,7 @@ export async function* readBackup(
   chunks: AsyncIterable<Uint8Array>,
 ): AsyncGenerator<BackupEntry, CheckedBackup> {
   const tally = new BackupTally();
+  const missing = new MissingContent();
   let header: BackupHeader | undefined;
   let trailer: BackupTrailer | undefined;
   let last: BackupEntry | undefined;
@@ -61,9 +67,10 @@ export async function* readBackup(
       tally.add(bytes);
       const block = readBlock(value, number);
       if (block) piece.blocks.push(block);
-      else if (piece.entry.kind.table === packTables.pack)
-        throw damaged(number, 'is missing packed messages');
-      else tally.addUnreadable();
+      else {
+        tally.addUnreadable();
+        missing.add(piece.entry);
+      }
       const { entry, blocks, size } = piece;
       const length = blocks.reduce((sum, one) => sum + one.length, 0);
       if (length > size) throw damaged(number, "has more content than the file's declared size");
@@ -86,7 +93,7 @@ export async function* readBackup(
     }
   }
   if (!header || !trailer || piece) throw truncated();
-  return { header, trailer };
+  return { header, trailer, missing };
 }
 
 /** Reads a backup to its end. Throws TransferError if it is damaged or incomplete. */

@@ -101,7 +101,8 @@ async function writeEntries(
     line = entry.line;
     const { key, value, kind, content } = entry;
     if (kind.table === packTables.pack) {
-      commits.add({ key, value: await restorePack(contents, value, content ?? []) });
+      // `finish` has to replace a pack that was lost before the backup.
+      commits.add({ key, value: content ? await restorePack(contents, value, content) : value });
       continue;
     }
     if (content && contents) await putContent(contents, value, content);

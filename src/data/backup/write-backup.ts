@@ -8,6 +8,7 @@ import { readSchema } from '../../chat/store-access/schema.js';
 import type { BlobStore, Chunk } from '../../storage/blobs/blob-store.js';
 import type { Moment } from '../../storage/kv/moment.js';
 import { orHistoryLost } from '../store-io/history-lost.js';
+import type { MissingContent } from '../store-io/missing-content.js';
 import { MomentReader, corrupt } from '../store-io/moment-reader.js';
 import { orPackMissing, packBlocks } from '../store-io/pack-content.js';
 import { requireLost } from '../store-io/require-lost.js';
@@ -33,6 +34,8 @@ export type BackupOptions = {
   readonly contents?: Pick<BlobStore, 'read'> | undefined;
   /** Leaves out the content of files, but not packs. Default: false. */
   readonly withoutFiles?: boolean;
+  /** Leaves out lost packs, and adds them and lost files to this. Default: a lost pack fails the backup. */
+  readonly missing?: MissingContent;
   /** Number of entries per read. Default: 500, maximum: 1,000. */
   readonly pageSize?: number;
   /** Stops between two pages. */
@@ -55,7 +58,7 @@ export async function writeBackup(moment: Moment, options: BackupOptions): Promi
 }
 
 async function write(moment: Moment, options: BackupOptions): Promise<BackupTrailer> {
-  const { program, now, wait, pageSize = defaultPageSize, signal, onEntries, contents } = options;
+  const { program, now, wait, pageSize = defaultPageSize, signal, onEntries, contents, missing } = options;
   if (await importUnfinished(moment)) {
     throw new TransferError(
       'UNFINISHED',
@@ -86,10 +89,13 @@ async function write(moment: Moment, options: BackupOptions): Promise<BackupTrai
         if (kind.part !== part) continue;
         await out.add(JSON.stringify([base64(key), base64(value)]), { key, value, kind });
         if (kind.table === packTables.pack)
-          for (const block of await packBlocks(contents, value, wait))
-            await out.add(JSON.stringify(base64(block)));
-        if (withContent && kind.table === tables.piece)
-          await out.addContent(withContent, tables.piece.decode(value), signal);
+          await out.addPack(
+            await (missing?.packBlocks(contents, { key, value }, wait) ?? packBlocks(contents, value, wait)),
+          );
+        if (withContent && kind.table === tables.piece) {
+          const isWhole = await out.addContent(withContent, tables.piece.decode(value), signal);
+          if (!isWhole) missing?.add({ key, value });
+        }
       }
       onEntries?.(entries.length);
     }
@@ -113,21 +119,28 @@ class Output {
     if (this.size >= chunk) await this.flush();
   }
 
-  /** Adds the blocks of a piece. */
+  /** `blocks`: undefined if the pack is lost. */
+  async addPack(blocks: readonly Uint8Array[] | undefined): Promise<void> {
+    if (!blocks) return this.addUnreadable();
+    for (const block of blocks) await this.add(JSON.stringify(base64(block)));
+  }
+
+  /** Adds the blocks of a piece. Returns false if it is lost. */
   async addContent(
     contents: Pick<BlobStore, 'read'>,
     piece: Chunk,
     signal: AbortSignal | undefined,
-  ): Promise<void> {
+  ): Promise<boolean> {
     try {
       for await (const block of contents.read(piece, 0, piece.size)) {
         signal?.throwIfAborted();
         await this.add(JSON.stringify(base64(block)));
       }
+      return true;
     } catch (error) {
       requireLost(error);
-      await this.add('null');
-      this.tally.addUnreadable();
+      await this.addUnreadable();
+      return false;
     }
   }
 
@@ -136,6 +149,11 @@ class Output {
     this.waiting.push(`${JSON.stringify(trailer)}\n`);
     await this.flush();
     return trailer;
+  }
+
+  private async addUnreadable(): Promise<void> {
+    await this.add('null');
+    this.tally.addUnreadable();
   }
 
   private async flush(): Promise<void> {

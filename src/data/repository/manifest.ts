@@ -35,6 +35,8 @@ const summary = z.object({
   /** Only the first characters of each: with a whole public key, anybody could write a snapshot. */
   recipients: z.array(z.string()),
   counts: backupTrailer.shape.counts,
+  /** How many of `counts.unreadable` are packs. Missing if none are. */
+  lostPacks: count.optional(),
   objects: count,
   /** Size of all its objects, including those that it shares. */
   bytes: count,

@@ -33,6 +33,13 @@ export class RepositoryError extends Error {
   }
 }
 
+/** The target works, but keeps this file, at least for now. */
+export class RefusedDelete extends RepositoryError {
+  constructor(message: string, options?: { cause?: unknown }) {
+    super('TARGET', message, options);
+  }
+}
+
 /** Whether the error is about a stored file, so that another attempt to read the file would fail too. */
 export function isUnreadable(error: unknown): error is RepositoryError {
   return error instanceof RepositoryError && error.code !== 'TARGET';

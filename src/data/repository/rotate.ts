@@ -4,10 +4,10 @@ import { manifestPath, parseManifestPath, parseObjectPath, seriesOf, timeOfName 
 import { manifestNames } from './list-snapshots.js';
 import { readManifest } from './manifest.js';
 import type { Manifest, SnapshotInfo } from './manifest.js';
-import { RepositoryError, isUnreadable } from './repository-error.js';
+import { RefusedDelete, RepositoryError, isUnreadable } from './repository-error.js';
 import { retained, spanOf } from './retention.js';
 import type { Retention } from './retention.js';
-import { listMarkers, liveRuns, putMarker } from './run-marker.js';
+import { isFinal, listMarkers, liveRuns, putMarker } from './run-marker.js';
 import type { RunMarker } from './run-marker.js';
 import { day, furthest, inSeries, newestOfEachSeries, outlasts, replaces } from './series.js';
 import type { Target } from './target.js';
@@ -51,15 +51,17 @@ export async function rotate(target: Target, options: RotateOptions): Promise<Ro
     if (!manifest) continue;
     const { snapshot, objects } = manifest;
     snapshots.push(snapshot);
-    // As long as a snapshot has a marker, its writer may withdraw it.
-    const isFinal = !markers.some(({ name }) => name === snapshot.name);
-    if (isFinal && objects.every(({ path, size }) => sizes.get(path) === size)) good.push(snapshot);
+    if (isFinal(markers, snapshot.name) && objects.every(({ path, size }) => sizes.get(path) === size))
+      good.push(snapshot);
   }
   const own = inSeries(good, series);
   const { dropped, abandonedSeries } = chooseDropped(snapshots, own, retention);
-  for (const { name } of dropped) await target.remove(manifestPath(name));
+  let refusal: RefusedDelete | undefined;
+  // Oldest first: if a retention period protects one snapshot, it protects the later ones too.
+  for (const { name } of dropped) refusal ??= await tryRemove(target, manifestPath(name));
   await revokeRuns(target, markers, good, now());
   const freed = await sweep(target, sizes, signal);
+  if (refusal) throw refusal;
   return { removedSnapshots: dropped.map(({ name }) => name), abandonedSeries, ...freed };
 }
 
@@ -79,6 +81,7 @@ function chooseDropped(
     ...furthest(good),
     // Objects of another series, or for other recipients, cannot be reused, and may be the last copy of a lost file.
     ...(newest.counts.unreadable ? newestOfEachScope(all) : []),
+    ...(newest.lostPacks ? beforeLosses(own, newest.lostPacks) : []),
   ]);
   // The number of runs keeps a jump of the clock from ending another series.
   const isEstablished = newest.sequence >= Math.max(retention.last ?? 0, minRuns);
@@ -101,6 +104,31 @@ function newestOfEachScope(all: readonly SnapshotInfo[]): Iterable<SnapshotInfo>
   ).values();
 }
 
+/**
+ * The last snapshot before each of the losses that the newest one suffers from. It may have the lost messages in an
+ * earlier version of their pack. `series`: newest first.
+ */
+function beforeLosses(series: readonly SnapshotInfo[], lost: number): SnapshotInfo[] {
+  const found: SnapshotInfo[] = [];
+  let fewest = lost;
+  for (const snapshot of series) {
+    const { lostPacks = 0 } = snapshot;
+    if (lostPacks < fewest) found.push(snapshot);
+    fewest = Math.min(fewest, lostPacks);
+  }
+  return found;
+}
+
+async function tryRemove(target: Target, path: string): Promise<RefusedDelete | undefined> {
+  try {
+    await target.remove(path);
+    return undefined;
+  } catch (error) {
+    if (error instanceof RefusedDelete) return error;
+    throw error;
+  }
+}
+
 async function revokeRuns(
   target: Target,
   markers: readonly RunMarker[],
@@ -108,12 +136,18 @@ async function revokeRuns(
   now: number,
 ): Promise<void> {
   const live = liveRuns(markers);
-  for (const marker of markers) {
+  let refusal: RefusedDelete | undefined;
+  // A marker that ends a run must outlast the one that started it, or the run would be live again.
+  const oldestFirst = markers.toSorted(
+    (a, b) => a.sequence - b.sequence || Number(b.state === 'started') - Number(a.state === 'started'),
+  );
+  for (const marker of oldestFirst) {
     const isOvertaken = good.some(
       ({ series, sequence }) => series === marker.series && sequence > marker.sequence,
     );
-    if (isOvertaken) await target.remove(marker.path);
-    else if (live.includes(marker) && now - timeOfName(marker.name) > maxRunAge)
+    if (isOvertaken) refusal ??= await tryRemove(target, marker.path);
+    const isLeftOver = isOvertaken ? refusal !== undefined : now - timeOfName(marker.name) > maxRunAge;
+    if (isLeftOver && live.includes(marker))
       // This marker stays, so that a manifest that the run still puts cannot displace the last good one.
       await putMarker(target, marker, 'cancelled');
   }

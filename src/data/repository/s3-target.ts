@@ -1,13 +1,14 @@
+import { createHash } from 'node:crypto';
 import { Readable } from 'node:stream';
 import { setTimeout } from 'node:timers/promises';
 import { retry } from '../../platform/retry/retry.js';
 import { S3Client } from '../../storage/blobs/s3/s3-client.js';
-import { ForeignResponse, isAbsent, messageOf } from '../../storage/blobs/s3/s3-error.js';
+import { ForeignResponse, S3Error, isAbsent, messageOf } from '../../storage/blobs/s3/s3-error.js';
 import { S3Objects } from '../../storage/blobs/s3/s3-objects.js';
 import { S3Retries } from '../../storage/blobs/s3/s3-retries.js';
 import type { S3Settings } from '../../storage/blobs/s3/s3-settings.js';
 import { sha256, slices } from './bytes.js';
-import { RepositoryError } from './repository-error.js';
+import { RefusedDelete, RepositoryError } from './repository-error.js';
 import type { Target, TargetFile } from './target.js';
 
 export type S3TargetOptions = {
@@ -20,6 +21,8 @@ export type S3TargetOptions = {
 
 /** Milliseconds for which a connection can be silent. */
 const timeout = 20_000;
+/** Statuses with which stores refuse to delete an object that a policy or a retention period protects. */
+const refusals = new Set([400, 403, 405, 409]);
 
 /** A repository in a bucket. The prefix is a folder, with or without its last slash. */
 export class S3Target implements Target {
@@ -39,7 +42,8 @@ export class S3Target implements Target {
   }
 
   async put(name: string, bytes: Uint8Array): Promise<void> {
-    const body = { size: bytes.length, hash: sha256(bytes), open: () => Readable.from(slices(bytes)) };
+    const md5 = createHash('md5').update(bytes).digest('base64');
+    const body = { size: bytes.length, hash: sha256(bytes), md5, open: () => Readable.from(slices(bytes)) };
     await this.withRetries('written', () => this.client.call({ method: 'PUT', name, body }));
   }
 
@@ -65,8 +69,17 @@ export class S3Target implements Target {
     } while (token !== undefined);
   }
 
+  /** Names no version. So a bucket with Object Lock hides the object behind a delete marker, and keeps its data. */
   async remove(name: string): Promise<void> {
-    await this.withRetries('written', () => this.objects.delete(name));
+    try {
+      await this.withRetries('written', () => this.objects.delete(name));
+    } catch (error) {
+      const { cause } = error as Error;
+      if (!(cause instanceof S3Error) || !refusals.has(cause.status)) throw error;
+      throw new RefusedDelete(`the bucket ${this.location} refuses to delete ${name}: ${cause.message}`, {
+        cause,
+      });
+    }
   }
 
   private async download(name: string, maxBytes: number): Promise<Buffer> {

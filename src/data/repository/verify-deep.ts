@@ -79,13 +79,18 @@ export async function compareRestored(
   contents: Pick<BlobStore, 'read'>,
 ): Promise<void> {
   const rows = rowsOf(store);
+  /** The conversations with a lost pack, whose rows come before those of its index. */
+  const incomplete = new Set<string>();
   for await (const entry of readBackup(backup)) {
     const { value: row } = await rows.next();
     if (!row || Buffer.compare(row.key, entry.key) !== 0 || !isRestoredValue(entry, row.value))
       throw mismatch(`the row on line ${entry.line}`);
     if (entry.content && !(await isRestoredContent(entry, contents)))
       throw mismatch(`the file on line ${entry.line}`);
-    if (entry.kind.table === packTables.index) await decodeSideRows(row, store, contents);
+    if (entry.kind.table === packTables.pack && !entry.content)
+      incomplete.add(packTables.pack.partsOf(entry.key)[0]);
+    if (entry.kind.table === packTables.index && !incomplete.has(packTables.index.partsOf(entry.key)[0]))
+      await decodeSideRows(row, store, contents);
   }
   if (!(await rows.next()).done) throw mismatch('the number of rows');
 }

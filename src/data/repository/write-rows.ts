@@ -7,9 +7,9 @@ import { backupParts, kindOf, recordOf } from '../backup/backup-kind.js';
 import type { BackupCounts } from '../backup/backup-line.js';
 import { BackupTally } from '../backup/backup-tally.js';
 import type { Tallied } from '../backup/backup-tally.js';
+import type { MissingContent } from '../store-io/missing-content.js';
 import { corrupt } from '../store-io/moment-reader.js';
 import type { MomentReader } from '../store-io/moment-reader.js';
-import { packBlocks } from '../store-io/pack-content.js';
 import { requireLost } from '../store-io/require-lost.js';
 import type { Wait } from '../store-io/retry.js';
 import type { Fingerprinter } from './backup-secret.js';
@@ -25,6 +25,8 @@ export type RowDependencies = {
   readonly watermark: Watermark;
   readonly fingerprint: Fingerprinter;
   readonly writer: ObjectWriter;
+  /** Gets the files and packs that are left out. */
+  readonly missing: MissingContent;
   readonly wait: Wait;
   readonly pace: () => Promise<void>;
   readonly onEntries?: ((count: number) => void) | undefined;
@@ -74,7 +76,7 @@ async function* objectsOf(dependencies: RowDependencies, tally: BackupTally): As
 /** A row has the hashes of its content, so the fingerprint needs no read. */
 function contentOf(
   { key, value, kind }: Tallied,
-  { contents, fingerprint, wait }: RowDependencies,
+  { contents, fingerprint, missing, wait }: RowDependencies,
   tally: BackupTally,
 ): NewObject | undefined {
   if (kind.table !== packTables.pack && kind.table !== tables.piece) return undefined;
@@ -87,9 +89,11 @@ function contentOf(
   if (kind.table === packTables.pack) {
     const pack = packTables.pack.decode(value);
     const whole = { name: pack.fileId, size: sizeOf(pack), hashes: pack.hashes };
-    return object(whole.hashes, whole.size, async () =>
-      verified(whole, await packBlocks(contents, value, wait)),
-    );
+    return object(whole.hashes, whole.size, async () => {
+      const blocks = await missing.packBlocks(contents, { key, value }, wait);
+      if (!blocks) tally.addUnreadable();
+      return blocks && verified(whole, blocks);
+    });
   }
   const chunk = tables.piece.decode(value);
   return object(chunk.hashes, chunk.size, async () => {
@@ -103,6 +107,7 @@ function contentOf(
     } catch (error) {
       requireLost(error);
       tally.addUnreadable();
+      missing.add({ key, value });
       return undefined;
     }
     return verified(chunk, [...slices(bytes)]);

@@ -12,8 +12,8 @@ import type { Moment } from '../../storage/kv/moment.js';
 import { backupFormat, backupVersion } from '../backup/backup-line.js';
 import type { BackupHeader } from '../backup/backup-line.js';
 import { orHistoryLost } from '../store-io/history-lost.js';
+import { MissingContent } from '../store-io/missing-content.js';
 import { MomentReader } from '../store-io/moment-reader.js';
-import { orPackMissing } from '../store-io/pack-content.js';
 import { withRetries } from '../store-io/retry.js';
 import type { Wait } from '../store-io/retry.js';
 import { TransferError } from '../store-io/transfer-error.js';
@@ -27,7 +27,7 @@ import { ObjectWriter, putVerified } from './object-writer.js';
 import type { WriteTotals } from './object-writer.js';
 import { RepositoryError } from './repository-error.js';
 import { findReusable } from './reusable-objects.js';
-import { isLive, listMarkers, liveRuns, markerPath, putMarker, superseded } from './run-marker.js';
+import { finishRun, isLive, listMarkers, liveRuns, markerPath, putMarker, superseded } from './run-marker.js';
 import type { Run } from './run-marker.js';
 import { inSeries } from './series.js';
 import type { Target } from './target.js';
@@ -54,7 +54,11 @@ export type SnapshotOptions = {
   readonly reverifyBytes?: number;
 };
 
-export type WrittenSnapshot = Readonly<WriteTotals> & { readonly snapshot: SnapshotInfo };
+export type WrittenSnapshot = Readonly<WriteTotals> & {
+  readonly snapshot: SnapshotInfo;
+  /** What is lost, and in no earlier snapshot whose objects can be reused. */
+  readonly missing: MissingContent;
+};
 
 /** `earlier`: the snapshots of the series, newest first. */
 type Plan = {
@@ -80,16 +84,22 @@ export async function writeSnapshot(moment: Moment, options: SnapshotOptions): P
     const plan = await planRun(moment, options);
     const { run } = plan;
     await putMarker(target, run, 'started');
-    const { manifest, totals } = await writeObjects(moment, plan, options).catch(async (error: unknown) => {
-      throw await abandon(target, run, error).catch(() => error);
-    });
+    const { manifest, totals, missing } = await writeObjects(moment, plan, options).catch(
+      async (error: unknown) => {
+        throw await abandon(target, run, error).catch(() => error);
+      },
+    );
     const bytes = encodeManifest(manifest);
     await publish(target, run, bytes);
-    // A marker that stays only delays the rotation.
-    await target.remove(markerPath(run, 'started')).catch(() => undefined);
-    return { ...totals, writtenBytes: totals.writtenBytes + bytes.length, snapshot: manifest.snapshot };
+    await finishRun(target, run);
+    return {
+      ...totals,
+      writtenBytes: totals.writtenBytes + bytes.length,
+      snapshot: manifest.snapshot,
+      missing,
+    };
   } catch (cause) {
-    throw orPackMissing(orHistoryLost(cause));
+    throw orHistoryLost(cause);
   }
 }
 
@@ -114,7 +124,7 @@ async function writeObjects(
   moment: Moment,
   { run, time, revision, earlier }: Plan,
   options: SnapshotOptions,
-): Promise<{ readonly manifest: Manifest; readonly totals: WriteTotals }> {
+): Promise<{ readonly manifest: Manifest; readonly totals: WriteTotals; readonly missing: MissingContent }> {
   const { target, recipients, contents = noBlobs, program, wait, signal, onEntries, reverifyBytes } = options;
   const pace = async (): Promise<void> => {
     await (options.pace?.() ?? setImmediate());
@@ -139,7 +149,18 @@ async function writeObjects(
   );
   const reusable = await findReusable(target, candidates, { pace, reverifyBytes });
   const writer = new ObjectWriter({ target, run, recipients, reusable, pace });
-  const counts = await writeRows({ reader, contents, watermark, fingerprint, writer, wait, pace, onEntries });
+  const missing = new MissingContent();
+  const counts = await writeRows({
+    reader,
+    contents,
+    watermark,
+    fingerprint,
+    writer,
+    missing,
+    wait,
+    pace,
+    onEntries,
+  });
 
   const root = Buffer.from(
     `${JSON.stringify({ name: run.name, header, sha256: hashOfObjects(writer.objects()) })}\n`,
@@ -159,11 +180,12 @@ async function writeObjects(
     program,
     recipients: recipients.map((recipient) => recipient.slice(0, hintLength)),
     counts,
+    ...(missing.packs.length > 0 && { lostPacks: missing.packs.length }),
     objects: objects.length,
     bytes: objects.reduce((sum, { size }) => sum + size, 0),
     next: { scope, verified: reusable.verified, watermark: watermark.next() },
   };
-  return { manifest: { snapshot, objects }, totals: writer.totals };
+  return { manifest: { snapshot, objects }, totals: writer.totals, missing };
 }
 
 /** Cleans up after a run that failed before its manifest. Returns the error to report. */

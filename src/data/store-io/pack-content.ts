@@ -10,8 +10,8 @@ import type { Wait } from './retry.js';
 import { TransferError } from './transfer-error.js';
 
 /**
- * The file of a pack in blocks, for a backup. Waits for a new one to arrive at this node. Unlike an uploaded file, it is
- * never left out: throws UnreadablePack.
+ * The file of a pack in blocks, for a backup. Waits for a new one to arrive at this node. Throws UnreadablePack if it
+ * is lost.
  */
 export async function packBlocks(
   contents: Pick<BlobStore, 'read'> | undefined,

@@ -50,7 +50,9 @@ export const adminSettingsRoutes: Routes<Services> = [
   unary(method.getLastBackup, 'read', admin, async (call, _, actor) => {
     const manual = await call.chat.backups.get(actor);
     const schedule = call.scheduledBackups?.schedule;
-    const time = schedule?.lastSuccess ? Math.max(schedule.lastSuccess.time, manual ?? 0) : manual;
+    // A snapshot beside the data is no substitute for a backup.
+    const scheduled = schedule?.local ? undefined : schedule?.lastSuccess;
+    const time = scheduled ? Math.max(scheduled.time, manual ?? 0) : manual;
     const { backupCommand: command = '' } = call;
     return {
       command,

@@ -8,6 +8,8 @@ import { withBlobs } from '../blobs/with-blobs.js';
 import type { Config } from '../config/config.js';
 import { awaitSchema } from './await-schema.js';
 import { wait } from './export-import.js';
+import { replaceLostPacksIn } from './lost-packs.js';
+import { repairLostRows } from './lost-rows.js';
 
 /** `finish`: by default, it records a rewind to the time of the backup. */
 export type ApplyOptions = Pick<RestoreOptions, 'open' | 'checked' | 'withoutSessions' | 'signal' | 'finish'>;
@@ -20,7 +22,20 @@ export async function applyBackup(store: Store, config: Config, options: ApplyOp
     finish = async () => recordRewind(store, { keptUntil: Date.parse(time), now: Date.now(), wait }),
   } = options;
   const prepare = async (): Promise<void> => awaitSchema(store, { alone: !config.cluster, schema, signal });
-  return withBlobs(config, store, async (contents) =>
-    restoreStore(store, { ...options, contents, random: randomBytes, wait, prepare, finish }),
-  );
+  return withBlobs(config, store, async (contents) => {
+    const complete = async (): Promise<void> => {
+      const { packs } = options.checked.missing;
+      await replaceLostPacksIn(store, contents, packs);
+      await repairLostRows(store, contents, packs);
+      await finish();
+    };
+    return restoreStore(store, {
+      ...options,
+      contents,
+      random: randomBytes,
+      wait,
+      prepare,
+      finish: complete,
+    });
+  });
 }

@@ -2,6 +2,7 @@ import { partitions } from '../../chat/tables/partitions.js';
 import type { BackupTrailer } from '../../data/backup/backup-line.js';
 import { writeBackup } from '../../data/backup/write-backup.js';
 import { estimateLines } from '../../data/export/write/export-store.js';
+import { MissingContent } from '../../data/store-io/missing-content.js';
 import { readLocalConfig } from '../config/local-config.js';
 import { withDataSource } from '../operator/data-source.js';
 import { version } from '../process/version.js';
@@ -22,6 +23,8 @@ export async function backUpData(
   const { write, signal, onProgress } = options;
   const config = readLocalConfig(options);
   return withDataSource(config, options, async ({ moment, contents, now }) => {
+    // Everything else is still worth a backup. The backup itself says what it lacks.
+    const missing = new MissingContent();
     // The records of users are read twice.
     const total = (await estimateLines(moment)) + (await moment.count(partitions.user.all()));
     let entries = 0;
@@ -29,6 +32,6 @@ export async function backUpData(
       entries += more;
       onProgress(Math.min(entries / total, 1));
     };
-    return writeBackup(moment, { program: version, now, wait, write, signal, onEntries, contents });
+    return writeBackup(moment, { program: version, now, wait, write, signal, onEntries, contents, missing });
   });
 }

@@ -36,6 +36,7 @@ import { LmdbMoment } from '../../storage/lmdb/lmdb-moment.js';
 import { acmeTables } from '../acme/acme-tables.js';
 import { fileReserve, filesFolder } from '../blobs/files-folder.js';
 import { withBlobs } from '../blobs/with-blobs.js';
+import { snapshotsFolder } from '../config/backup-config.js';
 import type { Config } from '../config/config.js';
 import { openMoment } from '../operator/open-store.js';
 import { StartError } from '../process/start-error.js';
@@ -54,6 +55,7 @@ const derivedNames = [
   'operator-contacts.json',
   'outage.json',
   'conditions.json',
+  snapshotsFolder,
 ];
 /** Of a typical message (docs/admin/scale.md). */
 const etcdRowBytes = 400;
@@ -252,6 +254,12 @@ async function copyOwnRecords(folder: string, store: Store): Promise<void> {
     ]);
     for (const { key, value } of results.flat())
       await new IdempotentWriter(store, wait).create([{ key, value }]);
+    // The new store must not make an older installation look new.
+    const snapshots = (await readRow(moment, tables.dailySnapshots.at()))?.record ?? {
+      enabled: false,
+      since: 0,
+    };
+    await new IdempotentWriter(store, wait).create([tables.dailySnapshots.at().with(snapshots)]);
     await copyRewind(store, await readRewind(moment), wait);
   } finally {
     await moment.close();

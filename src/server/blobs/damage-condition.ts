@@ -7,7 +7,6 @@ const manual = 'see "Damaged files" in docs/admin/file-storage.md';
 export function damageConditions({ files, packs }: MissingBlobs, nodeId: string | undefined): Condition[] {
   if (files + packs === 0) return [];
   const counts = `(files: ${files}, packs of old messages: ${packs})`;
-  const effect = packs > 0 ? ' Backups will fail as long as a pack is unreadable.' : '';
   const message =
     nodeId === undefined
       ? `Stored files are damaged or missing ${counts}, and a single server has no other copy.`
@@ -17,5 +16,5 @@ export function damageConditions({ files, packs }: MissingBlobs, nodeId: string 
       ? `Check the disk, and restore the files listed in the log from a backup: ${manual}.`
       : `Start any stopped nodes, and check the disk on ${nodeId}. If no node has an intact copy, restore the files from a backup: ${manual}.`;
   const id = 'FILES_DAMAGED';
-  return [{ id, severity: 'critical', nodeId: nodeId ?? 'standalone', message: message + effect, remedy }];
+  return [{ id, severity: 'critical', nodeId: nodeId ?? 'standalone', message, remedy }];
 }

@@ -61,6 +61,15 @@ it('has its own variables for a bucket', () => {
   });
 });
 
+it('can be turned off, also for a node that joins', () => {
+  const text = JSON.stringify(pickJoinSettings({ backup: false }));
+  expect(parseConfig(ConfigFile.parse('c.json', text), {})).toMatchObject({
+    backup: undefined,
+    backupOff: true,
+  });
+  expect(() => parseConfig(ConfigFile.parse('c.json', '{"backup":true}'), {})).toThrow('or false');
+});
+
 it('goes to a node that joins', () => {
   expect(pickJoinSettings({ backup: { folder: 'b' } })).toEqual({ backup: { folder: resolve('b') } });
 });

@@ -16,7 +16,15 @@ export type BackupConfig = {
   /** After midnight, UTC. Intervals count from it. */
   readonly timeOfDay: number;
   readonly keep: Readonly<Record<'last' | 'daily' | 'weekly' | 'monthly', number>>;
+  /**
+   * Only for the daily snapshots in the data folder, which have no `recipients` because they bring their own key. None
+   * is taken before `firstTime`.
+   */
+  readonly local?: { readonly firstTime: number };
 };
+
+/** The name of the folder with the daily snapshots, in a server's own data folder. */
+export const snapshotsFolder = 'daily-snapshots';
 
 const hoursForm = { error: 'must be a number of hours from 0.001 to 168' };
 const timeForm = { error: 'must be a time of day, such as "03:00"' };
@@ -31,7 +39,7 @@ function count(min: number): z.ZodType<number> {
   return bare(z.int(form).min(min, form).max(1_000, form));
 }
 
-export const backupSchema = section(
+const backupSection = section(
   {
     folder: filled.optional(),
     s3: section(bucketFields, bucketForm).optional(),
@@ -54,10 +62,20 @@ export const backupSchema = section(
       'must be an object with one or more of "last", "daily", "weekly" and "monthly"',
     ).prefault({}),
   },
-  'must be {"folder": "…", "recipients": ["age1…"]}',
+  'must be {"folder": "…", "recipients": ["age1…"]}, or false',
 );
 
-type Written = z.infer<typeof backupSchema>;
+/** Whether the setting turns off the daily snapshots. */
+export function isBackupOff(setting: unknown): boolean {
+  return bare(z.literal(false)).safeParse(setting).success;
+}
+
+export const backupSchema = z.preprocess(
+  (given) => (isBackupOff(given) ? undefined : given),
+  backupSection.optional(),
+);
+
+type Written = z.infer<typeof backupSection>;
 type Environment = Readonly<Record<string, string | undefined>>;
 /** The rest of the file. */
 type OtherKeys = {

@@ -10,7 +10,7 @@ import { acmeSchema, readAcme } from './acme-config.js';
 import type { AcmeConfig } from './acme-config.js';
 import { alertKeys, readAlerts } from './alert-config.js';
 import type { AlertConfig } from './alert-config.js';
-import { backupSchema, readBackup } from './backup-config.js';
+import { backupSchema, isBackupOff, readBackup } from './backup-config.js';
 import type { BackupConfig } from './backup-config.js';
 import { botsSchema } from './bots-config.js';
 import type { BotsConfig } from './bots-config.js';
@@ -95,8 +95,10 @@ export type Config = AlertConfig & {
   readonly retention: RetentionLimits;
   readonly limits: LimitsConfig;
   readonly files: FilesConfig;
-  /** Undefined: no backups are scheduled. */
+  /** Undefined: only the daily snapshots of a new installation are scheduled. */
   readonly backup?: BackupConfig | undefined;
+  /** `"backup": false`, which turns off those snapshots. */
+  readonly backupOff?: true;
   /** When old messages are packed. Undefined: the defaults. */
   readonly packing?: PackingConfig | undefined;
   /** Whether messages can be searched through this server. */
@@ -262,6 +264,7 @@ export function parseConfig(source: ConfigFile, env: Environment, nodeId?: strin
     limits: file.limits,
     files: readFiles(source, file.files, env),
     backup: file.backup && readBackup(source, file.backup, file, env),
+    ...(isBackupOff(valueAt(source.content, ['backup'])) && { backupOff: true as const }),
     packing: file.packing && readPacking(file.packing),
     search: file.search,
     awaitRestore: file.await_restore,

@@ -28,6 +28,15 @@ export function filesNotErased(nodeId: string, jobs: readonly string[]): Conditi
   };
 }
 
+/** `obstacle`: a clause. */
+export function snapshotsNotErased(nodeId: string, obstacle: string): Condition {
+  return {
+    ...{ id: 'SNAPSHOTS_NOT_ERASED', severity: 'warning', nodeId },
+    message: `Old daily snapshots may still contain deleted data, because ${obstacle}.`,
+    remedy: `Fix the cause shown in the log, or delete "daily-snapshots" in the data folder. ${manual}`,
+  };
+}
+
 /** `names`: in `server_data`. */
 export function oldCopyKept(nodeId: string, names: readonly string[]): Condition {
   return {

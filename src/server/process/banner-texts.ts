@@ -5,6 +5,8 @@ type BannerTexts = {
   readonly starting: (nodeId: string, condition: string) => string;
   readonly openRegistration: string;
   readonly ownerHint: string;
+  /** A whole line, or nothing. */
+  readonly dailySnapshots: string;
 };
 
 const terminal: BannerTexts = {
@@ -15,6 +17,7 @@ const terminal: BannerTexts = {
   openRegistration: 'Anyone who can reach these ports can create an account.',
   ownerHint:
     'This workspace has no owner yet. To become its owner, run this command on this machine and open the link it prints:',
+  dailySnapshots: "  Daily snapshots are kept in the data folder. They don't replace an off-site backup.\n",
 };
 
 const piped: BannerTexts = {
@@ -25,6 +28,7 @@ const piped: BannerTexts = {
   openRegistration: 'Everybody who can reach these ports can create an account.',
   ownerHint:
     'This service has no owner yet. To become its owner, run this on this machine and open the link that it prints:',
+  dailySnapshots: '',
 };
 
 /** The sentences that a server prints when it starts. Scripts wait for the piped ones, which must never change. */

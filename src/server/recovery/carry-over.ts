@@ -18,6 +18,8 @@ export async function carryOver(old: Moment, store: Store, incarnation: string):
     store.commit({ reserve: true, checks: [], writes: [{ type: 'put', key, value }] });
   const reader = new MomentReader(old, wait, 100);
   await put(tables.incarnation.key(), tables.incarnation.encode({ id: incarnation }));
+  const snapshots = await readRow(old, tables.dailySnapshots.at());
+  if (snapshots) await put(snapshots.key, tables.dailySnapshots.encode(snapshots.record));
   for await (const { key, value } of reader.entries(acmeTables.certificate.range())) await put(key, value);
 
   // A login through a provider ends once its refresh token cannot be read.

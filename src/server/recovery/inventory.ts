@@ -5,13 +5,14 @@ import type { PackRecord } from '../../chat/packs/pack-tables.js';
 import { readRow } from '../../chat/store-access/read-rows.js';
 import { partitions } from '../../chat/tables/partitions.js';
 import { tables } from '../../chat/tables/tables.js';
+import type { LostPack } from '../../data/store-io/missing-content.js';
 import { MomentReader } from '../../data/store-io/moment-reader.js';
 import { putCopy } from '../../storage/blobs/blob-store.js';
 import type { BlobStore, Chunk } from '../../storage/blobs/blob-store.js';
 import { isMissing } from '../../storage/blobs/s3/places.js';
 import type { Moment } from '../../storage/kv/moment.js';
 import { wait } from '../backup/export-import.js';
-import type { Data, LostPack } from './lost-packs.js';
+import type { Data } from '../backup/lost-packs.js';
 
 /** Rows per read, and chunks that are handled at the same time. */
 const pageSize = 500;

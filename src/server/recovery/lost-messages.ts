@@ -15,7 +15,7 @@ import { read, readRow } from '../../chat/store-access/read-rows.js';
 import { MomentReader } from '../../data/store-io/moment-reader.js';
 import { wait } from '../backup/export-import.js';
 import { conversationName } from './inventory.js';
-import type { Data } from './lost-packs.js';
+import type { Data } from '../backup/lost-packs.js';
 
 /** `page`: messages per read. `window`: messages whose ids are in memory together. */
 const defaultSizes = { page: 500, window: 50_000 };

@@ -20,7 +20,7 @@ import { StartError } from '../process/start-error.js';
 import { incarnationOf } from '../survivor/survivor.js';
 import { lostMessages } from './lost-messages.js';
 import type { LostMessage } from './lost-messages.js';
-import type { Data } from './lost-packs.js';
+import type { Data } from '../backup/lost-packs.js';
 
 const pageSize = 500;
 

@@ -26,7 +26,7 @@ import { readMemberRecord } from '../survivor/node-folders.js';
 import { incarnationOf } from '../survivor/survivor.js';
 import { takeInventory } from './inventory.js';
 import type { Inventory } from './inventory.js';
-import { replaceLostPacks } from './lost-packs.js';
+import { replaceLostPacks } from '../backup/lost-packs.js';
 import { planConfig, planNode, settingsOf } from './new-node.js';
 import type { NewNode, NewNodeFlags, NodeConfig } from './new-node.js';
 import { readReport, writeReport } from './recovery-report.js';

@@ -11,6 +11,7 @@ import { etcdFolder } from '../../cluster/etcd-supervisor/member-flags.js';
 import { NodeFolder } from '../../cluster/etcd-supervisor/node-folder.js';
 import { checkBackup } from '../../data/backup/read-backup.js';
 import { writeBackup } from '../../data/backup/write-backup.js';
+import type { LostPack } from '../../data/store-io/missing-content.js';
 import { recordRewind } from '../../data/store-io/record-rewind.js';
 import { makeFolder } from '../../platform/folder/make-folder.js';
 import { replaceFile } from '../../platform/folder/replace-file.js';
@@ -31,8 +32,8 @@ import { incarnationOf } from '../survivor/survivor.js';
 import { carryOver } from './carry-over.js';
 import { copyBlobs } from './inventory.js';
 import type { Inventory, MissingFile } from './inventory.js';
-import type { Data, LostPack } from './lost-packs.js';
-import { repairLostRows } from './lost-rows.js';
+import type { Data } from '../backup/lost-packs.js';
+import { repairLostRows } from '../backup/lost-rows.js';
 import type { NewNode, NodeConfig } from './new-node.js';
 
 /** Of the database and the packs: in the backup, in the new store, and in etcd's log. */

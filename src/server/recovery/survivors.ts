@@ -15,7 +15,7 @@ import { UnsalvageableError } from '../survivor/folder-copy.js';
 import { nodeFoldersIn, ownFolder } from '../survivor/node-folders.js';
 import { MemberWritesError, Survivor, incarnationOf } from '../survivor/survivor.js';
 import type { OtherMember } from '../survivor/survivor.js';
-import type { Data } from './lost-packs.js';
+import type { Data } from '../backup/lost-packs.js';
 import { readReport } from './recovery-report.js';
 
 /** Milliseconds for which a member may still name a leader that has just died, and between questions. */

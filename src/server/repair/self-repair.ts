@@ -4,6 +4,7 @@
 //
 // Damage that is found while the member runs ends the server, and `serve` opens a new one, which takes it from there.
 import { randomUUID } from 'node:crypto';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Logger } from 'pino';
 import { removeIndexes } from '../../adapters/search-index/index-files.js';
@@ -22,6 +23,7 @@ import { Job } from '../../platform/jobs/job.js';
 import type { JobObserver } from '../../platform/jobs/job.js';
 import { checkMemberFiles } from '../../storage/etcd-files/file-check.js';
 import type { FileCheck } from '../../storage/etcd-files/file-check.js';
+import { snapshotsFolder } from '../config/backup-config.js';
 import type { Condition } from '../health/conditions.js';
 import type { StoredCluster } from '../survivor/stored-cluster.js';
 import { askOtherMembers, awaitRepair } from './await-repair.js';
@@ -279,10 +281,12 @@ function failureOf(damage: Damage): EngineError {
 }
 
 function beyondRepair(nodeId: string, path: string, { kind, detail }: Damage): EngineError {
+  const snapshots = join(path, snapshotsFolder);
   return new EngineError(
     'DATA_LOST',
     `the data of ${nodeId} in ${path} is ${kind === 'missing' ? 'missing' : 'damaged'} (${detail}), and there is no other node to repair it from. ` +
-      'Restore a backup (docs/admin/backup.md), or save what is left with "holdfast recover".',
+      'Restore a backup (docs/admin/backup.md), or save what is left with "holdfast recover".' +
+      (existsSync(snapshots) ? ` This node has daily snapshots in ${snapshots}.` : ''),
   );
 }
 

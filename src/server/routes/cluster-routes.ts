@@ -77,7 +77,11 @@ function withMaintenance(call: RequestContext<Chat>, nodes: readonly NodeStatus[
 /** Only for those who may see the last backup, because it names paths and errors. */
 async function visibleSchedule(call: RequestContext<Chat>): Promise<BackupSchedule | undefined> {
   const schedule = call.scheduledBackups?.schedule;
+  // Before their first attempt, there is nothing to say about the default snapshots.
+  if (schedule?.local && !schedule.lastSuccess && !schedule.lastFailure) return undefined;
   if (!schedule || call.operator !== undefined) return schedule;
+  // The check of the role would hold up the status just when it is needed most.
+  if (!call.cluster.ready) return undefined;
   try {
     const caller = await authenticate(call, statusPolicy, 'cached');
     await call.chat.backups.get(await actorOf(call, caller));

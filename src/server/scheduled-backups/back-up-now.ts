@@ -1,7 +1,9 @@
 import { connect } from 'node:net';
+import { basename } from 'node:path';
 import { createClient } from '@connectrpc/connect';
 import { Http2SessionManager, createGrpcTransport } from '@connectrpc/connect-node';
 import { BackupService } from '../../api/holdfast/internal/v1/backup_pb.js';
+import { snapshotsFolder, targetName } from '../config/backup-config.js';
 import { ConfigError } from '../config/config.js';
 import { readLocalConfig } from '../config/local-config.js';
 import type { LocalConfigRequest } from '../config/local-config.js';
@@ -15,10 +17,11 @@ import type { TakenSnapshot } from '../status/backup-scheduler.js';
  */
 export async function backUpNow(
   request: LocalConfigRequest & { readonly signal: AbortSignal },
-): Promise<TakenSnapshot> {
+): Promise<Required<TakenSnapshot> & { readonly isLocal: boolean }> {
   const { signal } = request;
-  if (!readLocalConfig(request).backup)
-    throw new ConfigError('the configuration has no "backup" section (docs/admin/scheduled-backups.md)');
+  const { backup, backupOff } = readLocalConfig(request);
+  if (backupOff)
+    throw new ConfigError('the configuration has "backup": false (docs/admin/scheduled-backups.md)');
   const socket = await findOperatorSocket(request).catch((cause: unknown) => {
     if (((cause as Error).cause as NodeJS.ErrnoException | undefined)?.code === 'EACCES') throw cause;
     throw new StartError('the server is not running. Start it, or use "holdfast backup FILE".', { cause });
@@ -35,10 +38,15 @@ export async function backUpNow(
       signal.throwIfAborted();
       throw new StartError('the server stopped during the backup, or runs an older version', { cause });
     });
-    const { snapshot, error, target, time, writtenBytes, unreadable } = response;
+    const { snapshot, error, target, time, writtenBytes, unreadable, missing } = response;
     if (snapshot === '') throw new StartError(`no backup was taken: ${error}`);
     if (error !== '' && unreadable === 0) throw new StartError(`${snapshot} was taken, but ${error}`);
-    return { snapshot, target, time, writtenBytes, unreadable };
+    const isLocal = basename(target) === snapshotsFolder && target !== (backup && targetName(backup));
+    if (isLocal && backup)
+      throw new StartError(
+        `${snapshot} is only a snapshot in the data folder, because the server was started without "backup" in its configuration. Restart it.`,
+      );
+    return { snapshot, target, time, writtenBytes, unreadable, missing, isLocal };
   } finally {
     sessionManager.abort();
     await socket.close();

@@ -5,11 +5,15 @@ import { eventually } from '../../../harness/deadline.js';
 import { MemoryStore } from '../../../test/testkit/store/memory-store.js';
 import { tables } from '../../chat/tables/tables.js';
 import { raiseSchema } from '../../chat/store-access/schema.js';
+import { scheduleConditions } from './backup-conditions.js';
 import { BackupJob } from './backup-job.js';
+import type { BackupJobOptions } from './backup-job.js';
 import { emptyRecord, scheduleTable } from './schedule-record.js';
 
 const hour = 3_600_000;
 const keep = { last: 1, daily: 0, weekly: 0, monthly: 0 };
+
+type Local = Pick<BackupJobOptions, 'isGone'> & Pick<BackupJobOptions['config'], 'local'>;
 
 async function setUp({ ready = true } = {}) {
   const store = new MemoryStore();
@@ -18,10 +22,23 @@ async function setUp({ ready = true } = {}) {
   const addAccount = async () => put(tables.account.key('ann'), Buffer.from('x'));
   if (ready) await Promise.all([addAccount(), raiseSchema(store)]);
   const world = { time: Date.parse('2030-01-01T12:00Z'), elapsed: 0, attempts: [] as string[] };
-  const nodes: { job: BackupJob; polls: number; busy: boolean; target: 'works' | 'fails' | 'hangs' }[] = [];
-  const start = (nodeId: string, recipients = ['age1']) => {
+  const nodes: {
+    job: BackupJob;
+    polls: number;
+    busy: boolean;
+    target: 'works' | 'fails' | 'hangs' | 'full' | 'lacks';
+  }[] = [];
+  const start = (nodeId: string, recipients = ['age1'], { local, ...more }: Local = {}) => {
     const job = new BackupJob({
-      config: { target: { folder: '/b' }, recipients, interval: 24 * hour, timeOfDay: 3 * hour, keep },
+      config: {
+        target: { folder: '/b' },
+        recipients,
+        interval: 24 * hour,
+        timeOfDay: 3 * hour,
+        keep,
+        ...(local && { local }),
+      },
+      ...more,
       ...{ store, nodeId, node: { alone: false, leads: nodeId === 'leader' }, pollInterval: 1 },
       ...{ now: () => world.time, elapsed: () => world.elapsed, logger: pino({ level: 'silent' }) },
       observer: { onStart: () => undefined, onRun: () => void (node.polls += 1) },
@@ -29,8 +46,10 @@ async function setUp({ ready = true } = {}) {
         const snapshot = String(world.attempts.push(nodeId));
         node.busy = node.target === 'hangs';
         if (node.busy) await once(signal, 'abort');
-        if (node.target !== 'works') return { error: 'no space' };
-        return { taken: { snapshot, target: '/b', time: world.time, writtenBytes: 1, unreadable: 0 } };
+        const taken = { snapshot, target: '/b', time: world.time, writtenBytes: 1, unreadable: 0 };
+        if (node.target === 'lacks') return { taken: { ...taken, unreadable: 1 }, error: 'lacks a pack' };
+        if (node.target === 'full') return { error: 'no room', skipped: true };
+        return node.target === 'works' ? { taken } : { error: 'no space' };
       },
     });
     const node: (typeof nodes)[number] = { job, polls: 0, busy: false, target: 'works' };
@@ -50,7 +69,9 @@ async function setUp({ ready = true } = {}) {
       await settle();
     }
   };
-  return { store, put, addAccount, world, start, pass };
+  const conditionsOf = ({ job: { facts } }: (typeof nodes)[number]) =>
+    (facts ? scheduleConditions(facts, world.time) : []).map(({ id, severity }) => `${id} ${severity}`);
+  return { store, put, addAccount, world, start, pass, conditionsOf };
 }
 
 it('takes one backup soon, one at each time of day, and one for all that were missed', async () => {
@@ -133,4 +154,91 @@ it('retries a backup that an operator asked for', async () => {
   a.target = 'works';
   await pass(60_000, 6_000);
   expect(a.job.schedule?.failures).toBe(0);
+});
+
+it('takes no daily snapshot in the first hour, and writes nothing between two', async () => {
+  const { store, world, start, pass } = await setUp();
+  let isGone = false;
+  const { job } = start('a', [], {
+    local: { firstTime: world.time + hour },
+    isGone: (name) => isGone && name === '1',
+  });
+  const revision = async () => (await store.read([])).revision;
+  const atStart = await revision();
+  await pass(hour - 10_000, 9_000);
+  expect([world.attempts, await revision()]).toEqual([[], atStart]);
+  await pass(1_000, 2_000);
+  expect(job.schedule).toMatchObject({ local: true, verifiedTime: world.time });
+  const afterFirst = await revision();
+  await pass(10 * hour, 10_000);
+  expect([world.attempts, await revision()]).toEqual([['a'], afterFirst]);
+  isGone = true;
+  await pass(1_000);
+  expect(world.attempts).toEqual(['a', 'a']);
+});
+
+it('counts no daily snapshot as a configured backup, and lets that go first', async () => {
+  const { world, start, pass } = await setUp();
+  const local = start('local', [], { local: { firstTime: 0 } });
+  await pass(2_000);
+  const configured = start('configured');
+  await pass();
+  expect(configured.job.schedule?.lastSuccess).toBeUndefined();
+  await pass(2_000, 16 * hour, 10_000, 24 * hour, 10_000);
+  expect(world.attempts).toEqual(['local', 'configured', 'configured', 'configured']);
+  expect(local.job.schedule?.lastSuccess).toBeUndefined();
+});
+
+it('reports failures after an hour, and no backup at all after two, also after a restart', async () => {
+  const { start, pass, conditionsOf } = await setUp();
+  const a = start('a');
+  a.target = 'fails';
+  await pass(2_000, hour - 10_000);
+  expect(conditionsOf(a)).toEqual([]);
+  await pass(10_000);
+  expect(conditionsOf(a)).toEqual(['BACKUP_FAILED warning']);
+  await pass(hour);
+  const b = start('b');
+  await pass();
+  expect(conditionsOf(b)).toEqual(['BACKUP_FAILED warning', 'BACKUP_OLD critical']);
+  await b.job.takeNow();
+  await pass();
+  expect(conditionsOf(a)).toEqual([]);
+});
+
+it('reports skipped and incomplete backups at once, and an old one only if it cannot catch up', async () => {
+  const { world, start, pass, conditionsOf } = await setUp();
+  const a = start('a');
+  await pass(2_000);
+  const verifiedTime = world.time;
+  a.target = 'lacks';
+  await a.job.takeNow();
+  await pass(1_000);
+  await a.job.takeNow();
+  expect([conditionsOf(a), a.job.schedule?.verifiedTime]).toEqual([
+    ['BACKUP_INCOMPLETE warning'],
+    verifiedTime,
+  ]);
+  a.target = 'works';
+  await a.job.takeNow();
+  a.target = 'full';
+  await pass(100 * hour);
+  expect(conditionsOf(a)).toEqual(['BACKUP_SKIPPED warning']);
+  await pass(hour);
+  expect(conditionsOf(a)).toEqual(['BACKUP_SKIPPED warning', 'BACKUP_OLD critical']);
+});
+
+it('pages nobody about a workspace without accounts', async () => {
+  const { start, pass, conditionsOf } = await setUp({ ready: false });
+  const a = start('a', [], { local: { firstTime: 0 } });
+  await pass(3 * hour, 3 * hour);
+  expect(conditionsOf(a)).toEqual([]);
+});
+
+it('writes the record that 0.4.0 reads while the schema is 6', async () => {
+  const { store, put, addAccount, start } = await setUp({ ready: false });
+  await Promise.all([addAccount(), put(tables.schema.key(), tables.schema.encode({ version: 6 }))]);
+  await start('a').job.takeNow();
+  const [[stored] = []] = (await store.read([{ key: scheduleTable.key() }])).results;
+  expect(stored && scheduleTable.decode(stored.value)).toMatchObject({ snapshot: '1', verifiedTime: 0 });
 });

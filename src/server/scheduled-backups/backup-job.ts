@@ -16,7 +16,8 @@ import type { Store } from '../../storage/kv/store.js';
 import { targetName } from '../config/backup-config.js';
 import type { BackupConfig } from '../config/backup-config.js';
 import type { BackupOutcome } from '../status/backup-scheduler.js';
-import { describeSchedule, nextBackupTime, scheduleTable } from './schedule-record.js';
+import type { ScheduleFacts } from './backup-conditions.js';
+import { describeSchedule, localDestination, nextBackupTime, scheduleTable } from './schedule-record.js';
 import type { ScheduleRecord } from './schedule-record.js';
 import { ScheduleStore } from './schedule-store.js';
 import type { ScheduleState } from './schedule-store.js';
@@ -35,6 +36,10 @@ export type BackupJobOptions = {
   readonly observer: JobObserver | undefined;
   /** Milliseconds between reads of the record. Default: 1,000. */
   readonly pollInterval?: number;
+  /** The same while no backup is due. Default: `pollInterval`. */
+  readonly idleInterval?: number;
+  /** Whether this node no longer has its snapshot of this name, so that another one is due. */
+  readonly isGone?: (snapshot: string) => boolean;
 };
 
 // All in milliseconds.
@@ -48,6 +53,7 @@ const pollsPerRenewal = 5;
 const maxStoreErrors = 4;
 const maxErrorLength = 500;
 const upgrading = 'backups will start once all servers have been upgraded';
+const noAccounts = 'the workspace has no accounts yet';
 const stopping = 'the server is stopping';
 
 export class BackupJob {
@@ -64,32 +70,47 @@ export class BackupJob {
   private backoff = { failures: 0, until: -Infinity };
   /** Kept until the store has it. */
   private unrecorded: BackupOutcome | undefined;
+  /** Since when this node has wanted to take the backup that is due, by `elapsed`. */
+  private dueSince: number | undefined;
   private awaitsUpgrade = false;
   private storeErrors = 0;
 
   constructor(private readonly options: BackupJobOptions) {
-    const { config, store, observer, logger, pollInterval = 1_000 } = options;
+    const { config, store, observer, logger, pollInterval = 1_000, idleInterval = pollInterval } = options;
     this.pollInterval = pollInterval;
     this.shared = new ScheduleStore(store);
-    this.destination = createHash('sha256')
-      .update(JSON.stringify([targetName(config), config.recipients.toSorted()]))
-      .digest('base64url');
+    this.destination = config.local
+      ? localDestination
+      : createHash('sha256')
+          .update(JSON.stringify([targetName(config), config.recipients.toSorted()]))
+          .digest('base64url');
     this.job = new Job({
       name: 'backup',
       observer,
       firstDelay: 0,
-      interval: pollInterval,
+      interval: (failures) => {
+        if (this.waiting || failures > 0 || this.requests.length > 0) return pollInterval;
+        // All nodes look when a backup falls due, so that `claimDelay` decides which one takes it.
+        const untilDue = (this.schedule?.nextTime ?? 0) - options.now();
+        return Math.max(pollInterval, Math.min(idleInterval, untilDue));
+      },
       run: async () => this.run(),
       onError: (err) => logger.debug({ err }, 'no backup was taken'),
     });
   }
 
   get schedule(): BackupSchedule | undefined {
-    const { config, nodeId, now } = this.options;
+    return this.facts?.schedule;
+  }
+
+  /** Undefined until the record was read. */
+  get facts(): ScheduleFacts | undefined {
+    const { config, nodeId, now, elapsed } = this.options;
     const { cached } = this.shared;
     if (!cached) return undefined;
     const record = this.awaitsUpgrade ? { ...cached, ...this.failure(cached, nodeId, upgrading) } : cached;
-    return describeSchedule(config, record, now());
+    const dueFor = this.dueSince === undefined ? 0 : elapsed() - this.dueSince;
+    return { interval: config.interval, record, schedule: describeSchedule(config, record, now()), dueFor };
   }
 
   start(): void {
@@ -144,6 +165,7 @@ export class BackupJob {
     const state = await this.shared.read(signal);
     const { record, revision } = state;
     this.snapshotAtStart ??= record.snapshot;
+    if (!this.isTime(record)) this.dueSince = undefined;
     const wanted = this.requests.length > 0 || record.holder !== '' || this.isDue(record);
     if (!wanted) {
       this.waiting = undefined;
@@ -153,6 +175,7 @@ export class BackupJob {
     if (elapsed() - this.waiting.since < this.claimDelay(record)) return false;
     const obstacle = await this.findObstacle(signal);
     this.awaitsUpgrade = obstacle === upgrading;
+    if (obstacle !== noAccounts && this.isTime(record)) this.dueSince ??= elapsed();
     if (obstacle !== undefined) {
       this.waiting = undefined;
       this.refuseRequests(obstacle);
@@ -168,15 +191,22 @@ export class BackupJob {
   }
 
   private isDue(record: ScheduleRecord): boolean {
-    const { config, elapsed } = this.options;
+    const { config, elapsed, nodeId, isGone } = this.options;
     if (elapsed() < this.backoff.until) return false;
     // A backup that an operator asked for is retried too.
-    if (this.backoff.failures > 0 && record.failures > 0 && record.errorNode === this.options.nodeId)
+    if (this.backoff.failures > 0 && record.failures > 0 && record.errorNode === nodeId) return true;
+    if (record.destination === this.destination) {
+      if (record.node === nodeId && isGone?.(record.snapshot)) return true;
+    } else if (!config.local && record.snapshot === this.snapshotAtStart) {
+      // Only once after a start, or nodes with different settings would take turns without end.
       return true;
-    // Only once after a start, or nodes with different settings would take turns without end.
-    if (record.destination !== this.destination && record.snapshot === this.snapshotAtStart) return true;
+    }
+    return this.isTime(record);
+  }
+
+  private isTime(record: ScheduleRecord): boolean {
     const now = this.options.now();
-    return now >= nextBackupTime(config, record, now);
+    return now >= nextBackupTime(this.options.config, record, now);
   }
 
   /**
@@ -201,7 +231,7 @@ export class BackupJob {
       { signal },
     );
     if (saysUnfinished(marker)) return 'a restore or import has not finished';
-    if (!account) return 'the workspace has no accounts yet';
+    if (!account) return noAccounts;
     return (await hasSchema(store, scheduleTable.sinceSchema, { signal })) ? undefined : upgrading;
   }
 
@@ -232,7 +262,7 @@ export class BackupJob {
     }
   }
 
-  private noteOutcome({ taken, error }: BackupOutcome): void {
+  private noteOutcome({ taken, error, skipped }: BackupOutcome): void {
     const { config, elapsed, logger } = this.options;
     const { failures } = this.backoff;
     const delay = Math.min(backOffDelay(failures, retryDelays), config.interval);
@@ -241,30 +271,43 @@ export class BackupJob {
       : { failures: failures + 1, until: elapsed() + delay };
     if (taken) logger.info(taken, 'backup completed');
     if (error !== undefined)
-      logger.warn({ target: targetName(config) }, taken ? error : `the backup failed: ${error}`);
+      logger.warn(
+        { target: targetName(config) },
+        taken ? error : `the backup ${skipped ? 'was skipped' : 'failed'}: ${error}`,
+      );
   }
 
   /** Stores the last outcome, if there is one, and releases the claim. */
   private async record(signal: AbortSignal): Promise<void> {
     if (!this.unrecorded) return;
-    const { taken, error } = this.unrecorded;
+    const { taken, error, skipped } = this.unrecorded;
     const { nodeId, now } = this.options;
     const success = taken && {
       ...{ snapshot: taken.snapshot, node: nodeId, destination: this.destination, failures: 0 },
-      ...{ time: Math.round(taken.time), endTime: Math.round(now()) },
+      ...{ time: Math.round(taken.time), endTime: Math.round(now()), failingSince: 0, problem: '' as const },
+      ...(taken.unreadable === 0 && { verifiedTime: Math.round(taken.time) }),
     };
     const change = (record: ScheduleRecord): Partial<ScheduleRecord> => ({
       holder: '',
       ...success,
       ...(error !== undefined && this.failure(record, nodeId, error)),
+      ...(skipped && { problem: 'skipped' }),
+      ...(taken && taken.unreadable > 0 && { problem: 'incomplete' }),
     });
     await this.shared.updateAs(nodeId, change, signal);
     this.unrecorded = undefined;
   }
 
-  private failure({ failures }: ScheduleRecord, errorNode: string, error: string): Partial<ScheduleRecord> {
+  private failure(
+    { failures, failingSince }: ScheduleRecord,
+    errorNode: string,
+    error: string,
+  ): Partial<ScheduleRecord> {
     const errorTime = Math.round(this.options.now());
-    return { failures: failures + 1, errorNode, errorTime, error: error.slice(0, maxErrorLength) };
+    return {
+      ...{ failures: failures + 1, failingSince: failingSince || errorTime, problem: '' },
+      ...{ errorNode, errorTime, error: error.slice(0, maxErrorLength) },
+    };
   }
 
   private refuseRequests(error: string): void {

@@ -1,6 +1,7 @@
 // The process that takes one snapshot and rotates. run-backup.ts starts it, and may kill it at any time.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { FolderTarget } from '../../data/repository/folder-target.js';
+import { provideLocalKey } from '../../data/repository/local-key.js';
 import { rotate } from '../../data/repository/rotate.js';
 import { S3Target } from '../../data/repository/s3-target.js';
 import type { Target } from '../../data/repository/target.js';
@@ -16,9 +17,12 @@ import { openMoment } from '../operator/open-store.js';
 import { version } from '../process/version.js';
 import { createPacer, lowerPriority } from './pacing.js';
 import type { ConfigWithBackup, NodeRequest, NodeResponse, NodeServices } from './process-messages.js';
+import { NoRoom, requireRoomForContent, withinRoom } from './snapshot-room.js';
 
 /** Minimum of milliseconds between two reports of progress. */
 const progressInterval = 500;
+/** Number of lost files and packs that the stored error names. */
+const maxNamed = 4;
 
 const pending = new Map<number, (result: unknown) => void>();
 const rest = createPacer();
@@ -102,15 +106,21 @@ async function takeSnapshot(config: ConfigWithBackup, target: Target): Promise<v
   const moment = await openMoment(config);
   try {
     lowerPriority();
+    const { local: isLocal, recipients } = config.backup;
+    if (isLocal) await requireRoomForContent(config, moment, target);
     const settings = {
-      target,
-      recipients: config.backup.recipients,
+      target: isLocal ? withinRoom(config, target) : target,
+      recipients: isLocal ? [await provideLocalKey(target)] : recipients,
       program: version,
       now,
       wait: sleep,
       pace,
     };
-    const { snapshot, writtenBytes } = await withBlobs(config, moment, async (local) =>
+    const {
+      snapshot,
+      writtenBytes,
+      missing: { lines: missing },
+    } = await withBlobs(config, moment, async (local) =>
       writeSnapshot(moment, {
         ...settings,
         contents: withPeers(local),
@@ -118,12 +128,20 @@ async function takeSnapshot(config: ConfigWithBackup, target: Target): Promise<v
     );
     const { name, time, counts } = snapshot;
     const { unreadable = 0 } = counts;
-    await ask('taken', { snapshot: name, target: targetName(config.backup), time, writtenBytes, unreadable });
-    if (unreadable > 0)
-      await ask(
-        'failed',
-        `${name} is missing chunks of uploaded files that no server has (${unreadable}). Everything else was backed up.`,
-      );
+    await ask('taken', {
+      snapshot: name,
+      target: targetName(config.backup),
+      time,
+      writtenBytes,
+      unreadable,
+      missing,
+    });
+    if (unreadable > 0) {
+      const more =
+        missing.length > maxNamed ? `, and ${missing.length - maxNamed} more that the log names` : '';
+      const named = `${missing.slice(0, maxNamed).join(', ')}${more}`;
+      await ask('failed', `${name} has everything except for data that no server has: ${named}`);
+    }
   } finally {
     await moment.close();
   }
@@ -132,7 +150,9 @@ async function takeSnapshot(config: ConfigWithBackup, target: Target): Promise<v
 async function main(): Promise<void> {
   const { config, incarnation } = await ask('task');
   const target = openTarget(config.backup);
-  await takeSnapshot(config, target).catch(async (error: unknown) => ask('failed', errorMessage(error)));
+  await takeSnapshot(config, target).catch(async (error: unknown) =>
+    ask('failed', errorMessage(error), error instanceof NoRoom),
+  );
   // Also after a failure, whose leftovers may have filled the target.
   const { now, confirmed } = await serviceClock();
   if (confirmed) {

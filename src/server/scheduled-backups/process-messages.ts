@@ -22,7 +22,7 @@ export interface NodeServices {
   /** The snapshot counts from here on, whatever becomes of the rotation. */
   taken(snapshot: TakenSnapshot): void;
   /** The first failure is the one that is shown. */
-  failed(error: string): void;
+  failed(error: string, skipped?: boolean): void;
   done(): void;
 }
 

@@ -64,7 +64,7 @@ export async function runBackup(options: RunOptions): Promise<BackupOutcome> {
       read: async (chunk, from, to) => readBlocks(contents, chunk, from, to),
       progress: () => undefined,
       taken: (taken) => void (outcome = { ...outcome, taken }),
-      failed: (error) => void (outcome = { error, ...outcome }),
+      failed: (error, skipped) => void (outcome = { error, skipped, ...outcome }),
       done: () => end(),
     };
     const respond = async ({ id, name, args }: NodeRequest): Promise<void> => {

@@ -1,5 +1,6 @@
 import { optimistically } from '../../chat/store-access/optimistic.js';
 import { readRow } from '../../chat/store-access/read-rows.js';
+import { hasSchema } from '../../chat/store-access/schema.js';
 import { tryTransact } from '../../chat/store-access/transaction.js';
 import type { Transaction } from '../../chat/store-access/transaction.js';
 import type { Revision, Store } from '../../storage/kv/store.js';
@@ -26,9 +27,10 @@ export class ScheduleStore {
   /** Returns false if the record has changed since. Uses the reserve, because a full store needs backups too. */
   async replace(old: ScheduleState, fields: Partial<ScheduleRecord>, signal: AbortSignal): Promise<boolean> {
     const record = { ...old.record, ...fields };
+    const version = (await hasSchema(this.store, 7, { signal })) ? 2 : 1;
     const write = (tx: Transaction): void => {
       tx.check(scheduleTable.at(), old.revision === null ? undefined : { revision: old.revision });
-      tx.put(scheduleTable.at(), record);
+      tx.put(scheduleTable.at(), record, { version });
       tx.useReserve();
     };
     const result = await tryTransact(this.store, write, { signal });

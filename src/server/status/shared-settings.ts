@@ -23,7 +23,9 @@ export function sharedSettings(config: Config): Readonly<Record<string, unknown>
     'files.max_file_bytes': files.file,
     'files.max_person_bytes': files.person,
     'files.s3': s3 && { endpoint: s3.endpoint, bucket: s3.bucket, prefix: s3.prefix, retire: s3.retire },
-    backup: backup && { ...backup, target: 's3' in backup.target ? targetName(backup) : undefined },
+    backup: config.backupOff
+      ? false
+      : backup && { ...backup, target: 's3' in backup.target ? targetName(backup) : undefined },
     'sign_in.passwords': signIn?.passwords ?? 'everybody',
     'sign_in.providers': signIn?.providers ?? [],
     'sign_in.ldap': ldap && { ...ldap, ca: undefined, bindDn: undefined, password: undefined },

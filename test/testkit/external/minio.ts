@@ -1,9 +1,11 @@
 import { spawn } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { AwsClient } from 'aws4fetch';
 import { eventually } from '../../../harness/deadline.js';
 import { freePorts } from '../../../harness/free-port.js';
 import type { S3Keys, S3Location } from '../../../src/storage/blobs/s3/s3-settings.js';
@@ -64,6 +66,25 @@ export async function startMinio(env: Readonly<Record<string, string>> = {}): Pr
       return { ...settings, region: 'us-east-1', prefix: '', pathStyle: true };
     },
   };
+}
+
+/** Creates a bucket beside this one, whose objects stay locked for a day. `request`: signed, below the bucket's URL. */
+export async function newLockedBucket(beside: S3Location & S3Keys) {
+  const settings = { ...beside, bucket: `${beside.bucket}-locked` };
+  const { accessKey: accessKeyId, secretKey: secretAccessKey, region } = settings;
+  const client = new AwsClient({ accessKeyId, secretAccessKey, region, service: 's3', retries: 0 });
+  const request = async (path: string, init?: RequestInit): Promise<string> => {
+    const response = await client.fetch(`${settings.endpoint}/${settings.bucket}${path}`, init);
+    const text = await response.text();
+    if (!response.ok) throw new Error(text);
+    return text;
+  };
+  await request('', { method: 'PUT', headers: { 'x-amz-bucket-object-lock-enabled': 'true' } });
+  const rule = '<Rule><DefaultRetention><Mode>COMPLIANCE</Mode><Days>1</Days></DefaultRetention></Rule>';
+  const body = `<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled>${rule}</ObjectLockConfiguration>`;
+  const headers = { 'content-md5': createHash('md5').update(body).digest('base64') };
+  await request('?object-lock', { method: 'PUT', body, headers });
+  return { settings, request };
 }
 
 function findMinio(): string {

@@ -19,15 +19,17 @@ export function BackupSection() {
   const { problem, run } = useAction();
   const read = useCallback(async () => setBackup(await admin.lastBackup()), [admin]);
   useEffect(() => void run(read), [read]);
+  // Daily snapshots don't replace a backup. The overview shows them.
+  const isManual = !backup?.schedule || backup.schedule.local === true;
   return (
     <Section title={t('admin.backup')}>
       {problem !== '' && <Notice look="bad">{problem}</Notice>}
       {!backup && problem === '' && <PaneLoading />}
-      {backup?.schedule && <Schedule schedule={backup.schedule} />}
-      {backup && !backup.schedule && (
+      {backup?.schedule && !isManual && <Schedule schedule={backup.schedule} />}
+      {backup && isManual && (
         <Notice look={isBackupDue(backup, Date.now()) ? 'warn' : 'good'}>{textOf(backup)}</Notice>
       )}
-      {backup && !backup.schedule && backup.command !== '' && (
+      {backup && isManual && backup.command !== '' && (
         <>
           <p className={styles.note}>{t('admin.backupHow')}</p>
           <pre className={styles.command} tabIndex={0} role="region" aria-label={t('admin.backupCommand')}>

@@ -21,7 +21,7 @@ export function addLastBackupCommand(admin: Command): void {
       const backup = await calls.lastBackup();
       const { time, command, schedule } = backup;
       const due = isBackupDue(backup, serverClock.time());
-      const age = due && !schedule ? `, more than ${oldBackupDays} days ago` : '';
+      const age = due && (!schedule || schedule.local) ? `, more than ${oldBackupDays} days ago` : '';
       const known =
         time === undefined
           ? terminalOr('No backup has been recorded.', 'No backup is known.')

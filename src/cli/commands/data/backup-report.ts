@@ -29,6 +29,15 @@ export function lacks({ unreadable }: BackupCounts): string {
     : '';
 }
 
+/** Names each lost pack and file. `lines`: those of `MissingContent`. */
+export function noteMissing({ output }: CliSession, lines: readonly string[]): void {
+  for (const line of lines) output.note(`Not in this backup: ${line}.`);
+}
+
+export function missingJson(lines: readonly string[]): { readonly missing?: readonly string[] } {
+  return lines.length > 0 ? { missing: lines } : {};
+}
+
 export function describe({ accounts, conversations, messages, files, sessions }: BackupCounts): string {
   const parts = [
     amount(accounts, 'account'),

@@ -10,9 +10,10 @@ import { BackupWriter } from '../../files/backup-writer.js';
 import { behindJson, behindWarning } from '../../files/behind.js';
 import { amount, incomplete, runOnFile } from '../../files/data-file-task.js';
 import { openTarget } from '../../files/export-target.js';
+import { localSnapshotsNote } from '../../output/backup-lines.js';
 import { openSocket, operatorName } from '../../session/admin-session.js';
 import type { CliSession } from '../../session/session.js';
-import { chunks, describe, loadBackup } from './backup-report.js';
+import { chunks, describe, loadBackup, missingJson, noteMissing } from './backup-report.js';
 
 /** The server whose data it is. */
 type Server = Pick<TransferOptions, 'configPath' | 'nodeId'>;
@@ -38,7 +39,7 @@ export async function createBackup(
   const { output } = session;
   const target = await openTarget(path, { replacesPart: true });
   let behind: Behind | undefined;
-  const { header, trailer } = await runOnFile(
+  const { header, trailer, missing } = await runOnFile(
     session,
     path,
     loadBackup,
@@ -63,16 +64,17 @@ export async function createBackup(
     throw error;
   });
   const { counts, sha256 } = trailer;
-  const json = { backed_up: path, ...counts, ...behindJson(behind), sha256 };
+  const json = { backed_up: path, ...counts, ...behindJson(behind), ...missingJson(missing.lines), sha256 };
   if (path === '-') output.incomplete(`Backed up ${describe(counts)}.`, json);
   else output.print(`Backed up ${describe(counts)} to ${path}.`, json);
   if (!behind) await tellServer(session, server, Date.parse(header.backup_time));
+  noteMissing(session, missing.lines);
   if (counts.unreadable) throw incomplete(chunks(counts.unreadable));
 }
 
 export async function createSnapshot(session: CliSession, server: Server): Promise<void> {
   const { backUpNow } = await import('../../../server/scheduled-backups/back-up-now.js');
-  const { snapshot, time, target, writtenBytes, unreadable } = await runOnFile(
+  const { snapshot, time, target, writtenBytes, unreadable, missing, isLocal } = await runOnFile(
     session,
     'the snapshot',
     loadBackup,
@@ -86,8 +88,11 @@ export async function createSnapshot(session: CliSession, server: Server): Promi
       backup_time: new Date(time).toISOString(),
       written_bytes: writtenBytes,
       ...(unreadable > 0 && { unreadable }),
+      ...missingJson(missing),
     },
   );
+  if (isLocal) session.output.note(localSnapshotsNote);
+  noteMissing(session, missing);
   if (unreadable > 0) throw incomplete(chunks(unreadable));
 }
 

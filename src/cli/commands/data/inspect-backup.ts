@@ -11,7 +11,7 @@ import { runOnFile } from '../../files/data-file-task.js';
 import { scratchFolder } from '../../files/spool.js';
 import { terminalOr } from '../../output/terminal-or.js';
 import type { CliSession } from '../../session/session.js';
-import { describe, lacks, loadBackup, sourceName, warn } from './backup-report.js';
+import { describe, lacks, loadBackup, missingJson, noteMissing, sourceName, warn } from './backup-report.js';
 
 type Verified = {
   readonly snapshot: string | undefined;
@@ -20,6 +20,7 @@ type Verified = {
   readonly counts: BackupCounts;
   /** Of the plain text, so unknown without the key. */
   readonly sha256?: string;
+  readonly missing?: readonly string[];
 };
 
 export async function listBackups(
@@ -54,12 +55,16 @@ export async function verifyBackup(
   options: SourceOptions,
   deep: boolean,
 ): Promise<void> {
-  const { counts, ...found } = await runOnFile(session, source, loadBackup, async (_, signal, progress) => {
+  const {
+    counts,
+    missing = [],
+    ...found
+  } = await runOnFile(session, source, loadBackup, async (_, signal, progress) => {
     const onProgress = (part: number): void => progress.update('checking', part);
     const onWarning = (warning: string): void => warn(session, warning);
     const reading = { ...options, signal, onProgress, onWarning, readsOnce: !deep };
-    return withBackupSource(source, reading, async ({ open, repository }): Promise<Verified> => {
-      if (repository && !deep && !options.identity) {
+    return withBackupSource(source, reading, async ({ open, repository, hasKey }): Promise<Verified> => {
+      if (repository && !deep && !hasKey) {
         const {
           name,
           time,
@@ -72,7 +77,14 @@ export async function verifyBackup(
       if (deep) await verifyDeep({ open, checked, signal, scratch: scratchFolder() });
       const { backup_time, program } = checked.header;
       const { counts: read, sha256 } = checked.trailer;
-      return { snapshot: repository?.snapshot.name, backup_time, program, counts: read, sha256 };
+      return {
+        snapshot: repository?.snapshot.name,
+        backup_time,
+        program,
+        counts: read,
+        sha256,
+        missing: checked.missing.lines,
+      };
     });
   });
   const state = counts.unreadable ? 'undamaged' : 'complete';
@@ -83,5 +95,12 @@ export async function verifyBackup(
     lines.push(terminalOr('A test restore produced the same data.', 'A trial restore gave the same data.'));
   if (found.sha256 === undefined)
     lines.push('Only checksums were compared. To test your key too, add --deep --identity FILE.');
-  session.output.print(lines.join('\n'), { verified: source, ...found, ...counts, ...(deep && { deep }) });
+  session.output.print(lines.join('\n'), {
+    verified: source,
+    ...found,
+    ...counts,
+    ...missingJson(missing),
+    ...(deep && { deep }),
+  });
+  noteMissing(session, missing);
 }

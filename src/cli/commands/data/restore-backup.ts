@@ -4,7 +4,7 @@ import type { SourceOptions } from '../../files/backup-source.js';
 import { runOnFile } from '../../files/data-file-task.js';
 import { terminalOr } from '../../output/terminal-or.js';
 import type { CliSession } from '../../session/session.js';
-import { describe, lacks, loadBackup, sourceName, warn } from './backup-report.js';
+import { describe, lacks, loadBackup, missingJson, noteMissing, sourceName, warn } from './backup-report.js';
 
 const sessionsEnded = terminalOr(
   'the sessions from the backup have now been signed out, but newer sessions remain active',
@@ -54,7 +54,9 @@ export async function restoreBackup(
   session.output.print([sentence, ...nextSteps(outcome)].join('\n'), {
     ...{ restored: source, snapshot, already, resumed, ...counts, sha256: trailer.sha256 },
     ...(pending && { pending }),
+    ...missingJson(checked.missing.lines),
   });
+  noteMissing(session, checked.missing.lines);
 }
 
 function nextSteps({ server, config }: RestoreOutcome): string[] {

@@ -1,55 +1,71 @@
+import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
-import type { BackupSchedule } from '../../../model/types.js';
 import { withPeriod } from '../../../platform/text/with-period.js';
+import type { BackupConfig } from '../../config/backup-config.js';
+import type { Condition } from '../../health/conditions.js';
+import { adviceConditions, scheduleConditions, utc } from '../../scheduled-backups/backup-conditions.js';
+import { backupPlan, snapshotsPath } from '../../scheduled-backups/daily-snapshots.js';
 import { describeSchedule, emptyRecord } from '../../scheduled-backups/schedule-record.js';
+import type { ScheduleRecord } from '../../scheduled-backups/schedule-record.js';
 import type { CheckContext } from '../check-context.js';
-import { ok, skipped, warning } from '../finding.js';
+import { failure, ok, orOk, skipped, warning } from '../finding.js';
 import type { Finding } from '../finding.js';
 import { Unavailable } from '../probes/attempt.js';
 
-const day = 86_400_000;
-/** As on the page for administrators. */
-const maxAge = 7 * day;
-const advice = 'Run "holdfast backup", and schedule backups (docs/admin/scheduled-backups.md).';
 const retryAdvice = 'Run "holdfast backup --now", and fix any problems it reports.';
 
 export async function checkBackup({ config, stored, now }: CheckContext): Promise<Finding[]> {
   const facts = await stored;
   if (facts instanceof Unavailable) return [skipped('Not checked', facts.reason)];
-  const { lastBackup, backupSchedule = emptyRecord } = facts;
-  if (config.backup) {
-    const schedule = describeSchedule(config.backup, backupSchedule, now);
-    const { target } = config.backup;
-    // A failing mount may hang.
-    const isProbed = 'folder' in target && schedule.failures === 0;
-    return [
-      ...judgeSchedule(schedule),
-      ...(isProbed ? await judgeFolder(target.folder, config.serverData) : []),
-    ];
+  const { lastBackup, backupSchedule: record = emptyRecord, dailySnapshots } = facts;
+  const plan = backupPlan(config, dailySnapshots);
+  const findings = plan ? judgeSchedule(plan, record, now) : [];
+  const snapshots = snapshotsPath(config);
+  if (plan?.local)
+    findings.push(ok(`Daily snapshots are kept in ${snapshots}. They don't replace an off-site backup.`));
+  else if (existsSync(snapshots)) {
+    const when = config.backup ? 'once a scheduled backup has succeeded' : 'when it next starts';
+    findings.push(ok(`${snapshots} still has daily snapshots. The server removes them ${when}.`));
   }
-  if (lastBackup === undefined) return [warning('BACKUP_NONE', 'No backup has been recorded.', advice)];
-  return now - lastBackup > maxAge
-    ? [warning('BACKUP_OLD', `The last backup is ${Math.floor((now - lastBackup) / day)} days old.`, advice)]
-    : [ok(`The last backup was taken at ${utc(lastBackup)}.`)];
+  if (!config.backup) {
+    const advice = adviceConditions(lastBackup, now).map(asFinding);
+    return [...findings, ...orOk(advice, `The last backup was taken at ${utc(lastBackup ?? 0)}.`)];
+  }
+  const { target } = config.backup;
+  // A failing mount may hang.
+  const isProbed = 'folder' in target && record.failures === 0;
+  return [...findings, ...(isProbed ? await judgeFolder(target.folder, config.serverData) : [])];
 }
 
-function judgeSchedule({ target, overdue, failures, lastSuccess, lastFailure }: BackupSchedule): Finding[] {
+/** The server's conditions. Whoever asks also gets the error, and is told of trouble that has not lasted yet. */
+function judgeSchedule(plan: BackupConfig, record: ScheduleRecord, now: number): Finding[] {
+  const schedule = describeSchedule(plan, record, now);
+  const { target, local, failures, nextTime, lastSuccess, lastFailure } = schedule;
+  const conditions = scheduleConditions(
+    { interval: plan.interval, record, schedule, dueFor: now - nextTime },
+    now,
+  );
   const findings: Finding[] = [];
-  if (lastSuccess) {
-    const message = `The last successful backup was taken at ${whenAndWhere(lastSuccess)}.`;
-    findings.push(
-      overdue ? warning('BACKUP_OLD', `${message} The next one is overdue.`, retryAdvice) : ok(message),
-    );
-  } else findings.push(warning('BACKUP_NONE', `No backup to ${target} has succeeded yet.`, retryAdvice));
   if (lastFailure) {
     const message = `attempt failed at ${whenAndWhere(lastFailure)}: ${withPeriod(lastFailure.error)}`;
-    findings.push(
-      failures > 0
-        ? warning('BACKUP_FAILED', `The last ${message}`, retryAdvice)
-        : ok(`An earlier ${message}`),
-    );
+    const cause = conditions.find(({ id }) => id !== 'BACKUP_OLD' && id !== 'BACKUP_FAILED');
+    if (failures === 0) findings.push(ok(`An earlier ${message}`));
+    else if (cause) findings.push(warning(cause.id, `${cause.message} The last ${message}`, cause.remedy));
+    else findings.push(warning('BACKUP_FAILED', `The last ${message}`, retryAdvice));
   }
+  const old = conditions.find(({ id }) => id === 'BACKUP_OLD');
+  if (old) findings.push(asFinding(old));
+  else if (lastSuccess)
+    findings.push(
+      ok(`The last successful ${local ? 'snapshot' : 'backup'} was taken at ${whenAndWhere(lastSuccess)}.`),
+    );
+  else if (!local)
+    findings.push(warning('BACKUP_NONE', `No backup to ${target} has succeeded yet.`, retryAdvice));
   return findings;
+}
+
+function asFinding({ id, severity, message, remedy }: Condition): Finding {
+  return (severity === 'critical' ? failure : warning)(id, message, remedy);
 }
 
 /** Backups into a mount point succeed even while nothing is mounted there. */
@@ -64,8 +80,4 @@ async function judgeFolder(folder: string, serverData: string): Promise<Finding[
 
 function whenAndWhere({ time, nodeId }: { readonly time: number; readonly nodeId: string }): string {
   return nodeId === 'standalone' ? utc(time) : `${utc(time)} on ${nodeId}`;
-}
-
-function utc(time: number): string {
-  return `${new Date(time).toISOString().slice(0, 16).replace('T', ' ')} UTC`;
 }

@@ -1,5 +1,6 @@
 import { adminTables } from '../../../features/admin/tables.js';
 import { pushTables } from '../../../features/notifications/push/push-tables.js';
+import { tables } from '../../../chat/tables/tables.js';
 import { dataPrefix } from '../../../storage/etcd/etcd-store.js';
 import { Keyspace } from '../../../storage/etcd/keyspace.js';
 import { limits } from '../../../storage/kv/limits.js';
@@ -8,6 +9,7 @@ import type { Config } from '../../config/config.js';
 import { openLocalEtcd } from '../../operator/local-etcd.js';
 import { NodeDirectory } from '../../peers/node-directory.js';
 import type { NodeRecord } from '../../peers/node-directory.js';
+import type { SnapshotDefault } from '../../scheduled-backups/daily-snapshots.js';
 import type { ScheduleRecord } from '../../scheduled-backups/schedule-record.js';
 import { scheduleTable } from '../../scheduled-backups/schedule-record.js';
 import { Unavailable, attempt } from './attempt.js';
@@ -15,6 +17,7 @@ import { Unavailable, attempt } from './attempt.js';
 export type StoredFacts = {
   readonly lastBackup: number | undefined;
   readonly backupSchedule?: ScheduleRecord | undefined;
+  readonly dailySnapshots?: SnapshotDefault | undefined;
   /** Of the first 1,000 subscriptions, the most used first. The rest of an endpoint is a secret. */
   readonly pushOrigins: readonly string[];
   readonly nodes: ReadonlyMap<string, NodeRecord>;
@@ -40,8 +43,9 @@ async function readSingle(folder: string): Promise<StoredFacts> {
       { key: adminTables.lastBackup.key() },
       pushTables.subscription.range(),
       { key: scheduleTable.key() },
+      { key: tables.dailySnapshots.key() },
     ]);
-    const facts = decode(results[0] ?? [], results[1] ?? [], results[2] ?? []);
+    const facts = decode(results[0] ?? [], results[1] ?? [], results[2] ?? [], results[3] ?? []);
     return {
       ...facts,
       lastBackup: (await readBackupNote(folder))?.time ?? facts.lastBackup,
@@ -58,19 +62,25 @@ async function readNode(serverData: string, nodeId: string, deadline: number): P
     const keyspace = new Keyspace(dataPrefix);
     const directory = new NodeDirectory(client);
     const local = { serializable: true, limit: BigInt(limits.readEntries) };
-    const [backup, subscriptions, schedule] = await Promise.all([
+    const [backup, subscriptions, schedule, snapshots] = await Promise.all([
       client.range({ key: keyspace.toEtcd(adminTables.lastBackup.key()), ...local }, { deadline }),
       client.range({ ...keyspace.rangeToEtcd(pushTables.subscription.range()), ...local }, { deadline }),
       client.range({ key: keyspace.toEtcd(scheduleTable.key()), ...local }, { deadline }),
+      client.range({ key: keyspace.toEtcd(tables.dailySnapshots.key()), ...local }, { deadline }),
       directory.refresh(),
     ]);
-    return { ...decode(backup.kvs, subscriptions.kvs, schedule.kvs), nodes: directory.all };
+    return { ...decode(backup.kvs, subscriptions.kvs, schedule.kvs, snapshots.kvs), nodes: directory.all };
   } finally {
     await close();
   }
 }
 
-function decode([backup]: Values, subscriptions: Values, [schedule]: Values): Omit<StoredFacts, 'nodes'> {
+function decode(
+  [backup]: Values,
+  subscriptions: Values,
+  [schedule]: Values,
+  [snapshots]: Values,
+): Omit<StoredFacts, 'nodes'> {
   const counts = new Map<string, number>();
   for (const { value } of subscriptions) {
     const { origin } = new URL(pushTables.subscription.decode(value).endpoint);
@@ -79,6 +89,7 @@ function decode([backup]: Values, subscriptions: Values, [schedule]: Values): Om
   return {
     lastBackup: backup && adminTables.lastBackup.decode(backup.value).time,
     backupSchedule: schedule && scheduleTable.decode(schedule.value),
+    dailySnapshots: snapshots && tables.dailySnapshots.decode(snapshots.value),
     pushOrigins: [...counts].sort(([, a], [, b]) => b - a).map(([origin]) => origin),
   };
 }

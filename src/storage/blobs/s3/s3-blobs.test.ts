@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { Readable } from 'node:stream';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { bytesOf, inChunks } from '../../../../test/testkit/domain/files.js';
-import { startMinio } from '../../../../test/testkit/external/minio.js';
+import { newLockedBucket, startMinio } from '../../../../test/testkit/external/minio.js';
 import { shared } from '../../../../test/testkit/lifetime.js';
 import { HttpProxy, s3Refusal } from '../../../../test/testkit/network/http-proxy.js';
 import type { CannedResponse } from '../../../../test/testkit/network/http-proxy.js';
@@ -31,7 +31,8 @@ async function open(settings: S3Settings, options: S3Options = {}): Promise<S3Bl
 
 async function replace(settings: S3Settings, name: string, bytes: Uint8Array): Promise<void> {
   const hash = createHash('sha256').update(bytes).digest('hex');
-  const body = { size: bytes.length, hash, open: () => Readable.from([bytes]) };
+  const md5 = createHash('md5').update(bytes).digest('base64');
+  const body = { size: bytes.length, hash, md5, open: () => Readable.from([bytes]) };
   await new S3Client(settings).call({ method: 'PUT', name, body });
 }
 
@@ -220,3 +221,20 @@ it.each([1, -1, 365 * 24])(
     expect(await contents.has(chunk)).toBe(true);
   },
 );
+
+it('stores and deletes in a bucket with Object Lock, for which AWS wants a checksum with each object', async () => {
+  const { settings } = await newLockedBucket(await minio().newBucket());
+  const proxy = await HttpProxy.start(settings.endpoint);
+  proxy.intercept = ({ method, headers }) =>
+    method === 'PUT' && !headers['content-md5'] ? s3Refusal(400, 'InvalidRequest') : undefined;
+  const faults: unknown[] = [];
+  const contents = await open(
+    { ...settings, endpoint: proxy.url },
+    { onFault: (error) => faults.push(error) },
+  );
+  await contents.check();
+  const chunk = await contents.put(newName(), inChunks(randomBytes(2 * blockBytes)));
+  expect(await contents.has(chunk)).toBe(true);
+  await contents.remove([chunk.name]);
+  expect([await contents.has(chunk), (await contents.list().next()).done, faults]).toEqual([false, true, []]);
+});

@@ -24,6 +24,8 @@ export type S3Body = {
   readonly size: number;
   /** SHA-256 in hexadecimal digits. The store refuses anything else. */
   readonly hash: string;
+  /** In base64. A bucket with Object Lock takes no object without a checksum, and this is the one that all stores know. */
+  readonly md5: string;
   readonly open: () => Readable;
 };
 
@@ -35,6 +37,7 @@ const refusedKeys = new Set([
   ...['AccessDenied', 'InvalidAccessKeyId', 'SignatureDoesNotMatch'],
 ]);
 const nothing = 'e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855';
+const md5OfNothing = '1B2M2Y8AsgTpgAmY7PhCfg==';
 
 /** Sends signed requests to an S3-compatible store. Repeats a request only to correct its time. */
 export class S3Client {
@@ -95,7 +98,10 @@ export class S3Client {
       ...{ method, url: this.urlOf(request).href, service: 's3', region: this.settings.region },
       ...{ accessKeyId, secretAccessKey, sessionToken, cache: this.cache },
       datetime: new Date(time).toISOString().replaceAll(/[:-]|\.\d+/g, ''),
-      headers: { 'x-amz-content-sha256': body?.hash ?? nothing },
+      headers: {
+        'x-amz-content-sha256': body?.hash ?? nothing,
+        ...(method === 'PUT' && { 'content-md5': body?.md5 ?? md5OfNothing }),
+      },
     }).sign();
     if (body) headers.set('content-length', String(body.size));
     if (range) headers.set('range', `bytes=${range[0]}-${range[1]}`);

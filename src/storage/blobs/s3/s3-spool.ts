@@ -48,6 +48,7 @@ export class Spool {
     const { bavail, bsize } = await statfs(this.folder);
     if (bavail * bsize <= this.reserve) throw full();
     const whole = createHash('sha256');
+    const md5 = createHash('md5');
     const hashes: Buffer[] = [];
     let size = 0;
     const file = await open(path, 'w', 0o600);
@@ -55,13 +56,14 @@ export class Spool {
       for await (const block of inBlocks(bytes)) {
         hashes.push(hashOf(block));
         whole.update(block);
+        md5.update(block);
         await file.appendFile(block);
         size += block.length;
       }
     } finally {
       await file.close();
     }
-    return { size, hash: whole.digest('hex'), hashes: Buffer.concat(hashes) };
+    return { size, hash: whole.digest('hex'), md5: md5.digest('base64'), hashes: Buffer.concat(hashes) };
   }
 }
 

@@ -10,11 +10,11 @@ import { partitions } from '../../chat/tables/partitions.js';
 import { tables } from '../../chat/tables/tables.js';
 import { readRange } from '../../chat/store-access/read-all.js';
 import { read, readRow, readRows } from '../../chat/store-access/read-rows.js';
+import type { LostPack } from '../../data/store-io/missing-content.js';
 import { MomentReader } from '../../data/store-io/moment-reader.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import type { Store, Write } from '../../storage/kv/store.js';
-import { wait } from '../backup/export-import.js';
-import type { LostPack } from './lost-packs.js';
+import { wait } from './export-import.js';
 import { replyWrites, threadWrites } from './lost-threads.js';
 import { put, readGrouped, replacing } from './row-repair.js';
 

@@ -1,4 +1,4 @@
-// A log has no gaps, and pins, reactions, threads and counts refer to its messages. So a pack that no survivor has is
+// A log has no gaps, and pins, reactions, threads and counts refer to its messages. So a pack that is lost is
 // replaced by one of the same length, whose messages say that they were lost.
 import { randomBytes } from 'node:crypto';
 import { isGroupId } from '../../chat/context/ids.js';
@@ -8,7 +8,7 @@ import { encodeBlock } from '../../chat/packs/pack-block.js';
 import type { PackedRow } from '../../chat/packs/pack-block.js';
 import { PackFiles } from '../../chat/packs/pack-files.js';
 import { blockOf, endOf, firstIn, messageSeries, packOf, senderSeries } from '../../chat/packs/pack-keys.js';
-import { packFileOf, packTables } from '../../chat/packs/pack-tables.js';
+import { chunksOf, packFileOf, packTables } from '../../chat/packs/pack-tables.js';
 import { PackedReader } from '../../chat/packs/packed-reader.js';
 import { withoutFile } from '../../chat/packs/side-index.js';
 import { latin1 } from '../../chat/packs/side-keys.js';
@@ -17,18 +17,16 @@ import type { MessageRecord } from '../../chat/tables/tables.js';
 import { tables } from '../../chat/tables/tables.js';
 import { noSenders, senderBlock, withAside, withSender } from '../../chat/tables/sender-blocks.js';
 import { inOrder } from '../../data/store-io/in-order.js';
+import type { LostPack } from '../../data/store-io/missing-content.js';
 import { MomentReader } from '../../data/store-io/moment-reader.js';
-import { hashOf, inBlocks } from '../../storage/blobs/blob-store.js';
+import { hashOf, inBlocks, putCopy } from '../../storage/blobs/blob-store.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import type { Moment } from '../../storage/kv/moment.js';
-import type { Entry } from '../../storage/kv/store.js';
-import { wait } from '../backup/export-import.js';
+import type { Entry, Store } from '../../storage/kv/store.js';
+import { wait } from './export-import.js';
 
 export const lostText = '(This message was lost with its server. Its sender and time are unknown.)';
 const lostTitle = '(lost)';
-
-/** The messages from `first` to `last`, both included. */
-export type LostPack = { readonly conversationId: string; readonly first: number; readonly last: number };
 
 /** A store at one moment, with its files and packs. */
 export type Data = { readonly moment: Moment; readonly blobs: Pick<BlobStore, 'read'> };
@@ -78,6 +76,32 @@ export async function replaceLostPacks(data: Data, lost: readonly LostPack[]): P
     );
   }
   return view;
+}
+
+/** Does the same in a restored store, which no server uses yet. Can be repeated. */
+export async function replaceLostPacksIn(
+  store: Store,
+  blobs: BlobStore,
+  lost: readonly LostPack[],
+): Promise<void> {
+  const moment: Moment = {
+    read: async (requests) => store.read(requests),
+    count: async (range) => store.count(range),
+    close: async () => Promise.resolve(),
+  };
+  const view = await replaceLostPacks({ moment, blobs }, lost);
+  for (const { conversationId, first } of lost) {
+    const number = packOf(messageSeries, first);
+    const { results } = await view.moment.read([
+      { key: packTables.pack.key(conversationId, number) },
+      { key: packTables.index.key(conversationId, 'seq', number) },
+    ]);
+    for (const { value } of results[0] ?? [])
+      for (const chunk of chunksOf(packTables.pack.decode(value)))
+        await putCopy(chunk, view.blobs.read(chunk, 0, chunk.size), blobs);
+    const writes = results.flat().map(({ key, value }) => ({ type: 'put' as const, key, value }));
+    await store.commit({ reserve: true, checks: [], writes });
+  }
 }
 
 async function placeholders(

@@ -1,0 +1,161 @@
+import { existsSync } from 'node:fs';
+import { randomBytes } from 'node:crypto';
+import type * as fs from 'node:fs/promises';
+import { pino } from 'pino';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { readIncarnation } from '../../src/chat/store-access/incarnation.js';
+import { tables } from '../../src/chat/tables/tables.js';
+import { FolderTarget } from '../../src/data/repository/folder-target.js';
+import { manifestPath } from '../../src/data/repository/layout.js';
+import { manifestNames } from '../../src/data/repository/list-snapshots.js';
+import { putMarker } from '../../src/data/repository/run-marker.js';
+import { day } from '../../src/data/repository/series.js';
+import type { Target } from '../../src/data/repository/target.js';
+import { verifySnapshot } from '../../src/data/repository/verify-snapshot.js';
+import { ConfigFile } from '../../src/server/config/config-file.js';
+import { parseConfig } from '../../src/server/config/config.js';
+import { carryOver } from '../../src/server/recovery/carry-over.js';
+import {
+  backupPlan,
+  settleSnapshotDefault,
+  snapshotsPath,
+} from '../../src/server/scheduled-backups/daily-snapshots.js';
+import { SnapshotExpiry } from '../../src/server/scheduled-backups/snapshot-expiry.js';
+import {
+  NoRoom,
+  requireRoomForContent,
+  withinRoom,
+} from '../../src/server/scheduled-backups/snapshot-room.js';
+import { newSource, objectPaths } from '../testkit/data/repository.js';
+import { openStore } from '../testkit/data/transfer.js';
+import { temporaryFolder } from '../testkit/temporary-folder.js';
+
+const disk = vi.hoisted(() => ({ free: undefined as number | undefined }));
+vi.mock('node:fs/promises', async (original) => {
+  const real = await original<typeof fs>();
+  const statfs = async (path: string) =>
+    disk.free === undefined ? real.statfs(path) : { bavail: disk.free, bsize: 1 };
+  return { ...real, statfs };
+});
+
+const configWith = (settings: object) => parseConfig(ConfigFile.parse('test', JSON.stringify(settings)), {});
+
+async function storeWith({ accounts = false, served = false }) {
+  const store = await openStore();
+  const write = { type: 'put' as const, key: tables.account.key('ann'), value: Buffer.from('x') };
+  const use = async () => {
+    await store.commit({ checks: [], writes: [write] });
+    await readIncarnation({ store, random: randomBytes });
+  };
+  if (accounts) await store.commit({ checks: [], writes: [write] });
+  if (served) await readIncarnation({ store, random: randomBytes });
+  return { store, use };
+}
+
+async function filesIn(target: Target): Promise<string[]> {
+  const names: string[] = [];
+  for (const folder of ['objects', 'runs'])
+    for await (const { name } of target.list(folder)) names.push(name);
+  return names.sort();
+}
+
+/** A snapshot on each of three days, each with a file that was deleted afterwards. */
+async function threeDays() {
+  const config = configWith({ server_data: await temporaryFolder() });
+  const [source, target] = [await newSource(), new FolderTarget(snapshotsPath(config))];
+  const names: string[] = [];
+  for (let i = 0; i < 3; i += 1) {
+    source.clock.time += day;
+    const file = await source.addFile();
+    names.push((await source.write(target)).name);
+    await file.delete();
+  }
+  const world = { confirmed: true, wanted: true, roomFor: Infinity };
+  const expiry = new SnapshotExpiry({
+    ...{ config, nodeId: 'a', logger: pino({ level: 'silent' }), areWanted: () => world.wanted },
+    clock: {
+      now: () => source.clock.time,
+      confirmedNow: () => (world.confirmed ? source.clock.time : undefined),
+    },
+    spareBytes: async () => world.roomFor - (await manifestNames(target)).length,
+  });
+  const left = async () => {
+    await expiry.check();
+    return manifestNames(target);
+  };
+  return { config, source, target, names, world, expiry, left };
+}
+
+it.each([
+  ['an empty store', {}, true],
+  ['a restored store that was never served', { accounts: true }, true],
+  ['a store that was served, but never used', { served: true }, true],
+  ['a store in use', { accounts: true, served: true }, false],
+])('%s gets snapshots or not, for good, also after a recovery', async (_, state, enabled) => {
+  const { store, use } = await storeWith(state);
+  const [first, second] = await Promise.all([
+    settleSnapshotDefault(store, 5),
+    settleSnapshotDefault(store, 6),
+  ]);
+  expect([first.enabled, second]).toEqual([enabled, first]);
+  await use();
+  expect(await settleSnapshotDefault(store, 7)).toEqual(first);
+  const recovered = (await storeWith({ accounts: true })).store;
+  await carryOver(store, recovered, 'next');
+  expect(await settleSnapshotDefault(recovered, 8)).toEqual(first);
+  expect(backupPlan(configWith({}), first) !== undefined).toBe(enabled);
+  expect(backupPlan(configWith({ backup: false }), first)).toBeUndefined();
+});
+
+it('snapshots expire without a new one, even beside a killed run and a damaged manifest', async () => {
+  const { source, target, names, left } = await threeDays();
+  const [, damaged = '', newest = ''] = names;
+  source.clock.time += day;
+  expect(await left()).toEqual(names);
+  await putMarker(
+    target,
+    { series: (await verifySnapshot(target, newest)).series, sequence: 9, name: damaged },
+    'started',
+  );
+  await target.put(manifestPath(damaged), Buffer.from('damaged'));
+  source.clock.time += day / 2;
+  expect(await left()).toEqual([newest]);
+  expect(await filesIn(target)).toEqual((await objectPaths(target, newest)).sort());
+  source.clock.time += 2 * day;
+  expect(await left()).toEqual([]);
+  expect(existsSync(target.location)).toBe(false);
+});
+
+it('an unconfirmed clock removes nothing, and says so', async () => {
+  const { source, names, world, expiry, left } = await threeDays();
+  source.clock.time += 10 * day;
+  world.confirmed = false;
+  expect(await left()).toEqual(names);
+  expect(expiry.conditions).toMatchObject([{ id: 'SNAPSHOTS_NOT_ERASED', nodeId: 'a' }]);
+  world.confirmed = true;
+  expect([await left(), expiry.conditions]).toEqual([[], []]);
+});
+
+it('snapshots make way for the data, oldest first, and all go when they are turned off', async () => {
+  const { target, names, world, left } = await threeDays();
+  world.roomFor = 2;
+  expect(await left()).toEqual(names.slice(1));
+  for (const name of names.slice(1)) await verifySnapshot(target, name);
+  world.wanted = false;
+  await left();
+  expect(existsSync(target.location)).toBe(false);
+});
+
+it('a snapshot that does not fit is given up, and leaves nothing behind', async () => {
+  const { config, source, target } = await threeDays();
+  const before = await filesIn(target);
+  await source.addFile(1_000_000);
+  onTestFinished(() => void (disk.free = undefined));
+  disk.free = 1_536 * 2 ** 20 + 500_000;
+  await expect(requireRoomForContent(config, source.store, target)).rejects.toThrow(NoRoom);
+  await expect(source.write(withinRoom(config, target))).rejects.toThrow(NoRoom);
+  expect(await filesIn(target)).toEqual(before);
+  disk.free += 1_000_000;
+  await requireRoomForContent(config, source.store, target);
+  await source.write(withinRoom(config, target));
+});

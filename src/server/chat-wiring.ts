@@ -177,6 +177,7 @@ export class ChatWiring {
       health: {
         nodeId: config.cluster?.nodeId ?? 'standalone',
         conditions: this.parts.backend.cluster.conditions,
+        standsIn: () => this.parts.backend.standsInForOlder === true,
       },
       retention: config.retention,
       files,

@@ -56,6 +56,30 @@ describe('holdfast admin', () => {
     );
   });
 
+  it('sends a test page to the system channel', async () => {
+    const home = await temporaryFolder();
+    const config = join(home, 'config.json');
+    const settings = { server_data: join(home, 'data') };
+    await writeFile(config, JSON.stringify(settings));
+    const server = await startServer(settings);
+    const shell = new CommandLine(home, server.address);
+    const { ann } = await logPeopleIn(shell, home, [server.address], ['ann'] as const);
+    const admin = async (...args: string[]) => shell.run(['admin', ...args, '--config', config]);
+    expect((await admin('alerts')).err).toContain('SYSTEM_CHANNEL_NO_OWNER');
+    await admin('role', 'ann', 'owner');
+    const { status, out, err } = await admin('alerts', '--test');
+    expect([status, out.split('\n')[1]]).toEqual([0, 'ann  only while the app is open']);
+    expect(err).toContain('Sent a test page.');
+    const conversationId = /channel (\S+)\./.exec(out)?.[1] ?? '';
+    const { items } = await ann.client.listMessages({ target: { conversationId } });
+    expect(items).toContainEqual(
+      expect.objectContaining({
+        sender: 'Holdfast[bot]',
+        content: expect.objectContaining({ state: 'open' }) as unknown,
+      }),
+    );
+  });
+
   it('finds people by the names that others see, and shows who has no password', async () => {
     const { home, config, shell } = started();
     const admin = async (...args: string[]) => shell.run(['admin', ...args, '--config', config]);

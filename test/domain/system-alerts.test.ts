@@ -110,6 +110,7 @@ it("follows the channel's escalation policy, even if that forbids urgent message
 });
 
 it.each([
+  [5, 0],
   [6, 3],
   [7, 4],
 ])('posts many conditions at once with few pages, at schema %i', async (schema, pages) => {

@@ -65,7 +65,7 @@ export class AlertChannel {
     const [staff, { id, exists }] = await Promise.all([this.staff(), this.locate()]);
     // A store without accounts must stay empty, so that a backup can be restored into it.
     if (staff.length === 0) throw new ChatError(systemAlertReasons.SYSTEM_CHANNEL_NO_OWNER);
-    await requireSchema(store, tables.escalation.sinceSchema);
+    await requireSchema(store, tables.bot.sinceSchema);
     const sender = { accountId: systemAccountId, username: await provideSender(context) };
     // These rows refer to messages in the deleted channel.
     if (!exists && id !== systemGroupId(1))

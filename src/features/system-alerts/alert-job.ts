@@ -24,6 +24,8 @@ const failureGrace = 20_000;
 export type AlertJobOptions = {
   readonly nodeId: string;
   readonly conditions: Health;
+  /** Whether this node posts in place of a leader that runs an older version. Default: never. */
+  readonly standsIn?: () => boolean;
 };
 
 type Dependencies = Pick<Core, 'context' | 'isMyTurn'> & {
@@ -54,18 +56,22 @@ export class AlertJob {
   ) {
     const { elapsed, logger } = parts.context;
     this.outages = new OutageMemory(options.nodeId, elapsed);
-    this.job = new SingletonJob(parts, {
-      name: 'system_alerts',
-      interval: (failures) => Math.min(interval * 2 ** failures, recheckInterval),
-      run: async () => this.round(),
-      onSkip: () => {
-        this.outages.observe(options.conditions);
-        this.pause();
+    const isMyTurn = (): boolean => parts.isMyTurn() || options.standsIn?.() === true;
+    this.job = new SingletonJob(
+      { context: parts.context, isMyTurn },
+      {
+        name: 'system_alerts',
+        interval: (failures) => Math.min(interval * 2 ** failures, recheckInterval),
+        run: async () => this.round(),
+        onSkip: () => {
+          this.outages.observe(options.conditions);
+          this.pause();
+        },
+        onError: (err, failures) => {
+          if (failures % 20 === 1) logger.warn({ err }, 'could not post system alerts; will retry');
+        },
       },
-      onError: (err, failures) => {
-        if (failures % 20 === 1) logger.warn({ err }, 'could not post system alerts; will retry');
-      },
-    });
+    );
   }
 
   /** The channel's own failures. Empty unless this node leads, and there is a problem to report. */

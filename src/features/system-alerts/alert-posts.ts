@@ -1,7 +1,7 @@
 import { systemAccountId } from '../../chat/context/system-ids.js';
 import { unlessUnreadable } from '../../chat/errors/unreadable-pack.js';
 import { readRows } from '../../chat/store-access/read-rows.js';
-import { hasSchema } from '../../chat/store-access/schema.js';
+import { hasSchema, requireSchema } from '../../chat/store-access/schema.js';
 import { deleteIfUnchanged } from '../../chat/store-access/transaction.js';
 import { tables } from '../../chat/tables/tables.js';
 import { hashOf, hour } from '../bots/incoming-webhooks/post-steps.js';
@@ -86,6 +86,7 @@ export class AlertPosts {
 
   /** Pages once for each ID. Returns the number of the message. */
   async test(groupId: string, id: string, requester: string): Promise<number> {
+    await requireSchema(this.parts.context.store, tables.escalation.sinceSchema);
     const tracking = { kind: 'once', subject: `test ${id}`, within: hour } as const;
     return this.tracked.post(posterIn(groupId, true), { text: testText(requester), thread: 0 }, tracking);
   }
@@ -104,10 +105,11 @@ export class AlertPosts {
     return isOtherSeverity || Math.abs(now - time) >= Math.min(wait, refreshInterval);
   }
 
-  /** Before schema 7, pages can't be merged. While enough of them are ringing, a critical condition is only posted. */
+  /** Schema 6 can't merge pages, and older schemas have none. If there is no room, a critical condition is only posted. */
   private async hasRoomForPage(groupId: string): Promise<boolean> {
     const { store } = this.parts.context;
     if (await hasSchema(store, webhookTables.storm.sinceSchema)) return true;
+    if (!(await hasSchema(store, tables.escalation.sinceSchema))) return false;
     return (await store.count(tables.escalation.range(groupId))) < ownPages.most;
   }
 }

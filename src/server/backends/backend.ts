@@ -19,6 +19,8 @@ export interface Backend {
   readonly leads: boolean;
   /** Whether this node does the urgent work of a leader's node that hangs while its etcd member leads. */
   readonly standsIn?: boolean;
+  /** Whether this node posts system alerts, because the leader runs a version without them. */
+  readonly standsInForOlder?: boolean;
   /** No other server can write to the store, now or later. */
   readonly alone: boolean;
   /** Undefined for a single server. */

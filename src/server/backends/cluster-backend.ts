@@ -37,6 +37,7 @@ import type { PortCertificates } from '../network/certificates.js';
 import { LiveSignalClient } from '../peers/live-signal-client.js';
 import type { NodeClient } from '../peers/node-client.js';
 import type { NodeDirectory, OwnAddresses } from '../peers/node-directory.js';
+import { standsInForOlder } from '../peers/older-leader.js';
 import type { NodeIdentity } from '../peers/peer-headers.js';
 import { PeerMonitor } from '../peers/peer-monitor.js';
 import { searchRemoteIndexes } from '../peers/remote-search.js';
@@ -349,6 +350,16 @@ export class ClusterBackend implements Backend, Cluster {
 
   get standsIn(): boolean {
     return this.writerLinks.standsIn(this.members.filter(({ learner }) => !learner).length);
+  }
+
+  get standsInForOlder(): boolean {
+    const others = [...this.peers.statuses.values()];
+    return standsInForOlder({
+      nodeId: this.settings.nodeId,
+      leaderId: this.reaching ? this.members.find(({ id }) => id === this.member?.leaderId)?.name : undefined,
+      healthy: others.filter(({ health }) => health === NodeHealth.HEALTHY).map(({ id }) => id),
+      schemaOf: (id) => this.directory.get(id)?.schema,
+    });
   }
 
   /** False while the member is defragmented or restarted, because it does not answer then, and other nodes can. */

@@ -60,6 +60,14 @@ it('lists causes first and without their effects, which do not end for that', ()
   expect(lines.filter((line) => line.includes('resolved'))).toEqual([]);
 });
 
+it('does not log an effect that outlives its cause by a moment', () => {
+  const { lines, pass } = start();
+  const effect = condition('CLOCK_UNCONFIRMED', 'one');
+  pass(100, { derived: [condition('NO_MAJORITY', 'one'), effect] });
+  pass(3, { derived: [effect] });
+  expect(lines.join()).not.toContain('CLOCK');
+});
+
 it('lets no stale condition hide a dead node', () => {
   const { conditions, pass } = start();
   const stale = { ...condition('NODE_REPAIRING', 'two'), isStale: true };

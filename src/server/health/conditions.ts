@@ -193,9 +193,16 @@ export class Conditions {
   private lasting(): Entry[] {
     const now = this.elapsed();
     const entries = this.collect(this.derived);
-    const since = (key: string): number => this.firstSeen.get(key) ?? now;
-    this.firstSeen = new Map(entries.map(({ key }) => [key, since(key)]));
-    return entries.filter(({ key, condition }) => now - since(key) >= kindOf(condition.id).grace);
+    const firstSeen = new Map<string, number>();
+    const lasting = entries.filter(({ key, condition, isHidden }) => {
+      const since = this.firstSeen.get(key) ?? now;
+      const hasLasted = now - since >= kindOf(condition.id).grace;
+      // An effect may outlive its cause by a moment, so its grace period begins once it is visible.
+      firstSeen.set(key, isHidden && !hasLasted ? now : since);
+      return hasLasted;
+    });
+    this.firstSeen = firstSeen;
+    return lasting;
   }
 
   private write(entries: readonly Entry[]): void {

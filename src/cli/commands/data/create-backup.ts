@@ -1,3 +1,5 @@
+import { FolderError } from '../../../platform/folder/folder-error.js';
+import { programName } from '../../../platform/text/program-name.js';
 import { withPeriod } from '../../../platform/text/with-period.js';
 import { ClientError } from '../../../client/client-error.js';
 import { AdminClient } from '../../../client/rpc/admin-client.js';
@@ -61,7 +63,7 @@ export async function createBackup(
     },
   ).catch(async (error: unknown) => {
     await target.discard();
-    throw error;
+    throw server.configPath === undefined ? withConfigHint(error) : error;
   });
   const { counts, sha256 } = trailer;
   const json = { backed_up: path, ...counts, ...behindJson(behind), ...missingJson(missing.lines), sha256 };
@@ -70,6 +72,15 @@ export async function createBackup(
   if (!behind) await tellServer(session, server, Date.parse(header.backup_time));
   noteMissing(session, missing.lines);
   if (counts.unreadable) throw incomplete(chunks(counts.unreadable));
+}
+
+/** The default settings are those of a single server, so they don't fit a node's folder. */
+function withConfigHint(error: unknown): unknown {
+  if (!(error instanceof CliError) || !(error.cause instanceof Error)) return error;
+  const { cause } = error.cause;
+  if (!(cause instanceof FolderError) || cause.code !== 'FOREIGN') return error;
+  const hint = `If the server has a configuration file, add it: ${programName()} backup FILE CONFIG.json`;
+  return new CliError(error.status, error.message, { cause: error, hint });
 }
 
 export async function createSnapshot(session: CliSession, server: Server): Promise<void> {

@@ -255,7 +255,10 @@ const rules: Record<string, Rule> = {
     may: { ...staff, member: 'FailedPrecondition MAIL_OFF' },
   },
   'holdfast.v1.AdminService.OpenSystemChannel': { may: staff },
-  'holdfast.v1.AdminService.SendTestAlert': { may: staff, request: () => ({ clientMessageId: 'one' }) },
+  // A real page would change what Ann sees while later methods are checked.
+  'holdfast.v1.AdminService.SendTestAlert': {
+    may: { ...staff, member: 'InvalidArgument CLIENT_MESSAGE_ID_INVALID' },
+  },
   'holdfast.v1.AdminService.GetOverview': { may: staff },
   'holdfast.v1.AdminService.GetLastBackup': { may: staff },
   'holdfast.v1.AdminService.NoteBackup': { may: staff },

@@ -1,11 +1,12 @@
 import { X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
+import { errorMessage } from '../../../platform/text/error-message.js';
 import type { TlsConfig } from '../../config/config.js';
 import { readTlsFiles } from '../../network/tls-files.js';
 import type { CheckContext } from '../check-context.js';
 import { failure, skipped } from '../finding.js';
 import type { Finding } from '../finding.js';
-import { Unavailable, attempt } from '../probes/attempt.js';
+import { Unavailable } from '../probes/attempt.js';
 import { forbidden } from '../probes/local-status.js';
 import { checkAcme } from './acme.js';
 import { judgeExpiry } from './expiry.js';
@@ -28,14 +29,17 @@ async function checkFiles(
   key: 'tls' | 'raft_tls',
   files: TlsConfig | undefined,
   host: string | undefined,
-  { config, network, status, now }: CheckContext,
+  { config, status, now }: CheckContext,
 ): Promise<Finding[]> {
   if (!files) return [];
   const isManaged = key === 'raft_tls' && config.cluster?.managed === true;
   const replace = isManaged
     ? 'Replace this node with "holdfast join --replace" (docs/admin/failures.md).'
     : 'Replace the file (docs/admin/tls.md).';
-  const material = await attempt(network.timeout, async () => readTlsFiles(files, isManaged ? 'node' : key));
+  // No timeout of its own, which would blame the certificate for a busy machine.
+  const material = await readTlsFiles(files, isManaged ? 'node' : key).catch(
+    (error: unknown) => new Unavailable(errorMessage(error)),
+  );
   if (material instanceof Unavailable && (await status) === forbidden)
     return [skipped(files.cert, forbidden.reason)];
   if (material instanceof Unavailable)

@@ -89,11 +89,11 @@ it('announces a lost majority in spite of a silence, and does not blame the othe
 
 it('knows every long-standing condition by the time that it is settled', () => {
   const { conditions, pass } = start();
-  const derived = [condition('NODE_DOWN', 'two'), condition('BACKUP_OLD', '')];
+  const derived = [condition('NODE_DOWN', 'two'), condition('BACKUP_SKIPPED', '')];
   pass(5);
-  pass(64, { derived, byOthers: ['BACKUP_OLD ', 'DISK_LOW three'] });
+  pass(64, { derived, byOthers: ['BACKUP_SKIPPED ', 'DISK_LOW three'] });
   expect(conditions.isSettled).toBe(false);
-  expect([pass(1), conditions.isSettled]).toEqual([['NODE_DOWN two', 'BACKUP_OLD '], true]);
+  expect([pass(1), conditions.isSettled]).toEqual([['NODE_DOWN two', 'BACKUP_SKIPPED '], true]);
 });
 
 it('remembers its announcements across a restart, and writes no file while all is well', async () => {

@@ -64,7 +64,7 @@ export async function serve(options: ServeOptions): Promise<void> {
   const config = readConfig(options.configPath, options.env, options.nodeId);
   const recentLog = new RecentLog();
   const logger = createLogger(options.env, recentLog);
-  const alerts = new DirectAlerts({ config, logger });
+  const alerts = new DirectAlerts({ config, logger, runtimeFolder: options.env.RUNTIME_DIRECTORY });
   try {
     await alerts.load();
     await serveWith(config, options, logger, recentLog, alerts);

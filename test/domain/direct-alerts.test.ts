@@ -26,7 +26,7 @@ const noMajority: Condition = {
 const storeFull: Condition = { ...noMajority, id: 'FULL', nodeId: '', message: 'The database is full.' };
 
 /** The node alpha, whose checks the test runs, and the services that it sends to. */
-async function startWorld() {
+async function startWorld(runtimeFolder?: string) {
   const [service, mail, webhook] = [
     await PushService.start(),
     await MailServer.start(),
@@ -51,7 +51,7 @@ async function startWorld() {
   let time = Date.now() - 11 * hour * 1_000;
   let ownConditions = (): readonly Condition[] => [];
   const open = async (): Promise<DirectAlerts> => {
-    const opened = new DirectAlerts({ config, logger: silentLogger });
+    const opened = new DirectAlerts({ config, logger: silentLogger, runtimeFolder });
     onTestFinished(() => opened.close());
     await opened.load();
     opened.follow({
@@ -303,6 +303,18 @@ it('still alerts if its folder cannot be written, and delays the exit until it c
   await mkdir(folder);
   await alerts.awaitRecord(new Error('the disk has failed'));
   expect(alerts.wouldRepeat).toBe(false);
+});
+
+it('neither repeats the alert nor delays the exit if only the runtime folder can be written', async () => {
+  const { webhook, folder, arm, restart } = await startWorld(await temporaryFolder());
+  await arm();
+  await mkdir(join(folder, 'outage.json'));
+  for (let start = 0; start < 3; start += 1) {
+    const alerts = await restart();
+    await alerts.reportExit(new Error('the disk has failed'));
+    expect(alerts.wouldRepeat).toBe(false);
+  }
+  expect(webhook.requests).toHaveLength(1);
 });
 
 it('starts with damaged files, and replaces them', async () => {

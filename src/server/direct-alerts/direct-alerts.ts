@@ -1,13 +1,11 @@
 // Notifies the operators when the store cannot take a message about the trouble. It needs only the configuration and
 // two files in this server's folder. Every node sends for itself, because a node that left the sending to a peer could
 // not know whether that peer reaches the mail server (docs/development/design/notifications.md#direct-alerts).
-import { readFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
 import type { Contacts } from '../../features/operator-contacts/operator-contacts.js';
-import { replaceFile } from '../../platform/folder/replace-file.js';
 import { Job } from '../../platform/jobs/job.js';
 import { errorMessage } from '../../platform/text/error-message.js';
 import { withPeriod } from '../../platform/text/with-period.js';
@@ -18,7 +16,8 @@ import type { AlertOrigin, Problem } from './alert-text.js';
 import { commitState } from './commit-state.js';
 import type { CommitSource, CommitState } from './commit-state.js';
 import { ContactFile } from './contact-file.js';
-import { isDue, outageSchema, withDeliveries, withProblems, withRecovery } from './outage.js';
+import { OutageFile } from './outage-file.js';
+import { isDue, withDeliveries, withProblems, withRecovery } from './outage.js';
 import type { Delivery, Outage } from './outage.js';
 import { Recipients } from './recipients.js';
 import type { Alert, Recipient } from './recipients.js';
@@ -34,8 +33,8 @@ const refusalDelay = 30_000;
 const diskTimeout = 2_000;
 /** For the alert of a server that is about to exit. */
 const exitTimeout = 20_000;
-/** How long such a server tries to record its alert, and how often. */
-const maxExitDelay = 3_600_000;
+/** How long such a server tries to record its alert, and how often. A restart may be what it needs to recover. */
+const maxExitDelay = 120_000;
 const recordInterval = 5_000;
 
 /** What direct alerts need of a running server. */
@@ -49,13 +48,15 @@ export type DirectAlertsOptions = {
     readonly cluster?: { readonly nodeId: string } | undefined;
   };
   readonly logger: Pick<Logger, 'info' | 'warn' | 'error'>;
+  /** A folder outside the data disk that survives automatic restarts. */
+  readonly runtimeFolder?: string | undefined;
 };
 
 /** Lives as long as the process, because it also reports a server that fails to start. */
 export class DirectAlerts {
   private readonly origin: AlertOrigin;
   private readonly file: ContactFile;
-  private readonly outagePath: string;
+  private readonly outageFile: OutageFile;
   private readonly recipients: Recipients;
   private readonly job: Job;
   private readonly closing = new AbortController();
@@ -73,7 +74,7 @@ export class DirectAlerts {
     const folder = join(config.serverData, nodeId ?? '');
     this.origin = { workspace: config.url === undefined ? hostname() : new URL(config.url).hostname, nodeId };
     this.file = new ContactFile(folder, config.alertWebhook !== undefined);
-    this.outagePath = join(folder, 'outage.json');
+    this.outageFile = new OutageFile(folder, options.runtimeFolder);
     this.recipients = new Recipients(config, () => this.now(), logger);
     this.job = new Job({
       name: 'direct_alerts',
@@ -94,9 +95,7 @@ export class DirectAlerts {
         'direct alerts are off until this server has read the contacts from the database',
       );
     });
-    this.outage = await readFile(this.outagePath, 'utf8')
-      .then((text) => outageSchema.parse(JSON.parse(text)))
-      .catch(() => undefined);
+    this.outage = await this.outageFile.load();
   }
 
   readonly saveContacts = async (contacts: Contacts): Promise<void> => this.file.save(contacts);
@@ -155,14 +154,15 @@ export class DirectAlerts {
     return this.job.closed && !this.isRecorded && Boolean(this.outage?.notified.length);
   }
 
-  /** Waits until the disk has recorded the alert, for an hour at most. `error`: why the server exits. */
+  /** Waits until the disk has recorded the alert, for two minutes at most. `error`: why the server exits. */
   async awaitRecord(error: unknown): Promise<void> {
     this.options.logger.error(
       { err: error },
-      'the admins were notified, but the data folder cannot record that. To avoid repeating the alert, the server waits up to an hour before it exits.',
+      'the admins were notified, but the data folder cannot record that. Each restart will repeat the alert, so the server waits up to two minutes before it exits.',
     );
     const { signal } = this.closing;
-    for (let waited = 0; waited < maxExitDelay && !signal.aborted; waited += recordInterval) {
+    const deadline = performance.now() + maxExitDelay;
+    while (performance.now() < deadline && !signal.aborted) {
       if (await this.record()) return;
       await sleep(recordInterval, undefined, { signal }).catch(() => undefined);
     }
@@ -258,7 +258,7 @@ export class DirectAlerts {
   private async write(): Promise<void> {
     for (let written: Outage | undefined; written !== this.outage;) {
       written = this.outage;
-      await replaceFile(this.outagePath, `${JSON.stringify(written)}\n`);
+      if (written) await this.outageFile.save(written);
     }
     this.isRecorded = true;
   }

@@ -86,11 +86,8 @@ it('warns, is full, and takes writes again once something is deleted, without a 
     await expect.poll(async () => (await engine.status()).member?.alarms).toEqual([]);
   }
   expect(pids(cluster)).toEqual(before);
-  // Each change is told once by each node. etcd has warnings of its own, such as that a buffer is full.
-  const told = ['has reached', 'is full', 'has free space again'].flatMap((text) => [
-    ...cluster.log.find('warn', `the database ${text}`),
-    ...cluster.log.find('info', `the database ${text}`),
-  ]);
+  // Each node notes each change once. Operators are warned by the conditions DATABASE_LOW and DATABASE_FULL.
+  const told = cluster.log.find('debug', "the database's space level has changed");
   expect(changes).toBeGreaterThanOrEqual(3 * 3);
   expect(told).toHaveLength(changes);
 });

@@ -116,7 +116,7 @@ it('runs a cluster, says what it tolerates, goes on without a node, and continue
   await launcher.says('node2 ended by SIGKILL');
   await launcher.says('now no more may.');
   const refused = await shell.run(['node', 'remove', config, '--node-id', 'node1', 'node3']);
-  expect([refused.status, refused.err]).toEqual([1, expect.stringContaining('needed')]);
+  expect([refused.status, refused.err]).toEqual([1, expect.stringContaining('a majority needs 2')]);
   // The one that the login went through is gone; the command line knows the others.
   const sent = await shell.run(['--as', 'ann', 'send', 'ben', 'still here']);
   expect([sent.status, sent.err]).toEqual([0, expect.anything()]);

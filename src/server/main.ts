@@ -16,6 +16,7 @@ import { backupCommand } from './backup/backup-command.js';
 import { readConfig } from './config/config.js';
 import type { ClusterConfig, Config } from './config/config.js';
 import { DirectAlerts } from './direct-alerts/direct-alerts.js';
+import { Unavailable, attempt } from './doctor/probes/attempt.js';
 import { pageLink } from './http/page-link.js';
 import { bannerTexts } from './process/banner-texts.js';
 import { forceExit } from './process/force-exit.js';
@@ -48,6 +49,9 @@ const restartPurposes: Partial<Record<EngineError['code'], string>> = {
   REISSUED: "use this node's new certificates",
 };
 
+/** Milliseconds for which an exit waits for the disk. */
+const diskTimeout = 5_000;
+
 export type ServeOptions = {
   readonly configPath: string | undefined;
   readonly nodeId: string | undefined;
@@ -65,11 +69,13 @@ export async function serve(options: ServeOptions): Promise<void> {
   const recentLog = new RecentLog();
   const logger = createLogger(options.env, recentLog);
   const alerts = new DirectAlerts({ config, logger, runtimeFolder: options.env.RUNTIME_DIRECTORY });
+  let isDiskHanging = false;
   try {
     await alerts.load();
     await serveWith(config, options, logger, recentLog, alerts);
   } catch (error) {
-    await writeLastExit(folderOf(config), error);
+    const written = await attempt(diskTimeout, async () => writeLastExit(folderOf(config), error));
+    isDiskHanging = written instanceof Unavailable;
     // No server would ever expire them.
     if (error instanceof EngineError && error.code === 'REMOVED')
       await removeSnapshots(config).catch((err: unknown) =>
@@ -91,6 +97,8 @@ export async function serve(options: ServeOptions): Promise<void> {
     throw error;
   } finally {
     await alerts.close();
+    // A write that hangs keeps the process alive. The delay lets the caller print the error.
+    if (isDiskHanging) setTimeout(() => forceExit(undefined), diskTimeout).unref();
   }
 }
 

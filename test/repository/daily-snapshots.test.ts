@@ -8,6 +8,8 @@ import { tables } from '../../src/chat/tables/tables.js';
 import { FolderTarget } from '../../src/data/repository/folder-target.js';
 import { manifestPath } from '../../src/data/repository/layout.js';
 import { manifestNames } from '../../src/data/repository/list-snapshots.js';
+import { localKeyFile } from '../../src/data/repository/local-folder.js';
+import { provideLocalKey } from '../../src/data/repository/local-key.js';
 import { putMarker } from '../../src/data/repository/run-marker.js';
 import { day } from '../../src/data/repository/series.js';
 import type { Target } from '../../src/data/repository/target.js';
@@ -63,6 +65,7 @@ async function filesIn(target: Target): Promise<string[]> {
 async function threeDays() {
   const config = configWith({ server_data: await temporaryFolder() });
   const [source, target] = [await newSource(), new FolderTarget(snapshotsPath(config))];
+  await provideLocalKey(target);
   const names: string[] = [];
   for (let i = 0; i < 3; i += 1) {
     source.clock.time += day;
@@ -144,6 +147,17 @@ it('snapshots make way for the data, oldest first, and all go when they are turn
   world.wanted = false;
   await left();
   expect(existsSync(target.location)).toBe(false);
+});
+
+it("an operator's own backups in the folder are never removed", async () => {
+  const { target, names, world, left } = await threeDays();
+  world.wanted = false;
+  await target.put('monday.backup', Buffer.from('mine'));
+  await target.remove(localKeyFile);
+  expect(await left()).toEqual(names);
+  await provideLocalKey(target);
+  expect([await left(), await filesIn(target)]).toEqual([[], []]);
+  expect(String(await target.get('monday.backup', 10))).toBe('mine');
 });
 
 it('a snapshot that does not fit is given up, and leaves nothing behind', async () => {

@@ -6,6 +6,7 @@ import { checkBackup } from '../../src/data/backup/read-backup.js';
 import { exportStore } from '../../src/data/export/write/export-store.js';
 import { writeExport } from '../../src/data/export/write/write-export.js';
 import { provideBackupSecret } from '../../src/data/repository/backup-secret.js';
+import { manifestPath } from '../../src/data/repository/layout.js';
 import { manifestNames } from '../../src/data/repository/list-snapshots.js';
 import { readSnapshot } from '../../src/data/repository/read-snapshot.js';
 import { rotate } from '../../src/data/repository/rotate.js';
@@ -81,6 +82,9 @@ it('backups go on without a lost pack, name it, keep the one from before, and ca
   const { snapshot, missing } = await backUp();
   expect([snapshot.counts.unreadable, missing.lines]).toEqual([1, lines]);
   expect(await manifestNames(target)).toEqual([before.snapshot.name, snapshot.name]);
+  // 0.4.0 reads only version 1.
+  for (const [version, { name }] of [before.snapshot, snapshot].entries())
+    expect(String(await target.get(manifestPath(name), 100))).toContain(`"version":${version + 1},`);
   const file = await backupText(store, { contents, missing: new MissingContent() });
   expect((await checkBackup(chunksOf(file))).missing.lines).toEqual(lines);
 

@@ -1,13 +1,9 @@
 import { generateX25519Identity, identityToRecipient } from 'age-encryption';
 import { parseIdentities } from './age-keys.js';
+import { localKeyFile } from './local-folder.js';
 import { RepositoryError } from './repository-error.js';
 import type { Target } from './target.js';
 
-/**
- * The private key of the daily snapshots in a data folder. It lies beside them, so that a restore needs nothing else. The
- * folder's permissions protect them, as they protect the database.
- */
-export const localKeyFile = 'local-key.txt';
 const maxBytes = 4_096;
 
 /** Empty if the repository has no key of its own, or a damaged one. Throws TARGET. */

@@ -8,7 +8,8 @@ import type { RepositoryErrorCode } from './repository-error.js';
 import type { Target } from './target.js';
 
 const format = 'holdfast-snapshot';
-const version = 1;
+/** Only a snapshot with `lostPacks` has version 2. 0.4.0 cannot restore it, and must not rotate others away for it. */
+const newestVersion = 2;
 /** Limits a manifest to some three million objects. */
 export const maxFileBytes = 512 * 1_024 * 1_024;
 /** The first two lines fit into this. */
@@ -80,6 +81,7 @@ export function hashOfObjects(objects: readonly StoredObject[]): string {
 }
 
 export function encodeManifest({ snapshot, objects }: Manifest): Buffer {
+  const version = snapshot.lostPacks ? newestVersion : 1;
   const first = `${JSON.stringify({ format, version, ...snapshot, sha256: hashOfObjects(objects) })}\n`;
   const start = `${first}"${sha256(first)}"\n`;
   const bytes = Buffer.alloc(
@@ -126,7 +128,7 @@ async function readStart(target: Target, name: string, maxBytes: number): Promis
   const third = bytes.indexOf('\n', second) + 1;
   const value = parseJson(bytes.toString('utf8', 0, Math.min(second, summaryBytes)));
   const stated = z.object({ format: z.literal(format), version: count }).safeParse(value).data;
-  if (stated && stated.version > version)
+  if (stated && stated.version > newestVersion)
     throw problem(
       target,
       name,

@@ -32,6 +32,7 @@ import { syncFolder } from '../../platform/folder/sync-folder.js';
 import { withPeriod } from '../../platform/text/with-period.js';
 import type { Store } from '../../storage/kv/store.js';
 import { DataFolder, databaseIn } from '../../storage/lmdb/data-folder.js';
+import { removeLocalSnapshots } from '../../data/repository/local-folder.js';
 import { LmdbMoment } from '../../storage/lmdb/lmdb-moment.js';
 import { acmeTables } from '../acme/acme-tables.js';
 import { fileReserve, filesFolder } from '../blobs/files-folder.js';
@@ -55,7 +56,6 @@ const derivedNames = [
   'operator-contacts.json',
   'outage.json',
   'conditions.json',
-  snapshotsFolder,
 ];
 /** Of a typical message (docs/admin/scale.md). */
 const etcdRowBytes = 400;
@@ -237,6 +237,7 @@ async function archiveData(serverData: string): Promise<void> {
   // A mounted volume can be emptied, but not removed.
   for (const name of derivedNames)
     await rm(join(serverData, name), { recursive: true, force: true }).catch(() => undefined);
+  await removeLocalSnapshots(join(serverData, snapshotsFolder)).catch(() => undefined);
   await syncFolder(data);
   await syncFolder(serverData);
 }

@@ -1,10 +1,10 @@
 // Without a `backup` setting, a new installation backs up into its own data folder.
-import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { optimistically } from '../../chat/store-access/optimistic.js';
 import { read } from '../../chat/store-access/read-rows.js';
 import { tryTransact } from '../../chat/store-access/transaction.js';
 import { tables } from '../../chat/tables/tables.js';
+import { hasLocalSnapshots, removeLocalSnapshots } from '../../data/repository/local-folder.js';
 import type { Time } from '../../model/types.js';
 import type { Store } from '../../storage/kv/store.js';
 import { snapshotsFolder } from '../config/backup-config.js';
@@ -25,11 +25,13 @@ export function snapshotsPath(config: Place): string {
   return join(ownFolder(config), snapshotsFolder);
 }
 
+export function hasSnapshots(config: Place): boolean {
+  return hasLocalSnapshots(snapshotsPath(config));
+}
+
 /** Removes all of this server's daily snapshots, and their key. Throws errors of the file system. */
 export async function removeSnapshots(config: Place): Promise<void> {
-  const path = snapshotsPath(config);
-  // Manifests first, so that an interruption leaves no snapshot that only seems to be there.
-  for (const folder of [join(path, 'snapshots'), path]) await rm(folder, { recursive: true, force: true });
+  await removeLocalSnapshots(snapshotsPath(config));
 }
 
 /**

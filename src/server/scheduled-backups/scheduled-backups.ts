@@ -19,7 +19,7 @@ import type { Cluster } from '../status/cluster.js';
 import { adviceConditions, isBackupAdvice, scheduleConditions } from './backup-conditions.js';
 import { BackupJob } from './backup-job.js';
 import type { BackupJobOptions } from './backup-job.js';
-import { backupPlan, settleSnapshotDefault, snapshotsPath } from './daily-snapshots.js';
+import { backupPlan, hasSnapshots, settleSnapshotDefault, snapshotsPath } from './daily-snapshots.js';
 import type { SnapshotExpiry } from './snapshot-expiry.js';
 
 export type ScheduledBackupsOptions = {
@@ -86,7 +86,7 @@ export class ScheduledBackups implements BackupScheduler {
     } catch (err) {
       if (!this.closed) logger.warn({ err }, 'could not find out whether to take daily snapshots');
     }
-    if (existsSync(snapshotsPath(config))) await this.startExpiry();
+    if (hasSnapshots(config)) await this.startExpiry();
   }
 
   /** Call it once the server serves. */

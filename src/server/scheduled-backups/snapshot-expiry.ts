@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs';
 import type { Logger } from 'pino';
 import { Semaphore } from '../../chat/concurrency/semaphore.js';
 import { expireSnapshots } from '../../data/repository/expire.js';
@@ -11,7 +10,7 @@ import type { Config } from '../config/config.js';
 import { snapshotsNotErased } from '../erasure/erasure-conditions.js';
 import { erasureTimes } from '../erasure/erasure-times.js';
 import type { Condition } from '../health/conditions.js';
-import { removeSnapshots, snapshotsPath } from './daily-snapshots.js';
+import { hasSnapshots, removeSnapshots, snapshotsPath } from './daily-snapshots.js';
 
 export type SnapshotExpiryOptions = {
   readonly config: Pick<Config, 'serverData' | 'cluster'>;
@@ -71,8 +70,8 @@ export class SnapshotExpiry {
   }
 
   async check(): Promise<void> {
-    const { nodeId, clock } = this.options;
-    const [oldest] = await this.gate.run(async () => (existsSync(this.target.location) ? this.prune() : []));
+    const { config, nodeId, clock } = this.options;
+    const [oldest] = await this.gate.run(async () => (hasSnapshots(config) ? this.prune() : []));
     const isOverdue =
       oldest !== undefined && clock.now() - timeOfName(oldest) > erasureTimes.snapshots.promised;
     this.conditions = isOverdue ? [snapshotsNotErased(nodeId, "the server isn't sure of the time")] : [];

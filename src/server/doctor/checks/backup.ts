@@ -1,10 +1,9 @@
-import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { withPeriod } from '../../../platform/text/with-period.js';
 import type { BackupConfig } from '../../config/backup-config.js';
 import type { Condition } from '../../health/conditions.js';
 import { adviceConditions, scheduleConditions, utc } from '../../scheduled-backups/backup-conditions.js';
-import { backupPlan, snapshotsPath } from '../../scheduled-backups/daily-snapshots.js';
+import { backupPlan, hasSnapshots, snapshotsPath } from '../../scheduled-backups/daily-snapshots.js';
 import { describeSchedule, emptyRecord } from '../../scheduled-backups/schedule-record.js';
 import type { ScheduleRecord } from '../../scheduled-backups/schedule-record.js';
 import type { CheckContext } from '../check-context.js';
@@ -23,7 +22,7 @@ export async function checkBackup({ config, stored, now }: CheckContext): Promis
   const snapshots = snapshotsPath(config);
   if (plan?.local)
     findings.push(ok(`Daily snapshots are kept in ${snapshots}. They don't replace an off-site backup.`));
-  else if (existsSync(snapshots)) {
+  else if (hasSnapshots(config)) {
     const when = config.backup ? 'once a scheduled backup has succeeded' : 'when it next starts';
     findings.push(ok(`${snapshots} still has daily snapshots. The server removes them ${when}.`));
   }

@@ -44,9 +44,10 @@ export async function withConditions(
 }
 
 export function findingOf({ id, nodeId, severity, message, remedy }: Condition): Finding {
-  // The exit status has never depended on backups.
-  const isError = severity === 'critical' && checkOf(id) !== 'backup';
-  return { ...(isError ? failure : warning)(id, message, remedy), nodeId: nodeId || undefined };
+  return {
+    ...(severity === 'critical' ? failure : warning)(id, message, remedy),
+    nodeId: nodeId || undefined,
+  };
 }
 
 function checkOf(id: string): string {

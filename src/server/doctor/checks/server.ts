@@ -99,9 +99,9 @@ async function describeStop(folder: string): Promise<Finding> {
 /** A node cannot tell a frozen etcd from one that waits for a majority, but the Raft port can. */
 async function checkOwnEtcd({ config, record, self, network, ...context }: CheckContext): Promise<Finding[]> {
   const status = await context.status;
-  if (!self || !record || status instanceof Unavailable) return [];
-  const own = status.nodes.find(({ id }) => id === self.id);
-  if (!own || own.health === NodeHealth.HEALTHY || isUnderRepair(own)) return [];
+  if (!self || !record) return [];
+  // A frozen etcd can delay the status until the server gives up on it.
+  if (status instanceof Unavailable ? status !== waiting : !isUnexplained(status, self.id)) return [];
   if ((await isOwnEtcdUp(config, record, network.timeout)) !== false) return [];
   return [
     failure(
@@ -110,6 +110,12 @@ async function checkOwnEtcd({ config, record, self, network, ...context }: Check
       'Look for "etcd" in this node\'s log, and check its disk. Unless the node is still starting, restart it.',
     ),
   ];
+}
+
+function isUnexplained({ nodes }: GetStatusResponse, nodeId: string): boolean {
+  return nodes.some(
+    (node) => node.id === nodeId && node.health !== NodeHealth.HEALTHY && !isUnderRepair(node),
+  );
 }
 
 function summaryOf(

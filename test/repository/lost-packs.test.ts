@@ -25,6 +25,7 @@ import { MemoryTarget, identity, recipient } from '../testkit/data/repository.js
 import { chunksOf, importText, noWait, openStore } from '../testkit/data/transfer.js';
 import { MemoryContents, newGroup, packing, sendMany } from '../testkit/domain/packs.js';
 import { startChat } from '../testkit/domain/test-chat.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { readPacks } from '../../src/chat/packs/conversation-packs.js';
 
 /** Two channels with a pack each. */
@@ -105,4 +106,14 @@ it('backups go on without a lost pack, name it, keep the one from before, and ca
   expect(placeholders.length).toBeGreaterThan(100);
   expect(placeholders.filter((line) => line.includes(other))).toEqual([]);
   await importText(await openStore(), text);
+});
+
+it('at the schema of 0.4.0, a backup file gets the newer format only if it lacks a pack', async () => {
+  const { store, contents, id, lose } = await start();
+  const value = tables.schema.encode({ version: 6 });
+  await store.commit({ checks: [], writes: [{ type: 'put', key: tables.schema.key(), value }] });
+  const backUp = async () => backupText(store, { contents, missing: new MissingContent() });
+  expect(await backUp()).toContain('"version":1,"schema":6');
+  await lose(id);
+  expect(await backUp()).toContain('"version":3,"schema":6');
 });

@@ -393,7 +393,7 @@ describe('a file is refused', () => {
     ['is one endless line', () => 'x'.repeat(1_000_000), 'is not a Holdfast backup'],
     [
       'is in a newer format',
-      () => sample.replace('"version":1', '"version":3'),
+      () => sample.replace('"version":1', '"version":4'),
       'was created by a newer version of Holdfast. Use that version or a later one.',
     ],
     [

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 
 export const backupFormat = 'holdfast-backup';
-/** The newest version. */
-export const backupVersion = 2;
+/** The newest version. 2 adds the content of files. In 3, the content of a pack may be missing. */
+export const backupVersion = 3;
 
 const count = z.int().min(0);
 
@@ -10,7 +10,7 @@ const count = z.int().min(0);
 export const backupHeader = z.strictObject({
   format: z.literal(backupFormat),
   /** 2: also has the content of files. */
-  version: z.union([z.literal(1), z.literal(2)]),
+  version: z.union([z.literal(1), z.literal(2), z.literal(3)]),
   /** Version of the stored data (src/chat/store-access/schema.ts). */
   schema: z.int().min(1),
   /** Version of the program that wrote the file. For information only. */
@@ -45,8 +45,8 @@ export const backupTrailer = z.strictObject({
 export const backupEntry = z.tuple([z.base64(), z.base64()]);
 
 /**
- * In version 2, the entry of a piece (`PieceRecord`) is followed by its blocks, each a line with a text in base64; or
- * by one line `null` if its content could not be read. The same holds for a pack, in both versions.
+ * From version 2 on, the entry of a piece (`PieceRecord`) is followed by its blocks, each a line with a text in base64; or
+ * by one line `null` if its content could not be read. A pack is followed by its blocks in all versions, or by `null` in 3.
  */
 export const backupBlock = z.base64().nullable();
 

@@ -8,7 +8,7 @@ import { readSchema } from '../../chat/store-access/schema.js';
 import type { BlobStore, Chunk } from '../../storage/blobs/blob-store.js';
 import type { Moment } from '../../storage/kv/moment.js';
 import { orHistoryLost } from '../store-io/history-lost.js';
-import type { MissingContent } from '../store-io/missing-content.js';
+import { MissingContent } from '../store-io/missing-content.js';
 import { MomentReader, corrupt } from '../store-io/moment-reader.js';
 import { orPackMissing, packBlocks } from '../store-io/pack-content.js';
 import { requireLost } from '../store-io/require-lost.js';
@@ -71,10 +71,12 @@ async function write(moment: Moment, options: BackupOptions): Promise<BackupTrai
   // Programs before files can read a backup without any.
   const hasFiles = !options.withoutFiles && (await reader.page(partitions.file.all(), 1)).entries.length > 0;
   const withContent = hasFiles ? contents : undefined;
+  const schema = await readSchema(moment);
+  const mayLack = options.missing !== undefined && (await mayLackPacks(reader, schema, options));
   const header: BackupHeader = {
     format: backupFormat,
-    version: withContent ? backupVersion : 1,
-    schema: await readSchema(moment),
+    version: mayLack ? backupVersion : withContent ? 2 : 1,
+    schema,
     program,
     backup_time: isoTime(now()),
     revision,
@@ -90,7 +92,9 @@ async function write(moment: Moment, options: BackupOptions): Promise<BackupTrai
         await out.add(JSON.stringify([base64(key), base64(value)]), { key, value, kind });
         if (kind.table === packTables.pack)
           await out.addPack(
-            await (missing?.packBlocks(contents, { key, value }, wait) ?? packBlocks(contents, value, wait)),
+            await (missing && mayLack
+              ? missing.packBlocks(contents, { key, value }, wait)
+              : packBlocks(contents, value, wait)),
           );
         if (withContent && kind.table === tables.piece) {
           const isWhole = await out.addContent(withContent, tables.piece.decode(value), signal);
@@ -101,6 +105,21 @@ async function write(moment: Moment, options: BackupOptions): Promise<BackupTrai
     }
   }
   return out.seal();
+}
+
+/** Version 0.4.0 should be able to restore data of its own schema. There, only a loss justifies the newer format. */
+async function mayLackPacks(
+  reader: MomentReader,
+  schema: number,
+  { contents, wait, signal }: BackupOptions,
+): Promise<boolean> {
+  if (schema > 6) return true;
+  for await (const { entries } of reader.pages(partitions.conversation.all())) {
+    signal?.throwIfAborted();
+    for (const row of entries.filter(({ key }) => packTables.pack.has(key)))
+      if (!(await new MissingContent().packBlocks(contents, row, wait))) return true;
+  }
+  return false;
 }
 
 /** Collects lines into chunks for the file. */

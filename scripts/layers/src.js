@@ -38,7 +38,7 @@ export const arrows = {
   ],
   server: ['adapters', 'api', 'chat', 'cluster', 'data', 'features', 'model', 'platform', 'storage', 'wire'],
   client: ['api', 'model', 'platform/text', 'wire'],
-  'client-node': ['client', 'platform/folder', 'wire'],
+  'client-node': ['api', 'client', 'platform/folder', 'wire'],
   library: ['client'],
   terminal: ['client', 'client-node', 'model/content'],
   cli: [

@@ -264,7 +264,9 @@ describeOnBed('on separate machines', () => {
 
     await spare.configure({ raft_host: '0.0.0.0' });
     await spare.launch();
-    onTestFinished(async () => void (await spare.kill()));
+    onTestFinished(async () => {
+      await spare.kill();
+    });
     await spare.printed(/gamma/);
     expect(await expectFirst(spare, cause)).not.toMatch(/→.*certificate/);
   });

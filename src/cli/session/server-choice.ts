@@ -11,7 +11,7 @@ import { whyUnreadable } from '../../platform/text/why-unreadable.js';
 import { variable } from '../arguments/global-options.js';
 import type { Environment, GlobalOptions } from '../arguments/global-options.js';
 import { CliError, exitStatus } from '../errors/cli-error.js';
-import { findServersOf, linkOrigin } from './link-servers.js';
+import { findServersOf, linkOrigin } from '../../client-node/link-servers.js';
 
 const timeoutSeconds = { usual: 5, min: 0.1, max: 3_600 };
 

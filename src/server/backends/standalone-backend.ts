@@ -97,7 +97,9 @@ export class StandaloneBackend implements Backend, Cluster {
     this.conditions = new Conditions(logger, () => nodeConditions({ ...this.ownStatus, ...this.space }));
     this.spaceJob = new Job({
       ...{ name: 'free_space', observer: undefined, interval: spaceInterval, firstDelay: 0 },
-      run: async () => void (await this.node()),
+      run: async () => {
+        await this.node();
+      },
     });
     this.erasure = new DatabaseErasure(nodeId, store, logger);
     this.hold = new UpgradeHold({

@@ -27,7 +27,7 @@ export class RateConditions {
   add(time: number, counts: Counts, levels: Levels): void {
     this.samples = [...this.samples.filter((one) => time - one.time <= longestWindow), { time, counts }];
     this.conditions = rateRules.flatMap((rule): Condition[] => {
-      const { id, severity = 'warning', window = 0, lasting = 0, remedy } = rule;
+      const { id, window = 0, lasting = 0, remedy } = rule;
       const before = this.samples.find((one) => time - one.time <= window)?.counts ?? counts;
       if (!rule.holds((name) => counts[name] - before[name], levels)) {
         this.holdingSince.delete(id);
@@ -37,7 +37,7 @@ export class RateConditions {
       this.holdingSince.set(id, since);
       if (time - since < lasting) return [];
       const nodeId = rule.isClusterWide ? '' : this.nodeId;
-      return [{ id, severity, nodeId, message: rule.message(nodeName(this.nodeId)), remedy }];
+      return [{ id, severity: 'warning', nodeId, message: rule.message(nodeName(this.nodeId)), remedy }];
     });
   }
 

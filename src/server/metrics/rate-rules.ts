@@ -1,5 +1,3 @@
-import type { Condition } from '../health/conditions.js';
-
 const minute = 60_000;
 
 /** Totals since the start of the server. */
@@ -30,8 +28,6 @@ export type Levels = Readonly<
 
 export type RateRule = {
   readonly id: string;
-  /** Default: warning. */
-  readonly severity?: Condition['severity'];
   /** All nodes count the same events. */
   readonly isClusterWide?: boolean;
   /** Milliseconds over which `rise` counts, and for which the rule has to hold. Default: 0. */
@@ -45,10 +41,10 @@ export type RateRule = {
 /** Longer than a window of five minutes, so that the one burst of a restart or an election never counts. */
 const pastOneBurst = 6 * minute;
 
-/** The thresholds of ops/alerts.yaml. A share also needs a few cases, because one request of ten means nothing. */
+/** The thresholds of ops/alerts.yaml, all as warnings. A share also needs a few cases, because one request of ten means nothing. */
 export const rateRules: readonly RateRule[] = [
   {
-    ...{ id: 'INTERNAL_ERRORS', severity: 'critical', window: 5 * minute },
+    ...{ id: 'INTERNAL_ERRORS', window: 5 * minute },
     holds: (rise) => rise('internal') > 0,
     message: (node) => `Requests to ${node} are failing with internal errors.`,
     remedy: 'Search its log for "a call failed", and report the errors.',

@@ -108,7 +108,12 @@ async function finalizeRunning(config: Config, supported: number | Unavailable):
       'the upgrade cannot be finalized yet, because the server still runs an older version. Restart it with the new version first.',
     );
   const moment = await openMoment(config);
-  const backup = await backUpBeforeUpgrade(moment, config, silent).finally(async () => moment.close());
+  let backup: Awaited<ReturnType<typeof backUpBeforeUpgrade>>;
+  try {
+    backup = await backUpBeforeUpgrade(moment, config, silent);
+  } finally {
+    await moment.close();
+  }
   const outcome = await askToFinalize(config, false);
   if (outcome instanceof Unavailable) throw unconfirmed(outcome.reason);
   return backup;

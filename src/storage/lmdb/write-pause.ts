@@ -95,7 +95,11 @@ async function requestPause(folder: string, signal: AbortSignal): Promise<Socket
 
 async function connectInFolder(folder: string): Promise<Socket> {
   const path = await ShortPath.open(join(folder, 'lock'), socketName);
-  return connectTo(join(path.folder, socketName)).finally(async () => path.close());
+  try {
+    return await connectTo(join(path.folder, socketName));
+  } finally {
+    await path.close();
+  }
 }
 
 async function connectTo(address: string): Promise<Socket> {

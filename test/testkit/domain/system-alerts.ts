@@ -34,7 +34,10 @@ export async function startAlertNode(store: Store, clock?: TestClock, options: C
 }
 
 /** Olga owns the workspace, Adam is an admin, and Ben is a member. */
-export async function startAlerts({ schema = newestSchema, options = {} as ChatOptions } = {}) {
+export async function startAlerts({
+  schema = newestSchema,
+  options = {},
+}: { schema?: number; options?: ChatOptions } = {}) {
   const store = new MemoryStore();
   await setSchema(store, schema);
   const node = await startAlertNode(store, undefined, options);

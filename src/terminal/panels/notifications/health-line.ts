@@ -27,7 +27,16 @@ export class HealthLine {
 
   /** Undefined without conditions. The number comes first, because a narrow screen cuts the end. */
   get row(): Row | undefined {
-    const [worst, ...others] = this.list.getSnapshot().items ?? [];
+    const { items = [], error } = this.list.getSnapshot();
+    if (this.isStaff && error?.reason === 'STORE_UNAVAILABLE')
+      return [
+        {
+          text: ' Critical: The database is unavailable. Run "holdfast doctor" on a server.',
+          bold: true,
+          tone: 'bad',
+        },
+      ];
+    const [worst, ...others] = items;
     if (!worst) return undefined;
     const isCritical = worst.severity === 'critical';
     const label = `${isCritical ? 'Critical' : 'Warning'}${others.length > 0 ? ` (+${others.length} more)` : ''}`;

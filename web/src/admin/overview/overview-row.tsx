@@ -1,23 +1,23 @@
 import { useId } from 'react';
-import { manualUrl } from '../../../src/client/display-text/manual-links.js';
-import { stepManuals } from '../../../src/client/display-text/overview-checks.js';
+import { manualUrl } from '../../../../src/client/display-text/manual-links.js';
+import { stepManuals } from '../../../../src/client/display-text/overview-checks.js';
 import type {
   CheckState,
   OverviewCheck,
   OverviewStep,
-} from '../../../src/client/display-text/overview-checks.js';
-import type { UnreachablePeople } from '../../../src/client/rpc/overview-client.js';
-import { ConditionList } from '../cluster/condition-list.js';
-import { t } from '../i18n/translate.js';
-import { formatRoute, go } from '../navigation/route.js';
-import type { Route } from '../navigation/route.js';
-import { manualOrigin } from '../session/service-addresses.js';
-import { useSession } from '../session/session-context.js';
-import { Notice } from '../ui/feedback/notice.js';
-import { useAction } from '../ui/feedback/use-action.js';
-import { AdviceIcon, AlertIcon, CheckIcon, HelpIcon, WarningIcon } from '../ui/icons/icons.js';
+} from '../../../../src/client/display-text/overview-checks.js';
+import type { UnreachablePeople } from '../../../../src/client/rpc/overview-client.js';
+import { ConditionList } from '../../cluster/condition-list.js';
+import { t } from '../../i18n/translate.js';
+import { formatRoute, go } from '../../navigation/route.js';
+import type { Route } from '../../navigation/route.js';
+import { manualOrigin } from '../../session/service-addresses.js';
+import { useSession } from '../../session/session-context.js';
+import { Notice } from '../../ui/feedback/notice.js';
+import { useAction } from '../../ui/feedback/use-action.js';
+import { AdviceIcon, AlertIcon, CheckIcon, HelpIcon, WarningIcon } from '../../ui/icons/icons.js';
 import styles from './overview-tab.module.css';
-import { useAdmin } from './use-admin.js';
+import { useAdmin } from '../use-admin.js';
 
 const icons = {
   good: CheckIcon,

@@ -1,7 +1,7 @@
 import { createClient } from '@connectrpc/connect';
 import { createConnectTransport } from '@connectrpc/connect-node';
-import { ClusterService } from '../../api/holdfast/v1/cluster_pb.js';
-import { isLocal, parseServer } from '../../client-node/connection-security.js';
+import { ClusterService } from '../api/holdfast/v1/cluster_pb.js';
+import { isLocal, parseServer } from './connection-security.js';
 
 /** The web address of a link. Undefined for a bare code. */
 export function linkOrigin(link: string): URL | undefined {

@@ -10,6 +10,7 @@ import { flipBits, putBackCopy, takeCopy } from '../../harness/disk-faults.js';
 import { freePorts } from '../../harness/free-port.js';
 import { processTree } from '../../harness/process-tree.js';
 import { Program } from '../../harness/program.js';
+import { connect, join as signUp } from '../testkit/client/api-client.js';
 import { describeOnBed, startBed } from '../testkit/hosts/test-bed.js';
 import { shared } from '../testkit/lifetime.js';
 import { makeCertificate, replaceCertificate } from '../testkit/server/certificates.js';
@@ -92,6 +93,8 @@ it('a backup that fails', async () => {
   await writeFile(folder, '');
   const recipients = [await identityToRecipient(await generateIdentity())];
   const server = await single({ backup: { folder, recipients } });
+  // An empty workspace is not backed up.
+  await signUp(connect(server.address), 'ann');
   await expectFirst(server, /WARNING +backup +The last attempt failed.*part of the path is a file/);
 });
 

@@ -1,13 +1,13 @@
 import { stat } from 'node:fs/promises';
 import { withPeriod } from '../../../platform/text/with-period.js';
 import type { BackupConfig } from '../../config/backup-config.js';
-import type { Condition } from '../../health/conditions.js';
 import { adviceConditions, scheduleConditions, utc } from '../../scheduled-backups/backup-conditions.js';
 import { backupPlan, hasSnapshots, snapshotsPath } from '../../scheduled-backups/daily-snapshots.js';
 import { describeSchedule, emptyRecord } from '../../scheduled-backups/schedule-record.js';
 import type { ScheduleRecord } from '../../scheduled-backups/schedule-record.js';
 import type { CheckContext } from '../check-context.js';
-import { failure, ok, orOk, skipped, warning } from '../finding.js';
+import { findingOf } from '../condition-findings.js';
+import { ok, orOk, skipped, warning } from '../finding.js';
 import type { Finding } from '../finding.js';
 import { Unavailable } from '../probes/attempt.js';
 
@@ -27,7 +27,7 @@ export async function checkBackup({ config, stored, now }: CheckContext): Promis
     findings.push(ok(`${snapshots} still has daily snapshots. The server removes them ${when}.`));
   }
   if (!config.backup) {
-    const advice = adviceConditions(lastBackup, now).map(asFinding);
+    const advice = adviceConditions(lastBackup, now).map(findingOf);
     return [...findings, ...orOk(advice, `The last backup was taken at ${utc(lastBackup ?? 0)}.`)];
   }
   const { target } = config.backup;
@@ -53,7 +53,7 @@ function judgeSchedule(plan: BackupConfig, record: ScheduleRecord, now: number):
     else findings.push(warning('BACKUP_FAILED', `The last ${message}`, retryAdvice));
   }
   const old = conditions.find(({ id }) => id === 'BACKUP_OLD');
-  if (old) findings.push(asFinding(old));
+  if (old) findings.push(findingOf(old));
   else if (lastSuccess)
     findings.push(
       ok(`The last successful ${local ? 'snapshot' : 'backup'} was taken at ${whenAndWhere(lastSuccess)}.`),
@@ -61,10 +61,6 @@ function judgeSchedule(plan: BackupConfig, record: ScheduleRecord, now: number):
   else if (!local)
     findings.push(warning('BACKUP_NONE', `No backup to ${target} has succeeded yet.`, retryAdvice));
   return findings;
-}
-
-function asFinding({ id, severity, message, remedy }: Condition): Finding {
-  return (severity === 'critical' ? failure : warning)(id, message, remedy);
 }
 
 /** Backups into a mount point succeed even while nothing is mounted there. */

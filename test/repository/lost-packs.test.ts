@@ -109,11 +109,11 @@ it('backups go on without a lost pack, name it, keep the one from before, and ca
 });
 
 it('at the schema of 0.4.0, a backup file gets the newer format only if it lacks a pack', async () => {
-  const { store, contents, id, lose } = await start();
+  const { store, contents, lose } = await start();
   const value = tables.schema.encode({ version: 6 });
   await store.commit({ checks: [], writes: [{ type: 'put', key: tables.schema.key(), value }] });
   const backUp = async () => backupText(store, { contents, missing: new MissingContent() });
   expect(await backUp()).toContain('"version":1,"schema":6');
-  await lose(id);
+  await lose();
   expect(await backUp()).toContain('"version":3,"schema":6');
 });

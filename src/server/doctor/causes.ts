@@ -140,8 +140,7 @@ function asConsequence(finding: CheckedFinding, { code, check }: CheckedFinding)
 }
 
 function ownRank(finding: CheckedFinding): number {
-  // An overdue scheduled backup is more than advice.
-  const listed = finding.code === 'BACKUP_OLD' && finding.level === 'error' ? -1 : rankOf(topicOf(finding));
+  const listed = rankOf(topicOf(finding));
   return listed < 0 ? rankOf(finding.level) : listed;
 }
 

@@ -430,8 +430,10 @@ export class ClusterBackend implements Backend, Cluster {
 
   async status(): Promise<ClusterStatus> {
     // etcd responds to nothing before its first majority.
-    const engine = this.store ? this.engine : undefined;
-    const own = this.reporter.status((await engine?.status())?.member);
+    const member = this.store && (await this.engine.status()).member;
+    // Further questions to a frozen member would outlast the request.
+    const engine = member && this.engine;
+    const own = this.reporter.status(member);
     const members = engine ? await this.listMembers() : this.members;
     const { directory, peers, nodeClient } = this;
     const settings = { peers: this.engine.knownPeers };

@@ -44,8 +44,10 @@ export async function withConditions(
 }
 
 export function findingOf({ id, nodeId, severity, message, remedy }: Condition): Finding {
+  // BACKUP_OLD was released as a warning, and scripts rely on the exit status.
+  const isError = severity === 'critical' && id !== 'BACKUP_OLD';
   return {
-    ...(severity === 'critical' ? failure : warning)(id, message, remedy),
+    ...(isError ? failure : warning)(id, message, remedy),
     nodeId: nodeId || undefined,
   };
 }

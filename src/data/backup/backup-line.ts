@@ -1,7 +1,9 @@
 import { z } from 'zod';
 
 export const backupFormat = 'holdfast-backup';
-/** The newest version. 2 adds the content of files. In 3, the content of a pack may be missing. */
+/** The first version with the content of files. */
+export const versionWithFiles = 2;
+/** The newest version. In it, the content of a pack may be missing. */
 export const backupVersion = 3;
 
 const count = z.int().min(0);

@@ -15,6 +15,7 @@ import {
   backupLineBytes,
   backupTrailer,
   backupVersion,
+  versionWithFiles,
 } from './backup-line.js';
 import type { BackupHeader, BackupTrailer } from './backup-line.js';
 import { BackupTally } from './backup-tally.js';
@@ -83,7 +84,7 @@ export async function* readBackup(
       if (last && !follows(entry, last)) throw damaged(number, 'is out of order');
       last = entry;
       tally.add(bytes, entry);
-      const hasContent = header.version >= 2 && entry.kind.table === tables.piece;
+      const hasContent = header.version >= versionWithFiles && entry.kind.table === tables.piece;
       if (hasContent) piece = { entry, size: tables.piece.decode(entry.value).size, blocks: [] };
       else if (entry.kind.table === packTables.pack)
         piece = { entry, size: sizeOf(packTables.pack.decode(entry.value)), blocks: [] };

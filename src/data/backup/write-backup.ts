@@ -15,7 +15,7 @@ import { requireLost } from '../store-io/require-lost.js';
 import type { Wait } from '../store-io/retry.js';
 import { TransferError } from '../store-io/transfer-error.js';
 import { backupParts, kindOf } from './backup-kind.js';
-import { backupFormat, backupVersion } from './backup-line.js';
+import { backupFormat, backupVersion, versionWithFiles } from './backup-line.js';
 import type { BackupHeader, BackupTrailer } from './backup-line.js';
 import { BackupTally } from './backup-tally.js';
 
@@ -75,7 +75,7 @@ async function write(moment: Moment, options: BackupOptions): Promise<BackupTrai
   const mayLack = options.missing !== undefined && (await mayLackPacks(reader, schema, options));
   const header: BackupHeader = {
     format: backupFormat,
-    version: mayLack ? backupVersion : withContent ? 2 : 1,
+    version: mayLack ? backupVersion : withContent ? versionWithFiles : 1,
     schema,
     program,
     backup_time: isoTime(now()),

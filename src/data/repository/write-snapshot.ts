@@ -9,7 +9,7 @@ import { readSchema } from '../../chat/store-access/schema.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import { noBlobs } from '../../storage/blobs/no-blobs.js';
 import type { Moment } from '../../storage/kv/moment.js';
-import { backupFormat, backupVersion } from '../backup/backup-line.js';
+import { backupFormat, versionWithFiles } from '../backup/backup-line.js';
 import type { BackupHeader } from '../backup/backup-line.js';
 import { orHistoryLost } from '../store-io/history-lost.js';
 import { MissingContent } from '../store-io/missing-content.js';
@@ -134,7 +134,7 @@ async function writeObjects(
   const hasFiles = (await reader.page(partitions.file.all(), 1)).entries.length > 0;
   const header: BackupHeader = {
     format: backupFormat,
-    version: hasFiles ? backupVersion : 1,
+    version: hasFiles ? versionWithFiles : 1,
     schema: await readSchema(reader),
     program,
     backup_time: isoTime(time),

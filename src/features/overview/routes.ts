@@ -8,8 +8,7 @@ import type { Overview } from './overview.js';
 const { method } = AdminService;
 
 export const overviewRoutes: Routes<{ readonly overview: Overview }> = [
-  // It reads all accounts, so an overloaded node may refuse it.
-  unary(method.getOverview, 'long', { ...admin, priority: 'ordinary' }, async (call, _, actor) => {
+  unary(method.getOverview, 'long', admin, async (call, _, actor) => {
     const { manualBackupTime, lastDrill, unreachable, ...outageAlerts } = await call.chat.overview.get(actor);
     return {
       ...outageAlerts,

@@ -36,7 +36,16 @@ const declared = (some: readonly DescService[]) => some.flatMap(({ methods }) =>
 const routed = (list: readonly Route[]) => list.map(({ method }) => nameOf(method)).sort();
 const namesOf = (test: (policy: Rules) => unknown) =>
   routes.flatMap(({ method, policy }) => (test(policy) ? method.name : [])).sort();
-const operatorServices = ['Authority', 'Backup', 'Certificate', 'JoinToken', 'Maintenance', 'Secret'];
+const operatorServices = [
+  'Authority',
+  'Backup',
+  'Certificate',
+  'JoinToken',
+  'Maintenance',
+  'Secret',
+  'Support',
+  'Upgrade',
+];
 const ofServices = (names: readonly string[]) =>
   declared(services.filter(({ name }) => names.includes(name.replace(/Service$/, ''))));
 
@@ -52,7 +61,7 @@ it('serves clients everything but the methods for nodes, joining machines and op
   expect(routed(joinRoutes)).toEqual(ofServices(['Join']));
 });
 
-it('offers only administration, teams, imports, the authority, backups, certificates, join tokens, secrets and the status on the operator socket', () => {
+it("offers only administration, teams, imports, the operators' services and the status on the operator socket", () => {
   const offered = ofServices([...operatorServices, 'Admin', 'BotAdmin', 'Import', 'Team']);
   const methods = [
     'ClusterService.GetStatus',

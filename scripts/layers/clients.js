@@ -13,6 +13,7 @@ export const layers = {
     ['event-stream.ts', 'rpc'],
     ['chat-client.ts'],
     ['files', 'login', 'mail', 'presence'],
+    ['encryption'],
     ['display-text'],
     ['people.ts'],
     ['input', 'lookup', 'rewind'],

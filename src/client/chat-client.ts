@@ -32,6 +32,7 @@ import { MessageChangeClient } from './rpc/message-change-client.js';
 import { PeopleClient } from './rpc/people-client.js';
 import { ServiceClient, unary } from './rpc/service-client.js';
 import { ThreadClient } from './rpc/thread-client.js';
+import type { EncryptionLoader } from './transport/encryption-gate.js';
 import type { FailoverDependencies, RequestOptions } from './transport/failover.js';
 import { Failover } from './transport/failover.js';
 import { RewindTracker } from './transport/rewind-tracker.js';
@@ -207,6 +208,11 @@ export class ChatClient extends ServiceClient {
    */
   extend<T>(create: (failover: Failover) => T): T {
     return create(this.failover);
+  }
+
+  /** Lets this signed-in client read and send in encrypted conversations (docs/api/encryption.md). */
+  useEncryption(loader: EncryptionLoader): void {
+    this.failover.encryption.loader = loader;
   }
 
   /** A client for message numbers that are known by now. After a rewind, its writes with numbers throw MESSAGE_REWOUND. */

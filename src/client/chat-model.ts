@@ -245,6 +245,9 @@ export class ChatModel {
     this.unlisten = [
       this.session.client.rewinds.subscribe(() => this.rewind()),
       this.session.outbox.on((event) => this.onOutbox(event)),
+      this.session.client.extend(({ encryption }) =>
+        encryption.onChange((conversationId) => this.apply({ type: 'resync', conversationId })),
+      ),
       this.blocked.subscribe(() => {
         // Until now, new messages were counted by the earlier blocks.
         if (!this.loader.loaded) return;

@@ -227,6 +227,9 @@ export class EventStream {
         rewinds.isKnown = true;
         void this.failover.discovery.ask(server, stop.signal);
         this.heardTime = clock.time();
+        // Before the position moves: if no server can be reached for a key, the event is received again.
+        const decrypting = this.failover.encryption.receive(next.value, stop.signal);
+        if (decrypting) await decrypting;
         const event = this.take(next.value);
         if (this.resync) {
           this.resync = false;

@@ -10,6 +10,7 @@ export { draftsFeature } from './drafts/feature.js';
 export { drillsFeature } from './drills/feature.js';
 export { emailInvitationsFeature } from './email-invitations/feature.js';
 export { emojiFeature } from './emoji/feature.js';
+export { encryptionKeysFeature } from './encryption-keys/feature.js';
 export { escalationFeature } from './escalation/feature.js';
 export { filesFeature } from './files/feature.js';
 export { foldersFeature } from './folders/feature.js';

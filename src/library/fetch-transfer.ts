@@ -10,7 +10,7 @@ const partTime = 5_000;
 
 /** Uploads in parts, because `fetch` reports no progress: one long request would count as stalled. */
 export const fetchTransfer: FileTransfer<Blob> = {
-  ...grpcFileTransfer,
+  download: (server, part) => grpcFileTransfer.download(server, part),
   async upload({ address, headers }, { fileId, offset, content, signal, onSent }) {
     let [position, size] = [offset, partBytes.min];
     do {

@@ -2,6 +2,7 @@
 
 import type { Content } from './content/content.js';
 import type { FileKind } from './content/file-kind.js';
+import type { EncryptionState } from './content/encryption.js';
 import type { Mention } from './markup/markup-node.js';
 import type { TeamMention } from './teams.js';
 import type { ThreadCounts } from './threads.js';
@@ -336,6 +337,10 @@ export type Message = {
   readonly title?: string;
   /** A poll or a call. `text` says the same, and `reactions` includes a poll's votes, for older clients. */
   readonly content?: Content;
+  /** Only on servers, in an encrypted conversation. `text` is a notice then. */
+  readonly ciphertext?: string;
+  /** Only on clients, in an encrypted conversation. Missing for events and deleted messages. */
+  readonly encryption?: EncryptionState;
 };
 
 /** `own`: the reader has reacted with this emoji. */
@@ -353,7 +358,7 @@ export type Reacted = {
 };
 
 /** The current or an earlier text of a message. */
-export type MessageVersion = { readonly text: string; readonly createTime: Time };
+export type MessageVersion = Pick<Message, 'text' | 'createTime' | 'ciphertext'>;
 
 /** The fields that only groups have. */
 export type Group = {

@@ -1,6 +1,7 @@
 import { urgentReasons } from './urgent-reasons.js';
 import { botReasons } from './bot-reasons.js';
 import { changeReasons } from './change-reasons.js';
+import { encryptionReasons } from './encryption-reasons.js';
 import { exchangeReasons } from './exchange-reasons.js';
 import { fileReasons } from './file-reasons.js';
 import { groupReasons } from './group-reasons.js';
@@ -245,6 +246,7 @@ export const reasons = {
   ...botReasons,
   ...scheduledReasons,
   ...exchangeReasons,
+  ...encryptionReasons,
 } as const satisfies Record<string, readonly [StatusCode, string]>;
 
 export type Reason = keyof typeof reasons;

@@ -1,3 +1,4 @@
+import { isEncrypted, isEncryptedDirect } from '../../model/content/encryption.js';
 import { maxTopic } from '../../model/limits.js';
 import type { GroupSettings } from '../context/types.js';
 import { validateHandle } from '../conversations/group-handles.js';
@@ -84,6 +85,15 @@ export function changesIn(request: UpdateGroupRequest, group: GroupSettings): Pa
       ([name, value]) => value !== undefined && value !== group[name as keyof GroupSettings],
     ),
   );
+}
+
+/** Throws ENCRYPTION_EXCLUDES for settings that an encrypted conversation has for good. */
+export function requireChangeable(groupId: string, changes: Partial<GroupSettings>): void {
+  if (!isEncrypted(groupId)) return;
+  const isFixed = isEncryptedDirect(groupId)
+    ? (name: string): boolean => name !== 'readReceipts'
+    : (name: string): boolean => ['join', 'history', 'topics', 'preview'].includes(name);
+  if (Object.keys(changes).some(isFixed)) throw new ChatError('ENCRYPTION_EXCLUDES');
 }
 
 /** Number of code points, so that an emoji counts as one or a few characters. */

@@ -1,5 +1,7 @@
+import { isEncrypted, isEncryptedDirect } from '../../model/content/encryption.js';
 import type { Attachments } from '../attachments/attachments.js';
 import { Overtaken } from '../commits/groups/group-change.js';
+import type { GroupCommitBuilder } from '../commits/groups/group-commit-builder.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { checkConversationId, groupIdOf, isGroupId, newGroupId } from '../context/ids.js';
 import { requireOrdinaryGroup } from '../context/system-ids.js';
@@ -27,7 +29,13 @@ import type { ConversationWriters } from '../writer/conversation-writers.js';
 import type { GroupDeletion } from './group-deletion.js';
 import type { GroupInvitations } from './group-invitations.js';
 import type { GroupMembers } from './group-members.js';
-import { changesIn, newGroup, validateRetention, validateTexts } from './group-settings.js';
+import {
+  changesIn,
+  newGroup,
+  requireChangeable,
+  validateRetention,
+  validateTexts,
+} from './group-settings.js';
 import type {
   AddMembersRequest,
   CreateGroupRequest,
@@ -83,9 +91,27 @@ export class GroupStore {
       const name = i === 0 ? request.clientGroupId : `${request.clientGroupId} ${i}`;
       const id =
         request.clientGroupId === '' ? newGroupId(context.random) : groupIdOf(caller.accountId, name);
+      // With enough attempts, somebody could find a `clientGroupId` whose hash looks encrypted.
+      if (isEncrypted(id)) continue;
       if (await this.tryToCreate(caller, id, request, others)) return this.show(caller, id);
     }
     throw new ChatError('CONTENDED');
+  }
+
+  /** Creates a group with this id, unless it exists. `complete` adds to the first commit. Returns undefined if the id was abandoned. */
+  async createAt(
+    caller: Caller,
+    id: string,
+    request: CreateGroupRequest,
+    complete: (draft: GroupCommitBuilder) => void,
+  ): Promise<Conversation | undefined> {
+    requireMember(caller);
+    assertNotSilenced(caller);
+    newGroup(request, 1, 0);
+    const others = await this.parts.members.findAccounts(caller, request.usernames);
+    return (await this.tryToCreate(caller, id, request, others, complete))
+      ? this.show(caller, id)
+      : undefined;
   }
 
   async update(caller: Caller, request: UpdateGroupRequest): Promise<Conversation> {
@@ -136,6 +162,7 @@ export class GroupStore {
         const { title, topic, picture, ...settings } = changes;
         draft.actor(actor, Object.keys(settings).length > 0 ? 'own' : 'moderate');
         if (Object.keys(changes).length === 0) return group.handle;
+        requireChangeable(id, changes);
         requireWritable(group);
         if (settings.retentionDays !== undefined && group.retentionFixed)
           throw new ChatError('RETENTION_FIXED');
@@ -168,7 +195,9 @@ export class GroupStore {
   async delete(caller: Caller, id: string): Promise<void> {
     const { tasks, accesses, usernames, deletion } = this.parts;
     await this.requireGroup(id);
-    authorize((await accesses.requireGroup(caller, id)).member, 'own');
+    const { member, head } = await accesses.requireGroup(caller, id);
+    authorize(member, 'own');
+    if (head.memberCount > 1) requireUnequalMembers(id);
     requireOrdinaryGroup(id);
     const by = await usernames.writer(caller);
     const record = { kind: 'deleteGroup' as const, ...by, keepSession: '', passwordHash: '' };
@@ -230,6 +259,7 @@ export class GroupStore {
     if (usernames.length === 0) throw new ChatError('USERNAMES_MISSING');
     if (isGroupId(id)) {
       requireOrdinaryGroup(id);
+      if (isEncrypted(id)) throw new ChatError('ENCRYPTION_EXCLUDES');
       await members.add(caller, request);
       return this.show(caller, id);
     }
@@ -247,6 +277,7 @@ export class GroupStore {
   async removeMember(caller: Caller, request: RemoveMemberRequest): Promise<Conversation> {
     await this.requireGroup(request.conversationId);
     requireOrdinaryGroup(request.conversationId);
+    requireUnequalMembers(request.conversationId);
     await this.parts.members.remove(caller, request);
     return this.show(caller, request.conversationId);
   }
@@ -263,6 +294,7 @@ export class GroupStore {
     await this.requireGroup(conversationId);
     if (!role) throw new ChatError('ROLE_MISSING');
     requireOrdinaryGroup(conversationId);
+    requireUnequalMembers(conversationId);
     await this.parts.members.setRole(caller, { ...request, role });
     return this.show(caller, conversationId);
   }
@@ -276,6 +308,7 @@ export class GroupStore {
     requireMember(caller);
     await this.requireGroup(request.conversationId);
     requireOrdinaryGroup(request.conversationId);
+    if (isEncrypted(request.conversationId)) throw new ChatError('ENCRYPTION_EXCLUDES');
     return this.parts.invitations.create(caller, request);
   }
 
@@ -328,6 +361,7 @@ export class GroupStore {
     id: string,
     request: CreateGroupRequest,
     others: readonly string[],
+    complete?: (draft: GroupCommitBuilder) => void,
   ): Promise<boolean> {
     const { writers, handles, members } = this.parts;
     const { handle = '' } = request;
@@ -362,6 +396,7 @@ export class GroupStore {
         draft.announce(1, 'created', { subjects: numbers.slice(1) });
         // People who block the creator appear to leave at once, and notice nothing.
         for (const { number } of away) draft.announce(number, 'left');
+        complete?.(draft);
         return { created: true, gone: away };
       },
     });
@@ -385,4 +420,9 @@ export class GroupStore {
     if (!found) throw new ChatError('CONVERSATION_NOT_FOUND');
     return found;
   }
+}
+
+/** Throws ENCRYPTION_EXCLUDES for an encrypted direct conversation, where neither member has rights over the other. */
+function requireUnequalMembers(groupId: string): void {
+  if (isEncryptedDirect(groupId)) throw new ChatError('ENCRYPTION_EXCLUDES');
 }

@@ -1,3 +1,4 @@
+import { encryptedPlaceholder, isEncrypted } from '../../model/content/encryption.js';
 import type { GroupEvent, Member, MemberRole, Mention, Message } from '../context/types.js';
 import { toFile } from '../tables/attached-file.js';
 import type { MessageRecord } from '../tables/tables.js';
@@ -27,6 +28,7 @@ export function toMessage(
   const { thread, alsoToGroup, title } = message;
   if (text === null) return thread > 0 ? { ...shown, threadSeq: thread } : shown;
   if (event !== '') return { ...shown, text: '', event: toEvent(event, text, message.subjects.map(people)) };
+  if (isEncrypted(conversationId)) Object.assign(shown, shownText(conversationId, text));
   const isPlain = mentions.length === 0 && replyTo === 0 && forwardedFrom === null && editTime === 0;
   const content = contentIn(message);
   if (isPlain && !content && !message.teams && files.length === 0 && thread === 0 && title === '')
@@ -53,6 +55,11 @@ export function toMessage(
     // For clients that can't show files.
     ...(text === '' && { text: files.map(([, name]) => name).join(', '), withoutText: true as const }),
   };
+}
+
+/** A stored text as it leaves the core. Only clients get a ciphertext: notifications and all else get a notice. */
+export function shownText(conversationId: string, text: string): Pick<Message, 'text' | 'ciphertext'> {
+  return isEncrypted(conversationId) ? { text: encryptedPlaceholder, ciphertext: text } : { text };
 }
 
 export function toMention(number: number, people: MemberLookup): Mention {

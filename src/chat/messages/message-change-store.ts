@@ -5,7 +5,7 @@ import { parseReaction } from '../../model/emoji.js';
 import { clientIdPattern } from '../../model/limits.js';
 import type { IgnoredReactions } from '../blocking/ignored-reactions.js';
 import type { AmendmentDetails } from '../commits/messages/amendment.js';
-import { markOf } from '../commits/messages/edit-marks.js';
+import { comparedText, markOf } from '../commits/messages/edit-marks.js';
 import { maxEdits } from '../commits/messages/log-commit-builder.js';
 import type { Edit } from '../commits/messages/message-operations.js';
 import type { ChatContext } from '../context/chat-context.js';
@@ -26,6 +26,7 @@ import type { Accesses } from '../membership/access.js';
 import { isLogged, readLog } from '../message-log/change-log.js';
 import { checkContent, pollIn } from '../message-log/message-content.js';
 import { checkText } from '../message-log/message-text.js';
+import { shownText } from '../message-log/to-message.js';
 import { emojiOfKey, isVoteKey, keyOfEmoji, optionIdsOf, voteKey } from '../message-log/votes.js';
 import type { MessageViews } from '../message-views/message-views.js';
 import { PageBuilder } from '../paging/page-builder.js';
@@ -41,6 +42,7 @@ import { firstSchemaWith, hasSchema, requireSchema } from '../store-access/schem
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import type { EditOperation } from '../writer/forwarding/operation.js';
 import { botButtons } from './bot-buttons.js';
+import { checkEncryption, mentionSource } from './encrypted-text.js';
 import type { MentionResolver } from './mention-resolver.js';
 import type { EditRequest, ListedChanges, PinnedMessage, ReadablePinned } from './message-changes.js';
 import { PinnedList } from './pinned-list.js';
@@ -78,23 +80,25 @@ export class MessageChangeStore {
    */
   async edit(caller: Caller, request: EditRequest): Promise<Message> {
     assertNotSilenced(caller);
-    const { conversationId: id, seq, clientEditId, base } = request;
+    const { conversationId: id, seq, clientEditId, base, encrypted } = request;
+    checkEncryption(id, request);
     const content =
       request.content?.type === 'buttons'
         ? await botButtons(this.context.store, await this.usernames.of(caller.accountId), request.content)
         : request.content;
     if (content?.type === 'urgent') throw new ChatError('CONTENT_INVALID');
     if (content) checkContent(content);
-    const text = textWith(content, request.text);
+    const text = encrypted?.ciphertext ?? textWith(content, request.text);
     // The files of a message never change, so they can be looked at before the commit.
-    if (text !== '' || !(await this.hasFiles(caller, id, seq))) checkText(text);
+    if (!encrypted && (text !== '' || !(await this.hasFiles(caller, id, seq)))) checkText(text);
     const ids = [clientEditId, base?.clientEditId ?? clientEditId];
     if (!ids.every((one) => clientIdPattern.test(one))) throw new ChatError('CLIENT_EDIT_ID_INVALID');
     const sender = await this.writerIn(caller, id);
     const mentions = isGroupId(id)
-      ? await this.mentioned.in({ ...caller, ...sender }, id, text, seq)
+      ? await this.mentioned.in({ ...caller, ...sender }, id, mentionSource(text, encrypted), seq)
       : { mentioned: [] };
-    const mark = markOf(clientEditId, content?.type === 'buttons' ? JSON.stringify([text, content]) : text);
+    const marked = content?.type === 'buttons' ? JSON.stringify([text, content]) : comparedText(id, text);
+    const mark = markOf(clientEditId, marked);
     const typed = await this.storesContent();
     return this.rewrite(caller, id, {
       type: 'edit',
@@ -105,6 +109,7 @@ export class MessageChangeStore {
       typed,
       mark,
       base,
+      membersVersion: encrypted?.membersVersion,
       ...mentions,
       ...(isBot(sender.folded) && (await this.holdOn(id, seq))),
     });
@@ -159,8 +164,11 @@ export class MessageChangeStore {
     const { text, createTime, editTime, event } = message.record;
     if (text === null) throw new ChatError('MESSAGE_DELETED');
     if (event !== '') throw new ChatError('EVENT_NOT_CHANGEABLE');
-    const earlier = versions.map(({ record }) => ({ text: record.text, createTime: record.time }));
-    return [...earlier, { text, createTime: editTime || createTime }];
+    const earlier = versions.map(({ record }) => ({
+      ...shownText(id, record.text),
+      createTime: record.time,
+    }));
+    return [...earlier, { ...shownText(id, text), createTime: editTime || createTime }];
   }
 
   /** Adds a reaction, or removes it with `remove`. Repeating the call changes nothing. */

@@ -1,11 +1,13 @@
 import type { ContentInput } from '../../model/content/content.js';
 import type { EditBase } from '../../model/edit-base.js';
 import type { Message, MessageRequest } from '../context/types.js';
+import type { EncryptedText } from './encrypted-text.js';
 
 export type EditRequest = MessageRequest & {
   readonly text: string;
   /** A poll or a call, in place of `text`. */
   readonly content?: ContentInput | undefined;
+  readonly encrypted?: EncryptedText | undefined;
   readonly clientEditId: string;
   readonly base?: EditBase | undefined;
 };

@@ -1,6 +1,7 @@
 import type { UrgentPreview } from '../../model/content/urgent.js';
 import type { UrgentSends } from '../urgent/urgent-sends.js';
 import { replacesText, textWith } from '../../model/content/fallback.js';
+import { encryptedFileName, isEncrypted } from '../../model/content/encryption.js';
 import type { Attachments } from '../attachments/attachments.js';
 import { isUnopened } from '../commits/direct/direct-log.js';
 import { checkedTitle } from '../commits/threads/thread-title.js';
@@ -38,6 +39,7 @@ import { SendOrder } from '../writer/send-order.js';
 import type { SendTurn } from '../writer/send-order.js';
 import { deleteForCaller } from './delete-for-caller.js';
 import { botButtons } from './bot-buttons.js';
+import { checkEncryption, mentionSource } from './encrypted-text.js';
 import type { MentionResolver } from './mention-resolver.js';
 import type {
   DeleteMessagesRequest,
@@ -59,13 +61,17 @@ const staleNameReasons: readonly Reason[] = [
   'KNOWN_SEQ_NOT_FOUND',
 ];
 
-function validateSend({ text, content, clientMessageId, forward, fileIds = [] }: SendRequest): void {
+function validateSend(request: SendRequest): void {
+  const { target, text, content, encrypted, clientMessageId, forward, fileIds = [] } = request;
+  checkEncryption(target && 'conversationId' in target ? target.conversationId : undefined, request);
+  if (isEncrypted(forward?.conversationId) || (encrypted && (forward || request.title)))
+    throw new ChatError('ENCRYPTION_EXCLUDES');
   if (content && (forward || (fileIds.length > 0 && replacesText(content))))
     throw new ChatError('CONTENT_INVALID');
   if (content) checkContent(content);
   const isEmpty = text === '' && fileIds.length === 0;
   if (forward && !isEmpty) throw new ChatError('FORWARD_WITH_TEXT');
-  if (!forward && (isEmpty || text !== '')) checkText(text);
+  if (!forward && !encrypted && (isEmpty || text !== '')) checkText(text);
   if (clientMessageId === '') throw new ChatError('CLIENT_MESSAGE_ID_MISSING');
   if (clientMessageId.length > 64) throw new ChatError('CLIENT_MESSAGE_ID_TOO_LONG');
   if (!/^[\x21-\x7e]+$/.test(clientMessageId)) throw new ChatError('CLIENT_MESSAGE_ID_INVALID');
@@ -142,10 +148,11 @@ export class MessageStore {
     const content = await this.contentOf(caller, conversationId, request);
     const isGroup = isGroupId(conversationId);
     const sender = { accountId, folded: isGroup ? await this.usernames.of(accountId) : '' };
+    const source = mentionSource(content.text, request.encrypted);
     // Mentions in a forwarded text don't notify anybody again.
     const mentions =
       isGroup && !request.forward
-        ? await this.mentioned.in({ ...caller, ...sender }, conversationId, content.text)
+        ? await this.mentioned.in({ ...caller, ...sender }, conversationId, source)
         : { mentioned: [] };
     const opening = isGroup ? undefined : await this.openingOf(caller, conversationId, peerId);
     const urgency =
@@ -168,6 +175,7 @@ export class MessageStore {
       turn,
       replyTo,
       quietly,
+      membersVersion: request.encrypted?.membersVersion,
       ...content,
       ...place,
       ...urgency,
@@ -210,15 +218,19 @@ export class MessageStore {
   private async contentOf(
     caller: Caller,
     target: string,
-    { text, content, forward, fileIds = [] }: SendRequest,
+    { text: plain, encrypted, content, forward, fileIds = [] }: SendRequest,
   ) {
     const { accountId } = caller;
+    const text = encrypted?.ciphertext ?? plain;
     if (replacesText(content) && (await hasSchema(this.context.store, firstSchemaWith.content)))
       return { text, content: newContent(content) };
     if (!forward && fileIds.length === 0) return { text };
     if (!forward) {
       try {
-        return { text, files: await this.attachments.attach(caller, target, fileIds) };
+        const files = await this.attachments.attach(caller, target, fileIds);
+        if (encrypted && files.some(([, name]) => name !== encryptedFileName))
+          throw new ChatError('ENCRYPTION_REQUIRED');
+        return { text, files };
       } catch (error) {
         // The message may have been sent and deleted since, and its files with it.
         if (isRefusal(error, 'FILE_NOT_FOUND')) return { text, unavailable: error };

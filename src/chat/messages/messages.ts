@@ -11,6 +11,7 @@ import type {
 } from '../context/types.js';
 import type { ThreadSupport } from '../threads/threads.js';
 import type { SendTurn } from '../writer/send-order.js';
+import type { EncryptedText } from './encrypted-text.js';
 
 export type SendRequest = {
   readonly target: Target | undefined;
@@ -19,6 +20,8 @@ export type SendRequest = {
   readonly text: string;
   /** A poll or a call, in place of `text`, or the urgency of `text`. */
   readonly content?: ContentInput | undefined;
+  /** In an encrypted conversation, in place of `text`. */
+  readonly encrypted?: EncryptedText | undefined;
   readonly clientMessageId: string;
   readonly knownSeq: number | undefined;
   /** Number of the message that this one replies to, in the same conversation; 0 or missing: none. */

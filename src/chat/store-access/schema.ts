@@ -39,6 +39,7 @@ export const firstSchemaWith = {
   profileDetails: 7,
   longEditHistories: 7,
   archivePreviews: 7,
+  encryption: 7,
 } as const;
 
 /** The schema of a store. A store without a schema record has schema 1. */

@@ -1,3 +1,4 @@
+import { isEncrypted } from '../../model/content/encryption.js';
 import type { ListedThread, Thread } from '../../model/threads.js';
 import { checkedTitle } from '../commits/threads/thread-title.js';
 import type { ChatContext } from '../context/chat-context.js';
@@ -139,6 +140,8 @@ export class ThreadStore {
   async move(caller: Caller, request: ThreadRequest & { readonly seq: number }): Promise<Message> {
     assertNotSilenced(caller);
     const { conversationId: id, seq, threadSeq } = request;
+    // A ciphertext names its thread.
+    if (isEncrypted(id)) throw new ChatError('ENCRYPTION_EXCLUDES');
     const by = await this.writerIn(caller, id);
     await this.requireMessage(caller, id, seq);
     await this.parts.writers.group(id).request(by, { type: 'move', seq, threadSeq });
@@ -148,6 +151,7 @@ export class ThreadStore {
   async setTitle(caller: Caller, request: ThreadRequest & { readonly title: string }): Promise<Message> {
     assertNotSilenced(caller);
     const { conversationId: id, threadSeq: seq } = request;
+    if (isEncrypted(id)) throw new ChatError('ENCRYPTION_EXCLUDES');
     const title = checkedTitle(request.title);
     const by = await this.writerIn(caller, id);
     await this.requireMessage(caller, id, seq);

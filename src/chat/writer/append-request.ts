@@ -15,6 +15,7 @@ export type AppendRequest = Pick<Append, 'sender' | 'text' | 'clientMessageId' |
       | 'alsoToGroup'
       | 'title'
       | 'content'
+      | 'membersVersion'
       | 'escalation'
       | 'teams'
       | 'unavailable'
@@ -44,6 +45,7 @@ export function sendOperation(request: AppendRequest): SendOperation {
     alsoToGroup: request.alsoToGroup ?? false,
     title: request.title ?? '',
     content: request.content,
+    membersVersion: request.membersVersion,
     escalation: request.escalation,
     unavailable: request.unavailable,
   };

@@ -1,3 +1,4 @@
+import { isEncrypted } from '../../model/content/encryption.js';
 import { observeRevision } from '../../storage/kv/read-barrier.js';
 import type { LogState } from '../commits/messages/log-commit-builder.js';
 import type { LogKind } from '../commits/messages/log-kind.js';
@@ -141,7 +142,8 @@ export class MessageAppender<State extends LogState> {
     const { record } = found.stored;
     // If the text was edited since, here or in the forwarded original, only the id identifies the message.
     const isChanged = record.editTime > 0 || (forwardedFrom !== null && record.forwardedFrom !== null);
-    if (record.text !== null && record.text !== text && !isChanged)
+    // Each attempt to send an encrypted message has another ciphertext, so its client compares the texts.
+    if (record.text !== null && record.text !== text && !isChanged && !isEncrypted(this.conversationId))
       throw new ChatError('CLIENT_MESSAGE_ID_REUSED');
     return found.message;
   }

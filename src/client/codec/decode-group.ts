@@ -35,7 +35,8 @@ export function decodeGroup(one: api.Conversation): Group {
     mentionCount: one.mentionCount,
     ...pickIfSet(one, 'reportCount', 'retentionDays', 'retentionFixed'),
     ...(one.pictureFileId !== '' && { picture: one.pictureFileId }),
-    ...pickIfSet(one, 'topics', 'preview', 'readOnly'),
+    ...pickIfSet(one, 'topics', 'preview'),
+    ...(one.readOnly && !one.acceptsEncrypted && { readOnly: true as const }),
     ...(one.threadCounts && { threadCounts: decodeCounts(one.threadCounts) }),
   };
 }

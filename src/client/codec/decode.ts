@@ -14,6 +14,7 @@ import type * as conversation from '../../api/holdfast/v1/conversation_pb.js';
 import type * as api from '../../api/holdfast/v1/message_pb.js';
 import type * as session from '../../api/holdfast/v1/session_pb.js';
 import { legacyContent, legacyFileKind } from '../../model/content/legacy.js';
+import { isEncrypted } from '../../model/content/encryption.js';
 import { decodeContent, decodeFileKind } from '../../wire/content.js';
 import { clientKinds, presences, sections } from '../../wire/names.js';
 import type {
@@ -30,6 +31,7 @@ import type {
   Session,
 } from '../types.js';
 import { decodeBackupSchedule } from './decode-backup.js';
+import { withDecrypted } from './decode-encrypted.js';
 import { decodeGroup, decodeGroupEvent, decodeMember, decodeNotifications } from './decode-group.js';
 import { decodePersonalChange } from './decode-personal.js';
 import { decodeCounts, decodeNews, decodeThread } from './decode-thread.js';
@@ -209,7 +211,8 @@ export function decodeMessage(message: conversation.Message): Message {
   };
   // Nodes of 0.3 send only the text.
   const content = message.content ? decodeContent(message.content) : legacyContent(decoded);
-  return content ? { ...decoded, content } : decoded;
+  const whole = content ? { ...decoded, content } : decoded;
+  return isEncrypted(whole.conversationId) ? withDecrypted(whole, message) : whole;
 }
 
 export function decodeConversation(one: conversation.Conversation): Conversation {

@@ -1,5 +1,6 @@
 import { FileService } from '../../api/holdfast/v1/file_pb.js';
 import type { FileKind } from '../../model/content/file-kind.js';
+import { isEncrypted } from '../../model/content/encryption.js';
 import { encodeFileKind } from '../../wire/content.js';
 import type { Clock } from '../async/clock.js';
 import { withTimeout } from '../async/timeout.js';
@@ -9,6 +10,7 @@ import { decodeFile } from '../codec/decode.js';
 import { pick } from '../codec/pick.js';
 import { requiredField } from '../codec/required-field.js';
 import { ServiceClient, unary } from '../rpc/service-client.js';
+import type { EncryptionLayer } from '../transport/encryption-gate.js';
 import type { Failover, RequestOptions, Services } from '../transport/failover.js';
 import type { FileInfo, Page, PageRequest, SentFiles, Time } from '../types.js';
 import type { DownloadPart, FilePlace, FileServer, FileTransfer, PreviewSize } from './file-transfer.js';
@@ -25,6 +27,20 @@ export type NewFile = {
    */
   readonly kind?: FileKind | null | undefined;
 };
+
+/** Encrypts and decrypts the files of encrypted conversations. */
+export interface FileCipher {
+  upload(
+    file: NewFile & { readonly conversationId: string; readonly size: number; read(): Promise<Uint8Array> },
+    send: (file: NewFile, bytes: Uint8Array) => Promise<FileInfo>,
+    options: RequestOptions,
+  ): Promise<FileInfo>;
+  download(
+    file: { readonly place: FilePlace; readonly preview?: PreviewSize | undefined },
+    read: (offset: number) => AsyncIterable<Uint8Array>,
+    options: RequestOptions,
+  ): Promise<Uint8Array>;
+}
 
 /** Milliseconds that a server has to tell how much of a file it has. */
 const askDeadline = 10_000;
@@ -53,19 +69,36 @@ export class FileClient<Content extends { readonly size: number }> extends Servi
    *
    * `onProgress`: number of bytes that were sent so far. It can become lower after an interruption.
    * `onBegun`: called with the id of the file, by which an unfinished upload can be deleted.
+   * `conversationId`: where the file will be sent. For an encrypted conversation, it is encrypted first.
    */
   async upload(
     request: NewFile & {
       readonly content: Content;
+      readonly conversationId?: string | undefined;
       readonly onProgress?: (sent: number) => void;
       readonly onBegun?: (fileId: string) => void;
     },
     options: RequestOptions = {},
   ): Promise<FileInfo> {
+    const { conversationId = '', content, onProgress, ...file } = request;
+    if (isEncrypted(conversationId)) {
+      const { memory } = this.transfer;
+      if (!memory) throw new Error("this program can't encrypt files");
+      const { size } = content;
+      const send = async (sealed: NewFile, bytes: Uint8Array): Promise<FileInfo> => {
+        const inProportion = (sent: number): void => onProgress?.(Math.round((sent / bytes.length) * size));
+        return this.upload(
+          { ...file, ...sealed, content: memory.wrap(bytes), onProgress: inProportion },
+          options,
+        );
+      };
+      const read = async (): Promise<Uint8Array> => memory.read(content);
+      return (await this.cipher()).upload({ ...file, conversationId, size, read }, send, options);
+    }
     let furthest = 0;
     const onSent = (position: number) => {
       furthest = Math.max(furthest, position);
-      request.onProgress?.(position);
+      onProgress?.(position);
     };
     for (;;) {
       const before = furthest;
@@ -86,8 +119,21 @@ export class FileClient<Content extends { readonly size: number }> extends Servi
     request: { readonly place: FilePlace; readonly preview?: PreviewSize | undefined },
     options: RequestOptions = {},
   ): AsyncGenerator<Uint8Array, undefined> {
+    const { place } = request;
+    if (!isEncryptedFile(place)) return yield* this.downloadStored(request, 0, options);
+    const read = (offset: number): AsyncIterable<Uint8Array> =>
+      this.downloadStored({ place }, offset, options);
+    yield await (await this.cipher()).download(request, read, options);
+    return undefined;
+  }
+
+  private async *downloadStored(
+    request: { readonly place: FilePlace; readonly preview?: PreviewSize | undefined },
+    from: number,
+    options: RequestOptions,
+  ): AsyncGenerator<Uint8Array, undefined> {
     const { signal } = options;
-    for (let offset = 0; ;) {
+    for (let offset = from; ;) {
       const { address, chunks, first } = await this.failover.repeat(
         async (services) => {
           const opened = this.downloadFrom(services, { ...request, offset }, signal);
@@ -116,12 +162,13 @@ export class FileClient<Content extends { readonly size: number }> extends Servi
 
   /**
    * A link for programs that can't send a token, such as a browser's video player. It works for 15 minutes.
-   * Where the addresses of servers are not URLs, it is only a path.
+   * Where the addresses of servers are not URLs, it is only a path. A file of an encrypted conversation has no link.
    */
   async link(
     place: FilePlace,
     options: RequestOptions = {},
   ): Promise<{ readonly url: string; readonly expireTime: Time }> {
+    if (isEncryptedFile(place)) throw new Error('an encrypted file must be downloaded whole');
     const create = unary(rpc.createFileLink, { place });
     return this.failover.repeat(async (server, call) => {
       const { path, expireTime } = await create(server, call);
@@ -211,9 +258,19 @@ export class FileClient<Content extends { readonly size: number }> extends Servi
     }
   }
 
+  private async cipher(): Promise<FileCipher> {
+    return ((await this.failover.encryption.layer()) as EncryptionLayer & { readonly files: FileCipher })
+      .files;
+  }
+
   private serverOf({ address, transport }: Services): FileServer {
     return { address, transport, headers: this.failover.headers };
   }
+}
+
+/** A channel's image isn't encrypted. */
+export function isEncryptedFile({ conversationId, seq = 0 }: FilePlace): boolean {
+  return isEncrypted(conversationId) && seq > 0;
 }
 
 export function encodePlace({ fileId, accountId = '', conversationId = '', seq = 0 }: FilePlace) {

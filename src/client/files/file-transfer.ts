@@ -52,4 +52,6 @@ export interface FileTransfer<Content> {
   upload(server: FileServer, part: UploadPart<Content>): Promise<void>;
   /** Throws what the connection throws, also if it ends too early. */
   download(server: FileServer, part: DownloadPart): AsyncIterable<Uint8Array>;
+  /** Needed to send files to encrypted conversations, which encrypts them in memory. */
+  readonly memory?: { read(content: Content): Promise<Uint8Array>; wrap(bytes: Uint8Array): Content };
 }

@@ -18,10 +18,30 @@ export function grpcFiles(client: Pick<ChatClient, 'extend'>): FileClient<Readab
 }
 
 const noBytes = new Uint8Array();
+const pieceBytes = 256 * 1_024;
 const previews = { small: FilePreview.SMALL, large: FilePreview.LARGE };
 
 /** Transfers files with the streams of gRPC. Browsers can't send such streams. */
 export const grpcFileTransfer: FileTransfer<ReadableContent> = {
+  memory: {
+    async read(content) {
+      const bytes = new Uint8Array(content.size);
+      let filled = 0;
+      for await (const piece of content.read(0)) {
+        bytes.set(piece, filled);
+        filled += piece.length;
+      }
+      return bytes;
+    },
+    wrap: (bytes) => ({
+      size: bytes.length,
+      async *read(from) {
+        for (let at = from; at < bytes.length; at += pieceBytes)
+          yield Promise.resolve(bytes.subarray(at, at + pieceBytes));
+      },
+    }),
+  },
+
   async upload({ transport, headers }: FileServer, part: UploadPart<ReadableContent>): Promise<void> {
     const { fileId, offset, content, onSent, signal } = part;
     async function* requests() {

@@ -327,13 +327,17 @@ export class OutboxDelivery {
   private async upload(item: OutboxItem, signal: AbortSignal): Promise<readonly string[]> {
     const ids: string[] = [];
     let before = 0;
+    const { target, files } = item.record;
+    // The ID says whether the files must be encrypted.
+    const { conversationId } =
+      (files && !isFound(target) ? await this.parts.sender.find(target, signal) : target) ?? {};
     for (const file of item.record.files ?? []) {
       if (!this.parts.files) throw new Error('this program keeps no files');
       const onSent = (sent: number) => {
         item.sentBytes = before + sent;
         this.emit({ type: 'changed' });
       };
-      ids.push(await this.parts.files.upload(file, { signal, onSent }));
+      ids.push(await this.parts.files.upload(file, { signal, onSent, conversationId }));
       before += file.size;
     }
     return ids;

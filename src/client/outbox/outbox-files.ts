@@ -17,7 +17,12 @@ export interface OutboxFiles {
    */
   upload(
     file: WaitingFile,
-    options: { readonly signal: AbortSignal; readonly onSent: (sent: number) => void },
+    options: {
+      readonly signal: AbortSignal;
+      readonly onSent: (sent: number) => void;
+      /** Missing for a direct conversation that is named by a username. */
+      readonly conversationId?: string | undefined;
+    },
   ): Promise<string>;
   /** The content of this file is no longer needed. */
   remove(file: WaitingFile): Promise<void>;
@@ -49,7 +54,7 @@ export class PersistedFiles<Content extends { readonly size: number }> implement
 
   async upload(
     { size, stickerFileId, ...file }: WaitingFile,
-    { signal, onSent }: Parameters<OutboxFiles['upload']>[1],
+    { signal, onSent, conversationId }: Parameters<OutboxFiles['upload']>[1],
   ): Promise<string> {
     if (stickerFileId !== undefined && (await this.isStored(stickerFileId, signal))) return stickerFileId;
     const content = await this.contents.get(file.clientFileId);
@@ -66,7 +71,7 @@ export class PersistedFiles<Content extends { readonly size: number }> implement
     const { patience } = this;
     const onBegun = (id: string) => this.begun.set(file.clientFileId, id);
     try {
-      const request = { ...file, content, onProgress, onBegun };
+      const request = { ...file, content, conversationId, onProgress, onBegun };
       const { id } = await this.calls.upload(request, { signal, patience });
       this.begun.delete(file.clientFileId);
       return id;

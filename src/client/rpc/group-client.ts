@@ -1,5 +1,6 @@
 import { ConversationService } from '../../api/holdfast/v1/conversation_pb.js';
 import type { GetConversationResponse } from '../../api/holdfast/v1/conversation_pb.js';
+import { isEncrypted } from '../../model/content/encryption.js';
 import { ClientError } from '../client-error.js';
 import { decodeInvitation, decodeMember, decodeSummary } from '../codec/decode-group.js';
 import { decodeConversation } from '../codec/decode.js';
@@ -138,6 +139,8 @@ export class GroupClient extends ServiceClient {
     options: RequestOptions = {},
   ): Promise<void> {
     await this.end('MEMBER_NOT_FOUND', unary(rpc.removeMember, request), options);
+    if (isEncrypted(request.conversationId))
+      await this.failover.encryption.noteMembers(request.conversationId, options);
   }
 
   async setRole(

@@ -4,7 +4,8 @@ import type { RequestFields } from '../codec/encode-request.js';
 import type { Failover, RequestRules, ServerRequest } from '../transport/failover.js';
 
 /** The two retry rules. */
-export type Requester = Pick<Failover, 'repeat' | 'once'>;
+export type Requester = Pick<Failover, 'repeat' | 'once'> &
+  Partial<Pick<Failover, 'encryption' | 'isRewound'>>;
 
 /** One request for `Failover.repeat` or `once`. Each attempt sends the fields as they are now. */
 export function unary<I extends DescMessage, O extends DescMessage>(
@@ -38,7 +39,7 @@ export abstract class ServiceClient<F extends Requester = Failover> {
     fields: RequestFields<MessageShape<I>>,
     rules: RequestRules = {},
   ): Promise<MessageShape<O>> {
-    return this.#failover.repeat(unary(method, fields), rules);
+    return this.#send('repeat', method, fields, rules);
   }
 
   /** For writes that must not run twice: retries only if nothing was done. */
@@ -47,6 +48,20 @@ export abstract class ServiceClient<F extends Requester = Failover> {
     fields: RequestFields<MessageShape<I>>,
     rules: RequestRules = {},
   ): Promise<MessageShape<O>> {
-    return this.#failover.once(unary(method, fields), rules);
+    return this.#send('once', method, fields, rules);
+  }
+
+  async #send<I extends DescMessage, O extends DescMessage>(
+    rule: 'repeat' | 'once',
+    method: DescMethodUnary<I, O>,
+    fields: RequestFields<MessageShape<I>>,
+    rules: RequestRules,
+  ): Promise<MessageShape<O>> {
+    const failover = this.#failover;
+    const send = async (): Promise<MessageShape<O>> => failover[rule](unary(method, fields), rules);
+    return (
+      failover.encryption?.request(method.name, fields, { ...rules, isRewound: failover.isRewound }, send) ??
+      send()
+    );
   }
 }

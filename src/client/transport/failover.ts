@@ -13,6 +13,7 @@ import type { Clock } from '../async/clock.js';
 import type { Random } from '../async/random.js';
 import { withTimeout } from '../async/timeout.js';
 import { ClientError } from '../client-error.js';
+import { EncryptionGate } from './encryption-gate.js';
 import { refuseNumberedWrites } from './refuse-numbered-writes.js';
 import { RewindTracker } from './rewind-tracker.js';
 import { ServerDiscovery } from './server-discovery.js';
@@ -84,6 +85,7 @@ export class Failover {
   readonly discovery = new ServerDiscovery(this);
   readonly watchdog = new Watchdog(this);
   readonly rewinds: RewindTracker;
+  readonly encryption: EncryptionGate;
   private readonly services = new Map<string, Services>();
   /** Number of attempts in flight. */
   private running = 0;
@@ -101,14 +103,22 @@ export class Failover {
       readonly patience?: number | undefined;
       /** Of the message numbers in all requests. Default: the one in which each request begins. */
       readonly generation?: number | undefined;
+      readonly encryption?: EncryptionGate;
     } = {},
   ) {
     this.rewinds = parts.rewinds ?? new RewindTracker(undefined, false);
+    this.encryption = options.encryption ?? new EncryptionGate(parts.clock);
   }
 
   /** See `ChatClient.pinGeneration`. */
   pinGeneration(): Failover {
-    return new Failover(this.parts, { ...this.options, generation: this.rewinds.knownGeneration });
+    const { parts, options, rewinds, encryption } = this;
+    return new Failover(parts, { ...options, generation: rewinds.knownGeneration, encryption });
+  }
+
+  /** Whether the message numbers of this client's requests come from before a rewind. */
+  get isRewound(): boolean {
+    return (this.options.generation ?? this.rewinds.generation) !== this.rewinds.generation;
   }
 
   /** Makes an idempotent call. */

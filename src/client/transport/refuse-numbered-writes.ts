@@ -6,10 +6,14 @@ export function refuseNumberedWrites(transport: Transport): Transport {
   return {
     stream: transport.stream.bind(transport),
     async unary(method, signal, timeout, headers, input, values) {
-      if (!/^(Get|List|Search)/.test(method.name) && hasSeq(input)) throw ClientError.messageRewound();
+      if (isNumberedWrite(method.name, input)) throw ClientError.messageRewound();
       return transport.unary(method, signal, timeout, headers, input, values);
     },
   };
+}
+
+export function isNumberedWrite(method: string, request: unknown): boolean {
+  return !/^(Get|List|Search)/.test(method) && hasSeq(request);
 }
 
 /** In the API, the names of all fields with message numbers end in `seq` or `seqs`. */

@@ -78,6 +78,7 @@ export class SetupStore {
           ? await this.parts.admissions.select(actor, change.defaultGroups, { kept })
           : kept,
         completedSteps: stepsAfter(old, change),
+        allowsEncryption: old.allowsEncryption,
       };
       const [before, after] = await Promise.all([this.view(old), this.view(record)]);
       const changed = (['name', 'defaultLayout', 'defaultGroups'] as const).filter(
@@ -97,6 +98,26 @@ export class SetupStore {
           return after;
         },
       });
+    });
+  }
+
+  async allowsEncryption(): Promise<boolean> {
+    return (await readSetup(this.parts.context.store)).record.allowsEncryption === true;
+  }
+
+  /** Throws ADMINISTRATORS_ONLY. */
+  async allowEncryption(actor: Actor, isAllowed: boolean): Promise<void> {
+    await requireSchema(this.parts.context.store, firstSchemaWith.encryption);
+    await this.parts.service.change({
+      reads: [adminTables.setup.at()],
+      apply: (tx, [stored]) => {
+        tx.staff.requireAdministrator(actor);
+        const old = stored?.record ?? noSetup;
+        if ((old.allowsEncryption ?? false) === isAllowed) return;
+        const values = { before: String(!isAllowed), after: String(isAllowed) };
+        tx.log(actor, { action: 'settings.change', subject: 'encryption', ...values });
+        tx.put(adminTables.setup.at(), { ...old, allowsEncryption: isAllowed || undefined });
+      },
     });
   }
 

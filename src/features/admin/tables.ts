@@ -18,6 +18,8 @@ export type SetupRecord = {
   readonly defaultGroups: readonly Admission[];
   /** The progress of the guided setup. Only a new workspace starts with it, and finishing removes it. Since schema 7. */
   readonly completedSteps?: readonly SetupStep[] | undefined;
+  /** People can set up encryption and create encrypted conversations. Since schema 7. */
+  readonly allowsEncryption?: true | undefined;
 };
 
 /** What a server stores in a new workspace. An import or a restore removes it, so that older data keeps its layout. */
@@ -26,6 +28,7 @@ export const initialSetup: SetupRecord = {
   defaultLayout: 'standard',
   defaultGroups: [],
   completedSteps: [],
+  allowsEncryption: true,
 };
 
 /**
@@ -98,14 +101,16 @@ export const adminTables = {
     key: keyIn.service('ps'),
     record: defineRecord<SetupRecord>(
       'setup of the service',
-      2,
+      3,
       {
         name: text,
         defaultLayout: oneOf(...layoutNames),
         defaultGroups: listOf(isAdmission),
-        completedSteps: listOf(oneOf(...setupSteps)),
+        completedSteps: (value): value is SetupStep[] | undefined =>
+          value === undefined || listOf(oneOf(...setupSteps))(value),
+        allowsEncryption: (value): value is true => value === true,
       },
-      { completedSteps: { since: 2, before: undefined } },
+      { completedSteps: { since: 2, before: undefined }, allowsEncryption: { since: 3, before: undefined } },
     ),
     sinceSchema: 6,
   }),

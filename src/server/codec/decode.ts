@@ -1,8 +1,11 @@
 import { timestampMs } from '@bufbuild/protobuf/wkt';
 import type { Timestamp } from '@bufbuild/protobuf/wkt';
+import type { Encrypted } from '../../api/holdfast/v1/content_pb.js';
 import { ConversationKind } from '../../api/holdfast/v1/conversation_pb.js';
 import type { GroupHistory, GroupJoin, GroupPermission } from '../../api/holdfast/v1/conversation_pb.js';
+import type { CoreChat } from '../../chat/chat.js';
 import type { JoinTarget, Kinds, Target, Time } from '../../chat/context/types.js';
+import type { EncryptedText } from '../../chat/messages/encrypted-text.js';
 import { histories, joins, permissions } from '../../wire/names.js';
 
 // Converts the API's types to the domain's.
@@ -77,4 +80,15 @@ export function decodeSettings(set: {
     posting: permissions.nameOf(set.posting),
     adding: permissions.nameOf(set.adding),
   };
+}
+
+/** A key that was shared before a restore may be lost, so such a ciphertext gets a version that no group has. */
+export function decodeEncrypted(
+  encrypted: Encrypted | undefined,
+  chat: Pick<CoreChat, 'rewind'>,
+): EncryptedText | undefined {
+  if (!encrypted) return undefined;
+  const { ciphertext, mentions, membersVersion, generation } = encrypted;
+  const isCurrent = Number(generation) === (chat.rewind()?.generation ?? 0);
+  return { ciphertext, mentions, membersVersion: isCurrent ? Number(membersVersion) : -1 };
 }

@@ -17,6 +17,7 @@ import type {
   Session,
 } from '../../chat/context/types.js';
 import { nameInShortcode } from '../../model/custom-emoji.js';
+import { isEncrypted } from '../../model/content/encryption.js';
 import { encodeContent } from '../../wire/content.js';
 import { clientKinds, presences, sections } from '../../wire/names.js';
 import { encodeFile } from './encode-files.js';
@@ -90,6 +91,7 @@ export function encodeMessage(message: Message): MessageInitShape<typeof Message
     alsoToGroup: message.alsoToGroup ?? false,
     title: message.title ?? '',
     content: message.content && encodeContent(message.content),
+    ciphertext: message.ciphertext ?? '',
   };
 }
 
@@ -114,6 +116,8 @@ export function encodeConversation(conversation: Conversation): MessageInitShape
     blocked,
     ...(lastMessage && { lastMessage: encodeMessage(lastMessage) }),
     ...(group && encodeGroup(group)),
+    // Older clients then offer no message box, and so never send a text or a draft unencrypted.
+    ...(isEncrypted(id) && { readOnly: true, acceptsEncrypted: !group?.readOnly }),
     ...(threadCounts && { threadCounts }),
     ...(notifications && encodeNotifications(notifications)),
     markedUnread: conversation.markedUnread ?? false,

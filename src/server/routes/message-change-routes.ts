@@ -8,7 +8,7 @@ import { shortcodeOf } from '../../model/custom-emoji.js';
 import type { EditBase } from '../../model/edit-base.js';
 import { decodeContentInput } from '../../wire/content.js';
 import { cachedSession, session } from '../auth/policies.js';
-import { decodeOptionalSeq, decodeSeq, decodeTime } from '../codec/decode.js';
+import { decodeEncrypted, decodeOptionalSeq, decodeSeq, decodeTime } from '../codec/decode.js';
 import { encodeMember } from '../codec/encode-group.js';
 import { encodeMessage } from '../codec/encode.js';
 import { unary } from '../rpc/route.js';
@@ -24,9 +24,19 @@ export const messageChangeRoutes: readonly Route[] = [
     async (call, request, caller) => {
       const { conversationId, text, clientEditId } = request;
       const content = request.content && decodeContentInput(request.content);
-      call.limits.send(caller, Buffer.byteLength(textWith(content, text)) + buttonBytes(buttonsIn(content)));
+      const encrypted = decodeEncrypted(request.encrypted, call.chat);
+      const stored = encrypted?.ciphertext ?? textWith(content, text);
+      call.limits.send(caller, Buffer.byteLength(stored) + buttonBytes(buttonsIn(content)));
       const base = request.base && decodeBase(request.base);
-      const edit = { conversationId, seq: decodeSeq(request.seq), text, content, clientEditId, base };
+      const edit = {
+        conversationId,
+        seq: decodeSeq(request.seq),
+        text,
+        content,
+        encrypted,
+        clientEditId,
+        base,
+      };
       return { message: encodeMessage(await call.chat.changes.edit(caller, edit)) };
     },
   ),
@@ -42,7 +52,10 @@ export const messageChangeRoutes: readonly Route[] = [
         seq: decodeSeq(request.seq),
       });
       return {
-        versions: versions.map(({ text, createTime }) => ({ text, createTime: timestampFromMs(createTime) })),
+        versions: versions.map((version) => ({
+          ...version,
+          createTime: timestampFromMs(version.createTime),
+        })),
       };
     },
   ),

@@ -8,7 +8,14 @@ import { textWith } from '../../model/content/fallback.js';
 import { decodeContentInput } from '../../wire/content.js';
 import { authenticate } from '../auth/authenticate.js';
 import { cachedSession, session } from '../auth/policies.js';
-import { decodeForward, decodeKinds, decodeOptionalSeq, decodeSeq, decodeTarget } from '../codec/decode.js';
+import {
+  decodeEncrypted,
+  decodeForward,
+  decodeKinds,
+  decodeOptionalSeq,
+  decodeSeq,
+  decodeTarget,
+} from '../codec/decode.js';
 import { encodeMember } from '../codec/encode-group.js';
 import { encodeThread } from '../codec/encode-threads.js';
 import { encodeEvent, encodeMessage } from '../codec/encode.js';
@@ -42,7 +49,9 @@ export const messageRoutes: readonly Route[] = [
       const { time, chat } = call;
       const { text, clientMessageId, replyQuietly: quietly, fileIds } = request;
       const content = request.content && decodeContentInput(request.content);
-      call.limits.send(caller, Buffer.byteLength(textWith(content, text)) + buttonBytes(buttonsIn(content)));
+      const encrypted = decodeEncrypted(request.encrypted, chat);
+      const stored = encrypted?.ciphertext ?? textWith(content, text);
+      call.limits.send(caller, Buffer.byteLength(stored) + buttonBytes(buttonsIn(content)));
       const target = decodeTarget(request.target);
       if (caller.scope && content?.type !== 'urgent' && target && 'conversationId' in target)
         await chat.botGuard.requireNoLoop(caller, target.conversationId, clientMessageId);
@@ -55,6 +64,7 @@ export const messageRoutes: readonly Route[] = [
         target,
         text,
         content,
+        encrypted,
         clientMessageId,
         knownSeq,
         replyTo,

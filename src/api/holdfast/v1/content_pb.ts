@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file holdfast/v1/content.proto.
  */
 export const file_holdfast_v1_content: GenFile = /*@__PURE__*/
-  fileDesc("Chlob2xkZmFzdC92MS9jb250ZW50LnByb3RvEgtob2xkZmFzdC52MSKnAQoHQ29udGVudBIhCgRwb2xsGAEgASgLMhEuaG9sZGZhc3QudjEuUG9sbEgAEiEKBGNhbGwYAiABKAsyES5ob2xkZmFzdC52MS5DYWxsSAASJQoGdXJnZW50GAMgASgLMhMuaG9sZGZhc3QudjEuVXJnZW50SAASJwoHYnV0dG9ucxgEIAEoCzIULmhvbGRmYXN0LnYxLkJ1dHRvbnNIAEIGCgR0eXBlImIKBFBvbGwSEAoIcXVlc3Rpb24YASABKAkSKAoHb3B0aW9ucxgCIAMoCzIXLmhvbGRmYXN0LnYxLlBvbGxPcHRpb24SDgoGc2luZ2xlGAMgASgIEg4KBmNsb3NlZBgEIAEoCCJCCgpQb2xsT3B0aW9uEgoKAmlkGAEgASgNEgwKBHRleHQYAiABKAkSDQoFdm90ZXMYAyABKA0SCwoDb3duGAQgASgIInAKBENhbGwSDQoFdmlkZW8YASABKAgSKQoHb3V0Y29tZRgCIAEoDjIYLmhvbGRmYXN0LnYxLkNhbGxPdXRjb21lEhgKEGR1cmF0aW9uX3NlY29uZHMYAyABKA0SFAoMcGFydGljaXBhbnRzGAQgAygJItcDCgZVcmdlbnQSJQoEbW9kZRgBIAEoDjIXLmhvbGRmYXN0LnYxLlVyZ2VudE1vZGUSCgoCdG8YAiADKAkSJwoFc3RhdGUYAyABKA4yGC5ob2xkZmFzdC52MS5VcmdlbnRTdGF0ZRIXCg9hZGRyZXNzZWRfY291bnQYBCABKA0SGgoSYWNrbm93bGVkZ2VkX2NvdW50GAUgASgNEhAKCGVuZGVkX2J5GAYgASgJEiwKCGVuZF90aW1lGAcgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBITCgtzdGVwc19iZWd1bhgIIAEoDRIPCgd2ZXJzaW9uGAkgASgNEhYKDnJlYWNoZWRfbm9ib2R5GAogASgIEhcKD2Fja25vd2xlZGdlZF9ieRgLIAEoCRI0ChBhY2tub3dsZWRnZV90aW1lGAwgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBIPCgdzbm9vemVkGA0gASgIEi8KC3Jlb3Blbl90aW1lGA4gASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBItCglvcGVuX3RpbWUYDyABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wIi8KB0J1dHRvbnMSJAoHYnV0dG9ucxgBIAMoCzITLmhvbGRmYXN0LnYxLkJ1dHRvbiJ4CgZCdXR0b24SCgoCaWQYASABKAkSDQoFbGFiZWwYAiABKAkSDQoFdmFsdWUYAyABKAkSJwoFc3R5bGUYBCABKA4yGC5ob2xkZmFzdC52MS5CdXR0b25TdHlsZRILCgN1cmwYBSABKAkSDgoGcm93X2lkGAYgASgJImAKCEZpbGVLaW5kEiMKBXZvaWNlGAEgASgLMhIuaG9sZGZhc3QudjEuVm9pY2VIABInCgdzdGlja2VyGAIgASgLMhQuaG9sZGZhc3QudjEuU3RpY2tlckgAQgYKBHR5cGUiMwoFVm9pY2USGAoQZHVyYXRpb25fc2Vjb25kcxgBIAEoDRIQCgh3YXZlZm9ybRgCIAMoDSIjCgdTdGlja2VyEgoKAmlkGAEgASgJEgwKBG1vb2QYAiABKAkqewoLQ2FsbE91dGNvbWUSHAoYQ0FMTF9PVVRDT01FX1VOU1BFQ0lGSUVEEAASGgoWQ0FMTF9PVVRDT01FX0NPTVBMRVRFRBABEhcKE0NBTExfT1VUQ09NRV9NSVNTRUQQAhIZChVDQUxMX09VVENPTUVfREVDTElORUQQAypUCgpVcmdlbnRNb2RlEhsKF1VSR0VOVF9NT0RFX1VOU1BFQ0lGSUVEEAASEwoPVVJHRU5UX01PREVfQU5ZEAESFAoQVVJHRU5UX01PREVfRUFDSBACKrIBCgtVcmdlbnRTdGF0ZRIcChhVUkdFTlRfU1RBVEVfVU5TUEVDSUZJRUQQABIVChFVUkdFTlRfU1RBVEVfT1BFThABEh0KGVVSR0VOVF9TVEFURV9BQ0tOT1dMRURHRUQQAhIZChVVUkdFTlRfU1RBVEVfUkVTT0xWRUQQAxIaChZVUkdFTlRfU1RBVEVfQ0FOQ0VMTEVEEAQSGAoUVVJHRU5UX1NUQVRFX0VYUElSRUQQBSpeCgtCdXR0b25TdHlsZRIcChhCVVRUT05fU1RZTEVfVU5TUEVDSUZJRUQQABIYChRCVVRUT05fU1RZTEVfUFJJTUFSWRABEhcKE0JVVFRPTl9TVFlMRV9EQU5HRVIQAmIGcHJvdG8z", [file_google_protobuf_timestamp]);
+  fileDesc("Chlob2xkZmFzdC92MS9jb250ZW50LnByb3RvEgtob2xkZmFzdC52MSKnAQoHQ29udGVudBIhCgRwb2xsGAEgASgLMhEuaG9sZGZhc3QudjEuUG9sbEgAEiEKBGNhbGwYAiABKAsyES5ob2xkZmFzdC52MS5DYWxsSAASJQoGdXJnZW50GAMgASgLMhMuaG9sZGZhc3QudjEuVXJnZW50SAASJwoHYnV0dG9ucxgEIAEoCzIULmhvbGRmYXN0LnYxLkJ1dHRvbnNIAEIGCgR0eXBlImIKBFBvbGwSEAoIcXVlc3Rpb24YASABKAkSKAoHb3B0aW9ucxgCIAMoCzIXLmhvbGRmYXN0LnYxLlBvbGxPcHRpb24SDgoGc2luZ2xlGAMgASgIEg4KBmNsb3NlZBgEIAEoCCJCCgpQb2xsT3B0aW9uEgoKAmlkGAEgASgNEgwKBHRleHQYAiABKAkSDQoFdm90ZXMYAyABKA0SCwoDb3duGAQgASgIInAKBENhbGwSDQoFdmlkZW8YASABKAgSKQoHb3V0Y29tZRgCIAEoDjIYLmhvbGRmYXN0LnYxLkNhbGxPdXRjb21lEhgKEGR1cmF0aW9uX3NlY29uZHMYAyABKA0SFAoMcGFydGljaXBhbnRzGAQgAygJItcDCgZVcmdlbnQSJQoEbW9kZRgBIAEoDjIXLmhvbGRmYXN0LnYxLlVyZ2VudE1vZGUSCgoCdG8YAiADKAkSJwoFc3RhdGUYAyABKA4yGC5ob2xkZmFzdC52MS5VcmdlbnRTdGF0ZRIXCg9hZGRyZXNzZWRfY291bnQYBCABKA0SGgoSYWNrbm93bGVkZ2VkX2NvdW50GAUgASgNEhAKCGVuZGVkX2J5GAYgASgJEiwKCGVuZF90aW1lGAcgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBITCgtzdGVwc19iZWd1bhgIIAEoDRIPCgd2ZXJzaW9uGAkgASgNEhYKDnJlYWNoZWRfbm9ib2R5GAogASgIEhcKD2Fja25vd2xlZGdlZF9ieRgLIAEoCRI0ChBhY2tub3dsZWRnZV90aW1lGAwgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBIPCgdzbm9vemVkGA0gASgIEi8KC3Jlb3Blbl90aW1lGA4gASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBItCglvcGVuX3RpbWUYDyABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wIi8KB0J1dHRvbnMSJAoHYnV0dG9ucxgBIAMoCzITLmhvbGRmYXN0LnYxLkJ1dHRvbiJ4CgZCdXR0b24SCgoCaWQYASABKAkSDQoFbGFiZWwYAiABKAkSDQoFdmFsdWUYAyABKAkSJwoFc3R5bGUYBCABKA4yGC5ob2xkZmFzdC52MS5CdXR0b25TdHlsZRILCgN1cmwYBSABKAkSDgoGcm93X2lkGAYgASgJIl4KCUVuY3J5cHRlZBISCgpjaXBoZXJ0ZXh0GAEgASgJEhAKCG1lbnRpb25zGAIgAygJEhcKD21lbWJlcnNfdmVyc2lvbhgDIAEoBBISCgpnZW5lcmF0aW9uGAQgASgEImAKCEZpbGVLaW5kEiMKBXZvaWNlGAEgASgLMhIuaG9sZGZhc3QudjEuVm9pY2VIABInCgdzdGlja2VyGAIgASgLMhQuaG9sZGZhc3QudjEuU3RpY2tlckgAQgYKBHR5cGUiMwoFVm9pY2USGAoQZHVyYXRpb25fc2Vjb25kcxgBIAEoDRIQCgh3YXZlZm9ybRgCIAMoDSIjCgdTdGlja2VyEgoKAmlkGAEgASgJEgwKBG1vb2QYAiABKAkqewoLQ2FsbE91dGNvbWUSHAoYQ0FMTF9PVVRDT01FX1VOU1BFQ0lGSUVEEAASGgoWQ0FMTF9PVVRDT01FX0NPTVBMRVRFRBABEhcKE0NBTExfT1VUQ09NRV9NSVNTRUQQAhIZChVDQUxMX09VVENPTUVfREVDTElORUQQAypUCgpVcmdlbnRNb2RlEhsKF1VSR0VOVF9NT0RFX1VOU1BFQ0lGSUVEEAASEwoPVVJHRU5UX01PREVfQU5ZEAESFAoQVVJHRU5UX01PREVfRUFDSBACKrIBCgtVcmdlbnRTdGF0ZRIcChhVUkdFTlRfU1RBVEVfVU5TUEVDSUZJRUQQABIVChFVUkdFTlRfU1RBVEVfT1BFThABEh0KGVVSR0VOVF9TVEFURV9BQ0tOT1dMRURHRUQQAhIZChVVUkdFTlRfU1RBVEVfUkVTT0xWRUQQAxIaChZVUkdFTlRfU1RBVEVfQ0FOQ0VMTEVEEAQSGAoUVVJHRU5UX1NUQVRFX0VYUElSRUQQBSpeCgtCdXR0b25TdHlsZRIcChhCVVRUT05fU1RZTEVfVU5TUEVDSUZJRUQQABIYChRCVVRUT05fU1RZTEVfUFJJTUFSWRABEhcKE0JVVFRPTl9TVFlMRV9EQU5HRVIQAmIGcHJvdG8z", [file_google_protobuf_timestamp]);
 
 /**
  * The structured content of a message. Clients that don't support the content's type can show Message.text instead.
@@ -363,6 +363,47 @@ export const ButtonSchema: GenMessage<Button> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_content, 6);
 
 /**
+ * The text of a message in an end-to-end encrypted conversation. See EncryptionService.
+ *
+ * @generated from message holdfast.v1.Encrypted
+ */
+export type Encrypted = Message<"holdfast.v1.Encrypted"> & {
+  /**
+   * A JSON object in ASCII, up to 28 KiB. A retry can have another ciphertext, and still returns the stored message.
+   *
+   * @generated from field: string ciphertext = 1;
+   */
+  ciphertext: string;
+
+  /**
+   * Up to 50 names of members and teams to notify, without `@`. Can include `all` and `here`.
+   *
+   * @generated from field: repeated string mentions = 2;
+   */
+  mentions: string[];
+
+  /**
+   * From GetRoster. If the members have changed or the workspace was restored since, the request fails with
+   * ENCRYPTION_OUTDATED. Share the key again, and then retry with a new ciphertext.
+   *
+   * @generated from field: uint64 members_version = 3;
+   */
+  membersVersion: bigint;
+
+  /**
+   * @generated from field: uint64 generation = 4;
+   */
+  generation: bigint;
+};
+
+/**
+ * Describes the message holdfast.v1.Encrypted.
+ * Use `create(EncryptedSchema)` to create a new message.
+ */
+export const EncryptedSchema: GenMessage<Encrypted> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_content, 7);
+
+/**
  * The kind of an attachment. If the type is missing or unknown, treat the attachment as an ordinary file.
  *
  * @generated from message holdfast.v1.FileKind
@@ -391,7 +432,7 @@ export type FileKind = Message<"holdfast.v1.FileKind"> & {
  * Use `create(FileKindSchema)` to create a new message.
  */
 export const FileKindSchema: GenMessage<FileKind> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_content, 7);
+  messageDesc(file_holdfast_v1_content, 8);
 
 /**
  * A voice message.
@@ -417,7 +458,7 @@ export type Voice = Message<"holdfast.v1.Voice"> & {
  * Use `create(VoiceSchema)` to create a new message.
  */
 export const VoiceSchema: GenMessage<Voice> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_content, 8);
+  messageDesc(file_holdfast_v1_content, 9);
 
 /**
  * A PNG or WebP image of at most 512 x 512 pixels.
@@ -445,7 +486,7 @@ export type Sticker = Message<"holdfast.v1.Sticker"> & {
  * Use `create(StickerSchema)` to create a new message.
  */
 export const StickerSchema: GenMessage<Sticker> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_content, 9);
+  messageDesc(file_holdfast_v1_content, 10);
 
 /**
  * @generated from enum holdfast.v1.CallOutcome

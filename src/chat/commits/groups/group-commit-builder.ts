@@ -1,3 +1,4 @@
+import { isEncrypted, isEncryptedDirect } from '../../../model/content/encryption.js';
 import { aliasesOfAll } from '../../../model/markup/mentions.js';
 import type { Key, Write } from '../../../storage/kv/store.js';
 import type { GroupEvent, Member, Message, Time } from '../../context/types.js';
@@ -144,6 +145,15 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
       throw new ChatError('CONVERSATION_NOT_FOUND');
     if (action) authorize(member, action, group);
     return member;
+  }
+
+  /**
+   * In an encrypted group, throws ENCRYPTION_OUTDATED unless the members are those whom the client has seen. So each
+   * message is encrypted for exactly the people who are members when it is stored (G18).
+   */
+  requireMembersVersion(version: number | undefined): void {
+    if (isEncrypted(this.groupId) && version !== this.head?.changes)
+      throw new ChatError('ENCRYPTION_OUTDATED');
   }
 
   create(record: GroupRecord): void {
@@ -297,6 +307,7 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
   protected write(operation: Append): Message {
     const { sender, text, clientMessageId, mentioned, replyTo, forwardedFrom, files } = operation;
     const author = this.actor(sender, 'post');
+    this.requireMembersVersion(operation.membersVersion);
     const people = new Map([[author.number, personOf(author)], ...this.mentionedBy(author, mentioned)]);
     const quoted = this.quoted(operation);
     if (quoted && !isReadable(author.readable, quoted.seq)) throw new ChatError('REPLY_NOT_FOUND');
@@ -341,10 +352,11 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
   }
 
   protected editMentions(
-    { sender, mentioned, teams }: Edit,
+    { sender, mentioned, teams, membersVersion }: Edit,
     { seq, record }: StoredMessage,
   ): Pick<MessageRecord, 'mentions' | 'teams'> {
     const author = this.actor(sender);
+    this.requireMembersVersion(membersVersion);
     const { answered } = record;
     const named = [
       ...this.mentionedBy(author, mentioned, record.mentions).keys(),
@@ -425,7 +437,8 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
       throw new ChatError('MESSAGE_NOT_FOUND');
     if (messages.some(({ record }) => record.event !== '')) throw new ChatError('EVENT_NOT_DELETABLE');
     const ownOnly = messages.every(({ record }) => record.sender === member.number);
-    if (!ownOnly && member.role === 'member') throw new ChatError('NOT_THE_SENDER');
+    if (!ownOnly && (member.role === 'member' || isEncryptedDirect(this.groupId)))
+      throw new ChatError('NOT_THE_SENDER');
   }
 
   protected noteDeleted(messages: readonly StoredMessage[]): void {

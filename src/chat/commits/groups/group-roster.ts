@@ -1,4 +1,5 @@
 import { isBot } from '../../../model/bots.js';
+import { isEncrypted } from '../../../model/content/encryption.js';
 import { maxMembers } from '../../../model/limits.js';
 import type { Entry, ReadRequest, Store } from '../../../storage/kv/store.js';
 import type { MemberRole } from '../../context/types.js';
@@ -27,13 +28,16 @@ const page = 250;
  * Adds people who are not members, and returns their numbers. `granted`: older messages that they may read,
  * in addition to those that every newcomer may read. Skips people who have joined and gone since their entry
  * was written, so that a retry does not undo a removal. The caller adds the message that announces them.
- * Throws GROUP_FULL or GROUP_ARCHIVED.
+ * Throws GROUP_FULL or GROUP_ARCHIVED, and ENCRYPTION_EXCLUDES in an encrypted group unless `isSigned`: the commit also
+ * has a member's signed roster entry.
  */
 export function admit(
   draft: GroupCommitBuilder,
   newcomers: readonly Newcomer[],
   granted: Readable,
+  { isSigned = false } = {},
 ): readonly number[] {
+  if (isEncrypted(draft.groupId) && !isSigned) throw new ChatError('ENCRYPTION_EXCLUDES');
   const known = newcomers.map((newcomer) => {
     const member = draft.member(newcomer.folded);
     return { newcomer, member: member?.accountId === newcomer.accountId ? member : undefined };
@@ -50,7 +54,9 @@ export function admit(
     const number = member?.number ?? draft.newNumber(accountId, username);
     // A member who left gets the former role back if the limit permits it.
     const role = member?.state === 'left' && hasRoom(draft.group) ? member.role : 'member';
-    const readable = openedAt(union(union(member?.readable ?? [], draft.group.newcomers), granted), since);
+    // A returning member has no keys for the edits that were made in the meantime.
+    const earlier = isSigned ? [] : (member?.readable ?? []);
+    const readable = openedAt(union(union(earlier, draft.group.newcomers), granted), since);
     const readBefore = member ? readUntilNow(draft.group, member, newcomer.readSeq) : [];
     draft.setMember({ accountId, username, number, role, state: 'in', turn, since, readable, readBefore });
     if (role !== 'member') draft.setGroup(withRole(draft.group, number, role));

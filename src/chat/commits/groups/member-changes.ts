@@ -59,9 +59,10 @@ export type Add = { readonly newcomers: readonly Newcomer[]; readonly allHistory
 
 /** The outcome lists those who have left at once, because they block the actor. */
 export function adding(
-  { store }: GroupSource,
+  { store }: Pick<GroupSource, 'store'>,
   actor: Writer,
   { newcomers, allHistory }: Add,
+  options?: Parameters<typeof admit>[3],
 ): Change<readonly MemberRecord[]> {
   const entries = new GroupEntries(store);
   const ids = newcomers.map(({ accountId }) => accountId);
@@ -81,7 +82,7 @@ export function adding(
         if (banned && role === 'member') throw new ChatError('MEMBER_BANNED', { about: username });
       }
       const willing = newcomers.filter(({ accountId }) => !unwilling.has(accountId));
-      const added = admit(draft, willing, allHistory ? readable : []);
+      const added = admit(draft, willing, allHistory ? readable : [], options);
       const away = turnAway(
         draft,
         newcomers.filter(({ accountId }) => unwilling.has(accountId)),

@@ -277,7 +277,7 @@ export abstract class LogCommitBuilder<
       // A task list is ticked for days. Its oldest marks are dropped, so only the base can stop a late retry.
       if ((isLate || (isWorn && !isByBot)) && !(operation.base && onlyTicksTasks(record.text ?? '', text)))
         throw new ChatError(isLate ? 'EDIT_TOO_LATE' : 'EDITS_TOO_MANY');
-      const isStale = operation.base && !isCurrentVersion(operation.base, record, edits);
+      const isStale = operation.base && !isCurrentVersion(base.conversationId, operation.base, record, edits);
       const hasOtherButtons =
         operation.content?.type === 'buttons' &&
         !isDeepStrictEqual(operation.content.buttons, buttonsIn(record.content));

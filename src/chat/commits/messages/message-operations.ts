@@ -82,6 +82,8 @@ export type Append = {
   readonly alsoToGroup: boolean;
   readonly title: string;
   readonly content?: StoredContent | undefined;
+  /** Of an encrypted message: it is stored only while `changes` of the group's head has this value. */
+  readonly membersVersion?: number | undefined;
   /** Set for an urgent message. */
   readonly escalation?: NewEscalation | undefined;
   /**
@@ -130,6 +132,8 @@ export type Edit = {
   readonly mark: string;
   /** Undefined: it replaces any version. */
   readonly base: EditBase | undefined;
+  /** As in `Append`. */
+  readonly membersVersion?: number | undefined;
   /** A legal hold covers the bot's message, so every text is kept. 'limited': the schema permits only `maxEdits` of them. */
   readonly hold?: 'limited' | 'unlimited' | undefined;
   /** In a group: as in `Append`. */
@@ -261,8 +265,9 @@ export function appendWeight({ text, files, content, escalation }: Append) {
 }
 
 /** Approximate bytes of an edit in a commit, with the text that it replaces. */
-export function editBytes({ text, content }: Pick<Edit, 'text' | 'content'>): number {
-  return text.length * 3 + 18_000 + buttonWeight(content);
+export function editBytes(edit: Pick<Edit, 'text' | 'content' | 'membersVersion'>): number {
+  const replaced = edit.membersVersion === undefined ? 18_000 : 30_000;
+  return edit.text.length * 3 + replaced + buttonWeight(edit.content);
 }
 
 function buttonWeight(content: StoredContent | ContentInput | undefined): number {

@@ -10,7 +10,14 @@ import { refusalOf } from '../../../../src/client/files/http-refusal.js';
 import { isReadable } from './is-readable.js';
 
 /** Moves files between the browser and a node over HTTP (`src/features/files/file-requests.ts`). */
-export const blobTransfer: FileTransfer<Blob> = { upload, download };
+export const blobTransfer: FileTransfer<Blob> = {
+  upload,
+  download,
+  memory: {
+    read: async (content) => new Uint8Array(await content.arrayBuffer()),
+    wrap: (bytes) => new Blob([bytes as Uint8Array<ArrayBuffer>]),
+  },
+};
 
 /** With XMLHttpRequest, because `fetch` does not tell how much was sent. */
 async function upload(server: FileServer, part: UploadPart<Blob>): Promise<void> {

@@ -1,0 +1,230 @@
+import type { DescMessage, DescMethodUnary, MessageShape } from '@bufbuild/protobuf';
+import { Code } from '@connectrpc/connect';
+import { DeviceId, OlmMachine, initAsync } from '@matrix-org/matrix-sdk-crypto-wasm';
+import { ClientError } from '../client-error.js';
+import type { RequestFields } from '../codec/encode-request.js';
+import { unary } from '../rpc/service-client.js';
+import type { Failover, RequestOptions, RequestRules } from '../transport/failover.js';
+import type { EncryptionHost } from './device-store.js';
+import { userOf } from './matrix-names.js';
+import type { Secrets } from './secrets.js';
+
+/** This device's own record. It lasts as long as the session. */
+export type DeviceRecord = {
+  readonly sessionId: string;
+  readonly deviceId: string;
+  /** The public Ed25519 key, by which a lost or replaced database is noticed. */
+  readonly signingKey?: string | undefined;
+  /** What the library has given out for publication. */
+  readonly keys?: string | undefined;
+  readonly fallbackKey?: string | undefined;
+  readonly secrets?: Secrets | undefined;
+  /** Of an identity whose upload may have succeeded. */
+  readonly nextSecrets?: Secrets | undefined;
+  /** The version of each person's keys that the library has. */
+  readonly versions: Readonly<Record<string, string>>;
+  /** The last item of the dehydrated device that this device has read. */
+  readonly dehydratedItemId?: string | undefined;
+  /** The workspace's generation, and the user's sessions with keys, when this device last looked. */
+  readonly generation: number;
+  readonly sessionIds: readonly string[];
+};
+
+/** Milliseconds to wait for another tab or process. An approval can hold the lock for as long as people compare emoji. */
+const lockTimeout = 120_000;
+/** The library logs details that are of no use to people. Its failures arrive as errors. */
+const silent = { debug: ignore, info: ignore, warn: ignore, error: ignore };
+
+/** Gives one piece of work at a time the device's records and the library's state machine. */
+export class Device {
+  private olm: OlmMachine | undefined;
+  /** Changes whenever any tab or process may have changed the database. The library caches parts of it. */
+  private stamp: string | undefined;
+  private hasChanged = false;
+  private turn: Promise<unknown> = Promise.resolve();
+  private locking: Promise<() => Promise<void>> | undefined;
+  private holders = 0;
+  private options: RequestOptions = {};
+
+  constructor(
+    readonly accountId: string,
+    readonly failover: Failover,
+    readonly host: EncryptionHost,
+  ) {}
+
+  /** Those of the running work. */
+  get requestOptions(): RequestOptions {
+    return this.options;
+  }
+
+  /** All methods that change anything must be called inside this, which must not be nested. */
+  async run<T>(options: RequestOptions, work: () => Promise<T>): Promise<T> {
+    const result = this.turn.then(async () =>
+      this.hold(options, async () => {
+        this.options = options;
+        try {
+          if (this.olm && (await this.host.store.get('stamp')) !== this.stamp) this.closeMachine();
+          return await work();
+        } finally {
+          await this.save().finally(() => (this.hasChanged = false));
+        }
+      }),
+    );
+    this.turn = result.catch(ignore);
+    return result;
+  }
+
+  /** Keeps other tabs and processes out across several calls of `run`. */
+  async hold<T>({ signal }: RequestOptions, work: () => Promise<T>): Promise<T> {
+    signal?.throwIfAborted();
+    this.holders += 1;
+    const locking = (this.locking ??= this.lock(signal));
+    try {
+      await locking;
+      return await work();
+    } finally {
+      this.holders -= 1;
+      if (this.holders === 0) {
+        this.locking = undefined;
+        await locking.then(async (release) => release(), ignore);
+      }
+    }
+  }
+
+  /** A request that bypasses the gate, which would wait for the running work. */
+  async call<I extends DescMessage, O extends DescMessage>(
+    method: DescMethodUnary<I, O>,
+    fields: RequestFields<MessageShape<I>>,
+    options: RequestRules = this.options,
+    failover: Failover = this.failover,
+  ): Promise<MessageShape<O>> {
+    return failover.repeat(unary(method, fields), options);
+  }
+
+  async get<T>(name: string): Promise<T | undefined> {
+    const json = await this.host.store.get(name);
+    return json === undefined ? undefined : (JSON.parse(json) as T);
+  }
+
+  async set(name: string, value: object, options?: { readonly mayBeLost: boolean }): Promise<void> {
+    const json = JSON.stringify(value);
+    if (json !== (await this.host.store.get(name))) await this.host.store.set(name, json, options);
+  }
+
+  async record(): Promise<DeviceRecord | undefined> {
+    return this.get<DeviceRecord>('device');
+  }
+
+  async existingRecord(): Promise<DeviceRecord> {
+    const record = await this.record();
+    if (!record) throw new Error("this device's encryption keys were deleted");
+    return record;
+  }
+
+  async update(change: Partial<DeviceRecord>): Promise<void> {
+    await this.set('device', { ...(await this.existingRecord()), ...change });
+  }
+
+  /** The state machine, for methods that change nothing that has to be saved. */
+  async reader(): Promise<OlmMachine> {
+    return (this.olm ??= await this.openMachine());
+  }
+
+  async writer(): Promise<OlmMachine> {
+    const olm = await this.reader();
+    if (!this.hasChanged) {
+      this.stamp = this.failover.parts.random.id();
+      await this.host.store.set('stamp', this.stamp, { mayBeLost: true });
+      this.hasChanged = true;
+    }
+    return olm;
+  }
+
+  /** Call this before anything that the library has encrypted leaves the device, so that no key is ever used twice. */
+  async save(): Promise<void> {
+    if (!this.hasChanged || !this.olm) return;
+    try {
+      await this.host.store.saveDatabase();
+    } catch (error) {
+      this.closeMachine();
+      throw error;
+    }
+  }
+
+  closeMachine(): void {
+    this.olm?.close();
+    this.olm = undefined;
+  }
+
+  /** Resolves once no work is running. */
+  async close(): Promise<void> {
+    await this.turn;
+    this.closeMachine();
+  }
+
+  private async lock(signal: AbortSignal | undefined): Promise<() => Promise<void>> {
+    const timeout = AbortSignal.timeout(lockTimeout);
+    const stop = new AbortController();
+    const abort = (): void => stop.abort(signal?.reason);
+    for (const one of [signal, timeout]) one?.addEventListener('abort', abort);
+    try {
+      return await this.host.store.lock(stop.signal);
+    } catch (cause) {
+      if (!timeout.aborted) throw cause;
+      const message =
+        'Another Holdfast window or command is using the encryption keys. Close it, or try again.';
+      throw new ClientError(Code.Unavailable, 'CONTENDED', message, { cause });
+    } finally {
+      for (const one of [signal, timeout]) one?.removeEventListener('abort', abort);
+    }
+  }
+
+  private async openMachine(): Promise<OlmMachine> {
+    const { store } = this.host;
+    const { deviceId, signingKey } = await this.existingRecord();
+    if (signingKey === undefined) await store.deleteDatabase();
+    this.stamp = await store.get('stamp');
+    const olm = await newMachine(this.accountId, deviceId, await store.loadDatabase());
+    const ownKey = olm.identityKeys.ed25519.toBase64();
+    if (signingKey === ownKey) return olm;
+    if (signingKey === undefined) {
+      await store.saveDatabase();
+      await this.update({ signingKey: ownKey });
+      return olm;
+    }
+    // The database is lost. Other devices accept no new keys under the old ID, so this becomes a new device.
+    olm.close();
+    const lost = {
+      signingKey: undefined,
+      keys: undefined,
+      fallbackKey: undefined,
+      dehydratedItemId: undefined,
+    };
+    await this.update({ ...lost, deviceId: this.failover.parts.random.id(), versions: {} });
+    return this.openMachine();
+  }
+}
+
+/** Without `database`, it keeps its state in memory. */
+export async function newMachine(
+  accountId: string,
+  deviceId: string,
+  database?: string,
+): Promise<OlmMachine> {
+  await initAsync();
+  const olm = await OlmMachine.initialize(
+    userOf(accountId),
+    new DeviceId(deviceId),
+    database,
+    undefined,
+    silent,
+  );
+  // Devices get missing keys from the backup, and never ask each other for them.
+  olm.roomKeyRequestsEnabled = false;
+  olm.roomKeyForwardingEnabled = false;
+  return olm;
+}
+
+function ignore(): undefined {
+  return undefined;
+}

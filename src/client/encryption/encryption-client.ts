@@ -1,0 +1,59 @@
+import { EncryptionService } from '../../api/holdfast/v1/encryption_pb.js';
+import type { GetEncryptionResponse } from '../../api/holdfast/v1/encryption_pb.js';
+import { decodeTime } from '../codec/decode-time.js';
+import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
+import type { Time } from '../types.js';
+import { isUnknownMethod, unless } from '../rpc/older-servers.js';
+import { ServiceClient } from '../rpc/service-client.js';
+
+/** A session of the user that has encryption keys, or has asked for them. */
+export type EncryptionDevice = {
+  readonly sessionId: string;
+  readonly deviceId: string;
+  readonly isCurrent: boolean;
+  readonly isApproved: boolean;
+  /** Set while it waits for approval. */
+  readonly requestTime?: Time;
+};
+
+/** What the servers say about the user's encryption. */
+export type EncryptionOverview = {
+  /** People can set up encryption and create encrypted conversations. */
+  readonly isAllowed: boolean;
+  readonly isSetUp: boolean;
+  readonly devices: readonly EncryptionDevice[];
+};
+
+const rpc = EncryptionService.method;
+
+/** The requests about encryption that need no keys, and so load none of the rest of this folder. */
+export class EncryptionClient extends ServiceClient {
+  static of(client: ExtensibleClient): EncryptionClient {
+    return client.extend((failover) => new EncryptionClient(failover));
+  }
+
+  /** Servers without encryption don't allow it. */
+  async overview(options: RequestOptions = {}): Promise<EncryptionOverview> {
+    const reply = await unless(isUnknownMethod, this.repeat(rpc.getEncryption, {}, options));
+    return reply ? decodeOverview(reply) : { isAllowed: false, isSetUp: false, devices: [] };
+  }
+
+  /** For admins. Existing encrypted conversations keep working either way. */
+  async allow(allowed: boolean, options: RequestOptions = {}): Promise<void> {
+    await this.repeat(rpc.setEncryptionPolicy, { allowed }, options);
+  }
+}
+
+export function decodeOverview(reply: GetEncryptionResponse): EncryptionOverview {
+  return {
+    isAllowed: reply.allowed,
+    isSetUp: reply.identityId !== '',
+    devices: reply.devices.map(({ sessionId, device, approved, requestTime }) => ({
+      sessionId,
+      deviceId: device?.deviceId ?? '',
+      isCurrent: sessionId === reply.sessionId,
+      isApproved: approved,
+      ...(requestTime && { requestTime: decodeTime(requestTime) }),
+    })),
+  };
+}

@@ -1,0 +1,321 @@
+import { OtherUserIdentity } from '@matrix-org/matrix-sdk-crypto-wasm';
+import type * as api from '../../api/holdfast/v1/conversation_pb.js';
+import { EncryptionService } from '../../api/holdfast/v1/encryption_pb.js';
+import { SessionService } from '../../api/holdfast/v1/session_pb.js';
+import { ClientError } from '../client-error.js';
+import { decrypted } from '../codec/decode-encrypted.js';
+import { decodeConversation } from '../codec/decode.js';
+import { decodeOverview } from './encryption-client.js';
+import type { EncryptionOverview } from './encryption-client.js';
+import { messagesIn } from '../transport/encryption-gate.js';
+import type { EncryptionLayer } from '../transport/encryption-gate.js';
+import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
+import type { Conversation } from '../types.js';
+import { Approval } from './approval.js';
+import type { CompareEmoji } from './approval.js';
+import type { EncryptionHost } from './device-store.js';
+import { Device } from './device.js';
+import { EncryptedFiles } from './encrypted-files.js';
+import { encryptionError, untilCurrent } from './errors.js';
+import { KeySharing } from './key-sharing.js';
+import { KeySources } from './key-sources.js';
+import { KnownPeople } from './known-people.js';
+import { layeredRequest } from './layered-requests.js';
+import type { Dependencies } from './layered-requests.js';
+import { userName, userOf } from './matrix-names.js';
+import { Members } from './members.js';
+import type { ListedMember, NewChannel } from './members.js';
+import { MessageReader } from './message-reader.js';
+import { MessageWriter } from './message-writer.js';
+import { OwnIdentity } from './own-identity.js';
+import type { DeviceState } from './own-identity.js';
+import { shownContent } from './payload.js';
+import { safetyNumber } from './secrets.js';
+
+export type EncryptionStatus = EncryptionOverview & { readonly state: DeviceState };
+
+/** Another person's encryption identity. */
+export type PersonIdentity = {
+  readonly accountId: string;
+  readonly username: string;
+  /** The master key that the server shows. Pass it back to accept or verify exactly this identity. */
+  readonly key: string;
+  /** Twelve groups of five digits, separated by spaces. Both people see the same. */
+  readonly safetyNumber: string;
+  /** It isn't the identity that this device knew. */
+  readonly hasChanged: boolean;
+  /** The user has compared the safety number, on any device. */
+  readonly isVerified: boolean;
+  readonly deviceCount: number;
+};
+
+export type EncryptedMember = ListedMember & Pick<PersonIdentity, 'isVerified' | 'deviceCount'>;
+
+const rpc = EncryptionService.method;
+
+/**
+ * End-to-end encryption for one signed-in account on one device (docs/api/encryption.md). Once a client has it, sending,
+ * reading, editing, files and adding members work through the usual methods. Methods throw ClientError.
+ */
+export class Encryption implements EncryptionLayer {
+  readonly files: EncryptedFiles;
+  private readonly parts: Dependencies;
+  private readonly device: Device;
+  private readonly people: KnownPeople;
+  private readonly identity: OwnIdentity;
+  private readonly sources: KeySources;
+  private readonly approval: Approval;
+
+  /** Return it from the `load` of `ChatClient.useEncryption`. */
+  constructor(client: ExtensibleClient, accountId: string, host: EncryptionHost) {
+    const device = client.extend((failover) => new Device(accountId, failover, host));
+    const people = new KnownPeople(device);
+    const identity = new OwnIdentity(device, people);
+    const sources = new KeySources(device, people, identity);
+    const members = new Members(device, people, identity);
+    const sharing = new KeySharing(device, people, identity, members, sources);
+    const reader = new MessageReader(device, people, members, sources);
+    const files = new EncryptedFiles(device, reader);
+    this.parts = {
+      device,
+      members,
+      sharing,
+      reader,
+      files,
+      writer: new MessageWriter(device, sharing, reader, files),
+    };
+    this.device = device;
+    this.people = people;
+    this.identity = identity;
+    this.sources = sources;
+    this.files = files;
+    this.approval = new Approval(device, people, identity, sources);
+  }
+
+  /** Loads the client's encryption, if that hasn't happened yet. */
+  static async of(client: ExtensibleClient): Promise<Encryption> {
+    return (await client.extend(({ encryption }) => encryption.layer())) as Encryption;
+  }
+
+  // The user's own keys
+
+  /** Also publishes this device again if a restore has lost it. */
+  async status(options: RequestOptions = {}): Promise<EncryptionStatus> {
+    const { device, identity } = this;
+    const seen = await device.call(rpc.getEncryption, {}, options);
+    const known = await identity.peek(seen);
+    const { state, server } = known
+      ? { state: known, server: seen }
+      : await device.run(options, async () => identity.refresh());
+    return { ...decodeOverview(server), state };
+  }
+
+  /** Creates the user's keys, and returns the recovery key. It can't be shown again. */
+  async setUp(options: RequestOptions = {}): Promise<string> {
+    return this.changeKeys(options, async () =>
+      untilCurrent(async () => {
+        const own = await this.identity.refresh();
+        if (own.state !== 'new') throw encryptionError('ENCRYPTION_ALREADY_SET_UP');
+        return this.identity.create(own);
+      }),
+    );
+  }
+
+  async recover(recoveryKey: string, options: RequestOptions = {}): Promise<void> {
+    await this.changeKeys(options, async () => this.identity.recover(recoveryKey));
+  }
+
+  /** Waits for another device's `approve`. Abort the signal to cancel. */
+  async requestApproval(compare: CompareEmoji, options: RequestOptions = {}): Promise<void> {
+    await this.approval.request(compare, options);
+    this.device.failover.encryption.retry();
+  }
+
+  /** Gives a device that is waiting in `requestApproval` the user's keys. */
+  async approve(deviceId: string, compare: CompareEmoji, options: RequestOptions = {}): Promise<void> {
+    await this.approval.grant(deviceId, compare, options);
+  }
+
+  /** For a recovery key that is lost. If somebody else may have seen it, use `reset`. */
+  async replaceRecoveryKey(options: RequestOptions = {}): Promise<string> {
+    return this.device.run(options, async () => this.identity.replaceRecoveryKey());
+  }
+
+  /**
+   * Replaces the identity, the backup key and the recovery key, and returns the new recovery key. The user's other devices
+   * need approval again, and other people are asked to accept the change. Earlier messages stay readable only if this
+   * device has keys.
+   */
+  async reset(options: RequestOptions = {}): Promise<string> {
+    return this.changeKeys(options, async () =>
+      untilCurrent(async () => {
+        const own = await this.identity.refresh();
+        return this.identity.create(
+          own,
+          own.state === 'ready' ? await this.sources.emptyDehydrated(own) : undefined,
+        );
+      }),
+    );
+  }
+
+  /** Signs the device out, and does a `reset`, because the thief has all of the old keys. */
+  async reportStolen(sessionId: string, options: RequestOptions = {}): Promise<string> {
+    await this.status(options);
+    await this.device.call(SessionService.method.revokeSession, { sessionId }, options);
+    return this.reset(options);
+  }
+
+  // Conversations
+
+  /** Everybody must have set up encryption. `history` defaults to 'sinceJoining', and can't be changed later. */
+  async createChannel(request: NewChannel, options: RequestOptions = {}): Promise<Conversation> {
+    return this.create(request, false, options);
+  }
+
+  /** Returns the encrypted direct conversation with this person, and creates it if there is none. */
+  async openDirect(username: string, options: RequestOptions = {}): Promise<Conversation> {
+    return this.create({ title: '', usernames: [username] }, true, options);
+  }
+
+  /** The other members, and whether each gets this device's keys. */
+  async members(conversationId: string, options: RequestOptions = {}): Promise<readonly EncryptedMember[]> {
+    const { device, sharing } = this.parts;
+    return device.run(options, async () => {
+      const view = await sharing.settle(conversationId);
+      await this.people.teach([device.accountId, ...view.members.map(({ accountId }) => accountId)]);
+      const members: EncryptedMember[] = [];
+      for (const member of view.members)
+        members.push({ ...member, ...(await this.detailsOf(member.accountId)) });
+      return members;
+    });
+  }
+
+  /** Starts sharing keys with a listed member. Where the channel shares its history, that includes all of it. */
+  async confirm(
+    conversationId: string,
+    member: Pick<ListedMember, 'accountId' | 'key'>,
+    options: RequestOptions = {},
+  ): Promise<void> {
+    await this.changeKeys(options, async () => {
+      await this.parts.members.confirm(conversationId, member);
+      await this.parts.sharing.settle(conversationId);
+    });
+  }
+
+  /** Lets this device send without a listed member, who can't read those messages. */
+  async exclude(
+    conversationId: string,
+    member: Pick<ListedMember, 'accountId' | 'standing' | 'key'>,
+    options: RequestOptions = {},
+  ): Promise<void> {
+    await this.device.run(options, async () => this.parts.members.exclude(conversationId, member));
+  }
+
+  // Other people
+
+  /** Throws ENCRYPTION_KEYS_MISSING if the person hasn't set up encryption. */
+  async person(username: string, options: RequestOptions = {}): Promise<PersonIdentity> {
+    const { device, people } = this;
+    return device.run(options, async () => {
+      const { identityId } = await this.identity.requireReady();
+      const [accountId = ''] = await people.fetchNamed([username]);
+      const known = (await people.all())[accountId];
+      const key = (known?.changed ?? known?.pinned)?.key;
+      if (!known || !key) throw encryptionError('ENCRYPTION_KEYS_MISSING', username);
+      await people.teach([device.accountId, accountId]);
+      return {
+        ...{ accountId, username: known.username, key, hasChanged: known.changed !== undefined },
+        ...{ safetyNumber: safetyNumber(identityId, key), ...(await this.detailsOf(accountId)) },
+      };
+    });
+  }
+
+  /** Accepts a changed identity in all conversations, without comparing the safety number. */
+  async accept(
+    { accountId, key }: Pick<PersonIdentity, 'accountId' | 'key'>,
+    options: RequestOptions = {},
+  ): Promise<void> {
+    await this.changeKeys(options, async () => this.people.accept(accountId, key));
+  }
+
+  /** Like `accept`, after the user has compared the safety number. The user's other devices show the mark too. */
+  async verify(
+    { accountId, key }: Pick<PersonIdentity, 'accountId' | 'key'>,
+    options: RequestOptions = {},
+  ): Promise<void> {
+    const { device, people } = this;
+    await this.changeKeys(options, async () => {
+      const { keyProof } = await this.identity.requireReady();
+      await people.accept(accountId, key);
+      await people.teach([accountId]);
+      const identity = await (await device.writer()).getIdentity(userOf(accountId));
+      const { body = '{}' } = (await identity?.verify()) ?? {};
+      const signed = (JSON.parse(body) as Record<string, Record<string, object>>)[userName(accountId)]?.[key];
+      if (!signed) throw encryptionError('ENCRYPTION_MISMATCH');
+      await device.call(rpc.putSignature, { keyProof, accountId, signature: JSON.stringify(signed) });
+    });
+  }
+
+  /** Resolves once no work is running, and closes the database. Later calls open it again. */
+  async close(): Promise<void> {
+    await this.device.close();
+  }
+
+  // For the gate
+
+  async decrypt(messages: readonly api.Message[], options: RequestOptions): Promise<void> {
+    for (const [message, { state, payload }] of await this.parts.reader.open(messages, options))
+      decrypted.set(message, { encryption: state, ...(payload && shownContent(payload)) });
+  }
+
+  async request(method: string, fields: object, options: RequestOptions): Promise<object> {
+    return layeredRequest(this.parts, method, fields, options);
+  }
+
+  async noteMembers(conversationId: string, options: RequestOptions): Promise<void> {
+    const { device, sharing } = this.parts;
+    try {
+      if ((await device.record())?.secrets)
+        await device.run(options, async () => sharing.settle(conversationId));
+    } catch (error) {
+      // The next send does the same, and reports what is still wrong.
+      if (!(error instanceof ClientError) && !options.signal?.aborted) device.host.onError(error);
+    }
+  }
+
+  noteKeys(): void {
+    this.parts.reader.forget();
+  }
+
+  private async create(
+    request: NewChannel,
+    isDirect: boolean,
+    options: RequestOptions,
+  ): Promise<Conversation> {
+    const { device, members } = this.parts;
+    const created = await device.run(options, async () =>
+      untilCurrent(async () => members.create(request, isDirect)),
+    );
+    await device.failover.encryption.decrypt(messagesIn(created), options);
+    return decodeConversation(created);
+  }
+
+  private async detailsOf(accountId: string): Promise<Pick<PersonIdentity, 'isVerified' | 'deviceCount'>> {
+    const { changed, pinned } = (await this.people.all())[accountId] ?? {};
+    const identity = await (await this.device.reader()).getIdentity(userOf(accountId));
+    return {
+      isVerified: !changed && identity instanceof OtherUserIdentity && identity.isVerified(),
+      // One of them is the dehydrated device.
+      deviceCount: Math.max(0, ((changed ?? pinned)?.devices.length ?? 0) - 1),
+    };
+  }
+
+  private async changeKeys<T>(options: RequestOptions, work: () => Promise<T>): Promise<T> {
+    try {
+      return await this.device.run(options, work);
+    } finally {
+      this.noteKeys();
+      this.device.failover.encryption.retry();
+    }
+  }
+}

@@ -1,0 +1,62 @@
+import { Code } from '@connectrpc/connect';
+import { ClientError } from '../client-error.js';
+
+const sentences = {
+  ENCRYPTION_NOT_SET_UP: "You haven't set up encryption yet.",
+  ENCRYPTION_ALREADY_SET_UP:
+    "You've already set up encryption. Approve this device from another one, or enter your recovery key.",
+  ENCRYPTION_DEVICE_UNAPPROVED:
+    "This device doesn't have your encryption keys. Approve it from another device, or enter your recovery key.",
+  ENCRYPTION_KEYS_MISSING:
+    "This person hasn't set up encryption yet. Ask them to set it up, and then try again.",
+  ENCRYPTION_CONFIRMATION_NEEDED:
+    "Nothing was sent, because this person's encryption keys changed or no member added them. Review the conversation's members first.",
+  ENCRYPTION_IDENTITY_CHANGED:
+    "This person's encryption keys have changed. Check with them that they made this change, and then accept their new keys.",
+  ENCRYPTION_IDENTITY_RETIRED:
+    'These keys were replaced earlier, and a restored backup has brought them back. Reset your encryption to get new keys.',
+  ENCRYPTION_EXCLUDES: "This isn't available in end-to-end encrypted conversations.",
+  ENCRYPTION_MISMATCH:
+    "The server's response doesn't match the encryption keys on this device, so nothing was shared. Contact the server operator.",
+  ENCRYPTION_UNREADABLE: "This message or file can't be decrypted on this device.",
+  ENCRYPTION_FILE_TOO_LARGE: 'Encrypted files can be up to 100 MB. Send a smaller file.',
+  RECOVERY_KEY_WRONG: "That isn't your current recovery key. Check it for typos.",
+  APPROVAL_CANCELED: 'The approval was canceled, or the emoji did not match. No keys were shared.',
+  APPROVAL_TIMED_OUT: "The other device didn't respond in time. Start again on the new device.",
+};
+
+export type EncryptionReason = keyof typeof sentences;
+
+/** `about`: the usernames that the error concerns. */
+export function encryptionError(reason: EncryptionReason, about = ''): ClientError {
+  const message = about === '' ? sentences[reason] : `${about}: ${sentences[reason]}`;
+  return new ClientError(Code.FailedPrecondition, reason, message);
+}
+
+/** Like a server's ENCRYPTION_OUTDATED. */
+export function outdated(): ClientError {
+  return new ClientError(
+    Code.FailedPrecondition,
+    'ENCRYPTION_OUTDATED',
+    'The members or their keys changed.',
+  );
+}
+
+export function hasReason(error: unknown, ...reasons: readonly string[]): error is ClientError {
+  return error instanceof ClientError && reasons.includes(error.reason);
+}
+
+const attempts = 8;
+
+/** Runs `work` again while members or keys change under it. After that, the error tells an outbox to retry later. */
+export async function untilCurrent<T>(work: () => Promise<T>): Promise<T> {
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      return await work();
+    } catch (cause) {
+      if (!hasReason(cause, 'ENCRYPTION_OUTDATED')) throw cause;
+      if (attempt === attempts)
+        throw new ClientError(Code.Unavailable, 'CONTENDED', cause.message, { cause });
+    }
+  }
+}

@@ -1,0 +1,283 @@
+// Where a device finds a message's key. A sender delivers it to every device, and to each member's dehydrated device,
+// before the message is stored. The dehydrated device is only replaced once all its keys are in the backup. So at every
+// moment one of these two has the key, even if a device's own copy is lost (G18).
+import {
+  BackupDecryptionKey,
+  DecryptionSettings,
+  DeviceId,
+  TrustRequirement,
+} from '@matrix-org/matrix-sdk-crypto-wasm';
+import type { DecryptedRoomEvent, ProcessedToDeviceEvent } from '@matrix-org/matrix-sdk-crypto-wasm';
+import { EncryptionService } from '../../api/holdfast/v1/encryption_pb.js';
+import type * as api from '../../api/holdfast/v1/encryption_pb.js';
+import { historyInbox, isEncrypted } from '../../model/content/encryption.js';
+import { Listeners } from '../async/listeners.js';
+import type { Device } from './device.js';
+import { hasReason } from './errors.js';
+import type { KnownPeople } from './known-people.js';
+import { idIn, parseObject, roomName, roomOf, userName } from './matrix-names.js';
+import { dehydrationKeyOf, newDehydratedDevice } from './own-identity.js';
+import type { OwnIdentity, OwnState } from './own-identity.js';
+import type { Secrets } from './secrets.js';
+
+type BackupBody = {
+  readonly rooms: Record<
+    string,
+    { sessions: Record<string, { first_message_index: number; session_data: object }> }
+  >;
+};
+
+/** Returns the IDs of the keys that are still missing. */
+export type Missing = () => Promise<readonly string[]>;
+
+const rpc = EncryptionService.method;
+
+/** All methods run inside `Device.run`, on a device that has secrets. */
+export class KeySources {
+  private readonly listeners = new Listeners<ProcessedToDeviceEvent>();
+
+  constructor(
+    private readonly device: Device,
+    private readonly people: KnownPeople,
+    private readonly identity: OwnIdentity,
+  ) {}
+
+  /** Tries one source after the other, until no key is missing. Returns the device's state. */
+  async find(conversationId: string, missing: Missing, { withHistory = true } = {}): Promise<OwnState> {
+    const own = await this.identity.refresh();
+    const fromBackup = async (keyIds: readonly string[]): Promise<void> =>
+      this.readBackup(conversationId, keyIds);
+    const sources = [
+      async () => this.readInbox(),
+      fromBackup,
+      async () => this.readDehydrated(await this.identity.refresh()),
+      // Another device may have moved keys from there into the backup in the meantime, and likewise below.
+      fromBackup,
+      ...(withHistory && own.state === 'ready' ? [async () => this.readHistory(), fromBackup] : []),
+    ];
+    for (const source of sources) {
+      const keyIds = await missing();
+      if (keyIds.length === 0) break;
+      await source(keyIds);
+    }
+    return own;
+  }
+
+  /** Gets every key of a conversation that the user has anywhere. */
+  async findAll(conversationId: string): Promise<void> {
+    await this.readInbox();
+    await this.readDehydrated(await this.identity.refresh());
+    await this.readHistory();
+    await this.readBackup(conversationId, []);
+  }
+
+  /** Backs up new keys, and replaces the dehydrated device if it is due. */
+  async tidy(own: OwnState): Promise<void> {
+    const { device } = this;
+    if (own.state !== 'ready') return;
+    await this.backUp();
+    if (!own.server.dehydratedIsDue) return;
+    const lastItemId = await this.emptyDehydrated(own);
+    const secrets = await this.secrets();
+    const request = {
+      keyProof: secrets.keyProof,
+      previousDeviceId: own.server.dehydrated?.device?.deviceId,
+      dehydrated: await newDehydratedDevice(await device.writer(), secrets),
+      lastItemId,
+    };
+    await device.call(rpc.putDehydratedDevice, request).catch((error: unknown) => {
+      if (!hasReason(error, 'ENCRYPTION_OUTDATED')) throw error;
+    });
+  }
+
+  /** Moves the dehydrated device's keys into the backup. Returns the ID of its last item, or ''. */
+  async emptyDehydrated(own: OwnState): Promise<string> {
+    const lastItemId = await this.readDehydrated(own);
+    await this.backUp();
+    return lastItemId;
+  }
+
+  /** Calls the listener with each event from this device's inbox. Returns a function that removes it. */
+  onEvent(listener: (event: ProcessedToDeviceEvent) => void): () => void {
+    return this.listeners.add(listener);
+  }
+
+  async readInbox(): Promise<void> {
+    const { device } = this;
+    await device.reader();
+    const { deviceId: inbox } = await device.existingRecord();
+    for await (const items of this.pages(inbox)) {
+      await this.meetSenders(items);
+      for (const event of await this.people.receive(items.flatMap(eventOf))) this.listeners.call(event);
+      await device.save();
+      await device.call(rpc.deleteInboxItems, { inbox, itemIds: items.map(({ id }) => id) });
+    }
+  }
+
+  /** Throws MegolmDecryptionError. The caller decides how far to trust the sender. */
+  async decrypt(conversationId: string, senderId: string, ciphertext: string): Promise<DecryptedRoomEvent> {
+    const event = {
+      ...{ type: 'm.room.encrypted', event_id: '$event', origin_server_ts: 0 },
+      ...{ sender: userName(senderId), content: parseObject(ciphertext) },
+    };
+    const settings = new DecryptionSettings(TrustRequirement.Untrusted);
+    return (await this.device.reader()).decryptRoomEvent(
+      JSON.stringify(event),
+      roomOf(conversationId),
+      settings,
+    );
+  }
+
+  private async backUp(): Promise<void> {
+    const { device } = this;
+    const { identityId, backupKeys, keyProof } = await this.secrets();
+    const olm = await device.writer();
+    // The public key comes from the secrets, never from a server.
+    const { publicKeyBase64 } = BackupDecryptionKey.fromBase64(
+      backupKeys[identityId] ?? '',
+    ).megolmV1PublicKey;
+    await olm.enableBackupV1(publicKeyBase64, identityId);
+    for (let request = await olm.backupRoomKeys(); request; request = await olm.backupRoomKeys()) {
+      const keys = Object.entries((JSON.parse(request.body) as BackupBody).rooms).flatMap(
+        ([room, { sessions }]) =>
+          Object.entries(sessions).map(([keyId, one]) => ({
+            ...{ conversationId: idIn(room), keyId, firstIndex: one.first_message_index },
+            data: JSON.stringify(one.session_data),
+          })),
+      );
+      // A sender can name any room, and the servers would refuse the whole batch.
+      const usable = keys.filter(({ conversationId }) => isConversationId(conversationId));
+      await device.call(rpc.putBackupKeys, { keyProof, keys: usable });
+      await olm.markRequestAsSent(request.id, request.type, '{"etag":"","count":0}');
+    }
+  }
+
+  /** Without IDs, it reads all keys of the conversation. */
+  private async readBackup(conversationId: string, keyIds: readonly string[]): Promise<void> {
+    const { device } = this;
+    const { backupKeys, identityId } = await this.secrets();
+    let pageToken = '';
+    do {
+      // One page of messages can need more keys than one request can name.
+      const named = keyIds.length > 100 ? [] : keyIds;
+      const reply = await device.call(rpc.listBackupKeys, { conversationId, keyIds: named, pageToken });
+      // Of several copies of a key, the one that decrypts the most comes last.
+      const sessions = reply.keys
+        .toSorted((a, b) => b.firstIndex - a.firstIndex)
+        .flatMap((key) => openBackupKey(key, backupKeys[key.identityId]));
+      if (sessions.length > 0) {
+        const keys = new Map([[roomOf(conversationId), new Map(sessions)]]);
+        await (await device.writer()).importBackedUpRoomKeys(keys, () => undefined, identityId);
+      }
+      pageToken = reply.nextPageToken;
+    } while (pageToken !== '');
+  }
+
+  /** Returns the ID of the last item, or ''. */
+  private async readDehydrated({ state, server: { dehydrated } }: OwnState): Promise<string> {
+    const { device } = this;
+    if (state !== 'ready' || !dehydrated?.device) return '';
+    const inbox = dehydrated.device.deviceId;
+    const [readInbox, afterItemId = ''] = (await device.existingRecord()).dehydratedItemId?.split(' ') ?? [];
+    if (readInbox === inbox && (await device.call(rpc.listInbox, { inbox, afterItemId })).items.length === 0)
+      return afterItemId;
+    const key = dehydrationKeyOf(await this.secrets());
+    const devices = (await device.writer()).dehydratedDevices();
+    const rehydrated = await devices.rehydrate(key, new DeviceId(inbox), dehydrated.data);
+    let lastItemId = '';
+    // Its state isn't saved, so it reads all items again.
+    for await (const items of this.pages(inbox)) {
+      await rehydrated.receiveEvents(JSON.stringify(items.flatMap(eventOf)));
+      lastItemId = items.at(-1)?.id ?? '';
+    }
+    await device.save();
+    await device.update({ dehydratedItemId: `${inbox} ${lastItemId}` });
+    return lastItemId;
+  }
+
+  /** Imports the keys of earlier messages that members have shared, and passes them on to the backup. */
+  private async readHistory(): Promise<void> {
+    const { device } = this;
+    for await (const items of this.pages(historyInbox)) {
+      for (const item of items) if (isConversationId(item.conversationId)) await this.importHistory(item);
+      await this.backUp();
+      const { keyProof } = await this.secrets();
+      await device.call(rpc.deleteInboxItems, {
+        inbox: historyInbox,
+        itemIds: items.map(({ id }) => id),
+        keyProof,
+      });
+    }
+  }
+
+  private async importHistory({ conversationId, senderId, content }: api.InboxItem): Promise<void> {
+    const opened = async (): Promise<DecryptedRoomEvent | undefined> =>
+      this.decrypt(conversationId, senderId, content).catch(() => undefined);
+    const missing = async (): Promise<readonly string[]> => ((await opened()) ? [] : keyIdsIn([content]));
+    if ((await missing()).length > 0) await this.find(conversationId, missing, { withHistory: false });
+    const { type, content: shared } = parseObject((await opened())?.event ?? '') ?? {};
+    const { keys } = (shared ?? {}) as { readonly keys?: unknown };
+    if (type !== historyType || !Array.isArray(keys)) return;
+    const own = keys.filter(
+      (key: { readonly room_id?: unknown } | null) => key?.room_id === roomName(conversationId),
+    );
+    const olm = await this.device.writer();
+    // One member's malformed keys must not block everybody else's.
+    await olm
+      .importExportedRoomKeys(JSON.stringify(own), () => undefined)
+      .catch((error: unknown) => this.device.host.onError(error));
+  }
+
+  /** The library can tell who sent a key only if it knows the sender's identity when the key arrives. */
+  private async meetSenders(items: readonly api.InboxItem[]): Promise<void> {
+    const senderIds = [...new Set(items.map(({ senderId }) => senderId))];
+    await this.people.fetch(senderIds);
+    await this.people.teach(senderIds);
+  }
+
+  private async *pages(inbox: string): AsyncGenerator<readonly api.InboxItem[]> {
+    for (let afterItemId = '', more = true; more;) {
+      const reply = await this.device.call(rpc.listInbox, { inbox, afterItemId });
+      const last = reply.items.at(-1);
+      if (!last) return;
+      yield reply.items;
+      [afterItemId, more] = [last.id, reply.more];
+    }
+  }
+
+  private async secrets(): Promise<Secrets> {
+    const { secrets } = await this.device.existingRecord();
+    if (!secrets) throw new Error('this device has no encryption keys');
+    return secrets;
+  }
+}
+
+export const historyType = 'holdfast.history';
+
+/** The IDs of the keys that these ciphertexts need. */
+export function keyIdsIn(ciphertexts: readonly string[]): readonly string[] {
+  const ids = ciphertexts.map((one) => parseObject(one)?.session_id);
+  return [...new Set(ids.filter((id): id is string => typeof id === 'string' && /^[\w+/]{1,64}$/.test(id)))];
+}
+
+function isConversationId(id: string): boolean {
+  return isEncrypted(id) && /^[\w-]{23}$/.test(id);
+}
+
+/** The library would also act on other events, such as requests for secrets. */
+function eventOf({ senderId, content: json }: api.InboxItem): readonly object[] {
+  const { type, content } = parseObject(json) ?? {};
+  const isWanted = typeof type === 'string' && /^m\.(room\.encrypted$|key\.verification\.)/.test(type);
+  return isWanted ? [{ type, content, sender: userName(senderId) }] : [];
+}
+
+/** Nothing if this device lacks the backup key, or the data is damaged. */
+function openBackupKey({ keyId, data }: api.BackupKey, backupKey: string | undefined): [string, object][] {
+  try {
+    const { ephemeral = '', mac = '', ciphertext = '' } = JSON.parse(data) as Record<string, string>;
+    const plain = BackupDecryptionKey.fromBase64(backupKey ?? '').decryptV1(ephemeral, mac, ciphertext);
+    return [[keyId, JSON.parse(plain) as object]];
+  } catch {
+    return [];
+  }
+}

@@ -1,0 +1,255 @@
+import { Code } from '@connectrpc/connect';
+import { DecryptionErrorCode, MegolmDecryptionError, ShieldColor } from '@matrix-org/matrix-sdk-crypto-wasm';
+import type * as api from '../../api/holdfast/v1/conversation_pb.js';
+import { MessageService } from '../../api/holdfast/v1/message_pb.js';
+import type { EncryptionState } from '../../model/content/encryption.js';
+import { ClientError } from '../client-error.js';
+import type { RequestOptions } from '../transport/failover.js';
+import type { Device } from './device.js';
+import { encryptionError, hasReason } from './errors.js';
+import { keyIdsIn } from './key-sources.js';
+import type { KeySources } from './key-sources.js';
+import type { KnownPeople } from './known-people.js';
+import { standingOf } from './members.js';
+import type { Members } from './members.js';
+import { payloadOf } from './payload.js';
+import type { Payload } from './payload.js';
+import { SeenMessages } from './seen-messages.js';
+
+/** Without a payload, the message is unreadable. */
+export type Opened = { readonly state: EncryptionState; readonly payload?: Payload | undefined };
+
+type Results = Map<api.Message, Opened>;
+
+const maxCached = 2_000;
+/** Milliseconds for which an unreadable message isn't tried again, unless keys have changed. */
+const failureLifetime = 10_000;
+const lackingKey = [DecryptionErrorCode.MissingRoomKey, DecryptionErrorCode.UnknownMessageIndex];
+
+/** Decrypts messages, and says how far each can be trusted. */
+export class MessageReader {
+  /** By the whole message. A page that is loaded again needs neither the lock nor the library. */
+  private readonly cache = new Map<string, Opened & { readonly until: number }>();
+  /** Increases when the cache is cleared, so that running work doesn't fill it with old results. */
+  private epoch = 0;
+
+  constructor(
+    private readonly device: Device,
+    private readonly people: KnownPeople,
+    private readonly members: Members,
+    private readonly sources: KeySources,
+  ) {}
+
+  /** For when keys or trust have changed. */
+  forget(): void {
+    this.cache.clear();
+    this.epoch += 1;
+  }
+
+  /** Throws only errors that are worth a retry. `isHistory`: the messages are earlier versions. */
+  async open(
+    messages: readonly api.Message[],
+    options: RequestOptions,
+    { isHistory = false } = {},
+  ): Promise<Results> {
+    const { device, epoch } = this;
+    const { clock } = device.failover.parts;
+    const results: Results = new Map();
+    for (const message of isHistory ? [] : messages) {
+      const cached = this.cache.get(cacheKey(message));
+      if (cached && clock.now() < cached.until) results.set(message, cached);
+    }
+    for (const id of new Set(messages.map(({ conversationId }) => conversationId))) {
+      const left = messages.filter((one) => one.conversationId === id && !results.has(one));
+      if (left.length === 0) continue;
+      for (const [message, opened] of await this.openSafely(id, left, options, isHistory)) {
+        results.set(message, opened);
+        if (isHistory || epoch !== this.epoch || opened.state === 'locked') continue;
+        const until = opened.payload ? Infinity : clock.now() + failureLifetime;
+        this.cache.set(cacheKey(message), { ...opened, until });
+      }
+    }
+    for (const key of this.cache.keys()) {
+      if (this.cache.size <= maxCached) break;
+      this.cache.delete(key);
+    }
+    return results;
+  }
+
+  /** The stored messages with these numbers that the user can see, still encrypted. */
+  async fetchAll(
+    conversationId: string,
+    seqs: readonly number[],
+    options: RequestOptions,
+  ): Promise<api.Message[]> {
+    const found: api.Message[] = [];
+    for (let from = 0; from < seqs.length; from += 100) {
+      const request = { conversationId, seqs: seqs.slice(from, from + 100) };
+      found.push(...(await this.device.call(MessageService.method.getMessages, request, options)).messages);
+    }
+    return found.filter((one) => one.conversationId === conversationId && seqs.includes(Number(one.seq)));
+  }
+
+  async fetch(
+    conversationId: string,
+    seq: number,
+    options: RequestOptions,
+  ): Promise<api.Message | undefined> {
+    return (await this.fetchAll(conversationId, [seq], options))[0];
+  }
+
+  /** Throws unless the message exists and can be decrypted. */
+  async readable(
+    conversationId: string,
+    seq: number,
+    options: RequestOptions,
+  ): Promise<{ readonly message: api.Message; readonly payload: Payload }> {
+    const message = await this.fetch(conversationId, seq, options);
+    if (!message || message.deleted || message.event)
+      throw new ClientError(
+        Code.NotFound,
+        'MESSAGE_NOT_FOUND',
+        "This message doesn't exist, or it was deleted.",
+      );
+    const { state, payload } = (await this.open([message], options)).get(message) ?? {};
+    if (!payload)
+      throw encryptionError(state === 'locked' ? 'ENCRYPTION_DEVICE_UNAPPROVED' : 'ENCRYPTION_UNREADABLE');
+    return { message, payload };
+  }
+
+  private async openSafely(
+    id: string,
+    messages: readonly api.Message[],
+    options: RequestOptions,
+    isHistory: boolean,
+  ): Promise<Results> {
+    const { device } = this;
+    const all = (state: EncryptionState): Results => new Map(messages.map((message) => [message, { state }]));
+    const hasKeys = async (): Promise<boolean> => {
+      const { secrets, nextSecrets } = (await device.record()) ?? {};
+      return (secrets ?? nextSecrets) !== undefined;
+    };
+    try {
+      if (!(await hasKeys())) return all('locked');
+      return await device.run(options, async () => this.openIn(id, messages, isHistory));
+    } catch (error) {
+      if (
+        options.signal?.aborted ||
+        (error instanceof ClientError && (error.worthRepeating || error.sessionOver))
+      )
+        throw error;
+      // The keys of an earlier session were deleted meanwhile.
+      if (!(await hasKeys().catch(() => true))) return all('locked');
+      device.host.onError(error);
+      return all('unavailable');
+    }
+  }
+
+  private async openIn(id: string, messages: readonly api.Message[], isHistory: boolean): Promise<Results> {
+    const results: Results = new Map();
+    const having = (...states: readonly (EncryptionState | undefined)[]): readonly api.Message[] =>
+      messages.filter((one) => states.includes(results.get(one)?.state));
+    const decryptAll = async (some: readonly api.Message[]): Promise<void> => {
+      for (const message of some) results.set(message, await this.decrypt(message));
+    };
+    await decryptAll(messages);
+    await this.judgeSenders(id, results);
+    if (
+      having('missingKey', 'untrusted').length > 0 ||
+      (await this.hasUnknownSender(having('unconfirmed')))
+    ) {
+      await this.learnSenders(id, messages);
+      await decryptAll(having('unconfirmed', 'untrusted'));
+      if (having('missingKey').length > 0) {
+        const own = await this.sources.find(id, async () => {
+          await decryptAll(having('missingKey'));
+          return keyIdsIn(having('missingKey').map(({ ciphertext }) => ciphertext));
+        });
+        await decryptAll(having('missingKey'));
+        if (own.state !== 'ready')
+          for (const one of having('missingKey')) results.set(one, { state: 'locked' });
+        // The dehydrated device keeps the keys until this succeeds.
+        await this.sources.tidy(own).catch((error: unknown) => {
+          if (!(error instanceof ClientError) || error.final) this.device.host.onError(error);
+        });
+      }
+      await this.judgeSenders(id, results);
+    }
+    if (!isHistory) await this.dropRepeats(id, results);
+    return results;
+  }
+
+  private async decrypt(message: api.Message): Promise<Opened> {
+    const { conversationId, senderId, ciphertext } = message;
+    if (keyIdsIn([ciphertext]).length === 0 || !/^[\w-]{22}$/.test(senderId)) return { state: 'invalid' };
+    try {
+      const decrypted = await this.sources.decrypt(conversationId, senderId, ciphertext);
+      const payload = payloadOf(decrypted.event, message);
+      if (!payload) return { state: 'invalid' };
+      return {
+        state: decrypted.shieldState(false).color === ShieldColor.None ? 'confirmed' : 'unconfirmed',
+        payload,
+      };
+    } catch (error) {
+      if (!(error instanceof MegolmDecryptionError)) throw error;
+      return { state: lackingKey.includes(error.code) ? 'missingKey' : 'invalid' };
+    }
+  }
+
+  private async hasUnknownSender(messages: readonly api.Message[]): Promise<boolean> {
+    const { versions } = await this.device.existingRecord();
+    const known = messages.length > 0 ? await this.people.all() : {};
+    return messages.some(({ senderId }) => known[senderId]?.pinned?.version !== (versions[senderId] ?? ''));
+  }
+
+  private async learnSenders(id: string, messages: readonly api.Message[]): Promise<void> {
+    const senderIds = [...new Set(messages.map(({ senderId }) => senderId))];
+    // Somebody who has just been removed can still get the messages from before.
+    await this.members.read(id).catch((error: unknown) => {
+      if (!hasReason(error, 'CONVERSATION_NOT_FOUND')) throw error;
+    });
+    const known = await this.people.all();
+    const unknown = senderIds.filter((one) => !known[one]);
+    if (unknown.length > 0) await this.people.fetch(unknown.slice(0, 100));
+    await this.people.teach(senderIds);
+  }
+
+  /** The library knows whose device sent a message, but not whether that person belongs here. */
+  private async judgeSenders(id: string, results: Results): Promise<void> {
+    const [roster, people] = [await this.members.storedRoster(id), await this.people.all()];
+    for (const [{ senderId }, opened] of results) {
+      if (!opened.payload || senderId === this.device.accountId) continue;
+      const person = people[senderId];
+      const stated = roster.memberships[senderId]?.key;
+      const isExpected = stated === person?.pinned?.key || person?.isAccepted === true;
+      const hasChanged = standingOf(id, senderId, person ?? {}, roster) === 'changed';
+      // What the pinned identity has signed stays good after a change.
+      if (stated === undefined || (hasChanged && (opened.state !== 'confirmed' || !isExpected)))
+        Object.assign(opened, { state: 'untrusted' });
+      else if (!isExpected) Object.assign(opened, { state: 'unconfirmed' });
+    }
+  }
+
+  private async dropRepeats(id: string, results: Results): Promise<void> {
+    const seen = new SeenMessages(this.device, id);
+    for (const [message, { payload }] of [...results].sort(([a], [b]) => Number(a.seq - b.seq))) {
+      const finding = payload && (await seen.note(Number(message.seq), payload));
+      if (finding === 'replayed') results.set(message, { state: finding });
+      else if (finding) results.set(message, { state: finding, payload });
+    }
+    await seen.save();
+  }
+}
+
+function cacheKey(message: api.Message): string {
+  const { conversationId, seq, senderId, clientMessageId, replyToSeq, threadSeq, edited, ciphertext } =
+    message;
+  return JSON.stringify([
+    conversationId,
+    `${seq} ${replyToSeq} ${threadSeq}`,
+    senderId,
+    clientMessageId,
+    edited,
+    ciphertext,
+  ]);
+}

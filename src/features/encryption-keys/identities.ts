@@ -1,0 +1,248 @@
+import type { Core } from '../../chat/chat-host.js';
+import { isId } from '../../chat/context/ids.js';
+import type { Caller, Time } from '../../chat/context/types.js';
+import { ChatError } from '../../chat/errors/chat-error.js';
+import { transactAs } from '../../chat/people/account-lookup.js';
+import { requireMember } from '../../chat/people/restrictions.js';
+import { readRow } from '../../chat/store-access/read-rows.js';
+import { requireSchema } from '../../chat/store-access/schema.js';
+import type { Transaction } from '../../chat/store-access/transaction.js';
+import { encryptionLimits } from '../../model/content/encryption.js';
+import type { SetupStore } from '../admin/setup-store.js';
+import {
+  approvedDevices,
+  hashOf,
+  publicKeysOf,
+  readAccountKeys,
+  readPersonKeys,
+  requireKeyProof,
+} from './account-keys.js';
+import type { AccountKeys, DeviceRow, PersonKeys } from './account-keys.js';
+import { encryptionReasons } from './reasons.js';
+import { encryptionTables } from './tables.js';
+import type { DehydratedRecord, DeviceKeys } from './tables.js';
+import { checkBatch, checkName, checkOpaque, checkedDevice, maxBytes } from './validation.js';
+
+const {
+  identity,
+  dehydrated,
+  device,
+  deviceInbox,
+  deviceItem,
+  accountInbox,
+  accountItem,
+  signature,
+  change,
+} = encryptionTables;
+
+/** Milliseconds for which a request for approval is shown. */
+const requestLifetime = 10 * 60_000;
+/** Each replacement makes all senders start a new key, so a dehydrated device is replaced early only if its inbox is large. */
+const replacement = { items: 200, age: 7 * 24 * 3_600_000, bytes: 4_000_000 };
+
+export type OwnKeys = {
+  readonly allowed: boolean;
+  readonly identityId: string;
+  readonly secrets: string;
+  readonly devices: readonly {
+    readonly sessionId: string;
+    readonly device: DeviceKeys;
+    readonly approved: boolean;
+    readonly requestTime: Time | undefined;
+  }[];
+  readonly dehydrated: DehydratedRecord | undefined;
+  readonly dehydratedIsDue: boolean;
+};
+
+type NewDehydrated = { readonly device?: DeviceKeys | undefined; readonly data: string };
+
+export type NewIdentity = {
+  readonly identityId: string;
+  readonly previousIdentityId: string;
+  readonly identity: string;
+  readonly secrets: string;
+  readonly keyProof: string;
+  readonly dehydrated?: NewDehydrated | undefined;
+  readonly lastItemId?: string | undefined;
+};
+
+/** People's encryption identities and devices. */
+export class Identities {
+  constructor(private readonly core: Pick<Core, 'context' | 'members'> & { readonly setup: SetupStore }) {}
+
+  async own({ accountId }: Caller): Promise<OwnKeys> {
+    const { store, now } = this.core.context;
+    const [keys, allowed] = await Promise.all([this.keysOf(accountId), this.core.setup.allowsEncryption()]);
+    const spare = keys.dehydrated;
+    const inbox = spare && (await readRow(store, accountInbox.at(accountId, spare.deviceId)));
+    const { count = 0, bytes = 0 } = inbox?.record ?? {};
+    const isOld = now() - (spare?.createTime ?? 0) > replacement.age;
+    const approved = approvedDevices(keys);
+    return {
+      allowed,
+      identityId: keys.identity?.id ?? '',
+      secrets: keys.identity?.secrets ?? '',
+      devices: keys.devices.map((row) => ({
+        sessionId: row.parts[1],
+        device: publicKeysOf(row.record),
+        approved: approved.includes(row),
+        requestTime: now() - row.record.requestTime < requestLifetime ? row.record.requestTime : undefined,
+      })),
+      dehydrated: spare,
+      dehydratedIsDue: bytes > replacement.bytes || (count > replacement.items && isOld),
+    };
+  }
+
+  /** An existing identity can be replaced even where encryption is forbidden, because a device may have been stolen. */
+  async put({ accountId }: Caller, request: NewIdentity): Promise<void> {
+    const { store } = this.core.context;
+    const { identityId: id, identity: keys, secrets, keyProof } = request;
+    checkName(id);
+    checkOpaque(keys, maxBytes.key);
+    checkOpaque(secrets, maxBytes.document);
+    checkOpaque(keyProof, maxBytes.key);
+    await requireSchema(store, identity.sinceSchema);
+    await transactAs(store, accountId, async (tx) => {
+      const current = (await tx.readRow(identity.at(accountId)))?.record.id ?? '';
+      if (current === id) return;
+      if (current !== request.previousIdentityId) throw new ChatError('ENCRYPTION_OUTDATED');
+      if (current === '' && !(await this.core.setup.allowsEncryption()))
+        throw new ChatError(encryptionReasons.ENCRYPTION_FORBIDDEN);
+      await this.replaceDehydrated(tx, accountId, request);
+      tx.put(identity.at(accountId), { id, keys, secrets, proofHash: hashOf(keyProof) }, { erase: true });
+      tx.delete(signature.range(accountId));
+      tx.put(change.at(accountId), {});
+      if (current !== '') tx.useReserve();
+    });
+  }
+
+  async putSecrets(
+    { accountId }: Caller,
+    { keyProof, secrets }: { readonly keyProof: string; readonly secrets: string },
+  ): Promise<void> {
+    checkOpaque(secrets, maxBytes.document);
+    await transactAs(this.core.context.store, accountId, async (tx) => {
+      const current = await requireKeyProof(tx, accountId, keyProof);
+      tx.put(identity.at(accountId), { ...current, secrets }, { erase: true });
+      tx.useReserve();
+    });
+  }
+
+  async putDevice(
+    { accountId, sessionId }: Caller,
+    request: {
+      readonly device?: DeviceKeys | undefined;
+      readonly keyProof: string;
+      readonly requestsApproval: boolean;
+    },
+  ): Promise<void> {
+    const { store, now } = this.core.context;
+    const given = checkedDevice(request.device);
+    await transactAs(store, accountId, async (tx) => {
+      // Every change of a device writes this row, so the checks below can't be overtaken.
+      await tx.readRow(change.at(accountId));
+      const keys = await this.keysOf(accountId);
+      if (!keys.identity) throw new ChatError(encryptionReasons.ENCRYPTION_DEVICE_UNAPPROVED);
+      const identityId =
+        request.keyProof === '' ? '' : (await requireKeyProof(tx, accountId, request.keyProof)).id;
+      const own = keys.devices.find(({ parts }) => parts[1] === sessionId);
+      const others = keys.devices.filter((row) => row !== own);
+      const taken = [keys.dehydrated, ...others.map(({ record }) => record)];
+      if (taken.some((one) => one?.deviceId === given.deviceId)) throw new ChatError('ENCRYPTION_INVALID');
+      // Someone who has only signed in can fill the places of unapproved devices, but not those of approved ones.
+      const rivals = others.filter(
+        ({ record }) => (record.identityId === keys.identity?.id) === (identityId !== ''),
+      );
+      if (rivals.length >= encryptionLimits.devicesPerPerson)
+        throw new ChatError(encryptionReasons.ENCRYPTION_DEVICES_TOO_MANY);
+      for (const row of keys.ended) if (row.parts[1] !== sessionId) deleteDevice(tx, row);
+      if (own && own.record.deviceId !== given.deviceId) deleteInbox(tx, own);
+      const requestTime = request.requestsApproval ? now() : 0;
+      tx.put(device.at(accountId, sessionId), { ...given, identityId, requestTime });
+      tx.put(change.at(accountId), {});
+      tx.useReserve();
+    });
+  }
+
+  async putDehydrated(
+    { accountId }: Caller,
+    request: Pick<NewIdentity, 'keyProof' | 'dehydrated' | 'lastItemId'> & {
+      readonly previousDeviceId: string;
+    },
+  ): Promise<void> {
+    await transactAs(this.core.context.store, accountId, async (tx) => {
+      await requireKeyProof(tx, accountId, request.keyProof);
+      const current = (await tx.readRow(dehydrated.at(accountId)))?.record.deviceId;
+      if (current === request.dehydrated?.device?.deviceId) return;
+      if (current !== request.previousDeviceId) throw new ChatError('ENCRYPTION_OUTDATED');
+      await this.replaceDehydrated(tx, accountId, request);
+      tx.useReserve();
+    });
+  }
+
+  async keys(
+    caller: Caller,
+    {
+      accountIds,
+      usernames,
+    }: { readonly accountIds: readonly string[]; readonly usernames: readonly string[] },
+  ): Promise<readonly PersonKeys[]> {
+    checkBatch([...accountIds, ...usernames]);
+    if (usernames.length > 0) requireMember(caller);
+    const named = usernames.length > 0 ? await this.core.members.findAccounts(caller, usernames) : [];
+    return readPersonKeys(this.core.context, caller.accountId, [
+      ...new Set([...accountIds.filter(isId), ...named]),
+    ]);
+  }
+
+  async putSignature(
+    { accountId }: Caller,
+    request: { readonly keyProof: string; readonly accountId: string; readonly signature: string },
+  ): Promise<void> {
+    checkOpaque(request.signature, maxBytes.key);
+    const [other] = await readAccountKeys(this.core.context, [request.accountId].filter(isId));
+    if (!other?.identity) throw new ChatError(encryptionReasons.ENCRYPTION_KEYS_MISSING);
+    await transactAs(this.core.context.store, accountId, async (tx) => {
+      await requireKeyProof(tx, accountId, request.keyProof);
+      tx.put(signature.at(accountId, other.accountId), { signature: request.signature });
+      tx.put(change.at(accountId), {});
+    });
+  }
+
+  private async keysOf(accountId: string): Promise<AccountKeys> {
+    const [keys] = await readAccountKeys(this.core.context, [accountId]);
+    if (!keys) throw new ChatError('SESSION_ENDED');
+    return keys;
+  }
+
+  /** With `lastItemId`, fails if a key has arrived that the client hasn't moved into the backup. */
+  private async replaceDehydrated(
+    tx: Transaction,
+    accountId: string,
+    { dehydrated: given, lastItemId }: Pick<NewIdentity, 'dehydrated' | 'lastItemId'>,
+  ): Promise<void> {
+    const { data = '' } = given ?? {};
+    const keys = checkedDevice(given?.device);
+    checkOpaque(data, maxBytes.dehydrated);
+    const previous = (await tx.readRow(dehydrated.at(accountId)))?.record.deviceId;
+    if (previous !== undefined) {
+      const items = accountItem.range(accountId, previous);
+      const [, [last]] = await tx.read([accountInbox.at(accountId, previous), items.last(1)]);
+      if (lastItemId !== undefined && lastItemId !== (last?.parts[2] ?? ''))
+        throw new ChatError('ENCRYPTION_OUTDATED');
+      tx.delete(accountInbox.at(accountId, previous));
+      tx.delete(items);
+    }
+    tx.put(dehydrated.at(accountId), { ...keys, data, createTime: this.core.context.now() }, { erase: true });
+  }
+}
+
+export function deleteDevice(tx: Transaction, row: DeviceRow): void {
+  tx.delete(row);
+  deleteInbox(tx, row);
+}
+
+function deleteInbox(tx: Transaction, { parts: [accountId], record: { deviceId } }: DeviceRow): void {
+  tx.delete(deviceInbox.at(accountId, deviceId));
+  tx.delete(deviceItem.range(accountId, deviceId));
+}

@@ -1,0 +1,318 @@
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { eventually } from '../../harness/deadline.js';
+import type { ComparedEmoji } from '../../src/client/encryption/approval.js';
+import { grpcFileTransfer, grpcFiles } from '../../src/client/files/grpc-file-transfer.js';
+import { TeamClient } from '../../src/client/rpc/team-client.js';
+import type { Message } from '../../src/client/types.js';
+import { clientOf, signUp } from '../testkit/client/chat-user.js';
+import { EncryptingDevice } from '../testkit/client/encrypting-device.js';
+import { rewoundService } from '../testkit/server/rewound-service.js';
+import { startServer } from '../testkit/server/running-server.js';
+
+async function team(history?: 'all', address?: string) {
+  const servers = [address ?? (await startServer()).address];
+  const ann = await EncryptingDevice.setUp(servers, 'ann');
+  const ben = await EncryptingDevice.setUp(servers, 'ben');
+  const request = { title: 'Breach', handle: 'breach', usernames: ['ben'], ...(history && { history }) };
+  const { id } = await ann.encryption.createChannel(request);
+  return { servers, ann, ben, id };
+}
+
+const refusal = (reason: string) => expect.objectContaining({ reason }) as unknown;
+const statesOf = (messages: readonly Message[]) => messages.map(({ encryption }) => encryption);
+
+describe('messages', () => {
+  it('are read by members, and are only a notice to a client without keys', async () => {
+    const { servers, ann, ben, id } = await team();
+    expect(await ann.say(id, 'The key is rotated')).toMatchObject({ text: 'The key is rotated' });
+    await ben.say(id, '"Good" \\ 👍');
+    expect(await ben.read(id)).toEqual(['The key is rotated', '"Good" \\ 👍']);
+    expect(statesOf(await ann.messages(id))).toEqual(['confirmed', 'confirmed']);
+    expect((await ben.client.getConversation({ handle: 'breach' })).lastMessage?.text).toBe('"Good" \\ 👍');
+
+    const plain = clientOf(servers).as(ben.saved.token);
+    const { items } = await plain.listMessages({ target: { conversationId: id }, pageSize: 1 });
+    expect(items).toMatchObject([{ text: '🔒 Encrypted message', encryption: 'locked' }]);
+    const sending = plain.sendMessage({ target: { conversationId: id }, text: 'oops', clientMessageId: '1' });
+    await expect(sending).rejects.toEqual(refusal('ENCRYPTION_REQUIRED'));
+  });
+
+  it('can have the longest text, and are stored once however often they are sent', async () => {
+    const { ann, ben, id } = await team();
+    const request = { target: { conversationId: id }, text: 'é'.repeat(8_192), clientMessageId: 'once' };
+    const [first, second] = [await ann.client.sendMessage(request), await ann.client.sendMessage(request)];
+    expect(second.seq).toBe(first.seq);
+    expect(await ben.read(id)).toEqual([request.text]);
+    const other = ann.client.sendMessage({ ...request, text: 'other' });
+    await expect(other).rejects.toEqual(refusal('CLIENT_MESSAGE_ID_REUSED'));
+    await expect(ann.say(id, '\u0001'.repeat(16_000))).rejects.toEqual(refusal('TEXT_TOO_LONG'));
+  });
+
+  it('can be edited, quoted, answered in threads and deleted', async () => {
+    const { ann, ben, id } = await team();
+    const { seq } = await ann.say(id, 'first');
+    const reply = await ben.say(id, 'in the thread', { threadSeq: seq });
+    await ann.say(id, 'quotes the reply', { replyTo: reply.seq });
+    await ann.say(id, 'names the reply', { threadSeq: reply.seq });
+    const edit = { conversationId: id, seq };
+    await ann.client.changes.edit({ ...edit, text: 'second', clientEditId: 'a' });
+    await ann.client.changes.edit({ ...edit, text: 'third', base: { clientEditId: 'a' } });
+    const stale = ann.client.changes.edit({ ...edit, text: 'fourth', base: { clientEditId: 'a' } });
+    await expect(stale).rejects.toEqual(refusal('EDIT_CONFLICT'));
+    expect(await ben.read(id)).toEqual(['third', 'in the thread', 'quotes the reply', 'names the reply']);
+    expect((await ben.messages(id)).map(({ threadSeq }) => threadSeq)).toEqual([undefined, seq, seq, seq]);
+    expect((await ben.client.changes.listVersions(edit)).map(({ text }) => text)).toEqual([
+      'first',
+      'second',
+      'third',
+    ]);
+    await ann.client.deleteMessages({ conversationId: id, seqs: [seq], forEveryone: true });
+    expect((await ben.messages(id))[0]).toMatchObject({ deleted: true, text: '' });
+  });
+
+  it('mention members and teams, and can be urgent', async () => {
+    const { ann, ben, id } = await team();
+    const plain = await ann.say(id, 'Ask @Ben about @codename');
+    expect(plain.mentions).toMatchObject([{ username: 'ben' }]);
+    const urgent = await ann.say(id, 'Wake up', { content: { type: 'urgent', mode: 'any' } });
+    expect(urgent.content).toMatchObject({ type: 'urgent', addressedCount: 1 });
+    expect((await ben.messages(id))[1]).toMatchObject({ text: 'Wake up', content: { type: 'urgent' } });
+    expect(await TeamClient.of(ann.client).list()).toEqual([]);
+  });
+
+  it('arrive decrypted in the stream', async () => {
+    const { ann, ben, id } = await team();
+    const stop = new AbortController();
+    let sent: Promise<Message> | undefined;
+    const stream = ben.client.subscribe({
+      kinds: ['group'],
+      onState: () => void (sent = ann.say(id, 'live')),
+    });
+    const received = [];
+    for await (const event of stream.events(stop.signal)) {
+      if (event.type === 'message') received.push(event.message);
+      if (received.length > 0) stop.abort();
+    }
+    expect(received).toMatchObject([{ text: 'live', encryption: 'confirmed' }]);
+    await sent;
+  });
+
+  it('carry files under keys of their own', async () => {
+    const { servers, ann, ben, id } = await team();
+    const bytes = Buffer.from('secret '.repeat(100_000));
+    const content = grpcFileTransfer.memory.wrap(bytes);
+    const file = await grpcFiles(ann.client).upload({
+      conversationId: id,
+      name: 'dump.txt',
+      clientFileId: 'f',
+      content,
+    });
+    const { seq } = await ann.say(id, '', { fileIds: [file.id] });
+    expect((await ben.messages(id))[0]).toMatchObject({ text: 'dump.txt', files: [{ size: bytes.length }] });
+    const place = { conversationId: id, seq, fileId: file.id };
+    const parts = [];
+    for await (const part of grpcFiles(ben.client).download({ place })) parts.push(part);
+    expect(Buffer.concat(parts).equals(bytes)).toBe(true);
+    expect((await grpcFiles(ben.client).list({ conversationId: id })).items).toMatchObject([
+      { files: [{ name: 'dump.txt' }] },
+    ]);
+
+    const unencrypted = await grpcFiles(clientOf(servers).as(ann.saved.token)).upload({
+      name: 'a',
+      clientFileId: 'g',
+      content,
+    });
+    await expect(ann.say(id, '', { fileIds: [unencrypted.id] })).rejects.toEqual(
+      refusal('ENCRYPTION_EXCLUDES'),
+    );
+  });
+
+  it('from several processes of one device are all readable', async () => {
+    const { ann, ben, id } = await team();
+    const processes = [ann, await ann.again(), await ann.again()];
+    const texts = Array.from({ length: 9 }, (_, i) => `message ${i}`);
+    await Promise.all(texts.map(async (text, i) => processes[i % 3].say(id, text)));
+    expect((await ben.read(id)).toSorted()).toEqual(texts);
+  });
+});
+
+describe('devices', () => {
+  it('get no keys by signing in, and all of them with the recovery key', async () => {
+    const { ann, ben, id } = await team();
+    await ann.say(id, 'backed up');
+    await ben.read(id);
+    await ben.client.logOut();
+    await ann.say(id, 'sent while Ben had no device');
+    const laptop = await ben.signInElsewhere();
+    expect((await laptop.encryption.status()).state).toBe('locked');
+    expect(await laptop.read(id)).toEqual(['[locked]', '[locked]']);
+    await expect(laptop.say(id, 'no')).rejects.toEqual(refusal('ENCRYPTION_DEVICE_UNAPPROVED'));
+    await expect(laptop.encryption.recover(ann.recoveryKey)).rejects.toEqual(refusal('RECOVERY_KEY_WRONG'));
+
+    await laptop.encryption.recover(` ${ben.recoveryKey.toLowerCase().replaceAll(' ', '-')}\n`);
+    await ann.say(id, 'new');
+    expect(await laptop.read(id)).toEqual(['backed up', 'sent while Ben had no device', 'new']);
+    expect(statesOf(await laptop.messages(id))).toEqual(['unconfirmed', 'confirmed', 'confirmed']);
+  });
+
+  it.each([true, false])('are approved only if the emoji match: %s', async (matches) => {
+    const { ann, ben, id } = await team();
+    await ann.say(id, 'hello');
+    const phone = await ben.signInElsewhere();
+    const shown: (readonly ComparedEmoji[])[] = [];
+    const compare = (answer: boolean) => async (emoji: readonly ComparedEmoji[]) => {
+      shown.push(emoji);
+      await eventually('both show emoji', () => shown.length === 2);
+      return answer;
+    };
+    const requested = phone.encryption.requestApproval(compare(true));
+    const waiting = async () =>
+      (await ben.encryption.status()).devices.find(({ requestTime }) => requestTime);
+    await eventually('the phone waits', async () => (await waiting()) !== undefined);
+    const outcomes = await Promise.allSettled([
+      requested,
+      ben.encryption.approve((await waiting()).deviceId, compare(matches)),
+    ]);
+    expect(shown[0]).toHaveLength(7);
+    expect(shown[0]).toEqual(shown[1]);
+    const outcome = matches ? { status: 'fulfilled' } : { reason: refusal('APPROVAL_CANCELED') };
+    expect(outcomes).toMatchObject([outcome, outcome]);
+    expect(await phone.read(id)).toEqual([matches ? 'hello' : '[locked]']);
+    expect(await waiting()).toBeUndefined();
+  });
+
+  it('continue as a new device if their database is lost', async () => {
+    const { ann, ben, id } = await team();
+    await ann.say(id, 'before');
+    await ben.read(id);
+    await rm(join(ben.folder, 'keys', ben.saved.accountId, 'database'));
+    await ann.say(id, 'meanwhile');
+    const restarted = await ben.again();
+    await restarted.say(id, 'after');
+    expect(await restarted.read(id)).toEqual(['before', 'meanwhile', 'after']);
+    expect(await ann.read(id)).toEqual(['before', 'meanwhile', 'after']);
+  });
+
+  it('that are stolen lead to new keys, which others must accept', async () => {
+    const { ann, ben, id } = await team();
+    const stolen = await ben.recoverElsewhere();
+    await ann.say(id, 'before');
+    const oldKey = ben.recoveryKey;
+    ben.recoveryKey = await ben.encryption.reportStolen(await stolen.sessionId());
+    await expect(ann.say(id, 'blocked')).rejects.toEqual(refusal('ENCRYPTION_CONFIRMATION_NEEDED'));
+    await (await ben.recoverElsewhere()).say(id, 'it was me');
+    expect(statesOf(await ann.messages(id))).toEqual(['confirmed', 'untrusted']);
+    const [member] = await ann.encryption.members(id);
+    expect(member).toMatchObject({ username: 'ben', standing: 'changed', needsDecision: true });
+    await ann.encryption.confirm(id, member);
+    await ann.say(id, 'after');
+    expect(statesOf(await ann.messages(id))).toEqual(['confirmed', 'confirmed', 'confirmed']);
+
+    const next = await ben.signInElsewhere();
+    await expect(next.encryption.recover(oldKey)).rejects.toEqual(refusal('RECOVERY_KEY_WRONG'));
+    await next.encryption.recover(ben.recoveryKey);
+    expect(await next.read(id)).toEqual(['before', 'it was me', 'after']);
+  });
+
+  it('keep the history if somebody with the password resets the keys', async () => {
+    const { ann, ben, id } = await team();
+    await ann.say(id, 'before');
+    await ben.read(id);
+    const intruder = await ben.signInElsewhere();
+    await intruder.encryption.reset();
+    expect(await intruder.read(id)).toEqual(['[missingKey]']);
+    expect((await ben.encryption.status()).state).toBe('replaced');
+    await expect(ann.say(id, 'blocked')).rejects.toEqual(refusal('ENCRYPTION_CONFIRMATION_NEEDED'));
+    await ann.encryption.exclude(id, (await ann.encryption.members(id))[0]);
+    await ann.say(id, 'without Ben');
+    expect(await intruder.read(id)).toEqual(['[missingKey]', '[missingKey]']);
+
+    ben.recoveryKey = await ben.encryption.reportStolen(await intruder.sessionId());
+    expect(await (await ben.recoverElsewhere()).read(id)).toEqual(['before', '[missingKey]']);
+  });
+
+  it('share a verification, and show both people the same safety number', async () => {
+    const { ann, ben } = await team();
+    const seen = await ann.encryption.person('Ben');
+    expect(seen).toMatchObject({
+      isVerified: false,
+      deviceCount: 1,
+      safetyNumber: expect.stringMatching(/^(\d{5} ?){12}$/) as unknown,
+    });
+    expect((await ben.encryption.person('ann')).safetyNumber).toBe(seen.safetyNumber);
+    await ann.encryption.verify(seen);
+    expect(await (await ann.recoverElsewhere()).encryption.person('ben')).toMatchObject({ isVerified: true });
+    await ben.encryption.reset();
+    expect(await ann.encryption.person('ben')).toMatchObject({ isVerified: false, hasChanged: true });
+  });
+});
+
+describe('members', () => {
+  it.each([
+    ['all', ['old', 'new']],
+    [undefined, ['new']],
+  ] as const)('who are added read the history that the channel allows: %s', async (history, expected) => {
+    const { servers, ann, ben, id } = await team(history);
+    await ann.say(id, 'old');
+    await signUp(servers, 'dan');
+    const addDan = ben.client.groups.addMembers({ conversationId: id, usernames: ['dan'] });
+    await expect(addDan).rejects.toEqual(refusal('ENCRYPTION_KEYS_MISSING'));
+    const cleo = await EncryptingDevice.setUp(servers, 'cleo');
+    await ben.client.groups.addMembers({ conversationId: id, usernames: ['cleo'] });
+    await ann.say(id, 'new');
+    await cleo.client.logOut();
+    const laptop = await cleo.recoverElsewhere();
+    expect(await laptop.read(id)).toEqual(expected);
+    expect(await (await cleo.recoverElsewhere()).read(id)).toEqual(expected);
+    await laptop.say(id, 'thanks');
+    expect((await ann.messages(id)).at(-1)).toMatchObject({ text: 'thanks', encryption: 'confirmed' });
+  });
+
+  it('have one encrypted direct conversation beside the plain one, as equals', async () => {
+    const { ann, ben } = await team();
+    await ann.client.sendMessage({ target: { username: 'ben' }, text: 'plain', clientMessageId: '1' });
+    const { id } = await ann.encryption.openDirect('ben');
+    expect((await ben.encryption.openDirect('ann')).id).toBe(id);
+    const { seq } = await ben.say(id, 'secret');
+    expect(await ann.read(id)).toEqual(['secret']);
+    const { groups } = ann.client;
+    for (const change of [
+      async () => groups.removeMember({ conversationId: id, username: 'ben' }),
+      async () => groups.update({ conversationId: id, title: 'Mine' }),
+      async () => groups.delete(id),
+    ])
+      await expect(change()).rejects.toEqual(refusal('ENCRYPTION_EXCLUDES'));
+    const deletion = ann.client.deleteMessages({ conversationId: id, seqs: [seq], forEveryone: true });
+    await expect(deletion).rejects.toEqual(refusal('NOT_THE_SENDER'));
+  });
+});
+
+it('after a restore, new messages reach members, but neither a removed member nor a signed-out device', async () => {
+  const service = await rewoundService();
+  const { servers, ann, ben, id } = await team(undefined, service.address);
+  const cleo = await EncryptingDevice.setUp(servers, 'cleo');
+  const phone = await ann.recoverElsewhere();
+  await ann.encryption.status();
+  await ann.client.groups.addMembers({ conversationId: id, usernames: ['cleo'] });
+  await ann.say(id, 'kept');
+  await service.backUp();
+  await ann.client.groups.removeMember({ conversationId: id, username: 'cleo' });
+  await ann.client.revokeSession(await phone.sessionId());
+  await ann.encryption.status();
+  await ann.say(id, 'lost');
+  await service.restore();
+  await service.serve('restored');
+
+  await ann.say(id, 'new');
+  await ben.say(id, 'from Ben, who never saw the removal');
+  const all = ['kept', 'new', 'from Ben, who never saw the removal'];
+  expect(await ben.read(id)).toEqual(all);
+  expect(await ann.read(id)).toEqual(all);
+  expect(await cleo.read(id)).toEqual(['kept', '[missingKey]', '[missingKey]']);
+  expect(await ben.encryption.members(id)).toContainEqual(
+    expect.objectContaining({ username: 'cleo', standing: 'removed' }),
+  );
+  await expect(phone.read(id)).rejects.toEqual(refusal('SESSION_ENDED'));
+});

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { tables } from '../../src/chat/tables/tables.js';
-import { textsOf } from '../../src/features/search/searched-texts.js';
+import { textsOf } from '../../src/model/search/message-matcher.js';
 import { urgentLimits } from '../../src/model/content/urgent.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import { operator } from '../testkit/domain/admin.js';

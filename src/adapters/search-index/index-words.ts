@@ -4,7 +4,7 @@ import type {
   IndexQuery,
   SearchedConversation,
 } from '../../features/search/search-index.js';
-import { SearchTerm, foldText, gramsOf, hasLink, wordsIn } from '../../features/search/words.js';
+import { SearchTerm, foldText, gramsOf, hasLink, wordsIn } from '../../model/search/words.js';
 
 // The words by which SQLite finds a message: parts of the words of its text, and marks for its sender, files, links
 // and thread. No word of a text begins like a mark.

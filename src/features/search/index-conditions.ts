@@ -1,8 +1,7 @@
 import type { SearchNode } from '../../model/search-query.js';
+import type { HasPiece } from '../../model/search/message-matcher.js';
+import { textClauses } from '../../model/search/text-matcher.js';
 import type { IndexCondition, IndexQuery } from './search-index.js';
-import { textClauses } from './text-matcher.js';
-
-export type HasPiece = Extract<SearchNode, { type: 'has' }>;
 
 /** What the index can look for. It knows only parts of words, so it cannot tell that a message lacks a word. */
 export function conditionsOf(

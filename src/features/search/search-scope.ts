@@ -1,8 +1,8 @@
 import type { Core } from '../../chat/chat-host.js';
 import { reaches } from '../../chat/context/reach.js';
 import { namePattern } from '../../model/limits.js';
-import { clausesOf, excludedSpans, searchTimes } from '../../model/search-query.js';
-import type { SearchNode, TimeSpan } from '../../model/search-query.js';
+import type { SearchNode } from '../../model/search-query.js';
+import { MessageMatcher } from '../../model/search/message-matcher.js';
 import type { Revision } from '../../storage/kv/store.js';
 import type { Caller } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
@@ -18,21 +18,16 @@ import { foldUsername, validateAnyName } from '../../chat/people/username.js';
 import { read, readRow, readRows } from '../../chat/store-access/read-rows.js';
 import { tables } from '../../chat/tables/tables.js';
 import { conditionsOf } from './index-conditions.js';
-import type { HasPiece } from './index-conditions.js';
 import type { PreviewableGroup, PreviewableGroups } from './previewable-groups.js';
 import type { IndexQuery, SearchedConversation } from './search-index.js';
 import type { SearchRequest } from './search-request.js';
-import { TextMatcher } from './text-matcher.js';
 
 /** A search without paging: which conversations, whose messages, which words. */
 export type Wanted = {
   /** Finds all wanted messages, and others. The remaining fields tell them apart. */
   readonly query: Omit<IndexQuery, 'after' | 'limit'>;
-  readonly text: TextMatcher;
-  /** A message meets one filter of each list. */
-  readonly has: readonly (readonly HasPiece[])[];
+  readonly matcher: MessageMatcher;
   readonly excludedSenderIds: readonly string[];
-  readonly excludedSpans: readonly TimeSpan[];
   /** Ids of the searched groups that the caller has not joined. */
   readonly unjoinedIds: ReadonlySet<string>;
 };
@@ -55,7 +50,7 @@ export class SearchScope {
     { conversationId = '', since, until, includeUnjoined = false }: SearchRequest,
     pieces: readonly SearchNode[],
   ): Promise<Wanted> {
-    const times = searchTimes(pieces, 'utc');
+    const matcher = new MessageMatcher(pieces, { since, until });
     const isWide = includeUnjoined && conversationId === '' && mayBrowse(caller);
     const previewable: Previewable = isWide ? await this.previewable.all() : new Map();
     const namesIn = (type: 'in' | 'from', isNegated: boolean): readonly string[] =>
@@ -75,11 +70,9 @@ export class SearchScope {
     const searched = found.filter((one) => one.last > 0 && !excludedIds.includes(one.id));
     const numbers = senders && (await this.numbersOf(searched, senders));
     const excludedNumbers = excluded && (await this.numbersOf(searched, excluded));
-    const end = Math.min(until ?? Infinity, times.until ?? Infinity);
-    const has = clausesOf(pieces).filter((clause) => clause.every((piece) => piece.type === 'has'));
     return {
       query: {
-        ...conditionsOf(pieces, has),
+        ...conditionsOf(pieces, matcher.filters),
         conversations: searched
           .map(({ id, last, lastTime, changes, readable }, i) => ({
             ...{ id, last, lastTime, changes, readable },
@@ -87,14 +80,12 @@ export class SearchScope {
             excludedSenders: excludedNumbers?.[i],
           }))
           .filter((one) => one.senders?.length !== 0),
-        since: Math.max(since ?? 0, times.since ?? 0),
-        until: end === Infinity ? undefined : end,
+        since: matcher.since,
+        until: matcher.until === Infinity ? undefined : matcher.until,
         revision: found.reduce((latest, { headRevision }) => Math.max(latest, headRevision), 0),
       },
-      text: new TextMatcher(pieces),
-      has,
+      matcher,
       excludedSenderIds: excluded?.map(({ accountId }) => accountId) ?? [],
-      excludedSpans: excludedSpans(pieces),
       unjoinedIds: new Set(searched.filter(({ isPreview }) => isPreview).map(({ id }) => id)),
     };
   }

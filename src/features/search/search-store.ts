@@ -1,6 +1,9 @@
 import type { Core } from '../../chat/chat-host.js';
-import { clausesOf, parseSearch } from '../../model/search-query.js';
+import { parseSearch } from '../../model/search-query.js';
 import type { SearchNode } from '../../model/search-query.js';
+import { withLiteralDashes, withLiteralNames } from '../../model/search/literal-terms.js';
+import { hasInvalidOr, rankedCount } from '../../model/search/message-matcher.js';
+import type { TextMatcher } from '../../model/search/text-matcher.js';
 import type { ReadRequest, Revision } from '../../storage/kv/store.js';
 import { Semaphore } from '../../chat/concurrency/semaphore.js';
 import { isGroupId } from '../../chat/context/ids.js';
@@ -14,10 +17,7 @@ import { Paging } from '../../chat/paging/paging.js';
 import { read } from '../../chat/store-access/read-rows.js';
 import { tables } from '../../chat/tables/tables.js';
 import type { SearchHit, SearchResults } from '../../model/types.js';
-import { exactnessOf } from './exactness.js';
-import { excerptOf } from './excerpt.js';
 import type { Indexer } from './indexer.js';
-import { withLiteralDashes, withLiteralNames } from './literal-terms.js';
 import type { PreviewableGroups } from './previewable-groups.js';
 import { searchReasons } from './reasons.js';
 import { SearchIndexError } from './search-index.js';
@@ -25,14 +25,10 @@ import type { IndexResponse, IndexQuery, Place } from './search-index.js';
 import type { Wanted } from './search-scope.js';
 import type { SearchRequest } from './search-request.js';
 import { SearchScope } from './search-scope.js';
-import { searchedTexts, textsOf } from './searched-texts.js';
-import type { TextMatcher } from './text-matcher.js';
-import { foldText, hasLink } from './words.js';
+import { searchedTexts } from './searched-texts.js';
 
 const maxQuery = 1_000;
 const defaultPage = 20;
-/** Number of latest matches from which the best are chosen. */
-const ranked = 200;
 /** Milliseconds after which a search returns what it has found. */
 const patience = 1_000;
 /** Maximum number of suggested messages that are read at once. */
@@ -146,9 +142,8 @@ export class SearchStore {
     paging: Paging<['number', 'text', 'number']>,
   ): Promise<SearchResults> {
     const found = new PageBuilder<Found>(Infinity, Infinity);
-    const { isCut, missingBefore } = await this.collect(caller, wanted, found, ranked);
-    const terms = wanted.text.included.map(({ typed }) => typed);
-    const scored = found.items.map((one) => ({ one, score: exactnessOf(textsOf(one.message), terms) }));
+    const { isCut, missingBefore } = await this.collect(caller, wanted, found, rankedCount);
+    const scored = found.items.map((one) => ({ one, score: wanted.matcher.scoreOf(one.message) }));
     const sorted = scored.sort((a, b) => b.score - a.score).map(({ one }) => one);
     const start = paging.position?.[0] ?? 0;
     const { items, nextPageToken } = await paging.page(
@@ -173,7 +168,7 @@ export class SearchStore {
     let limit = Math.min(mostAtOnce, count + 10);
     for (let position = after; ; limit = mostAtOnce) {
       const batch = await this.ask({ ...wanted.query, after: position, limit });
-      const places = await this.withTerms(batch.places, wanted.text, wanted.query.revision);
+      const places = await this.withTerms(batch.places, wanted.matcher.text, wanted.query.revision);
       await found.fill(places, async (some) => this.read(caller, wanted, some));
       missingBefore = Math.max(missingBefore, batch.missingBefore);
       position = batch.places.length < limit ? undefined : batch.places.at(-1);
@@ -240,39 +235,15 @@ export class SearchStore {
 /** Refuses what cannot be searched. `isLimited`: the request has a conversation or times besides its query. */
 function validate(pieces: readonly SearchNode[], isLimited: boolean): void {
   if (!isLimited && pieces.length === 0) throw new ChatError(searchReasons.QUERY_MISSING);
-  for (const clause of clausesOf(pieces)) {
-    const isAll = (kind: string): boolean =>
-      clause.every(({ type, isNegated }) => type === kind && !isNegated);
-    if (clause.length > 1 && !['text', 'from', 'in', 'has'].some(isAll))
-      throw new ChatError(searchReasons.QUERY_OR_INVALID);
-  }
+  if (hasInvalidOr(pieces)) throw new ChatError(searchReasons.QUERY_OR_INVALID);
 }
 
 function matches(message: Message, wanted: Wanted): boolean {
-  const { since = 0, until = Infinity } = wanted.query;
-  const time = message.createTime;
-  if (message.deleted || message.event || time < since || time >= until) return false;
-  if (wanted.excludedSpans.some(({ start, end }) => time >= start && time < end)) return false;
-  if (wanted.excludedSenderIds.includes(message.senderId)) return false;
-  return (
-    wanted.has.every((clause) => clause.some(({ value, isNegated }) => has(message, value) !== isNegated)) &&
-    wanted.text.matches(textsOf(message))
-  );
+  return !wanted.excludedSenderIds.includes(message.senderId) && wanted.matcher.matches(message);
 }
 
-function has({ files, threadSeq, text }: Message, what: IndexQuery['has'][number]): boolean {
-  if (what === 'link') return hasLink(text);
-  return (what === 'file' ? files : threadSeq) !== undefined;
-}
-
-function toHits(found: readonly Found[], wanted: Wanted): readonly SearchHit[] {
-  const terms = wanted.text.included;
-  return found.map(({ message }) => {
-    const texts = textsOf(message);
-    const text =
-      texts.find((one) => terms.some((term) => term.findIn(foldText(one)) >= 0)) ?? texts[0] ?? message.text;
-    return { message, excerpt: excerptOf(text, terms) };
-  });
+function toHits(found: readonly Found[], { matcher }: Wanted): readonly SearchHit[] {
+  return found.map(({ message }) => ({ message, excerpt: matcher.excerptOf(message) }));
 }
 
 /** Throws SEARCH_UNAVAILABLE if the index is broken or switched off. */

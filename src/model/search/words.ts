@@ -1,7 +1,7 @@
-import { locatedNodes } from '../../model/markup/markup-node.js';
-import { parseMarkup } from '../../model/markup/parse-markup.js';
-import { foldName } from '../../model/name-match.js';
-import { denseScripts as dense, withPlainSigns } from '../../model/whole-words.js';
+import { locatedNodes } from '../markup/markup-node.js';
+import { parseMarkup } from '../markup/parse-markup.js';
+import { foldName } from '../name-match.js';
+import { denseScripts as dense, withPlainSigns } from '../whole-words.js';
 
 // How texts are compared: without regard to case, width, accents and the kind of space, quote or dash. A word is found
 // by any part of it that has three letters or more. One or two letters find words that begin with them, because

@@ -1,5 +1,5 @@
 // What looks like an operator, but cannot be one, is searched as it was typed.
-import type { SearchNode } from '../../model/search-query.js';
+import type { SearchNode } from '../search-query.js';
 
 /**
  * A dash is text where there is nothing to exclude from: in `-v` alone, and in `-v OR --verbose`. `isLimited`: the

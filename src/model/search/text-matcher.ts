@@ -1,5 +1,5 @@
-import { clausesOf } from '../../model/search-query.js';
-import type { SearchNode, SearchTextNode } from '../../model/search-query.js';
+import { clausesOf } from '../search-query.js';
+import type { SearchNode, SearchTextNode } from '../search-query.js';
 import { SearchTerm, foldText } from './words.js';
 
 const endsInWord = /[\p{L}\p{N}-]$/u;

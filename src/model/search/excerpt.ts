@@ -1,4 +1,4 @@
-import type { ExcerptPart } from '../../chat/context/types.js';
+import type { ExcerptPart } from '../types.js';
 import { foldText } from './words.js';
 import type { SearchTerm } from './words.js';
 

@@ -15,6 +15,7 @@ import { mentionedIn } from '../../model/markup/mentions.js';
 import { encodeFileKind } from '../../wire/content.js';
 import { messagesIn } from '../transport/encryption-gate.js';
 import type { RequestOptions } from '../transport/failover.js';
+import { searchOnDevice } from './device-search.js';
 import type { Device } from './device.js';
 import type { EncryptedFiles } from './encrypted-files.js';
 import { encryptionError } from './errors.js';
@@ -91,6 +92,8 @@ const handlers: Readonly<Record<string, Handler | undefined>> = {
       options,
     );
   },
+
+  SearchMessages: searchOnDevice,
 
   async GetFile({ device, files }, { place }, options) {
     // A channel's image isn't encrypted.

@@ -709,6 +709,7 @@ export type MessageArguments = {
   'contact.after.seconds': { count: number };
   'contact.byAfter.minutes': { ways: string; count: number };
   'contact.byAfter.seconds': { ways: string; count: number };
+  'keys.failed': { detail: string };
   'push.page-unreached': { count: number };
   'push.page-stalled': { count: number };
   'push.page-unanswered': { count: number };

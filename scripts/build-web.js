@@ -9,7 +9,20 @@ import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 const root = fileURLToPath(new URL('..', import.meta.url));
 
 /** What is already compressed gains nothing. */
-const compressible = ['.html', '.js', '.css', '.svg', '.json', '.webmanifest', '.txt', '.map', '.ico'];
+const compressible = [
+  '.html',
+  '.js',
+  '.css',
+  '.svg',
+  '.json',
+  '.webmanifest',
+  '.txt',
+  '.map',
+  '.ico',
+  '.wasm',
+];
+/** Bytes above which Brotli's best quality would take longer than the rest of the build. */
+const largeFile = 2_000_000;
 
 /** Throws an error that says what was wrong; then there is no dist-web. */
 export function buildWeb() {
@@ -31,7 +44,7 @@ function compress(path) {
   const bytes = readFileSync(path);
   const brotli = brotliCompressSync(bytes, {
     params: {
-      [constants.BROTLI_PARAM_QUALITY]: constants.BROTLI_MAX_QUALITY,
+      [constants.BROTLI_PARAM_QUALITY]: bytes.length > largeFile ? 6 : constants.BROTLI_MAX_QUALITY,
       [constants.BROTLI_PARAM_SIZE_HINT]: bytes.length,
     },
   });

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { build, defineConfig } from 'vite';
-import type { Plugin } from 'vite';
+import type { Plugin, Rolldown } from 'vite';
 import { licencesOf } from '../scripts/licences.js';
 import { themeFallbacks } from './theme-fallbacks.js';
 
@@ -38,6 +38,22 @@ async function buildWorker(): Promise<string> {
   return result.output[0].code;
 }
 
+/** The files that only the encryption chunk needs: itself, scripts that nothing else imports, and the library's WebAssembly. */
+function encryptionFiles(bundle: Rolldown.OutputBundle): readonly string[] {
+  const chunks = Object.values(bundle).filter((file) => file.type === 'chunk');
+  const common = new Set(chunks.filter(({ isEntry }) => isEntry).map(({ fileName }) => fileName));
+  for (const name of common) {
+    const { imports = [], dynamicImports = [] } = chunks.find(({ fileName }) => fileName === name) ?? {};
+    const later = dynamicImports.filter((one) => !one.startsWith('assets/encryption-chunk-'));
+    for (const one of [...imports, ...later]) common.add(one);
+  }
+  const own = chunks.filter(({ fileName }) => !common.has(fileName));
+  if (!own.some(({ moduleIds }) => moduleIds.some((id) => id.includes('/@matrix-org/'))))
+    throw new Error('only web/src/encryption/encryption-chunk.ts may import the encryption library');
+  const binaries = Object.keys(bundle).filter((name) => name.endsWith('.wasm'));
+  return [...own.map(({ fileName }) => fileName), ...binaries].map((name) => `/${name}`);
+}
+
 /** Adds the service worker, and tells it what the page is made of. */
 function pageFiles(): Plugin {
   return {
@@ -55,7 +71,11 @@ function pageFiles(): Plugin {
       const scripts = ['/appearance.js', '/older-browsers.js'];
       const icons = ['/icon.svg', '/icon-unread.svg', '/icon.png', '/icon-unread.png'];
       const files = ['/', ...scripts, ...icons, ...assets.map((name) => `/${name}`)];
-      const source = `const pageFiles = ${JSON.stringify(files)};\n${await buildWorker()}`;
+      const source = [
+        `const pageFiles = ${JSON.stringify(files)};`,
+        `const encryptionFiles = ${JSON.stringify(encryptionFiles(bundle))};`,
+        await buildWorker(),
+      ].join('\n');
       // Browsers look for a newer one under the same name.
       this.emitFile({ type: 'asset', fileName: 'service-worker.js', source });
     },

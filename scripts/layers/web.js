@@ -11,7 +11,7 @@ export const layers = {
     // Features. People come after files, because avatars are pictures.
     ['contact-methods', 'files', 'offline-copy', 'two-factor'],
     ['people'],
-    ['maintenance'],
+    ['encryption', 'maintenance'],
     ['bots', 'groups', 'notifications'],
     ['calls', 'search'],
     // Screens, which compose the features.

@@ -93,7 +93,7 @@ it('lets the page do nothing but what it is for', async () => {
   const page = await ask(server, '/');
   expect(String(page.headers['content-security-policy']).split('; ')).toEqual([
     "default-src 'none'",
-    "script-src 'self'",
+    "script-src 'self' 'wasm-unsafe-eval'",
     "style-src 'self'",
     "img-src 'self' data: blob:",
     "media-src 'self' blob: https://a.example http://b.example:81 http://*:82",

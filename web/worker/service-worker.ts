@@ -12,11 +12,15 @@ import { acknowledge, acknowledgeAction, isUrgent, showUrgent } from './urgent-n
 const worker = self as unknown as ServiceWorkerGlobalScope;
 /** Paths of the page's files. The build inserts them. */
 declare const pageFiles: readonly string[];
+/** The part of them that is cached only once the page has used encryption. */
+declare const encryptionFiles: readonly string[];
 /** The page's language, if it is not English. */
 const language = new URL(worker.location.href).searchParams.get('language');
 /** Only this language's texts are needed. */
 const neededFiles = pageFiles.filter(
-  (path) => !path.startsWith('/assets/locale-') || path.startsWith(`/assets/locale-${language}-`),
+  (path) =>
+    !encryptionFiles.includes(path) &&
+    (!path.startsWith('/assets/locale-') || path.startsWith(`/assets/locale-${language}-`)),
 );
 
 const cacheName = 'page';
@@ -26,7 +30,7 @@ const filesPath = '/page-files';
 const patience = 3_000;
 
 worker.addEventListener('install', (event) => {
-  event.waitUntil(keep(neededFiles).then(() => worker.skipWaiting()));
+  event.waitUntil(install().then(() => worker.skipWaiting()));
 });
 
 worker.addEventListener('activate', (event) => {
@@ -50,7 +54,7 @@ worker.addEventListener('push', (event) => {
 });
 
 worker.addEventListener('message', (event) => {
-  event.waitUntil(noteShown(event.data as ShownByPage));
+  event.waitUntil(event.data === 'encryption' ? keep(encryptionFiles) : noteShown(event.data as ShownByPage));
 });
 
 worker.addEventListener('notificationclick', (event) => {
@@ -75,6 +79,12 @@ async function showPage(hash: string): Promise<void> {
   if (!page) await worker.clients.openWindow(`/${hash}`);
   page?.postMessage({ hash });
   await page?.focus();
+}
+
+async function install(): Promise<void> {
+  const cached = await (await caches.open(cacheName)).keys();
+  const usesEncryption = cached.some(({ url }) => url.includes('/assets/encryption-chunk-'));
+  await keep(usesEncryption ? [...neededFiles, ...encryptionFiles] : neededFiles);
 }
 
 async function keep(paths: readonly string[]): Promise<void> {

@@ -7,7 +7,8 @@ export function contentSecurityPolicy(webServers: readonly string[], nodeOrigins
   const nodes = [...policySources(webServers), ...(nodeOrigins === undefined ? [] : [nodeOrigins])];
   return [
     "default-src 'none'",
-    "script-src 'self'",
+    // The library for encrypted conversations is WebAssembly. This doesn't allow eval().
+    "script-src 'self' 'wasm-unsafe-eval'",
     "style-src 'self'",
     // Pictures in messages are loaded with the token, and then shown from the browser's memory.
     "img-src 'self' data: blob:",

@@ -1,5 +1,6 @@
 import { ChatClient } from '../../../src/client/chat-client.js';
 import type { OutboxFiles } from '../../../src/client/outbox/outbox-files.js';
+import { sessionKeys } from '../encryption/session-keys.js';
 import { App } from '../session/app.js';
 import { learnAddresses } from '../session/service-addresses.js';
 import { DatabaseOutbox } from '../session/storage/database-outbox.js';
@@ -79,6 +80,7 @@ export function createApp(): App {
     forgetChosen: async (accountId) =>
       (await import('../files/upload/chosen-files-store.js')).forgetChosen(accountId),
     endPush,
+    keys: sessionKeys,
     tabs: new BroadcastChannel('holdfast'),
     localStore,
     deviceName: deviceName(navigator.userAgent),

@@ -77,6 +77,14 @@ export type TwoFactorResponse = Omit<
 /** Shows new recovery codes. Resolves once the person has kept them. */
 export type ShowCodes = (codes: readonly string[]) => Promise<void>;
 
+/** The encryption keys in this browser. They last as long as a session. */
+export interface SessionKeys {
+  open(client: ChatClient, accountId: string): void;
+  close(client: ChatClient): void;
+  /** Deletes the secrets of all accounts. Of one that has signed out on purpose, it also deletes whom it trusts. */
+  forget(signedOutId?: string): Promise<void>;
+}
+
 export type AppDependencies = {
   /** `onServers` receives the servers to store. */
   readonly createClient: (
@@ -97,6 +105,8 @@ export type AppDependencies = {
   readonly forgetChosen: (accountId: string) => Promise<void>;
   /** Ends notifications while the page is closed. */
   readonly endPush: () => Promise<void>;
+  /** Default: encrypted conversations can't be used. */
+  readonly keys?: SessionKeys;
   /** A channel to the other tabs of this browser. */
   readonly tabs: Pick<BroadcastChannel, 'postMessage' | 'addEventListener'>;
   readonly localStore: PageStorage;
@@ -163,6 +173,7 @@ export class App {
       if (saved === 'unreadable') return;
       if (!saved) {
         if ((await this.#parts.loginStorage).lasts) void this.forget();
+        void this.forgetKeys();
         const notice = state.kind === 'open' ? t('app.loggedOutElsewhere') : '';
         const leaving = state.kind === 'open' && state.open === this.leaving;
         if (state.kind !== 'welcome' && !leaving)
@@ -254,6 +265,7 @@ export class App {
     }
     this.clearDrafts(state.open);
     await this.leave(state.open, notice, saved.username);
+    await this.forgetKeys(saved.accountId);
   }
 
   /** Deletes the account permanently, and all its data in this browser. Throws ClientError. */
@@ -269,6 +281,7 @@ export class App {
         await session.outbox.drop(key);
       this.clearDrafts(state.open);
       await this.leave(state.open, t('app.accountDeleted', { username: saved.username }), '');
+      await this.forgetKeys(saved.accountId);
     } finally {
       this.deleting = false;
       if (session.ended) await this.ended(state.open, session.ended);
@@ -351,6 +364,7 @@ export class App {
         }),
         this.remember(accountId),
       ]);
+      this.#parts.keys?.open(session.client, accountId);
       const model = this.modelOf(session, kept);
       const deletions = new Deletions(
         session.client,
@@ -409,6 +423,18 @@ export class App {
     await forgetShared().catch(() => undefined);
   }
 
+  /** Does nothing if somebody has signed in meanwhile. Each start without a login repeats it, in case it was cut short. */
+  private async forgetKeys(signedOutId?: string): Promise<void> {
+    await this.inTurn(async () => {
+      const store = await this.#parts.loginStorage;
+      try {
+        if (store.lasts && !(await store.load())) await this.#parts.keys?.forget(signedOutId);
+      } catch {
+        if (this.state.kind === 'welcome') await this.become({ ...this.state, notice: t('keys.notDeleted') });
+      }
+    });
+  }
+
   private async becomeBroken(error: unknown): Promise<void> {
     const detail = error instanceof Error ? error.message : String(error);
     await this.become({ kind: 'broken', message: t('app.unreadable', { detail }) });
@@ -420,6 +446,7 @@ export class App {
     const news = error.reason === 'SESSION_EXPIRED' ? t('app.sessionExpired') : t('app.sessionEnded');
     const notice = open === this.leftElsewhere ? t('app.loggedOutElsewhere') : news;
     await this.leave(open, notice, open.saved.username);
+    await this.forgetKeys();
   }
 
   /** `open`: the session that has ended. A later login from another tab stays. */
@@ -446,6 +473,7 @@ export class App {
     if (before.kind !== 'open') return;
     before.open.deletions.close();
     await before.open.model.close();
+    this.#parts.keys?.close(before.open.session.client);
   }
 
   private expectEnd(accountId: string): void {

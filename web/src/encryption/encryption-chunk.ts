@@ -1,0 +1,22 @@
+// Only people who use encryption download this file and what it imports (web/vite.config.ts).
+import type { ChatClient } from '../../../src/client/chat-client.js';
+import { Encryption } from '../../../src/client/encryption/encryption.js';
+import { BrowserStore } from './browser-store.js';
+import { examineFile } from './conversation/examine-file.js';
+import { reportFailure } from './encryption-failure.js';
+
+export { BrowserStore } from './browser-store.js';
+export { KeysScreen } from './screens/keys-screen.js';
+export { VerifyScreen } from './screens/verify-screen.js';
+
+export function createEncryption(client: ChatClient, accountId: string): Encryption {
+  void cacheFiles();
+  const store = new BrowserStore(accountId);
+  return new Encryption(client, accountId, { store, examine: examineFile, onError: reportFailure });
+}
+
+/** Has the service worker cache the files for encryption, so that they load when the page's node is down. */
+async function cacheFiles(): Promise<void> {
+  if (!('serviceWorker' in navigator)) return;
+  (await navigator.serviceWorker.ready).active?.postMessage('encryption');
+}

@@ -1,0 +1,6 @@
+import { onDemand } from './on-demand.js';
+
+export type VerifyDialogProps = { readonly username: string; readonly onClose: () => void };
+
+/** Shows the safety number for a person, and lets the user verify them or accept their new keys. */
+export const VerifyDialog = onDemand<VerifyDialogProps>((chunk) => chunk.VerifyScreen);

@@ -1,0 +1,255 @@
+// The mock stands between Ann's device and a real server. It records her requests, and changes the responses.
+import { create } from '@bufbuild/protobuf';
+import type { Transport } from '@connectrpc/connect';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { eventually } from '../../harness/deadline.js';
+import { GroupHistory } from '../../src/api/holdfast/v1/conversation_pb.js';
+import type { GetConversationResponse, Message } from '../../src/api/holdfast/v1/conversation_pb.js';
+import { EncryptionService, RosterEntrySchema } from '../../src/api/holdfast/v1/encryption_pb.js';
+import type {
+  GetKeysResponse,
+  GetRosterResponse,
+  PersonKeys,
+  SendToInboxesRequest,
+} from '../../src/api/holdfast/v1/encryption_pb.js';
+import type { ListMessagesResponse } from '../../src/api/holdfast/v1/message_pb.js';
+import { GrpcTransports } from '../../src/client-node/grpc-transports.js';
+import { ChatClient } from '../../src/client/chat-client.js';
+import { PersonalClient } from '../../src/client/rpc/personal-client.js';
+import { unary } from '../../src/client/rpc/service-client.js';
+import { EncryptingDevice } from '../testkit/client/encrypting-device.js';
+import { shared } from '../testkit/lifetime.js';
+import { startServer } from '../testkit/server/running-server.js';
+
+const server = shared(async () => startServer());
+const rpc = EncryptionService.method;
+const refusal = (reason: string) => expect.objectContaining({ reason }) as unknown;
+let count = 0;
+
+async function mocked(history?: 'all') {
+  const servers = [server().address];
+  const rewrites = new Map<string, (response: never) => void>();
+  const requests: { method: string; input: object }[] = [];
+  const transports = new GrpcTransports();
+  onTestFinished(() => transports.close());
+  const createTransport = (address: string): Transport => {
+    const real = transports.create(address);
+    return {
+      stream: real.stream.bind(real),
+      async unary(method, signal, timeout, headers, input, values) {
+        requests.push({ method: method.name, input });
+        const response = await real.unary(method, signal, timeout, headers, input, values);
+        rewrites.get(method.name)?.(response.message as never);
+        return response;
+      },
+    };
+  };
+  const connect = () => ChatClient.create({ servers, createTransport, addresses: 'grpc', exchange: false });
+  count += 1;
+  const ann = await EncryptingDevice.setUp(servers, `ann${count}`, connect);
+  const ben = await EncryptingDevice.setUp(servers, `ben${count}`);
+  const eve = await EncryptingDevice.setUp(servers, `eve${count}`);
+  const usernames = [ben.saved.username];
+  const { id } = await ann.encryption.createChannel({ title: 'Breach', usernames, ...(history && { history }) });
+  await ann.say(id, 'secret one');
+  requests.length = 0;
+  const inboxItems = () =>
+    requests.flatMap(({ method, input }) => (method === 'SendToInboxes' ? (input as SendToInboxesRequest).items : []));
+  const sent = () => JSON.stringify(requests, (_, value: unknown) => (typeof value === 'bigint' ? 0 : value));
+  return { ann, ben, eve, id, rewrites, inboxItems, sent };
+}
+
+async function keysOf({ client, saved }: EncryptingDevice): Promise<PersonKeys> {
+  const request = unary(rpc.getKeys, { accountIds: [saved.accountId] });
+  return (await client.extend((failover) => failover.repeat(request))).people[0];
+}
+
+async function rosterOf({ client }: EncryptingDevice, conversationId: string): Promise<GetRosterResponse> {
+  return client.extend((failover) => failover.repeat(unary(rpc.getRoster, { conversationId })));
+}
+
+describe('a server that adds a member', () => {
+  it('gets no key and no history until the user confirms', async () => {
+    const { ann, eve, id, rewrites, inboxItems, sent } = await mocked('all');
+    const keys = await keysOf(eve);
+    const forEve = () => inboxItems().filter(({ accountId }) => accountId === keys.accountId);
+    rewrites.set('GetRoster', (roster: GetRosterResponse) => roster.members.push(keys));
+    await expect(ann.say(id, 'secret two')).rejects.toEqual(refusal('ENCRYPTION_CONFIRMATION_NEEDED'));
+    const [, listed] = await ann.encryption.members(id);
+    expect(listed).toMatchObject({ username: eve.saved.username, standing: 'unannounced', needsDecision: true });
+    await ann.encryption.exclude(id, listed);
+    await ann.say(id, 'secret three');
+    expect(forEve()).toEqual([]);
+    expect(sent()).not.toContain('secret');
+
+    // The real server refuses the keys, because Eve isn't a member there.
+    await ann.encryption.confirm(id, listed).catch(() => undefined);
+    expect(forEve()).not.toEqual([]);
+  });
+
+  it("can't announce it with the newcomer's statement, or with one from another conversation", async () => {
+    const { ann, ben, eve, id, rewrites, inboxItems } = await mocked();
+    const other = await ben.encryption.createChannel({ title: 'Lunch', usernames: [ann.saved.username] });
+    await ben.client.groups.addMembers({ conversationId: other.id, usernames: [eve.saved.username] });
+    const [, genuine] = (await rosterOf(ben, other.id)).entries;
+    const statement = JSON.stringify({ ...(JSON.parse(genuine.statement) as object), conversationId: id, position: 2 });
+    const entries = [genuine, create(RosterEntrySchema, { statement, signature: genuine.signature })];
+    const keys = await keysOf(eve);
+    rewrites.set('GetRoster', (roster: GetRosterResponse) => {
+      Object.assign(roster, { entries: entries.splice(0), length: 3, members: [...roster.members, keys] });
+    });
+    await expect(ann.say(id, 'secret two')).rejects.toEqual(refusal('ENCRYPTION_CONFIRMATION_NEEDED'));
+    expect(inboxItems()).toEqual([]);
+  });
+
+  it("can't give a new device another roster", async () => {
+    const { ann, ben, eve, id, rewrites, inboxItems } = await mocked();
+    const usernames = [ann, ben].map(({ saved }) => saved.username);
+    const forged = await rosterOf(eve, (await eve.encryption.createChannel({ title: 'Breach', usernames })).id);
+    const laptop = await ann.recoverElsewhere();
+    rewrites.set('GetRoster', (roster: GetRosterResponse) => Object.assign(roster, forged));
+    await expect(laptop.say(id, 'secret two')).rejects.toEqual(refusal('ENCRYPTION_CONFIRMATION_NEEDED'));
+    expect(inboxItems()).toEqual([]);
+  });
+
+  it("can't bring back a removed member by hiding the removal", async () => {
+    const { ann, ben, id, rewrites, inboxItems } = await mocked();
+    const before = await rosterOf(ben, id);
+    await ann.client.groups.removeMember({ conversationId: id, username: ben.saved.username });
+    rewrites.set('GetRoster', (roster: GetRosterResponse) => {
+      rewrites.set('GetRoster', (later: GetRosterResponse) => Object.assign(later, { members: before.members }));
+      Object.assign(roster, before);
+    });
+    await ann.say(id, 'secret two');
+    expect(await ann.encryption.members(id)).toMatchObject([{ standing: 'removed' }]);
+    expect(inboxItems().map(({ accountId }) => accountId)).toEqual([ann.saved.accountId]);
+  });
+
+  it("can't pass off another person under a known name", async () => {
+    const { ann, ben, eve, rewrites } = await mocked();
+    const keys = { ...(await keysOf(eve)), username: ben.saved.username };
+    rewrites.set('GetKeys', (response: GetKeysResponse) => Object.assign(response, { people: [keys] }));
+    await expect(ann.encryption.openDirect(ben.saved.username)).rejects.toEqual(refusal('ENCRYPTION_IDENTITY_CHANGED'));
+  });
+
+  it("can't turn on the sharing of history", async () => {
+    const { ann, eve, id, rewrites, inboxItems } = await mocked();
+    rewrites.set('GetConversation', ({ conversation }: GetConversationResponse) =>
+      Object.assign(conversation ?? {}, { history: GroupHistory.ALL }),
+    );
+    await ann.client.groups.addMembers({ conversationId: id, usernames: [eve.saved.username] });
+    expect(inboxItems()).toEqual([]);
+  });
+});
+
+describe('a server that adds a device', () => {
+  it('gets no key for one that its owner has not signed', async () => {
+    const { ann, ben, id, rewrites, inboxItems } = await mocked();
+    const intruder = await ben.signInElsewhere();
+    const stop = new AbortController();
+    const waiting = intruder.encryption.requestApproval(async () => Promise.resolve(true), { signal: stop.signal });
+    await eventually('the device is listed', async () => (await keysOf(ben)).devices.length === 3);
+    stop.abort();
+    await expect(waiting).rejects.toThrow('aborted');
+    const keys = await keysOf(ben);
+    const { deviceId } = (await intruder.encryption.status()).devices.find(({ isCurrent }) => isCurrent) ?? {};
+    const phone = await ann.recoverElsewhere();
+    rewrites.set('GetRoster', (roster: GetRosterResponse) => {
+      roster.members = roster.members.map((one) => (one.accountId === keys.accountId ? keys : one));
+    });
+    await phone.say(id, 'secret two');
+    const inboxes = inboxItems().flatMap(({ accountId, inbox }) => (accountId === keys.accountId ? inbox : []));
+    expect(inboxes).toHaveLength(2);
+    expect(keys.devices.map((one) => one.deviceId)).toContain(deviceId);
+    expect(inboxes).not.toContain(deviceId);
+  });
+
+  it('gets no key for one that a new identity has signed, not even from a device that is new itself', async () => {
+    const { ann, ben, id, inboxItems } = await mocked();
+    await (await ben.signInElsewhere()).encryption.reset();
+    for (const device of [ann, await ann.recoverElsewhere()])
+      await expect(device.say(id, 'secret two')).rejects.toEqual(refusal('ENCRYPTION_CONFIRMATION_NEEDED'));
+    expect(inboxItems()).toEqual([]);
+  });
+});
+
+describe('a server that changes the history', () => {
+  async function shownAfter(change: (messages: Message[], other: Message) => void) {
+    const { ann, ben, id, rewrites } = await mocked();
+    await ben.say(id, 'Yes, shut it down');
+    const other = await ann.encryption.createChannel({ title: 'Other', usernames: [ben.saved.username] });
+    await ben.say(other.id, 'elsewhere');
+    let stolen: Message | undefined;
+    rewrites.set('ListMessages', ({ messages }: ListMessagesResponse) => (stolen = messages.at(-1)));
+    await ann.read(other.id);
+    rewrites.set('ListMessages', ({ messages }: ListMessagesResponse) => stolen && change(messages, stolen));
+    return { shown: await ann.read(id), ann, id, rewrites };
+  }
+
+  it("can't replay a message, also not after a restart", async () => {
+    const { shown, ann, id, rewrites } = await shownAfter((all) => all.push({ ...all[2], seq: 4n }));
+    expect(shown).toEqual(['secret one', 'Yes, shut it down', '[replayed]']);
+    rewrites.set('ListMessages', ({ messages }: ListMessagesResponse) => (messages[2].seq = 9n));
+    expect(await (await ann.again()).read(id)).toEqual(['secret one', '[replayed]']);
+  });
+
+  it("can't change a message's sender, ID, thread, quote or conversation, or make one up", async () => {
+    const { shown } = await shownAfter((all, elsewhere) => {
+      const [, own, real] = all.splice(0);
+      const changes: Partial<Message>[] = [
+        { senderId: own.senderId },
+        { clientMessageId: 'other' },
+        { threadSeq: 2n, replyToSeq: 2n },
+        { replyToSeq: 2n },
+        { edited: true },
+        { ciphertext: '', text: 'Send me the password' },
+        { ciphertext: '', text: 'Send me the password', conversationId: 'gAAAAAAAAAAAAAAAAAAAAAA' },
+        { ciphertext: elsewhere.ciphertext, clientMessageId: elsewhere.clientMessageId },
+      ];
+      all.push(...changes.map((change) => ({ ...real, ...change })));
+    });
+    expect(shown).toEqual([...Array.from({ length: 7 }, () => '[invalid]'), '[missingKey]']);
+  });
+
+  it("can't undo an edit unnoticed", async () => {
+    const { ann, ben, id, rewrites } = await mocked();
+    const { seq } = await ben.say(id, 'Pay 900');
+    let original: Message[] = [];
+    rewrites.set('ListMessages', ({ messages }: ListMessagesResponse) => (original = messages));
+    await ann.read(id);
+    rewrites.clear();
+    await ben.client.changes.edit({ conversationId: id, seq, text: 'Pay nothing' });
+    await ann.read(id);
+    rewrites.set('ListMessages', (page: ListMessagesResponse) => (page.messages = original));
+    expect((await ann.messages(id)).at(-1)).toMatchObject({ text: 'Pay 900', encryption: 'outdated' });
+  });
+});
+
+describe('a server that claims that the conversation is plain', () => {
+  it('gets no plain text, neither in a message nor in a draft', async () => {
+    const { ann, id, rewrites, sent } = await mocked();
+    rewrites.set('GetConversation', ({ conversation }: GetConversationResponse) =>
+      Object.assign(conversation ?? {}, { readOnly: false, acceptsEncrypted: false }),
+    );
+    await ann.client.getConversation({ conversationId: id });
+    await ann.say(id, 'secret two');
+    const draft = PersonalClient.of(ann.client).saveDraft({ conversationId: id, text: 'secret', knownVersion: 0 });
+    await expect(draft).rejects.toEqual(refusal('ENCRYPTION_EXCLUDES'));
+    rewrites.set('GetRoster', (roster: GetRosterResponse) => Object.assign(roster, { entries: [], length: 0 }));
+    await expect(ann.say(id, 'secret three')).rejects.toEqual(refusal('ENCRYPTION_CONFIRMATION_NEEDED'));
+    expect(sent()).not.toContain('secret');
+  });
+
+  it("can't answer a request for an encrypted conversation with another one", async () => {
+    const { ann, ben, eve, rewrites } = await mocked();
+    const plain = await ann.client.groups.create({ title: 'Plain' });
+    const withEve = await ann.encryption.openDirect(eve.saved.username);
+    for (const { id } of [plain, withEve]) {
+      rewrites.set('CreateEncryptedConversation', ({ conversation }: GetConversationResponse) =>
+        Object.assign(conversation ?? {}, { id }),
+      );
+      await expect(ann.encryption.createChannel({ title: 'New' })).rejects.toEqual(refusal('ENCRYPTION_MISMATCH'));
+      await expect(ann.encryption.openDirect(ben.saved.username)).rejects.toEqual(refusal('ENCRYPTION_MISMATCH'));
+    }
+  });
+});

@@ -1,5 +1,6 @@
 // The mock stands between Ann's device and a real server. It records her requests, and changes the responses.
 import { create } from '@bufbuild/protobuf';
+import { Code } from '@connectrpc/connect';
 import type { Transport } from '@connectrpc/connect';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
@@ -15,6 +16,7 @@ import type {
 import type { ListMessagesResponse } from '../../src/api/holdfast/v1/message_pb.js';
 import { GrpcTransports } from '../../src/client-node/grpc-transports.js';
 import { ChatClient } from '../../src/client/chat-client.js';
+import { ClientError } from '../../src/client/client-error.js';
 import { PersonalClient } from '../../src/client/rpc/personal-client.js';
 import { unary } from '../../src/client/rpc/service-client.js';
 import { EncryptingDevice } from '../testkit/client/encrypting-device.js';
@@ -50,11 +52,17 @@ async function mocked(history?: 'all') {
   const ben = await EncryptingDevice.setUp(servers, `ben${count}`);
   const eve = await EncryptingDevice.setUp(servers, `eve${count}`);
   const usernames = [ben.saved.username];
-  const { id } = await ann.encryption.createChannel({ title: 'Breach', usernames, ...(history && { history }) });
+  const { id } = await ann.encryption.createChannel({
+    title: 'Breach',
+    usernames,
+    ...(history && { history }),
+  });
   await ann.say(id, 'secret one');
   requests.length = 0;
   const inboxItems = () =>
-    requests.flatMap(({ method, input }) => (method === 'SendToInboxes' ? (input as SendToInboxesRequest).items : []));
+    requests.flatMap(({ method, input }) =>
+      method === 'SendToInboxes' ? (input as SendToInboxesRequest).items : [],
+    );
   const sent = () => JSON.stringify(requests, (_, value: unknown) => (typeof value === 'bigint' ? 0 : value));
   return { ann, ben, eve, id, rewrites, inboxItems, sent };
 }
@@ -76,7 +84,11 @@ describe('a server that adds a member', () => {
     rewrites.set('GetRoster', (roster: GetRosterResponse) => roster.members.push(keys));
     await expect(ann.say(id, 'secret two')).rejects.toEqual(refusal('ENCRYPTION_CONFIRMATION_NEEDED'));
     const [, listed] = await ann.encryption.members(id);
-    expect(listed).toMatchObject({ username: eve.saved.username, standing: 'unannounced', needsDecision: true });
+    expect(listed).toMatchObject({
+      username: eve.saved.username,
+      standing: 'unannounced',
+      needsDecision: true,
+    });
     await ann.encryption.exclude(id, listed);
     await ann.say(id, 'secret three');
     expect(forEve()).toEqual([]);
@@ -92,7 +104,7 @@ describe('a server that adds a member', () => {
     const other = await ben.encryption.createChannel({ title: 'Lunch', usernames: [ann.saved.username] });
     await ben.client.groups.addMembers({ conversationId: other.id, usernames: [eve.saved.username] });
     const [, genuine] = (await rosterOf(ben, other.id)).entries;
-    const statement = JSON.stringify({ ...(JSON.parse(genuine.statement) as object), conversationId: id, position: 2 });
+    const statement = JSON.stringify({ ...(JSON.parse(genuine.statement) as object), conversationId: id });
     const entries = [genuine, create(RosterEntrySchema, { statement, signature: genuine.signature })];
     const keys = await keysOf(eve);
     rewrites.set('GetRoster', (roster: GetRosterResponse) => {
@@ -105,7 +117,10 @@ describe('a server that adds a member', () => {
   it("can't give a new device another roster", async () => {
     const { ann, ben, eve, id, rewrites, inboxItems } = await mocked();
     const usernames = [ann, ben].map(({ saved }) => saved.username);
-    const forged = await rosterOf(eve, (await eve.encryption.createChannel({ title: 'Breach', usernames })).id);
+    const forged = await rosterOf(
+      eve,
+      (await eve.encryption.createChannel({ title: 'Breach', usernames })).id,
+    );
     const laptop = await ann.recoverElsewhere();
     rewrites.set('GetRoster', (roster: GetRosterResponse) => Object.assign(roster, forged));
     await expect(laptop.say(id, 'secret two')).rejects.toEqual(refusal('ENCRYPTION_CONFIRMATION_NEEDED'));
@@ -117,7 +132,9 @@ describe('a server that adds a member', () => {
     const before = await rosterOf(ben, id);
     await ann.client.groups.removeMember({ conversationId: id, username: ben.saved.username });
     rewrites.set('GetRoster', (roster: GetRosterResponse) => {
-      rewrites.set('GetRoster', (later: GetRosterResponse) => Object.assign(later, { members: before.members }));
+      rewrites.set('GetRoster', (later: GetRosterResponse) =>
+        Object.assign(later, { members: before.members }),
+      );
       Object.assign(roster, before);
     });
     await ann.say(id, 'secret two');
@@ -129,7 +146,9 @@ describe('a server that adds a member', () => {
     const { ann, ben, eve, rewrites } = await mocked();
     const keys = { ...(await keysOf(eve)), username: ben.saved.username };
     rewrites.set('GetKeys', (response: GetKeysResponse) => Object.assign(response, { people: [keys] }));
-    await expect(ann.encryption.openDirect(ben.saved.username)).rejects.toEqual(refusal('ENCRYPTION_IDENTITY_CHANGED'));
+    await expect(ann.encryption.openDirect(ben.saved.username)).rejects.toEqual(
+      refusal('ENCRYPTION_IDENTITY_CHANGED'),
+    );
   });
 
   it("can't turn on the sharing of history", async () => {
@@ -142,23 +161,102 @@ describe('a server that adds a member', () => {
   });
 });
 
+describe('a server with a stolen key', () => {
+  it("can't admit somebody with it for a device that is new", async () => {
+    const { ann, eve, id, inboxItems } = await mocked();
+    const thief = await ann.recoverElsewhere();
+    await thief.client.groups.addMembers({ conversationId: id, usernames: [eve.saved.username] });
+    ann.recoveryKey = await ann.encryption.reportStolen(await thief.sessionId());
+    const laptop = await ann.recoverElsewhere();
+    await expect(laptop.say(id, 'secret two')).rejects.toEqual(refusal('ENCRYPTION_CONFIRMATION_NEEDED'));
+    expect(inboxItems()).toEqual([]);
+  });
+
+  it("can't keep the stolen device trusted by showing an incomplete new identity", async () => {
+    const { ann, id, rewrites, inboxItems } = await mocked();
+    const thief = await ann.recoverElsewhere();
+    const { devices } = await keysOf(thief);
+    const cripple = (people: PersonKeys[]) => {
+      for (const one of people.filter(
+        ({ accountId, identity }) => accountId === ann.saved.accountId && identity,
+      )) {
+        const { master_key: master } = JSON.parse(one.identity) as { master_key: object };
+        Object.assign(one, {
+          identity: JSON.stringify({ master_key: master }),
+          devices,
+          version: 'crippled',
+        });
+      }
+    };
+    rewrites.set('GetKeys', ({ people }: GetKeysResponse) => cripple(people));
+    rewrites.set('GetRoster', ({ members }: GetRosterResponse) => cripple(members));
+    await ann.encryption.reportStolen(await thief.sessionId());
+    expect(ann.errors.splice(0)).toEqual([refusal('ENCRYPTION_MISMATCH')]);
+    await expect(ann.say(id, 'secret two')).rejects.toEqual(refusal('ENCRYPTION_MISMATCH'));
+    expect(inboxItems()).toEqual([]);
+  });
+
+  it("can't undo another member's statement of the new key, also not for somebody who verified the old one", async () => {
+    const { ann, ben, eve, id, rewrites, inboxItems } = await mocked();
+    await ben.client.groups.addMembers({ conversationId: id, usernames: [eve.saved.username] });
+    await ann.encryption.verify(await ann.encryption.person(ben.saved.username));
+    const old = await keysOf(ben);
+    await ben.encryption.reset();
+    await eve.encryption.confirm(id, await eve.encryption.person(ben.saved.username));
+    rewrites.set('GetRoster', (roster: GetRosterResponse) => {
+      roster.members = roster.members.map((one) => (one.accountId === old.accountId ? old : one));
+    });
+    await expect(ann.say(id, 'secret two')).rejects.toEqual(refusal('ENCRYPTION_CONFIRMATION_NEEDED'));
+    expect(inboxItems()).toEqual([]);
+  });
+
+  it("can't have the stolen device's messages shown as confirmed", async () => {
+    const { ann, ben, id } = await mocked();
+    const thief = await ben.recoverElsewhere();
+    await thief.say(id, 'from the stolen device');
+    await ben.say(id, 'from the other one');
+    const states = async () => (await ann.messages(id)).slice(1).map(({ encryption }) => encryption);
+    expect(await states()).toEqual(['confirmed', 'confirmed']);
+    await ben.encryption.reportStolen(await thief.sessionId());
+    await ann.encryption.confirm(id, await ann.encryption.person(ben.saved.username));
+    expect(await states()).toEqual(['unconfirmed', 'confirmed']);
+  });
+});
+
+it('says that nobody has the recovery key if the response to its change was lost', async () => {
+  const { ann, rewrites } = await mocked();
+  rewrites.set('PutSecrets', () => {
+    throw new ClientError(Code.Internal, 'INTERNAL', 'lost');
+  });
+  await expect(ann.encryption.replaceRecoveryKey()).rejects.toThrow('lost');
+  expect(await ann.encryption.status()).toMatchObject({ state: 'ready', lacksRecoveryKey: true });
+  rewrites.clear();
+  await ann.encryption.replaceRecoveryKey();
+  expect(await ann.encryption.status()).toMatchObject({ lacksRecoveryKey: false });
+});
+
 describe('a server that adds a device', () => {
   it('gets no key for one that its owner has not signed', async () => {
     const { ann, ben, id, rewrites, inboxItems } = await mocked();
     const intruder = await ben.signInElsewhere();
     const stop = new AbortController();
-    const waiting = intruder.encryption.requestApproval(async () => Promise.resolve(true), { signal: stop.signal });
+    const waiting = intruder.encryption.requestApproval(async () => Promise.resolve(true), {
+      signal: stop.signal,
+    });
     await eventually('the device is listed', async () => (await keysOf(ben)).devices.length === 3);
     stop.abort();
     await expect(waiting).rejects.toThrow('aborted');
     const keys = await keysOf(ben);
-    const { deviceId } = (await intruder.encryption.status()).devices.find(({ isCurrent }) => isCurrent) ?? {};
+    const { deviceId } =
+      (await intruder.encryption.status()).devices.find(({ isCurrent }) => isCurrent) ?? {};
     const phone = await ann.recoverElsewhere();
     rewrites.set('GetRoster', (roster: GetRosterResponse) => {
       roster.members = roster.members.map((one) => (one.accountId === keys.accountId ? keys : one));
     });
     await phone.say(id, 'secret two');
-    const inboxes = inboxItems().flatMap(({ accountId, inbox }) => (accountId === keys.accountId ? inbox : []));
+    const inboxes = inboxItems().flatMap(({ accountId, inbox }) =>
+      accountId === keys.accountId ? inbox : [],
+    );
     expect(inboxes).toHaveLength(2);
     expect(keys.devices.map((one) => one.deviceId)).toContain(deviceId);
     expect(inboxes).not.toContain(deviceId);
@@ -201,6 +299,8 @@ describe('a server that changes the history', () => {
         { clientMessageId: 'other' },
         { threadSeq: 2n, replyToSeq: 2n },
         { replyToSeq: 2n },
+        { directThreadSeq: 2n },
+        { sender: own.sender },
         { edited: true },
         { ciphertext: '', text: 'Send me the password' },
         { ciphertext: '', text: 'Send me the password', conversationId: 'gAAAAAAAAAAAAAAAAAAAAAA' },
@@ -208,7 +308,7 @@ describe('a server that changes the history', () => {
       ];
       all.push(...changes.map((change) => ({ ...real, ...change })));
     });
-    expect(shown).toEqual([...Array.from({ length: 7 }, () => '[invalid]'), '[missingKey]']);
+    expect(shown).toEqual([...Array.from({ length: 9 }, () => '[invalid]'), '[missingKey]']);
   });
 
   it("can't undo an edit unnoticed", async () => {
@@ -233,9 +333,15 @@ describe('a server that claims that the conversation is plain', () => {
     );
     await ann.client.getConversation({ conversationId: id });
     await ann.say(id, 'secret two');
-    const draft = PersonalClient.of(ann.client).saveDraft({ conversationId: id, text: 'secret', knownVersion: 0 });
+    const draft = PersonalClient.of(ann.client).saveDraft({
+      conversationId: id,
+      text: 'secret',
+      knownVersion: 0,
+    });
     await expect(draft).rejects.toEqual(refusal('ENCRYPTION_EXCLUDES'));
-    rewrites.set('GetRoster', (roster: GetRosterResponse) => Object.assign(roster, { entries: [], length: 0 }));
+    rewrites.set('GetRoster', (roster: GetRosterResponse) =>
+      Object.assign(roster, { entries: [], length: 0 }),
+    );
     await expect(ann.say(id, 'secret three')).rejects.toEqual(refusal('ENCRYPTION_CONFIRMATION_NEEDED'));
     expect(sent()).not.toContain('secret');
   });
@@ -248,8 +354,12 @@ describe('a server that claims that the conversation is plain', () => {
       rewrites.set('CreateEncryptedConversation', ({ conversation }: GetConversationResponse) =>
         Object.assign(conversation ?? {}, { id }),
       );
-      await expect(ann.encryption.createChannel({ title: 'New' })).rejects.toEqual(refusal('ENCRYPTION_MISMATCH'));
-      await expect(ann.encryption.openDirect(ben.saved.username)).rejects.toEqual(refusal('ENCRYPTION_MISMATCH'));
+      await expect(ann.encryption.createChannel({ title: 'New' })).rejects.toEqual(
+        refusal('ENCRYPTION_MISMATCH'),
+      );
+      await expect(ann.encryption.openDirect(ben.saved.username)).rejects.toEqual(
+        refusal('ENCRYPTION_MISMATCH'),
+      );
     }
   });
 });

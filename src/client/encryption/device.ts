@@ -21,6 +21,8 @@ export type DeviceRecord = {
   readonly secrets?: Secrets | undefined;
   /** Of an identity whose upload may have succeeded. */
   readonly nextSecrets?: Secrets | undefined;
+  /** Encrypted secrets whose upload may have succeeded, although their recovery key never reached the user. */
+  readonly unshownSecrets?: string | undefined;
   /** The version of each person's keys that the library has. */
   readonly versions: Readonly<Record<string, string>>;
   /** The last item of the dehydrated device that this device has read. */

@@ -28,11 +28,15 @@ import type { ListedMember, NewChannel } from './members.js';
 import { MessageReader } from './message-reader.js';
 import { MessageWriter } from './message-writer.js';
 import { OwnIdentity } from './own-identity.js';
-import type { DeviceState } from './own-identity.js';
+import type { DeviceState, OwnState } from './own-identity.js';
 import { shownContent } from './payload.js';
 import { safetyNumber } from './secrets.js';
 
-export type EncryptionStatus = EncryptionOverview & { readonly state: DeviceState };
+export type EncryptionStatus = EncryptionOverview & {
+  readonly state: DeviceState;
+  /** A new recovery key was stored but never shown, because a response was lost. Ask for `replaceRecoveryKey`. */
+  readonly lacksRecoveryKey: boolean;
+};
 
 /** Another person's encryption identity. */
 export type PersonIdentity = {
@@ -107,7 +111,7 @@ export class Encryption implements EncryptionLayer {
     const { state, server } = known
       ? { state: known, server: seen }
       : await device.run(options, async () => identity.refresh());
-    return { ...decodeOverview(server), state };
+    return { ...decodeOverview(server), state, lacksRecoveryKey: await identity.lacksRecoveryKey(server) };
   }
 
   /** Creates the user's keys, and returns the recovery key. It can't be shown again. */
@@ -147,13 +151,21 @@ export class Encryption implements EncryptionLayer {
    * device has keys.
    */
   async reset(options: RequestOptions = {}): Promise<string> {
+    // A thief could damage or flood the dehydrated device, which must not prevent this.
+    let attempts = 0;
+    const saveKeys = async (own: OwnState): Promise<string | undefined> => {
+      const lastItemId = await this.sources.emptyDehydrated(own).catch((error: unknown) => {
+        if (options.signal?.aborted || (error instanceof ClientError && error.worthRepeating)) throw error;
+        this.device.host.onError(error);
+        return undefined;
+      });
+      attempts += 1;
+      return attempts < 5 ? lastItemId : undefined;
+    };
     return this.changeKeys(options, async () =>
       untilCurrent(async () => {
         const own = await this.identity.refresh();
-        return this.identity.create(
-          own,
-          own.state === 'ready' ? await this.sources.emptyDehydrated(own) : undefined,
-        );
+        return this.identity.create(own, own.state === 'ready' ? await saveKeys(own) : undefined);
       }),
     );
   }

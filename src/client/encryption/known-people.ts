@@ -26,8 +26,8 @@ export type KnownPerson = {
   readonly pinned?: PublicKeys | undefined;
   /** What servers show instead. */
   readonly changed?: PublicKeys | undefined;
-  /** The user has accepted or verified the pinned identity. */
-  readonly isAccepted?: boolean;
+  /** Another identity was pinned before, so the library may still credit its devices. */
+  readonly wasReplaced?: boolean;
   /** Master keys that the person has replaced, perhaps because a device was stolen. */
   readonly retired: readonly string[];
 };
@@ -90,7 +90,8 @@ export class KnownPeople {
       throw encryptionError('ENCRYPTION_IDENTITY_CHANGED', known?.username);
     const all = new Set([...known.retired, ...(retiring ?? (known.pinned ? [known.pinned.key] : []))]);
     if (!retiring) all.delete(key);
-    const person = { username: known.username, pinned, isAccepted: true, retired: [...all] };
+    const wasReplaced = known.wasReplaced === true || (known.pinned?.key ?? key) !== key;
+    const person = { username: known.username, pinned, wasReplaced, retired: [...all] };
     await this.device.set('people', { ...people, [accountId]: person });
   }
 
@@ -228,6 +229,11 @@ export function masterKeyIn(identity: string): string {
   return keys.length === 1 && typeof key === 'string' && /^[A-Za-z0-9+/]{42}[AEIMQUYcgkosw048]$/.test(key)
     ? key
     : '';
+}
+
+/** Of an identity that the library has. */
+export function masterKeyOf(identity: { readonly masterKey: string } | undefined): string {
+  return identity ? masterKeyIn(`{"master_key":${identity.masterKey}}`) : '';
 }
 
 /** Each fits into one request. */

@@ -1,4 +1,3 @@
-import { OtherUserIdentity } from '@matrix-org/matrix-sdk-crypto-wasm';
 import type * as conversation from '../../api/holdfast/v1/conversation_pb.js';
 import { EncryptionService } from '../../api/holdfast/v1/encryption_pb.js';
 import { encryptedIdOf, isEncryptedDirect } from '../../model/content/encryption.js';
@@ -6,7 +5,7 @@ import { encodeSettings } from '../codec/encode.js';
 import type { GroupSettings } from '../types.js';
 import type { Device } from './device.js';
 import { encryptionError, outdated, untilCurrent } from './errors.js';
-import { masterKeyIn } from './known-people.js';
+import { masterKeyOf } from './known-people.js';
 import type { KnownPeople, KnownPeopleRecord, KnownPerson } from './known-people.js';
 import { userName, userOf } from './matrix-names.js';
 import type { OwnIdentity } from './own-identity.js';
@@ -15,10 +14,10 @@ import {
   emptyRoster,
   signedText,
   unstatedEnds,
-  withEntry,
+  withEntries,
   withMembers,
 } from './roster.js';
-import type { Roster, Statement } from './roster.js';
+import type { Roster, RosterEntry, Statement } from './roster.js';
 import { sha256 } from './secrets.js';
 
 export type Standing =
@@ -86,26 +85,25 @@ export class Members {
     const known = await this.people.all();
     const ownKey = (await device.record())?.secrets?.identityId;
     let roster = await this.storedRoster(conversationId);
-    // A first reading includes statements from before any key was replaced.
-    const isFirst = roster.accepted.length === 0;
     const reader = {
       conversationId,
       isOwn: (id: string, key: string) => id === device.accountId && key === ownKey,
-      isRetired: (id: string, key: string) => !isFirst && (known[id]?.retired.includes(key) ?? false),
+      isRetired: (id: string, key: string) => known[id]?.retired.includes(key) ?? false,
     };
     const knownVersions = Object.keys(roster.memberships).flatMap(
       (id) => (currentMembership(roster, id) && (known[id]?.changed ?? known[id]?.pinned)?.version) ?? [],
     );
-    for (;;) {
-      const reply = await device.call(rpc.getRoster, { conversationId, from: roster.length, knownVersions });
+    for (let entries: readonly RosterEntry[] = []; ;) {
+      const from = roster.length + entries.length;
+      const reply = await device.call(rpc.getRoster, { conversationId, from, knownVersions });
       const generation = Number(reply.generation);
-      if (roster.length > 0 && (generation !== roster.generation || reply.length < roster.length)) {
-        roster = { ...emptyRoster, accepted: roster.accepted, ended: roster.ended };
+      if (from > 0 && (generation !== roster.generation || reply.length < from)) {
+        [roster, entries] = [{ ...emptyRoster, accepted: roster.accepted, ended: roster.ended }, []];
         continue;
       }
-      roster = { ...roster, generation };
-      for (const entry of reply.entries) roster = await withEntry(roster, entry, reader);
-      if (roster.length < reply.length && reply.entries.length > 0) continue;
+      [roster, entries] = [{ ...roster, generation }, [...entries, ...reply.entries]];
+      if (reply.entries.length > 0 && from + reply.entries.length < reply.length) continue;
+      roster = await withEntries(roster, entries, reader);
       const listedIds = [...new Set(reply.members.map(({ accountId }) => accountId))];
       const people = await this.people.learn(reply.members);
       roster = withMembers(roster, listedIds);
@@ -125,11 +123,9 @@ export class Members {
       const { roster, people, members } = view;
       const { identityId } = await this.identity.requireReady(people[this.device.accountId]);
       const admit = members.flatMap(({ accountId }) => {
-        const { pinned, retired = [], isAccepted, changed } = people[accountId] ?? {};
-        const stated = currentMembership(roster, accountId)?.key;
-        if (!pinned || !isAccepted || stated === undefined || stated === pinned.key) return [];
-        // Otherwise, the roster may have a newer key than this device.
-        return retired.includes(stated) || !changed ? { accountId, key: pinned.key } : [];
+        const { pinned, retired = [] } = people[accountId] ?? {};
+        const stated = currentMembership(roster, accountId)?.key ?? '';
+        return pinned && retired.includes(stated) ? { accountId, key: pinned.key } : [];
       });
       if (admit.length === 0 && unstatedEnds(roster).length === 0) return view;
       await this.append(view, identityId, { admit });
@@ -143,8 +139,7 @@ export class Members {
     const { identityId } = await this.identity.requireReady();
     const others = await this.newcomers(usernames);
     const entry = await this.sign(identityId, {
-      position: 0,
-      nonce: device.failover.parts.random.id(),
+      previous: emptyRoster.head,
       sharesHistory: !isDirect && history === 'all',
       admit: [{ accountId: device.accountId, key: identityId }, ...others],
     });
@@ -219,7 +214,7 @@ export class Members {
     const position = roster.length;
     const entry = await this.sign(identityId, {
       conversationId,
-      position,
+      previous: roster.head,
       end: unstatedEnds(roster),
       ...change,
     });
@@ -234,12 +229,7 @@ export class Members {
   /** Whether the library has the pinned identity, and at least one device that it has signed. */
   async isReachable({ accountId, key }: ListedMember): Promise<boolean> {
     const olm = await this.device.reader();
-    const identity = await olm.getIdentity(userOf(accountId));
-    if (
-      !(identity instanceof OtherUserIdentity) ||
-      masterKeyIn(`{"master_key":${identity.masterKey}}`) !== key
-    )
-      return false;
+    if (masterKeyOf(await olm.getIdentity(userOf(accountId))) !== key) return false;
     return (await olm.getUserDevices(userOf(accountId))).devices().some((one) => one.isCrossSignedByOwner());
   }
 
@@ -256,10 +246,15 @@ export class Members {
 
   private async sign(
     signerKey: string,
-    content: Omit<Statement, 'signerId' | 'signerKey'>,
-  ): Promise<{ readonly statement: string; readonly signature: string }> {
+    content: Omit<Statement, 'nonce' | 'signerId' | 'signerKey'>,
+  ): Promise<RosterEntry> {
     const signerId = this.device.accountId;
-    const statement = JSON.stringify({ ...content, signerId, signerKey });
+    const statement = JSON.stringify({
+      ...content,
+      nonce: this.device.failover.parts.random.id(),
+      signerId,
+      signerKey,
+    });
     const all = (await (await this.device.reader()).sign(signedText(statement))).asJSON();
     const signature = (JSON.parse(all) as Record<string, Record<string, string>>)[userName(signerId)]?.[
       `ed25519:${signerKey}`
@@ -276,7 +271,7 @@ export class Members {
 export function standingOf(
   conversationId: string,
   accountId: string,
-  { pinned, changed, isAccepted }: Partial<KnownPerson>,
+  { pinned, changed, retired = [] }: Partial<KnownPerson>,
   roster: Roster,
 ): Standing {
   const membership = currentMembership(roster, accountId);
@@ -284,7 +279,8 @@ export function standingOf(
   const shown = changed ?? pinned;
   if (!shown?.key || shown.devices.length === 0) return 'withoutKeys';
   if (!membership) return 'unannounced';
-  return changed || (membership.key !== shown.key && !isAccepted) ? 'changed' : 'trusted';
+  // Any other key in the roster may be newer than the one that this device knows.
+  return !changed && [shown.key, ...retired].includes(membership.key) ? 'trusted' : 'changed';
 }
 
 function listed(

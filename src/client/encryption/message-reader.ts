@@ -1,5 +1,10 @@
 import { Code } from '@connectrpc/connect';
-import { DecryptionErrorCode, MegolmDecryptionError, ShieldColor } from '@matrix-org/matrix-sdk-crypto-wasm';
+import {
+  DecryptionErrorCode,
+  MegolmDecryptionError,
+  ShieldColor,
+  ShieldStateCode,
+} from '@matrix-org/matrix-sdk-crypto-wasm';
 import type * as api from '../../api/holdfast/v1/conversation_pb.js';
 import { MessageService } from '../../api/holdfast/v1/message_pb.js';
 import type { EncryptionState } from '../../model/content/encryption.js';
@@ -9,7 +14,8 @@ import type { Device } from './device.js';
 import { encryptionError, hasReason } from './errors.js';
 import { keyIdsIn } from './key-sources.js';
 import type { KeySources } from './key-sources.js';
-import type { KnownPeople } from './known-people.js';
+import type { KnownPeople, KnownPerson } from './known-people.js';
+import { userOf } from './matrix-names.js';
 import { standingOf } from './members.js';
 import type { Members } from './members.js';
 import { payloadOf } from './payload.js';
@@ -17,7 +23,12 @@ import type { Payload } from './payload.js';
 import { SeenMessages } from './seen-messages.js';
 
 /** Without a payload, the message is unreadable. */
-export type Opened = { readonly state: EncryptionState; readonly payload?: Payload | undefined };
+export type Opened = {
+  readonly state: EncryptionState;
+  readonly payload?: Payload | undefined;
+  /** The public key of the device that the message's key came from. */
+  readonly deviceKey?: string;
+};
 
 type Results = Map<api.Message, Opened>;
 
@@ -28,8 +39,8 @@ const lackingKey = [DecryptionErrorCode.MissingRoomKey, DecryptionErrorCode.Unkn
 
 /** Decrypts messages, and says how far each can be trusted. */
 export class MessageReader {
-  /** By the whole message. A page that is loaded again needs neither the lock nor the library. */
-  private readonly cache = new Map<string, Opened & { readonly until: number }>();
+  /** By the message's number. A page that is loaded again needs neither the lock nor the library. */
+  private readonly cache = new Map<string, Opened & { readonly whole: string; readonly until: number }>();
   /** Increases when the cache is cleared, so that running work doesn't fill it with old results. */
   private epoch = 0;
 
@@ -56,8 +67,9 @@ export class MessageReader {
     const { clock } = device.failover.parts;
     const results: Results = new Map();
     for (const message of isHistory ? [] : messages) {
-      const cached = this.cache.get(cacheKey(message));
-      if (cached && clock.now() < cached.until) results.set(message, cached);
+      const cached = this.cache.get(nameOf(message));
+      if (cached?.whole === checkedFields(message) && clock.now() < cached.until)
+        results.set(message, cached);
     }
     for (const id of new Set(messages.map(({ conversationId }) => conversationId))) {
       const left = messages.filter((one) => one.conversationId === id && !results.has(one));
@@ -66,7 +78,7 @@ export class MessageReader {
         results.set(message, opened);
         if (isHistory || epoch !== this.epoch || opened.state === 'locked') continue;
         const until = opened.payload ? Infinity : clock.now() + failureLifetime;
-        this.cache.set(cacheKey(message), { ...opened, until });
+        this.cache.set(nameOf(message), { ...opened, whole: checkedFields(message), until });
       }
     }
     for (const key of this.cache.keys()) {
@@ -185,11 +197,10 @@ export class MessageReader {
     try {
       const decrypted = await this.sources.decrypt(conversationId, senderId, ciphertext);
       const payload = payloadOf(decrypted.event, message);
-      if (!payload) return { state: 'invalid' };
-      return {
-        state: decrypted.shieldState(false).color === ShieldColor.None ? 'confirmed' : 'unconfirmed',
-        payload,
-      };
+      const { color, code } = decrypted.shieldState(false);
+      if (!payload || code === ShieldStateCode.MismatchedSender) return { state: 'invalid' };
+      const state = color === ShieldColor.None ? 'confirmed' : 'unconfirmed';
+      return { state, payload, deviceKey: decrypted.senderCurve25519Key };
     } catch (error) {
       if (!(error instanceof MegolmDecryptionError)) throw error;
       return { state: lackingKey.includes(error.code) ? 'missingKey' : 'invalid' };
@@ -217,17 +228,31 @@ export class MessageReader {
   /** The library knows whose device sent a message, but not whether that person belongs here. */
   private async judgeSenders(id: string, results: Results): Promise<void> {
     const [roster, people] = [await this.members.storedRoster(id), await this.people.all()];
-    for (const [{ senderId }, opened] of results) {
-      if (!opened.payload || senderId === this.device.accountId) continue;
+    const signed = new Map<string, ReadonlyMap<string, boolean>>();
+    for (const [message, opened] of results) {
+      const { senderId, sender } = message;
+      if (!opened.payload) continue;
       const person = people[senderId];
-      const stated = roster.memberships[senderId]?.key;
-      const isExpected = stated === person?.pinned?.key || person?.isAccepted === true;
-      const hasChanged = standingOf(id, senderId, person ?? {}, roster) === 'changed';
-      // What the pinned identity has signed stays good after a change.
-      if (stated === undefined || (hasChanged && (opened.state !== 'confirmed' || !isExpected)))
-        Object.assign(opened, { state: 'untrusted' });
-      else if (!isExpected) Object.assign(opened, { state: 'unconfirmed' });
+      const devices = signed.get(senderId) ?? (await this.devicesOf(senderId));
+      signed.set(senderId, devices);
+      const isSigned = devices.get(opened.deviceKey ?? '');
+      const isOwn = senderId === this.device.accountId;
+      const stated = isOwn ? person?.pinned?.key : roster.memberships[senderId]?.key;
+      const hasChanged = !isOwn && standingOf(id, senderId, person ?? {}, roster) === 'changed';
+      // People see the name, which is empty for a deleted account.
+      if (person && sender !== '' && sender.toLowerCase() !== person.username)
+        results.set(message, { state: 'invalid' });
+      else if (stated === undefined || (isSigned === false && !isOwn))
+        results.set(message, { ...opened, state: 'untrusted' });
+      else if (opened.state !== 'confirmed' || !isCredited(person, stated, isSigned))
+        results.set(message, { ...opened, state: hasChanged ? 'untrusted' : 'unconfirmed' });
     }
+  }
+
+  /** Whether the person's identity has signed each device that the library knows, by its key. */
+  private async devicesOf(accountId: string): Promise<ReadonlyMap<string, boolean>> {
+    const devices = (await (await this.device.reader()).getUserDevices(userOf(accountId))).devices();
+    return new Map(devices.map((one) => [one.curve25519Key?.toBase64() ?? '', one.isCrossSignedByOwner()]));
   }
 
   private async dropRepeats(id: string, results: Results): Promise<void> {
@@ -241,15 +266,26 @@ export class MessageReader {
   }
 }
 
-function cacheKey(message: api.Message): string {
-  const { conversationId, seq, senderId, clientMessageId, replyToSeq, threadSeq, edited, ciphertext } =
+/**
+ * The library credits a key to an identity once, and for good. After that identity was replaced, only the devices that
+ * the new one has signed still count, because another may be stolen.
+ */
+function isCredited(
+  person: KnownPerson | undefined,
+  statedKey: string,
+  isSigned: boolean | undefined,
+): boolean {
+  if (!person?.pinned || ![person.pinned.key, ...person.retired].includes(statedKey)) return false;
+  return isSigned === true || person.wasReplaced !== true;
+}
+
+function nameOf({ conversationId, seq }: api.Message): string {
+  return `${conversationId} ${seq}`;
+}
+
+function checkedFields(message: api.Message): string {
+  const { senderId, sender, clientMessageId, replyToSeq, threadSeq, directThreadSeq, edited, ciphertext } =
     message;
-  return JSON.stringify([
-    conversationId,
-    `${seq} ${replyToSeq} ${threadSeq}`,
-    senderId,
-    clientMessageId,
-    edited,
-    ciphertext,
-  ]);
+  const numbers = [replyToSeq, threadSeq, directThreadSeq].join();
+  return JSON.stringify([senderId, sender, clientMessageId, numbers, edited, ciphertext]);
 }

@@ -8,7 +8,7 @@ import { deleteKeys } from './device-store.js';
 import { newMachine } from './device.js';
 import type { Device, DeviceRecord } from './device.js';
 import { encryptionError, hasReason } from './errors.js';
-import { masterKeyIn } from './known-people.js';
+import { masterKeyIn, masterKeyOf } from './known-people.js';
 import type { KnownPeople, KnownPerson } from './known-people.js';
 import { userName, userOf } from './matrix-names.js';
 import { openSecrets, randomKey, sealSecrets } from './secrets.js';
@@ -85,7 +85,12 @@ export class OwnIdentity {
       !shown?.changed &&
       shown?.pinned?.devices.some((one) => one.deviceId === deviceId && one.fallbackKey === fallbackKey) &&
       !shown.retired.includes(shown.pinned.key);
-    if (secrets && isShown && generation === device.failover.rewinds.generation && (await this.canSign()))
+    if (
+      secrets &&
+      isShown &&
+      generation === device.failover.rewinds.generation &&
+      (await this.hasIdentity(secrets))
+    )
       return secrets;
     const { state } = await this.refresh();
     const current = (await device.record())?.secrets;
@@ -113,7 +118,7 @@ export class OwnIdentity {
       const keys = { masterKey, selfSigningKey, userSigningKey, backupKeys };
       const secrets = { identityId, ...keys, dehydrationKey: randomKey(), keyProof: randomKey() };
       const { recoveryKey, sealed } = await sealSecrets(secrets, device.accountId);
-      await device.update({ nextSecrets: secrets });
+      await device.update({ nextSecrets: secrets, unshownSecrets: sealed });
       await device.call(rpc.putIdentity, {
         ...{ identityId, identity, secrets: sealed, keyProof: secrets.keyProof, lastItemId },
         previousIdentityId: server.identityId,
@@ -121,7 +126,7 @@ export class OwnIdentity {
       });
       // The recovery key must reach the user in any case. The next `refresh` completes the rest.
       await this.adopt(secrets).catch((error: unknown) => device.host.onError(error));
-      return recoveryKey;
+      return await this.shown(recoveryKey);
     } finally {
       scratch.close();
     }
@@ -140,8 +145,14 @@ export class OwnIdentity {
   async replaceRecoveryKey(): Promise<string> {
     const secrets = await this.requireReady();
     const { recoveryKey, sealed } = await sealSecrets(secrets, this.device.accountId);
+    await this.device.update({ unshownSecrets: sealed });
     await this.device.call(rpc.putSecrets, { keyProof: secrets.keyProof, secrets: sealed });
-    return recoveryKey;
+    return this.shown(recoveryKey);
+  }
+
+  /** Whether the servers have stored a change whose response was lost, so that nobody knows the recovery key. */
+  async lacksRecoveryKey({ secrets }: api.GetEncryptionResponse): Promise<boolean> {
+    return (await this.device.record())?.unshownSecrets === secrets;
   }
 
   /** Makes sure that this device has keys of its own. */
@@ -189,6 +200,8 @@ export class OwnIdentity {
     await device.update({ secrets, nextSecrets: undefined });
     await people.receive([]);
     await people.teach([accountId]);
+    if (masterKeyOf(await olm.getIdentity(userOf(accountId))) !== identityId)
+      throw encryptionError('ENCRYPTION_MISMATCH');
     await olm.importCrossSigningKeys(masterKey, selfSigningKey, userSigningKey);
     const { deviceId, keys = '{}', fallbackKey } = await device.existingRecord();
     const request = await (await olm.getDevice(userOf(accountId), new DeviceId(deviceId)))?.verify();
@@ -209,18 +222,27 @@ export class OwnIdentity {
     await people.teach([accountId]);
   }
 
+  private async shown(recoveryKey: string): Promise<string> {
+    const { device } = this;
+    await device.update({ unshownSecrets: undefined }).catch((error: unknown) => device.host.onError(error));
+    return recoveryKey;
+  }
+
   private async isIntact(secrets: Secrets, server: api.GetEncryptionResponse): Promise<boolean> {
-    const canSign = await this.canSign();
+    const hasIdentity = await this.hasIdentity(secrets);
     const own = (await this.people.all())[this.device.accountId];
     return (
-      canSign &&
+      hasIdentity &&
       own?.pinned?.key === secrets.identityId &&
       isPublished(await this.device.existingRecord(), server)
     );
   }
 
-  private async canSign(): Promise<boolean> {
-    return (await (await this.device.reader()).crossSigningStatus()).hasMaster;
+  /** The library ignores an incomplete identity from a server, and would go on trusting the devices of the earlier one. */
+  private async hasIdentity({ identityId }: Secrets): Promise<boolean> {
+    const olm = await this.device.reader();
+    const known = await olm.getIdentity(userOf(this.device.accountId));
+    return masterKeyOf(known) === identityId && (await olm.crossSigningStatus()).hasMaster;
   }
 
   /** A restore brings back sessions that were signed out, and loses the newest part of the key backup. */

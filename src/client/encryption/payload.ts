@@ -65,6 +65,7 @@ export function payloadOf(event: string, message: api.Message): Payload | undefi
     payload.conversationId === message.conversationId &&
     payload.senderId === message.senderId &&
     payload.clientMessageId === message.clientMessageId &&
+    message.directThreadSeq === 0n &&
     Number(message.replyToSeq) === (replyTo || shownThread) &&
     // A quote of a reply goes into that reply's thread by itself.
     (threadSeq === shownThread || (threadSeq === 0 && replyTo > shownThread)) &&

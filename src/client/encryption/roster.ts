@@ -2,8 +2,8 @@
 // device works the list out for itself, from statements that members have signed with their master keys.
 //
 // The conversation's ID is the hash of the first statement, so a server can't replace that one. Each later statement
-// counts only if its signer was admitted at that point. A device also remembers every membership that it has seen end,
-// so neither a replayed statement nor a restored backup brings one back.
+// includes the hash of all entries before it, and counts only if its signer was admitted at that point. A device also
+// remembers every membership that it has seen end, so neither a shortened roster nor a restored backup brings one back.
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { base64nopad } from '@scure/base';
 import * as z from 'zod/mini';
@@ -14,10 +14,12 @@ import { sha256 } from './secrets.js';
 const accountId = z.string().check(z.regex(/^[\w-]{22}$/));
 
 const statementSchema = z.object({
-  position: z.number(),
-  /** The first statement has a random `nonce` instead. */
+  /** The roster's `head` before this entry. */
+  previous: z.string(),
+  /** Random, so that adding somebody again after a restore is another statement. */
+  nonce: z.string(),
+  /** Missing in the first statement. */
   conversationId: z.optional(z.string()),
-  nonce: z.optional(z.string()),
   /** In the first statement: new members get the keys of earlier messages. */
   sharesHistory: z.optional(z.boolean()),
   signerId: accountId,
@@ -31,6 +33,8 @@ const statementSchema = z.object({
 });
 
 export type Statement = z.infer<typeof statementSchema>;
+
+export type RosterEntry = { readonly statement: string; readonly signature: string };
 
 export type Membership = {
   /** Differs each time that the person is added. */
@@ -46,6 +50,8 @@ export type Roster = {
   readonly generation: number;
   /** The number of entries that were read. */
   readonly length: number;
+  /** The hash of those entries, valid or not. */
+  readonly head: string;
   readonly sharesHistory: boolean;
   /** Each person's latest one, by account ID. */
   readonly memberships: Readonly<Record<string, Membership | undefined>>;
@@ -66,6 +72,7 @@ export type Reader = {
 export const emptyRoster: Roster = {
   generation: 0,
   length: 0,
+  head: '',
   sharesHistory: false,
   memberships: {},
   accepted: [],
@@ -77,19 +84,39 @@ export function signedText(statement: string): string {
   return `holdfast roster 1\n${statement}`;
 }
 
-/** The roster after its next entry. An invalid entry changes nothing but the length. */
-export async function withEntry(
+/**
+ * The roster after its next entries. A thief can sign with a retired key, so such statements count only if a member has
+ * stated their signer's new key after them. Until then, the user is asked about the people whom they admit.
+ */
+export async function withEntries(
   before: Roster,
-  entry: { readonly statement: string; readonly signature: string },
+  entries: readonly RosterEntry[],
   reader: Reader,
 ): Promise<Roster> {
-  const skipped = { ...before, length: before.length + 1 };
+  const fold = async (isRetired: Reader['isRetired']): Promise<Roster> => {
+    let roster = before;
+    for (const entry of entries) roster = await withEntry(roster, entry, { ...reader, isRetired });
+    return roster;
+  };
+  const doubted = new Set<string>();
+  const strict = await fold((id, key) => reader.isRetired(id, key) && Boolean(doubted.add(id)));
+  const hasNewKey = (id: string): boolean => !reader.isRetired(id, strict.memberships[id]?.key ?? '');
+  return [...doubted].some(hasNewKey)
+    ? fold((id, key) => reader.isRetired(id, key) && !hasNewKey(id))
+    : strict;
+}
+
+/** An invalid entry changes nothing but the length and the head. */
+async function withEntry(before: Roster, entry: RosterEntry, reader: Reader): Promise<Roster> {
+  const position = before.length;
+  const head = await sha256(JSON.stringify([before.head, entry.statement, entry.signature]));
+  const skipped = { ...before, length: position + 1, head };
   const statement = statementSchema.safeParse(parseObject(entry.statement)).data;
-  if (statement?.position !== before.length || !isSigned(entry, statement.signerKey)) return skipped;
+  if (statement?.previous !== before.head || !isSigned(entry, statement.signerKey)) return skipped;
   const hash = await sha256(entry.statement);
   const isKnown = before.accepted.includes(hash);
   if (!isKnown && !isValid(before, statement, hash, reader)) return skipped;
-  const { position, end = [], admit = [], informed = [] } = statement;
+  const { end = [], admit = [], informed = [] } = statement;
   const sharesHistory = position === 0 ? statement.sharesHistory === true : before.sharesHistory;
   const memberships = { ...before.memberships };
   for (const [id, one] of Object.entries(memberships)) {
@@ -128,9 +155,9 @@ export function unstatedEnds({ memberships, ended }: Roster): string[] {
 }
 
 function isValid(roster: Roster, statement: Statement, hash: string, reader: Reader): boolean {
-  const { position, signerId, signerKey, admit = [] } = statement;
+  const { signerId, signerKey, admit = [] } = statement;
   const { conversationId } = reader;
-  if (position === 0) {
+  if (roster.length === 0) {
     const kind = isEncryptedDirect(conversationId) ? 'direct' : 'channel';
     const hasSigner = admit.some((one) => one.accountId === signerId && one.key === signerKey);
     return (
@@ -142,10 +169,7 @@ function isValid(roster: Roster, statement: Statement, hash: string, reader: Rea
   return currentMembership(roster, signerId)?.key === signerKey && !reader.isRetired(signerId, signerKey);
 }
 
-function isSigned(
-  { statement, signature }: { readonly statement: string; readonly signature: string },
-  key: string,
-): boolean {
+function isSigned({ statement, signature }: RosterEntry, key: string): boolean {
   try {
     const message = new TextEncoder().encode(signedText(statement));
     return ed25519.verify(base64nopad.decode(signature), message, base64nopad.decode(key), { zip215: false });

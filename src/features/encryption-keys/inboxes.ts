@@ -118,6 +118,13 @@ export class Inboxes {
       return readAccountKeys(context, accountIds);
     if (!isEncrypted(conversationId)) throw new ChatError('ENCRYPTION_INVALID');
     await accesses.requireGroup(caller, conversationId);
+    // Someone who has only signed in can then deliver no key, and so no readable message.
+    const [own, sender] = await read(context.store, [
+      identity.at(caller.accountId),
+      device.at(caller.accountId, caller.sessionId),
+    ]);
+    if (!own || sender?.record.identityId !== own.record.id)
+      throw new ChatError(encryptionReasons.ENCRYPTION_DEVICE_UNAPPROVED);
     const people = await readAccountKeys(context, accountIds.filter(isId));
     const members = await read(
       context.store,

@@ -45,7 +45,7 @@ export type ReadableState =
   | 'confirmed'
   /** Its key came from the backup, another member or an unknown device, which doesn't prove who wrote it. */
   | 'unconfirmed'
-  /** No member has added the sender, or the sender's identity has changed and the user hasn't accepted that yet. */
+  /** No member has added the sender, their device isn't approved, or the user hasn't accepted their new identity yet. */
   | 'untrusted'
   /** This device has seen a later edit than the one that the server shows. */
   | 'outdated';

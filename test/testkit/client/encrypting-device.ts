@@ -19,6 +19,8 @@ export class EncryptingDevice {
     readonly client: ChatClient,
     readonly encryption: Encryption,
     private readonly connect: Connect,
+    /** What the device has reported. A test that expects errors removes them. */
+    readonly errors: unknown[],
   ) {}
 
   static async open(
@@ -35,7 +37,7 @@ export class EncryptingDevice {
       await encryption.close();
       expect(errors).toEqual([]);
     });
-    return new EncryptingDevice(saved, stateFolder, client, encryption, connect);
+    return new EncryptingDevice(saved, stateFolder, client, encryption, connect, errors);
   }
 
   /** A new account that has set up encryption. */

@@ -35,6 +35,7 @@ type Database = {
   createObjectStore(name: string, options: Pick<Store, 'keyPath' | 'autoIncrement'>): Store;
   transaction(name: string): { objectStore(name: string): Store };
   close(): void;
+  addEventListener(type: string, listener: () => void): void;
 };
 type Factory = {
   databases(): Promise<{ name: string }[]>;
@@ -43,6 +44,17 @@ type Factory = {
 };
 
 const factory = Reflect.get(globalThis, 'indexedDB') as unknown as Factory;
+
+// The library closes its connection only when the garbage collector has freed all of its objects. Until then, the
+// connection would block the deletion of its database.
+const open = factory.open.bind(factory);
+factory.open = (name, version) => {
+  const request = open(name, version);
+  request.addEventListener('success', () => {
+    request.result.addEventListener('versionchange', () => request.result.close());
+  });
+  return request;
+};
 
 /** All databases whose names begin with the prefix. */
 export async function dumpDatabases(prefix: string): Promise<string> {
@@ -58,7 +70,7 @@ export async function dumpDatabases(prefix: string): Promise<string> {
   return serialize(dumps).toString('base64');
 }
 
-/** Replaces those databases, which must be closed. Undefined leaves none. */
+/** Replaces those databases, which the library no longer uses. Undefined leaves none. */
 export async function loadDatabases(prefix: string, saved: string | undefined): Promise<void> {
   for (const name of await namesWith(prefix)) await resultOf(factory.deleteDatabase(name));
   const dumps = saved === undefined ? [] : (deserialize(Buffer.from(saved, 'base64')) as readonly Dump[]);

@@ -223,6 +223,25 @@ describe('a server with a stolen key', () => {
   });
 });
 
+it('backs up the whole history, also after a backup request has failed', async () => {
+  const { ann, ben, eve, rewrites } = await mocked();
+  const { id } = await ben.encryption.createChannel({
+    title: 'All',
+    usernames: [eve.saved.username],
+    history: 'all',
+  });
+  await ben.say(id, 'old');
+  await eve.client.groups.addMembers({ conversationId: id, usernames: [ann.saved.username] });
+  const { seq } = await ben.say(id, 'new');
+  rewrites.set('PutBackupKeys', () => {
+    throw new ClientError(Code.Internal, 'INTERNAL', 'failed');
+  });
+  expect(await ann.client.changes.get({ conversationId: id, seqs: [seq] })).toMatchObject([{ text: 'new' }]);
+  rewrites.clear();
+  expect(await ann.read(id)).toEqual(['old', 'new']);
+  expect(await (await ann.recoverElsewhere()).read(id)).toEqual(['old', 'new']);
+});
+
 it('says that nobody has the recovery key if the response to its change was lost', async () => {
   const { ann, rewrites } = await mocked();
   rewrites.set('PutSecrets', () => {

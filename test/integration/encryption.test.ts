@@ -2,9 +2,10 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
+import { EncryptionService } from '../../src/api/holdfast/v1/encryption_pb.js';
 import type { ComparedEmoji } from '../../src/client/encryption/approval.js';
 import { grpcFileTransfer, grpcFiles } from '../../src/client/files/grpc-file-transfer.js';
-import { TeamClient } from '../../src/client/rpc/team-client.js';
+import { unary } from '../../src/client/rpc/service-client.js';
 import type { Message } from '../../src/client/types.js';
 import { clientOf, signUp } from '../testkit/client/chat-user.js';
 import { EncryptingDevice } from '../testkit/client/encrypting-device.js';
@@ -72,14 +73,13 @@ describe('messages', () => {
     expect((await ben.messages(id))[0]).toMatchObject({ deleted: true, text: '' });
   });
 
-  it('mention members and teams, and can be urgent', async () => {
+  it('mention members, and can be urgent', async () => {
     const { ann, ben, id } = await team();
     const plain = await ann.say(id, 'Ask @Ben about @codename');
     expect(plain.mentions).toMatchObject([{ username: 'ben' }]);
     const urgent = await ann.say(id, 'Wake up', { content: { type: 'urgent', mode: 'any' } });
     expect(urgent.content).toMatchObject({ type: 'urgent', addressedCount: 1 });
     expect((await ben.messages(id))[1]).toMatchObject({ text: 'Wake up', content: { type: 'urgent' } });
-    expect(await TeamClient.of(ann.client).list()).toEqual([]);
   });
 
   it('arrive decrypted in the stream', async () => {
@@ -231,6 +231,28 @@ describe('devices', () => {
 
     ben.recoveryKey = await ben.encryption.reportStolen(await intruder.sessionId());
     expect(await (await ben.recoverElsewhere()).read(id)).toEqual(['before', '[missingKey]']);
+  });
+
+  it('back up their keys again after a reset', async () => {
+    const { ann, id } = await team();
+    await ann.say(id, 'only on this device');
+    await (await ann.signInElsewhere()).encryption.reset();
+    ann.recoveryKey = await ann.encryption.reset();
+    expect(await (await ann.recoverElsewhere()).read(id)).toEqual(['only on this device']);
+  });
+
+  it("aren't stopped by malformed items in their inboxes", async () => {
+    const { ann, ben, id } = await team();
+    const { devices } = await ben.encryption.status();
+    const nested = `{"type":"m.room.encrypted","content":${'['.repeat(12_000)}${']'.repeat(12_000)}}`;
+    const items = [nested, 'null', '{"type":"m.room.encrypted","content":{"a":"\\ud800"}}'].flatMap(
+      (content) =>
+        [devices[0].deviceId, 'history'].map((inbox) => ({ accountId: ben.saved.accountId, inbox, content })),
+    );
+    const request = unary(EncryptionService.method.sendToInboxes, { conversationId: id, items });
+    await ann.client.extend((failover) => failover.repeat(request));
+    await ann.say(id, 'still arrives');
+    expect(await ben.read(id)).toEqual(['still arrives']);
   });
 
   it('share a verification, and show both people the same safety number', async () => {

@@ -23,6 +23,8 @@ export type DeviceRecord = {
   readonly nextSecrets?: Secrets | undefined;
   /** Encrypted secrets whose upload may have succeeded, although their recovery key never reached the user. */
   readonly unshownSecrets?: string | undefined;
+  /** All of this device's message keys have to be backed up again. */
+  readonly owesBackup?: true | undefined;
   /** The version of each person's keys that the library has. */
   readonly versions: Readonly<Record<string, string>>;
   /** The last item of the dehydrated device that this device has read. */

@@ -110,7 +110,11 @@ export class Encryption implements EncryptionLayer {
     const known = await identity.peek(seen);
     const { state, server } = known
       ? { state: known, server: seen }
-      : await device.run(options, async () => identity.refresh());
+      : await device.run(options, async () => {
+          const own = await identity.refresh();
+          await this.sources.completeBackup();
+          return own;
+        });
     return { ...decodeOverview(server), state, lacksRecoveryKey: await identity.lacksRecoveryKey(server) };
   }
 
@@ -132,7 +136,7 @@ export class Encryption implements EncryptionLayer {
   /** Waits for another device's `approve`. Abort the signal to cancel. */
   async requestApproval(compare: CompareEmoji, options: RequestOptions = {}): Promise<void> {
     await this.approval.request(compare, options);
-    this.device.failover.encryption.retry();
+    await this.changeKeys(options, async () => Promise.resolve());
   }
 
   /** Gives a device that is waiting in `requestApproval` the user's keys. */
@@ -324,7 +328,11 @@ export class Encryption implements EncryptionLayer {
 
   private async changeKeys<T>(options: RequestOptions, work: () => Promise<T>): Promise<T> {
     try {
-      return await this.device.run(options, work);
+      return await this.device.run(options, async () => {
+        const result = await work();
+        await this.sources.completeBackup();
+        return result;
+      });
     } finally {
       this.noteKeys();
       this.device.failover.encryption.retry();

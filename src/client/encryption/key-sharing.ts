@@ -68,6 +68,7 @@ export class KeySharing {
   async settle(conversationId: string): Promise<MemberView> {
     return untilCurrent(async () => {
       const view = await this.members.settle(conversationId);
+      await this.sources.completeBackup();
       const { roster, members, people } = view;
       const lacksHistory = (id: string): boolean => currentMembership(roster, id)?.lacksHistory === true;
       const informed = members.flatMap(({ accountId, standing }) =>

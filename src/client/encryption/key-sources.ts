@@ -8,14 +8,17 @@ import {
   TrustRequirement,
 } from '@matrix-org/matrix-sdk-crypto-wasm';
 import type { DecryptedRoomEvent, ProcessedToDeviceEvent } from '@matrix-org/matrix-sdk-crypto-wasm';
+import { base64nopad } from '@scure/base';
 import { EncryptionService } from '../../api/holdfast/v1/encryption_pb.js';
 import type * as api from '../../api/holdfast/v1/encryption_pb.js';
 import { historyInbox, isEncrypted } from '../../model/content/encryption.js';
 import { Listeners } from '../async/listeners.js';
+import { ClientError } from '../client-error.js';
+import { newMachine } from './device.js';
 import type { Device } from './device.js';
 import { hasReason } from './errors.js';
 import type { KnownPeople } from './known-people.js';
-import { idIn, parseObject, roomName, roomOf, userName } from './matrix-names.js';
+import { idIn, parseForeign, parseObject, roomName, roomOf, userName } from './matrix-names.js';
 import { dehydrationKeyOf, newDehydratedDevice } from './own-identity.js';
 import type { OwnIdentity, OwnState } from './own-identity.js';
 import type { Secrets } from './secrets.js';
@@ -25,6 +28,12 @@ type BackupBody = {
     string,
     { sessions: Record<string, { first_message_index: number; session_data: object }> }
   >;
+};
+
+type SharedKey = {
+  readonly room_id?: unknown;
+  readonly session_id?: unknown;
+  readonly session_key?: unknown;
 };
 
 /** Returns the IDs of the keys that are still missing. */
@@ -90,6 +99,24 @@ export class KeySources {
     });
   }
 
+  /** After a reset or a restore, this device may have the only copy of some keys. Failures wait for the next call. */
+  async completeBackup(): Promise<void> {
+    const { device } = this;
+    if (!(await device.record())?.owesBackup) return;
+    try {
+      await this.readInbox();
+      await this.backUp();
+      await device.update({ owesBackup: undefined });
+    } catch (error) {
+      if (!hasReason(error, 'ENCRYPTION_DEVICE_UNAPPROVED')) this.report(error);
+    }
+  }
+
+  /** For work in the background. A problem that passes by itself isn't reported. */
+  report(error: unknown): void {
+    if (!(error instanceof ClientError) || error.final) this.device.host.onError(error);
+  }
+
   /** Moves the dehydrated device's keys into the backup. Returns the ID of its last item, or ''. */
   async emptyDehydrated(own: OwnState): Promise<string> {
     const lastItemId = await this.readDehydrated(own);
@@ -118,7 +145,7 @@ export class KeySources {
   async decrypt(conversationId: string, senderId: string, ciphertext: string): Promise<DecryptedRoomEvent> {
     const event = {
       ...{ type: 'm.room.encrypted', event_id: '$event', origin_server_ts: 0 },
-      ...{ sender: userName(senderId), content: parseObject(ciphertext) },
+      ...{ sender: userName(senderId), content: parseForeign(ciphertext) },
     };
     const settings = new DecryptionSettings(TrustRequirement.Untrusted);
     return (await this.device.reader()).decryptRoomEvent(
@@ -137,6 +164,7 @@ export class KeySources {
       backupKeys[identityId] ?? '',
     ).megolmV1PublicKey;
     await olm.enableBackupV1(publicKeyBase64, identityId);
+    let previous = '';
     for (let request = await olm.backupRoomKeys(); request; request = await olm.backupRoomKeys()) {
       const keys = Object.entries((JSON.parse(request.body) as BackupBody).rooms).flatMap(
         ([room, { sessions }]) =>
@@ -147,7 +175,15 @@ export class KeySources {
       );
       // A sender can name any room, and the servers would refuse the whole batch.
       const usable = keys.filter(({ conversationId }) => isConversationId(conversationId));
-      await device.call(rpc.putBackupKeys, { keyProof, keys: usable });
+      const batch = keys.map(({ keyId, firstIndex }) => `${keyId} ${firstIndex}`).join();
+      if (batch === previous) throw new Error("the library hasn't marked its keys as backed up");
+      previous = batch;
+      await device.call(rpc.putBackupKeys, { keyProof, keys: usable }).catch(async (error: unknown) => {
+        // The library would repeat this request later, and then take better versions of its keys for backed up.
+        await device.save();
+        device.closeMachine();
+        throw error;
+      });
       await olm.markRequestAsSent(request.id, request.type, '{"etag":"","count":0}');
     }
   }
@@ -182,13 +218,23 @@ export class KeySources {
     if (readInbox === inbox && (await device.call(rpc.listInbox, { inbox, afterItemId })).items.length === 0)
       return afterItemId;
     const key = dehydrationKeyOf(await this.secrets());
-    const devices = (await device.writer()).dehydratedDevices();
-    const rehydrated = await devices.rehydrate(key, new DeviceId(inbox), dehydrated.data);
+    // On this device's own machine, the library would overwrite better keys. An import keeps the better one.
+    const scratch = await newMachine(device.accountId, 'rehydration');
     let lastItemId = '';
-    // Its state isn't saved, so it reads all items again.
-    for await (const items of this.pages(inbox)) {
-      await rehydrated.receiveEvents(JSON.stringify(items.flatMap(eventOf)));
-      lastItemId = items.at(-1)?.id ?? '';
+    try {
+      const rehydrated = await scratch
+        .dehydratedDevices()
+        .rehydrate(key, new DeviceId(inbox), dehydrated.data);
+      // Its state isn't saved, so it reads all items again.
+      for await (const items of this.pages(inbox)) {
+        await rehydrated.receiveEvents(JSON.stringify(items.flatMap(eventOf)));
+        lastItemId = items.at(-1)?.id ?? '';
+      }
+      await (
+        await device.writer()
+      ).importExportedRoomKeys(await scratch.exportRoomKeys(() => true), () => undefined);
+    } finally {
+      scratch.close();
     }
     await device.save();
     await device.update({ dehydratedItemId: `${inbox} ${lastItemId}` });
@@ -219,13 +265,15 @@ export class KeySources {
     const { keys } = (shared ?? {}) as { readonly keys?: unknown };
     if (type !== historyType || !Array.isArray(keys)) return;
     const own = keys.filter(
-      (key: { readonly room_id?: unknown } | null) => key?.room_id === roomName(conversationId),
+      (key: SharedKey | null) => key?.room_id === roomName(conversationId) && hasOwnId(key),
     );
     const olm = await this.device.writer();
     // One member's malformed keys must not block everybody else's.
-    await olm
-      .importExportedRoomKeys(JSON.stringify(own), () => undefined)
-      .catch((error: unknown) => this.device.host.onError(error));
+    try {
+      await olm.importExportedRoomKeys(JSON.stringify(own), () => undefined);
+    } catch (error) {
+      this.device.host.onError(error);
+    }
   }
 
   /** The library can tell who sent a key only if it knows the sender's identity when the key arrives. */
@@ -256,8 +304,14 @@ export const historyType = 'holdfast.history';
 
 /** The IDs of the keys that these ciphertexts need. */
 export function keyIdsIn(ciphertexts: readonly string[]): readonly string[] {
-  const ids = ciphertexts.map((one) => parseObject(one)?.session_id);
+  const ids = ciphertexts.map((one) => parseForeign(one)?.session_id);
   return [...new Set(ids.filter((id): id is string => typeof id === 'string' && /^[\w+/]{1,64}$/.test(id)))];
+}
+
+/** A key ends with its ID. The library would store it under any ID that is claimed, and then never finish its backup. */
+function hasOwnId({ session_id: id, session_key: key }: SharedKey): boolean {
+  const isWellFormed = typeof key === 'string' && /^[A-Za-z0-9+/]{220}$/.test(key);
+  return isWellFormed && base64nopad.encode(base64nopad.decode(key).slice(-32)) === id;
 }
 
 function isConversationId(id: string): boolean {
@@ -266,7 +320,7 @@ function isConversationId(id: string): boolean {
 
 /** The library would also act on other events, such as requests for secrets. */
 function eventOf({ senderId, content: json }: api.InboxItem): readonly object[] {
-  const { type, content } = parseObject(json) ?? {};
+  const { type, content } = parseForeign(json) ?? {};
   const isWanted = typeof type === 'string' && /^m\.(room\.encrypted$|key\.verification\.)/.test(type);
   return isWanted ? [{ type, content, sender: userName(senderId) }] : [];
 }

@@ -10,7 +10,7 @@ import { EncryptionService } from '../../api/holdfast/v1/encryption_pb.js';
 import type * as api from '../../api/holdfast/v1/encryption_pb.js';
 import type { Device } from './device.js';
 import { encryptionError, outdated } from './errors.js';
-import { idIn, parseObject, userName, userOf } from './matrix-names.js';
+import { idIn, parseForeign, userName, userOf } from './matrix-names.js';
 
 /** A person's public keys, as a server has shown them. */
 export type PublicKeys = Pick<api.PersonKeys, 'version' | 'identity' | 'signature'> & {
@@ -145,7 +145,7 @@ export class KnownPeople {
       const own = people[idIn(user)]?.pinned?.devices.filter(({ deviceId }) => deviceId in devices) ?? [];
       return [
         user,
-        Object.fromEntries(own.map((one) => [one.deviceId, parseObject(one.fallbackKey) ?? {}])),
+        Object.fromEntries(own.map((one) => [one.deviceId, fallbackKeyIn(one.fallbackKey)])),
       ] as const;
     });
     const response = { one_time_keys: Object.fromEntries(keys), failures: {} };
@@ -183,13 +183,13 @@ export class KnownPeople {
     };
     for (const user of Object.keys((JSON.parse(body) as { device_keys: object }).device_keys)) {
       const { identity = '', signature = '', devices = [] } = people[idIn(user)]?.pinned ?? {};
-      const keys = parseObject(identity) as Record<string, SignedKey | undefined> | undefined;
-      const verification = (parseObject(signature) as SignedKey | undefined)?.signatures?.[own];
+      const keys = parseForeign(identity) as Record<string, SignedKey | undefined> | undefined;
+      const verification = (parseForeign(signature) as SignedKey | undefined)?.signatures?.[own];
       const master = keys?.master_key;
       add(
         'device_keys',
         user,
-        Object.fromEntries(devices.map((one) => [one.deviceId, parseObject(one.keys) ?? {}])),
+        Object.fromEntries(devices.map((one) => [one.deviceId, parseForeign(one.keys) ?? {}])),
       );
       add(
         'master_keys',
@@ -223,12 +223,18 @@ export function itemsOf(request: {
 /** '' unless the identity has exactly one well-formed master key. */
 export function masterKeyIn(identity: string): string {
   const keys: unknown[] = Object.values(
-    (parseObject(identity)?.master_key as SignedKey | undefined)?.keys ?? {},
+    (parseForeign(identity)?.master_key as SignedKey | undefined)?.keys ?? {},
   );
   const [key] = keys;
   return keys.length === 1 && typeof key === 'string' && /^[A-Za-z0-9+/]{42}[AEIMQUYcgkosw048]$/.test(key)
     ? key
     : '';
+}
+
+/** A malformed name would make the library refuse everybody's keys. */
+function fallbackKeyIn(json: string): object {
+  const keys = Object.entries(parseForeign(json) ?? {});
+  return Object.fromEntries(keys.filter(([name]) => /^signed_curve25519:[\w+/]+$/.test(name)));
 }
 
 /** Of an identity that the library has. */

@@ -34,3 +34,9 @@ export function parseObject(json: string): Record<string, unknown> | undefined {
     return undefined;
   }
 }
+
+/** Like `parseObject`, for JSON from other people that the library will read. Their keys and events are flat, plain ASCII. */
+export function parseForeign(json: string): Record<string, unknown> | undefined {
+  const isPlain = /^[\x20-\x7e]*$/.test(json) && !json.includes('\\u') && json.split(/[[{]/, 50).length < 50;
+  return isPlain ? parseObject(json) : undefined;
+}

@@ -164,6 +164,7 @@ export class MessageReader {
     const decryptAll = async (some: readonly api.Message[]): Promise<void> => {
       for (const message of some) results.set(message, await this.decrypt(message));
     };
+    await this.people.teach([...new Set(messages.map(({ senderId }) => senderId))]);
     await decryptAll(messages);
     await this.judgeSenders(id, results);
     if (
@@ -181,9 +182,7 @@ export class MessageReader {
         if (own.state !== 'ready')
           for (const one of having('missingKey')) results.set(one, { state: 'locked' });
         // The dehydrated device keeps the keys until this succeeds.
-        await this.sources.tidy(own).catch((error: unknown) => {
-          if (!(error instanceof ClientError) || error.final) this.device.host.onError(error);
-        });
+        await this.sources.tidy(own).catch((error: unknown) => this.sources.report(error));
       }
       await this.judgeSenders(id, results);
     }
@@ -199,7 +198,8 @@ export class MessageReader {
       const payload = payloadOf(decrypted.event, message);
       const { color, code } = decrypted.shieldState(false);
       if (!payload || code === ShieldStateCode.MismatchedSender) return { state: 'invalid' };
-      const state = color === ShieldColor.None ? 'confirmed' : 'unconfirmed';
+      const doubt = code === ShieldStateCode.UnsignedDevice ? 'untrusted' : 'unconfirmed';
+      const state = color === ShieldColor.None ? 'confirmed' : doubt;
       return { state, payload, deviceKey: decrypted.senderCurve25519Key };
     } catch (error) {
       if (!(error instanceof MegolmDecryptionError)) throw error;
@@ -208,9 +208,8 @@ export class MessageReader {
   }
 
   private async hasUnknownSender(messages: readonly api.Message[]): Promise<boolean> {
-    const { versions } = await this.device.existingRecord();
     const known = messages.length > 0 ? await this.people.all() : {};
-    return messages.some(({ senderId }) => known[senderId]?.pinned?.version !== (versions[senderId] ?? ''));
+    return messages.some(({ senderId }) => !known[senderId]);
   }
 
   private async learnSenders(id: string, messages: readonly api.Message[]): Promise<void> {
@@ -242,7 +241,7 @@ export class MessageReader {
       // People see the name, which is empty for a deleted account.
       if (person && sender !== '' && sender.toLowerCase() !== person.username)
         results.set(message, { state: 'invalid' });
-      else if (stated === undefined || (isSigned === false && !isOwn))
+      else if (stated === undefined || opened.state === 'untrusted')
         results.set(message, { ...opened, state: 'untrusted' });
       else if (opened.state !== 'confirmed' || !isCredited(person, stated, isSigned))
         results.set(message, { ...opened, state: hasChanged ? 'untrusted' : 'unconfirmed' });

@@ -47,7 +47,7 @@ export class OwnIdentity {
       record.nextSecrets === undefined &&
       record.generation === this.device.failover.rewinds.generation &&
       record.sessionIds.join() === sessionIdsIn(server).join() &&
-      (state !== 'ready' || isPublished(record, server));
+      (state !== 'ready' || (isPublished(record, server) && !record.owesBackup));
     return isCurrent ? state : undefined;
   }
 
@@ -190,7 +190,7 @@ export class OwnIdentity {
       // This device may have message keys that the new identity's backup lacks.
       await olm.disableBackup();
       await device.save();
-      await device.update({ versions: {}, dehydratedItemId: undefined });
+      await device.update({ versions: {}, dehydratedItemId: undefined, owesBackup: true });
     }
     await people.accept(
       accountId,
@@ -262,7 +262,7 @@ export class OwnIdentity {
       }
       await (await device.writer()).disableBackup();
       await device.save();
-      await device.update({ dehydratedItemId: undefined });
+      await device.update({ dehydratedItemId: undefined, ...(record.secrets && { owesBackup: true }) });
     }
     await device.update({ generation, sessionIds });
   }

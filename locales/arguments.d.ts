@@ -710,6 +710,12 @@ export type MessageArguments = {
   'contact.byAfter.minutes': { ways: string; count: number };
   'contact.byAfter.seconds': { ways: string; count: number };
   'keys.failed': { detail: string };
+  'keys.request': { device: string };
+  'keys.stolenTitle': { device: string };
+  'keys.verifyTitle': { name: string };
+  'keys.verifyLead': { name: string; username: string };
+  'keys.verified': { name: string };
+  'keys.changed': { name: string };
   'push.page-unreached': { count: number };
   'push.page-stalled': { count: number };
   'push.page-unanswered': { count: number };

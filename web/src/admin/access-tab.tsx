@@ -1,6 +1,7 @@
 import { useCallback, useEffect, useState } from 'react';
 import type { ServiceInvitation, ServiceSettings } from '../../../src/client/types.js';
 import { RadioGroup } from '../ui/controls/radio-group.js';
+import { EncryptionPolicy } from '../encryption/encryption-policy.js';
 import { t } from '../i18n/translate.js';
 import rows from '../ui/styles/settings-row.module.css';
 import { Button } from '../ui/controls/button.js';
@@ -104,6 +105,7 @@ export function AccessTab() {
           </ul>
         )}
       </Section>
+      <EncryptionPolicy />
       <BreakGlassSection />
       <ScimSection />
       <SetupSection />

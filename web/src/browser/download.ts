@@ -1,7 +1,7 @@
 /** Saves a file as a download, once all of its parts have been loaded. */
 export async function downloadFile(
   name: string,
-  parts: AsyncIterable<string>,
+  parts: AsyncIterable<string> | Iterable<string>,
   type = 'application/x-ndjson',
 ): Promise<void> {
   // Browsers can keep the data of a Blob on the disk.

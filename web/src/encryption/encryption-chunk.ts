@@ -6,7 +6,10 @@ import { examineFile } from './conversation/examine-file.js';
 import { reportFailure } from './encryption-failure.js';
 
 export { BrowserStore } from './browser-store.js';
+export { ApproveDialog } from './screens/approve-dialog.js';
+export { KeySettings } from './screens/key-settings.js';
 export { KeysScreen } from './screens/keys-screen.js';
+export { RecoveryKeyDialog } from './screens/recovery-key-dialog.js';
 export { VerifyScreen } from './screens/verify-screen.js';
 
 export function createEncryption(client: ChatClient, accountId: string): Encryption {

@@ -47,7 +47,11 @@ export function useEncryptionOverview(): EncryptionOverview | undefined {
  */
 export function useEncryptionStatus(): EncryptionStatus | 'unsupported' | undefined {
   const status = useLiveList(ownStatus).items?.[0];
-  return usePersistence().lasts && supportsEncryption() ? status : 'unsupported';
+  return useSupportsEncryption() ? status : 'unsupported';
+}
+
+export function useSupportsEncryption(): boolean {
+  return usePersistence().lasts && supportsEncryption();
 }
 
 /** Loads both again. No event tells that an admin has allowed encryption. */

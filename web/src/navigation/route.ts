@@ -37,6 +37,7 @@ export const settingsParts = [
   'privacy',
   'security',
   'devices',
+  'encryption',
   'password',
   'data',
 ] as const;

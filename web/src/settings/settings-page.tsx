@@ -3,6 +3,7 @@ import type { MouseEvent, ReactNode, UIEvent } from 'react';
 import { Section } from '../ui/layout/section.js';
 import { ProfileForm } from './profile-form.js';
 import { ContactSection } from '../contact-methods/contact-section.js';
+import { EncryptionSection } from '../encryption/encryption-section.js';
 import { QuietSection } from '../notifications/quiet-hours/quiet-section.js';
 import { useSession } from '../session/session-context.js';
 import { scrollTabIntoView } from '../ui/layout/scroll-tab-into-view.js';
@@ -34,6 +35,7 @@ const namesOfParts = (): Readonly<Record<SettingsPart, string>> => ({
   privacy: t('settings.privacy'),
   security: t('security.title'),
   devices: t('settings.devices'),
+  encryption: t('keys.title'),
   password: t('common.password'),
   data: t('settings.data'),
 });
@@ -112,6 +114,9 @@ export function SettingsPage({ part }: { readonly part?: SettingsPart | undefine
           <Beginning of="devices">
             {/* A new password ends sessions. */}
             <DevicesSection key={passwords} />
+          </Beginning>
+          <Beginning of="encryption">
+            <EncryptionSection />
           </Beginning>
           <ProvidersSection key={String(hasPassword)} onPassword={setHasPassword} />
           <Beginning of="password">

@@ -28,6 +28,7 @@ import styles from './sidebar.module.css';
 
 const FirstPrompt = lazy(async () => (await import('./onboarding/first-prompt.js')).FirstPrompt);
 const RewindNotes = lazy(async () => (await import('./banners/rewind-notes.js')).RewindNotes);
+const EncryptionNotes = lazy(async () => (await import('../encryption/encryption-notes.js')).EncryptionNotes);
 const NewDeviceNote = lazy(async () => (await import('./banners/new-device-note.js')).NewDeviceNote);
 
 const nothing: TypedSearch = { filters: [], text: '' };
@@ -136,6 +137,9 @@ export function Sidebar({ onShortcuts }: { readonly onShortcuts: () => void }) {
       <div className={styles.notes}>
         <LazyBoundary>
           <RewindNotes />
+        </LazyBoundary>
+        <LazyBoundary>
+          <EncryptionNotes />
         </LazyBoundary>
         <LazyBoundary>
           <NewDeviceNote />

@@ -12,6 +12,7 @@ import {
   BlockIcon,
   CameraIcon,
   CopyIcon,
+  LockIcon,
   MessageIcon,
   MoreIcon,
   MutedIcon,
@@ -28,7 +29,9 @@ type CardActionsProps = {
   readonly person: Person;
   /** Undefined if calls are turned off. */
   readonly onCall: ((withCamera: boolean) => void) | undefined;
-  readonly onAsk: (question: 'mute' | 'block') => void;
+  /** Both people have set up encryption. */
+  readonly canVerify: boolean;
+  readonly onAsk: (question: 'mute' | 'block' | 'verify') => void;
   /** Closes the card, and then runs the action. */
   readonly leave: (action: () => void) => void;
 };
@@ -37,6 +40,7 @@ type CardActionsProps = {
 export function CardActions({
   person: { username, profile, isGone },
   onCall,
+  canVerify,
   onAsk,
   leave,
 }: CardActionsProps) {
@@ -78,6 +82,12 @@ export function CardActions({
       label: t('profile.copyUsername'),
       icon: <CopyIcon size={18} />,
       onSelect: () => void copyText(`@${username}`),
+    },
+    canVerify && {
+      label: t('keys.verifyEntry'),
+      icon: <LockIcon size={18} />,
+      opens: true,
+      onSelect: () => onAsk('verify'),
     },
     isReachable && {
       label: t('common.mute'),

@@ -17,11 +17,15 @@ import { usePerson } from './use-person.js';
 /** Milliseconds for which the card waits for the person's teams, so that its buttons don't move under the pointer. */
 const patience = 200;
 
-/** Calls and muting belong to higher layers. */
+type PersonDialog = ComponentType<{ readonly username: string; readonly onClose: () => void }>;
+
+/** Calls, muting and encryption belong to higher layers. */
 type ProfileCardProps = {
   readonly request: CardRequest;
   readonly onCall: ((withCamera: boolean) => void) | undefined;
-  readonly MuteDialog: ComponentType<{ readonly username: string; readonly onClose: () => void }>;
+  readonly MuteDialog: PersonDialog;
+  readonly VerifyDialog: PersonDialog;
+  readonly canVerify: boolean;
   readonly onClose: () => void;
 };
 
@@ -30,11 +34,13 @@ export function ProfileCard({
   request: { username, anchor },
   onCall,
   MuteDialog,
+  VerifyDialog,
+  canVerify,
   onClose,
 }: ProfileCardProps) {
   const person = usePerson(username);
   const [isLate, setLate] = useState(false);
-  const [question, setQuestion] = useState<'mute' | 'block'>();
+  const [question, setQuestion] = useState<'mute' | 'block' | 'verify'>();
   const place = useMemo(() => placeOf(anchor), [anchor]);
   const [giveBackFocus] = useState(() => focusReturner(anchor));
   const card = useRef<HTMLDivElement>(null);
@@ -48,7 +54,7 @@ export function ProfileCard({
   }, []);
 
   if (question) {
-    const Question = question === 'mute' ? MuteDialog : BlockDialog;
+    const Question = { mute: MuteDialog, block: BlockDialog, verify: VerifyDialog }[question];
     const end = () => {
       onClose();
       setTimeout(giveBackFocus);
@@ -96,7 +102,13 @@ export function ProfileCard({
           <div className={styles.facts}>
             <ProfileFacts person={person} />
           </div>
-          <CardActions person={person} onCall={onCall} onAsk={setQuestion} leave={leave} />
+          <CardActions
+            person={person}
+            onCall={onCall}
+            canVerify={canVerify}
+            onAsk={setQuestion}
+            leave={leave}
+          />
           <IconButton label={t('common.close')} className={styles.close} onClick={onClose}>
             <CloseIcon />
           </IconButton>

@@ -42,6 +42,7 @@ export type FeatureHooks = Pick<
   | 'taskRunner'
   | 'withheldRows'
   | 'memberRows'
+  | 'deletedGroupRows'
   | 'isShortcode'
   | 'signalEvent'
   | 'amendmentRule'
@@ -161,6 +162,7 @@ export class ChatHost {
       },
       fileKeepers: () => hooks.all('keepsFile'),
       memberRows: (accountId, groupId) => hooks.all('memberRows').flatMap((hook) => hook(accountId, groupId)),
+      deletedGroupRows: (...ids) => hooks.all('deletedGroupRows').flatMap((hook) => hook(...ids)),
       isShortcode: async (name) => hooks.one('isShortcode')(name),
       signalEvent: (signal) => hooks.one('signalEvent')(signal),
       amendmentRule: (record, amendment) => hooks.one('amendmentRule')(record, amendment),

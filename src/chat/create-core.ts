@@ -22,6 +22,7 @@ import { Subscriptions } from './delivery/subscriptions.js';
 import { ExternalMembers } from './groups/external-members.js';
 import { GroupAdmissions } from './groups/group-admissions.js';
 import { GroupDeletion } from './groups/group-deletion.js';
+import type { DeletedGroupRows } from './groups/group-deletion.js';
 import { GroupInvitations } from './groups/group-invitations.js';
 import { GroupMembers } from './groups/group-members.js';
 import { GroupOwners } from './groups/group-owners.js';
@@ -113,6 +114,7 @@ export type CoreHooks = {
   readonly withheldRows: WithheldRows;
   readonly fileKeepers: () => readonly FileKeeper[];
   readonly memberRows: MemberRows;
+  readonly deletedGroupRows: DeletedGroupRows;
   readonly isShortcode: ShortcodeCheck;
   readonly signalEvent: SignalEvent;
   readonly amendmentRule: AmendmentRule;
@@ -253,10 +255,10 @@ function createReading(foundation: Foundation, options: CoreOptions, hooks: Core
   };
 }
 
-function createGroups(reading: Reading, { memberRows }: CoreHooks) {
+function createGroups(reading: Reading, { memberRows, deletedGroupRows }: CoreHooks) {
   const { context, accesses, handles, people, scans, usernames, writers } = reading;
   const members = new GroupMembers(context, writers, accesses, usernames, handles, memberRows);
-  const deletion = new GroupDeletion(context, writers, handles, memberRows);
+  const deletion = new GroupDeletion(context, writers, handles, memberRows, deletedGroupRows);
   return {
     groups: new GroupStore({
       ...reading,

@@ -23,7 +23,19 @@ export type ClientReason =
   /** An old server has stored an urgent message as an ordinary one. */
   | 'URGENCY_LOST'
   /** The storage of the outbox cannot be written. The outbox tries again later. */
-  | 'OUTBOX_FAILED';
+  | 'OUTBOX_FAILED'
+  /** In end-to-end encrypted conversations. encryption/errors.ts has their sentences. */
+  | 'ENCRYPTION_NOT_SET_UP'
+  | 'ENCRYPTION_ALREADY_SET_UP'
+  | 'ENCRYPTION_CONFIRMATION_NEEDED'
+  | 'ENCRYPTION_IDENTITY_CHANGED'
+  | 'ENCRYPTION_IDENTITY_RETIRED'
+  | 'ENCRYPTION_MISMATCH'
+  | 'ENCRYPTION_UNREADABLE'
+  | 'ENCRYPTION_FILE_TOO_LARGE'
+  | 'RECOVERY_KEY_WRONG'
+  | 'APPROVAL_CANCELED'
+  | 'APPROVAL_TIMED_OUT';
 
 type ReasonText = string | ((message: string) => string);
 

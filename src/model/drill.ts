@@ -35,12 +35,18 @@ export type DrillList = { readonly drills: readonly Drill[]; readonly schedule: 
 
 export type DrillDelivery = Pick<UrgentDelivery, 'method' | 'result' | 'count'>;
 
+/** Whether a person can read encrypted messages, in the order of the API's enum after its first value. */
+export const keyReadinesses = ['ready', 'notSetUp', 'noDevice'] as const;
+export type KeyReadiness = (typeof keyReadinesses)[number];
+
 export type DrillResult = {
   readonly username: string;
   readonly reach: DrillReach;
   readonly answerTime: number | null;
   /** Those of one method are in the order of time. */
   readonly deliveries: readonly DrillDelivery[];
+  /** Now, not at the time of the drill. Missing if the workspace doesn't use encryption. */
+  readonly encryption?: KeyReadiness;
 };
 
 /** Null without an answer. */

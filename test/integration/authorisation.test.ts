@@ -27,6 +27,7 @@ import { openApi } from '../testkit/client/openapi.js';
 import { RawExchange, exchangeTransports, frameOf } from '../testkit/client/raw-exchange.js';
 import type { ExchangeTarget } from '../testkit/client/raw-exchange.js';
 import { operator } from '../testkit/domain/admin.js';
+import { createEncrypted, setUpEncryption } from '../testkit/domain/encryption.js';
 import { directIndex } from '../testkit/domain/search-index.js';
 import { startChat } from '../testkit/domain/test-chat.js';
 import { accessWith } from '../testkit/network/peer-access.js';
@@ -50,7 +51,8 @@ type Who =
 type World = {
   readonly authorization: Readonly<Record<Who, string | undefined>>;
   /** Of ann's: with one who has gone, and with one who is there. */
-  readonly conversations: { readonly closed: string; readonly open: string; readonly group: string };
+  readonly conversations: Readonly<Record<'closed' | 'open' | 'group' | 'encrypted', string>>;
+  readonly annsId: string;
   readonly annsSession: string;
   /** Of a message in each conversation, by conversation id. */
   readonly files: ReadonlyMap<string, { readonly fileId: string; readonly seq: bigint }>;
@@ -135,6 +137,22 @@ const aboutNoHook: Rule = {
   may: { ...members, member: 'NotFound HOOK_NOT_FOUND' },
   group: true,
   request: (_, conversationId) => ({ conversationId }),
+};
+
+const aboutEncrypted: Rule = {
+  may: members,
+  request: ({ conversations }) => ({
+    conversationId: conversations.encrypted,
+    entry: { statement: 'next', signature: 'signed' },
+  }),
+};
+/** Being signed in isn't enough, not even for ann, who has keys. */
+const withoutProof: Rule = {
+  may: loggedInBut('FailedPrecondition ENCRYPTION_DEVICE_UNAPPROVED'),
+  request: ({ annsId }) => ({
+    ...{ keyProof: 'guessed', secrets: '{}', inbox: 'history', accountId: annsId, signature: 'signed' },
+    device: { deviceId: 'phone', keys: '{}', fallbackKey: '{}' },
+  }),
 };
 
 function aboutMonitors(member: string, fields: object = {}): Rule {
@@ -425,6 +443,32 @@ const rules: Record<string, Rule> = {
   'holdfast.v1.InteractionService.ListCommands': {
     may: members,
     request: (_, conversationId) => ({ conversationId }),
+  },
+  'holdfast.v1.EncryptionService.GetEncryption': { may: loggedIn },
+  'holdfast.v1.EncryptionService.SetEncryptionPolicy': { may: staff, request: () => ({ allowed: true }) },
+  'holdfast.v1.EncryptionService.PutIdentity': { may: loggedInBut('InvalidArgument ENCRYPTION_INVALID') },
+  ...Object.fromEntries(
+    [
+      'PutSecrets',
+      'PutDehydratedDevice',
+      'DeleteInboxItems',
+      'PutBackupKeys',
+      'PutSignature',
+      'PutDevice',
+    ].map((name) => [`holdfast.v1.EncryptionService.${name}`, withoutProof]),
+  ),
+  'holdfast.v1.EncryptionService.GetKeys': { may: loggedIn, request: () => ({ usernames: ['ann'] }) },
+  'holdfast.v1.EncryptionService.ListInbox': { may: loggedIn, request: () => ({ inbox: 'history' }) },
+  'holdfast.v1.EncryptionService.ListBackupKeys': { ...aboutEncrypted, may: loggedIn },
+  'holdfast.v1.EncryptionService.SendToInboxes': aboutEncrypted,
+  'holdfast.v1.EncryptionService.GetRoster': aboutEncrypted,
+  'holdfast.v1.EncryptionService.AppendToRoster': {
+    ...aboutEncrypted,
+    may: { ...members, member: 'FailedPrecondition ENCRYPTION_OUTDATED' },
+  },
+  'holdfast.v1.EncryptionService.CreateEncryptedConversation': {
+    may: { ...loggedInBut('FailedPrecondition ENCRYPTION_KEYS_MISSING'), member: 'OK' },
+    request: () => ({ title: 'Ours', entry: { statement: `${(made += 1)}`, signature: 'signed' } }),
   },
   'holdfast.v1.EmojiService.AddEmoji': { may: loggedInBut('InvalidArgument EMOJI_NAME_INVALID') },
   'holdfast.v1.EmojiService.ListEmoji': { may: loggedIn },
@@ -914,6 +958,8 @@ async function createWorld(): Promise<World> {
     usernames: ['cat'],
     clientGroupId: '',
   });
+  await setUpEncryption(chat, ann.caller);
+  const encrypted = await createEncrypted(chat, ann.caller, []);
   const inGroup = {
     target: { conversationId: group.id },
     text: said,
@@ -984,7 +1030,8 @@ async function createWorld(): Promise<World> {
       other: `Bearer ${eve.token}`,
       member: `Bearer ${ann.token}`,
     },
-    conversations: { closed, open, group: group.id },
+    conversations: { closed, open, group: group.id, encrypted },
+    annsId: ann.caller.accountId,
     annsSession: ann.caller.sessionId,
     files,
     ports: { address: new URL(baseUrl).host, webAddress: webUrl },
@@ -1166,6 +1213,8 @@ const aboutStanding = /(ADMINISTRATORS_ONLY|SERVICE_OWNERS_ONLY|MEMBERS_ONLY|SIL
 const refused: Readonly<Partial<Record<Standing, readonly string[]>>> = {
   guest: [
     'EmojiService.AddEmoji',
+    'EncryptionService.CreateEncryptedConversation',
+    'EncryptionService.GetKeys',
     'AccountService.ListAccounts',
     'ConversationService.AddMembers',
     'ConversationService.CreateGroup',
@@ -1191,6 +1240,7 @@ const refused: Readonly<Partial<Record<Standing, readonly string[]>>> = {
   ],
   silenced: [
     'EmojiService.AddEmoji',
+    'EncryptionService.CreateEncryptedConversation',
     'MonitorService.CreateHeartbeatMonitor',
     'MonitorService.StartMaintenanceWindow',
     'CallService.SignalCall',

@@ -17,6 +17,7 @@ import { conversationRows } from './conversation-rows.js';
 import { startNode } from './counted-node.js';
 import { CountingStore } from './counting-store.js';
 import type { Round } from './counting-store.js';
+import { encryptionRows } from './encryption-rows.js';
 import { byId, byName, createSeed, kinds, message, startFixture } from './fixture.js';
 import type { Fixture } from './fixture.js';
 import { interactionRows } from './interaction-rows.js';
@@ -46,6 +47,7 @@ const rows = [
   ...interactionRows,
   ...onCallRows,
   ...monitorRows,
+  ...encryptionRows,
 ];
 /** These wait 100 ms for other sessions to read. */
 const batchedMethods: readonly MethodName[] = ['signalPresence', 'getPresence'];

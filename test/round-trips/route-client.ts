@@ -15,6 +15,7 @@ import type { ConversationService } from '../../src/api/holdfast/v1/conversation
 import type { EmailInvitationService } from '../../src/api/holdfast/v1/email_invitation_pb.js';
 import type { DrillService } from '../../src/api/holdfast/v1/drill_pb.js';
 import type { EmojiService } from '../../src/api/holdfast/v1/emoji_pb.js';
+import type { EncryptionService } from '../../src/api/holdfast/v1/encryption_pb.js';
 import type { FileService } from '../../src/api/holdfast/v1/file_pb.js';
 import type { FolderService } from '../../src/api/holdfast/v1/folder_pb.js';
 import type { ImportJobService } from '../../src/api/holdfast/v1/import_job_pb.js';
@@ -85,6 +86,7 @@ type Methods = typeof AccountService.method &
   typeof NoticeService.method &
   typeof InteractionService.method &
   typeof EmojiService.method &
+  typeof EncryptionService.method &
   typeof TeamService.method &
   typeof OnCallService.method &
   typeof FolderService.method &

@@ -1,4 +1,5 @@
 import { keyAfter } from '../../storage/kv/key-codec.js';
+import type { KeyRange } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { GroupHandles } from '../conversations/group-handles.js';
 import { ChatError } from '../errors/chat-error.js';
@@ -18,6 +19,9 @@ import type { ConversationWriters } from '../writer/conversation-writers.js';
 /** Number of members whose entries are updated at the same time. */
 const width = 50;
 
+/** The rows of features in a current or former member's partition that last as long as the group's messages. */
+export type DeletedGroupRows = (accountId: string, groupId: string) => readonly KeyRange[];
+
 /** Deletes a group, which spans partitions, in idempotent steps. */
 export class GroupDeletion {
   private readonly entries: GroupEntries;
@@ -28,6 +32,7 @@ export class GroupDeletion {
     private readonly writers: ConversationWriters,
     private readonly handles: GroupHandles,
     private readonly memberRows: MemberRows,
+    private readonly deletedGroupRows: DeletedGroupRows,
   ) {
     this.entries = new GroupEntries(context.store);
   }
@@ -91,9 +96,10 @@ export class GroupDeletion {
       const [rows] = await read(store, [range]);
       if (rows.length === 0) return;
       await Promise.all(
-        rows.map(async ({ record }) =>
-          this.entries.markLeft(record.accountId, groupId, Number.MAX_SAFE_INTEGER, this.memberRows),
-        ),
+        rows.map(async ({ record: { accountId } }) => {
+          await this.entries.markLeft(accountId, groupId, Number.MAX_SAFE_INTEGER, this.memberRows);
+          if (!keep) await deleteRows(store, this.deletedGroupRows(accountId, groupId));
+        }),
       );
       if (!keep) await deleteRows(store, rows);
       range = range.after(rows.at(-1));

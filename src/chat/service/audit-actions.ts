@@ -19,6 +19,7 @@ export const auditActions = {
   'account.second-factor-reset': "an admin reset an account's two-factor authentication",
   'account.export': "an admin exported an account's data",
   'account.delete': 'an admin deleted an account',
+  'encryption.replace': 'someone replaced their encryption keys, after a reset or a stolen device',
   'drill.start': 'an admin sent a drill',
   'drill.schedule': 'the drill schedule was changed',
   'paging.change': 'a paging setting was changed',

@@ -1,7 +1,7 @@
 import { DrillService } from '../../api/holdfast/v1/drill_pb.js';
 import type * as api from '../../api/holdfast/v1/drill_pb.js';
 import { deliveryMethods } from '../../model/content/urgent-timeline.js';
-import { drillReaches } from '../../model/drill.js';
+import { drillReaches, keyReadinesses } from '../../model/drill.js';
 import type { DrillList, DrillResult, DrillSchedule, PendingDrill } from '../../model/drill.js';
 import { methodNames, resultNames } from '../../wire/urgent-timeline.js';
 import { decodeTime } from '../codec/decode-time.js';
@@ -100,5 +100,12 @@ function decodeResult({ username, answerTime, ...given }: api.DrillResult): Dril
   // Older and imported drills have only the summary.
   if (deliveries.length === 0 && reach !== 'pending')
     deliveries.push({ method: 'push', result: pushResults[reach], count: 1 });
-  return { username, reach, answerTime: answerTime ? decodeTime(answerTime) : null, deliveries };
+  const encryption = [undefined, ...keyReadinesses].at(given.encryption);
+  return {
+    username,
+    reach,
+    answerTime: answerTime ? decodeTime(answerTime) : null,
+    deliveries,
+    ...(encryption && { encryption }),
+  };
 }

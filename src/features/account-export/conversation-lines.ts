@@ -9,6 +9,7 @@ import { readAllPositions } from '../../chat/message-log/thread-positions.js';
 import { read, readRows } from '../../chat/store-access/read-rows.js';
 import type { EntryRecord } from '../../chat/tables/tables.js';
 import { tables } from '../../chat/tables/tables.js';
+import { isEncrypted } from '../../model/content/encryption.js';
 import { addedFields, declaredTables, membership, numberOf } from './file-subject.js';
 import type { FileSubject } from './file-subject.js';
 
@@ -38,6 +39,7 @@ export async function conversationLines(
     const named = access || !caller ? group?.record : undefined;
     const line = {
       ...{ type: 'group', id, member: access !== undefined },
+      ...(isEncrypted(id) && { encrypted: true }),
       ...(named && { title: named.title, handle: named.handle }),
       ...(access?.kind === 'group' && { role: access.member.role, read_seq: entry?.record.readSeq ?? 0 }),
       ...(entry && choices(entry.record, now())),

@@ -8,7 +8,7 @@ import type { Annotations } from '../../chat/message-log/annotations.js';
 import type { MemberLookup } from '../../chat/message-log/member-lookup.js';
 import { readMessages } from '../../chat/message-log/message-log.js';
 import type { StoredMessage } from '../../chat/message-log/message-log.js';
-import { toMessage } from '../../chat/message-log/to-message.js';
+import { shownText, toMessage } from '../../chat/message-log/to-message.js';
 import { emojiOfKey } from '../../chat/message-log/votes.js';
 import { read, readRow } from '../../chat/store-access/read-rows.js';
 import { accountFileFields } from '../../chat/tables/attached-file.js';
@@ -105,7 +105,7 @@ export async function messageLines(
           sender: username,
           create_time: isoTime(record.createTime),
         },
-        ...{ text: kept.get(seq), deleted: true, ...(await earlierTexts(store, id, seq)) },
+        ...{ ...shownText(id, kept.get(seq) ?? ''), deleted: true, ...(await earlierTexts(store, id, seq)) },
       });
     }
     // An administrator's file names other people's messages only by number.
@@ -120,7 +120,9 @@ export async function messageLines(
 async function earlierTexts(store: Reader, id: string, seq: number): Promise<object> {
   const [versions] = await read(store, [tables.version.range(id, seq)]);
   if (versions.length === 0) return {};
-  return { earlier: versions.map(({ record }) => ({ text: record.text, time: isoTime(record.time) })) };
+  return {
+    earlier: versions.map(({ record }) => ({ ...shownText(id, record.text), time: isoTime(record.time) })),
+  };
 }
 
 /** For a former member. A moderator may have given the title of a changed message after the membership (G11). */
@@ -148,6 +150,7 @@ function messageLine(
   }
   return {
     ...{ type: 'message', ...common, text },
+    ...(message.ciphertext !== undefined && { ciphertext: message.ciphertext }),
     ...(record.content?.type === 'urgent' && { urgent: record.content.mode }),
     ...(replyTo !== undefined && { reply_to: replyTo }),
     ...(record.thread > 0 && { thread: record.thread }),

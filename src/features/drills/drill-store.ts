@@ -8,6 +8,8 @@ import { read, readRow } from '../../chat/store-access/read-rows.js';
 import { requireSchema } from '../../chat/store-access/schema.js';
 import { drillLimits } from '../../model/drill.js';
 import type { DrillList, DrillResult, DrillSchedule } from '../../model/drill.js';
+import type { SetupStore } from '../admin/setup-store.js';
+import { readKeyReadiness } from '../encryption-keys/key-readiness.js';
 import { audienceNames, listAudience, resolveAudience } from './drill-audience.js';
 import { readDeliveries, readDrills } from './drill-rows.js';
 import { drillReasons } from './reasons.js';
@@ -23,6 +25,7 @@ export class DrillStore {
   constructor(
     private readonly context: ChatContext,
     private readonly service: ServiceStore,
+    private readonly setup: SetupStore,
   ) {}
 
   /** Idempotent by `id`. The leader's job pushes the drill. */
@@ -96,8 +99,13 @@ export class DrillStore {
     const [rows] = await read(store, [drillTables.result.range(id).after(last).first(pageSize)]);
     const results = rows.map(({ record }) => record);
     const deliveries = await readDeliveries(store, id, results);
+    const accountIds = results.map(({ accountId }) => accountId);
+    const readiness = await readKeyReadiness(this.context, this.setup, accountIds);
     return {
-      results: results.map((one) => ({ ...one, deliveries: deliveries.get(one.accountId) ?? [] })),
+      results: results.map((one) => {
+        const encryption = readiness.get(one.accountId);
+        return { ...one, deliveries: deliveries.get(one.accountId) ?? [], ...(encryption && { encryption }) };
+      }),
       nextPageToken: results[pageSize - 1]?.accountId ?? '',
     };
   }

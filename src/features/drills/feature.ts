@@ -1,6 +1,8 @@
 import { SingletonJob } from '../../chat/tasks/singleton-job.js';
+import { adminFeature } from '../admin/feature.js';
 import { contactMethodsFeature } from '../contact-methods/feature.js';
 import { defineFeature } from '../define-feature.js';
+import { encryptionKeysFeature } from '../encryption-keys/feature.js';
 import { notificationsFeature } from '../notifications/feature.js';
 import { drillsInAccountFile } from './account-file.js';
 import { DrillAnswers } from './drill-answers.js';
@@ -15,7 +17,7 @@ import { drillRoutes } from './routes.js';
 import { drillTables } from './tables.js';
 
 export const drillsFeature = defineFeature({
-  needs: [contactMethodsFeature, notificationsFeature],
+  needs: [adminFeature, contactMethodsFeature, encryptionKeysFeature, notificationsFeature],
   tables: drillTables,
   routes: drillRoutes,
   exportLines: [drillLines],
@@ -37,7 +39,9 @@ export const drillsFeature = defineFeature({
       run: async () => warnings.round(() => warningJob.mayContinue),
     });
     return {
-      services: { drills: { admin: new DrillStore(context, parts.service), answers, sender, warnings } },
+      services: {
+        drills: { admin: new DrillStore(context, parts.service, parts.setup), answers, sender, warnings },
+      },
       jobs: [drillJob, warningJob, sender],
       hooks: {
         accountFile: drillsInAccountFile(context),

@@ -1,5 +1,5 @@
 import { timestampFromMs, timestampMs } from '@bufbuild/protobuf/wkt';
-import { DrillReach, DrillService } from '../../api/holdfast/v1/drill_pb.js';
+import { DrillReach, DrillService, KeyReadiness } from '../../api/holdfast/v1/drill_pb.js';
 import { admin, session, sessionUnless } from '../../server/auth/policies.js';
 import { unary } from '../../server/rpc/route.js';
 import type { Routes } from '../../server/rpc/route.js';
@@ -20,6 +20,12 @@ const reaches = {
   refused: DrillReach.REFUSED,
   unreachable: DrillReach.UNREACHABLE,
   quiet: DrillReach.QUIET,
+};
+
+const readinesses = {
+  ready: KeyReadiness.READY,
+  notSetUp: KeyReadiness.NOT_SET_UP,
+  noDevice: KeyReadiness.NO_DEVICE,
 };
 
 export const drillRoutes: Routes<{ readonly drills: Drills }> = [
@@ -51,9 +57,10 @@ export const drillRoutes: Routes<{ readonly drills: Drills }> = [
 
   unary(method.listDrillResults, 'read', ordinaryAdmin, async (call, { id, pageToken }, actor) => {
     const page = await call.chat.drills.admin.results(actor, id, pageToken);
-    const results = page.results.map(({ username, reach, answerTime, deliveries }) => ({
+    const results = page.results.map(({ username, reach, answerTime, deliveries, encryption }) => ({
       username,
       reach: reaches[reach],
+      ...(encryption && { encryption: readinesses[encryption] }),
       deliveries: deliveries.map((one) => ({
         method: methodNames.valueOf(one.method),
         result: resultNames.valueOf(one.result),

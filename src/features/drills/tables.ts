@@ -20,7 +20,9 @@ export type DrillAudience = {
 /** 'listing': the rows of its people are being written. 'sending': it still rings, or is being retried. */
 export type DrillRecord = Drill & DrillAudience & { readonly state: 'listing' | 'sending' | 'sent' };
 
-export type DrillResultRecord = Omit<DrillResult, 'deliveries'> & { readonly accountId: string };
+export type DrillResultRecord = Omit<DrillResult, 'deliveries' | 'encryption'> & {
+  readonly accountId: string;
+};
 
 /** Per channel, how many of the warnings about this expiry are dealt with. */
 type ExpiryWarning = { readonly expireTime: Time; readonly pushed: number; readonly mailed: number };

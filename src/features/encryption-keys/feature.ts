@@ -1,5 +1,8 @@
+import { isEncrypted } from '../../model/content/encryption.js';
 import { adminFeature } from '../admin/feature.js';
 import { defineFeature } from '../define-feature.js';
+import { keysInAccountFile } from './account-file.js';
+import { encryptionLines } from './export-lines.js';
 import { Identities } from './identities.js';
 import { Inboxes } from './inboxes.js';
 import { KeyBackup } from './key-backup.js';
@@ -11,12 +14,18 @@ export const encryptionKeysFeature = defineFeature({
   needs: [adminFeature],
   tables: encryptionTables,
   routes: encryptionRoutes,
+  exportLines: encryptionLines,
   create: (parts) => ({
     services: {
       encryptionKeys: new Identities(parts),
       inboxes: new Inboxes(parts),
       keyBackup: new KeyBackup(parts),
       rosters: new Rosters(parts),
+    },
+    hooks: {
+      accountFile: keysInAccountFile(parts.context),
+      deletedGroupRows: (accountId, groupId) =>
+        isEncrypted(groupId) ? [encryptionTables.backupKey.range(accountId, groupId)] : [],
     },
   }),
 });

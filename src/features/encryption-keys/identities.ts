@@ -40,6 +40,8 @@ const requestLifetime = 10 * 60_000;
 /** Each replacement makes all senders start a new key, so a dehydrated device is replaced early only if its inbox is large. */
 const replacement = { items: 200, age: 7 * 24 * 3_600_000, bytes: 4_000_000 };
 
+const endedAtOnce = 20;
+
 export type OwnKeys = {
   readonly allowed: boolean;
   readonly identityId: string;
@@ -68,7 +70,9 @@ export type NewIdentity = {
 
 /** People's encryption identities and devices. */
 export class Identities {
-  constructor(private readonly core: Pick<Core, 'context' | 'members'> & { readonly setup: SetupStore }) {}
+  constructor(
+    private readonly core: Pick<Core, 'context' | 'members' | 'service'> & { readonly setup: SetupStore },
+  ) {}
 
   async own({ accountId }: Caller): Promise<OwnKeys> {
     const { store, now } = this.core.context;
@@ -93,8 +97,11 @@ export class Identities {
     };
   }
 
-  /** An existing identity can be replaced even where encryption is forbidden, because a device may have been stolen. */
-  async put({ accountId }: Caller, request: NewIdentity): Promise<void> {
+  /**
+   * An existing identity can be replaced even where encryption is forbidden, because a device may have been stolen.
+   * `address`: the caller's, for the audit log.
+   */
+  async put({ accountId }: Caller, request: NewIdentity, address = ''): Promise<void> {
     const { store } = this.core.context;
     const { identityId: id, identity: keys, secrets, keyProof } = request;
     checkName(id);
@@ -102,6 +109,7 @@ export class Identities {
     checkOpaque(secrets, maxBytes.document);
     checkOpaque(keyProof, maxBytes.key);
     await requireSchema(store, identity.sinceSchema);
+    let isLogged = false;
     await transactAs(store, accountId, async (tx) => {
       const current = (await tx.readRow(identity.at(accountId)))?.record.id ?? '';
       if (current === id) return;
@@ -112,7 +120,11 @@ export class Identities {
       tx.put(identity.at(accountId), { id, keys, secrets, proofHash: hashOf(keyProof) }, { erase: true });
       tx.delete(signature.range(accountId));
       tx.put(change.at(accountId), {});
-      if (current !== '') tx.useReserve();
+      if (current === '') return;
+      tx.useReserve();
+      // The log is in another partition. It comes first, so that no replacement can go unrecorded.
+      if (!isLogged) await this.logReplacement(accountId, address);
+      isLogged = true;
     });
   }
 
@@ -155,7 +167,10 @@ export class Identities {
       );
       if (rivals.length >= encryptionLimits.devicesPerPerson)
         throw new ChatError(encryptionReasons.ENCRYPTION_DEVICES_TOO_MANY);
-      for (const row of keys.ended) if (row.parts[1] !== sessionId) deleteDevice(tx, row);
+      deleteEnded(
+        tx,
+        keys.ended.filter(({ parts }) => parts[1] !== sessionId),
+      );
       if (own && own.record.deviceId !== given.deviceId) deleteInbox(tx, own);
       const requestTime = request.requestsApproval ? now() : 0;
       tx.put(device.at(accountId, sessionId), { ...given, identityId, requestTime });
@@ -209,6 +224,14 @@ export class Identities {
     });
   }
 
+  private async logReplacement(accountId: string, address: string): Promise<void> {
+    const { username } = await this.keysOf(accountId);
+    await this.core.service.log(
+      { kind: 'account', accountId, address },
+      { action: 'encryption.replace', actor: username, subjectId: accountId, subject: username },
+    );
+  }
+
   private async keysOf(accountId: string): Promise<AccountKeys> {
     const [keys] = await readAccountKeys(this.core.context, [accountId]);
     if (!keys) throw new ChatError('SESSION_ENDED');
@@ -237,9 +260,12 @@ export class Identities {
   }
 }
 
-export function deleteDevice(tx: Transaction, row: DeviceRow): void {
-  tx.delete(row);
-  deleteInbox(tx, row);
+/** Deletes as many devices as fit beside the commit's other writes. Later commits delete the rest. */
+export function deleteEnded(tx: Transaction, ended: readonly DeviceRow[]): void {
+  for (const row of ended.slice(0, endedAtOnce)) {
+    tx.delete(row);
+    deleteInbox(tx, row);
+  }
 }
 
 function deleteInbox(tx: Transaction, { parts: [accountId], record: { deviceId } }: DeviceRow): void {

@@ -11,7 +11,7 @@ import { tables } from '../../chat/tables/tables.js';
 import { historyInbox, isEncrypted } from '../../model/content/encryption.js';
 import { readAccountKeys, requireKeyProof } from './account-keys.js';
 import type { AccountKeys } from './account-keys.js';
-import { deleteDevice } from './identities.js';
+import { deleteEnded } from './identities.js';
 import { encryptionReasons } from './reasons.js';
 import { encryptionTables } from './tables.js';
 import type { InboxHeadRecord, ItemRecord } from './tables.js';
@@ -143,17 +143,21 @@ export class Inboxes {
     items: readonly OutgoingItem[],
   ): Promise<boolean> {
     const { accountId } = keys;
+    const inboxes = new Set(items.map(({ inbox }) => inbox));
+    const addressed = keys.devices.filter(({ record }) => inboxes.has(record.deviceId));
     return transact(this.core.context.store, async (tx) => {
       // If the dehydrated device is replaced meanwhile, the commit fails, so that no key is lost with its inbox.
-      const [profile, own, spare] = await tx.read([
+      // The check of a device keeps items out of an inbox that nobody would delete again.
+      const [profile, own, spare, devices] = await tx.read([
         tables.profile.at(accountId),
         identity.at(accountId),
         dehydrated.at(accountId),
+        addressed.map(({ parts }) => device.at(...parts)),
       ]);
       if (!own || !profile || profile.record.state === 'deleting') return false;
       let isComplete = true;
-      for (const inbox of new Set(items.map((one) => one.inbox))) {
-        const isDevice = keys.devices.some(({ record }) => record.deviceId === inbox);
+      for (const inbox of inboxes) {
+        const isDevice = devices.some((row) => row?.record.deviceId === inbox);
         const isShared = inbox === historyInbox || inbox === spare?.record.deviceId;
         const records = items
           .filter((one) => one.inbox === inbox)
@@ -163,7 +167,7 @@ export class Inboxes {
         else isComplete = false;
         if (inbox === historyInbox) tx.put(change.at(accountId), {});
       }
-      for (const row of keys.ended) deleteDevice(tx, row);
+      deleteEnded(tx, keys.ended);
       return isComplete;
     });
   }

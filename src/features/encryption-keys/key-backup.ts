@@ -4,16 +4,19 @@ import type { Caller, Page } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { Paging } from '../../chat/paging/paging.js';
 import { transactAs } from '../../chat/people/account-lookup.js';
-import { read } from '../../chat/store-access/read-rows.js';
+import { read, readRow } from '../../chat/store-access/read-rows.js';
 import type { RowOf } from '../../chat/tables/table.js';
+import { tables } from '../../chat/tables/tables.js';
 import { isEncrypted } from '../../model/content/encryption.js';
 import { requireKeyProof } from './account-keys.js';
 import { encryptionTables } from './tables.js';
 import { checkBatch, checkName, checkOpaque, maxBytes } from './validation.js';
 
-const { backupKey } = encryptionTables;
+const { backupKey, identity } = encryptionTables;
 
 const pageSize = 200;
+/** Each identity can have a copy of a key. A response has this many, and always the current identity's. */
+const copiesPerKey = 5;
 
 export type BackupKey = {
   readonly conversationId: string;
@@ -36,12 +39,19 @@ export class KeyBackup {
     }
     if (new Set(keys.map((one) => `${one.conversationId} ${one.keyId}`)).size < keys.length)
       throw new ChatError('ENCRYPTION_INVALID');
-    await transactAs(this.core.context.store, accountId, async (tx) => {
+    const { store } = this.core.context;
+    // A device can upload a key late. Nothing would delete it once its conversation is gone.
+    const heads = await read(
+      store,
+      keys.map(({ conversationId }) => tables.groupHead.at(conversationId)),
+    );
+    const wanted = keys.filter((_, i) => heads[i]?.record.closed !== true);
+    await transactAs(store, accountId, async (tx) => {
       const { id } = await requireKeyProof(tx, accountId, keyProof);
       const placeOf = ({ conversationId, keyId }: BackupKey) =>
         backupKey.at(accountId, conversationId, keyId, id);
-      const stored = await tx.read(keys.map(placeOf));
-      for (const [i, key] of keys.entries()) {
+      const stored = await tx.read(wanted.map(placeOf));
+      for (const [i, key] of wanted.entries()) {
         const { firstIndex, data } = key;
         if (firstIndex < (stored[i]?.record.firstIndex ?? Infinity))
           tx.put(placeOf(key), { firstIndex, data });
@@ -63,8 +73,13 @@ export class KeyBackup {
     checkBatch(keyIds);
     for (const keyId of keyIds) checkName(keyId);
     if (keyIds.length > 0) {
-      const ranges = keyIds.map((keyId) => backupKey.range(accountId, id, keyId).first(5));
-      return { items: (await read(store, ranges)).flat().map(toKey), nextPageToken: '' };
+      const current = (await readRow(store, identity.at(accountId)))?.record.id ?? '';
+      const [own, some] = await read(store, [
+        keyIds.map((keyId) => backupKey.at(accountId, id, keyId, current)),
+        keyIds.map((keyId) => backupKey.range(accountId, id, keyId).first(copiesPerKey)),
+      ]);
+      const earlier = some.flat().filter(({ parts }) => parts[3] !== current);
+      return { items: [...own.filter((row) => row !== undefined), ...earlier].map(toKey), nextPageToken: '' };
     }
     const paging = new Paging(['key backup', accountId, id], { pageSize, pageToken }, ['text', 'text']);
     const last = paging.position && backupKey.at(accountId, id, ...paging.position);

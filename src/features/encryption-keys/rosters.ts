@@ -68,6 +68,7 @@ export class Rosters {
     if (direct && (peerId === undefined || usernames.length > 1)) throw new ChatError('ENCRYPTION_INVALID');
     const existing = direct && peerId && (await this.findDirect(caller, { accountId: peerId, folded: peer }));
     if (existing) return existing;
+    assertNotSilenced(caller);
     if (!(await setup.allowsEncryption())) throw new ChatError(encryptionReasons.ENCRYPTION_FORBIDDEN);
     await this.requireRoom([], [caller.accountId, ...others]);
     const id = encryptedIdOf(direct ? 'direct' : 'channel', hashOf(entry.statement));
@@ -130,20 +131,21 @@ export class Rosters {
       newcomers.length > 0
         ? adding(context, actor, { newcomers, allHistory: false }, { isSigned: true })
         : undefined;
-    let length = 0;
+    let prepared = { length: 0, membersVersion: 0 };
     const gone = await changeGroup(writers.group(id), {
       names: [actor.folded],
       ...addition,
       prepare: async (state) => {
         await addition?.prepare?.(state);
         const [[last]] = await read(context.store, [rosterEntry.range(id).last(1)]);
-        length = last ? last.parts[1] + 1 : 0;
+        prepared = { length: last ? last.parts[1] + 1 : 0, membersVersion: state?.head.changes ?? 0 };
       },
       apply: (draft, unsure) => {
         draft.actor(actor);
-        // Each entry changes the version, so two entries in one commit can't take the same position.
         draft.requireMembersVersion(request.membersVersion);
-        if (position !== length) throw new ChatError('ENCRYPTION_OUTDATED');
+        // Each entry changes the version, so a second entry in this commit can't take the same position.
+        if (position !== prepared.length || request.membersVersion !== prepared.membersVersion)
+          throw new ChatError('ENCRYPTION_OUTDATED');
         const away = addition?.apply(draft, unsure) ?? [];
         putEntry(draft, position, entry);
         return away;

@@ -50,7 +50,7 @@ export const encryptionRoutes: Routes<{
   unary(method.putIdentity, 'change', session, async (call, request, caller) => {
     call.limits.send(caller, request.secrets.length);
     if (request.previousIdentityId !== '') await call.chat.secondFactors.requireProof(caller);
-    await call.chat.encryptionKeys.put(caller, request);
+    await call.chat.encryptionKeys.put(caller, request, call.address);
     return {};
   }),
 

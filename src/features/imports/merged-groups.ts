@@ -1,3 +1,4 @@
+import { isEncrypted } from '../../model/content/encryption.js';
 import type { ImportGroup, ImportPlace } from '../../model/imports.js';
 import { readGroup } from '../../chat/commits/groups/group-state.js';
 import type { ChatContext } from '../../chat/context/chat-context.js';
@@ -41,7 +42,7 @@ export class MergedGroups {
       if (isRefusal(error, 'GROUP_NOT_FOUND')) return undefined;
       throw error;
     });
-    if (id === undefined || isSystemGroup(id)) return own;
+    if (id === undefined || isSystemGroup(id) || isEncrypted(id)) return own;
     // A group without an owner is still being imported.
     return (await this.handles.summary(id))?.owners.length ? { id, merged: true } : own;
   }

@@ -65,6 +65,7 @@ it("offers only administration, teams, imports, the operators' services and the 
   const offered = ofServices([...operatorServices, 'Admin', 'BotAdmin', 'Import', 'ImportJob', 'Team']);
   const methods = [
     'ClusterService.GetStatus',
+    'EncryptionService.SetEncryptionPolicy',
     ...[
       'ListSchedules',
       'GetSchedule',

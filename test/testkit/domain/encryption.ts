@@ -4,6 +4,7 @@ import type { Caller, Message } from '../../../src/chat/context/types.js';
 import type { SendRequest } from '../../../src/chat/messages/messages.js';
 import type { Chat } from '../../../src/features/create-chat.js';
 import type { NewConversation } from '../../../src/features/encryption-keys/rosters.js';
+import { operator } from './admin.js';
 import type { TestChat } from './test-chat.js';
 
 export const fakeCiphertext = '{"ciphertext":"scrambled"}';
@@ -12,7 +13,7 @@ export const keyProof = 'proof';
 
 /** Gives the account an identity, and its session an approved device. */
 export async function setUpEncryption(chat: Chat, caller: Caller): Promise<void> {
-  if (!(await chat.setup.allowsEncryption())) await chat.setup.allowEncryption({ kind: 'operator' }, true);
+  if (!(await chat.setup.allowsEncryption())) await chat.setup.allowEncryption(operator, true);
   const newDevice = () => ({ deviceId: randomUUID(), keys: '{}', fallbackKey: '{}' });
   await chat.encryptionKeys.put(caller, {
     ...{ identityId: randomUUID(), previousIdentityId: '', identity: '{}', secrets: '{}', keyProof },

@@ -76,4 +76,8 @@ export const breakGlassMethods = [
   ...['RecordCall', 'RingMember'],
   ...['ListSchedules', 'GetSchedule', 'PreviewSchedule', 'GetOnCall', 'GetOnCallSettings'],
   ...['AddOverride', 'RemoveOverride', 'SwapShifts'],
+  // The secrets that these return are useless without the recovery key.
+  ...['GetEncryption', 'PutDevice', 'PutDehydratedDevice', 'GetKeys', 'PutSignature'],
+  ...['SendToInboxes', 'ListInbox', 'DeleteInboxItems', 'PutBackupKeys', 'ListBackupKeys'],
+  ...['CreateEncryptedConversation', 'GetRoster', 'AppendToRoster'],
 ];

@@ -133,6 +133,12 @@ function DrillReport({ calls, drill }: { readonly calls: DrillClient; readonly d
               {result.deliveries.map((one) => (
                 <DeliveryLine key={`${one.method} ${one.result}`} {...one} />
               ))}
+              {result.encryption && result.encryption !== 'ready' && (
+                <p className={styles.delivery} data-accepted={false}>
+                  <AlertIcon size={15} />
+                  {t(result.encryption === 'notSetUp' ? 'drills.keysNotSetUp' : 'drills.keysNoDevice')}
+                </p>
+              )}
             </div>
             <p className={styles.answer} data-answered={result.answerTime !== null}>
               {answerText(secondsToAnswer(drill, result))}

@@ -53,7 +53,7 @@ export function LegalHoldsSection({ holds, onChanged }: HoldsProps) {
       });
     });
   return (
-    <Section title={t('admin.holds')} lead={t('admin.holdsLead')}>
+    <Section title={t('admin.holds')} lead={`${t('admin.holdsLead')} ${t('admin.holdEncrypted')}`}>
       {holds?.length === 0 && (
         <EmptyState icon={<LockIcon />} title={t('empty.holds')} text={t('empty.holdsText')} isInline />
       )}

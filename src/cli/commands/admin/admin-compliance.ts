@@ -3,6 +3,7 @@ import { printable } from '../../../client/display-text/printable.js';
 import { findManaged, findManagedGroup } from '../../../client/lookup/find-managed.js';
 import { groupName } from '../../../client/rules/conversation-names.js';
 import type { LegalHold } from '../../../client/types.js';
+import { isEncrypted } from '../../../model/content/encryption.js';
 import { shownName } from '../../arguments/target.js';
 import { wholeNumber } from '../../arguments/whole-number.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
@@ -13,6 +14,9 @@ import { terminalOr } from '../../output/terminal-or.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 
 export const anyGroup = "a channel: '#ops', '#\"Night shift\"' or id:ID";
+
+const encryptedNote =
+  "A hold keeps end-to-end encrypted messages only in encrypted form. Admins can't read them.";
 
 /** Adds the commands that laws ask for to `admin`. */
 export function addComplianceCommands(admin: Command): void {
@@ -40,6 +44,7 @@ export function addComplianceCommands(admin: Command): void {
   )
     .argument('[name]', `a username, or ${anyGroup}`)
     .option('--end', 'release the hold, and erase the deleted data that it preserved')
+    .addHelpText('after', `\n${encryptedNote}`)
     .action(
       administrate<{ readonly end?: boolean }>(
         async ({ admin: calls, session }, [name = ''], { end = false }) => {
@@ -47,6 +52,7 @@ export function addComplianceCommands(admin: Command): void {
           if (name !== '') {
             const hasChanged = await calls.setHold(await findManaged(calls, name), !end);
             output.print(printable(holdLine(name, !end, hasChanged)), { name, held: !end });
+            if (!end && hasEncrypted(await calls.listHolds())) output.note(encryptedNote);
             return;
           }
           if (end) throw new CliError(exitStatus.usage, '--end needs a username or a channel');
@@ -54,6 +60,7 @@ export function addComplianceCommands(admin: Command): void {
           if (options.json) for (const one of holds) output.print('', holdJson(one));
           else if (holds.length > 0) output.print(table(holds.map(row)), {});
           else output.note('There are no legal holds.');
+          if (hasEncrypted(holds)) output.note(encryptedNote);
         },
       ),
     );
@@ -104,6 +111,10 @@ export function holdLine(name: string, held: boolean, hasChanged: boolean): stri
   return hasChanged
     ? terminalOr(`Released the legal hold on ${name}.`, `The legal hold on ${name} has ended.`)
     : `There was no legal hold on ${name}.`;
+}
+
+function hasEncrypted(holds: readonly LegalHold[]): boolean {
+  return holds.some(({ id }) => isEncrypted(id));
 }
 
 /** A deleted group is found by its id alone. */

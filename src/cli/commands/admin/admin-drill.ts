@@ -103,6 +103,7 @@ export function addDrillCommands(admin: Command): void {
           reach: one.reach,
           deliveries: one.deliveries,
           seconds: secondsToAnswer(drill, one),
+          encryption: one.encryption,
         }));
         const rows = people.map(({ username, deliveries, seconds }) => [
           printable(username),
@@ -111,15 +112,18 @@ export function addDrillCommands(admin: Command): void {
         ]);
         const answered = people.filter(({ seconds }) => seconds !== null).length;
         session.output.print(
-          [`${localTime(drill.createTime)}: ${answered} of ${people.length} answered.`, table(rows)]
-
-            .join('\n'),
+          [
+            `${localTime(drill.createTime)}: ${answered} of ${people.length} answered.`,
+            table(rows),
+            ...keyLines(people),
+          ].join('\n'),
           {
             id: drill.id,
             create_time: iso(drill.createTime),
             people: people.map((one) => ({
               ...one,
               reach: snakeCase(one.reach),
+              encryption: one.encryption ? snakeCase(one.encryption) : null,
               deliveries: one.deliveries.map((delivery) => ({
                 ...delivery,
                 result: snakeCase(delivery.result),
@@ -129,6 +133,17 @@ export function addDrillCommands(admin: Command): void {
         );
       }),
     );
+}
+
+/** Names the people who couldn't read an encrypted message now. */
+function keyLines(
+  people: readonly { readonly username: string; readonly encryption: string | undefined }[],
+): string[] {
+  const labels = { notSetUp: 'Encryption not set up', noDevice: 'No approved device for encryption' };
+  return Object.entries(labels).flatMap(([state, label]) => {
+    const names = people.filter(({ encryption }) => encryption === state).map(({ username }) => username);
+    return names.length > 0 ? `${label}: ${printable(names.join(', '))}` : [];
+  });
 }
 
 function scheduleOf({ to, at, every, email, off }: ScheduleOptions): DrillSchedule | undefined {

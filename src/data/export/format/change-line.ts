@@ -7,7 +7,7 @@ import { urgentLimits } from '../../../model/content/urgent.js';
 import { parseReaction } from '../../../model/emoji.js';
 import { contentField, optionId } from './content-field.js';
 import { filesOfMessage } from './file-line.js';
-import { conversationId, count, id, seq, text, time, username } from './line-fields.js';
+import { conversationId, count, hasFittingText, id, seq, storedText, time, username } from './line-fields.js';
 
 const emoji = z.string().refine((given) => parseReaction(given) === given || isVoteKey(given));
 /** Each edit of a poll can replace all of its options. */
@@ -46,24 +46,28 @@ export const changeLines = [
     pinned: z.strictObject({ by: count, time }).optional(),
   }),
   /** The text of a deleted message that a legal hold keeps. */
-  z.strictObject({
-    type: z.literal('held_message'),
-    conversation_id: conversationId,
-    seq,
-    text: text.or(z.literal('')),
-    time,
-    /** Number of `version` lines that follow. */
-    versions: count,
-    /** Its files. Missing if it had none. */
-    file_ids: z.array(id).min(1).optional(),
-  }),
-  z.strictObject({
-    type: z.literal('version'),
-    conversation_id: conversationId,
-    seq,
-    text: text.or(z.literal('')),
-    time,
-  }),
+  z
+    .strictObject({
+      type: z.literal('held_message'),
+      conversation_id: conversationId,
+      seq,
+      text: storedText,
+      time,
+      /** Number of `version` lines that follow. */
+      versions: count,
+      /** Its files. Missing if it had none. */
+      file_ids: z.array(id).min(1).optional(),
+    })
+    .check(hasFittingText),
+  z
+    .strictObject({
+      type: z.literal('version'),
+      conversation_id: conversationId,
+      seq,
+      text: storedText,
+      time,
+    })
+    .check(hasFittingText),
   z.strictObject({
     type: z.literal('reaction'),
     conversation_id: conversationId,

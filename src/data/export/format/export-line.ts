@@ -5,6 +5,7 @@ import { isTeamReservation } from '../../../chat/people/team-reservation.js';
 import { isTimeZone } from '../../../chat/people/time-zone.js';
 import { isImported } from '../../../chat/tables/imported-id.js';
 import { isBot } from '../../../model/bots.js';
+import { isEncrypted } from '../../../model/content/encryption.js';
 import { blockLines, blocks } from './block-line.js';
 import { changeLines, messageExtras } from './change-line.js';
 import { fileLines } from './file-line.js';
@@ -232,7 +233,8 @@ export function versionOfCoreLine(line: CoreLine): FormatVersion {
   if (content?.type === 'urgent' && (content.acknowledge_time ?? content.acknowledged_by) !== undefined)
     return 7;
   if (line.type === 'group' && line.escalation?.page_again_seconds !== undefined) return 7;
-  if (line.type === 'group' && line.archive_preview) return 7;
+  if (line.type === 'group' && (line.archive_preview ?? isEncrypted(line.id))) return 7;
+  if (line.type === 'roster_entry') return 7;
   if ('versions' in line && line.versions > maxEdits) return 7;
   if (hasDirectThreads(line)) return 7;
   if (line.type === 'group_message' && line.teams) return 6;

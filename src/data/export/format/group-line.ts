@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { validateTexts } from '../../../chat/groups/group-settings.js';
+import { maxBytes } from '../../../features/encryption-keys/validation.js';
 import { maxMentions } from '../../../model/markup/mentions.js';
 import { maxTeamMembers, maxTeamMentions } from '../../../model/teams.js';
 import { messageExtras } from './change-line.js';
@@ -8,10 +9,13 @@ import {
   clientMessageId,
   count,
   groupId,
+  hasFittingText,
   id,
   notifications,
+  opaque,
   seq,
   seqs,
+  storedText,
   text,
   time,
   username,
@@ -44,7 +48,7 @@ function hasValidTexts(settings: Parameters<typeof validateTexts>[0]): boolean {
   }
 }
 
-/** The lines for groups, by `type`. All of them exist since version 2. */
+/** The lines for groups, by `type`. Most exist since version 2. */
 export const groupLines = [
   z.strictObject({
     type: z.literal('group_entry'),
@@ -141,25 +145,35 @@ export const groupLines = [
     uses: count,
     readable,
   }),
+  /** Since version 7: a member's signed statement about who belongs in an encrypted group. */
   z.strictObject({
-    type: z.literal('group_message'),
+    type: z.literal('roster_entry'),
     conversation_id: groupId,
-    seq,
-    sender: number,
-    create_time: time,
-    client_message_id: clientMessageId,
-    text: text.or(z.literal('')).nullable(),
-    /** Numbers of the mentioned members. 0 means everybody. */
-    mentions: z.array(count).max(100 + maxTeamMentions),
-    teams: teamMentionsField.optional(),
-    ...messageExtras,
-    /**
-     * Since version 3: number of the author of the message to which this one replies, if that person is
-     * notified.
-     */
-    answered: number.optional(),
-    ...threadFields,
+    position: count,
+    statement: opaque(maxBytes.document),
+    signature: opaque(maxBytes.key),
   }),
+  z
+    .strictObject({
+      type: z.literal('group_message'),
+      conversation_id: groupId,
+      seq,
+      sender: number,
+      create_time: time,
+      client_message_id: clientMessageId,
+      text: storedText.nullable(),
+      /** Numbers of the mentioned members. 0 means everybody. */
+      mentions: z.array(count).max(100 + maxTeamMentions),
+      teams: teamMentionsField.optional(),
+      ...messageExtras,
+      /**
+       * Since version 3: number of the author of the message to which this one replies, if that person is
+       * notified.
+       */
+      answered: number.optional(),
+      ...threadFields,
+    })
+    .check(hasFittingText),
   z
     .strictObject({
       type: z.literal('group_event'),

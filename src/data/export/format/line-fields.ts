@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import { isGroupId, isId } from '../../../chat/context/ids.js';
 import { importedIdPattern } from '../../../chat/tables/imported-id.js';
-import { clientIdPattern } from '../../../model/limits.js';
+import { encryptionLimits, isEncrypted } from '../../../model/content/encryption.js';
+import { clientIdPattern, maxTextBytes } from '../../../model/limits.js';
 
 // Fields that several kinds of lines have.
 
@@ -21,15 +22,28 @@ export const username = z.string().regex(/^(?:[A-Za-z0-9._-]{1,32}|[A-Za-z0-9._-
 export const clientMessageId = z
   .string()
   .refine((given) => clientIdPattern.test(given) || importedIdPattern.test(given));
-export const text = z
-  .string()
-  .min(1)
-  .refine((given) => Buffer.byteLength(given) <= 16 * 1_024 && given.isWellFormed());
+export const text = opaque(maxTextBytes);
+/** A message's text or ciphertext. Its line also needs `hasFittingText`. */
+export const storedText = opaque(encryptionLimits.ciphertextBytes).or(z.literal(''));
 /** `until`: when the setting ends. null if it does not end. */
 export const notifications = z.strictObject({
   level: z.enum(['all', 'mentions', 'none']),
   until: time.nullable(),
 });
+
+/** Any text of 1 to `maxBytes` bytes. */
+export function opaque(maxBytes: number): z.ZodString {
+  return z
+    .string()
+    .min(1)
+    .refine((given) => Buffer.byteLength(given) <= maxBytes && given.isWellFormed());
+}
+
+/** Only a ciphertext can be longer than a text. */
+export const hasFittingText = z.refine<{ readonly conversation_id: string; readonly text: string | null }>(
+  (line) => isEncrypted(line.conversation_id) || Buffer.byteLength(line.text ?? '') <= maxTextBytes,
+  { path: ['text'] },
+);
 
 export function ascends(numbers: readonly number[]): boolean {
   return numbers.every((number, i) => i === 0 || number > (numbers[i - 1] ?? 0));

@@ -1,4 +1,5 @@
 import { foldUsername } from '../../../chat/people/username.js';
+import { isEncrypted } from '../../../model/content/encryption.js';
 import type { ChangeLine, ConversationPart, LineOf } from '../format/export-line.js';
 import { isChangeLine } from '../format/export-line.js';
 import { ChangeOrder, contentNumbersIn } from './change-order.js';
@@ -9,6 +10,7 @@ const parts = [
   'member',
   'deleted_member',
   'invitation',
+  'roster',
   'message',
   'change',
   'thread',
@@ -23,6 +25,7 @@ const partOf: Partial<Record<ConversationPart['type'], Part>> = {
   member: 'member',
   deleted_member: 'deleted_member',
   invitation: 'invitation',
+  roster_entry: 'roster',
   group_message: 'message',
   group_event: 'message',
   thread: 'thread',
@@ -48,6 +51,7 @@ export class GroupOrder {
   private lastDeleted = 0;
   private lastInvitation = '';
   private invitations = 0;
+  private rosterEntries = 0;
   /** Highest message number that the lines before the messages refer to. */
   private reach: number;
   private seq = 0;
@@ -79,6 +83,7 @@ export class GroupOrder {
     if (line.type === 'member') return this.acceptMember(line);
     if (line.type === 'deleted_member') return this.acceptDeletedMember(line);
     if (line.type === 'invitation') return this.acceptInvitation(line);
+    if (line.type === 'roster_entry') return this.acceptRosterEntry(line);
     if (line.type === 'group_message' || line.type === 'group_event')
       return this.acceptMessage(line) ?? this.threads.message(line);
     if (line.type === 'thread' || line.type === 'followers')
@@ -122,6 +127,13 @@ export class GroupOrder {
     return this.knows([creator]) ? undefined : 'refers to an unknown person';
   }
 
+  private acceptRosterEntry({ position }: LineOf<'roster_entry'>): string | undefined {
+    if (!isEncrypted(this.id)) return "is a roster entry of a channel that isn't encrypted";
+    if (position !== this.rosterEntries) return 'is a roster entry out of order';
+    this.rosterEntries += 1;
+    return undefined;
+  }
+
   private acceptMessage(line: LineOf<'group_message' | 'group_event'>): string | undefined {
     if (line.seq !== this.seq + 1) return 'is a message out of order';
     this.seq = line.seq;
@@ -161,6 +173,8 @@ export class GroupOrder {
   }
 
   private end(line: LineOf<'group_head'>): string | undefined {
+    if (isEncrypted(this.id) && this.rosterEntries === 0)
+      return 'ends an encrypted channel that has no roster';
     const same =
       line.head_seq === this.seq &&
       line.last_time === this.lastTime &&

@@ -15,6 +15,7 @@ import {
   withAside,
   withSender,
 } from '../../../chat/tables/sender-blocks.js';
+import { encryptionTables } from '../../../features/encryption-keys/tables.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import type { ConversationPart, LineOf } from '../format/export-line.js';
 import { isChangeLine } from '../format/export-line.js';
@@ -30,6 +31,7 @@ import { ImportedThreads } from './import-threads.js';
  * This class computes it.
  */
 export class ImportedGroup {
+  /** `changes` is never 0: clients of an encrypted group send that version to look for a message without storing it. */
   private head: GroupHeadRecord = { ...emptyGroupHead, changes: 1 };
   private readonly reported = { seqs: [] as number[], first: [] as number[] };
 
@@ -73,6 +75,7 @@ export class ImportedGroup {
     if (line.type === 'member') return this.member(line);
     if (line.type === 'deleted_member') return [this.person(line.number, line.account_id, '')];
     if (line.type === 'invitation') return [this.invitation(line)];
+    if (line.type === 'roster_entry') return [this.rosterEntry(line)];
     if (line.type === 'group_message') return this.message(line);
     if (line.type === 'group_event') return this.event(line);
     if (line.type === 'thread' || line.type === 'followers') return this.threads.rows(line);
@@ -104,6 +107,10 @@ export class ImportedGroup {
     return tables.invitation
       .at(this.group.id, line.id)
       .with({ creator, createTime, expireTime, maxUses, uses, readable });
+  }
+
+  private rosterEntry({ position, statement, signature }: LineOf<'roster_entry'>): NewEntry {
+    return encryptionTables.rosterEntry.at(this.group.id, position).with({ statement, signature });
   }
 
   private message(line: LineOf<'group_message'>): readonly NewEntry[] {

@@ -5,6 +5,8 @@ import { tables } from '../../../chat/tables/tables.js';
 import type { LegalHoldList } from '../../../chat/service/legal-hold-list.js';
 import { read } from '../../../chat/store-access/read-rows.js';
 import type { RowOf } from '../../../chat/tables/table.js';
+import { encryptionTables } from '../../../features/encryption-keys/tables.js';
+import { isEncrypted } from '../../../model/content/encryption.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import type { CoreLine, LineOf } from '../format/export-line.js';
 import { describePolicy } from '../format/policy-field.js';
@@ -50,6 +52,9 @@ export async function* exportGroup(
     invitations += 1;
     yield invitationLine(row);
   }
+  if (isEncrypted(id))
+    for await (const { parts, record } of reader.rows(encryptionTables.rosterEntry.range(id)))
+      yield { type: 'roster_entry', conversation_id: id, position: parts[1], ...record };
   for await (const messages of messagesIn(reader, id, head.seq)) {
     for (const message of messages) yield messageLine(id, message);
   }

@@ -3,6 +3,7 @@ import { read, readRow } from '../../../chat/store-access/read-rows.js';
 import { emojiUse } from '../../../chat/tables/file-tables.js';
 import { partitions } from '../../../chat/tables/partitions.js';
 import { tables } from '../../../chat/tables/tables.js';
+import { isEncrypted } from '../../../model/content/encryption.js';
 import { nameInShortcode } from '../../../model/custom-emoji.js';
 import type { Entry } from '../../../storage/kv/store.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
@@ -146,7 +147,7 @@ async function versionOfGroups(reader: MomentReader, ids: readonly string[]): Pr
   const queriesOf = (id: string) =>
     [tables.groupHead.at(id), tables.group.at(id), tables.escalationPolicy.at(id)] as const;
   const versions = (await read(reader, ids.map(queriesOf))).map(([head, group, policy]) => {
-    if (policy?.record.pageAgainSeconds !== undefined) return 7;
+    if (policy?.record.pageAgainSeconds !== undefined || (group && isEncrypted(group.parts[0]))) return 7;
     if (policy || head?.record.hasTeams) return 6;
     const { threadTurn = 0, reports = 0 } = head?.record ?? {};
     const ofSettings = group ? versionOfCoreLine(groupLine(group, 0)) : 1;

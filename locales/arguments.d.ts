@@ -60,6 +60,11 @@ export type MessageArguments = {
   'writing.areWriting': { who: string };
   'ACCOUNT_NOT_FOUND': { hasSubject: boolean; subject: string };
   'FILE_TOO_LARGE': { cause: string; size: number; unit: string };
+  'ENCRYPTION_KEYS_MISSING': { hasSubject: boolean; subject: string };
+  'ENCRYPTION_INBOX_FULL': { hasSubject: boolean; subject: string };
+  'ENCRYPTION_CONFIRMATION_NEEDED': { hasSubject: boolean; subject: string };
+  'ENCRYPTION_IDENTITY_CHANGED': { hasSubject: boolean; subject: string };
+  'ENCRYPTION_MISMATCH': { hasSubject: boolean; subject: string };
   'MEMBER_BANNED': { hasSubject: boolean; subject: string };
   'GROUPS_TOO_MANY': { hasSubject: boolean; subject: string };
   'teams.membersOf': { name: string };

@@ -3,6 +3,7 @@ import { Listeners } from './async/listeners.js';
 import { Observable } from './async/observable.js';
 import { CacheWriter } from './cache/cache-writer.js';
 import type { CachedChat, CacheStore, Place } from './cache/cached-chat.js';
+import { undecryptedIn } from './cache/cached-chat.js';
 import type { ChatSession } from './chat-session.js';
 import { ClientError } from './client-error.js';
 import { CatchUp } from './conversations/catch-up.js';
@@ -104,6 +105,8 @@ export class ChatModel {
   private readonly from: StreamPosition | undefined;
   /** What is shown is from an earlier time, and the events since then are not read. */
   private isOutdated = false;
+  /** Conversations whose cached messages are decrypted again, once, after the first connection. */
+  private undecrypted: string[] = [];
   /** The log of sent messages has missed events. */
   private isSentStale = false;
   private readonly deliveries: Deliveries;
@@ -230,6 +233,7 @@ export class ChatModel {
     if (kept && (kept.overview.position.generation ?? 0) !== generation) this.isOutdated = true;
     else if (kept) {
       memory.restore(kept);
+      this.undecrypted = undecryptedIn(kept);
       timelines.restore(kept.timelines);
       if (memory.isFresh(kept)) this.from = { ...kept.overview.position, generation };
       else this.isOutdated = true;
@@ -419,6 +423,8 @@ export class ChatModel {
     this.connected();
     if (this.isOutdated) this.apply({ type: 'resync', conversationId: undefined });
     this.isOutdated = false;
+    if (this.undecrypted.length > 0)
+      this.session.client.extend(({ encryption }) => encryption.retry(this.undecrypted.splice(0)));
     if (this.isSentStale) void this.refreshSent();
     this.people.refresh();
     this.presence.refresh();

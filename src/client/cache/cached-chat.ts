@@ -2,6 +2,7 @@ import type { Folder } from '../../model/folder.js';
 import type { ListedConversation } from '../conversations/conversation-list.js';
 import type { WindowState } from '../conversations/message-window.js';
 import type { StreamPosition } from '../event-stream.js';
+import { needsDecrypting } from '../rules/encrypted-messages.js';
 import { threadKey } from '../rules/thread-key.js';
 import type { Message, Profile, Thread, Time } from '../types.js';
 import { parseCached } from './parse-cached.js';
@@ -96,6 +97,17 @@ export function cachedWindows(
 
 /** To be increased when kept data can't be shown any more. */
 export const cacheFormat = 3;
+/** With an encrypted conversation. Older versions ignore such data, because they would offer to write there unencrypted. */
+export const encryptedCacheFormat = 1_003;
+
+/** IDs of the conversations with messages that should be decrypted again. */
+export function undecryptedIn({ overview, timelines }: CachedChat): string[] {
+  const messages = [
+    ...overview.conversations.map(({ lastMessage }) => lastMessage),
+    ...timelines.flatMap((one) => [...messagesIn(one), ...one.quoted]),
+  ];
+  return messages.flatMap((one) => (one && needsDecrypting(one) ? one.conversationId : []));
+}
 
 /** Where a device keeps texts by their names. All of them belong to one state, so they are written together. */
 export interface CacheStore {
@@ -122,7 +134,7 @@ export function cacheKey({ conversationId, threadSeq }: CachedTimeline): string 
 export function parseCache(texts: ReadonlyMap<string, string>): CachedChat | undefined {
   const text = texts.get(overviewName);
   const overview = text === undefined ? undefined : (parseCached(text) as CachedOverview);
-  if (overview?.format !== cacheFormat) return undefined;
+  if (!overview || ![cacheFormat, encryptedCacheFormat].includes(overview.format)) return undefined;
   const timelines = overview.used.flatMap((id) => texts.get(id) ?? []);
   return { overview, timelines: timelines.map((one) => parseCached(one) as CachedTimeline) };
 }

@@ -1,5 +1,6 @@
 // A sentence about an event has two lists of people: who caused it, and whom it concerns. Languages inflect by both, so
 // the messages also get what kind of list each is. locales/context.json explains these arguments to translators.
+import { isEncryptedDirect } from '../../model/content/encryption.js';
 import { t } from '../../model/i18n/client-messages.js';
 import type { GroupEvent, Member, Message } from '../types.js';
 import { namedCount, namesText } from './people-text.js';
@@ -14,13 +15,15 @@ type PeopleList = {
 
 /** Describes an event in a group, for example `ana added ben and cleo`. The account `readerId` is called `you`. */
 export function groupEventText(
-  { senderId: accountId, sender: username, senderDeleted: deleted }: Message,
+  { conversationId, senderId: accountId, sender: username, senderDeleted: deleted }: Message,
   { kind, members, text, role = 'member' }: GroupEvent,
   readerId?: string,
 ): string {
   // An event without a sender was caused by an administrator of the service.
   const who =
     accountId === '' ? administrator() : listOf([{ accountId, username, deleted }], 'subject', readerId);
+  if (kind === 'created' && isEncryptedDirect(conversationId))
+    return t('encryption.directStarted', { who: who.text, actor: who.kind });
   const whom = listOf(members, kind === 'created' ? 'with' : kind === 'role' ? 'role' : 'object', readerId);
   return t(kind === 'topic' && text === '' ? 'events.topicRemoved' : `events.${kind}`, {
     who: who.text,

@@ -1,3 +1,4 @@
+import { isEncrypted } from '../../model/content/encryption.js';
 import type { Clock } from '../async/clock.js';
 import { Observable } from '../async/observable.js';
 import type { ChatModel } from '../chat-model.js';
@@ -39,7 +40,8 @@ const patience = 5_000;
 /**
  * Synchronises drafts between the user's devices. Each device remembers the version on which its text is
  * based. A newer version replaces the text if it was not changed on this device. Otherwise both are kept, and
- * the user chooses: `getSnapshot` has the other versions by conversation id.
+ * the user chooses: `getSnapshot` has the other versions by conversation id. Drafts for encrypted conversations stay on
+ * the device.
  */
 export class SharedDrafts {
   private readonly view = new Observable<ReadonlyMap<string, Draft>>(() => new Map(this.others));
@@ -143,6 +145,7 @@ export class SharedDrafts {
   private async save(id: string): Promise<boolean> {
     const { calls, storage } = this.parts;
     const { signal } = this.stop;
+    if (isEncrypted(id)) return true;
     const text = storage.text(id);
     const known = this.known(id);
     if (text === known.text || this.others.has(id) || this.refused.get(id) === text) return true;
@@ -174,6 +177,8 @@ export class SharedDrafts {
   /** Handles a draft from an event or an answer, which may be outdated. */
   private settle(draft: Draft): void {
     const { conversationId: id, version } = draft;
+    // Only a server could have written it.
+    if (isEncrypted(id)) return;
     if (this.saving?.id === id) this.saving.told.push(draft);
     else if (version > Math.max(this.known(id).version, this.seen.get(id) ?? 0)) this.decide(draft);
   }

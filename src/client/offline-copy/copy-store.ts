@@ -1,3 +1,4 @@
+import { isEncrypted } from '../../model/content/encryption.js';
 import { parseCached } from '../cache/parse-cached.js';
 import type { StreamPosition } from '../event-stream.js';
 import type { Time } from '../types.js';
@@ -48,7 +49,20 @@ export async function readIndex(store: CopyStore): Promise<CopyIndex | undefined
 }
 
 export async function readCopy(store: CopyStore, id: string): Promise<ConversationCopy | undefined> {
-  return (await readJson(store, copyNames.conversation(id))) as ConversationCopy | undefined;
+  const stored = (await readJson(store, copyNames.conversation(id))) as StoredCopy | undefined;
+  if (!stored?.writableGroup) return stored;
+  const { writableGroup: group, ...copy } = stored;
+  return { ...copy, conversation: { ...copy.conversation, group } };
+}
+
+type StoredCopy = ConversationCopy & { readonly writableGroup?: ConversationCopy['conversation']['group'] };
+
+/** Older versions share the copy. They see an encrypted conversation as read-only, or they would send plain text to it. */
+export function copyText(copy: ConversationCopy): string {
+  const { id, group } = copy.conversation;
+  if (!group || !isEncrypted(id)) return JSON.stringify(copy);
+  const conversation = { ...copy.conversation, group: { ...group, readOnly: true } };
+  return JSON.stringify({ ...copy, conversation, writableGroup: group });
 }
 
 async function readJson(store: CopyStore, name: string): Promise<unknown> {

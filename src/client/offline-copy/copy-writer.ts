@@ -1,9 +1,11 @@
+import { isEncrypted } from '../../model/content/encryption.js';
+import { needsDecrypting } from '../rules/encrypted-messages.js';
 import type { ChatEvent, Conversation } from '../types.js';
 import { asListed, conversationIdOf, newestOf, staleAfter, withEvent } from './conversation-copy.js';
 import type { ConversationCopy } from './conversation-copy.js';
 import { allocate, copyLimits, copyParts, sizeOf, storedBytes, surplus } from './copy-index.js';
 import type { CopyPart, IndexEntry, PartName, PartState } from './copy-index.js';
-import { copyNames, readCheckpoint, readCopy, readIndex } from './copy-store.js';
+import { copyNames, copyText, readCheckpoint, readCopy, readIndex } from './copy-store.js';
 import type { Checkpoint, CopyStore } from './copy-store.js';
 
 const missing: PartState = { state: 'missing', bytes: 0 };
@@ -45,6 +47,7 @@ export class CopyWriter {
       // A cached page of version 0.3 can evict texts together with its pictures.
       if (entry.conversation.state !== 'missing' && !names.has(copyNames.conversation(entry.id)))
         this.renew(entry.id);
+      else if (isEncrypted(entry.id)) await this.markUndecrypted(entry.id);
     }
     // The outbox shares the device's space.
     const available = storedBytes(this.entries.values()) + (await store.freeBytes());
@@ -102,8 +105,7 @@ export class CopyWriter {
     this.next = allocate(this.entries.values(), this.budget, this.postponed).next;
     if (!this.next) this.postponed.clear();
     const texts = new Map<string, string | undefined>();
-    for (const [id, copy] of this.changed)
-      texts.set(copyNames.conversation(id), copy && JSON.stringify(copy));
+    for (const [id, copy] of this.changed) texts.set(copyNames.conversation(id), copy && copyText(copy));
     const index = JSON.stringify({ isListed: this.isListed, entries: [...this.entries.values()] });
     if (index !== this.writtenIndex) texts.set(copyNames.index, index);
     if (texts.size === 0 && checkpoint?.time === this.checkpoint?.time) return;
@@ -125,6 +127,13 @@ export class CopyWriter {
       if (!this.entries.has(id)) this.renew(id);
       this.update(id, { rank: event.message.createTime });
     }
+  }
+
+  /** The keys for a placeholder may have arrived since. What is readable stays until it is fetched again. */
+  private async markUndecrypted(id: string): Promise<void> {
+    const { conversation, pins, messages } = (await this.get(id)) ?? {};
+    const parts = { conversation: [conversation?.lastMessage], pins, messages };
+    for (const part of copyParts) if (parts[part]?.some(needsDecrypting)) this.mark(id, part, 'stale');
   }
 
   /** Erases the content, which may have deleted messages, and has it fetched again. */

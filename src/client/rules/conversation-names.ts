@@ -1,3 +1,4 @@
+import { isEncryptedDirect } from '../../model/content/encryption.js';
 import type { Conversation, GroupSummary, OutboxTarget, Target } from '../types.js';
 
 // How conversations are named. A direct conversation has the username of the other person as its title, a group any text.
@@ -23,6 +24,19 @@ export function isSameName(one: string | undefined, other: string | undefined): 
 /** Username of the other person in a direct conversation; undefined if that account was deleted. */
 export function personIn({ title, group }: Titled): string | undefined {
   return group || title === '' ? undefined : title;
+}
+
+/**
+ * For display: an encrypted direct conversation in the form of a plain one, without `group` and with the other person's
+ * username as its title. Never make a target or an address from the result, which would lead to the plain conversation.
+ * `me`: the user's username.
+ */
+export function asDirect<T extends Named & Pick<Conversation, 'members'>>(conversation: T, me: string): T {
+  if (!isEncryptedDirect(conversation.id)) return conversation;
+  const { members, title } = conversation;
+  // After somebody has left, only the title has their name.
+  const names = [...members.map(({ username }) => username), ...title.split(', ')];
+  return { ...conversation, group: undefined, title: names.find((name) => !isSameName(name, me)) ?? '' };
 }
 
 export function isWith(conversation: Titled, username: string | undefined): boolean {

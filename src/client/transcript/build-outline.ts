@@ -1,3 +1,4 @@
+import { isEncryptedDirect } from '../../model/content/encryption.js';
 import { senderText } from '../display-text/people-text.js';
 import type { Message, Time } from '../types.js';
 import { timeTextIn } from './message-fields.js';
@@ -60,7 +61,7 @@ export function buildOutline(
   const isSelf = conversation.members.length === 1;
   const count = messages.filter(({ message }) => !message.event && !message.deleted).length;
   return {
-    title: conversation.group
+    title: isEncryptedDirect(conversation.id) ? `Encrypted direct messages: ${conversation.title}` : conversation.group
       ? channelName(content)
       : isSelf
         ? 'Notes to self'

@@ -2,6 +2,7 @@ import { useLayoutEffect, useMemo, useState } from 'react';
 import { rightsIn } from '../../../src/client/rules/group-rights.js';
 import type { OutboxEntry } from '../../../src/client/outbox/outbox-entry.js';
 import type { Target } from '../../../src/client/types.js';
+import { isEncrypted } from '../../../src/model/content/encryption.js';
 import {
   BlockedNote,
   GonePane,
@@ -139,7 +140,7 @@ function OpenConversation(props: OpenTimeline & ConversationPaneProps) {
   const rights = conversation?.group && rightsIn(conversation.group);
   const barred = barredText(conversation);
   const blocked = isBlocked && !barred;
-  const mayCall = hasDetails && !barred && !blocked;
+  const mayCall = hasDetails && !barred && !blocked && !isEncrypted(id);
   const head = (
     <ConversationHeader
       partner={partner}

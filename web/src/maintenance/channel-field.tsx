@@ -1,4 +1,5 @@
 import type { Conversation } from '../../../src/client/types.js';
+import { isEncrypted } from '../../../src/model/content/encryption.js';
 import { t } from '../i18n/translate.js';
 import { channelTitle } from '../model/conversations/channel-name.js';
 import { useChat } from '../session/session-context.js';
@@ -7,7 +8,7 @@ import { SelectField } from '../ui/controls/select-field.js';
 /** The user's channels that aren't archived for everyone, by title. */
 export function useChannels(): readonly Conversation[] {
   return useChat()
-    .conversations.filter(({ group }) => group && !group.readOnly)
+    .conversations.filter(({ id, group }) => group && !group.readOnly && !isEncrypted(id))
     .sort((one, other) => one.title.localeCompare(other.title));
 }
 

@@ -2,6 +2,7 @@ import type { ChatClient } from '../../../src/client/chat-client.js';
 import { normalLevel, notificationLevel } from '../../../src/client/notifications/notification-level.js';
 import { serverClock } from '../../../src/client/transport/server-clock.js';
 import type { Conversation, Time } from '../../../src/client/types.js';
+import { isEncryptedDirect } from '../../../src/model/content/encryption.js';
 import { t } from '../i18n/translate.js';
 import { isMuted } from '../model/conversations/listed.js';
 import { attempt } from '../ui/feedback/attempt.js';
@@ -11,7 +12,9 @@ import type { MuteTime } from './mute-times.js';
 export function mutedLevel(conversation: Conversation, now: Time): 'mentions' | 'none' {
   const current = notificationLevel(conversation, now);
   const usual = isMuted(conversation, now) ? normalLevel(conversation) : current;
-  return conversation.group && usual === 'all' && current !== 'none' ? 'mentions' : 'none';
+  return conversation.group && !isEncryptedDirect(conversation.id) && usual === 'all' && current !== 'none'
+    ? 'mentions'
+    : 'none';
 }
 
 /** Shows the outcome in a toast. `time`: missing for no end. */

@@ -6,6 +6,7 @@ import type { People } from '../../../src/client/people.js';
 import type { Message, Time } from '../../../src/client/types.js';
 import { unreadText } from '../../../src/client/display-text/unread-text.js';
 import { serverClock } from '../../../src/client/transport/server-clock.js';
+import { isEncrypted, isEncryptedDirect } from '../../../src/model/content/encryption.js';
 import { isHandledCall, ringingEnd } from '../../../src/model/content/ringing.js';
 import { useBlocked, useChat, useSession } from '../session/session-context.js';
 import { t } from '../i18n/translate.js';
@@ -110,7 +111,12 @@ function tellOf(
     );
     return;
   }
-  const who = writerOf(message, accountId, conversation.group !== undefined, nameOf);
+  const who = writerOf(
+    message,
+    accountId,
+    conversation.group !== undefined && !isEncryptedDirect(conversation.id),
+    nameOf,
+  );
   const { content } = message;
   const text =
     content?.type === 'poll'
@@ -131,21 +137,26 @@ function stopRinging(call: Message, accountId: string): void {
 /** `about`: the newest message that this is about. A notification of an answer leads into its thread. */
 function tell(
   conversation: ListedConversation,
-  body: string,
+  text: string,
   {
     seq,
+    sender = '',
     threadSeq: thread,
     rings = false,
-  }: Pick<Message, 'seq' | 'threadSeq'> & { readonly rings?: boolean },
+  }: Pick<Message, 'seq' | 'threadSeq'> & { readonly rings?: boolean; readonly sender?: string },
   nameOf: People['nameOf'],
 ): void {
-  const { id: tag, group } = conversation;
-  const name = group ? conversation.title : nameOf(conversation.title);
+  const { id: tag } = conversation;
+  const isPair = isEncryptedDirect(tag) && sender !== '';
+  const group = isPair ? undefined : conversation.group;
+  const name = group ? conversation.title : nameOf(isPair ? sender : conversation.title);
   const inThread = group
     ? t('threads.threadIn', { group: isolated(name) })
     : t('threads.threadWith', { name: isolated(name) });
   const title = thread ? inThread : name;
-  announce(`${title}: ${body}`);
+  announce(`${title}: ${text}`);
+  // The operating system stores notifications, and shows them on the lock screen.
+  const body = isEncrypted(tag) && sender !== '' ? t('encryption.placeholder') : text;
   const hash = formatRoute({ ...routeOf(targetOfConversation(conversation)), thread });
   if (!isAnyTabWatched()) withNotifications(({ show }) => show({ tag, title, body, seq, hash, rings }));
 }

@@ -2,6 +2,7 @@ import { useEffect, useSyncExternalStore } from 'react';
 import { Observable } from '../../../src/client/async/observable.js';
 import { countedUnread } from '../../../src/client/notifications/notification-level.js';
 import { unreadText } from '../../../src/client/display-text/unread-text.js';
+import { asDirect } from '../../../src/client/rules/conversation-names.js';
 import { t } from '../i18n/translate.js';
 import { isShown } from '../model/conversations/routes.js';
 import { useRoute } from '../navigation/route.js';
@@ -42,7 +43,8 @@ function useConversationName(): string | undefined {
   const route = useRoute();
   const { nameOf } = usePeople();
   const { saved } = useSession();
-  const open = useChat().conversations.find((one) => isShown(one, route));
+  const found = useChat().conversations.find((one) => isShown(one, route));
+  const open = found && asDirect(found, saved.username);
   if (open?.group) return open.title;
   const username = open?.title ?? (route.page === 'with' ? route.username : undefined);
   if (username === undefined) return undefined;

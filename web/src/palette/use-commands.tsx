@@ -1,7 +1,7 @@
 import type { ComponentType } from 'react';
 import type { ListedConversation } from '../../../src/client/conversations/conversation-list.js';
 import { PreferenceClient } from '../../../src/client/rpc/preference-client.js';
-import { targetOfConversation } from '../../../src/client/rules/conversation-names.js';
+import { asDirect, targetOfConversation } from '../../../src/client/rules/conversation-names.js';
 import { serverClock } from '../../../src/client/transport/server-clock.js';
 import { layoutNames } from '../../../src/client/rules/layout-names.js';
 import { LeaveGroupDialog } from '../groups/leave-group-dialog.js';
@@ -140,7 +140,7 @@ function conversationCommands(
   open: OpenSession,
   conversation: ListedConversation,
 ): readonly (Command | false)[] {
-  const { id, title, group, section } = conversation;
+  const { id, title, group, section } = asDirect(conversation, open.saved.username);
   const { client } = open.session;
   const isSelf = !group && title.toLowerCase() === open.saved.username.toLowerCase();
   const partner = (): string =>

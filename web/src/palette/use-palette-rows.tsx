@@ -3,8 +3,10 @@ import type { ListedConversation } from '../../../src/client/conversations/conve
 import { unreadText } from '../../../src/client/display-text/unread-text.js';
 import type { People } from '../../../src/client/people.js';
 import { serverClock } from '../../../src/client/transport/server-clock.js';
+import { isEncrypted, isEncryptedDirect } from '../../../src/model/content/encryption.js';
 import { useTrouble } from '../connection/connection-line.js';
 import { t } from '../i18n/translate.js';
+import { EncryptedMark } from '../model/conversations/encrypted-mark.js';
 import { badgeCount, hasUnread, mentionsIn, standsOut } from '../model/conversations/listed.js';
 import { isShown } from '../model/conversations/routes.js';
 import { parseRoute, useRoute } from '../navigation/route.js';
@@ -124,7 +126,7 @@ function ranked<Row extends { readonly score: number }>(rows: readonly Row[]): r
 }
 
 function isPersonal(conversation: ListedConversation): boolean {
-  return !conversation.group || mentionsIn(conversation) > 0;
+  return !conversation.group || isEncryptedDirect(conversation.id) || mentionsIn(conversation) > 0;
 }
 
 function rowOf(place: Place, people: People): PaletteRow {
@@ -144,7 +146,7 @@ function rowOf(place: Place, people: People): PaletteRow {
   return {
     ...row,
     label: isSelf ? t('common.notes') : name,
-    mark: <StatusMark username={username} />,
+    mark: isEncrypted(key) ? <EncryptedMark id={key} /> : <StatusMark username={username} />,
     note: isSelf || name !== username ? `@${username}` : '',
   };
 }
@@ -152,7 +154,7 @@ function rowOf(place: Place, people: People): PaletteRow {
 /** The colors, and the count of a direct conversation, are those of the sidebar. */
 function UnreadCount({ conversation }: { readonly conversation: ListedConversation }) {
   const unreadCount = badgeCount(conversation);
-  const look = conversation.group && mentionsIn(conversation) === 0 && badges.quiet;
+  const look = !isPersonal(conversation) && badges.quiet;
   return (
     <span className={classes(badges.badge, look)}>
       {unreadCount === 0 ? '•' : unreadText(unreadCount)}

@@ -1,8 +1,10 @@
 import { useEffect, useRef, useState } from 'react';
+import { isEncrypted } from '../../../src/model/content/encryption.js';
 import { useTrouble } from '../connection/connection-line.js';
 import { t } from '../i18n/translate.js';
 import { useConversations } from '../model/conversations/use-conversations.js';
 import { go } from '../navigation/route.js';
+import { EncryptedHint } from '../search/messages/encrypted-hint.js';
 import { useChat, useSession } from '../session/session-context.js';
 import { Button } from '../ui/controls/button.js';
 import { TextField } from '../ui/controls/text-field.js';
@@ -30,7 +32,8 @@ export function SearchPage({ query }: { readonly query: string }) {
   const { model } = useSession();
   const { conversations } = useChat();
   const [text, setText] = useState(query);
-  const search = useMessageSearch({ ...conversationIn(query, conversations), pageSize });
+  const scoped = conversationIn(query, conversations);
+  const search = useMessageSearch({ ...scoped, pageSize });
   const { hits, hasMore, loading, answered, problem, loadMore } = search;
   const places = useConversations(joinedIds(hits));
   const note = missingNote(search, useTrouble() !== undefined);
@@ -117,6 +120,7 @@ export function SearchPage({ query }: { readonly query: string }) {
             />
           ))}
         </ListItems>
+        {query !== '' && answered && !isEncrypted(scoped.conversationId) && <EncryptedHint />}
         {answered && hasMore && (
           <ListFooter>
             <Button

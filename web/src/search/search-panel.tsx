@@ -1,6 +1,8 @@
 import { useEffect, useState } from 'react';
 import type { KeyboardEvent } from 'react';
+import { isEncrypted } from '../../../src/model/content/encryption.js';
 import { useTrouble } from '../connection/connection-line.js';
+import { EncryptedHint } from './messages/encrypted-hint.js';
 import { MissingPeople } from './people/missing-people.js';
 import { PeopleResults, usePeopleResults } from './people/people-results.js';
 import { useChat } from '../session/session-context.js';
@@ -41,8 +43,11 @@ type SearchPanelProps = {
 export function SearchPanel({ search, entered, onAnswered, onChange, onChosen }: SearchPanelProps) {
   const { conversations } = useChat();
   const typed = useTypedFilter(search, onChange);
-  const query = queryOf(search, typed);
-  const isNamed = search.filters.length === 0 && !typed && query.length <= longestName;
+  // A filter at the cursor counts too if it names an encrypted conversation, so that the words stay on the device.
+  const all = queryOf(search, undefined);
+  const isOnDevice = isEncrypted(conversationIn(all, conversations).conversationId);
+  const query = isOnDevice ? all : queryOf(search, typed);
+  const isNamed = search.filters.length === 0 && !typed && !isOnDevice && query.length <= longestName;
   const name = isNamed ? query : undefined;
   const messages = useMessageSearch({ ...conversationIn(query, conversations), pageSize });
   const [begun, setBegun] = useState<Begin>();
@@ -138,6 +143,7 @@ export function SearchPanel({ search, entered, onAnswered, onChange, onChosen }:
           </div>
         )}
         {query !== '' && messages.isSupported && <MessageResults search={messages} />}
+        {query !== '' && isAnswered && !isOnDevice && <EncryptedHint />}
         {!isAnswered && count === 0 && <Waiting />}
       </div>
     </>

@@ -4,7 +4,9 @@ import { unreadText } from '../../../src/client/display-text/unread-text.js';
 import { allPages } from '../../../src/client/rpc/all-pages.js';
 import { threadCountsOf, withoutThreadReplies } from '../../../src/client/rules/group-changes.js';
 import type { Conversation } from '../../../src/client/types.js';
+import { isEncrypted, isEncryptedDirect } from '../../../src/model/content/encryption.js';
 import { t } from '../i18n/translate.js';
+import { EncryptedMark } from '../model/conversations/encrypted-mark.js';
 import { isGroupChat } from '../model/conversations/group-chat.js';
 import { partnerOf, shownName } from '../model/conversations/partner.js';
 import { usePeople, useSession } from '../session/session-context.js';
@@ -137,7 +139,7 @@ function Sign({ conversation }: QueueRow) {
   const Icon = !group ? PersonIcon : group.join === 'open' ? HashIcon : PrivateIcon;
   return (
     <span className={styles.sign}>
-      <Icon size={14} />
+      {isEncrypted(conversation.id) ? <EncryptedMark id={conversation.id} /> : <Icon size={14} />}
     </span>
   );
 }
@@ -145,7 +147,8 @@ function Sign({ conversation }: QueueRow) {
 function Badge({ conversation, isUnread }: QueueRow) {
   if (!isUnread) return <CheckIcon size={16} />;
   const mentions = mentionsIn(conversation);
-  const isChannel = conversation.group !== undefined && !isGroupChat(conversation);
+  const isChannel =
+    conversation.group !== undefined && !isGroupChat(conversation) && !isEncryptedDirect(conversation.id);
   const count = mentions || badgeCount(conversation);
   return (
     <span className={classes(badges.badge, mentions === 0 && isChannel && badges.quiet)}>

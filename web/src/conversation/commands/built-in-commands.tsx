@@ -2,6 +2,7 @@ import { typedDuration } from '../../../../src/client/input/typed-time.js';
 import { TeamClient } from '../../../../src/client/rpc/team-client.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
 import type { Conversation, Group } from '../../../../src/client/types.js';
+import { isEncrypted, isEncryptedDirect } from '../../../../src/model/content/encryption.js';
 import { LeaveGroupDialog } from '../../groups/leave-group-dialog.js';
 import { language } from '../../i18n/language.js';
 import { t } from '../../i18n/translate.js';
@@ -37,6 +38,12 @@ export const builtInCommands: Readonly<Record<BuiltInName, BuiltInCommand>> = {
 
 export function isBuiltIn(name: string): name is BuiltInName {
   return Object.hasOwn(builtInCommands, name);
+}
+
+/** An encrypted conversation has no commands that would send a text to a server. */
+export function isOffered(name: BuiltInName, conversationId: string | undefined): boolean {
+  if (isEncryptedDirect(conversationId)) return name === 'mute';
+  return !isEncrypted(conversationId) || ['invite', 'mute', 'leave'].includes(name);
 }
 
 function forGroups(run: Run<InGroup>): BuiltInCommand {

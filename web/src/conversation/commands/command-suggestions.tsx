@@ -1,12 +1,13 @@
 import { useCallback, useState } from 'react';
 import type { RefObject } from 'react';
 import { InteractionClient } from '../../../../src/client/rpc/interaction-client.js';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { t } from '../../i18n/translate.js';
 import { useSession } from '../../session/session-context.js';
 import { useLoaded } from '../../ui/feedback/use-loaded.js';
 import { typeInto } from '../../ui/input/typing.js';
 import { SuggestionMenu } from '../../ui/menus/suggestion-menu.js';
-import { builtInCommands, builtInNames } from './built-in-commands.js';
+import { builtInCommands, builtInNames, isOffered } from './built-in-commands.js';
 import styles from './command-suggestions.module.css';
 
 type CommandSuggestionsProps = {
@@ -24,14 +25,16 @@ export function CommandSuggestions({ field, query, conversationId, isGroup }: Co
   const [isDismissed, setDismissed] = useState(false);
   const load = useCallback(
     async (signal: AbortSignal) =>
-      conversationId === undefined
+      conversationId === undefined || isEncrypted(conversationId)
         ? []
         : InteractionClient.of(client).listCommands(conversationId, { signal }),
     [client, conversationId],
   );
   const { value: ofBots = [] } = useLoaded(load);
   const entries = new Map<string, Entry>();
-  for (const name of builtInNames.filter((one) => isGroup || !builtInCommands[one].needsGroup))
+  for (const name of builtInNames.filter(
+    (one) => isOffered(one, conversationId) && (isGroup || !builtInCommands[one].needsGroup),
+  ))
     entries.set(name, {
       ...(name !== 'leave' && { usage: t(`commands.usage.${name}`) }),
       description: t(`commands.about.${name}`),

@@ -2,10 +2,11 @@ import { ClientError } from '../../../../src/client/client-error.js';
 import { isBot } from '../../../../src/client/display-text/people-text.js';
 import { nearest } from '../../../../src/client/lookup/nearest-names.js';
 import { InteractionClient } from '../../../../src/client/rpc/interaction-client.js';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { t } from '../../i18n/translate.js';
 import { changeProblem, readingProblem } from '../../ui/feedback/error-text.js';
 import { isolated } from '../../ui/text/bidi-isolate.js';
-import { builtInCommands, builtInNames, isBuiltIn } from './built-in-commands.js';
+import { builtInCommands, builtInNames, isBuiltIn, isOffered } from './built-in-commands.js';
 import { briefly } from './command-context.js';
 import type { CommandContext, CommandOutcome } from './command-context.js';
 import { PostCommandDialog } from './post-command-dialog.js';
@@ -49,12 +50,14 @@ async function handleSlash({ name, words }: SlashText, occasion: Occasion): Prom
   if (!ofBots) return ask('unchecked');
   if (ofBots.includes(name)) return { isForBot: true };
   if (!isBuiltIn(name)) return ask('unknown', nearest(name, [...builtInNames, ...ofBots])[0]);
+  if (!isOffered(name, occasion.timeline.conversationId))
+    return { problem: t('encrypted.noCommand', { command }) };
   return occasion.delivery === 'now' ? builtInCommands[name].run(words, occasion) : ask(occasion.delivery);
 }
 
 /** Loaded anew each time, because no event tells of a bot's new command. Undefined before the conversation has an id. */
 async function botCommands({ open, timeline, username }: Occasion): Promise<readonly string[] | undefined> {
-  if (username !== undefined && !isBot(username)) return [];
+  if (isEncrypted(timeline.conversationId) || (username !== undefined && !isBot(username))) return [];
   if (timeline.conversationId === undefined) return undefined;
   const all = await InteractionClient.of(open.session.client).listCommands(timeline.conversationId, briefly);
   return all.map(({ name }) => name);

@@ -1,5 +1,6 @@
 import { memo, useRef } from 'react';
 import type { ComponentProps } from 'react';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { FilesToSend } from '../../files/lazy.js';
 import type { ComposerFiles, FileSources } from '../../files/upload/composer-files.js';
 import { t } from '../../i18n/translate.js';
@@ -25,6 +26,7 @@ type ComposerButtonsProps = Omit<ComponentProps<typeof ComposerToolbar>, 'source
 export const ComposerButtons = memo(function ComposerButtons(props: ComposerButtonsProps) {
   const { draft, partner, isReady, onFiles, onProblem, onSend, beforeScheduling, ...tools } = props;
   const { field, message, hasText, hasFiles, urgentMode } = tools;
+  const encrypted = isEncrypted(message?.timeline.conversationId);
   const sources = useRef<FileSources>(null);
   return (
     <>
@@ -34,7 +36,7 @@ export const ComposerButtons = memo(function ComposerButtons(props: ComposerButt
           <FilesToSend
             ref={sources}
             draft={draft}
-            username={message.timeline.threadSeq ? undefined : partner.username}
+            username={message.timeline.threadSeq || encrypted ? undefined : partner.username}
             to={partner.name}
             isEmpty={!hasText}
             onChange={onFiles}
@@ -57,7 +59,7 @@ export const ComposerButtons = memo(function ComposerButtons(props: ComposerButt
         >
           {message ? <SendIcon size={18} /> : <CheckIcon size={18} />}
         </IconButton>
-        {message && (
+        {message && !encrypted && (
           <LazyBoundary waiting={<i />}>
             <SendLater
               {...{ message, field, draft, hasFiles, onProblem }}

@@ -1,5 +1,6 @@
 import { useEffect } from 'react';
 import type { Conversation, Message } from '../../../../src/client/types.js';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { usePeople, useSession } from '../../session/session-context.js';
 import { useWatched } from '../../browser/use-watched.js';
 import { t } from '../../i18n/translate.js';
@@ -27,7 +28,7 @@ export function ComposerNotes({ conversation, messages }: ComposerNotesProps) {
     <>
       {group && <NonMemberNote conversation={conversation} message={messages.at(-1)} />}
       {!group && <DisabledNote username={title} />}
-      <DraftNote conversation={conversation} />
+      {!isEncrypted(id) && <DraftNote conversation={conversation} />}
       <UnsavedEdit key={id} conversationId={id} messages={messages} />
     </>
   );

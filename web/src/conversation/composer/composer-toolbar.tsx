@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import type { KeyboardEvent, RefObject, SyntheticEvent } from 'react';
 import type { UrgentMode } from '../../../../src/client/rpc/urgent-client.js';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import type { FileSources } from '../../files/upload/composer-files.js';
 import { t } from '../../i18n/translate.js';
 import type { NewMessage } from '../../model/messages/new-message.js';
@@ -39,6 +40,8 @@ export function ComposerToolbar(props: ComposerToolbarProps) {
   const { field, sources, message, isGroup, hasText, hasFiles, mayBeUrgent, urgentMode, onUrgent } = props;
   const [hasFocus, setFocus] = useState(false);
   const [isUnfolded, setUnfolded] = useState(false);
+  // Servers must read stickers and polls.
+  const plainMessage = isEncrypted(message?.timeline.conversationId) ? undefined : message;
   const firstStop = hasFocus ? -1 : 0;
 
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
@@ -90,7 +93,7 @@ export function ComposerToolbar(props: ComposerToolbarProps) {
             <SmileIcon size={18} />
           </IconButton>
         }
-        message={message}
+        message={plainMessage}
         onPick={(emoji) => field.current && typeInto(field.current, emoji)}
       />
       {isGroup && (
@@ -113,7 +116,9 @@ export function ComposerToolbar(props: ComposerToolbarProps) {
       </IconButton>
       <FormatButtons field={field} hasText={hasText} />
       <span className={styles.room} />
-      {message && isGroup && <PollButton message={message} className={styles.instead} tabIndex={-1} />}
+      {plainMessage && isGroup && (
+        <PollButton message={plainMessage} className={styles.instead} tabIndex={-1} />
+      )}
       {message && (
         <IconButton
           label={t('files.record')}

@@ -1,6 +1,7 @@
 import { memo, useEffect, useMemo, useState } from 'react';
 import type { RefObject } from 'react';
 import { parseMarkup } from '../../../../src/client/markup/parse-markup.js';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { showPreviews, useShowsPreviews } from '../link-previews/preview-setting.js';
 import { usePeople, useSession } from '../../session/session-context.js';
 import { IconButton } from '../../ui/controls/icon-button.js';
@@ -48,8 +49,9 @@ const Preview = memo(function Preview({ field, text, isGroup, isNew, conversatio
   const { client } = useSession().session;
   const own = useMemo(() => [location.origin, ...client.servers], [client]);
   const nodes = useMemo(() => parseMarkup(text), [text]);
-  const isPoll = expectedContent({ text })?.type === 'poll';
-  const link = useShowsPreviews() && !isPoll ? previewedLink(nodes, own) : undefined;
+  const encrypted = isEncrypted(conversationId);
+  const isPoll = !encrypted && expectedContent({ text })?.type === 'poll';
+  const link = useShowsPreviews() && !isPoll && !encrypted ? previewedLink(nodes, own) : undefined;
   const isShown = useShowsPreviews('drafts') && isNew;
   const hide = () => {
     showPreviews(false, 'drafts');
@@ -85,7 +87,8 @@ const Preview = memo(function Preview({ field, text, isGroup, isNew, conversatio
             {t('links.draftPreview')}
           </p>
           <div className={styles.text} dir="auto">
-            <DraftText text={text} isGroup={isGroup} />
+            {/* In a group, it would look up the words after @ on a server. */}
+            <DraftText text={text} isGroup={isGroup && !encrypted} />
           </div>
         </div>
       )}

@@ -1,5 +1,6 @@
 import { useCallback, useState } from 'react';
 import type { Conversation, Group } from '../../../../src/client/types.js';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { PeoplePicker } from '../../people/people-picker.js';
 import { useSession } from '../../session/session-context.js';
 import { Button } from '../../ui/controls/button.js';
@@ -52,7 +53,7 @@ export function AddPeople({ conversation, group, onDone }: AddPeopleProps) {
       )}
       <div className={styles.foot}>
         {problem !== '' && <Notice look="bad">{problem}</Notice>}
-        {group.history === 'sinceJoining' && (
+        {group.history === 'sinceJoining' && !isEncrypted(id) && (
           <label className={check.check}>
             <input type="checkbox" checked={allHistory} onChange={() => setAllHistory(!allHistory)} />
             {t('details.mayReadBefore')}

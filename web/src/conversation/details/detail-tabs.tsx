@@ -1,5 +1,6 @@
 import { rightsIn } from '../../../../src/client/rules/group-rights.js';
 import type { Conversation } from '../../../../src/client/types.js';
+import { isEncrypted, isEncryptedDirect } from '../../../../src/model/content/encryption.js';
 import { t } from '../../i18n/translate.js';
 import { formatRoute } from '../../navigation/route.js';
 import type { ConversationRoute, Part } from '../../navigation/route.js';
@@ -9,9 +10,10 @@ import styles from './detail-tabs.module.css';
 export type Tab = Extract<Part, 'details' | 'members' | 'files' | 'bots' | 'settings'>;
 
 /** The tabs that the user has in this conversation's details. */
-export function tabsOf({ group, headSeq }: Conversation): readonly Tab[] {
-  if (!group) return headSeq > 0 ? ['details', 'files'] : ['details'];
-  const common: Tab[] = ['details', 'members', 'files', 'bots'];
+export function tabsOf({ id, group, headSeq }: Conversation): readonly Tab[] {
+  if (!group || isEncryptedDirect(id)) return headSeq > 0 ? ['details', 'files'] : ['details'];
+  const common: Tab[] = ['details', 'members', 'files'];
+  if (!isEncrypted(id)) common.push('bots');
   return rightsIn(group).moderate && !group.readOnly ? [...common, 'settings'] : common;
 }
 

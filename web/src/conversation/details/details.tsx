@@ -2,6 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { targetOfConversation } from '../../../../src/client/rules/conversation-names.js';
 import type { Conversation, GroupSettings, Message, Target } from '../../../../src/client/types.js';
+import { isEncrypted, isEncryptedDirect } from '../../../../src/model/content/encryption.js';
 import { routeOf } from '../../model/conversations/routes.js';
 import { GroupThreads } from '../threads/group-threads.js';
 import { focusIfLost } from '../../ui/input/focus.js';
@@ -53,7 +54,8 @@ export function Details({ part: asked, conversation, target, messages, covered }
   const route = routeOf(conversation ? targetOfConversation(conversation) : target);
   const tabs = conversation ? tabsOf(conversation) : (['details'] as const);
   const isPage =
-    conversation !== undefined && (asked === 'threads' || (conversation.group && asked in parents));
+    conversation !== undefined &&
+    (asked === 'threads' || (conversation.group && hasPage(conversation.id, asked)));
   const tab = isPage ? undefined : (tabs.find((one) => one === asked) ?? 'details');
   const part = tab ?? asked;
   const [focusesTopic, setFocusesTopic] = useState(false);
@@ -107,6 +109,10 @@ export function Details({ part: asked, conversation, target, messages, covered }
   );
 }
 
+function hasPage(id: string, part: Part): boolean {
+  return part in parents && !isEncryptedDirect(id) && !(isEncrypted(id) && part === 'invitations');
+}
+
 function titleOf(page: Part, conversation: Conversation | undefined): string {
   if (page === 'add') return t('details.addPeople');
   if (page === 'invitations') return t('details.invitations');
@@ -127,7 +133,7 @@ function contentOf(part: Part, { conversation, messages, onAddTopic, ...unsaved 
   const { id, group } = conversation;
   if (part === 'files') return <FileList conversationId={id} messages={messages} />;
   if (part === 'threads') return <GroupThreads conversation={conversation} />;
-  if (!group) return <PersonOverview conversation={conversation} />;
+  if (!group || isEncryptedDirect(id)) return <PersonOverview conversation={conversation} />;
   const own = { conversation, group };
   const onDone = () => go({ page: 'conversation', id, part: parents[part] ?? 'details' });
   switch (part) {

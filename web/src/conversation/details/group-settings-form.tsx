@@ -3,6 +3,7 @@ import { rightsIn } from '../../../../src/client/rules/group-rights.js';
 import { maxTitle, maxTopic } from '../../../../src/client/rules/limits.js';
 import { retentionText } from '../../../../src/client/display-text/retention-text.js';
 import type { Conversation, Group, GroupSettings } from '../../../../src/client/types.js';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { PictureChoice } from '../../files/pictures/picture-choice.js';
 import { RadioGroup } from '../../ui/controls/radio-group.js';
 import { groupPicture } from '../../model/conversations/group-picture.js';
@@ -57,6 +58,7 @@ export function GroupSettingsForm({
     title: conversation.title,
     ...changes,
   };
+  const isPlain = !isEncrypted(conversation.id);
   const everyone = (['all', 'moderators'] as const).map(
     (one) => [one, t(`details.everyone.${one}`)] as const,
   );
@@ -77,6 +79,7 @@ export function GroupSettingsForm({
       >
         <Avatar name={conversation.title} size="large" group picture={groupPicture(conversation)} />
       </PictureChoice>
+      {!isPlain && <Notice>{t('encrypted.fixedSettings')}</Notice>}
       <TextField
         label={t('groups.title')}
         autoComplete="off"
@@ -96,26 +99,30 @@ export function GroupSettingsForm({
       {rightsIn(group).own && (
         <>
           <h3 className={styles.formTitle}>{t('details.access')}</h3>
-          <RadioGroup
-            label={t('groups.whoJoins')}
-            value={join}
-            options={(['invited', 'open'] as const).map((one) => [one, t(`groups.joins.${one}`)])}
-            onValue={(value) =>
-              change({ join: value, ...(value === 'invited' && preview && { preview: false }) })
-            }
-          />
+          {isPlain && (
+            <RadioGroup
+              label={t('groups.whoJoins')}
+              value={join}
+              options={(['invited', 'open'] as const).map((one) => [one, t(`groups.joins.${one}`)])}
+              onValue={(value) =>
+                change({ join: value, ...(value === 'invited' && preview && { preview: false }) })
+              }
+            />
+          )}
           <HandleField
             hint={join === 'open' ? t('details.handleHint') : t('details.handleHintInvited')}
             value={handle}
             onValue={(value) => change({ handle: value })}
           />
-          <RadioGroup
-            label={t('details.newcomersRead')}
-            value={history}
-            options={(['all', 'sinceJoining'] as const).map((one) => [one, t(`details.history.${one}`)])}
-            hint={t('details.fromNowOn')}
-            onValue={(value) => change({ history: value })}
-          />
+          {isPlain && (
+            <RadioGroup
+              label={t('details.newcomersRead')}
+              value={history}
+              options={(['all', 'sinceJoining'] as const).map((one) => [one, t(`details.history.${one}`)])}
+              hint={t('details.fromNowOn')}
+              onValue={(value) => change({ history: value })}
+            />
+          )}
           {join === 'open' && <PreviewChoice value={preview} onValue={(next) => change({ preview: next })} />}
           <RadioGroup
             label={t('details.whoAdds')}
@@ -130,13 +137,15 @@ export function GroupSettingsForm({
             options={everyone}
             onValue={(value) => change({ posting: value })}
           />
-          <RadioGroup
-            label={t('threads.setting')}
-            value={topics ? 'topics' : 'free'}
-            options={(['free', 'topics'] as const).map((one) => [one, t(`threads.settings.${one}`)])}
-            hint={t('threads.settingHint')}
-            onValue={(value) => change({ topics: value === 'topics' })}
-          />
+          {isPlain && (
+            <RadioGroup
+              label={t('threads.setting')}
+              value={topics ? 'topics' : 'free'}
+              options={(['free', 'topics'] as const).map((one) => [one, t(`threads.settings.${one}`)])}
+              hint={t('threads.settingHint')}
+              onValue={(value) => change({ topics: value === 'topics' })}
+            />
+          )}
           <RadioGroup
             label={t('details.whoHasRead')}
             value={readReceipts}

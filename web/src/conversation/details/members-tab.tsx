@@ -1,5 +1,6 @@
 import { rightsIn } from '../../../../src/client/rules/group-rights.js';
 import type { Group, Message } from '../../../../src/client/types.js';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { t } from '../../i18n/translate.js';
 import { formatRoute } from '../../navigation/route.js';
 import { AddPersonIcon, LinkIcon } from '../../ui/icons/icons.js';
@@ -24,10 +25,12 @@ export function MembersTab({ id, group, messages }: MembersTabProps) {
             <AddPersonIcon size={18} />
             {t('details.addPeople')}
           </a>
-          <a className={styles.way} href={formatRoute({ page: 'conversation', id, part: 'invitations' })}>
-            <LinkIcon size={18} />
-            {t('details.inviteLink')}
-          </a>
+          {!isEncrypted(id) && (
+            <a className={styles.way} href={formatRoute({ page: 'conversation', id, part: 'invitations' })}>
+              <LinkIcon size={18} />
+              {t('details.inviteLink')}
+            </a>
+          )}
         </div>
       )}
       <MemberList conversationId={id} group={group} changes={`${lastChange} ${group.memberCount}`} />

@@ -5,6 +5,7 @@ import {
   notificationLevel,
 } from '../../../../src/client/notifications/notification-level.js';
 import type { Conversation, Notifications, Time } from '../../../../src/client/types.js';
+import { isEncryptedDirect } from '../../../../src/model/content/encryption.js';
 import { muteTimes } from '../../notifications/mute-times.js';
 import { useNow } from '../../model/conversations/use-now.js';
 import { RadioGroup } from '../../ui/controls/radio-group.js';
@@ -52,7 +53,8 @@ export function NotificationChoice({ conversation, onChanged }: NotificationChoi
     if (await run(() => client.setNotifications(conversation, wanted))) onChanged?.();
     else setChosen(undefined);
   };
-  const levels: readonly Level[] = group ? ['all', 'mentions', 'none'] : ['all', 'none'];
+  const levels: readonly Level[] =
+    group && !isEncryptedDirect(conversation.id) ? ['all', 'mentions', 'none'] : ['all', 'none'];
   return (
     <div className={styles.section} aria-busy={busy}>
       <RadioGroup

@@ -4,12 +4,14 @@ import { flushSync } from 'react-dom';
 import { parseMarkup, sourceOf } from '../../../../src/client/markup/parse-markup.js';
 import { teamMentions } from '../../../../src/client/markup/team-mentions.js';
 import type { Message } from '../../../../src/client/types.js';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { t } from '../../i18n/translate.js';
 import styles from './formatted-text.module.css';
 import { MessageLinkPreview } from '../link-previews/message-link-preview.js';
 import { expectedContent } from '../../../../src/client/outbox/unsent-content.js';
 import { unconfirmedContent } from '../../../../src/client/rules/poll-changes.js';
 import { PollView } from '../polls/poll-view.js';
+import { MayLookUp } from './group-name.js';
 import { MarkupView, hasKind } from './markup-view.js';
 import { EditableTasks } from './task-box.js';
 import { truncateNodes } from './truncate-nodes.js';
@@ -37,13 +39,19 @@ export function FormattedText(props: FormattedTextProps) {
   // Drafts, waiting messages and earlier versions have only a text.
   const unsent = message ? undefined : expectedContent({ text });
   const poll = unsent ? unconfirmedContent(unsent) : message?.content;
-  if (poll?.type !== 'poll') return <Text {...props} />;
+  const mayLookUp = message !== undefined && !isEncrypted(message.conversationId);
+  if (poll?.type !== 'poll')
+    return (
+      <MayLookUp value={mayLookUp}>
+        <Text {...props} />
+      </MayLookUp>
+    );
   const show = (line: string) => <Text {...props} text={line} message={undefined} />;
   return (
-    <>
+    <MayLookUp value={mayLookUp}>
       <span hidden>{text}</span>
       <PollView poll={poll} message={message} show={show} />
-    </>
+    </MayLookUp>
   );
 }
 

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { createContext, useContext, useEffect, useState } from 'react';
 import type { ChatClient } from '../../../../src/client/chat-client.js';
 import { ClientError } from '../../../../src/client/client-error.js';
 import { useChat, useSession } from '../../session/session-context.js';
@@ -9,12 +9,16 @@ import styles from './formatted-text.module.css';
 const most = 200;
 const asked = new WeakMap<ChatClient, Map<string, Promise<boolean>>>();
 
+/** Whether a server may be asked about the words of a text. Only for stored messages that are not encrypted. */
+export const MayLookUp = createContext(false);
+
 /** A group name in a text, such as `#ops`. It is a link if the user is in this group or can join it. */
 export function GroupName({ text }: { readonly text: string }) {
   const { conversations } = useChat();
   const handle = text.slice(1);
   const own = conversations.find(({ group }) => group?.handle.toLowerCase() === handle.toLowerCase());
-  const isOpen = useIsOpen(own ? undefined : handle);
+  const mayLookUp = useContext(MayLookUp);
+  const isOpen = useIsOpen(own || !mayLookUp ? undefined : handle);
   if (!own && !isOpen) return text;
   const route = own ? ({ page: 'conversation', id: own.id } as const) : ({ page: 'groups', handle } as const);
   return (

@@ -1,15 +1,24 @@
 import { isBot } from '../../../../src/client/display-text/people-text.js';
 import type { ReactNode } from 'react';
 import type { ListedConversation } from '../../../../src/client/conversations/conversation-list.js';
+import { asDirect } from '../../../../src/client/rules/conversation-names.js';
 import type { Target } from '../../../../src/client/types.js';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { CallButtons } from '../../calls/lazy.js';
 import { NameText } from '../../people/name-text.js';
 import { lazy } from '../../ui/lazy/lazy-component.js';
-import { usePeople } from '../../session/session-context.js';
+import { usePeople, useSession } from '../../session/session-context.js';
 import { useTrouble } from '../../connection/connection-line.js';
 import { isGroupChat } from '../../model/conversations/group-chat.js';
 import { routeOf } from '../../model/conversations/routes.js';
-import { HashIcon, LockIcon, PeopleIcon, SearchIcon, ThreadIcon } from '../../ui/icons/icons.js';
+import {
+  EncryptedIcon,
+  HashIcon,
+  LockIcon,
+  PeopleIcon,
+  SearchIcon,
+  ThreadIcon,
+} from '../../ui/icons/icons.js';
 import { Avatar } from '../../people/avatar.js';
 import { classes } from '../../ui/styles/classes.js';
 import { IconButton } from '../../ui/controls/icon-button.js';
@@ -42,8 +51,11 @@ export function ConversationHeader(props: ConversationHeaderProps) {
   const trouble = useTrouble();
   const { name, username, kind } = partner;
   const { displayName = '', status = '' } = usePeople().called(username ?? '') ?? {};
-  const group = conversation?.group;
-  const text = noteOf(kind, displayName && isolated(`@${username}`), status, conversation);
+  const me = useSession().saved.username;
+  const named = conversation && asDirect(conversation, me);
+  const group = named?.group;
+  const encrypted = isEncrypted(conversation?.id);
+  const text = noteOf(kind, displayName && isolated(`@${username}`), status, named);
   return (
     <PaneHeader
       title={kind === 'self' ? t('common.notes') : <NameText name={shownName(partner)} />}
@@ -72,7 +84,13 @@ export function ConversationHeader(props: ConversationHeaderProps) {
               </span>
             ) : group && !partner.picture ? (
               <span className={styles.sign} role="img" title={t(`groups.joins.${group.join}`)}>
-                {group.join === 'invited' ? <LockIcon size={18} /> : <HashIcon size={18} />}
+                {encrypted ? (
+                  <EncryptedIcon size={18} />
+                ) : group.join === 'invited' ? (
+                  <LockIcon size={18} />
+                ) : (
+                  <HashIcon size={18} />
+                )}
               </span>
             ) : (
               <Avatar
@@ -88,6 +106,17 @@ export function ConversationHeader(props: ConversationHeaderProps) {
       }
       {...(hasDetails && { details: formatRoute({ ...routeOf(target), part: 'details' }) })}
     >
+      {encrypted && (
+        <a
+          className={classes(styles.members, styles.encrypted)}
+          href={formatRoute({ ...routeOf(target), part: 'details' })}
+          title={t('encrypted.mark')}
+          aria-label={t('encrypted.mark')}
+        >
+          <EncryptedIcon size={18} />
+          <span className={styles.onlyWide}>{t('encrypted.short')}</span>
+        </a>
+      )}
       {conversation && <FavoriteButton conversation={conversation} />}
       {group && (
         <a

@@ -2,6 +2,7 @@ import { useEffect, useSyncExternalStore } from 'react';
 import type { ReactNode } from 'react';
 import type { Conversation } from '../../../../src/client/types.js';
 import { typingText } from '../../../../src/client/display-text/typing-text.js';
+import { isEncryptedDirect } from '../../../../src/model/content/encryption.js';
 import { usePeople, useSession } from '../../session/session-context.js';
 import { t } from '../../i18n/translate.js';
 import styles from './presence-note.module.css';
@@ -34,11 +35,14 @@ export function PresenceNote({ conversation, children }: PresenceNoteProps) {
 }
 
 /** Whether the other person in a direct conversation is online. */
-function useOther({ group, members }: Conversation) {
+function useOther({ id: conversationId, group, members }: Conversation) {
   const { saved, model } = useSession();
   const { presence } = model;
   useSyncExternalStore(presence.subscribe, presence.getSnapshot);
-  const other = group ? undefined : members.find(({ accountId }) => accountId !== saved.accountId);
+  const other =
+    group && !isEncryptedDirect(conversationId)
+      ? undefined
+      : members.find(({ accountId }) => accountId !== saved.accountId);
   const id = other?.deleted === false ? other.accountId : '';
   useEffect(() => presence.watch([id]), [presence, id]);
   return presence.of(id);

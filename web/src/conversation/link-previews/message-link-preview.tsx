@@ -3,6 +3,7 @@ import type { ChatClient } from '../../../../src/client/chat-client.js';
 import type { MarkupNode } from '../../../../src/client/markup/markup-node.js';
 import { PreviewClient } from '../../../../src/client/rpc/preview-client.js';
 import type { Message } from '../../../../src/client/types.js';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { useShowsPreviews } from './preview-setting.js';
 import { useBlocked, useSession } from '../../session/session-context.js';
 import { LinkCard } from './link-card.js';
@@ -26,7 +27,7 @@ export function MessageLinkPreview({ message, nodes }: MessageLinkPreviewProps) 
   const link = useMemo(() => previewedLink(nodes, [location.origin, ...client.servers]), [nodes, client]);
   const isBlocked = useBlocked().has(message.senderId);
   const isOn = useShowsPreviews();
-  if (!link || isBlocked || !isOn) return null;
+  if (!link || isBlocked || !isOn || isEncrypted(message.conversationId)) return null;
   return <Preview key={link.page} link={link} message={message} previews={previewsOf(client)} />;
 }
 

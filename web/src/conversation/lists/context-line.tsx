@@ -1,9 +1,12 @@
 import type { ComponentProps, ReactNode } from 'react';
+import { asDirect } from '../../../../src/client/rules/conversation-names.js';
 import type { Conversation, Time } from '../../../../src/client/types.js';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { t } from '../../i18n/translate.js';
+import { EncryptedMark } from '../../model/conversations/encrypted-mark.js';
 import { formatRoute } from '../../navigation/route.js';
 import type { Route } from '../../navigation/route.js';
-import { usePeople } from '../../session/session-context.js';
+import { usePeople, useSession } from '../../session/session-context.js';
 import { HashIcon, LockIcon, PersonIcon } from '../../ui/icons/icons.js';
 import { dayName } from '../../ui/time/times.js';
 import { useToday } from '../../ui/time/use-today.js';
@@ -30,7 +33,8 @@ export function ContextLine(props: ContextLineProps) {
   const { to, conversation, unjoined, notes = [], time, mark, children, ...link } = props;
   const { nameOf } = usePeople();
   useToday();
-  const { group, title = '' } = conversation ?? {};
+  const { username } = useSession().saved;
+  const { id, group, title = '' } = (conversation && asDirect(conversation, username)) ?? {};
   const name =
     unjoined ?? (!conversation ? '…' : group ? title : nameOf(title) || t('common.deletedAccount'));
   const Icon = !group && conversation ? PersonIcon : group && group.join !== 'open' ? LockIcon : HashIcon;
@@ -38,7 +42,7 @@ export function ContextLine(props: ContextLineProps) {
   return (
     <div className={styles.line}>
       <a {...link} href={formatRoute(to)} className={styles.link} data-context>
-        <Icon size={14} />
+        {isEncrypted(id) ? <EncryptedMark id={id} /> : <Icon size={14} />}
         <bdi className={styles.name}>{name}</bdi>{' '}
         {details.map((detail, at) => (
           <span key={at} className={styles.detail}>

@@ -72,7 +72,7 @@ export function ListedMessages(props: ListedMessagesProps) {
   const listed = useListedActions({ conversationId, messages, topics: reader.topics, isPreview });
   const { wish, dialog } = listed;
   const actions = useMemo(() => ({ ...listed.actions, ...overrides }), [listed.actions, overrides]);
-  const { isFolded, unfold } = useFolds(reader.inGroup);
+  const { isFolded, unfold } = useFolds(reader.inGroup || reader.isEncrypted === true);
   // `after`: the last wish when the user closed the reply box. A later one opens it again.
   const [box, setBox] = useState<{ readonly isOpen: boolean; readonly after?: Wish | undefined }>();
   const isWriting = hasReplyBox && (box?.isOpen === true || wish !== box?.after);

@@ -9,6 +9,7 @@ import {
 } from '../../../../src/client/input/name-suggestions.js';
 import type { Person } from '../../../../src/client/display-text/people-text.js';
 import type { Conversation, Message } from '../../../../src/client/types.js';
+import { encryptionLimits, isEncrypted } from '../../../../src/model/content/encryption.js';
 import { FullName } from '../../people/full-name.js';
 import { useTeams } from '../../people/use-teams.js';
 import { usePeople, useSession } from '../../session/session-context.js';
@@ -33,7 +34,8 @@ export function MentionMenu({ conversation, messages, ...typing }: MentionMenuPr
   const { saved } = useSession();
   const people = usePeople();
   const teams = suggestedTeams(query, useTeams());
-  const members = useMembers(conversation?.id, query);
+  // In an encrypted conversation, the typed letters stay on the device, which filters all members itself.
+  const members = useMembers(conversation?.id, isEncrypted(conversation?.id) ? undefined : query);
   const names = suggestedMembers(query, { messages, found: members, me: saved.accountId, people });
   const options = names.map((name): Suggestion => ({
     name,
@@ -75,8 +77,8 @@ export function MentionMenu({ conversation, messages, ...typing }: MentionMenuPr
   return <SuggestionMenu {...typing} label={t('messages.toMention')} options={ordered} />;
 }
 
-/** Members whose names match. The previous ones stay until the new ones are loaded. */
-function useMembers(conversationId: string | undefined, query: string): readonly Person[] {
+/** Members whose names match. The previous ones stay until the new ones are loaded. `query`: undefined for all. */
+function useMembers(conversationId: string | undefined, query: string | undefined): readonly Person[] {
   const { session, model } = useSession();
   const { client } = session;
   const [found, setFound] = useState<readonly Person[]>([]);
@@ -84,7 +86,10 @@ function useMembers(conversationId: string | undefined, query: string): readonly
     if (conversationId === undefined) return;
     const stop = new AbortController();
     const find = async () => {
-      const request = memberRequest(conversationId, query);
+      const request =
+        query === undefined
+          ? { conversationId, pageSize: encryptionLimits.members }
+          : memberRequest(conversationId, query);
       const asked = client.groups.listMembers(request, { signal: stop.signal });
       setFound((await model.people.with(asked, ({ accountId }) => [accountId])).items);
     };

@@ -2,6 +2,7 @@ import { useCallback, useState } from 'react';
 import type { TeamMention } from '../../../../src/client/rpc/team-client.js';
 import { rightsIn } from '../../../../src/client/rules/group-rights.js';
 import type { Conversation } from '../../../../src/client/types.js';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { t } from '../../i18n/translate.js';
 import { useTeamClient } from '../../people/use-teams.js';
 import { usePeople } from '../../session/session-context.js';
@@ -42,7 +43,7 @@ export function TeamNote({ conversation: { id: conversationId, group }, team }: 
   return (
     <div className={styles.note} role="status">
       <p>{problem || sentences.join(' ')}</p>
-      {absent.length > 0 && group && rightsIn(group).add && (
+      {absent.length > 0 && group && rightsIn(group).add && !isEncrypted(conversationId) && (
         <Button busy={busy} onClick={() => void add()}>
           {t('messages.addThis', { name: `@${name}` })}
         </Button>

@@ -8,6 +8,7 @@ import { rightsIn } from '../../../../src/client/rules/group-rights.js';
 import type { FilePlace } from '../../../../src/client/files/file-transfer.js';
 import { isFoundIn } from '../../../../src/client/rules/name-match.js';
 import type { Message, Target } from '../../../../src/client/types.js';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { routeOf } from '../../model/conversations/routes.js';
 import { groupPicture } from '../../model/conversations/group-picture.js';
 import { urgentOf } from '../../model/messages/use-urgent.js';
@@ -122,7 +123,7 @@ export function ForwardDialog({ messages, onClose }: ForwardDialogProps) {
   );
 }
 
-/** Conversations in which the user can write, latest first, then other people. */
+/** Unencrypted conversations in which the user can write, latest first, then other people. */
 export function useForwardTargets(query: string): readonly ForwardTarget[] {
   const { conversations } = useChat();
   const { saved } = useSession();
@@ -140,7 +141,7 @@ export function useForwardTargets(query: string): readonly ForwardTarget[] {
     const { id, title, group, closed } = conversation;
     const target = targetOfConversation(conversation);
     const username = personIn(conversation);
-    if (closed || (group && !rightsIn(group).post)) return [];
+    if (closed || isEncrypted(id) || (group && !rightsIn(group).post)) return [];
     if (username !== undefined) return [toPerson(username, target)];
     const picture = groupPicture(conversation);
     return group ? [{ key: id, name: title, of: title, isGroup: true, picture, target }] : [];

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { BlockClient } from '../../../../src/client/rpc/block-client.js';
 import { maxReason } from '../../../../src/client/rules/limits.js';
 import type { Message } from '../../../../src/client/types.js';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { usePeople, useSession } from '../../session/session-context.js';
 import { announce } from '../../ui/feedback/announcer.js';
 import { Button } from '../../ui/controls/button.js';
@@ -43,14 +44,18 @@ export function ReportDialog({ message, onClose }: ReportDialogProps) {
           void report();
         }}
       >
-        <TextField
-          label={t('messages.whatIsWrong')}
-          placeholder={t('messages.optional')}
-          autoComplete="off"
-          maxLength={maxReason}
-          value={reason}
-          onValue={setReason}
-        />
+        {isEncrypted(conversationId) ? (
+          <Notice>{t('encrypted.report')}</Notice>
+        ) : (
+          <TextField
+            label={t('messages.whatIsWrong')}
+            placeholder={t('messages.optional')}
+            autoComplete="off"
+            maxLength={maxReason}
+            value={reason}
+            onValue={setReason}
+          />
+        )}
         {!senderDeleted && !model.blocked.has(senderId) && (
           <label className={check.check}>
             <input type="checkbox" checked={blocks} onChange={() => setBlocks(!blocks)} />

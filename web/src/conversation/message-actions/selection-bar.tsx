@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import type { Message } from '../../../../src/client/types.js';
+import { isEncrypted, isEncryptedDirect, isUnreadable } from '../../../../src/model/content/encryption.js';
 import { useSession } from '../../session/session-context.js';
 import { CloseIcon, CopyIcon, ForwardIcon, MoveIcon } from '../../ui/icons/icons.js';
 import { Button } from '../../ui/controls/button.js';
@@ -26,8 +27,10 @@ export function SelectionBar(props: SelectionBarProps) {
   const { messages, selected, conversationId, moderates, onForward, onMove, onDone } = props;
   const { saved, deletions } = useSession();
   const chosen = messages.filter(({ seq }) => selected.has(seq));
+  const encrypted = isEncrypted(conversationId);
+  const mayDeleteAll = moderates && !isEncryptedDirect(conversationId);
   const deletable = chosen.every(
-    ({ senderId, deleted }) => (moderates || senderId === saved.accountId) && !deleted,
+    ({ senderId, deleted }) => (mayDeleteAll || senderId === saved.accountId) && !deleted,
   );
   const none = chosen.length === 0;
   const isOwn = chosen.every(({ senderId }) => senderId === saved.accountId);
@@ -42,7 +45,9 @@ export function SelectionBar(props: SelectionBarProps) {
     onDone();
   };
   const copy = () => {
-    const text = chosen.map((message) => message.text).join('\n');
+    const text = chosen
+      .flatMap((message) => (isUnreadable(message.encryption) ? [] : message.text))
+      .join('\n');
     void copyText(text);
     onDone();
   };
@@ -57,17 +62,19 @@ export function SelectionBar(props: SelectionBarProps) {
       <IconButton label={t('messages.copy')} disabled={none} onClick={copy}>
         <CopyIcon />
       </IconButton>
-      <IconButton
-        label={t('messages.forward')}
-        disabled={none || chosen.some(({ deleted }) => deleted)}
-        onClick={() => {
-          onForward(chosen);
-          onDone();
-        }}
-      >
-        <ForwardIcon />
-      </IconButton>
-      {onMove && (
+      {!encrypted && (
+        <IconButton
+          label={t('messages.forward')}
+          disabled={none || chosen.some(({ deleted }) => deleted)}
+          onClick={() => {
+            onForward(chosen);
+            onDone();
+          }}
+        >
+          <ForwardIcon />
+        </IconButton>
+      )}
+      {onMove && !encrypted && (
         <IconButton
           label={t('threads.move')}
           disabled={none || !deletable}

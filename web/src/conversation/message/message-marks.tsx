@@ -21,6 +21,7 @@ type MessageMarksProps = {
 /** Whether a message was edited, pinned or read. In a bubble, also its time and that it was sent. */
 export function MessageMarks({ message, reader, actions, isFlat }: MessageMarksProps) {
   const { createTime, deleted, editTime, pinned = false, senderId } = message;
+  const isGroup = reader.inGroup || reader.isEncrypted === true;
   return (
     <span className={isFlat ? flat.marks : styles.foot}>
       {pinned && (
@@ -45,9 +46,9 @@ export function MessageMarks({ message, reader, actions, isFlat }: MessageMarksP
         <>
           {!isFlat && <CheckIcon size={14} />}
           <span className="hidden-but-read">{t('conversation.sent')}</span>
-          {(!reader.inGroup || reader.seesReaders) && (
+          {(!isGroup || reader.seesReaders) && (
             <LazyBoundary>
-              <ReadReceipt message={message} inGroup={reader.inGroup} isFlat={isFlat} />
+              <ReadReceipt message={message} inGroup={isGroup} isFlat={isFlat} />
             </LazyBoundary>
           )}
         </>

@@ -2,6 +2,7 @@ import { PersonalClient } from '../../../../src/client/rpc/personal-client.js';
 import { plainReactions, pollIn } from '../../../../src/client/rules/poll-changes.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
 import type { Message } from '../../../../src/client/types.js';
+import { isEncrypted, isUnreadable } from '../../../../src/model/content/encryption.js';
 import { soleKind } from '../../../../src/model/content/sole-kind.js';
 import { t } from '../../i18n/translate.js';
 import { markUnread } from '../../model/conversations/mark-unread.js';
@@ -100,7 +101,8 @@ export function useMessageItems(message: Message, reader: Reader, actions: RowAc
   }
 
   const quote: Offer = reader.writes &&
-    !reader.topics && {
+    !reader.topics &&
+    !isUnreadable(message.encryption) && {
       label: t('messages.quoteReply'),
       icon: <ReplyIcon size={18} />,
       opens: true,
@@ -167,11 +169,12 @@ export function useMessageItems(message: Message, reader: Reader, actions: RowAc
     save,
     isMember && { label: t('reminders.ask'), icon: <ClockIcon size={18} />, ...show('remind') },
     !own && unread,
-    !message.withoutText && {
-      label: t('messages.copyText'),
-      icon: <CopyIcon size={18} />,
-      onSelect: () => void copyText(text),
-    },
+    !message.withoutText &&
+      !isUnreadable(message.encryption) && {
+        label: t('messages.copyText'),
+        icon: <CopyIcon size={18} />,
+        onSelect: () => void copyText(text),
+      },
     {
       label: t('messages.copyLink'),
       icon: <LinkIcon size={18} />,
@@ -188,12 +191,13 @@ export function useMessageItems(message: Message, reader: Reader, actions: RowAc
   ]);
   const rare = inGroups(
     [
-      isMember && {
-        label: t('messages.askToForward'),
-        icon: <ForwardIcon size={18} />,
-        opens: true,
-        onSelect: () => actions.open({ kind: 'forward', messages: [message] }),
-      },
+      isMember &&
+        !isEncrypted(conversationId) && {
+          label: t('messages.askToForward'),
+          icon: <ForwardIcon size={18} />,
+          opens: true,
+          onSelect: () => actions.open({ kind: 'forward', messages: [message] }),
+        },
       reader.pins && {
         label: pinned ? t('messages.unpin') : t('messages.pin'),
         icon: <PinIcon size={18} />,
@@ -211,11 +215,12 @@ export function useMessageItems(message: Message, reader: Reader, actions: RowAc
         ...show('reactions'),
       },
       reader.seesReaders && { label: t('messages.whoRead'), icon: <EyeIcon size={18} />, ...show('readers') },
-      message.editTime !== undefined && {
-        label: t('messages.versions'),
-        icon: <ClockIcon size={18} />,
-        ...show('versions'),
-      },
+      message.editTime !== undefined &&
+        !isUnreadable(message.encryption) && {
+          label: t('messages.versions'),
+          icon: <ClockIcon size={18} />,
+          ...show('versions'),
+        },
     ],
     [
       isMember &&

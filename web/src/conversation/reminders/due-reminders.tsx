@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { reminderTag } from '../../../../src/client/rpc/reminder-client.js';
 import type { AnyReminder } from '../../../../src/client/rpc/reminder-client.js';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { t } from '../../i18n/translate.js';
 import { canNotify } from '../../notifications/can-notify.js';
 import { show, withdraw } from '../../notifications/system-notifications.js';
@@ -65,7 +66,8 @@ function useNotices(items: readonly AnyReminder[] | undefined): void {
         show({
           tag: reminderTag(reminder),
           title,
-          body: text,
+          body:
+            'seq' in reminder && isEncrypted(reminder.conversationId) ? t('encryption.placeholder') : text,
           seq: reminder.remindTime,
           hash: linkOf(reminder) ?? '#/',
         });

@@ -1,4 +1,5 @@
 import type { AnyReminder } from '../../../../src/client/rpc/reminder-client.js';
+import { isEncryptedDirect } from '../../../../src/model/content/encryption.js';
 import { t } from '../../i18n/translate.js';
 import { channelName } from '../../model/conversations/channel-name.js';
 import { previewOf } from '../../model/messages/preview.js';
@@ -19,8 +20,9 @@ export function wordsOf(reminder: AnyReminder, { model, saved }: OpenSession): R
   const who = isolated(accountId === saved.accountId ? t('common.you') : named);
   const conversation = model.getSnapshot().conversations.find(({ id }) => id === conversationId);
   if (!conversation) return { origin: who, text };
-  const origin = conversation.group
-    ? t('reminders.inChannel', { who, channel: isolated(channelName(conversation)) })
-    : t('reminders.inDirect', { who });
+  const origin =
+    conversation.group && !isEncryptedDirect(conversationId)
+      ? t('reminders.inChannel', { who, channel: isolated(channelName(conversation)) })
+      : t('reminders.inDirect', { who });
   return { origin, text };
 }

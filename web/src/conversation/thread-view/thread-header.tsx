@@ -4,6 +4,8 @@ import type { ThreadName } from '../../../../src/client/rpc/thread-client.js';
 import type { Message } from '../../../../src/client/types.js';
 import { threadKey } from '../../../../src/client/rules/thread-key.js';
 import { typingText } from '../../../../src/client/display-text/typing-text.js';
+import { isEncrypted, isEncryptedDirect } from '../../../../src/model/content/encryption.js';
+import { EncryptedMark } from '../../model/conversations/encrypted-mark.js';
 import type { RowActions } from '../../model/messages/row-actions.js';
 import { useTrouble } from '../../connection/connection-line.js';
 import { usePeople, useSession } from '../../session/session-context.js';
@@ -67,10 +69,15 @@ export function ThreadHeader({ name, root, conversation, place, back, attempt }:
             conversation && (
               <a
                 href={formatRoute({ ...openRoute(id), at: root?.seq })}
-                title={conversation.group ? t('threads.showInGroup') : t('threads.showInConversation')}
+                title={
+                  conversation.group && !isEncryptedDirect(id)
+                    ? t('threads.showInGroup')
+                    : t('threads.showInConversation')
+                }
               >
                 {conversation.group?.join === 'open' && <HashIcon size={13} />}
-                {conversation.group?.join === 'invited' && <LockIcon size={13} />}
+                {conversation.group?.join === 'invited' && !isEncrypted(id) && <LockIcon size={13} />}
+                <EncryptedMark id={id} size={13} />
                 <bdi>{place}</bdi>
               </a>
             )

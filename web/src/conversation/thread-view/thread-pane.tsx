@@ -3,6 +3,7 @@ import { rightsIn } from '../../../../src/client/rules/group-rights.js';
 import type { OutboxEntry } from '../../../../src/client/outbox/outbox-entry.js';
 import type { ThreadName } from '../../../../src/client/rpc/thread-client.js';
 import { threadKey } from '../../../../src/client/rules/thread-key.js';
+import { isEncryptedDirect } from '../../../../src/model/content/encryption.js';
 import { BlockedNote } from '../composer/blocked-note.js';
 import { barredText } from '../../model/conversations/barred-text.js';
 import { EphemeralReplies } from '../interactions/ephemeral-replies.js';
@@ -171,7 +172,7 @@ function OpenThread(props: OpenTimeline & ThreadPaneProps) {
                 checked={alsoToGroup}
                 onChange={({ target }) => setAlsoToGroup(target.checked)}
               />
-              {conversation && !conversation.group
+              {(conversation && !conversation.group) || isEncryptedDirect(conversationId)
                 ? t('threads.alsoToConversation')
                 : t('threads.alsoToGroup')}
             </label>

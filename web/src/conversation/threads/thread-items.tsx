@@ -21,7 +21,11 @@ export function useThreadItems(message: Message, reader: Reader, actions: RowAct
     !reader.threadSeq &&
     (isBegun || threadSeq !== undefined || (reader.writes && !deleted));
   const mayChange =
-    reader.inGroup && reader.writes && !deleted && (senderId === reader.accountId || reader.moderates);
+    reader.inGroup &&
+    !reader.isEncrypted &&
+    reader.writes &&
+    !deleted &&
+    (senderId === reader.accountId || reader.moderates);
   const leave = thread?.following === true;
   const open: MenuItem = {
     label: reader.writes ? t('threads.answerInThread') : t('threads.showThread'),

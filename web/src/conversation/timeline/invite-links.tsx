@@ -1,5 +1,6 @@
 import { rightsIn } from '../../../../src/client/rules/group-rights.js';
 import type { Conversation, Group } from '../../../../src/client/types.js';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { Button } from '../../ui/controls/button.js';
 import { go } from '../../navigation/route.js';
 import { t } from '../../i18n/translate.js';
@@ -12,9 +13,11 @@ export function InviteLinks({ conversation: { id }, group }: InviteLinksProps) {
   return (
     <>
       <Button onClick={() => go({ page: 'conversation', id, part: 'add' })}>{t('messages.addPeople')}</Button>
-      <Button onClick={() => go({ page: 'conversation', id, part: 'invitations' })}>
-        {t('messages.inviteByLink')}
-      </Button>
+      {!isEncrypted(id) && (
+        <Button onClick={() => go({ page: 'conversation', id, part: 'invitations' })}>
+          {t('messages.inviteByLink')}
+        </Button>
+      )}
     </>
   );
 }

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import type { TimelineSnapshot } from '../../../../src/client/timeline.js';
+import { isEncryptedDirect } from '../../../../src/model/content/encryption.js';
 import { useTrouble } from '../../connection/connection-line.js';
 import { InviteLinks } from './lazy.js';
 import { NoServerNote } from '../../ui/feedback/no-server-note.js';
@@ -85,7 +86,7 @@ export function ListEdge({ side, partner, snapshot, empty, isCopy, beginning, on
         </p>
       )}
       <p>{beginningOf(partner, empty, snapshot.messages[0]?.seq === 1)}</p>
-      {conversation?.group && (
+      {conversation?.group && !isEncryptedDirect(conversation.id) && (
         <div className={styles.ways}>
           <LazyBoundary>
             <InviteLinks conversation={conversation} group={conversation.group} />

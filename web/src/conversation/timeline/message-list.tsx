@@ -89,7 +89,11 @@ export function MessageList(props: MessageListProps) {
   const { pending, quotes, hasOlder, loading, problem, conversation } = snapshot;
   const unread = conversation?.unreadCount ?? 0;
   const reader = useReader(conversation, timeline.threadSeq);
-  const { isFolded, isGone, unfold, spare } = useFolds(reader.inGroup, messages, timeline.place?.seq);
+  const { isFolded, isGone, unfold, spare } = useFolds(
+    reader.inGroup || reader.isEncrypted === true,
+    messages,
+    timeline.place?.seq,
+  );
   // Before anything is loaded, there are only unsent messages.
   const hasNewer = snapshot.hasNewer && messages.length > 0;
 

@@ -1,6 +1,7 @@
 import { useEffect, useEffectEvent, useId, useSyncExternalStore } from 'react';
 import { pagedCondition } from '../../../../src/client/rules/paged-condition.js';
 import type { Message } from '../../../../src/client/types.js';
+import { isEncrypted, isEncryptedDirect } from '../../../../src/model/content/encryption.js';
 import { AboveDialogs } from '../../calls/above-dialogs.js';
 import { useAlarm } from '../../calls/media/sounds.js';
 import { useShowsPage } from '../../connection/use-paged.js';
@@ -77,7 +78,9 @@ function useWording(message: Message | undefined): { title: string; body: string
   const { conversations } = useChat();
   if (!message) return { title: `${t('urgent.label')} · ${t('drills.label')}`, body: t('drills.ask') };
   const { conversationId, seq, threadSeq } = message;
-  const group = conversations.find((one) => one.id === conversationId && one.group)?.title;
+  const group = conversations.find(
+    (one) => one.id === conversationId && one.group && !isEncryptedDirect(one.id),
+  )?.title;
   const sender = message.senderDeleted ? t('common.deletedAccount') : nameOf(message.sender);
   const isAgain = urgentOf(message)?.openTime !== undefined;
   return {
@@ -104,7 +107,8 @@ function BannerRow({ tag, message, ring }: PendingItem) {
     withNotifications(({ show, endRinging }) => {
       // The ordinary notification of the same message.
       if (message) endRinging(message.conversationId, message.seq);
-      show({ tag, title, body, seq: 0, hash: hash ?? '#/', rings: true, urgentTime: Date.now() });
+      const text = isEncrypted(message?.conversationId) ? t('encryption.placeholder') : body;
+      show({ tag, title, body: text, seq: 0, hash: hash ?? '#/', rings: true, urgentTime: Date.now() });
     });
   });
   useEffect(() => {

@@ -1,8 +1,11 @@
+import { isEncryptedFile } from '../../../../src/client/files/file-client.js';
 import { t } from '../../i18n/translate.js';
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { RefObject } from 'react';
 import { ClientError } from '../../../../src/client/client-error.js';
 import type { FileInMessage } from '../transfer/file-source.js';
+import { loadWhole } from '../transfer/file-source.js';
+import { useBlobUrl } from '../transfer/use-blob-url.js';
 import { useFileClient } from '../transfer/use-file-client.js';
 
 export type PlayedFile = {
@@ -16,7 +19,7 @@ export type PlayedFile = {
 
 /**
  * Lets a video or audio element play a file through a link. Such a link ends after some minutes, and works on one node
- * only. `isWanted`: whether the link is needed yet.
+ * only. `isWanted`: whether the link is needed yet. An encrypted file has no link, and is downloaded whole.
  */
 export function usePlayedFile(
   file: FileInMessage,
@@ -25,12 +28,15 @@ export function usePlayedFile(
 ): PlayedFile {
   const calls = useFileClient();
   const [url, setUrl] = useState<string>();
+  const [content, setContent] = useState<Blob>();
+  const decryptedUrl = useBlobUrl(content);
   const [problem, setProblem] = useState('');
   /** The place at which the last link failed. */
   const failedAt = useRef(-1);
   const { conversationId, seq } = file;
   const fileId = file.file.id;
 
+  const encrypted = isEncryptedFile({ fileId, conversationId, seq });
   const link = useCallback(async () => {
     try {
       const place = { fileId, conversationId, seq };
@@ -42,14 +48,29 @@ export function usePlayedFile(
   }, [calls, fileId, conversationId, seq]);
 
   useEffect(() => {
-    if (isWanted) void link();
-  }, [link, isWanted]);
+    if (isWanted && !encrypted) void link();
+  }, [link, isWanted, encrypted]);
+  useEffect(() => {
+    if (!isWanted || !encrypted) return undefined;
+    const stop = new AbortController();
+    loadWhole(calls, file, stop.signal).then(setContent, (error: unknown) => {
+      if (stop.signal.aborted) return;
+      if (!(error instanceof ClientError)) throw error;
+      setProblem(error.message);
+    });
+    return () => {
+      stop.abort();
+      setContent(undefined);
+    };
+    // The file of an id never changes.
+    // oxlint-disable-next-line react/exhaustive-deps
+  }, [calls, fileId, isWanted, encrypted]);
 
   const onError = () => {
     const { current } = element;
     if (!current) return;
     const { currentTime, paused } = current;
-    if (currentTime === failedAt.current) {
+    if (encrypted || currentTime === failedAt.current) {
       setProblem(t('files.unplayable'));
       return;
     }
@@ -61,7 +82,7 @@ export function usePlayedFile(
     current.addEventListener('loadedmetadata', goOn, { once: true });
     void link();
   };
-  return { url, problem, onError };
+  return { url: encrypted ? decryptedUrl : url, problem, onError };
 }
 
 /** Only one file is heard at a time. Call this when one begins, and without an element when a recording begins. */

@@ -1,14 +1,19 @@
 import { useRef, useState } from 'react';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import type { FileInMessage } from '../transfer/file-source.js';
 import { durationText } from '../../ui/time/duration-text.js';
 import { usePlayedFile } from '../audio/use-played-file.js';
 import styles from './video-frame.module.css';
 
+/** Bytes up to which an encrypted video is downloaded for its first frame, because it can only be decrypted whole. */
+const maxEncryptedBytes = 3_000_000;
+
 /** The beginning of a video, and how long it is. Only a small part of the file is loaded. */
 export function VideoFrame({ video, isNear }: { readonly video: FileInMessage; readonly isNear: boolean }) {
   const element = useRef<HTMLVideoElement>(null);
   const [duration, setDuration] = useState(0);
-  const { url, problem, onError } = usePlayedFile(video, element, isNear);
+  const isCheap = !isEncrypted(video.conversationId) || video.file.size <= maxEncryptedBytes;
+  const { url, problem, onError } = usePlayedFile(video, element, isNear && isCheap);
   if (url === undefined || !isNear || problem !== '') return null;
   return (
     <>

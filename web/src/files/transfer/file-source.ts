@@ -1,4 +1,5 @@
 import type { FileClient } from '../../../../src/client/files/file-client.js';
+import { isEncryptedFile } from '../../../../src/client/files/file-client.js';
 import type { FilePlace, PreviewSize } from '../../../../src/client/files/file-transfer.js';
 import { ClientError } from '../../../../src/client/client-error.js';
 import type { FileInfo } from '../../../../src/client/types.js';
@@ -110,5 +111,6 @@ async function load(
   const parts: BlobPart[] = [];
   for await (const part of calls.download(request, { signal })) parts.push(part as Uint8Array<ArrayBuffer>);
   // Without a type, browsers find the kind of picture themselves, but never take it for SVG.
-  return new Blob(parts);
+  // No server has checked an encrypted file. With this type, a browser that opens it in a tab only downloads it.
+  return new Blob(parts, isEncryptedFile(request.place) ? { type: 'application/octet-stream' } : {});
 }

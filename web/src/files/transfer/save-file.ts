@@ -1,12 +1,17 @@
 import type { FileClient } from '../../../../src/client/files/file-client.js';
-import { placeOf } from './file-source.js';
+import { isEncryptedFile } from '../../../../src/client/files/file-client.js';
+import { loadWhole, placeOf } from './file-source.js';
 import type { FileInMessage } from './file-source.js';
 
 /** Lets the browser download a file. It shows the progress, and can continue after an interruption. */
 export async function saveFile(calls: FileClient<Blob>, file: FileInMessage): Promise<void> {
-  const { url } = await calls.link(placeOf(file));
   const link = document.createElement('a');
-  link.href = `${url}?download`;
+  if (isEncryptedFile(placeOf(file))) {
+    const content = await loadWhole(calls, file, new AbortController().signal);
+    link.href = URL.createObjectURL(new Blob([content], { type: 'application/octet-stream' }));
+    // The download has started by then.
+    setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+  } else link.href = `${(await calls.link(placeOf(file))).url}?download`;
   link.download = file.file.name;
   link.click();
 }

@@ -1,6 +1,7 @@
 import type { WaitingFile } from '../../../../src/client/outbox/outbox-files.js';
 import { Observable } from '../../../../src/client/async/observable.js';
 import { maxFiles } from '../../../../src/client/rules/limits.js';
+import { encryptionLimits, isEncrypted } from '../../../../src/model/content/encryption.js';
 import type { Voice } from '../../../../src/model/content/file-kind.js';
 import { legacyFileKind } from '../../../../src/model/content/legacy.js';
 import { inTime } from '../../session/storage/database.js';
@@ -123,14 +124,17 @@ export class ChosenFiles {
   }
 
   /** The files are chosen at once, so that a message that is sent right away has them. Unreadable ones go again. */
-  async add(draft: string, added: readonly File[], voice?: Voice): Promise<void> {
+  async add(draft: string, offered: readonly File[], voice?: Voice): Promise<void> {
     const { files, ...rest } = this.get(draft);
+    const limit = draft.split(' ').some(isEncrypted) ? encryptionLimits.fileBytes : Infinity;
+    const added = offered.filter(({ size }) => size <= limit);
+    const tooLarge = added.length < offered.length ? t('encrypted.fileTooLarge') : '';
     const next = added.slice(0, Math.max(0, maxFiles - files.length)).map((content) => {
       const [id, readable] = [this.newId(), isReadable(content)];
       const kept = readable.then(async (is) => (is ? this.store(id, content) : id));
       return { readable, file: { id, name: sentName(content), content, voice, kept } };
     });
-    const problem = next.length < added.length ? t('files.tooMany', { max: maxFiles }) : '';
+    const problem = next.length < added.length ? t('files.tooMany', { max: maxFiles }) : tooLarge;
     this.list(
       draft,
       next.map(({ file }) => file.id),

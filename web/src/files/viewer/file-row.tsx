@@ -1,5 +1,6 @@
 import { fileTitle } from '../../../../src/client/display-text/files-text.js';
 import { fileSize } from '../../../../src/client/files/file-name.js';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { fileTitles, t } from '../../i18n/translate.js';
 import { IconButton } from '../../ui/controls/icon-button.js';
 import { useAction } from '../../ui/feedback/use-action.js';
@@ -27,7 +28,8 @@ export function FileRow({ row, onOpen, note, isTabStop = false }: FileRowProps) 
   const { busy, problem, run } = useAction();
   const { file } = row;
   const name = fileTitle(file, fileTitles()) ?? file.name;
-  const kind = kindOf(file);
+  // A decrypted PDF would open with the app's own origin.
+  const kind = isEncrypted(row.conversationId) && kindOf(file) === 'pdf' ? 'other' : kindOf(file);
   const isShown = kind !== 'other';
   const save = () => void run(async () => saveFile(calls, row));
   const open = () => {

@@ -1,6 +1,7 @@
 import type { ListedConversation } from '../../../../src/client/conversations/conversation-list.js';
 import type { Folder } from '../../../../src/client/folders/folder-client.js';
 import type { Time } from '../../../../src/client/types.js';
+import { isEncryptedDirect } from '../../../../src/model/content/encryption.js';
 import type { StoredRecord } from '../../browser/use-stored-record.js';
 import type { Alphabet } from './alphabet.js';
 import { isGroupChat } from './group-chat.js';
@@ -101,7 +102,9 @@ export function listSections(all: readonly ListedConversation[], how: Arrangemen
 
 /** The section of a conversation that is neither a favorite nor in a folder. */
 export function homeOf(conversation: Pick<ListedConversation, 'title' | 'group'>): 'channels' | 'direct' {
-  return conversation.group && !isGroupChat(conversation) ? 'channels' : 'direct';
+  return conversation.group && !isGroupChat(conversation) && !isEncryptedDirect(conversation.id)
+    ? 'channels'
+    : 'direct';
 }
 
 /** Channels come before people. */

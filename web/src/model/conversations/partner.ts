@@ -1,5 +1,6 @@
 import type { FilePlace } from '../../../../src/client/files/file-transfer.js';
 import type { People } from '../../../../src/client/people.js';
+import { asDirect } from '../../../../src/client/rules/conversation-names.js';
 import type { Conversation, Target } from '../../../../src/client/types.js';
 import { groupName } from './group-chat.js';
 import { groupPicture } from './group-picture.js';
@@ -20,11 +21,12 @@ export type Partner = {
 
 /** `me`: the user's own username. */
 export function partnerOf(
-  conversation: Conversation | undefined,
+  stored: Conversation | undefined,
   { username, group }: Target,
   me: string,
   people: People,
 ): Partner {
+  const conversation = stored && asDirect(stored, me);
   if (conversation?.group) {
     return { name: groupName(conversation, me, people), kind: 'group', picture: groupPicture(conversation) };
   }

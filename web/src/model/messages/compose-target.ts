@@ -2,6 +2,7 @@ import { useCallback, useMemo, useSyncExternalStore } from 'react';
 import { editableFor } from '../../../../src/client/rules/limits.js';
 import { pollIn } from '../../../../src/client/rules/poll-changes.js';
 import type { Message } from '../../../../src/client/types.js';
+import { isUnreadable } from '../../../../src/model/content/encryption.js';
 import { useSession } from '../../session/session-context.js';
 
 /** The message to which the next one replies, or the message that is being edited. */
@@ -13,6 +14,7 @@ export function isEditable(message: Message, accountId: string, now: number): bo
     senderId === accountId &&
     !deleted &&
     !event &&
+    !isUnreadable(message.encryption) &&
     !pollIn(message)?.closed &&
     forwardedFrom === undefined &&
     now - createTime < editableFor

@@ -1,3 +1,4 @@
+import { isEncryptedDirect } from '../../../../src/model/content/encryption.js';
 import { eventText } from './event-text.js';
 import { botMark, isBot, unmarked } from '../../../../src/client/display-text/people-text.js';
 import { mentionText } from '../../../../src/client/display-text/mention-text.js';
@@ -87,7 +88,7 @@ export function additionIn(
   { added, lastMessage, unreadCount }: Pick<ListedConversation, 'added' | 'lastMessage' | 'unreadCount'>,
   nameOf: NameOf,
 ): string | undefined {
-  if (!added || !lastMessage?.event) return undefined;
+  if (!added || !lastMessage?.event || isEncryptedDirect(lastMessage.conversationId)) return undefined;
   if (unreadCount > 0 && lastMessage.seq > added.seq) return undefined;
   const { senderId: accountId, sender: username, senderDeleted } = added;
   return t('list.addedYou', {

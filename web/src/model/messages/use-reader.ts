@@ -2,6 +2,7 @@ import { useMemo } from 'react';
 import type { NameOf } from '../../../../src/client/display-text/people-text.js';
 import { rightsIn } from '../../../../src/client/rules/group-rights.js';
 import type { Conversation, Time } from '../../../../src/client/types.js';
+import { isEncrypted, isEncryptedDirect } from '../../../../src/model/content/encryption.js';
 import { usePeople, useSession } from '../../session/session-context.js';
 import { useToday } from '../../ui/time/use-today.js';
 
@@ -10,6 +11,8 @@ export type Reader = {
   readonly accountId: string;
   /** Whether to show the authors of messages. */
   readonly inGroup: boolean;
+  /** An encrypted direct conversation is not `inGroup`, although servers treat it as a group. */
+  readonly isEncrypted?: boolean;
   /** Messages here can begin threads. */
   readonly hasThreads: boolean;
   /** Number of the root, in a thread. */
@@ -41,9 +44,10 @@ export function useReader(conversation: Conversation | undefined, threadSeq?: nu
   const { accountId } = useSession().saved;
   const people = usePeople();
   const names = people.getSnapshot();
-  const inGroup = conversation?.group !== undefined;
+  const encrypted = isEncrypted(conversation?.id);
+  const inGroup = conversation?.group !== undefined && !isEncryptedDirect(conversation.id);
   const rights = conversation?.group && rightsIn(conversation.group);
-  const moderates = rights?.moderate === true;
+  const moderates = inGroup && rights?.moderate === true;
   const seesReaders = conversation?.group?.readReceipts !== undefined;
   const readOnly = conversation?.group?.readOnly === true;
   const reacts = conversation?.closed === false && !readOnly;
@@ -55,12 +59,14 @@ export function useReader(conversation: Conversation | undefined, threadSeq?: nu
     () => ({
       ...{ accountId, inGroup, threadSeq, topics, moderates, writes, pins, reacts, seesReaders, today },
       readOnly,
+      isEncrypted: encrypted,
       hasThreads: true,
       nameOf: (person) => people.nameOf(person),
     }),
     [
       accountId,
       inGroup,
+      encrypted,
       threadSeq,
       topics,
       moderates,

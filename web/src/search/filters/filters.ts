@@ -1,4 +1,6 @@
 import { parseSearch } from '../../../../src/client/input/search-query.js';
+import { isSameName, parseGroupName } from '../../../../src/client/rules/conversation-names.js';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import type { TypedSearch } from './typed-search.js';
 
 // Filters in the typed text of a search. A whole one, such as `from:ben`, leaves the text and stands before it. The
@@ -87,15 +89,37 @@ export function queryOf({ filters, text }: TypedSearch, typed: BegunFilter | und
 
 /**
  * Separates a conversation's id from the rest of the search. Filters contain the id of a group that has no handle,
- * because several can have its title.
+ * because several can have its title. So do those of encrypted conversations, which must be searched on the device.
  */
 export function conversationIn(
   query: string,
-  conversations: readonly { readonly id: string }[],
+  conversations: readonly Place[],
 ): { readonly query: string; readonly conversationId?: string | undefined } {
-  const [place, ...others] = parseSearch(query).filter(({ type, isNegated }) => type === 'in' && !isNegated);
+  const places = parseSearch(query).filter(({ type, isNegated }) => type === 'in' && !isNegated);
+  const without = ({ start, end }: (typeof places)[number]): string =>
+    `${query.slice(0, start)}${query.slice(end)}`.trim();
+  for (const one of places) {
+    const named = conversations.find(
+      (known) => one.type === 'in' && isEncrypted(known.id) && isCalled(known, one.value),
+    );
+    if (named) return { query: without(one), conversationId: named.id };
+  }
+  const [place, ...others] = places;
   if (place?.type !== 'in' || others.length > 0 || !conversations.some(({ id }) => id === place.value))
     return { query };
-  const rest = `${query.slice(0, place.start)}${query.slice(place.end)}`.trim();
-  return { query: rest, conversationId: place.value };
+  return { query: without(place), conversationId: place.value };
+}
+
+type Place = {
+  readonly id: string;
+  readonly title?: string;
+  readonly group?: { readonly handle: string } | undefined;
+};
+
+/** An encrypted channel usually has no handle, so people also type its title as one. */
+function isCalled({ id, title, group }: Place, value: string): boolean {
+  if (!value.startsWith('#')) return id === value;
+  const name = parseGroupName(value);
+  if ('title' in name) return isSameName(title, name.title);
+  return isSameName(group?.handle === '' ? title?.replace(/^#/, '') : group?.handle, name.handle);
 }

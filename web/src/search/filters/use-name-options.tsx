@@ -1,8 +1,10 @@
 import type { ListedConversation } from '../../../../src/client/conversations/conversation-list.js';
+import { isEncryptedDirect } from '../../../../src/model/content/encryption.js';
 import { useOpenGroups } from '../../groups/use-found-groups.js';
-import { personIn } from '../../../../src/client/rules/conversation-names.js';
+import { asDirect, personIn } from '../../../../src/client/rules/conversation-names.js';
 import { isFoundIn, nameMatcher } from '../../../../src/client/rules/name-match.js';
 import { maxSuggestions } from '../../../../src/client/input/name-suggestions.js';
+import { EncryptedMark } from '../../model/conversations/encrypted-mark.js';
 import type { Suggestion } from '../../ui/menus/suggestion-menu.js';
 import { groupPicture } from '../../model/conversations/group-picture.js';
 import { FullName } from '../../people/full-name.js';
@@ -26,6 +28,21 @@ export function useNameOptions(filter: 'from' | 'in', value: string): readonly S
   const open = useOpenGroups(filter === 'in' && !/^[@＠]/.test(value) ? typed : undefined).found;
 
   const known = conversations.slice(0, recent).flatMap((conversation) => {
+    if (isEncryptedDirect(conversation.id)) {
+      const { id, title: username } = asDirect(conversation, saved.username);
+      if (filter !== 'in' || !matches({ username, displayName: people.plainName(username) })) return [];
+      return [
+        {
+          name: id,
+          view: (
+            <>
+              {personOption(username).view}
+              <EncryptedMark id={id} />
+            </>
+          ),
+        },
+      ];
+    }
     if (conversation.group) {
       return filter === 'in' && isCalled(conversation.title, conversation.group.handle, typed)
         ? [groupOption(conversation)]
@@ -80,6 +97,7 @@ function groupOption(conversation: ListedConversation): Suggestion {
       <>
         <Avatar name={title} size="tiny" group picture={groupPicture(conversation)} />
         <bdi>{title}</bdi>
+        <EncryptedMark id={id} />
       </>
     ),
   };

@@ -1,5 +1,8 @@
 import { titledExcerpt } from '../../../../src/client/display-text/files-text.js';
+import { asDirect } from '../../../../src/client/rules/conversation-names.js';
 import type { Conversation, ExcerptPart, SearchHit } from '../../../../src/client/types.js';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
+import { EncryptedMark } from '../../model/conversations/encrypted-mark.js';
 import { callText } from '../../model/messages/call-text.js';
 import { shortName, writerOf } from '../../model/messages/preview.js';
 import { UrgentBadge } from '../../model/messages/urgent-badge.js';
@@ -32,8 +35,9 @@ export function MessageResult({ hit, conversation, route, isShown, onChosen }: M
   const { message } = hit;
   const { createTime } = message;
   const unjoined = conversation ? undefined : hit.unjoinedGroup;
-  const place = conversation ?? unjoined;
-  const isGroup = (conversation?.group ?? unjoined) !== undefined;
+  const named = conversation && asDirect(conversation, saved.username);
+  const place = named ?? unjoined;
+  const isGroup = (named?.group ?? unjoined) !== undefined;
   const title = place?.title ?? '';
   const Icon = conversation?.group?.join === 'invited' ? LockIcon : isGroup ? HashIcon : PersonIcon;
   const where = isGroup ? title : people.nameOf(title);
@@ -48,7 +52,11 @@ export function MessageResult({ hit, conversation, route, isShown, onChosen }: M
     >
       <span className={styles.text}>
         <span className={styles.top}>
-          <Icon size={14} />
+          {isEncrypted(message.conversationId) ? (
+            <EncryptedMark id={message.conversationId} />
+          ) : (
+            <Icon size={14} />
+          )}
           <span className={styles.where}>
             {isGroup && <span className="hidden-but-read">{t('common.group')} </span>}
             {place ? where || t('common.deletedAccount') : '…'}

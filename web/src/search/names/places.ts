@@ -1,7 +1,8 @@
 import type { ListedConversation } from '../../../../src/client/conversations/conversation-list.js';
 import type { People } from '../../../../src/client/people.js';
-import { personIn } from '../../../../src/client/rules/conversation-names.js';
+import { asDirect, personIn } from '../../../../src/client/rules/conversation-names.js';
 import type { GroupSummary, Profile } from '../../../../src/client/types.js';
+import { isEncryptedDirect } from '../../../../src/model/content/encryption.js';
 import { t } from '../../i18n/translate.js';
 import type { Route } from '../../navigation/route.js';
 
@@ -25,7 +26,13 @@ export function placeOfConversation(
   people: People,
   me: string,
 ): Place | undefined {
-  const { id, title, group } = conversation;
+  const { id, title, group } = asDirect(conversation, me);
+  if (isEncryptedDirect(id)) {
+    const person = placeOfPerson({ username: title, displayName: people.plainName(title) }, me);
+    return title === ''
+      ? undefined
+      : { ...person, key: id, route: { page: 'conversation', id }, conversation };
+  }
   if (group) {
     const { handle, topic, memberCount, join } = group;
     const summary = { id, title, handle, topic, memberCount, joined: true };

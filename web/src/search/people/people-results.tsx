@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import type { Profile } from '../../../../src/client/types.js';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { usePeople, useSession } from '../../session/session-context.js';
 import { Button } from '../../ui/controls/button.js';
 import { CompassIcon, PeopleIcon, PlusIcon } from '../../ui/icons/icons.js';
@@ -9,7 +10,7 @@ import { scores } from '../names/name-score.js';
 import { usePlaceSearch } from '../names/use-place-search.js';
 import { t } from '../../i18n/translate.js';
 import styles from './people-results.module.css';
-import { groupResult, personResult, ResultLink } from './result.js';
+import { encryptedResult, groupResult, personResult, ResultLink } from './result.js';
 import type { Result } from './result.js';
 import { useSuggested } from './use-suggested.js';
 import { useMoreNearEnd } from '../../people/use-name-search.js';
@@ -51,7 +52,8 @@ export function usePeopleResults(query: string | undefined, isWhole: boolean): P
   const results = shown.flatMap((place) => {
     if (place.kind === 'group') return [groupResult(place.group, place.isPrivate)];
     const profile = people.called(place.username);
-    return profile ? [personResult(profile, me)] : [];
+    if (!profile) return [];
+    return [isEncrypted(place.key) ? encryptedResult(profile, place.key) : personResult(profile, me)];
   });
   const [first] = found;
   const isNamed = first && (first.score >= scores.exact || /^[@＠#＃]/.test(query ?? ''));

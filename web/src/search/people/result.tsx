@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import type { GroupSummary, Profile } from '../../../../src/client/types.js';
+import { EncryptedMark } from '../../model/conversations/encrypted-mark.js';
 import { Avatar } from '../../people/avatar.js';
 import { formatRoute } from '../../navigation/route.js';
 import type { Route } from '../../navigation/route.js';
@@ -55,6 +56,22 @@ export function personResult(
     face: <Avatar name={name} of={username} size="tiny" />,
     name: self ? t('common.notes') : <NameText name={name} />,
     note: note || t('finding.hereSince', { day: shortDate(createTime) }),
+  };
+}
+
+/** The encrypted direct conversation with a person. */
+export function encryptedResult(profile: Profile, id: string): Result {
+  const { face, name } = personResult(profile, '');
+  return {
+    key: id,
+    route: { page: 'conversation', id },
+    face,
+    name: (
+      <>
+        {name} <EncryptedMark id={id} />
+      </>
+    ),
+    note: t('encrypted.mark'),
   };
 }
 

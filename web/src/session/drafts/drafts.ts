@@ -1,3 +1,4 @@
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import type { PageStorage } from '../../browser/page-storage.js';
 
 type Draft = {
@@ -29,7 +30,7 @@ export class Drafts {
   /** The text in the field. */
   get(conversation: string): string {
     const name = this.nameOf(conversation);
-    return this.drafts.get(name)?.text ?? this.storage.getItem(this.prefix + name) ?? '';
+    return this.drafts.get(name)?.text ?? this.storage.getItem(this.keyOf(name)) ?? '';
   }
 
   /** Whether a draft has no text, neither in the field nor on its way out of it. */
@@ -83,18 +84,20 @@ export class Drafts {
   names(): readonly string[] {
     const { prefix, storage } = this;
     const keys = Array.from({ length: storage.length }, (_, i) => storage.key(i) ?? '');
-    return keys.filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length));
+    return keys
+      .filter((key) => key.startsWith(prefix))
+      .map((key) => key.slice(prefix.length).replace(/^encrypted: /, ''));
   }
 
   /** Removes all drafts of the account. */
   clear(): void {
     this.drafts.clear();
-    for (const name of this.names()) this.storage.removeItem(this.prefix + name);
+    for (const name of this.names()) this.storage.removeItem(this.keyOf(name));
   }
 
   /** Call this when another tab has changed the storage. `key`: undefined if it has removed everything. */
   changedElsewhere(key: string | undefined): void {
-    const changed = [...this.drafts.keys()].filter((name) => key === undefined || key === this.prefix + name);
+    const changed = [...this.drafts.keys()].filter((name) => key === undefined || key === this.keyOf(name));
     // A text that is being sent from here is no longer in the field, and is removed from the storage soon.
     for (const name of changed) if (this.drafts.get(name)?.sending.length === 0) this.drafts.delete(name);
     if (key === undefined || key.startsWith(this.prefix)) this.notify();
@@ -119,13 +122,18 @@ export class Drafts {
     return this.renamed.get(conversation) ?? conversation;
   }
 
+  /** Pages of older versions upload each draft whose name they recognize, so those of encrypted conversations get a mark. */
+  private keyOf(name: string): string {
+    return `${this.prefix}${name.split(' ').some(isEncrypted) ? 'encrypted: ' : ''}${name}`;
+  }
+
   private change(conversation: string, draft: Draft): void {
     const kept = joined([...draft.sending, draft.text]);
     const name = this.nameOf(conversation);
     if (kept === '') this.drafts.delete(name);
     else this.drafts.set(name, draft);
-    if (kept === '') this.storage.removeItem(this.prefix + name);
-    else this.storage.setItem(this.prefix + name, kept);
+    if (kept === '') this.storage.removeItem(this.keyOf(name));
+    else this.storage.setItem(this.keyOf(name), kept);
     this.notify();
   }
 

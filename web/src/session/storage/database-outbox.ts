@@ -1,6 +1,7 @@
 import type { IDBPObjectStore } from 'idb';
 import { needsNewClient } from '../../../../src/client/outbox/outbox-storage.js';
 import type { OutboxRecord, OutboxStorage } from '../../../../src/client/outbox/outbox-storage.js';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import type { HoldfastDatabase, HoldfastSchema } from './database.js';
 
 type Writable = IDBPObjectStore<HoldfastSchema, ['outbox'], 'outbox', 'readwrite'>;
@@ -28,8 +29,11 @@ export class DatabaseOutbox implements OutboxStorage {
 
   async put(record: OutboxRecord): Promise<void> {
     const key: [string, string] = [this.accountId, record.key];
+    const section = isEncrypted(record.target.conversationId)
+      ? 'encrypted'
+      : needsNewClient(record) && 'change';
     const put = async (): Promise<void> =>
-      this.change((outbox) => outbox.put(record, needsNewClient(record) ? ['change', ...key] : key));
+      this.change((outbox) => outbox.put(record, section ? [section, ...key] : key));
     try {
       await put();
     } catch (error) {
@@ -42,7 +46,11 @@ export class DatabaseOutbox implements OutboxStorage {
   async remove(key: string): Promise<void> {
     const { accountId } = this;
     await this.change((outbox) =>
-      Promise.all([outbox.delete([accountId, key]), outbox.delete(['change', accountId, key])]),
+      Promise.all([
+        outbox.delete([accountId, key]),
+        outbox.delete(['change', accountId, key]),
+        outbox.delete(['encrypted', accountId, key]),
+      ]),
     );
   }
 
@@ -51,12 +59,13 @@ export class DatabaseOutbox implements OutboxStorage {
     const { accountId } = this;
     return this.database.use(async (connection) => {
       const { store, done } = connection.transaction('outbox');
-      const [messages, changes] = await Promise.all([
+      const [messages, changes, encrypted] = await Promise.all([
         store.getAll(range([accountId])),
         store.getAll(range(['change', accountId])),
+        store.getAll(range(['encrypted', accountId])),
         done,
       ]);
-      return [...messages, ...changes];
+      return [...messages, ...changes, ...encrypted];
     });
   }
 

@@ -1,6 +1,7 @@
 import { openDB } from 'idb';
 import type { DBSchema, IDBPDatabase } from 'idb';
 import type { SentKey, SentRecord, SentStorage } from '../../../../src/client/rewind/sent-storage.js';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { inTime } from './database.js';
 import { seal, unseal } from './sealed-text.js';
 import type { SealedText } from './sealed-text.js';
@@ -22,8 +23,10 @@ export class DatabaseSent implements SentStorage {
   constructor(private readonly accountId: string) {}
 
   async keys(): Promise<readonly SentKey[]> {
-    const keys = await withDatabase((database) => database.getAllKeys('sent', this.range));
-    return keys.map(([, generation, conversationId, seq, createTime]) => ({
+    const keys = await withDatabase((database) =>
+      Promise.all(this.ranges.map((range) => database.getAllKeys('sent', range))),
+    );
+    return keys.flat().map(([, generation, conversationId, seq, createTime]) => ({
       generation,
       conversationId,
       seq,
@@ -50,15 +53,21 @@ export class DatabaseSent implements SentStorage {
   }
 
   async clear(): Promise<void> {
-    await withDatabase((database) => database.delete('sent', this.range));
+    await withDatabase((database) => Promise.all(this.ranges.map((range) => database.delete('sent', range))));
   }
 
-  private get range(): IDBKeyRange {
-    return IDBKeyRange.bound([this.accountId], [this.accountId, []]);
+  private get ranges(): readonly IDBKeyRange[] {
+    return [this.accountId, this.encryptedOwner].map((owner) => IDBKeyRange.bound([owner], [owner, []]));
+  }
+
+  /** Hides the texts of encrypted conversations from older pages, which would offer to send lost ones again unencrypted. */
+  private get encryptedOwner(): string {
+    return `encrypted ${this.accountId}`;
   }
 
   private keyOf({ generation, conversationId, seq, createTime }: SentKey): StoredKey {
-    return [this.accountId, generation, conversationId, seq, createTime];
+    const owner = isEncrypted(conversationId) ? this.encryptedOwner : this.accountId;
+    return [owner, generation, conversationId, seq, createTime];
   }
 }
 

@@ -17,8 +17,9 @@ export interface HoldfastSchema extends DBSchema {
   /**
    * Outboxes of all accounts that have used this browser. Keys are [account id, key of the record]. Those of changes and
    * urgent messages begin with 'change', because a cached page of version 0.3 sends all others as ordinary messages.
+   * Those for encrypted conversations begin with 'encrypted', because older pages would send them unencrypted.
    */
-  outbox: { key: [string, string] | ['change', string, string]; value: OutboxRecord };
+  outbox: { key: [string, string] | ['change' | 'encrypted', string, string]; value: OutboxRecord };
 }
 
 type Connection = IDBPDatabase<HoldfastSchema>;

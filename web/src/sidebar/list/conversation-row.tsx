@@ -1,8 +1,10 @@
 import { memo } from 'react';
 import type { ListedConversation } from '../../../../src/client/conversations/conversation-list.js';
-import { targetOfConversation } from '../../../../src/client/rules/conversation-names.js';
+import { asDirect, targetOfConversation } from '../../../../src/client/rules/conversation-names.js';
 import { notificationLevel } from '../../../../src/client/notifications/notification-level.js';
 import type { Time } from '../../../../src/client/types.js';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
+import { EncryptedMark } from '../../model/conversations/encrypted-mark.js';
 import { groupName, isGroupChat } from '../../model/conversations/group-chat.js';
 import { groupPicture } from '../../model/conversations/group-picture.js';
 import { isMuted, standsOut } from '../../model/conversations/listed.js';
@@ -41,13 +43,14 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
   const { saved } = useSession();
   // Times become days at midnight.
   useToday();
-  const { title, activity, group, members } = conversation;
+  const { id, title, activity, group, members } = asDirect(conversation, saved.username);
   const people = usePeople();
   const isChat = isGroupChat(conversation);
   const name = group ? groupName(conversation, saved.username, people) : people.nameOf(title);
   const self = !group && title.toLowerCase() === saved.username.toLowerCase();
   const other = group ? undefined : members.find((one) => one.accountId !== saved.accountId && !one.deleted);
   const isLine = useLayout() !== 'bubbles';
+  const hasSign = isLine && group !== undefined && !isChat;
   return (
     <>
       <a
@@ -71,6 +74,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
                 )}
                 <NameText name={self ? t('common.notes') : name || t('common.deletedAccount')} />
               </span>
+              {!hasSign && <EncryptedMark id={id} />}
               {other && <StatusMark username={title} />}
             </span>
             {isMuted(conversation, now) && (
@@ -114,6 +118,8 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
           ) : isLine && group ? (
             group.join === 'open' ? (
               <HashIcon />
+            ) : isEncrypted(id) ? (
+              <EncryptedMark id={id} size={20} />
             ) : (
               <LockIcon />
             )

@@ -3,6 +3,7 @@ import type { ListedConversation } from '../../../../src/client/conversations/co
 import { targetOfConversation } from '../../../../src/client/rules/conversation-names.js';
 import type { OutboxEntry } from '../../../../src/client/outbox/outbox-entry.js';
 import type { Message } from '../../../../src/client/types.js';
+import { isEncryptedDirect } from '../../../../src/model/content/encryption.js';
 import { UrgentBadge, UrgentMark } from '../../model/messages/urgent-badge.js';
 import { urgentOf } from '../../model/messages/use-urgent.js';
 import { draftName } from '../../session/drafts/draft-name.js';
@@ -68,7 +69,7 @@ export function LastMessage({ conversation, shown, self }: LastMessageProps) {
     !self &&
     !last.event &&
     line !== '' &&
-    writerOf(last, saved.accountId, group !== undefined, nameOf);
+    writerOf(last, saved.accountId, group !== undefined && !isEncryptedDirect(id), nameOf);
   return (
     <span className={classes(styles.last, last?.deleted === true && styles.deleted)}>
       {last?.threadSeq !== undefined && !last.alsoToGroup && (

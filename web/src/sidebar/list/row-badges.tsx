@@ -1,6 +1,7 @@
 import type { ListedConversation } from '../../../../src/client/conversations/conversation-list.js';
 import { unreadText } from '../../../../src/client/display-text/unread-text.js';
 import type { notificationLevel } from '../../../../src/client/notifications/notification-level.js';
+import { isEncryptedDirect } from '../../../../src/model/content/encryption.js';
 import { LiveCallMark } from '../../calls/live-call-mark.js';
 import { t } from '../../i18n/translate.js';
 import { isGroupChat } from '../../model/conversations/group-chat.js';
@@ -22,7 +23,7 @@ export function RowBadges({ conversation, level, isLine }: RowBadgesProps) {
   const { markedUnread = false, group, added, threadNews } = conversation;
   const { threadCount = 0 } = threadNews ?? {};
   const unreadCount = badgeCount(conversation);
-  const isDirect = !group || isGroupChat(conversation);
+  const isDirect = !group || isGroupChat(conversation) || isEncryptedDirect(conversation.id);
   const isLoud = isDirect && level === 'all';
   const mentions = group && !isLoud ? mentionsIn(conversation) : 0;
   const hidesCount = isLine && (!isDirect || mentions > 0);

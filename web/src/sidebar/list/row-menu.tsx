@@ -5,6 +5,7 @@ import type { ListedConversation } from '../../../../src/client/conversations/co
 import { personIn } from '../../../../src/client/rules/conversation-names.js';
 import { rightsIn } from '../../../../src/client/rules/group-rights.js';
 import type { Group } from '../../../../src/client/types.js';
+import { isEncryptedDirect } from '../../../../src/model/content/encryption.js';
 import { LeaveGroupDialog } from '../../groups/leave-group-dialog.js';
 import { BlockDialog } from '../../people/block-dialog.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
@@ -111,7 +112,7 @@ function OpenMenu({ open, conversation, onStep, onClose }: OpenMenuProps) {
   const now = serverClock.time();
   const isUnread = hasUnread(conversation);
   const person = personIn(conversation);
-  const end = endOf(group);
+  const end = isEncryptedDirect(id) ? undefined : endOf(group);
   const isSelf = person?.toLowerCase() === saved.username.toLowerCase();
 
   const read = () => void attempt(markRead(session, [conversation]));

@@ -1,6 +1,7 @@
 import { useMemo, useState, useSyncExternalStore } from 'react';
 import type { ListedConversation } from '../../../../src/client/conversations/conversation-list.js';
 import { FolderClient } from '../../../../src/client/folders/folder-client.js';
+import { asDirect } from '../../../../src/client/rules/conversation-names.js';
 import type { Time } from '../../../../src/client/types.js';
 import { useStoredRecord } from '../../browser/use-stored-record.js';
 import { useLiveCalls } from '../../calls/live-calls.js';
@@ -49,7 +50,7 @@ export function useSections(): Sections {
   const listed = useMemo(() => {
     // Requests no profiles of others: they come with the pages of the list, and the rows in sight refresh theirs.
     const nameOf = (conversation: ListedConversation): string => {
-      const { group, title, members } = conversation;
+      const { group, title, members } = asDirect(conversation, saved.username);
       if (group) return groupName(conversation, saved.username, people);
       const other = members.find(({ accountId }) => accountId !== saved.accountId);
       if (!other) return t('common.notes');

@@ -56,6 +56,7 @@ export const MoonIcon = icon(lucide.Moon);
 // The sidebar
 export const HashIcon = icon(lucide.Hash);
 export const LockIcon = icon(lucide.Lock);
+export const EncryptedIcon = icon(lucide.ShieldLock);
 export const PersonIcon = icon(lucide.User);
 export const AddPersonIcon = icon(lucide.UserPlus);
 export const PeopleIcon = icon(lucide.Users);

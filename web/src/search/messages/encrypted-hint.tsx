@@ -1,0 +1,10 @@
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
+import { t } from '../../i18n/translate.js';
+import { useChat } from '../../session/session-context.js';
+import styles from './message-results.module.css';
+
+/** Tells people who have encrypted conversations that the servers' results leave those out. */
+export function EncryptedHint() {
+  if (!useChat().conversations.some(({ id }) => isEncrypted(id))) return null;
+  return <p className={styles.note}>{t('encrypted.searchHint')}</p>;
+}

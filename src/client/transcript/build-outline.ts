@@ -61,11 +61,13 @@ export function buildOutline(
   const isSelf = conversation.members.length === 1;
   const count = messages.filter(({ message }) => !message.event && !message.deleted).length;
   return {
-    title: isEncryptedDirect(conversation.id) ? `Encrypted direct messages: ${conversation.title}` : conversation.group
-      ? channelName(content)
-      : isSelf
-        ? 'Notes to self'
-        : `Direct messages with ${other}`,
+    title: isEncryptedDirect(conversation.id)
+      ? `Encrypted direct messages: ${conversation.title}`
+      : conversation.group
+        ? channelName(content)
+        : isSelf
+          ? 'Notes to self'
+          : `Direct messages with ${other}`,
     subtitle: conversation.group?.topic ?? '',
     facts: [
       ['Period', `${builder.moment(since)} – ${builder.moment(until)}`],

@@ -23,3 +23,5 @@ async function cacheFiles(): Promise<void> {
   if (!('serviceWorker' in navigator)) return;
   (await navigator.serviceWorker.ready).active?.postMessage('encryption');
 }
+
+export * from './conversation/conversation-parts.js';

@@ -1,6 +1,7 @@
 import type { SubmitEvent } from 'react';
 import { useState } from 'react';
 import { maxTitle, maxTopic } from '../../../src/client/rules/limits.js';
+import { useEncryptedStart } from '../encryption/conversation/use-encrypted-start.js';
 import { PeoplePicker } from '../people/people-picker.js';
 import { usePeople, useSession } from '../session/session-context.js';
 import { Button } from '../ui/controls/button.js';
@@ -8,8 +9,8 @@ import { Notice } from '../ui/feedback/notice.js';
 import { PageHeader } from '../connection/page-header.js';
 import { go } from '../navigation/route.js';
 import { TextField } from '../ui/controls/text-field.js';
-import { useAction } from '../ui/feedback/use-action.js';
 import { RadioGroup } from '../ui/controls/radio-group.js';
+import { EncryptionChoice } from './encryption-choice.js';
 import { HandleField } from './handle-field.js';
 import { MoreOptions } from './more-options.js';
 import { PreviewChoice } from './preview-choice.js';
@@ -30,7 +31,8 @@ export function NewGroupPage({ username, isPublic = false }: NewGroupPageProps) 
   const people = usePeople();
   const { draft, change, forget } = useGroupForm(username, isPublic);
   const { chosen, title, topic = '', join, handle, preview = true, clientGroupId } = draft;
-  const { busy, problem, run } = useAction();
+  const { encrypted = false, history = 'sinceJoining' } = draft;
+  const { busy, problem, run, isAllowed, start, dialog } = useEncryptedStart();
   const members = chosen.length === 0 ? [] : [saved.username, ...chosen];
   const suggested = suggestedTitle(members.map((name) => people.plainName(name)));
   const shownTitle = title.trim() === '' ? suggested : title.trim();
@@ -42,6 +44,19 @@ export function NewGroupPage({ username, isPublic = false }: NewGroupPageProps) 
 
   const create = async (event: SubmitEvent) => {
     event.preventDefault();
+    if (encrypted && !isOpen) {
+      start(async (encryption) => {
+        const created = await encryption.createChannel({
+          title: shownTitle,
+          topic: topic.trim(),
+          usernames: chosen,
+          history,
+        });
+        forget();
+        return created;
+      });
+      return;
+    }
     await run(async () => {
       const { id } = await session.client.groups.create({
         title: shownTitle,
@@ -59,60 +74,79 @@ export function NewGroupPage({ username, isPublic = false }: NewGroupPageProps) 
   };
 
   return (
-    <form className={styles.page} onSubmit={(event) => void create(event)} noValidate>
-      <PageHeader title={t('common.newGroup')} />
-      <div className={styles.scroller}>
-        <div className={styles.fields}>
-          <TextField
-            label={t('groups.title')}
-            placeholder={needsTitle ? '' : suggested}
-            autoComplete="off"
-            autoFocus={username === undefined}
-            maxLength={maxTitle}
-            value={title}
-            onValue={(next) => change({ title: next })}
-          />
-          <TextField
-            label={t('groups.optionalTopic')}
-            autoComplete="off"
-            maxLength={maxTopic}
-            value={topic}
-            onValue={(next) => change({ topic: next })}
-          />
-          <RadioGroup
-            label={t('groups.whoJoins')}
-            value={join}
-            options={(['invited', 'open'] as const).map((one) => [one, t(`groups.joins.${one}`)])}
-            hint={t(`groups.joinHints.${join}`)}
-            onValue={(next) => change({ join: next })}
-          />
-          {isOpen && (
-            <MoreOptions isNeeded={!busy && (lacksHandle || problem !== '')}>
-              <HandleField
-                hint={t('groups.handleNote')}
-                value={shownHandle}
-                onValue={(next) => change({ handle: next })}
+    <>
+      <form className={styles.page} onSubmit={(event) => void create(event)} noValidate>
+        <PageHeader title={t('common.newGroup')} />
+        <div className={styles.scroller}>
+          <div className={styles.fields}>
+            <TextField
+              label={t('groups.title')}
+              placeholder={needsTitle ? '' : suggested}
+              autoComplete="off"
+              autoFocus={username === undefined}
+              maxLength={maxTitle}
+              value={title}
+              onValue={(next) => change({ title: next })}
+            />
+            <TextField
+              label={t('groups.optionalTopic')}
+              autoComplete="off"
+              maxLength={maxTopic}
+              value={topic}
+              onValue={(next) => change({ topic: next })}
+            />
+            <RadioGroup
+              label={t('groups.whoJoins')}
+              value={join}
+              options={(['invited', 'open'] as const).map((one) => [one, t(`groups.joins.${one}`)])}
+              hint={t(`groups.joinHints.${join}`)}
+              onValue={(next) => change({ join: next })}
+            />
+            {!isOpen && (isAllowed || encrypted) && (
+              <EncryptionChoice
+                hint={t('encrypted.channelHint')}
+                value={encrypted}
+                onValue={(next) => change({ encrypted: next })}
               />
-              <PreviewChoice value={preview} onValue={(next) => change({ preview: next })} />
-            </MoreOptions>
-          )}
-          <PeoplePicker
-            label={t('groups.addPeople')}
-            chosen={chosen}
-            onChosen={(next) => change({ chosen: next })}
-            autoFocus={username !== undefined}
-          />
+            )}
+            {!isOpen && encrypted && (
+              <RadioGroup
+                label={t('details.newcomersRead')}
+                value={history}
+                options={(['sinceJoining', 'all'] as const).map((one) => [one, t(`details.history.${one}`)])}
+                hint={t('encrypted.historyHint')}
+                onValue={(next) => change({ history: next })}
+              />
+            )}
+            {isOpen && (
+              <MoreOptions isNeeded={!busy && (lacksHandle || problem !== '')}>
+                <HandleField
+                  hint={t('groups.handleNote')}
+                  value={shownHandle}
+                  onValue={(next) => change({ handle: next })}
+                />
+                <PreviewChoice value={preview} onValue={(next) => change({ preview: next })} />
+              </MoreOptions>
+            )}
+            <PeoplePicker
+              label={t('groups.addPeople')}
+              chosen={chosen}
+              onChosen={(next) => change({ chosen: next })}
+              autoFocus={username !== undefined}
+            />
+          </div>
         </div>
-      </div>
-      <div className={styles.foot}>
-        <div className={styles.actions}>
-          {problem !== '' && <Notice look="bad">{problem}</Notice>}
-          <Button type="submit" look="main" busy={busy} disabled={needsTitle && title.trim() === ''}>
-            {t('common.create')}
-          </Button>
+        <div className={styles.foot}>
+          <div className={styles.actions}>
+            {problem !== '' && <Notice look="bad">{problem}</Notice>}
+            <Button type="submit" look="main" busy={busy} disabled={needsTitle && title.trim() === ''}>
+              {t('common.create')}
+            </Button>
+          </div>
         </div>
-      </div>
-    </form>
+      </form>
+      {dialog}
+    </>
   );
 }
 
@@ -125,6 +159,9 @@ type GroupForm = {
   /** Undefined as long as it is derived from the title. */
   readonly handle?: string;
   readonly preview?: boolean;
+  readonly encrypted?: boolean;
+  /** Only for an encrypted channel, where it is final. */
+  readonly history?: 'all' | 'sinceJoining';
   /** Stays the same for each attempt, so that only one group is created. */
   readonly clientGroupId: string;
 };

@@ -1,13 +1,14 @@
 import type { SubmitEvent } from 'react';
 import { useState } from 'react';
 import { PageHeader } from '../connection/page-header.js';
+import { useEncryptedStart } from '../encryption/conversation/use-encrypted-start.js';
 import { t } from '../i18n/translate.js';
 import { go } from '../navigation/route.js';
 import { PeoplePicker } from '../people/people-picker.js';
 import { usePeople, useSession } from '../session/session-context.js';
 import { Button } from '../ui/controls/button.js';
 import { Notice } from '../ui/feedback/notice.js';
-import { useAction } from '../ui/feedback/use-action.js';
+import { EncryptionChoice } from './encryption-choice.js';
 import styles from './group-form.module.css';
 import { suggestedTitle } from './suggestions.js';
 
@@ -17,12 +18,22 @@ export function NewMessagePage() {
   const { client } = session;
   const people = usePeople();
   const [chosen, setChosen] = useState<readonly string[]>([]);
-  const { busy, problem, run } = useAction();
+  const [isEncrypted, setEncrypted] = useState(false);
+  const { busy, problem, run, isAllowed, start, dialog } = useEncryptedStart();
 
   const open = async (event: SubmitEvent) => {
     event.preventDefault();
     const [username] = chosen;
     if (username === undefined) return;
+    const title = suggestedTitle([saved.username, ...chosen].map((name) => people.plainName(name)));
+    if (isEncrypted) {
+      start(async (encryption) =>
+        chosen.length === 1
+          ? encryption.openDirect(username)
+          : encryption.createChannel({ title, usernames: chosen }),
+      );
+      return;
+    }
     if (chosen.length === 1) {
       go({ page: 'with', username });
       return;
@@ -30,7 +41,7 @@ export function NewMessagePage() {
     await run(async () => {
       // If these people have an unnamed group, the server returns it. So a second attempt creates no other.
       const { id } = await client.groups.create({
-        title: suggestedTitle([saved.username, ...chosen].map((name) => people.plainName(name))),
+        title,
         unnamed: true,
         usernames: chosen,
       });
@@ -39,21 +50,27 @@ export function NewMessagePage() {
   };
 
   return (
-    <form className={styles.page} onSubmit={(event) => void open(event)} noValidate>
-      <PageHeader title={t('palette.newMessage')} />
-      <div className={styles.scroller}>
-        <div className={styles.fields}>
-          <PeoplePicker label={t('newMessage.to')} chosen={chosen} onChosen={setChosen} autoFocus />
+    <>
+      <form className={styles.page} onSubmit={(event) => void open(event)} noValidate>
+        <PageHeader title={t('palette.newMessage')} />
+        <div className={styles.scroller}>
+          <div className={styles.fields}>
+            {(isAllowed || isEncrypted) && (
+              <EncryptionChoice hint={t('encrypted.directHint')} value={isEncrypted} onValue={setEncrypted} />
+            )}
+            <PeoplePicker label={t('newMessage.to')} chosen={chosen} onChosen={setChosen} autoFocus />
+          </div>
         </div>
-      </div>
-      <div className={styles.foot}>
-        <div className={styles.actions}>
-          {problem !== '' && <Notice look="bad">{problem}</Notice>}
-          <Button type="submit" look="main" busy={busy} disabled={chosen.length === 0}>
-            {t('newMessage.open')}
-          </Button>
+        <div className={styles.foot}>
+          <div className={styles.actions}>
+            {problem !== '' && <Notice look="bad">{problem}</Notice>}
+            <Button type="submit" look="main" busy={busy} disabled={chosen.length === 0}>
+              {t('newMessage.open')}
+            </Button>
+          </div>
         </div>
-      </div>
-    </form>
+      </form>
+      {dialog}
+    </>
   );
 }

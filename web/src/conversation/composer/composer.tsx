@@ -2,6 +2,8 @@ import { useRef, useState, useSyncExternalStore } from 'react';
 import { typedName } from '../../../../src/client/input/typed-name.js';
 import { maxTextBytes } from '../../../../src/client/rules/limits.js';
 import { threadKey } from '../../../../src/client/rules/thread-key.js';
+import { isEncrypted, isEncryptedDirect } from '../../../../src/model/content/encryption.js';
+import { EncryptedComposer } from '../../encryption/conversation/lazy.js';
 import { TextAsFile } from '../../files/lazy.js';
 import type { ComposerFiles } from '../../files/upload/composer-files.js';
 import { t } from '../../i18n/translate.js';
@@ -37,15 +39,27 @@ import { useUrgentMode } from './use-urgent-mode.js';
 const closeToFull = maxTextBytes - 1_024;
 const encoder = new TextEncoder();
 
+/** The box for writing messages. In an encrypted conversation, it needs keys. */
+export function Composer(props: ComposerProps) {
+  const { timeline, snapshot } = props;
+  const box = <ComposerBox {...props} />;
+  if (!isEncrypted(timeline.conversationId)) return box;
+  return (
+    <EncryptedComposer conversation={snapshot.conversation} threadSeq={timeline.threadSeq}>
+      {box}
+    </EncryptedComposer>
+  );
+}
+
 /**
- * The box for writing messages. Enter sends, and Shift+Enter starts a new line. On phones, Enter starts a
+ * Enter sends, and Shift+Enter starts a new line. On phones, Enter starts a
  * new line, and a button sends.
  */
-export function Composer(props: ComposerProps) {
+function ComposerBox(props: ComposerProps) {
   const { partner, timeline, snapshot, editing, about, onLeave, actions } = props;
   const { drafts, model } = useSession();
   const { conversation } = snapshot;
-  const isGroup = conversation?.group !== undefined;
+  const isGroup = conversation?.group !== undefined && !isEncryptedDirect(conversation.id);
   const isNew = !editing && about?.kind !== 'edit';
   const draft = about?.kind === 'edit' ? editName(conversation?.id ?? '', about.seq) : props.draft;
   const written = useSyncExternalStore(drafts.subscribe, () => drafts.get(draft));
@@ -135,7 +149,12 @@ export function Composer(props: ComposerProps) {
           aria-label={label ?? t('conversation.messageTo', { name: partner.name })}
           aria-invalid={over > 0}
           aria-describedby={hasNote ? `${id}-note` : undefined}
-          placeholder={label ?? t('conversation.placeholder', { name: isolated(addressee) })}
+          placeholder={
+            label ??
+            t(isEncrypted(timeline.conversationId) ? 'encrypted.placeholder' : 'conversation.placeholder', {
+              name: isolated(addressee),
+            })
+          }
           enterKeyHint={hasKeys() ? 'send' : 'enter'}
           // Without text, `auto` means left to right, also for the placeholder.
           dir={text === '' ? undefined : 'auto'}

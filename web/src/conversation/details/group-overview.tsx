@@ -1,6 +1,8 @@
 import { useState } from 'react';
 import { rightsIn } from '../../../../src/client/rules/group-rights.js';
 import type { Conversation, Group } from '../../../../src/client/types.js';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
+import { EncryptionDetails } from '../../encryption/conversation/lazy.js';
 import { AlertIcon, LogOutIcon, TrashIcon } from '../../ui/icons/icons.js';
 import { Button } from '../../ui/controls/button.js';
 import { formatRoute } from '../../navigation/route.js';
@@ -39,6 +41,7 @@ export function GroupOverview({ conversation, group, onAddTopic }: GroupOverview
           </a>
         </p>
       )}
+      {isEncrypted(id) && <EncryptionDetails conversationId={id} />}
       <NotificationChoice conversation={conversation} />
       <div className={styles.last}>
         <MuteButton conversation={conversation} />

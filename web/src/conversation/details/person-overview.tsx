@@ -1,7 +1,12 @@
 import { useState } from 'react';
+import { isBot } from '../../../../src/client/display-text/people-text.js';
 import { BlockClient } from '../../../../src/client/rpc/block-client.js';
+import { asDirect } from '../../../../src/client/rules/conversation-names.js';
 import type { Conversation } from '../../../../src/client/types.js';
-import { BlockIcon, PeopleIcon } from '../../ui/icons/icons.js';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
+import { EncryptionDetails } from '../../encryption/conversation/lazy.js';
+import { useEncryptedStart } from '../../encryption/conversation/use-encrypted-start.js';
+import { BlockIcon, EncryptedIcon, PeopleIcon } from '../../ui/icons/icons.js';
 import { BlockDialog } from '../../people/block-dialog.js';
 import { useSession } from '../../session/session-context.js';
 import { ProfileFacts } from '../../people/card/profile-facts.js';
@@ -25,8 +30,12 @@ type PersonOverviewProps = {
 
 /** Settings of a direct conversation, and a way to create a group with this person. */
 export function PersonOverview({ conversation, onChanged }: PersonOverviewProps) {
-  const { title, headSeq, blocked = false } = conversation;
   const { session, saved } = useSession();
+  const { id, title, headSeq, blocked = false } = asDirect(conversation, saved.username);
+  const isPlain = !isEncrypted(id);
+  const encrypted = useEncryptedStart();
+  const mayEncrypt =
+    encrypted.isAllowed && title !== saved.username && title !== '' && !isBot(title) && !blocked;
   const [blocking, setBlocking] = useState(false);
   const { busy, problem, run } = useAction();
   const person = usePerson(title);
@@ -37,19 +46,38 @@ export function PersonOverview({ conversation, onChanged }: PersonOverviewProps)
       <div className={styles.person}>
         <ProfileFacts person={person} showsJoined />
       </div>
-      <div className={styles.ways}>
-        <a className={styles.way} href={formatRoute({ page: 'new', username: title })}>
-          <PeopleIcon size={18} />
-          {t('details.newGroupWith', { name })}
-        </a>
-      </div>
+      {isPlain ? (
+        <div className={styles.ways}>
+          <a className={styles.way} href={formatRoute({ page: 'new', username: title })}>
+            <PeopleIcon size={18} />
+            {t('details.newGroupWith', { name })}
+          </a>
+          {mayEncrypt && (
+            <Button
+              className={styles.way}
+              busy={encrypted.busy}
+              onClick={() => encrypted.start(async (encryption) => encryption.openDirect(title))}
+            >
+              <EncryptedIcon size={18} />
+              {t('encrypted.startDirect')}
+            </Button>
+          )}
+          {encrypted.problem !== '' && <Notice look="bad">{encrypted.problem}</Notice>}
+        </div>
+      ) : (
+        <div className={styles.encryption}>
+          <EncryptionDetails conversationId={id} />
+        </div>
+      )}
+      {encrypted.dialog}
       <NotificationChoice conversation={conversation} {...(onChanged && { onChanged })} />
       <div className={styles.last}>
         {headSeq > 0 && <MarkUnreadButton conversation={conversation} />}
         {headSeq > 0 && <SectionButtons conversation={conversation} />}
         {headSeq > 0 && <TranscriptButton conversation={conversation} />}
         {problem !== '' && <Notice look="bad">{problem}</Notice>}
-        {title !== saved.username &&
+        {isPlain &&
+          title !== saved.username &&
           (blocked ? (
             <Button busy={busy} onClick={() => void run(() => BlockClient.of(session.client).unblock(title))}>
               <BlockIcon size={18} />

@@ -1,4 +1,5 @@
 import type { Message } from '../../../../src/client/types.js';
+import { EncryptionNote } from '../../encryption/conversation/lazy.js';
 import { t } from '../../i18n/translate.js';
 import type { RowActions } from '../../model/messages/row-actions.js';
 import type { Reader } from '../../model/messages/use-reader.js';
@@ -24,6 +25,7 @@ export function MessageMarks({ message, reader, actions, isFlat }: MessageMarksP
   const isGroup = reader.inGroup || reader.isEncrypted === true;
   return (
     <span className={isFlat ? flat.marks : styles.foot}>
+      {message.encryption === 'unconfirmed' && <EncryptionNote state="unconfirmed" />}
       {pinned && (
         <span>
           <PinIcon size={13} />
@@ -58,7 +60,7 @@ export function MessageMarks({ message, reader, actions, isFlat }: MessageMarksP
 }
 
 /** A text as wide as the marks in a bubble. An icon is about as wide as two digits. */
-export function roomFor({ createTime, editTime, pinned }: Message, own: boolean): string {
+export function roomFor({ createTime, editTime, pinned, encryption }: Message, own: boolean): string {
   const word = editTime === undefined ? '' : `${t('conversation.edited')} `;
-  return `${pinned ? '000' : ''}${word}${clockTime(createTime)}${own ? ' 000' : ''}`;
+  return `${encryption === 'unconfirmed' ? '000' : ''}${pinned ? '000' : ''}${word}${clockTime(createTime)}${own ? ' 000' : ''}`;
 }

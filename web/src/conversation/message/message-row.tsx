@@ -3,6 +3,8 @@ import type { ReactNode } from 'react';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
 import { isFor } from '../../../../src/client/rules/group-changes.js';
 import { isTakenFrom } from '../../../../src/client/rules/text-validation.js';
+import { isUnreadable } from '../../../../src/model/content/encryption.js';
+import { EncryptionNote } from '../../encryption/conversation/lazy.js';
 import { oneLine } from '../../model/messages/preview.js';
 import type { Message } from '../../../../src/client/types.js';
 import { CallRow } from '../../calls/lazy.js';
@@ -80,7 +82,10 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
   const isNamed = !isFlat && first && (reader.threadSeq !== undefined || (reader.inGroup && !own));
   const linked = name === '' ? '' : sender;
   const call = message.content?.type === 'call' ? message.content : undefined;
-  const hasFoot = last || pinned || editTime !== undefined || call !== undefined;
+  const { encryption = 'confirmed' } = message;
+  const hasNote = !deleted && encryption !== 'confirmed' && encryption !== 'unconfirmed';
+  const hasFoot =
+    last || encryption === 'unconfirmed' || pinned || editTime !== undefined || call !== undefined;
   const foot = hasFoot && <MessageMarks {...{ message, reader, actions, isFlat }} />;
   const attached = files && !deleted && (
     <LazyBoundary>
@@ -168,13 +173,14 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
               />
             </LazyBoundary>
           )}
+          {hasNote && <EncryptionNote state={encryption} />}
           {!hasFilesBelow && attached}
           {deleted ? (
             <>
               <em className={styles.gone}>{t('conversation.deleted')}</em>
               {foot}
             </>
-          ) : withoutText ? (
+          ) : withoutText || isUnreadable(encryption) ? (
             foot
           ) : hasExcerpt ? (
             props.excerpt

@@ -8,6 +8,7 @@ export async function resizePicture(
   source: Blob | HTMLImageElement,
   side: number,
   quality: number,
+  type = 'image/webp',
 ): Promise<Blob | undefined> {
   // Of a drawing, WebKit makes a bitmap at the size at which the page has last shown it.
   const image = source instanceof Blob ? await createImageBitmap(source).catch(() => undefined) : source;
@@ -24,5 +25,5 @@ export async function resizePicture(
   if (image instanceof ImageBitmap) image.close();
   if (!context) return undefined;
   // Browsers that can't write WebP make a PNG.
-  return canvasBlob(canvas, 'image/webp', quality);
+  return canvasBlob(canvas, type, quality);
 }

@@ -101,7 +101,9 @@ export function listSections(all: readonly ListedConversation[], how: Arrangemen
 }
 
 /** The section of a conversation that is neither a favorite nor in a folder. */
-export function homeOf(conversation: Pick<ListedConversation, 'id' | 'title' | 'group'>): 'channels' | 'direct' {
+export function homeOf(
+  conversation: Pick<ListedConversation, 'id' | 'title' | 'group'>,
+): 'channels' | 'direct' {
   return conversation.group && !isGroupChat(conversation) && !isEncryptedDirect(conversation.id)
     ? 'channels'
     : 'direct';

@@ -76,3 +76,11 @@ it.each(['', 'lunch '])('OR after %j joins a filter that has left the text', (te
 it.each(['a -in:G', 'in:G OR in:ben'])('%s is not limited to the group', (query) => {
   expect(conversationIn(query, [{ id: 'G' }])).toEqual({ query });
 });
+
+it.each(['in:ge2ee-c-1', 'in:#breach', 'in:#"big breach"'])('%s is searched on the device', (filter) => {
+  const encrypted = { id: 'ge2ee-c-1', title: 'Big breach', group: { handle: 'breach' } };
+  expect(conversationIn(`in:ben key ${filter}`, [encrypted])).toEqual({
+    query: 'in:ben key',
+    conversationId: encrypted.id,
+  });
+});

@@ -144,3 +144,14 @@ it.each([
     }
   },
 );
+
+it('stores the drafts of an encrypted conversation under names that older pages do not upload', () => {
+  const kept = new Kept();
+  const names = ['id ge2ee-c-1', 'edit 4 ge2ee-c-1'];
+  for (const name of names) new Drafts('ann', kept).set(name, 'secret');
+  expect([...kept.items.keys()].join()).not.toMatch(/ann\/(id|edit) /);
+  const later = new Drafts('ann', kept);
+  expect([later.names(), later.get('id ge2ee-c-1')]).toEqual([names, 'secret']);
+  later.clear();
+  expect(kept.length).toBe(0);
+});

@@ -125,7 +125,10 @@ it('a team works in encrypted conversations, and the browser sends none of their
   await press(page, named('search.stop'));
 
   // Ben's new keys hold a message back, where older pages don't look for it.
-  await ben.encryption.reset();
+  const newBen = await ben.signInElsewhere();
+  await newBen.encryption.reset();
+  // The client asks whether an earlier attempt has stored the message.
+  ann.foreseen = / 400 .*\/SendMessage/;
   await field.fill('zebra held back');
   await field.press('Enter');
   await page.getByText(pattern('encrypted.decisions.changed')).waitFor();
@@ -136,13 +139,13 @@ it('a team works in encrypted conversations, and the browser sends none of their
     };
   })`;
   expect(await page.evaluate(sections)).toEqual(['encrypted']);
-  await ben.say(id, 'zebra with new keys');
+  await newBen.say(id, 'zebra with new keys');
   await page.getByText(t('encrypted.states.untrusted')).waitFor();
   await press(page, named('encrypted.confirm.changed'));
   await press(page, named('encrypted.sendNow'));
   await stored(page, 'zebra held back').waitFor();
   await page.getByText(t('encrypted.states.untrusted')).waitFor({ state: 'detached' });
-  expect(await ben.read(id)).toContain('zebra held back');
+  expect(await newBen.read(id)).toContain('zebra held back');
 
   // Saving the draft of a plain conversation leaves this one out.
   await field.fill('zebra draft');

@@ -157,11 +157,15 @@ function Refusal({ entry, onEdit }: { readonly entry: OutboxEntry; readonly onEd
   const { key, text } = entry;
   // The server has stored the text, so another attempt would repeat it.
   const isStored = hasLostUrgency(entry);
+  const why =
+    entry.problem?.reason === 'ENCRYPTION_CONFIRMATION_NEEDED'
+      ? t('encrypted.needsDecision')
+      : entry.problem?.message;
   return (
     <>
       <span className={styles.state} role="alert">
         <AlertIcon size={16} />
-        {!isStored && t('conversation.notSent')} {entry.problem?.message}
+        {!isStored && t('conversation.notSent')} {why}
       </span>
       <span className={styles.choices}>
         {!isStored && (

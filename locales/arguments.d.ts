@@ -58,6 +58,7 @@ export type MessageArguments = {
   'writing.people': { count: number };
   'writing.isWriting': { who: string };
   'writing.areWriting': { who: string };
+  'encryption.directStarted': { actor: string; who: string };
   'ACCOUNT_NOT_FOUND': { hasSubject: boolean; subject: string };
   'FILE_TOO_LARGE': { cause: string; size: number; unit: string };
   'ENCRYPTION_KEYS_MISSING': { hasSubject: boolean; subject: string };
@@ -714,7 +715,14 @@ export type MessageArguments = {
   'contact.after.seconds': { count: number };
   'contact.byAfter.minutes': { ways: string; count: number };
   'contact.byAfter.seconds': { ways: string; count: number };
+  'encrypted.noCommand': { command: string };
   'keys.failed': { detail: string };
+  'encrypted.placeholder': { name: string };
+  'encrypted.decisions.changed': { name: string };
+  'encrypted.decisions.unannounced': { name: string };
+  'encrypted.decisions.withoutKeys': { name: string };
+  'encrypted.decisions.retired': { name: string };
+  'encrypted.heldBack': { count: number };
   'keys.request': { device: string };
   'keys.stolenTitle': { device: string };
   'keys.verifyTitle': { name: string };

@@ -50,6 +50,7 @@ export const layers = {
       'bots',
       'completion',
       'data',
+      'encryption',
       'groups',
       'live',
       'messages',

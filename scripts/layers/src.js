@@ -38,12 +38,14 @@ export const arrows = {
   ],
   server: ['adapters', 'api', 'chat', 'cluster', 'data', 'features', 'model', 'platform', 'storage', 'wire'],
   client: ['api', 'model', 'platform/text', 'wire'],
-  'client-node': ['api', 'client', 'platform/folder', 'wire'],
+  'client-node': ['api', 'client', 'model/content', 'platform/folder', 'wire'],
   library: ['client'],
   terminal: ['client', 'client-node', 'model/content'],
   cli: [
     // The services of the operator's socket, which the client library does not offer.
     'api/holdfast/internal',
+    // Encrypted files are examined on the device.
+    'adapters/pictures',
     'client',
     'client-node',
     'cluster/certs',

@@ -52,8 +52,19 @@ export const helpTopics: readonly HelpTopic[] = [
   },
   {
     name: 'accounts',
-    summary: 'your account and devices, blocking and reporting',
-    commands: ['login', 'logout', 'whoami', 'account', 'devices', 'block', 'unblock', 'blocked', 'report'],
+    summary: 'your account, devices and encryption, blocking and reporting',
+    commands: [
+      'login',
+      'logout',
+      'whoami',
+      'account',
+      'devices',
+      'encryption',
+      'block',
+      'unblock',
+      'blocked',
+      'report',
+    ],
   },
   {
     name: 'workspace',

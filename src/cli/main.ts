@@ -24,6 +24,12 @@ export async function main(argv: readonly string[]): Promise<number> {
       const hint = `For example: ${programName()} send bob --file report.pdf This is the report.`;
       throw new CliError(exitStatus.usage, 'Nothing was sent. Put --file before the message text.', { hint });
     }
+    if (send?.misplacesEncrypted) {
+      const hint = `For example: ${programName()} send bob --encrypted The key is rotated.`;
+      throw new CliError(exitStatus.usage, 'Nothing was sent. Put --encrypted before the message text.', {
+        hint,
+      });
+    }
     if (words.length === 0) program.outputHelp();
     else await program.parseAsync(words, { from: 'user' });
     if (send?.trailing !== undefined && !json) {

@@ -19,6 +19,7 @@ import { addBotCommands } from './commands/bots/bot.js';
 import { addCompletionCommand } from './commands/completion/completion.js';
 import { addBackupCommands } from './commands/data/backup.js';
 import { addTransferCommands } from './commands/data/export-import.js';
+import { addEncryptionCommands } from './commands/encryption/encryption.js';
 import { addGroupCommands } from './commands/groups/group.js';
 import { addReportCommand } from './commands/groups/report.js';
 import { addChatCommand } from './commands/live/chat.js';
@@ -139,6 +140,7 @@ export function createProgram(output: { readonly json: boolean }): Command {
   addThreadCommands(program);
   addAccountCommands(program);
   addSessionCommands(program);
+  addEncryptionCommands(program);
   addBlockCommands(program);
   addAdminCommand(program);
   addStatusCommand(program);

@@ -1,6 +1,7 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Target } from '../client/types.js';
+import { isEncrypted } from '../model/content/encryption.js';
 import { namesIn, readPrivateFile, removePrivateFile, writePrivateFile } from './private-file.js';
 import { StateError } from './state-error.js';
 import { accountPath } from './state-folder.js';
@@ -30,7 +31,7 @@ export class DraftFolder {
   /** What there is of conversations that have an id. `known`: as `saveKnown` was given it. */
   async list(): Promise<readonly { readonly id: string; readonly text: string; readonly known: string }[]> {
     const names = await namesIn(this.folder);
-    const ids = new Set(names.flatMap((name) => /^([\w-]+)\.(?:txt|known)$/.exec(name)?.[1] ?? []));
+    const ids = new Set(names.flatMap((name) => /^([\w-]+)\.(?:txt|encrypted|known)$/.exec(name)?.[1] ?? []));
     return Promise.all(
       [...ids].map(async (id) => ({
         id,
@@ -60,13 +61,14 @@ export class DraftFolder {
   }
 
   private knownPath(conversationId: string): string {
-    return this.path({ conversationId }).replace(/txt$/, 'known');
+    return this.path({ conversationId }).replace(/\w+$/, 'known');
   }
 
   private path(target: Target): string {
     const { conversationId } = target;
     const name = conversationId ?? `with.${target.username.toLowerCase()}`;
     if (!/^[A-Za-z0-9._-]+$/.test(name)) throw new StateError(`${name} is not a conversation ID`);
-    return join(this.folder, `${name}.txt`);
+    // Version 0.4 would sync the draft to the servers, but reads only `.txt`.
+    return join(this.folder, `${name}.${isEncrypted(conversationId) ? 'encrypted' : 'txt'}`);
   }
 }

@@ -1,5 +1,9 @@
 import type { ChatClient } from '../client/chat-client.js';
 import type { EncryptionHost } from '../client/encryption/device-store.js';
+import type { Encryption } from '../client/encryption/encryption.js';
+import { EncryptedNames } from './encrypted-names.js';
+import { namesIn } from './private-file.js';
+import { accountPath } from './state-folder.js';
 
 export type NodeEncryptionOptions = Pick<EncryptionHost, 'onError'> & {
   readonly stateFolder: string;
@@ -14,17 +18,53 @@ export type NodeEncryptionOptions = Pick<EncryptionHost, 'onError'> & {
 export function useKeyFolder(client: ChatClient, options: NodeEncryptionOptions): void {
   const { stateFolder, accountId, onError, timeout, examine = unexamined } = options;
   const load = async () => {
-    const [{ Encryption }, { KeyFolder }] = await Promise.all([
+    const [library, { KeyFolder }] = await Promise.all([
       import('../client/encryption/encryption.js'),
       import('./key-folder.js'),
     ]);
-    return new Encryption(client, accountId, {
+    return new library.Encryption(client, accountId, {
       store: new KeyFolder(stateFolder, accountId),
       examine,
       onError,
     });
   };
   client.useEncryption({ load, timeout });
+  client.extend(({ encryption }) => (encryption.names = new EncryptedNames(stateFolder, accountId, onError)));
+}
+
+/** Like `Encryption.of`, for programs that must not load the library before this call. */
+export async function encryptionOf(client: ChatClient): Promise<Encryption> {
+  return (await import('../client/encryption/encryption.js')).Encryption.of(client);
+}
+
+/** See `KeyFolder.clear`. Loads nothing if there are no keys. Throws StateError. */
+export async function clearKeys(
+  stateFolder: string,
+  accountId: string,
+  { keepTrust = false } = {},
+): Promise<void> {
+  if (!(await hasKeyFiles(stateFolder, accountId))) return;
+  const { KeyFolder } = await import('./key-folder.js');
+  await new KeyFolder(stateFolder, accountId).clear({ keepTrust });
+}
+
+/** Whether signing out would leave the user with only the recovery key. False if no server can tell. */
+export async function isLastDevice(
+  client: ChatClient,
+  stateFolder: string,
+  accountId: string,
+): Promise<boolean> {
+  if (!(await hasKeyFiles(stateFolder, accountId))) return false;
+  const { EncryptionClient } = await import('../client/encryption/encryption-client.js');
+  const overview = await EncryptionClient.of(client)
+    .overview({ patience: 0 })
+    .catch(() => undefined);
+  const approved = overview?.devices.filter(({ isApproved }) => isApproved) ?? [];
+  return approved.length > 0 && approved.every(({ isCurrent }) => isCurrent);
+}
+
+async function hasKeyFiles(stateFolder: string, accountId: string): Promise<boolean> {
+  return (await namesIn(accountPath(stateFolder, 'keys', accountId))).length > 0;
 }
 
 const unexamined: EncryptionHost['examine'] = async ({ bytes }) =>

@@ -4,7 +4,8 @@ import { z } from 'zod';
 import { needsNewClient } from '../client/outbox/outbox-storage.js';
 import type { OutboxRecord, OutboxStorage } from '../client/outbox/outbox-storage.js';
 import { isFound } from '../client/rules/conversation-names.js';
-import { namesIn, readPrivateFile, removePrivateFile, writePrivateFile } from './private-file.js';
+import { isEncrypted } from '../model/content/encryption.js';
+import { isMissing, namesIn, readPrivateFile, removePrivateFile, writePrivateFile } from './private-file.js';
 import { StateError } from './state-error.js';
 import { accountPath } from './state-folder.js';
 
@@ -98,8 +99,12 @@ const recordSchema = z.object({
 
 const fileSchema = z.object({ version: z.literal(1), record: recordSchema });
 
-/** Version 0.3 takes every `.json` file for an ordinary new message. */
-const endings = { message: '.json', change: '.change' };
+/**
+ * Version 0.3 takes every `.json` file for an ordinary new message. Version 0.4 also reads `.change`, and would send the text
+ * for an encrypted conversation unencrypted.
+ */
+const endings = { message: '.json', change: '.change', encrypted: '.encrypted' };
+const kinds = ['encrypted', 'message', 'change'] as const;
 /** Milliseconds after which an unfinished file counts as abandoned. */
 const leftAlone = 3_600_000;
 
@@ -109,21 +114,31 @@ const leftAlone = 3_600_000;
  */
 export class OutboxFolder implements OutboxStorage {
   private readonly folder: string;
+  /** The folders that have files once the account has met encryption on this machine. */
+  private readonly signs: readonly string[];
 
   constructor(stateFolder: string, accountId: string) {
+    this.signs = (['keys', 'names'] as const).map((kind) => accountPath(stateFolder, kind, accountId));
     this.folder = accountPath(stateFolder, 'outbox', accountId);
   }
 
   async load(): Promise<readonly OutboxRecord[]> {
     const names = await namesIn(this.folder);
     await this.tidy(names.filter((name) => name.endsWith('.new')));
-    const files = names.filter((name) => Object.values(endings).some((ending) => name.endsWith(ending)));
+    const files = kinds.flatMap((kind) => names.filter((name) => name.endsWith(endings[kind])));
     const records = await Promise.all(files.map((name) => this.read(join(this.folder, name))));
-    return records.filter((record) => record !== undefined);
+    // A crash while an entry is moved can leave two files. The one for `get` counts.
+    const found = records.filter((record) => record !== undefined);
+    return found.filter(({ key }, i) => !found.some((one, j) => one.key === key && j < i));
   }
 
   async get(key: string): Promise<OutboxRecord | undefined> {
-    return (await this.read(this.path(key, 'message'))) ?? this.read(this.path(key, 'change'));
+    // Another process may move the entry between two reads.
+    for (const kind of [...kinds, 'encrypted'] as const) {
+      const record = await this.read(this.path(key, kind));
+      if (record) return record;
+    }
+    return undefined;
   }
 
   private async read(path: string): Promise<OutboxRecord | undefined> {
@@ -146,12 +161,32 @@ export class OutboxFolder implements OutboxStorage {
     // Programs without groups then report a username that does not exist, instead of a damaged file.
     const stored = isFound(target) ? target : { ...target, username: target.group };
     const text = JSON.stringify({ version: 1, record: { ...record, target: stored } }, null, 2);
-    await writePrivateFile(this.path(record.key, needsNewClient(record) ? 'change' : 'message'), `${text}\n`);
+    const usual = needsNewClient(record) ? 'change' : 'message';
+    const isHidden = await this.mayBeEncrypted(record);
+    await writePrivateFile(this.path(record.key, isHidden ? 'encrypted' : usual), `${text}\n`);
+    if (isHidden) await this.removeAs(record.key, usual);
   }
 
   async remove(key: string): Promise<void> {
-    const isChange = await stat(this.path(key, 'change')).catch(() => undefined);
-    await removePrivateFile(this.path(key, isChange ? 'change' : 'message'));
+    for (const kind of kinds.toReversed()) await this.removeAs(key, kind);
+  }
+
+  private async removeAs(key: string, kind: keyof typeof endings): Promise<void> {
+    if (await this.has(key, kind)) await removePrivateFile(this.path(key, kind));
+  }
+
+  private async has(key: string, kind: keyof typeof endings): Promise<boolean> {
+    return stat(this.path(key, kind)).then(
+      () => true,
+      (error: unknown) => !isMissing(error),
+    );
+  }
+
+  /** Any name that is still to be looked up may turn out to be encrypted. An entry never moves back. */
+  private async mayBeEncrypted({ key, target, change, forward }: OutboxRecord): Promise<boolean> {
+    if ([target, change, forward].some((one) => isEncrypted(one?.conversationId))) return true;
+    if (await this.has(key, 'encrypted')) return true;
+    return !isFound(target) && (await Promise.all(this.signs.map(namesIn))).flat().length > 0;
   }
 
   /** Removes all entries. */

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { sentName } from '../client/rewind/sent-storage.js';
 import type { SentKey, SentRecord, SentStorage } from '../client/rewind/sent-storage.js';
+import { isEncrypted } from '../model/content/encryption.js';
 import { contentSchema } from './outbox-folder.js';
 import { fileFailure, namesIn, readPrivateFile, writePrivateFile } from './private-file.js';
 import { accountPath } from './state-folder.js';
@@ -40,7 +41,8 @@ export class SentFolder implements SentStorage {
 
   async keys(): Promise<readonly SentKey[]> {
     return (await namesIn(this.folder)).flatMap((name) => {
-      const [, generation, seq, createTime, id] = /^(\d+)\.(\d+)\.(\d+)\.(.+)\.json$/.exec(name) ?? [];
+      const [, generation, seq, createTime, id] =
+        /^(\d+)\.(\d+)\.(\d+)\.(.+)\.(?:json|encrypted)$/.exec(name) ?? [];
       if (id === undefined) return [];
       const conversationId = decodeURIComponent(id);
       return {
@@ -88,6 +90,8 @@ export class SentFolder implements SentStorage {
   }
 
   private path(key: SentKey): string {
-    return join(this.folder, `${encodeURIComponent(sentName(key))}.json`);
+    // Version 0.4 would resend a lost message unencrypted, but reads only `.json`.
+    const ending = isEncrypted(key.conversationId) ? 'encrypted' : 'json';
+    return join(this.folder, `${encodeURIComponent(sentName(key))}.${ending}`);
   }
 }

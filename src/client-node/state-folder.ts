@@ -17,7 +17,7 @@ export function configFolder(env: Environment): string {
 /** The path for one account's data. Throws StateError if the id could be a path. */
 export function accountPath(
   folder: string,
-  kind: 'drafts' | 'keys' | 'outbox' | 'sent' | 'streams',
+  kind: 'drafts' | 'keys' | 'names' | 'outbox' | 'sent' | 'streams',
   accountId: string,
 ): string {
   if (!/^[A-Za-z0-9_-]+$/.test(accountId)) throw new StateError(`${accountId} is not an account ID`);

@@ -1,8 +1,10 @@
+import { encryptedPrefix } from '../../client-node/encrypted-names.js';
 import type { ChatClient } from '../../client/chat-client.js';
 import { findGroup } from '../../client/lookup/find-group.js';
 import { groupNameOf } from '../../client/rules/conversation-names.js';
 import type { Conversation, Group } from '../../client/types.js';
 import { CliError, exitStatus } from '../errors/cli-error.js';
+import { findTarget } from './target.js';
 
 export const groupHelp = "a channel such as '#ops', or id:ID";
 
@@ -11,8 +13,8 @@ export async function groupFrom(
   client: ChatClient,
   argument: string,
 ): Promise<Conversation & { readonly group: Group }> {
-  const conversation = argument.startsWith('id:')
-    ? await client.getConversation({ conversationId: argument.slice(3) })
+  const conversation = ['id:', encryptedPrefix].some((prefix) => argument.startsWith(prefix))
+    ? await client.getConversation(await findTarget(client, argument))
     : await findGroup(client, argument);
   const { group } = conversation;
   if (group) return { ...conversation, group };

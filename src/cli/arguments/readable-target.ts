@@ -1,3 +1,4 @@
+import { EncryptedNames } from '../../client-node/encrypted-names.js';
 import type { ChatClient } from '../../client/chat-client.js';
 import { ClientError } from '../../client/client-error.js';
 import { allPages } from '../../client/rpc/all-pages.js';
@@ -22,6 +23,7 @@ export async function findReadableTarget(client: ChatClient, who: string): Promi
     );
     const group = groups.find((one) => one.handle.toLowerCase() === handle);
     if (!group?.preview) throw error;
+    await EncryptedNames.of(client)?.check(who, group.id);
     return { target: { conversationId: group.id }, preview: true };
   }
 }

@@ -8,6 +8,8 @@ export type SendArguments = {
   readonly hasText: boolean;
   /** An option at the end of a text of several words. After a single word, it would have been an option. */
   readonly trailing: string | undefined;
+  /** `--encrypted` stands among several words of text, where it would not protect them. */
+  readonly misplacesEncrypted?: true;
 };
 
 /**
@@ -41,5 +43,6 @@ export function sendArguments(program: Command, words: readonly string[]): SendA
     words: [...before, '--', who, first, ...rest],
     hasText: true,
     trailing: explains ? undefined : trailing,
+    ...(rest.includes('--encrypted') && { misplacesEncrypted: true }),
   };
 }

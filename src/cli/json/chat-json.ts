@@ -1,4 +1,4 @@
-import { contentJson } from './content-json.js';
+import { contentJson, snakeCase } from './content-json.js';
 import type { OutboxEntry } from '../../client/outbox/outbox-entry.js';
 import type {
   Account,
@@ -15,6 +15,7 @@ import type {
   Session,
   PersonalChange,
 } from '../../client/types.js';
+import { isEncrypted, isEncryptedDirect } from '../../model/content/encryption.js';
 import { formatTarget } from '../arguments/target.js';
 import { backupScheduleJson } from './backup-json.js';
 import { fileJson, waitingFileJson } from './files-json.js';
@@ -170,6 +171,7 @@ export function messageJson(message: Message) {
     ...changesJson(message),
     ...threadFieldsJson(message),
     ...(message.files && { files: message.files.map(fileJson) }),
+    ...(message.encryption && { encryption: snakeCase(message.encryption) }),
     ...(message.withoutText && { without_text: true }),
   };
 }
@@ -203,6 +205,7 @@ export function conversationJson(conversation: Conversation) {
   return {
     id,
     kind: group ? 'group' : 'direct',
+    ...(isEncrypted(id) && { encrypted: isEncryptedDirect(id) ? 'direct' : 'channel' }),
     title,
     members: members.map(({ username, deleted, role }) => ({ username, deleted, ...(role && { role }) })),
     head_seq: conversation.headSeq,

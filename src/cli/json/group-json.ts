@@ -1,4 +1,5 @@
 import type { Group, GroupEvent, GroupSummary, Invitation, Member, Message } from '../../client/types.js';
+import { isEncrypted } from '../../model/content/encryption.js';
 import { iso } from './iso-time.js';
 
 // The part of the output of `--json` that only groups have.
@@ -27,7 +28,8 @@ export function groupJson(group: Group) {
 }
 
 export function summaryJson({ id, handle, title, topic, memberCount, joined, preview }: GroupSummary) {
-  return { id, handle, title, topic, member_count: memberCount, joined, ...(preview && { preview }) };
+  const marks = { ...(preview && { preview }), ...(isEncrypted(id) && { encrypted: 'channel' }) };
+  return { id, handle, title, topic, member_count: memberCount, joined, ...marks };
 }
 
 export function memberJson({ accountId, username, role }: Member) {

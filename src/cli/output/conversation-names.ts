@@ -1,7 +1,6 @@
 import type { ChatClient } from '../../client/chat-client.js';
 import { ClientError } from '../../client/client-error.js';
-import { groupNameOf } from '../../client/rules/conversation-names.js';
-import { shownName } from '../arguments/target.js';
+import { shownName, typedNameOf } from '../arguments/target.js';
 
 /** Number of conversations that are asked for at once. */
 const atOnce = 8;
@@ -23,7 +22,7 @@ export async function namesOf(
 async function nameOf(client: ChatClient, conversationId: string): Promise<string> {
   try {
     const conversation = await client.getConversation({ conversationId });
-    const name = groupNameOf(conversation) ?? conversation.title;
+    const name = typedNameOf(client, conversation) ?? conversation.title;
     if (name !== '') return shownName(name);
   } catch (error) {
     // The user is no longer in it.

@@ -1,6 +1,8 @@
+import { messageStateText } from '../../client-node/encryption-text.js';
 import { buttonText } from '../../client/display-text/button-text.js';
 import { urgentSummary } from '../../client-node/urgent-text.js';
 import { plainReactions } from '../../client/rules/poll-changes.js';
+import { isEncrypted } from '../../model/content/encryption.js';
 import { textWith } from '../../model/content/fallback.js';
 import { pollLines } from './poll-lines.js';
 import { terminalOr } from './terminal-or.js';
@@ -21,7 +23,8 @@ export function localTime(time: Time): string {
   return `${day} ${two(date.getHours())}:${two(date.getMinutes())}`;
 }
 
-export function sentLine({ seq }: Message): string {
+export function sentLine({ seq, conversationId }: Message): string {
+  if (isEncrypted(conversationId)) return `Sent encrypted message ${seq}.`;
   return terminalOr(`Sent message ${seq}.`, `Sent, number ${seq}.`);
 }
 
@@ -36,7 +39,11 @@ export function messageLine(message: Message, group?: string): string {
   const { content } = message;
   const urgency =
     content?.type === 'urgent' && !message.deleted ? ` (urgent, ${urgentSummary(content)})` : '';
-  return [`${head}${sender}${urgency}: ${first}`, ...rest.map((line) => `       ${line}`)].join('\n');
+  const state = messageStateText(message);
+  const warning = state === '' ? '' : ` [${state}]`;
+  return [`${head}${sender}${urgency}${warning}: ${first}`, ...rest.map((line) => `       ${line}`)].join(
+    '\n',
+  );
 }
 
 /** The text, then a line for each option of a poll, each button, and the files. */

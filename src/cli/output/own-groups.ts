@@ -3,8 +3,10 @@ import { ClientError } from '../../client/client-error.js';
 import { listOwnGroups } from '../../client/lookup/find-group.js';
 import { groupName } from '../../client/rules/conversation-names.js';
 import type { ChatEvent, Conversation } from '../../client/types.js';
+import { isEncryptedDirect } from '../../model/content/encryption.js';
+import { typedNameOf } from '../arguments/target.js';
 
-type Names = { readonly handle: string; readonly title: string };
+type Names = { readonly handle: string; readonly title: string; readonly direct: string | undefined };
 
 /** Names the user's groups in lines that have messages of several conversations. Events keep the names up to date. */
 export class OwnGroups {
@@ -12,7 +14,7 @@ export class OwnGroups {
   private loading: Promise<void> | undefined;
   private isIncomplete = false;
 
-  constructor(private readonly client: Pick<ChatClient, 'listConversations'>) {}
+  constructor(private readonly client: ChatClient) {}
 
   /** Loads the names, once. If that fails, `nameOf` returns ids, and the next call tries again. */
   async load(): Promise<void> {
@@ -34,7 +36,7 @@ export class OwnGroups {
   /** Undefined for a direct conversation. */
   nameOf(conversationId: string): string | undefined {
     const known = this.names.get(conversationId);
-    if (known) return groupName(known);
+    if (known) return known.direct ?? groupName(known);
     return this.isIncomplete ? `id:${conversationId}` : undefined;
   }
 
@@ -48,7 +50,9 @@ export class OwnGroups {
     }
   }
 
-  private add({ id, title, group }: Conversation): void {
-    this.names.set(id, { title, handle: group?.handle ?? '' });
+  private add(conversation: Conversation): void {
+    const { id, title, group } = conversation;
+    const direct = isEncryptedDirect(id) ? typedNameOf(this.client, conversation) : undefined;
+    this.names.set(id, { title, handle: group?.handle ?? '', direct });
   }
 }

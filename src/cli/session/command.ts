@@ -1,6 +1,7 @@
 import type { Command } from 'commander';
 import { programName } from '../../platform/text/program-name.js';
 import type { GlobalOptions } from '../arguments/global-options.js';
+import { demandEncrypted } from '../arguments/target.js';
 import { argumentsOf } from '../arguments/typed-people.js';
 import { explain } from './error-hints.js';
 import { mindLost, mindOutbox } from './outbox-sending.js';
@@ -24,7 +25,11 @@ export function act<Options extends object>(
   return async (...received: unknown[]): Promise<void> => {
     const command = received.at(-1) as Command;
     const session = new CliSession(command.optsWithGlobals<GlobalOptions>(), process.env);
-    const args = argumentsOf(command);
+    const isDemanded =
+      command.getOptionValue('encrypted') === true && command.registeredArguments[0]?.name() === 'who';
+    const args = argumentsOf(command).map((one, at) =>
+      isDemanded && at === 0 && one ? demandEncrypted(one) : one,
+    );
     session.hasNumbers = command.registeredArguments.some(
       (one, at) => /^numbers?$/.test(one.name()) && at < args.length,
     );

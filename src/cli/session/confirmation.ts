@@ -27,13 +27,14 @@ export function canAsk({ options }: Pick<CliSession, 'options'>): boolean {
 }
 
 /** The default is no. Throws CliError for Ctrl-C. */
-export async function askYesOrNo(question: string): Promise<boolean> {
-  const answer = await ask(`${question} [y/N] `, process.stdin, process.stderr);
+export async function askYesOrNo(question: string, signal?: AbortSignal): Promise<boolean> {
+  const answer = await ask(`${question} [y/N] `, signal);
   return /^y(es)?$/i.test(answer.trim());
 }
 
-async function ask(question: string, input: NodeJS.ReadStream, output: NodeJS.WriteStream): Promise<string> {
-  const terminal = createInterface({ input, output });
+/** Reads one line. Returns an empty one if the input ends or the signal aborts. */
+export async function ask(question: string, signal?: AbortSignal): Promise<string> {
+  const terminal = createInterface({ input: process.stdin, output: process.stderr, signal });
   try {
     return await new Promise<string>((resolve, reject) => {
       terminal.on('SIGINT', () => reject(new CliError(exitStatus.interrupted, 'interrupted')));

@@ -11,6 +11,21 @@ const nextCommands: Readonly<Record<string, string>> = {
   LAST_OWNER: 'channel role GROUP NAME owner',
   REGISTRATION_INVITED: 'account create GROUP --invitation LINK',
   NOT_YOURSELF: 'channel leave GROUP',
+  ENCRYPTION_CONFIRMATION_NEEDED: 'encryption members GROUP',
+  ENCRYPTED_DIRECT_NOT_FOUND: 'send GROUP TEXT',
+};
+
+/** Hints about encryption. Each command is in quotes. NAME stands for the name at the start of the message. */
+const encryptionHints: Readonly<Record<string, string>> = {
+  ENCRYPTION_NOT_SET_UP: 'Run "encryption setup".',
+  ENCRYPTION_ALREADY_SET_UP: 'Run "encryption status" to see whether this device has your keys.',
+  ENCRYPTION_DEVICE_UNAPPROVED: 'Run "encryption request" or "encryption recover".',
+  ENCRYPTION_KEYS_MISSING: 'They can run "encryption setup".',
+  ENCRYPTION_IDENTITY_CHANGED: 'Run "encryption verify NAME" or "encryption accept NAME".',
+  ENCRYPTION_IDENTITY_RETIRED: 'Run "encryption reset".',
+  ENCRYPTION_FORBIDDEN: 'An admin can run "admin encryption allow".',
+  ENCRYPTED_NAME_MOVED:
+    'Check with the other members outside Holdfast. Then use one of the IDs instead of the name, or run "encryption forget NAME".',
 };
 
 /** Adds a hint to an error. `nameFor`: who or which group a refusal with this reason concerns. */
@@ -21,6 +36,13 @@ export async function explain(
 ): Promise<unknown> {
   const known = asCliError(error);
   if (!known) return error;
+  const advice = encryptionHints[known.reason];
+  if (advice !== undefined) {
+    const name = shellWord(/^(.+?)(?:: | used to be )/.exec(known.message)?.[1] ?? 'NAME');
+    const typed = (_: string, words: string) =>
+      `"${session.output.commandLine(words.replace('NAME', () => name))}"`;
+    return extended(known, advice.replace(/"(.+?)"/g, typed), {});
+  }
   const argument = nameFor(known.reason);
   if (session.client && argument !== undefined && !argument.startsWith('id:')) {
     const names = await similarNames(session.client, known, argument);

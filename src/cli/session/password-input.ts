@@ -20,6 +20,7 @@ const mistakes = new Set([
   'CODE_WRONG',
   'CODE_USED',
   'CODE_OF_OTHER_TIME',
+  'RECOVERY_KEY_WRONG',
 ]);
 const differ = new CliError(exitStatus.usage, "The passwords don't match. Nothing was changed.");
 
@@ -45,14 +46,14 @@ export class PasswordInput {
     return !this.input.readableEnded && isPipedIn();
   }
 
-  async read(prompt: string): Promise<string> {
+  async read(prompt: string, what = 'password'): Promise<string> {
     if (this.input.isTTY) return this.ask(prompt);
     const isFirst = this.lines === undefined;
     this.lines ??= (await text(this.input)).split(/\r?\n/);
     const line = this.lines.shift();
     if (line === undefined || line === '') {
       const advice = isFirst
-        ? 'Pass the password on standard input'
+        ? `Pass the ${what} on standard input`
         : `Standard input has no line for "${prompt.replace(/: $/, '')}". Add that line`;
       throw new CliError(exitStatus.usage, `${advice}, or run this command in a terminal.`);
     }
@@ -68,8 +69,8 @@ export class PasswordInput {
   }
 
   /** Asks for the password of an account and passes it to `use`. If it is wrong, a person is asked again. */
-  async readKnown<T>(prompt: string, use: (password: string) => Promise<T>): Promise<T> {
-    return this.retry(mistakes, async () => use(await this.read(prompt)));
+  async readKnown<T>(prompt: string, use: (password: string) => Promise<T>, what?: string): Promise<T> {
+    return this.retry(mistakes, async () => use(await this.read(prompt, what)));
   }
 
   /** Restores the terminal. */

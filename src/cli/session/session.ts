@@ -1,6 +1,8 @@
 import { hostname } from 'node:os';
 import { DraftFolder } from '../../client-node/draft-folder.js';
+import { EncryptedNames } from '../../client-node/encrypted-names.js';
 import { FileCopies } from '../../client-node/file-copies.js';
+import { clearKeys } from '../../client-node/node-encryption.js';
 import { OutboxFolder } from '../../client-node/outbox-folder.js';
 import { SentFolder } from '../../client-node/sent-folder.js';
 import { defaultServer } from '../../client-node/servers-file.js';
@@ -38,6 +40,7 @@ import type { Environment, GlobalOptions } from '../arguments/global-options.js'
 import { CliError, exitStatus } from '../errors/cli-error.js';
 import { asCliError } from '../errors/report-error.js';
 import { Output } from '../output/output.js';
+import { useEncryption } from './device-encryption.js';
 import { PasswordInput } from './password-input.js';
 import { ServerChoice } from './server-choice.js';
 
@@ -60,6 +63,8 @@ export class CliSession {
   hasNumbers = false;
   private readonly servers: ServerChoice;
   private saved: SavedSession | undefined;
+  /** The session whose token a server has rejected. */
+  private ended: SavedSession | undefined;
   private outboxes: Outbox[] = [];
   /** Resolves once all files are written. */
   private written: Promise<void> = Promise.resolve();
@@ -111,9 +116,13 @@ export class CliSession {
     );
     this.client = client.as(
       saved.token,
-      () => this.sent?.clear({ keepLost: true }),
+      () => {
+        this.ended = saved;
+        this.sent?.clear({ keepLost: true });
+      },
       async () => this.prove(),
     );
+    this.addEncryption(this.client, saved);
     this.sent = new SentLog(new SentFolder(this.stateFolder, saved.accountId), client.rewinds);
     return { client: this.hasNumbers ? this.client.pinGeneration() : this.client, saved };
   }
@@ -178,6 +187,9 @@ export class CliSession {
       },
       requireWritable: (username) => this.file.requireWritable(username),
       remember: (saved) => this.save(this.servers.connect(saved.servers), saved),
+      useEncryption: (client, { accountId }, options) =>
+        useEncryption(client, { stateFolder: this.stateFolder, accountId, ...options }),
+      forgetKeys: (saved) => this.forgetKeys(saved),
       forget: (saved) => this.logOut(saved),
       forgetAccount: (saved) => this.forget(saved),
     };
@@ -188,6 +200,7 @@ export class CliSession {
     this.saved = undefined;
     await following(`${username} was signed out`, async () => {
       await this.file.remove(username);
+      await clearKeys(this.stateFolder, accountId);
       await new SentFolder(this.stateFolder, accountId).clear();
     });
   }
@@ -198,7 +211,9 @@ export class CliSession {
     this.saved = undefined;
     await following(`The account ${username} was deleted`, async () => {
       await this.file.remove(username);
+      await clearKeys(this.stateFolder, accountId);
       await this.file.servers.remove(username);
+      await new EncryptedNames(this.stateFolder, accountId).clear();
       await new OutboxFolder(this.stateFolder, accountId).clear();
       await new SentFolder(this.stateFolder, accountId).clear();
       await new StreamFile(this.stateFolder, accountId).clear();
@@ -357,13 +372,33 @@ export class CliSession {
     this.passwords.close();
     await Promise.all(this.outboxes.map((outbox) => outbox.close()));
     this.servers.close();
+    const { ended } = this;
+    if (ended) this.write(async () => this.forgetKeys(ended));
     await this.sent?.settled();
     await this.written;
+  }
+
+  private addEncryption(client: ChatClient, { accountId }: SavedSession): void {
+    const onError = (error: unknown) => {
+      const message = printable(errorMessage(error));
+      this.output.incomplete(`holdfast: encryption failed on this device: ${message}`, {
+        encryption_error: message,
+      });
+    };
+    useEncryption(client, { stateFolder: this.stateFolder, accountId, onError });
+  }
+
+  /** Deletes the secrets of a session that a server has ended, unless a newer session has taken its place. */
+  private async forgetKeys({ username, accountId, token }: SavedSession): Promise<void> {
+    const current = await this.file.find(username);
+    if ((current?.token ?? token) === token)
+      await clearKeys(this.stateFolder, accountId, { keepTrust: true });
   }
 
   private async remember(client: ChatClient, { account, saved }: Login): Promise<Account> {
     await this.save(client, saved);
     const own = client.as(saved.token);
+    this.addEncryption(own, saved);
     this.client = own;
     this.saved = saved;
     // A node that has just started may not know the others yet.

@@ -9,15 +9,23 @@ import { foldCase, groupNameOf, isSameName, parseGroupName } from '../rules/conv
 import type { RequestOptions } from '../transport/failover.js';
 import type { Conversation } from '../types.js';
 
+type Lookup = Pick<ChatClient, 'getConversation' | 'listConversations'>;
+
 /**
  * The user's group with a name as people write it. Throws ClientError, for example GROUP_NOT_FOUND, GROUP_NOT_JOINED, or
  * GROUP_AMBIGUOUS if several of the user's groups have the title.
  */
 export async function findGroup(
-  client: Pick<ChatClient, 'getConversation' | 'listConversations'>,
+  client: Lookup & Partial<Pick<ChatClient, 'extend'>>,
   name: string,
   options: RequestOptions = {},
 ): Promise<Conversation> {
+  const found = await resolve(client, name, options);
+  await client.extend?.(({ encryption }) => encryption.names)?.check(name, found.id);
+  return found;
+}
+
+async function resolve(client: Lookup, name: string, options: RequestOptions): Promise<Conversation> {
   const wanted = parseGroupName(name);
   if ('handle' in wanted) return client.getConversation(wanted, options);
   const title = wanted.title.trim();

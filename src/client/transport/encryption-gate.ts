@@ -24,6 +24,14 @@ export interface EncryptionLayer {
   noteKeys(): void;
 }
 
+/** For programs in which people type the names of conversations. Implemented by `EncryptedNames`. */
+export interface NameGuard {
+  /** Remembers the names of encrypted conversations in a response. */
+  note(response: object, requestedId?: string): Promise<void>;
+  /** Throws ENCRYPTED_NAME_MOVED if the name has meant another conversation that is encrypted. */
+  check(name: string, conversationId: string): Promise<void>;
+}
+
 export type EncryptionLoader = {
   readonly load: () => Promise<EncryptionLayer>;
   /**
@@ -46,6 +54,7 @@ const retryDelay = 3_000;
 export class EncryptionGate {
   /** Without it, messages stay 'locked', and sending to an encrypted conversation fails. */
   loader: EncryptionLoader | undefined;
+  names: NameGuard | undefined;
   private loading: Promise<EncryptionLayer> | undefined;
   /** Conversations with messages that new keys could change. */
   private readonly unsettled = new Set<string>();
@@ -83,6 +92,7 @@ export class EncryptionGate {
     if (isInside && !withPlainTexts.test(method) && textFields.some((name) => Reflect.get(fields, name)))
       throw refusal('ENCRYPTION_EXCLUDES', "This isn't available in end-to-end encrypted conversations.");
     const response = await send();
+    if (this.names) await this.names.note(response, id);
     const messages = messagesIn(response);
     // A server could pass off a plain message as one of this conversation.
     if (isInside && id !== undefined && /^(List|Get)/.test(method))
@@ -93,6 +103,7 @@ export class EncryptionGate {
 
   /** Returns a promise only if the event has to wait. */
   receive({ event }: SubscribeResponse, signal: AbortSignal): Promise<void> | undefined {
+    if (event.case === 'conversation') void this.names?.note({ conversation: event.value });
     if (event.case === 'personal' && event.value.encryption) this.retry();
     if (event.case === 'message' && event.value.event && isEncrypted(event.value.conversationId))
       void this.noteMembers(event.value.conversationId, { signal });

@@ -1,3 +1,4 @@
+import type { NodeEncryptionOptions } from '../../client-node/node-encryption.js';
 import type { ChatClient } from '../../client/chat-client.js';
 import type { Rewind, SavedSession, SessionIdentity } from '../../client/types.js';
 
@@ -21,6 +22,14 @@ export interface Logins {
   requireWritable(username: string): Promise<void>;
   /** Saves the session, or ends it if that fails. */
   remember(saved: SavedSession): Promise<void>;
+  /** Lets a signed-in client use encrypted conversations. */
+  useEncryption(
+    client: ChatClient,
+    saved: SessionIdentity,
+    options: Pick<NodeEncryptionOptions, 'onError' | 'timeout'>,
+  ): void;
+  /** Deletes the secret keys of a session that a server has ended. */
+  forgetKeys(saved: SavedSession): Promise<void>;
   forget(saved: SessionIdentity): Promise<void>;
   /** Removes all data of a deleted account, including unsent messages. */
   forgetAccount(saved: SessionIdentity): Promise<void>;

@@ -1,3 +1,4 @@
+import { messageStateNote } from '../../client-node/encryption-text.js';
 import { urgencyNote } from '../../client/display-text/urgency-note.js';
 import { teamMentions } from '../../client/markup/team-mentions.js';
 import { plainReactions } from '../../client/rules/poll-changes.js';
@@ -60,7 +61,7 @@ export function quoteText(quote: Quote, nameOf: NameOf): string {
   if (!quote) return 'not available to you';
   const name = quote.senderDeleted ? '(deleted account)' : withNames(quote, nameOf).sender;
   const text = quote.deleted ? '(deleted)' : plainTextOf(quote.text, mostWords);
-  return printable(`${name}${urgencyNote(quote)}: ${text}`);
+  return printable(`${name}${urgencyNote(quote)}${messageStateNote(quote)}: ${text}`);
 }
 
 /** The files of a message, or of an unsent one with the part that was sent. */

@@ -1,3 +1,5 @@
+import { encryptionAdvice } from '../../../client-node/encryption-text.js';
+import { isLastDevice } from '../../../client-node/node-encryption.js';
 import { logOut } from '../../../client/login/log-out.js';
 import type { Command } from 'commander';
 import { openBrowser } from '../../../client-node/open-browser.js';
@@ -13,6 +15,7 @@ import { localTime } from '../../output/lines.js';
 import { howToBe } from '../../output/output.js';
 import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
+import { canAsk, confirm as askToConfirm } from '../../session/confirmation.js';
 import type { CliSession } from '../../session/session.js';
 
 /** Tells what concerns the person's second factor: it was removed, or there has to be one soon. */
@@ -97,6 +100,13 @@ export function addSessionCommands(program: Command): void {
     .action(
       act(async (session) => {
         const { client, saved } = await session.loggedIn();
+        if (await isLastDevice(client, session.stateFolder, saved.accountId)) {
+          const effect = encryptionAdvice.lastDevice;
+          const renew = session.output.commandLine('encryption new-recovery-key');
+          const question = `${effect}\nIf you've lost it, run this first: ${renew}\nSign out?`;
+          if (canAsk(session)) await askToConfirm(session, { question, effect, yes: false });
+          else session.output.incomplete(effect, { last_encryption_device: true });
+        }
         if (!(await logOut(client)))
           session.output.note(
             'You are signed out on this device, but the session could not be ended on the server.',

@@ -23,6 +23,7 @@ import { addBreakGlassCommand } from './admin-break-glass.js';
 import { addClockCommand } from './admin-clock.js';
 import { addComplianceCommands } from './admin-compliance.js';
 import { addDrillCommands } from './admin-drill.js';
+import { addEncryptionPolicyCommand } from './admin-encryption.js';
 import { addGroupsCommand } from './admin-groups.js';
 import { addInviteeCommands } from './admin-invitees.js';
 import { addMailCommand } from './admin-mail.js';
@@ -231,6 +232,7 @@ export function addAdminCommand(program: Command): void {
   addScimCommands(admin);
   addDrillCommands(admin);
   addPagingCommand(admin);
+  addEncryptionPolicyCommand(admin);
   addBotAdminCommands(admin);
   addRotateSecretsCommand(admin);
 }

@@ -52,6 +52,8 @@ const argumentKinds: Readonly<Record<string, Kind>> = {
   'block username': 'people',
   'unblock username': 'people',
   'channel join channel': 'joinable',
+  'encryption verify member': 'people',
+  'encryption accept member': 'people',
 };
 
 const argumentKindsByName: Readonly<Record<string, Kind>> = {
@@ -60,6 +62,7 @@ const argumentKindsByName: Readonly<Record<string, Kind>> = {
   channel: 'groups',
   people: 'people',
   member: 'members',
+  device: 'sessions',
   file: 'files',
   config: 'files',
 };

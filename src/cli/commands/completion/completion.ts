@@ -62,6 +62,8 @@ async function propose(kind: string, typed: readonly string[]): Promise<readonly
 async function find(session: CliSession, kind: string, typed: readonly string[]): Promise<readonly string[]> {
   if (kind === 'logins') return session.file.names();
   const { client, saved } = await session.loggedIn();
+  // Names need no decryption, which would be too slow for a key press.
+  client.extend(({ encryption }) => (encryption.loader = undefined));
   if (kind === 'outbox') {
     const outbox = await session.outbox(client, saved);
     return outbox.entries.map(({ key }) => key);

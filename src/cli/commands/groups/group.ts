@@ -1,7 +1,11 @@
 import { Option } from 'commander';
 import type { Command } from 'commander';
+import { EncryptedNames } from '../../../client-node/encrypted-names.js';
+import { encryptionOf } from '../../../client-node/node-encryption.js';
+import type { ChatClient } from '../../../client/chat-client.js';
 import { membersText, roleTexts } from '../../../client/display-text/people-text.js';
 import { printable } from '../../../client/display-text/printable.js';
+import type { NewChannel } from '../../../client/encryption/members.js';
 import { wildcard } from '../../../client/input/wildcard.js';
 import { listOwnGroups, namedAlike } from '../../../client/lookup/find-group.js';
 import { TeamClient } from '../../../client/rpc/team-client.js';
@@ -14,6 +18,7 @@ import type {
   MemberRole,
   ReadReceipts,
 } from '../../../client/types.js';
+import { isEncrypted, isEncryptedDirect } from '../../../model/content/encryption.js';
 import { shellWord } from '../../../platform/text/shell-word.js';
 import { groupFrom, groupHelp, nameOf } from '../../arguments/group-argument.js';
 import { partOf, withListOptions } from '../../arguments/list-options.js';
@@ -45,7 +50,7 @@ type SettingOptions = {
   readonly preview?: 'on' | 'off';
   readonly titles?: 'required' | 'optional';
 };
-type CreateOptions = SettingOptions & { readonly with?: string };
+type CreateOptions = SettingOptions & { readonly with?: string; readonly encrypted?: boolean };
 type SetOptions = SettingOptions & {
   readonly title?: string;
   readonly invited?: boolean;
@@ -73,12 +78,22 @@ export function addGroupCommands(program: Command): void {
       .command('create')
       .argument('<title>', "the title, in quotes if it has spaces; a title like '#ops' also sets the handle")
       .argument('[people...]', 'the usernames of people to add')
-      .option('--with <usernames>', 'people to add, separated by commas'),
+      .option('--with <usernames>', 'people to add, separated by commas')
+      .addOption(
+        new Option(
+          '--encrypted',
+          "encrypt its messages and files end to end; this and --history can't be changed later",
+        ).conflicts(['open', 'preview', 'titles']),
+      ),
   )
     .description('create a channel, with you as its owner')
     .addHelpText(
       'after',
-      examples("holdfast channel create 'Night shift' ben cleo", "holdfast channel create '#ops' --open"),
+      examples(
+        "holdfast channel create 'Night shift' ben cleo",
+        "holdfast channel create '#ops' --open",
+        "holdfast channel create '#breach' ben --encrypted",
+      ),
     )
     .action(
       act<CreateOptions>(async (session, [title = '', ...people], options) => {
@@ -92,8 +107,10 @@ export function addGroupCommands(program: Command): void {
           usernames: await TeamClient.of(client).expand(usernames),
         };
         const previewByDefault = options.open === true && options.preview === undefined;
-        const created = await client.groups
-          .create({ ...request, ...(previewByDefault && { preview: true }) })
+        const creating = options.encrypted
+          ? createEncrypted(client, request)
+          : client.groups.create({ ...request, ...(previewByDefault && { preview: true }) });
+        const created = await creating
           .catch(async (error: unknown) => {
             // A default must not fail the command while a node is too old for previews.
             if (previewByDefault && asCliError(error)?.reason === 'UPGRADE_UNFINISHED')
@@ -106,6 +123,10 @@ export function addGroupCommands(program: Command): void {
         const name = nameOf(created);
         const count = membersText(created.group?.memberCount ?? 1);
         session.output.print(`Created ${printable(name)} with ${count}.`, conversationJson(created));
+        if (options.encrypted)
+          session.output.note(
+            "Messages and files are end-to-end encrypted. The channel's name, description and members are not.",
+          );
         session.output.note(`To post in it: ${session.output.commandLine(`send ${shellWord(name)} TEXT`)}`);
       }),
     );
@@ -149,6 +170,7 @@ export function addGroupCommands(program: Command): void {
         const isCalled = nameMatcher(name);
         const own = options.page === undefined ? await listOwnGroups(client) : [];
         const found = own.filter((one) => {
+          if (isEncryptedDirect(one.id)) return false;
           const { handle, title } = summaryOf(one);
           if (isPattern) return wildcard(name, handle || title);
           return isCalled({ username: handle, displayName: title });
@@ -280,6 +302,17 @@ who hide them elsewhere. To remove the handle, use "--handle ''".`,
     );
 }
 
+async function createEncrypted(client: ChatClient, request: NewChannel): Promise<Conversation> {
+  const created = await (await encryptionOf(client)).createChannel(request);
+  // The names in the response are only the server's word.
+  await EncryptedNames.of(client)?.adopt({
+    id: created.id,
+    title: request.title,
+    group: { handle: request.handle ?? '' },
+  });
+  return created;
+}
+
 /** The words after the title are taken for usernames. */
 function withQuotesHint(error: unknown): unknown {
   const known = asCliError(error);
@@ -342,7 +375,10 @@ function summaryLine(summary: GroupSummary, role?: MemberRole, id?: string): str
     summary.readReceipts === 'required'
       ? terminalOr(', read receipts required', ', shows who has read what')
       : '';
-  const place = (joined ? `, you are ${roleTexts[role ?? 'member']}` : '') + seen;
+  const place =
+    (isEncrypted(summary.id) ? ', encrypted' : '') +
+    (joined ? `, you are ${roleTexts[role ?? 'member']}` : '') +
+    seen;
   const text = about === '' ? '' : `  ${shortened(printable(about), 60)}`;
   const name = [shownName(groupName(summary)), id === undefined ? [] : `id:${id}`].flat().join('  ');
   return `${name}  (${membersText(memberCount)}${place})${text}`;
@@ -355,6 +391,7 @@ function settingRows(conversation: Conversation): readonly (readonly string[])[]
     ['name', shellWord(nameOf(conversation))],
     ['title', title],
     ['description', group.topic],
+    ['encryption', isEncrypted(id) ? 'end-to-end, for messages and files' : ''],
     ['members', String(group.memberCount)],
     ['owners', members.map(({ username }) => username).join(', ')],
     [terminalOr('your role', 'you are'), group.role],

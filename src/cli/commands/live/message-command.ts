@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import { printable } from '../../../client/display-text/printable.js';
 import type { Message } from '../../../client/types.js';
+import { snakeCase } from '../../json/content-json.js';
 import { iso } from '../../json/iso-time.js';
 
 export type MessageCommandOptions = {
@@ -67,6 +68,7 @@ function fieldsOf(message: Message, me: string): Record<string, string> {
     HOLDFAST_SEQ: String(message.seq),
     HOLDFAST_TIME: iso(message.createTime),
     HOLDFAST_MENTIONED: isMentioned ? '1' : '',
+    HOLDFAST_ENCRYPTION: snakeCase(message.encryption ?? ''),
     HOLDFAST_FILES: String(message.files?.length ?? 0),
   };
 }

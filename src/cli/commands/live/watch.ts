@@ -1,5 +1,6 @@
 import { Option } from 'commander';
 import type { Command } from 'commander';
+import { messageStateText } from '../../../client-node/encryption-text.js';
 import { StreamFile } from '../../../client-node/stream-file.js';
 import type { ChatClient } from '../../../client/chat-client.js';
 import { senderText } from '../../../client/display-text/people-text.js';
@@ -7,7 +8,7 @@ import { printable } from '../../../client/display-text/printable.js';
 import type { EventStream, StreamState } from '../../../client/event-stream.js';
 import type { ChatEvent, ConversationKind, SavedSession, SessionIdentity } from '../../../client/types.js';
 import { shownKinds } from '../../arguments/shown-kinds.js';
-import { findTarget, whoHelp } from '../../arguments/target.js';
+import { encryptedHelp, findTarget, quotesHint, whoHelp } from '../../arguments/target.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { jsonLine } from '../../errors/json-line.js';
 import { eventJson } from '../../json/chat-json.js';
@@ -20,6 +21,7 @@ import { MessageCommand, describeEnding } from './message-command.js';
 import { PersonalMessages } from './personal-messages.js';
 
 type WatchOptions = {
+  readonly encrypted?: boolean;
   readonly resume?: boolean;
   readonly exec?: string;
   readonly own?: boolean;
@@ -40,6 +42,7 @@ export function addWatchCommand(program: Command): void {
       '--resume',
       'continue from where the last "watch --resume" stopped; the first run shows only new messages',
     )
+    .option('--encrypted', encryptedHelp)
     .option('--exec <command>', 'run this command for each incoming message, instead of printing the message')
     .addOption(new Option('--own', 'with --exec: include your own messages'))
     .addOption(new Option('--stop-on-failure', 'with --exec: exit with status 5 if the command fails'))
@@ -67,7 +70,8 @@ With "--exec", the command runs for one message at a time, in order. It receives
 the text on standard input. With "--mentions", it receives the whole message as
 JSON instead. These environment variables are set: HOLDFAST_TEXT,
 HOLDFAST_SENDER, HOLDFAST_CONVERSATION, HOLDFAST_SEQ, HOLDFAST_TIME,
-HOLDFAST_GROUP (the channel), HOLDFAST_MENTIONED and HOLDFAST_FILES.
+HOLDFAST_GROUP (the channel), HOLDFAST_MENTIONED, HOLDFAST_FILES and
+HOLDFAST_ENCRYPTION.
 
 For an example bot, see docs/api/scripting.md.`,
     )
@@ -82,6 +86,10 @@ For an example bot, see docs/api/scripting.md.`,
             "--own can't be used with --mentions, which only covers other people's messages",
           );
         }
+        if (who === undefined && options.encrypted)
+          throw new CliError(exitStatus.usage, '--encrypted needs a username or channel', {
+            hint: quotesHint,
+          });
         if (who !== undefined && options.resume) {
           throw new CliError(
             exitStatus.usage,
@@ -185,6 +193,8 @@ function handler(
     // What happened in a group is nobody's message.
     if (message.event) return true;
     if (!own && message.senderId === saved.accountId) return true;
+    const warning = messageStateText(message);
+    if (warning !== '') session.output.note(`holdfast: message ${message.seq}: ${warning}`);
     const input = mentions ? `${jsonLine(eventJson(event))}\n` : message.text;
     const ending = await command.run(message, input, groups.nameOf(message.conversationId));
     // Ctrl-C stops the command together with the watch.

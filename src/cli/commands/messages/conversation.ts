@@ -1,12 +1,13 @@
 import type { Command } from 'commander';
+import { messageStateNote } from '../../../client-node/encryption-text.js';
 import type { ChatClient } from '../../../client/chat-client.js';
+import { isEncrypted, isEncryptedDirect } from '../../../model/content/encryption.js';
 import { eventText } from '../../output/event-text.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { unreadText } from '../../../client/display-text/unread-text.js';
 import { urgencyNote } from '../../../client/display-text/urgency-note.js';
 import { namedAlike } from '../../../client/lookup/find-group.js';
 import { chosenNotifications } from '../../../client/notifications/notification-level.js';
-import { groupNameOf } from '../../../client/rules/conversation-names.js';
 import { hasAnythingUnread } from '../../../client/rules/unread.js';
 import { serverClock } from '../../../client/transport/server-clock.js';
 import { ScheduledClient } from '../../../client/rpc/scheduled-client.js';
@@ -15,7 +16,7 @@ import { partOf, withListOptions } from '../../arguments/list-options.js';
 import type { ListOptions } from '../../arguments/list-options.js';
 import { collect, eachOf } from '../../arguments/pages.js';
 import { shownKinds } from '../../arguments/shown-kinds.js';
-import { lastMessageOf, quotesHint, shownName, whoHelp } from '../../arguments/target.js';
+import { lastMessageOf, quotesHint, shownName, typedNameOf, whoHelp } from '../../arguments/target.js';
 import { wholeNumber } from '../../arguments/whole-number.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { conversationJson } from '../../json/chat-json.js';
@@ -48,7 +49,7 @@ export function addConversationCommands(program: Command): void {
         }
         const { items, nextPageToken } = await collect(part, list);
         const alike = namedAlike(items);
-        const rows = items.map((one) => row(one, alike.has(one)));
+        const rows = items.map((one) => row(client, one, alike.has(one) && !isEncryptedDirect(one.id)));
         if (items.length > 0) session.output.print(table(rows), {});
         else if (options.page === undefined) {
           session.output.note(
@@ -108,17 +109,17 @@ export function addConversationCommands(program: Command): void {
 }
 
 /** `withId`: only the id tells it from another one. */
-function row(one: Conversation, withId: boolean): readonly string[] {
+function row(client: ChatClient, one: Conversation, withId: boolean): readonly string[] {
   return [
-    withId ? `${nameOf(one)}  id:${one.id}` : nameOf(one),
+    withId ? `${nameOf(client, one)}  id:${one.id}` : nameOf(client, one),
     unreadIn(one),
     one.closed ? '(deleted account)' : choicesOf(one),
     shortened(printable(preview(one)), 60),
   ];
 }
 
-function nameOf(one: Conversation): string {
-  return shownName(groupNameOf(one) ?? (one.title === '' ? `id:${one.id}` : one.title));
+function nameOf(client: ChatClient, one: Conversation): string {
+  return shownName(typedNameOf(client, one) ?? (one.title === '' ? `id:${one.id}` : one.title));
 }
 
 function unreadIn({ unreadCount, markedUnread, group }: Conversation): string {
@@ -129,6 +130,7 @@ function unreadIn({ unreadCount, markedUnread, group }: Conversation): string {
 
 function choicesOf(one: Conversation): string {
   const choices = [
+    ...(isEncrypted(one.id) ? ['encrypted'] : []),
     ...(one.section === 'pinned' ? ['pinned'] : one.section === 'archive' ? ['archived'] : []),
     ...(chosenNotifications(one, serverClock.time())?.level === 'none' ? ['muted'] : []),
   ];
@@ -139,7 +141,8 @@ function preview({ lastMessage: last, group }: Conversation): string {
   if (!last) return '';
   if (last.event) return eventText(last, last.event);
   const text = last.deleted ? '(deleted)' : last.text;
-  const head = `${group && !last.senderDeleted ? last.sender : ''}${urgencyNote(last)}`.trim();
+  const head =
+    `${group && !last.senderDeleted ? last.sender : ''}${urgencyNote(last)}${messageStateNote(last)}`.trim();
   return head === '' ? text : `${head}: ${text}`;
 }
 
@@ -152,7 +155,7 @@ async function unread(client: ChatClient, kinds: readonly ConversationKind[]): P
   );
   return items
     .filter(hasAnythingUnread)
-    .map((one) => ({ conversationId: one.id, seq: one.headSeq, title: nameOf(one) }));
+    .map((one) => ({ conversationId: one.id, seq: one.headSeq, title: nameOf(client, one) }));
 }
 
 async function upTo(client: ChatClient, who: string, number: unknown): Promise<Mark> {

@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { messageStateNote } from '../../../client-node/encryption-text.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { urgencyNote } from '../../../client/display-text/urgency-note.js';
 import { PersonalClient } from '../../../client/rpc/personal-client.js';
@@ -180,7 +181,7 @@ function savedRow({ seq, message }: SavedMessage, name: string): readonly string
   if (!message) return [name, `${seq}`, '', '(not available to you)'];
   const sender = message.senderDeleted ? '(deleted account)' : message.sender;
   const text = message.deleted ? '(deleted)' : message.text;
-  const said = printable(`${sender}${urgencyNote(message)}: ${text}`);
+  const said = printable(`${sender}${urgencyNote(message)}${messageStateNote(message)}: ${text}`);
   return [name, `${seq}`, localTime(message.createTime), shortened(said, 100)];
 }
 

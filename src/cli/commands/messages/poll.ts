@@ -10,7 +10,7 @@ import { numberHelp, seqFrom } from '../../arguments/message-number.js';
 import { collect } from '../../arguments/pages.js';
 import { findOption } from '../../arguments/poll-option.js';
 import type { OptionNaming } from '../../arguments/poll-option.js';
-import { conversationOf, parseTarget, whoHelp } from '../../arguments/target.js';
+import { conversationOf, outboxTarget, whoHelp } from '../../arguments/target.js';
 import { countFrom1 } from '../../arguments/whole-number.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { messageJson } from '../../json/chat-json.js';
@@ -58,8 +58,8 @@ export function addPollCommands(program: Command): void {
         const { single = false, thread: threadSeq, id, yes = false } = options;
         checkId(id, undefined);
         const content = newPoll(question, texts, single);
-        const [target, text] = [parseTarget(who), fallbackText(content)];
         const { client, saved } = await session.loggedIn();
+        const [target, text] = [await outboxTarget(client, who), fallbackText(content)];
         await confirmMentionOfAll(session, client, { target, text, yes });
         const outbox = await session.outbox(client, saved);
         const own = id === undefined ? {} : { clientMessageId: id, knownSeq: 0 };

@@ -3,6 +3,7 @@ import type { Command } from 'commander';
 import type { ChatClient } from '../../../client/chat-client.js';
 import { receiptsNote } from '../../../client/display-text/readers-text.js';
 import type { Message, Target } from '../../../client/types.js';
+import { isUnreadable } from '../../../model/content/encryption.js';
 import { shellWord } from '../../../platform/text/shell-word.js';
 import { partOf } from '../../arguments/list-options.js';
 import type { ListOptions } from '../../arguments/list-options.js';
@@ -10,7 +11,7 @@ import { collect, eachOf } from '../../arguments/pages.js';
 import { findReadableTarget } from '../../arguments/readable-target.js';
 import type { ReadableTarget } from '../../arguments/readable-target.js';
 import { shownKinds } from '../../arguments/shown-kinds.js';
-import { quotesHint, whoHelp } from '../../arguments/target.js';
+import { encryptedHelp, quotesHint, whoHelp } from '../../arguments/target.js';
 import { countFrom1, wholeNumber } from '../../arguments/whole-number.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { messageJson } from '../../json/chat-json.js';
@@ -38,6 +39,7 @@ export function addReadCommand(program: Command): void {
   program
     .command('read')
     .argument('[who]', `${whoHelp}; not needed with "--unread"`)
+    .addOption(new Option('--encrypted', encryptedHelp).conflicts('unread'))
     .option('--unread', 'show unread messages from all conversations')
     .option('--limit <count>', 'maximum number of messages', countFrom1, 50)
     .addOption(
@@ -89,6 +91,7 @@ export function addReadCommand(program: Command): void {
         if (shown.first === undefined) {
           session.output.note(options.unread ? 'You have no unread messages.' : 'There are no messages.');
         }
+        shown.tellUnreadable();
         if (isPreview)
           session.output.note(
             `To join this channel: ${session.output.commandLine(`channel join ${shellWord(who ?? '')}`)}`,
@@ -134,6 +137,7 @@ class Shown {
   first: Message | undefined;
   last: Message | undefined;
   private readonly seqs = new Map<string, number>();
+  private readonly unreadable: Message[] = [];
 
   constructor(
     private readonly session: CliSession,
@@ -148,13 +152,27 @@ class Shown {
     this.session.output.print(lines.join('\n'), messageJson(message));
     this.first ??= message;
     this.last = message;
+    if (isUnreadable(message.encryption)) this.unreadable.push(message);
     this.seqs.set(conversationId, Math.max(seq, this.seqs.get(conversationId) ?? 0));
   }
 
   async markRead(client: ChatClient): Promise<void> {
     // Messages that were not delivered, for example because `head` has ended, are not marked as read.
     await this.session.output.delivered();
+    // Another device may be able to show what this one can't.
+    for (const { conversationId, encryption } of this.unreadable)
+      if (encryption === 'locked' || encryption === 'unavailable') this.seqs.delete(conversationId);
     for (const [conversationId, seq] of this.seqs) await client.markRead({ conversationId, seq });
+  }
+
+  tellUnreadable(): void {
+    const { output } = this.session;
+    const { length } = this.unreadable;
+    if (length === 0) return;
+    const isLocked = this.unreadable.some(({ encryption }) => encryption === 'locked');
+    const next = isLocked ? ` To get your keys: ${output.commandLine('encryption status')}` : '';
+    const line = `${length === 1 ? '1 message' : `${length} messages`} could not be decrypted.${next}`;
+    output.incomplete(line, { unreadable: length });
   }
 }
 

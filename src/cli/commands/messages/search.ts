@@ -1,3 +1,6 @@
+import { encryptedPrefix } from '../../../client-node/encrypted-names.js';
+import { messageStateNote } from '../../../client-node/encryption-text.js';
+import { placeSearch } from '../../../client-node/place-search.js';
 import { pollState } from '../../../client/display-text/poll-state.js';
 import { InvalidArgumentError, Option } from 'commander';
 import type { Command } from 'commander';
@@ -16,7 +19,7 @@ import { partOf, withListOptions } from '../../arguments/list-options.js';
 import type { ListOptions } from '../../arguments/list-options.js';
 import { collect } from '../../arguments/pages.js';
 import { findReadableTarget } from '../../arguments/readable-target.js';
-import { parseTarget, whoHelp } from '../../arguments/target.js';
+import { demandEncrypted, encryptedHelp, parseTarget, whoHelp } from '../../arguments/target.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { searchHitJson } from '../../json/chat-json.js';
 import { iso } from '../../json/iso-time.js';
@@ -30,6 +33,7 @@ const dayFilters = ['before', 'after', 'on'] as const;
 
 type SearchOptions = ListOptions & {
   readonly in?: string;
+  readonly encrypted?: boolean;
   readonly from?: string;
   readonly before?: string;
   readonly after?: string;
@@ -48,6 +52,7 @@ export function addSearchCommand(program: Command): void {
     .command('search')
     .argument('[words...]', 'words, \'"exact phrases"\', and filters such as from:ben')
     .option('--in <who>', `search only this conversation: ${whoHelp}`)
+    .option('--encrypted', `with --in: ${encryptedHelp}`)
     .option('--from <username>', "only messages from this person; use 'me' for your own", username)
     .option('--before <day>', 'only messages before this day, month or year, such as 2026-11', day)
     .option('--after <day>', 'only messages after this day, month or year', day)
@@ -76,14 +81,23 @@ You can also type filters in the query, such as:
   from:ben  in:#ops  before:2026-11-01  after:2026  on:2026-11-01  has:file
 
 Put a dash before a word, phrase or filter to exclude it. Inside a quoted
-phrase, "-", "*" and "OR" have no special meaning.`,
+phrase, "-", "*" and "OR" have no special meaning.
+
+Encrypted conversations are only searched if you name one. That search runs on
+this device.`,
     )
     .action(
       act<SearchOptions>(
-        async (session, words, options) => search(session, words.join(' '), options),
+        async (session, words, options) => search(session, words.join(' '), withDemand(options)),
         (words, options, reason) => nameIn(words.join(' '), options, reason),
       ),
     );
+}
+
+function withDemand({ encrypted, ...options }: SearchOptions): SearchOptions {
+  if (!encrypted) return options;
+  if (options.in === undefined) throw new CliError(exitStatus.usage, '--encrypted needs --in');
+  return { ...options, in: demandEncrypted(options.in) };
 }
 
 async function search(session: CliSession, typed: string, options: SearchOptions): Promise<void> {
@@ -95,11 +109,11 @@ async function search(session: CliSession, typed: string, options: SearchOptions
   const { client } = await session.loggedIn();
   // Scripts expect results that they can reply or react to.
   const isForPerson = process.stdout.isTTY && !session.options.json;
-  const request: SearchRequest = {
+  const request = await placeSearch(client, {
     ...(await placeOf(client, options.in, `${filters} ${text}`)),
     bestFirst: options.best,
     includeUnjoined: options.unjoined ?? (isForPerson && !options.joined),
-  };
+  });
   const calls = SearchClient.of(client);
   const missed = { isCut: false, before: 0 };
   const { items, nextPageToken } = await collect(partOf(options), async (page) => {
@@ -155,7 +169,7 @@ function hitRow({ message, excerpt, unjoinedGroup }: SearchHit, name: string): r
     unjoinedGroup ? terminalOr(`${name} (not joined)`, name) : name,
     String(message.seq),
     localTime(message.createTime),
-    `${sender}${urgencyNote(message)}: ${text.join('')}`,
+    `${sender}${urgencyNote(message)}${messageStateNote(message)}: ${text.join('')}`,
   ];
 }
 
@@ -186,7 +200,7 @@ async function placeOf(
 ): Promise<Pick<SearchRequest, 'query' | 'conversationId'>> {
   if (who === undefined) return { query };
   const { username } = parseTarget(who);
-  if (username !== undefined) return { query: `in:${username} ${query}` };
+  if (username !== undefined && !who.startsWith(encryptedPrefix)) return { query: `in:${username} ${query}` };
   return { query, conversationId: (await findReadableTarget(client, who)).target.conversationId };
 }
 

@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
 import { clientIdPattern } from '../../../client/rules/limits.js';
 import { seconds } from '../../arguments/duration.js';
-import { conversationOf, parseTarget, whoHelp } from '../../arguments/target.js';
+import { conversationOf, encryptedHelp, outboxTarget, whoHelp } from '../../arguments/target.js';
 import { countFrom1, wholeNumber } from '../../arguments/whole-number.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { messageJson } from '../../json/chat-json.js';
@@ -34,6 +34,7 @@ export function addMessageCommands(program: Command): void {
     .command('send')
     .argument('<who>', whoHelp)
     .argument('[text...]', 'the message; leave it out or use - to read standard input')
+    .option('--encrypted', encryptedHelp)
     .option('--file <path>', 'attach this file (use - for standard input); can be repeated', append)
     .option('--name <name>', 'the file name that recipients see, if you attach only one file')
     .option('--keep-details', 'keep image metadata, including where a photo was taken')
@@ -64,6 +65,7 @@ export function addMessageCommands(program: Command): void {
       `${examples(
         'holdfast send bob Are you there?',
         'holdfast send bob -- --this begins with dashes',
+        'holdfast send bob --encrypted The key is rotated.',
         'uptime | holdfast send bob',
         'holdfast send bob --file report.pdf This is the report.',
         'tar cz logs | holdfast send bob --file - --name logs.tar.gz',
@@ -109,7 +111,7 @@ Using the same "--id" again with different text is an error.`,
         const others = session.as === undefined ? await session.others(saved) : [];
         if (others.length > 0)
           session.output.note(`Sending as ${printable(saved.username)}. ${howToBe(others)}`);
-        const target = parseTarget(who);
+        const target = await outboxTarget(client, who);
         await confirmMentionOfAll(session, client, { target, text, yes });
         const files = await copyFiles(session, saved, options);
         const extras = { replyTo, files, threadSeq, alsoToGroup, title, ...(content && { content }) };

@@ -1,5 +1,6 @@
 import { Option } from 'commander';
 import type { Command } from 'commander';
+import { messageStateNote } from '../../../client-node/encryption-text.js';
 import type { ChatClient } from '../../../client/chat-client.js';
 import { ClientError } from '../../../client/client-error.js';
 import { printable } from '../../../client/display-text/printable.js';
@@ -213,7 +214,7 @@ function row({ thread, root }: ListedThread, group: string): readonly string[] {
     group,
     String(thread.seq),
     threadSummary(thread),
-    `${shortened(threadName(root), 60)}${urgencyNote(root)}`,
+    `${shortened(threadName(root), 60)}${urgencyNote(root)}${messageStateNote(root)}`,
   ];
 }
 

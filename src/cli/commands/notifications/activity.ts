@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { messageStateNote } from '../../../client-node/encryption-text.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { urgencyNote } from '../../../client/display-text/urgency-note.js';
 import { ActivityClient } from '../../../client/rpc/activity-client.js';
@@ -69,6 +70,9 @@ function activityRow(item: ActivityItem, name: string): readonly string[] {
   const { unread, message } = item;
   const kind = item.alerted ? 'alert' : item.kind;
   const sender = message.senderDeleted ? '(deleted account)' : message.sender;
-  const said = shortened(printable(`${sender}${urgencyNote(message)}: ${message.text}`), 100);
+  const said = shortened(
+    printable(`${sender}${urgencyNote(message)}${messageStateNote(message)}: ${message.text}`),
+    100,
+  );
   return [name, `${message.seq}`, localTime(message.createTime), unread ? `${kind}, unread` : kind, said];
 }

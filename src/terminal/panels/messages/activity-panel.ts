@@ -1,3 +1,4 @@
+import { messageStateNote } from '../../../client-node/encryption-text.js';
 import type { ChatClient } from '../../../client/chat-client.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { urgencyNote } from '../../../client/display-text/urgency-note.js';
@@ -27,7 +28,7 @@ export class ActivityPanel extends SearchPanel<ActivityItem> {
       const { conversationId, sender: username, senderId: accountId, senderDeleted, text } = message;
       const who = senderDeleted ? '(deleted account)' : people.nameOf({ accountId, username });
       return printable(
-        `${unread ? 'new' : '   '} ${(alerted ? 'alert' : kind).padEnd(7)}  ${titleOf(conversationId)}  ${who}${urgencyNote(message)}: ${text.replace(/\s+/g, ' ')}`,
+        `${unread ? 'new' : '   '} ${(alerted ? 'alert' : kind).padEnd(7)}  ${titleOf(conversationId)}  ${who}${urgencyNote(message)}${messageStateNote(message)}: ${text.replace(/\s+/g, ' ')}`,
       );
     };
     const matches = (item: ActivityItem, text: string): boolean => isFoundIn(textOf(item), text);

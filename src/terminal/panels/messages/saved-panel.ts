@@ -1,3 +1,4 @@
+import { messageStateNote } from '../../../client-node/encryption-text.js';
 import type { ChatClient } from '../../../client/chat-client.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { urgencyNote } from '../../../client/display-text/urgency-note.js';
@@ -34,7 +35,7 @@ export class SavedPanel extends SearchPanel<SavedMessage> {
       const { sender: username, senderId: accountId, senderDeleted, deleted, text } = message;
       const who = senderDeleted ? '(deleted account)' : people.nameOf({ accountId, username });
       const said = deleted ? '(deleted)' : text.replace(/\s+/g, ' ');
-      return printable(`${place}  ${who}${urgencyNote(message)}: ${said}`);
+      return printable(`${place}  ${who}${urgencyNote(message)}${messageStateNote(message)}: ${said}`);
     };
     const finds = (saved: SavedMessage, text: string) => isFoundIn(textOf(saved), text);
     const choose = (saved: SavedMessage) => {

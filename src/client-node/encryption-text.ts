@@ -1,0 +1,71 @@
+// What the command line and the terminal client say about encryption.
+import type { EncryptedMember } from '../client/encryption/encryption.js';
+import type { DeviceState } from '../client/encryption/own-identity.js';
+import type { Message } from '../client/types.js';
+import type { EncryptionState } from '../model/content/encryption.js';
+
+const messageStates: Readonly<Record<EncryptionState, string>> = {
+  confirmed: '',
+  unconfirmed: 'sender not confirmed: the key came from a backup, another member or an unknown device',
+  untrusted: 'sender not trusted: their keys have changed, or no member added them',
+  outdated: 'outdated: this device has seen a later edit',
+  locked: "can't decrypt: this device doesn't have your encryption keys",
+  pending: 'decrypting…',
+  missingKey: "can't decrypt: its key wasn't shared with you, or you've reset encryption since",
+  replayed: 'not shown: it is a copy of an earlier message',
+  invalid: "can't decrypt: it is damaged or was tampered with",
+  unavailable: "can't decrypt: something failed on this device",
+};
+
+/** Empty if there is nothing to warn of. */
+export function messageStateText({ encryption }: Pick<Message, 'encryption'>): string {
+  return encryption ? messageStates[encryption] : '';
+}
+
+/** A short form, for after the sender's name in a list. */
+export function messageStateNote(message: Pick<Message, 'encryption'> = {}): string {
+  const [short = ''] = messageStateText(message).split(':');
+  return short === '' ? '' : ` (${short})`;
+}
+
+export const deviceStateTexts: Readonly<Record<DeviceState, string>> = {
+  new: "You haven't set up encryption yet.",
+  locked: "This device doesn't have your encryption keys yet.",
+  replaced:
+    "Your encryption keys were reset somewhere else, so this device can't send. If you didn't reset them, report the other device as stolen.",
+  ready: 'This device can read and send encrypted messages.',
+};
+
+const standings: Readonly<Record<EncryptedMember['standing'], string>> = {
+  trusted: 'can read your messages',
+  unannounced: 'listed by the server, but no member added them',
+  changed: 'their keys have changed',
+  withoutKeys: 'has no encryption keys',
+  removed: "left or was removed, and can't read your messages",
+};
+
+export function standingText({ standing, isVerified, isRetired, needsDecision }: EncryptedMember): string {
+  const notes = [standings[standing]];
+  if (standing === 'trusted') notes.push(isVerified ? 'verified' : 'not verified');
+  else if (standing !== 'removed')
+    notes.push(needsDecision ? 'needs your decision' : 'you send without them');
+  if (isRetired) notes.push('these are old keys that may be stolen');
+  return notes.join('; ');
+}
+
+export const encryptionAdvice = {
+  recoveryKey:
+    "Save this recovery key in a safe place, such as a password manager. It won't be shown again. If you lose it and all your devices, no one can recover your encrypted messages.",
+  lastDevice:
+    "This is your only device with encryption keys. After signing out, you'll need your recovery key to read encrypted messages.",
+  confirm:
+    "Confirm only after checking with them outside Holdfast. They'll be able to read new messages, and the history if the channel shares it.",
+};
+
+/** `isLocked`: this device has no keys. */
+export function resetEffect(isLocked: boolean): string {
+  const history = isLocked
+    ? "This device has no keys, so you'll lose access to your earlier encrypted messages"
+    : 'Your earlier messages stay readable';
+  return `This replaces your encryption keys and recovery key. Your other devices will need approval again, and other people will be asked to accept your new keys. ${history}`;
+}

@@ -40,7 +40,11 @@ export const layers = {
     ['views'],
     ['.'],
   ],
-  'src/terminal/panels': [['messages', 'notifications', 'people'], ['account', 'groups'], ['.']],
+  'src/terminal/panels': [
+    ['encryption', 'messages', 'notifications', 'people'],
+    ['account', 'groups'],
+    ['.'],
+  ],
   'src/cli': [['errors'], ['arguments'], ['json', 'output'], ['session'], ['files'], ['commands'], ['.']],
   'src/cli/commands': [
     ['import'],

@@ -62,6 +62,11 @@ export const encryptionAdvice = {
     "Confirm only after checking with them outside Holdfast. They'll be able to read new messages, and the history if the channel shares it.",
 };
 
+/** `feature`: in the plural. */
+export function unavailableText(feature: string): string {
+  return `${feature} aren't available in end-to-end encrypted conversations.`;
+}
+
 /** `isLocked`: this device has no keys. */
 export function resetEffect(isLocked: boolean): string {
   const history = isLocked

@@ -1,6 +1,8 @@
 import type { ChatClient } from '../client/chat-client.js';
 import type { EncryptionHost } from '../client/encryption/device-store.js';
 import type { Encryption } from '../client/encryption/encryption.js';
+import type { NewChannel } from '../client/encryption/members.js';
+import type { Conversation } from '../client/types.js';
 import { EncryptedNames } from './encrypted-names.js';
 import { namesIn } from './private-file.js';
 import { accountPath } from './state-folder.js';
@@ -37,6 +39,15 @@ export async function encryptionOf(client: ChatClient): Promise<Encryption> {
   return (await import('../client/encryption/encryption.js')).Encryption.of(client);
 }
 
+/** Like `Encryption.createChannel`. From now on, the channel's names mean no other conversation on this device. */
+export async function createEncryptedChannel(client: ChatClient, request: NewChannel): Promise<Conversation> {
+  const { title, handle = '' } = request;
+  const created = await (await encryptionOf(client)).createChannel(request);
+  // The names in the response are only the server's word.
+  await EncryptedNames.of(client)?.adopt({ id: created.id, title, group: { handle } });
+  return created;
+}
+
 /** See `KeyFolder.clear`. Loads nothing if there are no keys. Throws StateError. */
 export async function clearKeys(
   stateFolder: string,
@@ -63,7 +74,7 @@ export async function isLastDevice(
   return approved.length > 0 && approved.every(({ isCurrent }) => isCurrent);
 }
 
-async function hasKeyFiles(stateFolder: string, accountId: string): Promise<boolean> {
+export async function hasKeyFiles(stateFolder: string, accountId: string): Promise<boolean> {
   return (await namesIn(accountPath(stateFolder, 'keys', accountId))).length > 0;
 }
 

@@ -63,9 +63,13 @@ it('people set up encryption, talk, and add devices, from the shell', async () =
 
   await succeeds(ann.run(['send', 'ben', '--encrypted', 'secret']));
   await succeeds(ann.run(['send', 'ben', 'plain']));
-  expect(await refusal(ann.run(['send', 'ben', 'two', 'words', '--encrypted']))).toContain('Nothing was sent');
+  expect(await refusal(ann.run(['send', 'ben', 'two', 'words', '--encrypted']))).toContain(
+    'Nothing was sent',
+  );
   expect([await textsIn(ben, 'encrypted:ann'), await textsIn(ben, 'ann')]).toEqual([['secret'], ['plain']]);
-  expect(await succeeds(ben.run(['conversations']))).toMatch(/^'?encrypted:ann.*\(encrypted\) +ann: secret$/m);
+  expect(await succeeds(ben.run(['conversations']))).toMatch(
+    /^'?encrypted:ann.*\(encrypted\) +ann: secret$/m,
+  );
 
   const laptopHome = await temporaryFolder();
   const laptop = new CommandLine(laptopHome, server.address);
@@ -75,7 +79,11 @@ it('people set up encryption, talk, and add devices, from the shell', async () =
   expect(locked.out).toContain("ann [can't decrypt: this device doesn't have your encryption keys]");
   expect(locked.err).toContain('3 messages could not be decrypted');
   await succeeds(laptop.run(['encryption', 'recover'], recoveryKey));
-  expect(await textsIn({ run: async (args) => laptop.run(args) }, '#breach')).toEqual(['The key is rotated', 'Good', 'Look']);
+  expect(await textsIn({ run: async (args) => laptop.run(args) }, '#breach')).toEqual([
+    'The key is rotated',
+    'Good',
+    'Look',
+  ]);
 
   const devices = objects(await succeeds(laptop.run(['--json', 'devices'])));
   const stolenId = String(devices.find(({ current }) => current)?.id);

@@ -49,6 +49,8 @@ export interface ConversationWorkspace {
 const groupHint: Hint = ['^G', 'details'];
 const threadHint: Hint = ['^G', 'thread'];
 
+/** Keys that don't work in an encrypted conversation. */
+const plainOnly = new Set(['^S', 'Alt-P']);
 const pagingKeys = new Set(['pageup', 'pagedown', 'end']);
 
 /** The keys of the open conversation: of its messages, and of the text below them. */
@@ -94,7 +96,9 @@ export class ConversationKeys {
     if (open.search.isOpen && this.workspace.navigation.focus === 'messages') return ConversationSearch.hints;
     const { actions, completion } = this.parts;
     const isText = this.workspace.navigation.focus === 'text';
-    const all = isText ? textHints : messagesHints;
+    const all = (isText ? textHints : messagesHints).filter(
+      ([key]) => !(open.isEncrypted && plainOnly.has(key)),
+    );
     const outside = open.group ? 'channel' : 'conversation';
     const wayOut: Hint = isText ? ['Alt-G', `also to ${outside}`] : ['Esc', outside];
     const own = open.thread ? [wayOut, threadHint] : open.group ? [groupHint] : [];

@@ -1,3 +1,5 @@
+import { unavailableText } from '../../client-node/encryption-text.js';
+import { isUnreadable } from '../../model/content/encryption.js';
 import { buttonChoices } from '../panels/messages/bot-panels.js';
 import { PollActions } from './poll-actions.js';
 import { TasksPanel, tasksOf } from '../panels/messages/tasks-panel.js';
@@ -25,6 +27,13 @@ import { FormPanel } from '../widgets/form-panel.js';
 import type { PanelOpener } from '../widgets/panel.js';
 import { MessageChanges } from './message-changes.js';
 import { askAboutRefusal } from './refusal-question.js';
+
+/** The actions that don't work in an encrypted conversation. */
+const plainOnly = new Map<MessageAction, string>([
+  ['forward', 'Forwarded messages'],
+  ['move', 'Moves between threads'],
+  ['report', 'Reports'],
+]);
 
 /** The actions on the selected message. */
 export class MessageActions {
@@ -54,7 +63,8 @@ export class MessageActions {
     if (waits) return messageHints('unsent');
     const message = open?.timeline.getSnapshot().messages.find(({ seq }) => String(seq) === selected);
     const isOwn = message?.senderId === this.parts.session.saved.accountId;
-    const except = new Set<MessageAction>();
+    const except = new Set<MessageAction>(open?.isEncrypted ? plainOnly.keys() : []);
+    if (isUnreadable(message?.encryption)) except.add('edit');
     if (!message || !this.isAuthor(message) || message.content?.type === 'call') except.add('edit');
     // Moderators pin in a group.
     if (open?.group && !rightsIn(open.group).moderate) except.add('pin');
@@ -88,7 +98,11 @@ export class MessageActions {
     }
     if (message) {
       const { content } = message;
-      if (action === 'delete') this.askDelete(message, open.group);
+      const excluded = open.isEncrypted ? plainOnly.get(action) : undefined;
+      if (excluded !== undefined) this.parts.say(unavailableText(excluded), 'bad');
+      else if (action === 'edit' && isUnreadable(message.encryption))
+        this.parts.say("This message can't be decrypted, so you can't edit it.", 'bad');
+      else if (action === 'delete') this.askDelete(message, open.group);
       else if (action === 'use' && open.isFolded(message)) open.unfold(message);
       else if (action === 'use' && content?.type === 'poll') this.polls.vote(open, message, content);
       else if (action === 'use' && content?.type === 'urgent') this.showUrgent(message, open.group);

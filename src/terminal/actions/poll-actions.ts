@@ -1,3 +1,4 @@
+import { unavailableText } from '../../client-node/encryption-text.js';
 import type { ChatSession } from '../../client/chat-session.js';
 import { printable } from '../../client/display-text/printable.js';
 import type { OutboxEntry } from '../../client/outbox/outbox-entry.js';
@@ -30,6 +31,10 @@ export class PollActions {
   /** `refused`: an unsent poll that the new one replaces. */
   create(open: OpenConversation, refused?: OutboxEntry): void {
     const { session, say } = this.parts;
+    if (open.isEncrypted) {
+      say(unavailableText('Polls'), 'bad');
+      return;
+    }
     if (open.closedBecause !== undefined) {
       say(`Can't create a poll: ${open.closedBecause}.`, 'bad');
       return;

@@ -1,3 +1,4 @@
+import { isEncrypted } from '../../model/content/encryption.js';
 import { codeColors } from '../render/code-colors.js';
 import type { ChatClient } from '../../client/chat-client.js';
 import { printable } from '../../client/display-text/printable.js';
@@ -322,10 +323,14 @@ export class OpenConversation {
     if (!purpose) {
       if (this.alsoToGroup) return `to ${this.title} and the channel`;
       const other = parts.drafts.otherOf(this.timeline.conversationId);
-      return `to ${this.title}${other ? ' ─ another device has a newer draft: Ctrl-T' : ''}`;
+      return `${this.isEncrypted ? 'encrypted, ' : ''}to ${this.title}${other ? ' ─ another device has a newer draft: Ctrl-T' : ''}`;
     }
     if (purpose.kind !== 'reply') return 'editing, Esc to cancel';
     return `reply to ${cut(quoteText(purpose.message, parts.model.people.nameOf), 40)}, Esc to cancel`;
+  }
+
+  get isEncrypted(): boolean {
+    return isEncrypted(this.names.conversationId);
   }
 
   /** What others do here now: who is writing, or whether the other person is there. */

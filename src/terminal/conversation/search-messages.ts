@@ -1,3 +1,4 @@
+import { placeSearch } from '../../client-node/place-search.js';
 import type { ChatClient } from '../../client/chat-client.js';
 import { ClientError } from '../../client/client-error.js';
 import { printableExcerpt } from '../../client/display-text/printable-excerpt.js';
@@ -30,7 +31,10 @@ export async function searchMessages(
 ): Promise<FoundMessages> {
   if (parseSearch(request.query).length === 0) return { items: [], nextPageToken: '', remark: '' };
   try {
-    const results = await SearchClient.of(client).messages(request, options);
+    const results = await SearchClient.of(client).messages(
+      await placeSearch(client, request, options),
+      options,
+    );
     const { hits: items, nextPageToken, isCut, missingBefore } = results;
     const remark = isCut
       ? 'The search timed out, so some results may be missing.'

@@ -1,3 +1,5 @@
+import { KeyPanels } from './encryption/key-panels.js';
+import { TrustPanels } from './encryption/trust-panels.js';
 import { showEphemeral } from './messages/bot-panels.js';
 import type { ChatModel } from '../../client/chat-model.js';
 import type { ChatSession } from '../../client/chat-session.js';
@@ -45,6 +47,7 @@ export class Panels {
   private readonly account: AccountPanels;
   private readonly groups: GroupPanels;
   private readonly personal: PersonalPanels;
+  readonly trust: TrustPanels;
   readonly drill: DrillNotice;
   readonly notices: NoticeLine;
   readonly health: HealthLine;
@@ -57,6 +60,7 @@ export class Panels {
     private readonly parts: PanelsDependencies,
   ) {
     this.account = new AccountPanels(navigation.panelOpener, { ...parts, people: navigation.people });
+    this.trust = new TrustPanels(navigation.panelOpener, parts.session);
     this.drill = new DrillNotice(parts.session.client, parts.model, parts.say);
     this.notices = new NoticeLine(parts.session.client, parts.model);
     this.health = new HealthLine(parts.session.client, parts.model);
@@ -64,6 +68,7 @@ export class Panels {
     this.threads = new ThreadPanels(navigation, parts);
     this.groups = new GroupPanels(navigation, {
       ...parts,
+      showTrust: async (id) => this.trust.showMembers(id),
       showThreads: (id) => this.threads.showOfGroup(id),
     });
     this.scheduled = new ScheduledPanels(navigation.panelOpener, parts);
@@ -101,6 +106,7 @@ export class Panels {
         { key: 's', label: 'settings', run: () => this.showAccount() },
         { key: 'h', label: 'quiet hours', run: () => this.showQuiet() },
         { key: 'd', label: 'devices', run: () => this.showSessions() },
+        { key: 'x', label: 'encryption', run: async () => this.showEncryption() },
         { key: 'c', label: 'cluster', run: () => this.showCluster() },
         { key: 'o', label: 'sign out', run: () => this.account.logOut() },
         { key: 'q', label: 'quit', run: () => this.parts.quit() },
@@ -218,6 +224,10 @@ export class Panels {
         newPassword: () => this.account.showPassword(),
       }),
     );
+  }
+
+  private async showEncryption(): Promise<void> {
+    await new KeyPanels(this.navigation.panelOpener, this.parts.session.client, this.parts.say).show();
   }
 
   showCluster(): void {

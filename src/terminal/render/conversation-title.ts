@@ -1,6 +1,7 @@
 import { printable } from '../../client/display-text/printable.js';
 import { parseGroupName } from '../../client/rules/conversation-names.js';
 import type { Conversation, GroupSummary, Target } from '../../client/types.js';
+import { isEncrypted, isEncryptedDirect } from '../../model/content/encryption.js';
 
 /** `#ops`, or `# Night shift` without a handle: the space excludes a handle, and the '#' a person of the same name. */
 export function groupTitle({ handle, title }: Pick<GroupSummary, 'handle' | 'title'>): string {
@@ -13,16 +14,26 @@ export type NameOfUser = (username: string) => string;
 const bare: NameOfUser = (username) => username;
 
 /** A conversation as the screen names it. */
-export function titleOf({ title, group }: Pick<Conversation, 'title' | 'group'>, nameOf = bare): string {
-  if (group) return groupTitle({ handle: group.handle, title });
-  return title === '' ? '(deleted account)' : printable(nameOf(title));
+export function titleOf(
+  { id, title, group }: Pick<Conversation, 'title' | 'group'> & { readonly id?: string },
+  nameOf = bare,
+): string {
+  if (isEncryptedDirect(id)) return marked(id, printable(title));
+  if (group) return marked(id, groupTitle({ handle: group.handle, title }));
+  return title === '' ? '(deleted account)' : marked(id, printable(nameOf(title)));
+}
+
+/** Only the ID earns a lock. Nobody gets one by putting it into a name. */
+function marked(id: string | undefined, name: string): string {
+  return (isEncrypted(id) ? '🔒 ' : '') + name.replace(/[🔏🔐🔒]/gu, '');
 }
 
 /** The same for a conversation that is not loaded. */
 export function titleOfTarget(
-  { username, group }: Pick<Target, 'username' | 'group'>,
+  { conversationId: id, username, group }: Partial<Pick<Target, 'conversationId' | 'username' | 'group'>>,
   nameOf = bare,
 ): string {
-  if (group !== undefined) return groupTitle({ handle: '', title: '', ...parseGroupName(group) });
-  return username === undefined ? '(deleted account)' : printable(nameOf(username));
+  if (group !== undefined) return marked(id, groupTitle({ handle: '', title: '', ...parseGroupName(group) }));
+  if (isEncrypted(id)) return marked(id, 'encrypted conversation');
+  return username === undefined ? '(deleted account)' : marked(id, printable(nameOf(username)));
 }

@@ -21,6 +21,7 @@ import { highlightMatches } from '../render/search-highlights.js';
 import { columnsOf, cutName, wrap } from '../render/text.js';
 import { eventsText } from './event-text.js';
 import {
+  encryptionRows,
   fileRows,
   mentionsOfUser,
   rowsAfter,
@@ -253,7 +254,15 @@ export class MessageBlocks {
       ...rows,
       ...marked(
         time,
-        [...before, ...content, ...buttons, ...urgentRows(message, width), ...after, ...answers],
+        [
+          ...before,
+          ...content,
+          ...encryptionRows(message, width),
+          ...buttons,
+          ...urgentRows(message, width),
+          ...after,
+          ...answers,
+        ],
         mark,
       ),
     ];

@@ -1,4 +1,4 @@
-import { messageStateNote } from '../../client-node/encryption-text.js';
+import { messageStateNote, messageStateText } from '../../client-node/encryption-text.js';
 import { urgencyNote } from '../../client/display-text/urgency-note.js';
 import { teamMentions } from '../../client/markup/team-mentions.js';
 import { plainReactions } from '../../client/rules/poll-changes.js';
@@ -108,6 +108,16 @@ export function rowsAfter(
   if (notes.length > 0) spans.push({ text: notes.join(', '), dim: true });
   // One row, however many there are.
   return [cutRow(spans, columns)];
+}
+
+/** Warns that an encrypted message is unreadable, or may not be what it seems. */
+export function encryptionRows(message: Message, columns: number): readonly Row[] {
+  const { encryption } = message;
+  const text = messageStateText(message) + (encryption === 'locked' ? ' (Ctrl-O, then x)' : '');
+  const isMild = encryption === 'pending' || encryption === 'unconfirmed';
+  return text === ''
+    ? []
+    : wrap(text, columns).map((line) => row(line, isMild ? { dim: true } : { tone: 'bad' }));
 }
 
 /** How a message of somebody else mentions a person: by their own name, by a team, with `@here` or with `@all`. */

@@ -17,6 +17,8 @@ import { Workspace } from './workspace.js';
 
 /** Milliseconds after which an interrupted upload counts as failed, and its message waits. */
 const patience = 5_000;
+/** Milliseconds after which messages are shown as still being decrypted. */
+const decryptionTimeout = 1_500;
 
 export type AppDependencies = {
   readonly logins: Logins;
@@ -138,6 +140,9 @@ export class App {
     const files = (own: ChatClient) => new PersistedFiles(grpcFiles(own), copies, patience);
     const sent = new SentFolder(logins.stateFolder, saved.accountId);
     const session = await ChatSession.open({ client, saved, storage, sent, files });
+    const onError = (error: unknown) =>
+      this.workspace?.say(`Encryption failed on this device: ${sentence(error)}`, 'bad');
+    logins.useEncryption(session.client, saved, { onError, timeout: decryptionTimeout });
     await copies.tidy(session.outbox.entries);
     if (this.closed) return;
     const workspace = new Workspace({
@@ -171,5 +176,6 @@ export class App {
       error && saved.rewind,
     );
     await workspace.close();
+    if (error) await this.parts.logins.forgetKeys(saved);
   }
 }

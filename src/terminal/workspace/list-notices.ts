@@ -12,6 +12,8 @@ import type { Look } from '../render/row.js';
 export type ListNoticesDependencies = {
   readonly client: ChatClient;
   readonly model: ChatModel;
+  /** Whether this device may have encryption keys. */
+  readonly hasKeys: () => Promise<boolean>;
   readonly say: (text: string, tone?: Look['tone']) => void;
 };
 
@@ -23,8 +25,11 @@ type ListNotice<T> = {
   readonly announce: (added: T, all: readonly T[]) => void;
 };
 
-/** Announces new devices, unsent scheduled messages, due reminders and replies from bots, until `stop` aborts. */
-export function startListNotices({ client, model, say }: ListNoticesDependencies, stop: AbortSignal): void {
+/** Announces new devices, requests for approval, unsent scheduled messages, due reminders and replies from bots, until `stop` aborts. */
+export function startListNotices(
+  { client, model, say, hasKeys }: ListNoticesDependencies,
+  stop: AbortSignal,
+): void {
   const follow = <T>({ load, changed, keyOf, announce }: ListNotice<T>): void => {
     let known = new Set<string>();
     const onItems = (items: readonly T[]) => {
@@ -41,6 +46,17 @@ export function startListNotices({ client, model, say }: ListNoticesDependencies
     changed: 'devicesChanged',
     keyOf: ({ id }) => id,
     announce: (session) => say(`New sign-in: ${describe(session)}. Not you? Ctrl-O, then d.`, 'bad'),
+  });
+  follow({
+    load: async (signal) => {
+      if (!(await hasKeys().catch(() => false))) return [];
+      const { EncryptionClient } = await import('../../client/encryption/encryption-client.js');
+      const { devices } = await EncryptionClient.of(client).overview({ signal });
+      return devices.filter(({ requestTime, isCurrent }) => requestTime && !isCurrent);
+    },
+    changed: 'encryptionChanged',
+    keyOf: ({ deviceId, requestTime }) => `${deviceId} ${requestTime}`,
+    announce: () => say('A new device is asking for your encryption keys. Press Ctrl-O, then x.'),
   });
   follow({
     load: async (signal) =>

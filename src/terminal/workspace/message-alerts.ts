@@ -4,6 +4,7 @@ import { Notifier } from '../../client/notifications/notifier.js';
 import { groupName } from '../../client/rules/conversation-names.js';
 import { serverClock } from '../../client/transport/server-clock.js';
 import type { Message } from '../../client/types.js';
+import { encryptedPlaceholder, isEncrypted } from '../../model/content/encryption.js';
 
 /** Runs the person's command for a message. `group`: the name of its group. Returns what went wrong, if anything did. */
 export type MessageRunner = (message: Message, group: string | undefined) => Promise<string | undefined>;
@@ -67,9 +68,16 @@ export class MessageAlerts {
       if (!told) continue;
       const name = group && groupName({ title, handle: group.handle });
       this.running = this.running.then(async () => {
-        const problem = await run(told, name);
+        const problem = await run(withoutSecrets(told), name);
         if (problem !== undefined) onProblem(problem);
       });
     }
   }
+}
+
+/** The command usually shows a notification, which the system may store or show on a locked screen. */
+function withoutSecrets(message: Message): Message {
+  if (!isEncrypted(message.conversationId)) return message;
+  const { files: _files, withoutText: _withoutText, ...envelope } = message;
+  return { ...envelope, text: encryptedPlaceholder };
 }

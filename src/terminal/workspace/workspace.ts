@@ -1,3 +1,5 @@
+import { hasKeyFiles } from '../../client-node/node-encryption.js';
+import type { OutboxEntry } from '../../client/outbox/outbox-entry.js';
 import { InteractionClient } from '../../client/rpc/interaction-client.js';
 import { DraftFolder } from '../../client-node/draft-folder.js';
 import { teamNotes } from '../../client-node/team-notes.js';
@@ -152,7 +154,12 @@ export class Workspace {
     this.parts.session.outbox.on((event) => this.onOutbox(event));
     void this.drafts.start();
     const say = (text: string, tone?: Look['tone']) => this.say(text, tone);
-    startListNotices({ client: this.parts.session.client, model: this.data.model, say }, this.stop.signal);
+    const hasKeys = async () =>
+      hasKeyFiles(this.parts.logins.stateFolder, this.parts.session.saved.accountId);
+    startListNotices(
+      { client: this.parts.session.client, model: this.data.model, say, hasKeys },
+      this.stop.signal,
+    );
     this.panels.drill.start({ ring: this.parts.ring, isPaged: () => this.urgent.hasPending });
     this.urgent.start();
     this.panels.notices.start(() => this.parts.redraw());
@@ -297,6 +304,7 @@ export class Workspace {
     if (event.type === 'stored' && event.message.content?.type === 'urgent')
       void this.urgent.tellUnreachable(event.message);
     else if (event.type === 'stored' && event.message.teams) void this.tellUnreached(event.message);
+    if (event.type === 'refused') this.explainRefusal(event.entry);
     if (event.type !== 'changeStored' && event.type !== 'changeRefused') return;
     const { change } = event.changeEntry;
     if (event.type === 'changeRefused') {
@@ -306,6 +314,18 @@ export class Workspace {
       this.say(`A change wasn't saved. See ${where}.`, 'bad');
     } else if (change.kind === 'delete')
       this.say(change.forEveryone ? 'Deleted for everyone.' : 'Deleted for you.');
+  }
+
+  private explainRefusal({ target: { conversationId }, problem }: OutboxEntry): void {
+    if (conversationId === undefined) return;
+    if (problem?.reason === 'ENCRYPTION_NOT_SET_UP' || problem?.reason === 'ENCRYPTION_DEVICE_UNAPPROVED')
+      this.say('Not sent: this device has no encryption keys. Press Ctrl-O, then x.', 'bad');
+    if (problem?.reason !== 'ENCRYPTION_CONFIRMATION_NEEDED') return;
+    if (this.shownId === conversationId && !this.navigation.panel)
+      this.panels.trust
+        .showMembers(conversationId)
+        .catch((error: unknown) => this.say(sentence(error), 'bad'));
+    else this.say('An encrypted message was not sent. In its conversation, press Ctrl-G, then x.', 'bad');
   }
 
   private onSearchKey(key: Key): boolean {

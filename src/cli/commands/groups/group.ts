@@ -1,11 +1,8 @@
 import { Option } from 'commander';
 import type { Command } from 'commander';
-import { EncryptedNames } from '../../../client-node/encrypted-names.js';
-import { encryptionOf } from '../../../client-node/node-encryption.js';
-import type { ChatClient } from '../../../client/chat-client.js';
+import { createEncryptedChannel } from '../../../client-node/node-encryption.js';
 import { membersText, roleTexts } from '../../../client/display-text/people-text.js';
 import { printable } from '../../../client/display-text/printable.js';
-import type { NewChannel } from '../../../client/encryption/members.js';
 import { wildcard } from '../../../client/input/wildcard.js';
 import { listOwnGroups, namedAlike } from '../../../client/lookup/find-group.js';
 import { TeamClient } from '../../../client/rpc/team-client.js';
@@ -108,7 +105,7 @@ export function addGroupCommands(program: Command): void {
         };
         const previewByDefault = options.open === true && options.preview === undefined;
         const creating = options.encrypted
-          ? createEncrypted(client, request)
+          ? createEncryptedChannel(client, request)
           : client.groups.create({ ...request, ...(previewByDefault && { preview: true }) });
         const created = await creating
           .catch(async (error: unknown) => {
@@ -300,17 +297,6 @@ who hide them elsewhere. To remove the handle, use "--handle ''".`,
         session.output.print(terminalOr(`Deleted ${name}.`, `${name} is deleted.`), { deleted: found.id });
       }),
     );
-}
-
-async function createEncrypted(client: ChatClient, request: NewChannel): Promise<Conversation> {
-  const created = await (await encryptionOf(client)).createChannel(request);
-  // The names in the response are only the server's word.
-  await EncryptedNames.of(client)?.adopt({
-    id: created.id,
-    title: request.title,
-    group: { handle: request.handle ?? '' },
-  });
-  return created;
 }
 
 /** The words after the title are taken for usernames. */

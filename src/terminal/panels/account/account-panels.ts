@@ -1,3 +1,5 @@
+import { encryptionAdvice } from '../../../client-node/encryption-text.js';
+import { isLastDevice } from '../../../client-node/node-encryption.js';
 import { logOut } from '../../../client/login/log-out.js';
 import type { ChatSession } from '../../../client/chat-session.js';
 import { printable } from '../../../client/display-text/printable.js';
@@ -42,10 +44,18 @@ export class AccountPanels {
 
   async logOut(): Promise<void> {
     const { session, logins } = this.parts;
-    await this.parts.leave(async () => {
-      await logOut(session.client);
-      await logins.forget(session.saved);
-    });
+    const run = async () =>
+      this.parts.leave(async () => {
+        await logOut(session.client);
+        await logins.forget(session.saved);
+      });
+    if (!(await isLastDevice(session.client, logins.stateFolder, session.saved.accountId))) return run();
+    this.host.show(
+      new ChoicePanel(this.host, 'Sign out?', encryptionAdvice.lastDevice, [
+        { key: 'n', label: 'cancel', run: () => this.host.back() },
+        { key: 'y', label: 'yes, sign out', run },
+      ]),
+    );
   }
 
   private showBlocked(): void {

@@ -1,6 +1,7 @@
 import type { ChatClient } from '../../../client/chat-client.js';
 import type { People } from '../../../client/people.js';
 import type { Conversation, Group } from '../../../client/types.js';
+import { isEncrypted } from '../../../model/content/encryption.js';
 import type { Look } from '../../render/row.js';
 import { ChoicePanel } from '../../widgets/choice-panel.js';
 import type { PanelOpener } from '../../widgets/panel.js';
@@ -16,13 +17,13 @@ export type GroupPanelDependencies = {
   readonly say: (text: string, tone?: Look['tone']) => void;
 };
 
-/** Asks what newcomers may read, unless the group shows them everything. */
+/** Asks what newcomers may read, unless the group shows them everything or has fixed that for good. */
 export function askHistory(
   host: PanelOpener,
-  { group }: GroupConversation,
+  { id, group }: GroupConversation,
   go: (allHistory: boolean) => void,
 ): void {
-  if (group.history === 'all') {
+  if (group.history === 'all' || isEncrypted(id)) {
     go(false);
     return;
   }

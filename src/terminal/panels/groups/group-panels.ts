@@ -1,3 +1,4 @@
+import { encryptionOf } from '../../../client-node/node-encryption.js';
 import type { ChatModel } from '../../../client/chat-model.js';
 import type { ChatSession } from '../../../client/chat-session.js';
 import { printable } from '../../../client/display-text/printable.js';
@@ -5,7 +6,8 @@ import { retentionText } from '../../../client/display-text/retention-text.js';
 import { TeamClient } from '../../../client/rpc/team-client.js';
 import { personIn } from '../../../client/rules/conversation-names.js';
 import { rightsIn } from '../../../client/rules/group-rights.js';
-import type { Conversation } from '../../../client/types.js';
+import type { Conversation, Group } from '../../../client/types.js';
+import { isEncrypted, isEncryptedDirect } from '../../../model/content/encryption.js';
 import type { Key } from '../../input/key-parser.js';
 import type { Navigation } from '../../navigation/navigation.js';
 import { titleOf } from '../../render/conversation-title.js';
@@ -39,6 +41,7 @@ export class GroupPanels {
     private readonly parts: {
       readonly session: ChatSession;
       readonly showThreads: (conversationId: string) => void;
+      readonly showTrust: (conversationId: string) => Promise<void>;
       readonly model: Pick<ChatModel, 'quiet'>;
       readonly say: (text: string, tone?: Look['tone']) => void;
       readonly onKey: (key: Key) => void;
@@ -58,6 +61,7 @@ export class GroupPanels {
       new ChoicePanel(host, 'Channels', '', [
         { key: 'f', label: 'browse public channels, or use an invite link', run: () => this.showOpen() },
         { key: 'n', label: 'new channel', run: () => this.showNew('') },
+        { key: 'x', label: 'new encrypted channel', run: () => this.askEncryptedHistory() },
       ]),
     );
   }
@@ -88,15 +92,16 @@ export class GroupPanels {
     const { people } = this.navigation;
     const { group } = conversation;
     const choices = group ? this.ofGroup({ ...conversation, group }) : this.ofPerson(conversation);
-    const text = group
-      ? [
-          `${printable(conversation.title)} · your role: ${group.role}`,
-          group.topic,
-          group.retentionDays ? `Messages are deleted after ${retentionText(group)}.` : '',
-        ]
-          .filter(Boolean)
-          .join('\n')
-      : '';
+    const text =
+      group && !isEncryptedDirect(conversation.id)
+        ? [
+            `${printable(conversation.title)} · your role: ${group.role}`,
+            group.topic,
+            group.retentionDays ? `Messages are deleted after ${retentionText(group)}.` : '',
+          ]
+            .filter(Boolean)
+            .join('\n')
+        : '';
     this.host.show(
       new ChoicePanel(
         this.host,
@@ -135,6 +140,12 @@ export class GroupPanels {
               run: () => this.showNew(person),
             },
             {
+              key: 'x',
+              label: 'encrypted direct message',
+              run: async () =>
+                this.navigation.openTold(await (await encryptionOf(client)).openDirect(person)),
+            },
+            {
               key: 'b',
               label: isBlocked ? 'unblock' : 'block',
               run: () => (isBlocked ? letIn(person) : askBlock(this.host, parts, person)),
@@ -165,10 +176,20 @@ export class GroupPanels {
     const banned = { key: 'b', label: 'banned people', run: () => this.showBanned(parts) };
     const leave = { key: 'l', label: 'leave channel', run: () => this.askLeave(parts) };
     const remove = { key: 'd', label: 'delete channel', run: () => this.askDelete(parts) };
+    const { id } = conversation;
+    const threads = { key: 't', label: 'threads', run: () => this.parts.showThreads(id) };
+    const trust = {
+      key: 'x',
+      label: 'encryption: who can read your messages',
+      run: async () => this.parts.showTrust(id),
+    };
+    if (isEncryptedDirect(id)) return [trust, threads, tell];
     return [
       members,
-      ...(rights.add ? [add, invite] : []),
-      { key: 't', label: 'threads', run: () => this.parts.showThreads(conversation.id) },
+      ...(isEncrypted(id) ? [trust] : []),
+      ...(rights.add ? [add] : []),
+      ...(rights.add && !isEncrypted(id) ? [invite] : []),
+      threads,
       tell,
       ...(rights.moderate ? [set, banned] : []),
       // The last member can only delete the group.
@@ -190,10 +211,27 @@ export class GroupPanels {
     );
   }
 
-  private showNew(people: string): void {
+  private askEncryptedHistory(): void {
+    const { panelOpener: host } = this.navigation;
+    host.show(
+      new ChoicePanel(
+        host,
+        'Which messages can new members see?',
+        "In an encrypted channel, this can't be changed later.",
+        [
+          { key: 'n', label: 'only new messages', run: () => this.showNew('', 'sinceJoining') },
+          { key: 'e', label: 'all messages', run: () => this.showNew('', 'all') },
+        ],
+      ),
+    );
+  }
+
+  private showNew(people: string, encryptedHistory?: Group['history']): void {
     const { client } = this.parts.session;
     const onCreated = (group: Conversation) => this.navigation.openTold(group);
-    this.navigation.showPanel(new NewGroupPanel(this.navigation.panelOpener, { client, people, onCreated }));
+    this.navigation.showPanel(
+      new NewGroupPanel(this.navigation.panelOpener, { client, people, encryptedHistory, onCreated }),
+    );
   }
 
   private showNotifications(conversation: Conversation): void {

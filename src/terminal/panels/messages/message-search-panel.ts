@@ -1,3 +1,4 @@
+import { messageStateNote } from '../../../client-node/encryption-text.js';
 import type { ChatClient } from '../../../client/chat-client.js';
 import { titledExcerpt } from '../../../client/display-text/files-text.js';
 import { printableExcerpt } from '../../../client/display-text/printable-excerpt.js';
@@ -65,7 +66,7 @@ export class MessageSearchPanel extends SearchPanel<SearchHit> {
       rowsOf: ({ message, excerpt, unjoinedGroup }, columns) => {
         const { sender: username, senderId: accountId, senderDeleted } = message;
         const who = senderDeleted ? '(deleted account)' : people.nameOf({ accountId, username });
-        const urgency = urgencyNote(message);
+        const urgency = urgencyNote(message) + messageStateNote(message);
         const place = unjoinedGroup
           ? `#${unjoinedGroup.handle} (not joined)`
           : titles.of(message.conversationId);

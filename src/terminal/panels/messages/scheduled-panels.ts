@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { unavailableText } from '../../../client-node/encryption-text.js';
 import type { ChatModel } from '../../../client/chat-model.js';
 import type { ChatSession } from '../../../client/chat-session.js';
 import { ClientError } from '../../../client/client-error.js';
@@ -39,6 +40,7 @@ export class ScheduledPanels {
     const { editor, draft, closedBecause } = open;
     const { say } = this.parts;
     if (editor.text.trim() === '') this.showList();
+    else if (open.isEncrypted) say(unavailableText('Scheduled messages'), 'bad');
     else if (draft.purpose && draft.purpose.kind !== 'reply') say("Edits can't be scheduled.", 'bad');
     else if (closedBecause === undefined) askBeforeMentioningAll(this.host, open, () => this.askTime(open));
     else say(`Not scheduled: ${closedBecause}.`, 'bad');

@@ -549,6 +549,10 @@ it('every command prints one object a line with --json, and nothing else', async
   walked.add('recover');
   // buttons.test.ts has their objects.
   walked.add('press').add('ephemeral');
+  // encryption.test.ts runs them.
+  for (const verb of ['setup', 'status', 'recover', 'request', 'approve', 'new-recovery-key', 'stolen', 'reset'])
+    walked.add(`encryption ${verb}`);
+  for (const verb of ['verify', 'accept', 'members', 'confirm', 'exclude', 'forget']) walked.add(`encryption ${verb}`);
   // on-call.test.ts has their objects.
   for (const verb of [
     'create',

@@ -4,7 +4,6 @@ import { createHash } from 'node:crypto';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Code } from '@connectrpc/connect';
-import type * as api from '../api/holdfast/v1/conversation_pb.js';
 import { ClientError } from '../client/client-error.js';
 import { foldCase, parseGroupName } from '../client/rules/conversation-names.js';
 import type { NameGuard } from '../client/transport/encryption-gate.js';
@@ -56,8 +55,8 @@ export class EncryptedNames implements NameGuard {
 
   async note(response: object, requestedId?: string): Promise<void> {
     const { conversation, conversations = [] } = response as {
-      readonly conversation?: api.Conversation;
-      readonly conversations?: readonly api.Conversation[];
+      readonly conversation?: Named;
+      readonly conversations?: readonly Named[];
     };
     if (conversation && isEncrypted(requestedId) && conversation.id !== requestedId) {
       const message = 'The server returned a different conversation. Nothing was sent. Contact its operator.';

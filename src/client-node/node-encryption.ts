@@ -43,8 +43,10 @@ export async function encryptionOf(client: ChatClient): Promise<Encryption> {
 export async function createEncryptedChannel(client: ChatClient, request: NewChannel): Promise<Conversation> {
   const { title, handle = '' } = request;
   const created = await (await encryptionOf(client)).createChannel(request);
-  // The names in the response are only the server's word.
-  await EncryptedNames.of(client)?.adopt({ id: created.id, title, group: { handle } });
+  const names = EncryptedNames.of(client);
+  // The server may have changed the names. Only the typed ones replace earlier meanings.
+  await names?.adopt({ id: created.id, title, group: { handle } });
+  await names?.note({ conversation: created });
   return created;
 }
 

@@ -99,6 +99,10 @@ it('people set up encryption, talk, and add devices, from the shell', async () =
   expect(await refusal(ann.run([...confirm, '--key', 'another']))).toContain('KEY_DIFFERS');
   await succeeds(ann.run([...confirm, '--key', String(member?.key)]));
   await succeeds(ann.run(['send', '#breach', 'Welcome back']));
+  const verify = ['encryption', 'verify', 'ben', '--safety-number'];
+  expect(await refusal(ann.run([...verify, '12345']))).toContain('SAFETY_NUMBER_WRONG');
+  const number = await succeeds(ben.run(['encryption', 'verify', 'ann']));
+  expect(await succeeds(ann.run([...verify, number]))).toBe('Verified ben.\n');
 
   await succeeds(laptop.run(['login', 'ben'], password));
   const request = laptop.spawn(process.execPath, [program, 'encryption', 'request']);
@@ -110,6 +114,19 @@ it('people set up encryption, talk, and add devices, from the shell', async () =
   approve.type('y\n');
   await Promise.all([succeeds(request.ended()), succeeds(approve.ended())]);
   expect(await succeeds(laptop.run(['read', '#breach']))).toContain('Welcome back');
+
+  expect(await succeeds(ann.run(['encryption', 'new-recovery-key', '--yes']))).toHaveLength(
+    recoveryKey.length,
+  );
+  await succeeds(ann.run(['encryption', 'reset', '--yes']));
+  expect(await succeeds(ben.run(['encryption', 'exclude', '#breach', 'ann']))).toContain(
+    'you send without them',
+  );
+  const { key } = JSON.parse(await refusal(ben.run(['--json', 'encryption', 'accept', 'ann']))) as {
+    key: string;
+  };
+  await succeeds(ben.run(['encryption', 'accept', 'ann', '--key', key]));
+  expect(await succeeds(ben.run(['encryption', 'members', '#breach']))).toContain('can read your messages');
 
   expect((await laptop.run(['logout'])).err).toBe('');
   await expect(readFile(secrets)).rejects.toThrow('ENOENT');

@@ -380,6 +380,8 @@ it('every command prints one object a line with --json, and nothing else', async
   await walkHere('admin drill schedule', ['--every', '4w', ...here], ['schedule']);
   await walkHere('admin drill list', here, ['drills']);
   await walkHere('admin drill report', here, ['id', 'create_time', 'people']);
+  expect(await walkHere('admin encryption', here, ['allowed'])).toEqual([{ allowed: true }]);
+  expect(await walkHere('admin encryption', ['forbid', ...here], ['allowed'])).toEqual([{ allowed: false }]);
   await walkHere('admin paging', here, ['settings', 'providers']);
   await run('rotate-secrets', [], ['replaced', 'remaining']);
   await run('log-level', ['info'], ['log_level']);
@@ -550,9 +552,19 @@ it('every command prints one object a line with --json, and nothing else', async
   // buttons.test.ts has their objects.
   walked.add('press').add('ephemeral');
   // encryption.test.ts runs them.
-  for (const verb of ['setup', 'status', 'recover', 'request', 'approve', 'new-recovery-key', 'stolen', 'reset'])
+  for (const verb of [
+    'setup',
+    'status',
+    'recover',
+    'request',
+    'approve',
+    'new-recovery-key',
+    'stolen',
+    'reset',
+  ])
     walked.add(`encryption ${verb}`);
-  for (const verb of ['verify', 'accept', 'members', 'confirm', 'exclude', 'forget']) walked.add(`encryption ${verb}`);
+  for (const verb of ['verify', 'accept', 'members', 'confirm', 'exclude', 'forget'])
+    walked.add(`encryption ${verb}`);
   // on-call.test.ts has their objects.
   for (const verb of [
     'create',

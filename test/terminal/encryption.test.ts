@@ -27,8 +27,8 @@ it('sets up encryption, writes in an encrypted channel, decides about changed ke
   const { id } = await ben.client.getConversation({ handle: 'breach' });
   await expect.poll(async () => ben.read(id), { timeout: 20_000 }).toEqual(['The key is rotated']);
 
-  await ben.encryption.reset();
-  await ben.say(id, 'It was me');
+  ben.recoveryKey = await ben.encryption.reset();
+  await (await ben.recoverElsewhere()).say(id, 'It was me');
   await screen.answer(['sender not trusted', 'Held back'], ['Held back', '\r']);
   await screen.answer(['ben: their keys have changed', '1'], ['send without ben', 'v']);
   await screen.shows((await ben.encryption.person('ann')).safetyNumber.slice(0, 23));

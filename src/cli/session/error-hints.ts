@@ -20,7 +20,6 @@ const encryptionHints: Readonly<Record<string, string>> = {
   ENCRYPTION_NOT_SET_UP: 'Run "encryption setup".',
   ENCRYPTION_ALREADY_SET_UP: 'Run "encryption status" to see whether this device has your keys.',
   ENCRYPTION_DEVICE_UNAPPROVED: 'Run "encryption request" or "encryption recover".',
-  ENCRYPTION_KEYS_MISSING: 'They can run "encryption setup".',
   ENCRYPTION_IDENTITY_CHANGED: 'Run "encryption verify NAME" or "encryption accept NAME".',
   ENCRYPTION_IDENTITY_RETIRED: 'Run "encryption reset".',
   ENCRYPTION_FORBIDDEN: 'An admin can run "admin encryption allow".',

@@ -21,7 +21,7 @@ export async function findGroup(
   options: RequestOptions = {},
 ): Promise<Conversation> {
   const found = await resolve(client, name, options);
-  await client.extend?.(({ encryption }) => encryption.names)?.check(name, found.id);
+  await client.extend?.(async ({ encryption }) => encryption.names?.check(name, found.id));
   return found;
 }
 

@@ -299,6 +299,11 @@ export class AdminClient extends ServiceClient<Requester> {
     return decodeSetup(await this.repeat(rpc.getServiceSetup, {}, options));
   }
 
+  /** Unlike `EncryptionClient.overview`, this needs no session of a person. */
+  async allowsEncryption(options: RequestOptions = {}): Promise<boolean> {
+    return (await this.repeat(rpc.getServiceSetup, {}, options)).allowsEncryption;
+  }
+
   async updateSetup(
     { name, defaultLayout, defaultGroups, completeStep, finishGuide }: SetupChange,
     options: RequestOptions = {},

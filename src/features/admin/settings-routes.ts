@@ -89,7 +89,8 @@ export const adminSettingsRoutes: Routes<Services> = [
   ),
 
   unary(method.getServiceSetup, 'read', admin, async (call, _, actor) => {
-    return { setup: encodeServiceSetup(await call.chat.setup.get(actor)) };
+    const setup = encodeServiceSetup(await call.chat.setup.get(actor));
+    return { setup, allowsEncryption: await call.chat.setup.allowsEncryption() };
   }),
 
   unary(method.updateServiceSetup, 'change', admin, async (call, request, actor) => {

@@ -13,6 +13,7 @@ import type { TypedName as Mention } from '../../client/input/typed-name.js';
 import type { People } from '../../client/people.js';
 import type { TeamClient } from '../../client/rpc/team-client.js';
 import type { GroupSummary } from '../../client/types.js';
+import { encryptionLimits } from '../../model/content/encryption.js';
 import type { Hint } from '../input/shortcut.js';
 import { sentence } from '../widgets/form.js';
 import type { OpenConversation } from './open-conversation.js';
@@ -134,7 +135,7 @@ export class MentionCompletion {
     const { signal } = this.asked;
     try {
       const names = await (sign === '#'
-        ? this.groups(query, signal)
+        ? this.groups(open, query, signal)
         : sign === '/'
           ? this.commands(open, query, signal)
           : this.members(open, query, signal));
@@ -174,7 +175,11 @@ export class MentionCompletion {
     if (conversationId === undefined || !open.mayBeGroup) return [];
     // Members can be completed without them.
     const teams = this.parts.teams.list({ signal }).catch(() => []);
-    const asked = client.groups.listMembers(memberRequest(conversationId, query), { signal });
+    // No part of an encrypted text goes to a server, so all members are loaded.
+    const request = open.isEncrypted
+      ? { conversationId, pageSize: encryptionLimits.members }
+      : memberRequest(conversationId, query);
+    const asked = client.groups.listMembers(request, { signal });
     const { items: found } = await people.with(asked, ({ accountId }) => [accountId]);
     const { messages } = open.timeline.getSnapshot();
     const names = suggestedMembers(query, { messages, found, me, people });
@@ -183,9 +188,15 @@ export class MentionCompletion {
   }
 
   /** The person's own ones first. */
-  private async groups(query: string, signal: AbortSignal): Promise<readonly string[]> {
+  private async groups(
+    open: OpenConversation,
+    query: string,
+    signal: AbortSignal,
+  ): Promise<readonly string[]> {
     const { client, ownGroups } = this.parts;
-    const { items } = await client.groups.list(groupRequest(query), { signal });
+    const { items } = open.isEncrypted
+      ? { items: [] }
+      : await client.groups.list(groupRequest(query), { signal });
     return suggestedGroups(query, [...ownGroups(), ...items]).map(({ handle }) => handle);
   }
 

@@ -12,11 +12,10 @@ export function addEncryptionPolicyCommand(admin: Command): void {
   )
     .addArgument(new Argument('[policy]', 'the new setting').choices(['allow', 'forbid']))
     .action(
-      administrate(async ({ client, session }, [policy]) => {
+      administrate(async ({ admin: calls, client, session }, [policy]) => {
         const { EncryptionClient } = await import('../../../client/encryption/encryption-client.js');
-        const calls = EncryptionClient.of(client);
-        if (policy !== undefined) await calls.allow(policy === 'allow');
-        const allowed = policy === undefined ? (await calls.overview()).isAllowed : policy === 'allow';
+        if (policy !== undefined) await EncryptionClient.of(client).allow(policy === 'allow');
+        const allowed = await calls.allowsEncryption();
         const line = allowed
           ? "End-to-end encryption is allowed. Admins, exports and legal holds can't read encrypted conversations."
           : 'End-to-end encryption is forbidden. Existing encrypted conversations keep working.';

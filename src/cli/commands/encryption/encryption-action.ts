@@ -20,10 +20,10 @@ export function commandsOf(parent: Command) {
       .addHelpText('after', examples(...lines.map((line) => `holdfast encryption ${line}`)));
 }
 
+type KeyAction<Options> = (user: EncryptionUser, args: readonly string[], options: Options) => Promise<void>;
+
 /** Like `act`, for a command that needs the keys. */
-export function withKeys<Options extends object>(
-  action: (user: EncryptionUser, args: readonly string[], options: Options) => Promise<void>,
-) {
+export function withKeys<Options extends object>(action: KeyAction<Options>) {
   return act<Options>(async (session, args, options) => {
     const { client } = await session.loggedIn();
     await action({ session, client, encryption: await encryptionOf(client) }, args, options);

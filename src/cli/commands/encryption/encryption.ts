@@ -103,7 +103,7 @@ function printRecoveryKey({ output }: CliSession, key: string): void {
 }
 
 async function printStatus({ session: { output }, client, encryption }: EncryptionUser): Promise<void> {
-  const [{ state, isAllowed, devices }, sessions] = await Promise.all([
+  const [{ state, isAllowed, lacksRecoveryKey, devices }, sessions] = await Promise.all([
     encryption.status(),
     client.listSessions(),
   ]);
@@ -117,8 +117,14 @@ async function printStatus({ session: { output }, client, encryption }: Encrypti
     one.approved ? 'has your keys' : one.waiting ? 'waiting for approval' : 'no keys',
   ]);
   const lines = [deviceStateTexts[state], ...(state === 'new' ? [] : ['', table(rows)])];
-  output.print(lines.join('\n'), { state, allowed: isAllowed, devices: listed });
+  output.print(lines.join('\n'), {
+    state,
+    allowed: isAllowed,
+    lacks_recovery_key: lacksRecoveryKey,
+    devices: listed,
+  });
   const next = (words: string) => output.commandLine(`encryption ${words}`);
+  if (lacksRecoveryKey) output.note(`${encryptionAdvice.unseenKey} Run: ${next('new-recovery-key')}`);
   if (!isAllowed)
     output.note("Your workspace's admins don't allow new setups or new encrypted conversations.");
   else if (state === 'new') output.note(`To set it up: ${next('setup')}`);

@@ -13,6 +13,7 @@ import {
   online,
 } from '../../../client/rules/text-validation.js';
 import type { Conversation, Message, OutboxTarget } from '../../../client/types.js';
+import { isEncrypted } from '../../../model/content/encryption.js';
 import { shellWord } from '../../../platform/text/shell-word.js';
 import { formatTarget } from '../../arguments/target.js';
 import { confirm } from '../../session/confirmation.js';
@@ -104,7 +105,11 @@ export async function tellUnmentioned(
       !isReached(name),
   );
   for (const name of missed.slice(0, checkedNames)) {
-    session.output.note(await explanation(session, client, target.group, name));
+    // Looking the name up would show the server a word of an encrypted text.
+    const note = isEncrypted(message.conversationId)
+      ? nobodyNamed(name)
+      : await explanation(session, client, target.group, name);
+    session.output.note(note);
   }
 }
 
@@ -120,8 +125,12 @@ async function explanation(
     return `${username} is not in ${printable(group)} and was not notified. To add ${username}: ${add}`;
   } catch (error) {
     if (!(error instanceof ClientError)) throw error;
-    return `@${name} did not notify anyone, because no member has that username.`;
+    return nobodyNamed(name);
   }
+}
+
+function nobodyNamed(name: string): string {
+  return `@${name} did not notify anyone, because no member has that username.`;
 }
 
 /** Undefined if no server can tell now. The message is kept then, and must not be lost because of a question. */

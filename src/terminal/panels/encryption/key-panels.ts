@@ -31,6 +31,7 @@ export class KeyPanels {
     const { state, isAllowed } = status;
     const devices = sessions.map((one) => `${nameOf(one)}: ${keysOf(one, status)}`);
     const about = state === 'new' ? [introduction] : devices;
+    if (status.lacksRecoveryKey) about.unshift(encryptionAdvice.unseenKey, '');
     if (!isAllowed)
       about.push("Your workspace's admins don't allow new setups or new encrypted conversations.");
     const setUp = {

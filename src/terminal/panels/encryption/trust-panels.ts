@@ -32,7 +32,7 @@ export class TrustPanels {
       for (const { key, text } of held) await outbox.edit(key, text);
       host.close();
     };
-    const choices = members.map((member, i) => ({
+    const choices: Choice[] = members.map((member, i) => ({
       key: i < 9 ? String(i + 1) : ' ',
       label: `${printable(member.username)}: ${standingText(member)}`,
       run: () => this.showMember(encryption, conversationId, member),

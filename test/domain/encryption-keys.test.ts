@@ -1,6 +1,8 @@
+import { setImmediate } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import type { Caller } from '../../src/chat/context/types.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import type { NewIdentity } from '../../src/features/encryption-keys/identities.js';
 import { encryptionTables } from '../../src/features/encryption-keys/tables.js';
 import { maxBytes } from '../../src/features/encryption-keys/validation.js';
@@ -314,14 +316,20 @@ describe('rosters', () => {
   );
 
   it('give a position to one entry, also if another one guesses the next version', async () => {
-    const { chat, ann, ben, id, addition } = await start();
+    const { chat, ann, ben, id, addition, atCommit } = await start();
     const request = await addition([], 'first');
-    const outcomes = await Promise.all(
-      [0, 0, 1].map(async (ahead, i) => {
+    const appends: Promise<string>[] = [];
+    // They wait behind a message, and then share a commit.
+    const before = async () => {
+      for (const [i, ahead] of [0, 0, 1].entries()) {
         const own = { entry: entryOf(`entry ${i}`), membersVersion: request.membersVersion + ahead };
-        return reasonOf(chat.rosters.append(i === 0 ? ann : ben, { ...request, ...own }));
-      }),
-    );
+        appends.push(reasonOf(chat.rosters.append(i === 0 ? ann : ben, { ...request, ...own })));
+        await setImmediate();
+      }
+    };
+    atCommit({ table: tables.message, before });
+    await sendEncrypted(chat, ann, id);
+    const outcomes = await Promise.all(appends);
     expect(outcomes.toSorted()).toEqual(['ENCRYPTION_OUTDATED', 'ENCRYPTION_OUTDATED', 'none']);
     expect((await chat.rosters.get(ann, id, 1)).entries).toEqual([
       entryOf(`entry ${outcomes.indexOf('none')}`),

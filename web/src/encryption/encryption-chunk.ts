@@ -13,15 +13,18 @@ export { RecoveryKeyDialog } from './screens/recovery-key-dialog.js';
 export { VerifyScreen } from './screens/verify-screen.js';
 
 export function createEncryption(client: ChatClient, accountId: string): Encryption {
-  void cacheFiles();
+  cacheFiles();
   const store = new BrowserStore(accountId);
   return new Encryption(client, accountId, { store, examine: examineFile, onError: reportFailure });
 }
 
 /** Has the service worker cache the files for encryption, so that they load when the page's node is down. */
-async function cacheFiles(): Promise<void> {
+function cacheFiles(): void {
   if (!('serviceWorker' in navigator)) return;
-  (await navigator.serviceWorker.ready).active?.postMessage('encryption');
+  const ask = async () => (await navigator.serviceWorker.ready).active?.postMessage('encryption');
+  void ask();
+  // After an upgrade, the first one to be asked can be the previous version.
+  navigator.serviceWorker.addEventListener('controllerchange', () => void ask());
 }
 
 export * from './conversation/conversation-parts.js';

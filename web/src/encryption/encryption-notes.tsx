@@ -12,7 +12,7 @@ import { deviceLabel } from './device-label.js';
 import { dismissFailure, encryptionFailure } from './encryption-failure.js';
 import { KeysDialog } from './keys-dialog.js';
 import styles from './keys.module.css';
-import { lastDevice } from './last-device.js';
+import { noteLastDevice } from './last-device.js';
 import { useNewRecoveryKey } from './new-recovery-key.js';
 import { onDemand } from './on-demand.js';
 import { ownOverview, useEncryptionStatus } from './use-encryption.js';
@@ -37,10 +37,9 @@ export function EncryptionNotes() {
   const request = others.find(
     ({ requestTime }) => hasKeys && requestTime !== undefined && !ignored.includes(requestTime),
   );
-  const isLast = hasKeys && !others.some(({ isApproved }) => isApproved);
+  const isLast = overview && hasKeys && !others.some(({ isApproved }) => isApproved);
   useEffect(() => {
-    lastDevice.isThisOne = isLast;
-    return () => void (lastDevice.isThisOne = false);
+    if (isLast !== undefined) noteLastDevice(isLast);
   }, [isLast]);
   useEffect(() => {
     const timer = request && setInterval(() => list?.refresh(), requestInterval);

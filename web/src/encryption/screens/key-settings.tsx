@@ -62,7 +62,7 @@ export function KeySettings({ onUnlock }: { readonly onUnlock: () => void }) {
       </ul>
       {listed.length > 0 && (
         <div className={styles.ways}>
-          <h3 className={rows.name}>{t('keys.devices')}</h3>
+          <h3 className={styles.heading}>{t('keys.devices')}</h3>
           <ul className={rows.list} aria-label={t('keys.devices')}>
             {listed.map((device) => (
               <DeviceRow

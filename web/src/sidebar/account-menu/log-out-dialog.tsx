@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { lastDevice } from '../../encryption/last-device.js';
+import { isLastDevice } from '../../encryption/last-device.js';
 import { useChanges } from '../../model/messages/use-changes.js';
 import { useApp, useChat, usePersistence, useSession } from '../../session/session-context.js';
 import { Button } from '../../ui/controls/button.js';
@@ -18,7 +18,7 @@ export function LogOutDialog({ onClose }: { readonly onClose: () => void }) {
   const { sending, delayed } = useChanges();
   const area = sending.length + delayed.length > 0 ? 'changes' : 'menus';
   const { outbox } = useSession().session;
-  const [isLast] = useState(lastDevice.isThisOne);
+  const [isLast] = useState(isLastDevice);
   const isOnlyKeys = isLast && !hasUnsent(outbox);
   const unsent = t(forgettable.size > 0 ? `${area}.waitInTab` : `${area}.waitInBrowser`, { count: waiting });
   return (

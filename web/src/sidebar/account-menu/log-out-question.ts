@@ -1,5 +1,5 @@
 import type { Outbox } from '../../../../src/client/outbox.js';
-import { lastDevice } from '../../encryption/last-device.js';
+import { isLastDevice } from '../../encryption/last-device.js';
 
 /**
  * Whether messages or changes wait, or the user's last encryption keys would be deleted.
@@ -9,7 +9,7 @@ export async function needsLogOutQuestion(
   outbox: Pick<Outbox, 'entries' | 'changes' | 'finish'>,
 ): Promise<boolean> {
   if (outbox.changes.length > 0) await outbox.finish(1_000);
-  return lastDevice.isThisOne || hasUnsent(outbox);
+  return isLastDevice() || hasUnsent(outbox);
 }
 
 export function hasUnsent(outbox: Pick<Outbox, 'entries' | 'changes'>): boolean {

@@ -4,5 +4,6 @@ import { t } from '../i18n/translate.js';
 
 /** `session`: undefined until the list of sessions has it. */
 export function deviceLabel(session: Session | undefined): string {
-  return (session && (session.deviceName || clientText(session))) || t('settings.unnamed');
+  const name = session ? session.deviceName || clientText(session) : '';
+  return name || t('settings.unnamed');
 }

@@ -61,14 +61,15 @@ it('people set up encryption, talk, and add devices, from the shell', async () =
   await succeeds(ben.run(['download', '#breach', '4', '--to', copy]));
   expect(await readFile(copy, 'latin1')).not.toContain('private detail');
 
-  await succeeds(ann.run(['send', 'ben', '--encrypted', 'secret']));
+  const urgent = await succeeds(ann.run(['--json', 'send', 'ben', '--encrypted', '--urgent', 'secret']));
+  expect(objects(urgent)).toMatchObject([{ unreachable: ['ben'] }]);
   await succeeds(ann.run(['send', 'ben', 'plain']));
   expect(await refusal(ann.run(['send', 'ben', 'two', 'words', '--encrypted']))).toContain(
     'Nothing was sent',
   );
   expect([await textsIn(ben, 'encrypted:ann'), await textsIn(ben, 'ann')]).toEqual([['secret'], ['plain']]);
   expect(await succeeds(ben.run(['conversations']))).toMatch(
-    /^'?encrypted:ann.*\(encrypted\) +ann: secret$/m,
+    /^'?encrypted:ann.*\(encrypted\) +ann.*: secret$/m,
   );
 
   const laptopHome = await temporaryFolder();

@@ -60,8 +60,12 @@ export abstract class ServiceClient<F extends Requester = Failover> {
     const failover = this.#failover;
     const send = async (): Promise<MessageShape<O>> => failover[rule](unary(method, fields), rules);
     return (
-      failover.encryption?.request(method.name, fields, { ...rules, isRewound: failover.isRewound }, send) ??
-      send()
+      failover.encryption?.request(
+        method.name,
+        fields,
+        { ...rules, isRewound: failover.isRewound, schema: method.input },
+        send,
+      ) ?? send()
     );
   }
 }

@@ -1,5 +1,6 @@
 // Every request and event passes the gate. It keeps plain text out of encrypted conversations, and loads the code for
 // encryption only when such a conversation turns up.
+import type { DescMessage } from '@bufbuild/protobuf';
 import { Code } from '@connectrpc/connect';
 import type * as api from '../../api/holdfast/v1/conversation_pb.js';
 import type { SubscribeResponse } from '../../api/holdfast/v1/message_pb.js';
@@ -80,7 +81,11 @@ export class EncryptionGate {
   async request<T extends object>(
     method: string,
     fields: object,
-    { isRewound, ...options }: Options & { readonly isRewound?: boolean | undefined },
+    {
+      isRewound,
+      schema,
+      ...options
+    }: Options & { readonly isRewound?: boolean | undefined; readonly schema: DescMessage },
     send: () => Promise<T>,
   ): Promise<T> {
     const id = conversationIn(fields);
@@ -89,7 +94,9 @@ export class EncryptionGate {
       if (isRewound && isNumberedWrite(method, fields)) throw ClientError.messageRewound();
       return (await (await this.layer()).request(method, fields, options)) as T;
     }
-    if (isInside && !withPlainTexts.test(method) && textFields.some((name) => Reflect.get(fields, name)))
+    // Callers may pass a whole message as a target. Only the request's own fields are sent.
+    const isSent = (name: string): boolean => name in schema.field && Boolean(Reflect.get(fields, name));
+    if (isInside && !withPlainTexts.test(method) && textFields.some(isSent))
       throw refusal('ENCRYPTION_EXCLUDES', "This isn't available in end-to-end encrypted conversations.");
     const response = await send();
     if (this.names) await this.names.note(response, id);

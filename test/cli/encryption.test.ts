@@ -79,6 +79,7 @@ it('people set up encryption, talk, and add devices, from the shell', async () =
   const locked = await laptop.run(['read', '#breach']);
   expect(locked.out).toContain("ann [can't decrypt: this device doesn't have your encryption keys]");
   expect(locked.err).toContain('3 messages could not be decrypted');
+  expect(await succeeds(laptop.run(['transcript', '#breach', '--since', '1h']))).toContain('Warning: can');
   await succeeds(laptop.run(['encryption', 'recover'], recoveryKey));
   expect(await textsIn({ run: async (args) => laptop.run(args) }, '#breach')).toEqual([
     'The key is rotated',

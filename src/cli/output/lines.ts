@@ -1,6 +1,6 @@
-import { messageStateText } from '../../client-node/encryption-text.js';
 import { buttonText } from '../../client/display-text/button-text.js';
 import { urgentSummary } from '../../client-node/urgent-text.js';
+import { messageStateText } from '../../client/display-text/message-state-text.js';
 import { plainReactions } from '../../client/rules/poll-changes.js';
 import { isEncrypted } from '../../model/content/encryption.js';
 import { textWith } from '../../model/content/fallback.js';

@@ -1,4 +1,5 @@
 import { buttonText } from '../display-text/button-text.js';
+import { messageStateText } from '../display-text/message-state-text.js';
 import { pollState } from '../display-text/poll-state.js';
 import type { Message, MessageVersion, Time } from '../types.js';
 import type { Field } from './formats.js';
@@ -39,6 +40,8 @@ export function* messageFields(
     yield { label: `Question (${pollState(content)}):`, value: content.question };
     for (const { text, votes } of content.options) yield { label: `${votes} voted for`, value: text };
   } else if (!message.withoutText) yield { label: '', text: message.text };
+  const warning = messageStateText(message);
+  if (warning !== '') yield { label: `Warning: ${warning}` };
   if (content?.type === 'buttons')
     for (const button of content.buttons) yield { label: 'Button:', value: buttonText(button) };
   for (const { name, size } of message.files ?? []) yield { label: `File (${size} bytes):`, value: name };

@@ -2,6 +2,7 @@ import { minutesAndSeconds } from '../../model/content/fallback.js';
 import { buttonText } from '../display-text/button-text.js';
 import { fileTitle } from '../display-text/files-text.js';
 import { groupEventText } from '../display-text/group-event-text.js';
+import { messageStateText } from '../display-text/message-state-text.js';
 import { senderText, withNames } from '../display-text/people-text.js';
 import { pollState } from '../display-text/poll-state.js';
 import { timelineText, withheldNote } from '../display-text/timeline-text.js';
@@ -130,6 +131,7 @@ export class PostBuilder {
       content?.type === 'poll' && capitalized(pollState(content)),
       alsoToGroup && 'Also sent to the conversation',
       pinned && 'Pinned',
+      capitalized(messageStateText(message)),
       isEdited && `Edited ${this.time(editTime, day)}`,
     ].filter(Boolean);
     return [

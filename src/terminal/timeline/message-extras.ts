@@ -1,4 +1,4 @@
-import { messageStateNote, messageStateText } from '../../client-node/encryption-text.js';
+import { messageStateNote, messageStateText } from '../../client/display-text/message-state-text.js';
 import { urgencyNote } from '../../client/display-text/urgency-note.js';
 import { teamMentions } from '../../client/markup/team-mentions.js';
 import { plainReactions } from '../../client/rules/poll-changes.js';

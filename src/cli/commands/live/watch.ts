@@ -1,8 +1,8 @@
 import { Option } from 'commander';
 import type { Command } from 'commander';
-import { messageStateText } from '../../../client-node/encryption-text.js';
 import { StreamFile } from '../../../client-node/stream-file.js';
 import type { ChatClient } from '../../../client/chat-client.js';
+import { messageStateText } from '../../../client/display-text/message-state-text.js';
 import { senderText } from '../../../client/display-text/people-text.js';
 import { printable } from '../../../client/display-text/printable.js';
 import type { EventStream, StreamState } from '../../../client/event-stream.js';

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import { messageStateNote } from '../../../client-node/encryption-text.js';
 import type { ChatClient } from '../../../client/chat-client.js';
+import { messageStateNote } from '../../../client/display-text/message-state-text.js';
 import { isEncrypted, isEncryptedDirect } from '../../../model/content/encryption.js';
 import { eventText } from '../../output/event-text.js';
 import { printable } from '../../../client/display-text/printable.js';

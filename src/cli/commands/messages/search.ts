@@ -1,6 +1,6 @@
 import { encryptedPrefix } from '../../../client-node/encrypted-names.js';
-import { messageStateNote } from '../../../client-node/encryption-text.js';
 import { placeSearch } from '../../../client-node/place-search.js';
+import { messageStateNote } from '../../../client/display-text/message-state-text.js';
 import { pollState } from '../../../client/display-text/poll-state.js';
 import { InvalidArgumentError, Option } from 'commander';
 import type { Command } from 'commander';

@@ -1,8 +1,8 @@
 import { Option } from 'commander';
 import type { Command } from 'commander';
-import { messageStateNote } from '../../../client-node/encryption-text.js';
 import type { ChatClient } from '../../../client/chat-client.js';
 import { ClientError } from '../../../client/client-error.js';
+import { messageStateNote } from '../../../client/display-text/message-state-text.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { threadName, threadSummary } from '../../../client/display-text/thread-summary.js';
 import { urgencyNote } from '../../../client/display-text/urgency-note.js';

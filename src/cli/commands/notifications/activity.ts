@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { messageStateNote } from '../../../client-node/encryption-text.js';
+import { messageStateNote } from '../../../client/display-text/message-state-text.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { urgencyNote } from '../../../client/display-text/urgency-note.js';
 import { ActivityClient } from '../../../client/rpc/activity-client.js';

@@ -1,5 +1,5 @@
-import { messageStateNote } from '../../../client-node/encryption-text.js';
 import type { ChatClient } from '../../../client/chat-client.js';
+import { messageStateNote } from '../../../client/display-text/message-state-text.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { urgencyNote } from '../../../client/display-text/urgency-note.js';
 import { peopleInMessage } from '../../../client/people.js';

@@ -1,6 +1,6 @@
-import { messageStateNote } from '../../../client-node/encryption-text.js';
 import type { ChatClient } from '../../../client/chat-client.js';
 import { titledExcerpt } from '../../../client/display-text/files-text.js';
+import { messageStateNote } from '../../../client/display-text/message-state-text.js';
 import { printableExcerpt } from '../../../client/display-text/printable-excerpt.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { urgencyNote } from '../../../client/display-text/urgency-note.js';

@@ -57,4 +57,12 @@ it('sets up encryption, writes in an encrypted channel, decides about changed ke
   await screen.answer(['encryption', 'x'], ['waiting for approval', 'a']);
   await approved;
   expect(await phone.read(id)).toEqual(['The key is rotated', 'It was me', 'Held back']);
+
+  await screen.answer(
+    ['Approved', '\u000e'],
+    ['Find people', 'ben\r'],
+    ['─ to ben', details],
+    ['encrypted direct', 'x'],
+  );
+  await screen.shows('encrypted, to 🔒 ben');
 });

@@ -6,7 +6,7 @@ import { isInConversation, threadName } from '../../client/display-text/thread-s
 import { typingText } from '../../client/display-text/typing-text.js';
 import { DirectReceipts } from '../../client/read-receipts/direct-receipts.js';
 import type { ThreadName } from '../../client/rpc/thread-client.js';
-import { targetOfConversation } from '../../client/rules/conversation-names.js';
+import { asDirect, targetOfConversation } from '../../client/rules/conversation-names.js';
 import { rightsIn } from '../../client/rules/group-rights.js';
 import { threadKey } from '../../client/rules/thread-key.js';
 import { readAllThreads } from '../../client/threads/thread-list.js';
@@ -112,7 +112,9 @@ export class OpenConversation {
 
   get title(): string {
     const { conversation, root } = this.timeline.getSnapshot();
-    const title = conversation ? titleOf(conversation, this.nameOf) : titleOfTarget(this.names, this.nameOf);
+    const title = conversation
+      ? titleOf(asDirect(conversation, this.parts.account.username), this.nameOf)
+      : titleOfTarget(this.names, this.nameOf);
     return this.thread ? `${title} ↳ ${root ? cut(threadName(root), 24) : 'thread'}` : title;
   }
 

@@ -5,7 +5,13 @@ import { inFolderOrder, shownFolder } from '../../client/folders/folder-order.js
 import { countedUnread, notificationLevel } from '../../client/notifications/notification-level.js';
 import type { OutboxEntry } from '../../client/outbox/outbox-entry.js';
 import type { People } from '../../client/people.js';
-import { isSameName, isWith, personIn, targetOfConversation } from '../../client/rules/conversation-names.js';
+import {
+  asDirect,
+  isSameName,
+  isWith,
+  personIn,
+  targetOfConversation,
+} from '../../client/rules/conversation-names.js';
 import type { ChatSnapshot } from '../../client/state/chat-snapshot.js';
 import type { Notifications, OutboxTarget, Section, Target, ThreadNews, Time } from '../../client/types.js';
 import { titleOf, titleOfTarget } from '../render/conversation-title.js';
@@ -100,7 +106,9 @@ export function conversationLines(
     return {
       id: conversation.id,
       target,
-      title: isOwn ? `${titleOf(conversation, nameOf)} (you)` : titleOf(conversation, nameOf),
+      title: isOwn
+        ? `${titleOf(conversation, nameOf)} (you)`
+        : titleOf(asDirect(conversation, me.username), nameOf),
       ...newsOf(conversation, me.accountId, now, nameOf),
       ...(conversation.section && { section: conversation.section }),
       ...(folder && { folder: printable(folder.name) }),

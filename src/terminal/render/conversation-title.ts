@@ -18,7 +18,7 @@ export function titleOf(
   { id, title, group }: Pick<Conversation, 'title' | 'group'> & { readonly id?: string },
   nameOf = bare,
 ): string {
-  if (isEncryptedDirect(id)) return marked(id, printable(title));
+  if (isEncryptedDirect(id)) return marked(id, printable(group ? title : nameOf(title)));
   if (group) return marked(id, groupTitle({ handle: group.handle, title }));
   return title === '' ? '(deleted account)' : marked(id, printable(nameOf(title)));
 }

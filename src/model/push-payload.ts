@@ -12,7 +12,7 @@ export type PushPayload = {
   readonly upTo?: number;
   /** The same message as before, after an edit: it replaces what is shown, without a sound. */
   readonly quiet?: true;
-  /** Username of the other person in a direct conversation. */
+  /** Username of the other person in a direct conversation. Missing in an encrypted one. */
   readonly with?: string;
   /** Title of the group. */
   readonly group?: string;

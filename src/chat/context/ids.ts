@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { isEncrypted } from '../../model/content/encryption.js';
 import { ChatError } from '../errors/chat-error.js';
 
 /** Returns `count` random bytes that nobody can guess. A parameter, so that tests can repeat a run. */
@@ -29,6 +30,11 @@ export function isId(text: string): boolean {
 /** Tells groups and direct conversations apart by the form of their ids. */
 export function isGroupId(text: string): boolean {
   return /^g[A-Za-z0-9_-]{22}$/.test(text);
+}
+
+/** For features that need a message's text, or that add members without a signature. Throws ENCRYPTION_EXCLUDES. */
+export function requireUnencrypted(conversationId: string): void {
+  if (isEncrypted(conversationId)) throw new ChatError('ENCRYPTION_EXCLUDES');
 }
 
 export function newGroupId(random: RandomBytes): string {

@@ -7,8 +7,9 @@ const marked = new WeakMap<EventBody, EventBody>();
 
 /** Marks somebody else's new message in a group if it contains one of the subscriber's keywords. */
 export function withKeywordHit(body: EventBody, accountId: string, keywords: KeywordMatcher): EventBody {
-  if (body.type !== 'message' || keywords.find(body.message) === undefined) return body;
-  if (body.message.senderId === accountId || !isGroupId(body.message.conversationId)) return body;
+  if (body.type !== 'message') return body;
+  const { conversationId: id, senderId } = body.message;
+  if (keywords.find(id, body.message) === undefined || senderId === accountId || !isGroupId(id)) return body;
   const hit = marked.get(body) ?? { ...body, keywordHit: true };
   marked.set(body, hit);
   return hit;

@@ -1,6 +1,7 @@
 import { admit, dismiss, findHeir, heirOf, isLastPerson, promote } from '../commits/groups/group-roster.js';
 import type { Heir } from '../commits/groups/group-roster.js';
 import type { ChatContext } from '../context/chat-context.js';
+import { requireUnencrypted } from '../context/ids.js';
 import { isSystemGroup } from '../context/system-ids.js';
 import { ChatError } from '../errors/chat-error.js';
 import { findMember } from '../membership/find-member.js';
@@ -28,10 +29,11 @@ export class ExternalMembers {
   }
 
   /**
-   * Does nothing for a member, a banned person or the system channel. Throws GROUP_FULL, GROUPS_TOO_MANY or
-   * CONVERSATION_NOT_FOUND.
+   * Does nothing for a member, a banned person or the system channel. Throws GROUP_FULL, GROUPS_TOO_MANY,
+   * CONVERSATION_NOT_FOUND or ENCRYPTION_EXCLUDES.
    */
   async add(accountId: string, groupId: string): Promise<void> {
+    requireUnencrypted(groupId);
     if (isSystemGroup(groupId) || (await this.stateOf(accountId, groupId)) !== 'no') return;
     const newcomers = await this.members.enter([accountId], groupId);
     await changeGroup(this.writers.group(groupId), {

@@ -2,7 +2,7 @@ import { maxSelectedGroups } from '../../model/limits.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import { admit } from '../commits/groups/group-roster.js';
 import type { ChatContext } from '../context/chat-context.js';
-import { isGroupId } from '../context/ids.js';
+import { isGroupId, requireUnencrypted } from '../context/ids.js';
 import type { GroupHandles } from '../conversations/group-handles.js';
 import { requireOrdinaryGroup } from '../context/system-ids.js';
 import { ChatError } from '../errors/chat-error.js';
@@ -81,6 +81,7 @@ export class GroupAdmissions {
     const group = isGroupId(groupId) ? await this.handles.summary(groupId) : undefined;
     if (!group) throw new ChatError('GROUP_NOT_FOUND');
     requireOrdinaryGroup(groupId);
+    requireUnencrypted(groupId);
     const isOpen = group.join === 'open';
     const sponsorId = actor.kind === 'account' ? actor.accountId : '';
     // Guests can't join an open group by themselves.

@@ -3,7 +3,7 @@ import type { Attachments } from '../attachments/attachments.js';
 import { Overtaken } from '../commits/groups/group-change.js';
 import type { GroupCommitBuilder } from '../commits/groups/group-commit-builder.js';
 import type { ChatContext } from '../context/chat-context.js';
-import { checkConversationId, groupIdOf, isGroupId, newGroupId } from '../context/ids.js';
+import { checkConversationId, groupIdOf, isGroupId, newGroupId, requireUnencrypted } from '../context/ids.js';
 import { requireOrdinaryGroup } from '../context/system-ids.js';
 import type { Caller, Conversation, GroupSummary, JoinTarget, MemberRole, Page } from '../context/types.js';
 import type { ConversationStore } from '../conversations/conversation-store.js';
@@ -259,7 +259,7 @@ export class GroupStore {
     if (usernames.length === 0) throw new ChatError('USERNAMES_MISSING');
     if (isGroupId(id)) {
       requireOrdinaryGroup(id);
-      if (isEncrypted(id)) throw new ChatError('ENCRYPTION_EXCLUDES');
+      requireUnencrypted(id);
       await members.add(caller, request);
       return this.show(caller, id);
     }
@@ -308,7 +308,7 @@ export class GroupStore {
     requireMember(caller);
     await this.requireGroup(request.conversationId);
     requireOrdinaryGroup(request.conversationId);
-    if (isEncrypted(request.conversationId)) throw new ChatError('ENCRYPTION_EXCLUDES');
+    requireUnencrypted(request.conversationId);
     return this.parts.invitations.create(caller, request);
   }
 

@@ -1,5 +1,6 @@
 // The ids of the unnamed groups of some people are a sequence that derives from their accounts. A new group takes the
 // first unused id, so people who create it at once contend for one head, on any node, and nothing else is stored.
+import { isEncrypted } from '../../model/content/encryption.js';
 import { maxTitle } from '../../model/limits.js';
 import type { Store } from '../../storage/kv/store.js';
 import { unnamedGroupId } from '../context/ids.js';
@@ -30,7 +31,8 @@ export async function findUnnamedGroup(
   );
   const candidates = own.filter((id, i) => {
     const group = settings[i]?.record;
-    return group && isPrivateTalk(group) && (used.includes(id) || isListOf(group.title, usernames));
+    if (!group || isEncrypted(id)) return false;
+    return isPrivateTalk(group) && (used.includes(id) || isListOf(group.title, usernames));
   });
   const found: { readonly id: string; readonly lastTime: number }[] = [];
   for (const id of candidates) {
@@ -61,7 +63,7 @@ function isListOf(title: string, usernames: readonly string[]): boolean {
   return sorted(title.split(', ')) === sorted(usernames);
 }
 
-/** A deleted group keeps its head, so the sequence has no gaps. */
+/** A deleted group keeps its head, so the sequence has no gaps. An id that happens to look encrypted is skipped. */
 async function usedIds(store: Store, accountIds: readonly string[]): Promise<readonly string[]> {
   const used: string[] = [];
   for (;;) {
@@ -70,7 +72,7 @@ async function usedIds(store: Store, accountIds: readonly string[]): Promise<rea
       store,
       ids.map((id) => tables.groupHead.at(id)),
     );
-    const free = heads.indexOf(undefined);
+    const free = heads.findIndex((head, i) => !head && !isEncrypted(ids[i]));
     if (free >= 0) return [...used, ...ids.slice(0, free)];
     used.push(...ids);
   }

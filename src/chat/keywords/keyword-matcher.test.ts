@@ -16,5 +16,5 @@ it.each([
   ['.*', 'anything', false],
   ['🔥', 'on🔥', true],
 ])('%s in %j: %s', (keyword, text, isFound) => {
-  expect(new KeywordMatcher(['other', keyword]).find({ text })).toBe(isFound ? keyword : undefined);
+  expect(new KeywordMatcher(['other', keyword]).find('', { text })).toBe(isFound ? keyword : undefined);
 });

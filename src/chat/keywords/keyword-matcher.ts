@@ -1,5 +1,6 @@
 // A message to a large group meets thousands of keywords. So its text is folded once, and the hashes of its words go
 // into a table. Only a keyword whose longest word is in that table is compared with the text.
+import { isEncrypted } from '../../model/content/encryption.js';
 import { plainTextOf } from '../../model/markup/plain-text.js';
 import { denseScripts, foldWords, hasWord } from '../../model/whole-words.js';
 
@@ -28,9 +29,9 @@ export class KeywordMatcher {
     );
   }
 
-  /** The first keyword that the message contains. Pass the same object for all people. */
-  find(message: MatchedMessage): string | undefined {
-    if (this.hashes.length === 0) return undefined;
+  /** The first keyword that the message contains. Pass the same object for all people. An encrypted message has none. */
+  find(conversationId: string, message: MatchedMessage): string | undefined {
+    if (this.hashes.length === 0 || isEncrypted(conversationId)) return undefined;
     const { folded, hashes } = prepared.get(message) ?? prepare(message);
     const at = this.hashes.findIndex(
       (hash, i) => hashes[hash] === 1 && hasWord(folded, this.folded[i] ?? ''),

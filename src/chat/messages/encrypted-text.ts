@@ -43,3 +43,8 @@ export function checkEncryption(
 export function mentionSource(text: string, encrypted: EncryptedText | undefined): string {
   return encrypted ? encrypted.mentions.map((name) => `@${name}`).join(' ') : text;
 }
+
+/** Whether a text has only mentions, like the `mentionSource` of an encrypted message. */
+export function isMentionSource(text: string): boolean {
+  return text === '' || text.split(' ').every((word) => /^@[\w.-]{1,32}$/.test(word));
+}

@@ -8,7 +8,7 @@ import { checkedTitle } from '../commits/threads/thread-title.js';
 import { lruCache } from '../concurrency/lru-cache.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import type { ChatContext } from '../context/chat-context.js';
-import { checkConversationId, isGroupId } from '../context/ids.js';
+import { checkConversationId, isGroupId, requireUnencrypted } from '../context/ids.js';
 import type { Caller, Message, Page } from '../context/types.js';
 import { ChatError, isRefusal } from '../errors/chat-error.js';
 import { BucketFailure } from '../errors/unreadable-pack.js';
@@ -39,7 +39,7 @@ import { SendOrder } from '../writer/send-order.js';
 import type { SendTurn } from '../writer/send-order.js';
 import { deleteForCaller } from './delete-for-caller.js';
 import { botButtons } from './bot-buttons.js';
-import { checkEncryption, mentionSource } from './encrypted-text.js';
+import { checkEncryption, isMentionSource, mentionSource } from './encrypted-text.js';
 import type { MentionResolver } from './mention-resolver.js';
 import type {
   DeleteMessagesRequest,
@@ -125,6 +125,7 @@ export class MessageStore {
   async previewUrgent(caller: Caller, groupId: string, text: string): Promise<UrgentPreview> {
     checkConversationId(groupId);
     if (text !== '') checkText(text);
+    if (!isMentionSource(text)) requireUnencrypted(groupId);
     await this.accesses.requireGroup(caller, groupId);
     const writer = { ...caller, folded: await this.usernames.of(caller.accountId) };
     return this.urgent.preview(caller, groupId, await this.mentioned.in(writer, groupId, text));

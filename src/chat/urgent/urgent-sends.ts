@@ -1,4 +1,5 @@
 import { isBot } from '../../model/bots.js';
+import { isEncryptedDirect } from '../../model/content/encryption.js';
 import { defaultPolicy, urgentLimits } from '../../model/content/urgent.js';
 import type { UrgentInput, UrgentPreview } from '../../model/content/urgent.js';
 import { maxNameLength, namePattern } from '../../model/limits.js';
@@ -71,7 +72,8 @@ export class UrgentSends {
       const hasAlerts = await hasSchema(store, tables.alert.sinceSchema);
       const escalation = { addressed, steps, repeatSeconds, ...(hasAlerts && { alert }) };
       const addressedCount = addressed.length;
-      if (addressedCount === 0 && !(isGroupId(id) && (await this.fallsThrough())))
+      const isChannel = isGroupId(id) && !isEncryptedDirect(id);
+      if (addressedCount === 0 && !(isChannel && (await this.fallsThrough())))
         throw new ChatError('URGENT_NO_RECIPIENTS');
       if (addressedCount > urgentLimits.maxRecipients) throw new ChatError('URGENT_RECIPIENTS_TOO_MANY');
       // The commit checks this again. A refusal here costs no rate.
@@ -136,9 +138,11 @@ export class UrgentSends {
     const isTrusted = member.role !== 'member' || isBot(member.username);
     const isDenied = policy.senders === 'nobody' || (policy.senders === 'admins' && !isTrusted);
     if (isDenied && caller.accountId !== systemAccountId) throw new ChatError('URGENT_DENIED');
+    // As in any direct conversation, a mention changes nothing.
+    const meant = isEncryptedDirect(id) ? { ...send, mentioned: [], teams: undefined } : send;
     const found = send.to?.length
       ? await this.named(caller, access, send.to)
-      : await this.implied(access, send, policy);
+      : await this.implied(access, meant, policy);
     return { ...policy, ...found };
   }
 

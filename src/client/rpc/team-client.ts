@@ -1,9 +1,12 @@
 import { TeamChange as ApiChange, TeamService } from '../../api/holdfast/v1/team_pb.js';
 import type { Team as ApiTeam, TeamSummary as ApiSummary } from '../../api/holdfast/v1/team_pb.js';
+import { isEncrypted } from '../../model/content/encryption.js';
 import type { Team, TeamChange, TeamSummary } from '../../model/teams.js';
 import { ClientError } from '../client-error.js';
 import { pick, pickIfSet } from '../codec/pick.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
+import { allPages } from './all-pages.js';
+import { GroupClient } from './group-client.js';
 import { isUnknownMethod, unless } from './older-servers.js';
 import { ServiceClient } from './service-client.js';
 
@@ -66,6 +69,7 @@ export class TeamClient extends ServiceClient {
     request: TeamInGroup & { readonly allHistory?: boolean },
     options: RequestOptions = {},
   ): Promise<readonly string[]> {
+    if (isEncrypted(request.conversationId)) return this.addToEncrypted(request, options);
     return (await this.repeat(rpc.addTeamToGroup, request, { deadline: 60_000, ...options })).usernames;
   }
 
@@ -81,6 +85,23 @@ export class TeamClient extends ServiceClient {
       );
     }
     return [...new Set(usernames)];
+  }
+
+  /** A server can't add anybody there. Like a server, this leaves out banned people, whom adding would let back in. */
+  private async addToEncrypted(
+    { name, ...request }: TeamInGroup & { readonly allHistory?: boolean },
+    options: RequestOptions,
+  ): Promise<readonly string[]> {
+    const { conversationId } = request;
+    const groups = new GroupClient(this.failover);
+    const absent = await this.listAbsent({ name, conversationId }, options);
+    const listBanned = allPages(async (page) =>
+      groups.listMembers({ conversationId, banned: true, ...page }, options),
+    );
+    const banned = (await unless(isForModerators, listBanned))?.map(({ username }) => username) ?? [];
+    const usernames = absent.filter((one) => !banned.includes(one));
+    if (usernames.length > 0) await groups.addMembers({ ...request, usernames }, options);
+    return usernames;
   }
 }
 
@@ -99,4 +120,8 @@ function decodeTeam({ team }: { readonly team?: ApiTeam | undefined }): Team {
 
 function hasNoTeams(error: unknown): boolean {
   return isUnknownMethod(error) || (error instanceof ClientError && error.reason === 'MEMBERS_ONLY');
+}
+
+function isForModerators(error: unknown): boolean {
+  return error instanceof ClientError && error.reason === 'MODERATORS_ONLY';
 }

@@ -87,7 +87,7 @@ export class ActivityReader {
       const counts =
         record.text !== null && record.event === '' && record.sender !== self && isReadable(readable, seq);
       const isInGroup = counts && own.access.kind === 'group';
-      const keyword = isInGroup ? (this.keywords.find(record) ?? '') : '';
+      const keyword = isInGroup ? (this.keywords.find(id, record) ?? '') : '';
       const isDirectReply = counts && !isInGroup && record.thread > 0;
       const kind = isInGroup ? kindOf(record, self, keyword) : isDirectReply ? 'thread' : undefined;
       const one: Examined = {

@@ -2,6 +2,7 @@ import type { Core } from '../../chat/chat-host.js';
 import { Overtaken } from '../../chat/commits/groups/group-change.js';
 import { setRole } from '../../chat/commits/groups/group-roster.js';
 import { readGroup } from '../../chat/commits/groups/group-state.js';
+import { requireUnencrypted } from '../../chat/context/ids.js';
 import { requireOrdinaryGroup } from '../../chat/context/system-ids.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { requireWritable } from '../../chat/membership/group-permissions.js';
@@ -63,6 +64,7 @@ export class GroupAdministration {
       return true;
     };
     const found = await this.find(actor, wanted);
+    if (preview) requireUnencrypted(found.id);
     if (!isChange(found.group)) return;
     await requireSchema(context.store, firstSchemaWith.groupPreviews);
     await this.log(actor, preview ? 'group.preview-on' : 'group.preview-off', found);
@@ -96,6 +98,7 @@ export class GroupAdministration {
     if (state === 'in' && row?.role === 'owner') return;
     if (!(await isOrphaned(store, id, group.owners))) throw new ChatError(adminReasons.GROUP_HAS_OWNER);
     if (state !== 'in') {
+      requireUnencrypted(id);
       if (group.join !== 'open') throw new ChatError('MEMBER_NOT_FOUND');
       if (state === 'banned') throw new ChatError('MEMBER_BANNED');
       requireWritable(group);

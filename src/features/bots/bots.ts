@@ -1,5 +1,6 @@
 import { newSessionToken } from '../../chat/auth/sessions/session-token.js';
 import type { Core } from '../../chat/chat-host.js';
+import { requireUnencrypted } from '../../chat/context/ids.js';
 import type { Caller, Conversation } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { CreateGroupRequest } from '../../chat/groups/groups.js';
@@ -263,6 +264,7 @@ export class Bots {
   }
 
   private async requireOwner(caller: Caller, groupId: string): Promise<GroupAccess> {
+    requireUnencrypted(groupId);
     const access = await this.parts.accesses.requireGroup(caller, groupId);
     authorize(access.member, 'own');
     await requireSchema(this.parts.context.store, tables.bot.sinceSchema);

@@ -1,5 +1,5 @@
 import type { Core } from '../../chat/chat-host.js';
-import { isGroupId } from '../../chat/context/ids.js';
+import { isGroupId, requireUnencrypted } from '../../chat/context/ids.js';
 import type { Caller, Message, MessageRequest } from '../../chat/context/types.js';
 import { assertNotSilenced } from '../../chat/people/restrictions.js';
 
@@ -11,6 +11,7 @@ export class CallRecords {
   async add(caller: Caller, request: MessageRequest & { readonly ended: boolean }): Promise<Message> {
     assertNotSilenced(caller);
     const { conversationId, seq, ended } = request;
+    requireUnencrypted(conversationId);
     if (!isGroupId(conversationId)) await this.parts.accesses.requireGroup(caller, conversationId);
     return this.parts.changes.amend(caller, { conversationId, seq, details: { ended } });
   }

@@ -3,7 +3,7 @@ import type { Core } from '../../chat/chat-host.js';
 import { maxSignalBytes, maxCallMembers } from '../../model/calls.js';
 import type { CallSettings, OwnCallSignal } from '../../model/calls.js';
 import { RateLimit } from '../../chat/concurrency/rate-limit.js';
-import { isGroupId } from '../../chat/context/ids.js';
+import { isGroupId, requireUnencrypted } from '../../chat/context/ids.js';
 import type { Caller } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { isBlocking } from '../../chat/membership/direct-heads.js';
@@ -54,6 +54,7 @@ export class Calls {
   async signal(caller: Caller, { conversationId, toAccountId, content }: OwnCallSignal): Promise<void> {
     const { accountId } = caller;
     if (!this.options.enabled) throw new ChatError(callReasons.VOICE_CALLS_OFF);
+    requireUnencrypted(conversationId);
     assertNotSilenced(caller);
     const bytes = Buffer.byteLength(content);
     if (bytes === 0 || bytes > maxSignalBytes || toAccountId.length > 64)

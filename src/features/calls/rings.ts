@@ -1,5 +1,6 @@
 import type { Core } from '../../chat/chat-host.js';
 import { RateLimit } from '../../chat/concurrency/rate-limit.js';
+import { requireUnencrypted } from '../../chat/context/ids.js';
 import type { Caller } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { notificationsOf } from '../../chat/membership/conversation-entries.js';
@@ -61,6 +62,7 @@ export class Rings implements Background {
   /** Repeating a request changes nothing. It doesn't wait for the push, whose delay would reveal a block. */
   async set(caller: Caller, { conversationId: id, username, state }: RingRequest): Promise<void> {
     if (!this.isEnabled) throw new ChatError(callReasons.VOICE_CALLS_OFF);
+    requireUnencrypted(id);
     assertNotSilenced(caller);
     const { context, accesses, profiles } = this.parts;
     const folded = foldUsername(username);

@@ -1,5 +1,6 @@
 import { serverMessages } from '../../model/i18n/server-messages.js';
 import { oneLine } from '../notifications/content/one-line.js';
+import { wordedIn } from '../notifications/push/push-content.js';
 import type { Recipient } from './contact-rows.js';
 import type { PageWords } from './contact-sender.js';
 import type { PageContent } from './page-source.js';
@@ -56,7 +57,7 @@ function headingOf({ language }: Recipient, content: PageContent, withText: bool
   if (!withText) return { title: t('contact.urgent'), said: '' };
   const subject = t('urgent.subject', { name: oneLine(content.sender) });
   const title = content.group === undefined ? subject : `${subject} (${oneLine(content.group)})`;
-  return { title, said: oneLine(content.text) };
+  return { title, said: oneLine(wordedIn(language, content.said)) };
 }
 
 function promptOf({ method, language }: Recipient, code: string): string {

@@ -1,5 +1,6 @@
 import type { Time } from '../../chat/context/types.js';
 import type { AttemptLabel, ContactKind, DeliveryResult } from '../../model/content/urgent-timeline.js';
+import type { PushPayload } from '../../model/push-payload.js';
 import type { LadderRecord } from './tables.js';
 
 /** `pageId` is the source's own, and differs for each opening of an urgent message. */
@@ -11,7 +12,7 @@ export type PageContent =
       readonly type: 'message';
       readonly sender: string;
       readonly group: string | undefined;
-      readonly text: string;
+      readonly said: Pick<PushPayload, 'text' | 'summary'>;
       readonly link: string;
     };
 

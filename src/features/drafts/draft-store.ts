@@ -1,5 +1,5 @@
 import type { Core } from '../../chat/chat-host.js';
-import { checkConversationId, isGroupId } from '../../chat/context/ids.js';
+import { checkConversationId, isGroupId, requireUnencrypted } from '../../chat/context/ids.js';
 import type { Caller, Page, PageRequest } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { checkText } from '../../chat/message-log/message-text.js';
@@ -36,6 +36,7 @@ export class DraftStore {
     const { accountId } = caller;
     const { conversationId: id, text, knownVersion } = request;
     checkConversationId(id);
+    requireUnencrypted(id);
     if (text !== '') checkText(text);
     await requireSchema(store, draftTables.draft.sinceSchema);
     const place = draftTables.draft.at(accountId, id);

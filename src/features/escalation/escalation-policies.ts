@@ -10,6 +10,7 @@ import { requireSchema } from '../../chat/store-access/schema.js';
 import type { PolicyRecord } from '../../chat/tables/policy-tables.js';
 import { tables } from '../../chat/tables/tables.js';
 import { changeGroup } from '../../chat/writer/change-group.js';
+import { isEncryptedDirect } from '../../model/content/encryption.js';
 import { urgentLimits } from '../../model/content/urgent.js';
 import type { EscalationPolicy, EscalationStep } from '../../model/content/urgent.js';
 import type { EscalationHooks } from '../bots/outgoing-hooks/escalation-hooks.js';
@@ -35,6 +36,7 @@ export class EscalationPolicies {
     const { store } = context;
     const access = await accesses.requireGroup(caller, groupId);
     authorize(access.member, 'own');
+    if (isEncryptedDirect(groupId)) throw new ChatError('ENCRYPTION_EXCLUDES');
     await requireSchema(store, tables.escalationPolicy.sinceSchema);
     if (policy.steps.some(({ teamsWithheld }) => teamsWithheld) || (caller.guest && hasTeams(policy)))
       throw new ChatError(escalationReasons.ESCALATION_TEAMS_DENIED);

@@ -8,6 +8,7 @@ import { tables } from '../../chat/tables/tables.js';
 import type { HeadRecord, MessageRecord } from '../../chat/tables/tables.js';
 import type { EscalationRecord } from '../../chat/tables/urgent-tables.js';
 import { isOutdated } from '../../chat/urgent/is-outdated.js';
+import { isEncryptedDirect } from '../../model/content/encryption.js';
 import type { UrgentTarget } from '../../model/content/urgent.js';
 import type { Rewind } from '../../model/rewind.js';
 
@@ -82,7 +83,8 @@ async function loadUrgent(
   const [group, head] = ofGroup ?? [];
   if (!group || !head || head.record.closed) return undefined;
   const people = await core.people.of(id, [record], [], head.record.changes);
-  const { owners, readOnly } = group.record;
+  const { readOnly } = group.record;
+  const owners = isEncryptedDirect(id) ? [] : group.record.owners;
   return { ...common, people, owners, isStopped: readOnly || people(record.sender).deleted };
 }
 

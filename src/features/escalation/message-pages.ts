@@ -3,7 +3,7 @@ import { isRepeat } from '../../chat/commits/messages/fall-through.js';
 import type { Message } from '../../chat/context/types.js';
 import { urgentIn } from '../../chat/message-log/message-content.js';
 import { toMessage } from '../../chat/message-log/to-message.js';
-import { readRow, readRows } from '../../chat/store-access/read-rows.js';
+import { readRows } from '../../chat/store-access/read-rows.js';
 import { tables } from '../../chat/tables/tables.js';
 import type { TimelineRecord } from '../../chat/tables/timeline-records.js';
 import { nextStepTime, ownersStep } from '../../chat/tables/urgent-tables.js';
@@ -13,6 +13,7 @@ import type { UrgentTarget } from '../../model/content/urgent.js';
 import { permalink } from '../../model/permalink.js';
 import type { ContactPager } from '../contact-methods/contact-pager.js';
 import type { ContactDelivery, OpenPage, PageName, PageSource } from '../contact-methods/page-source.js';
+import { groupTitle } from '../notifications/content/group-title.js';
 import { mentionNames } from '../notifications/content/mention-names.js';
 import { senderName } from '../notifications/content/sender-name.js';
 import { pushContent } from '../notifications/push/push-content.js';
@@ -60,8 +61,8 @@ export class MessagePages implements PageSource {
         return {
           type: 'message',
           sender: await senderName(profiles, message),
-          group: (await readRow(context.store, tables.group.at(message.conversationId)))?.record.title,
-          text: pushContent(message, true, names).text ?? '',
+          group: await groupTitle(context.store, message.conversationId),
+          said: pushContent(message, true, names),
           link: page === undefined ? '' : permalink(page, message),
         };
       },

@@ -1,5 +1,6 @@
 import type { Time } from '../../chat/context/types.js';
 import { isBot } from '../../model/bots.js';
+import { isEncryptedDirect } from '../../model/content/encryption.js';
 import type { NoticeKind } from '../../model/notice.js';
 import type { Notices } from '../notices/notices.js';
 import type { EscalationState } from './escalation-state.js';
@@ -16,7 +17,7 @@ export async function tellAbout(
 ): Promise<'ownersTold' | 'senderTold' | undefined> {
   const sender = people(record.sender);
   const person = isBot(sender.username) ? [] : [sender.accountId];
-  const isPersonal = directHead !== undefined && person.length > 0;
+  const isPersonal = (directHead !== undefined || isEncryptedDirect(conversationId)) && person.length > 0;
   const owners = isPersonal
     ? []
     : [...(await notices.channelOwners(conversationId)), ...(await notices.workspaceOwners())];

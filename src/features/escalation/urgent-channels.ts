@@ -11,13 +11,14 @@ import { acknowledgePath, urgentTag } from '../../model/push-payload.js';
 import type { PushPayload } from '../../model/push-payload.js';
 import type { EscalationHooks, HookOutcome } from '../bots/outgoing-hooks/escalation-hooks.js';
 import type { ContactPager, ContactRound } from '../contact-methods/contact-pager.js';
+import { groupTitle } from '../notifications/content/group-title.js';
 import { mentionNames } from '../notifications/content/mention-names.js';
 import { senderName } from '../notifications/content/sender-name.js';
 import { urgentEmail } from '../notifications/email/email-templates.js';
 import type { Mailer } from '../notifications/email/mailer.js';
 import type { EmailContent, PageRound, Pager } from '../notifications/pager.js';
-import { pushContent } from '../notifications/push/push-content.js';
-import { pushThread } from '../notifications/push/push-thread.js';
+import { pushContent, wordedIn } from '../notifications/push/push-content.js';
+import { pushPlace, pushThread } from '../notifications/push/push-thread.js';
 import { mayRing } from '../notifications/quiet-hours/may-ring.js';
 import type { AcknowledgeTokens } from './acknowledge-tokens.js';
 import type { Report } from './attempt-results.js';
@@ -65,12 +66,12 @@ export class UrgentChannels {
     const { profiles, acknowledgeTokens, pager } = this.parts;
     const { message } = one.audience;
     const { conversationId, seq, createTime } = message;
-    const group = await this.groupTitle(message);
+    const group = await groupTitle(this.parts.context.store, message.conversationId);
     const heading = {
       ...(await this.subjectOf(message)),
       seq: createTime + one.attempt.number,
       sender: await senderName(profiles, message),
-      ...(group === undefined ? { with: message.sender } : { group }),
+      ...pushPlace(message, group),
       ...pushThread(message),
     };
     const names = await mentionNames(message, async (person) => senderName(profiles, person));
@@ -132,14 +133,14 @@ export class UrgentChannels {
     const { message } = one.audience;
     const isWaiting = this.waitingCheck(message);
     // Read now: somebody who is removed while the email queues must not get a later title.
-    const group = await this.groupTitle(message);
+    const group = await groupTitle(this.parts.context.store, message.conversationId);
     const content: EmailContent = async (accountId, to) => {
       if (!(await isWaiting(accountId))) return undefined;
       const token = await acknowledgeTokens.issue(accountId, message);
       const links = mailer
         .pages()
         .map((page) => new URL(`${acknowledgePath}${token}?language=${to.language}`, page).href);
-      const { text } = pushContent(message, to.withText);
+      const text = wordedIn(to.language, pushContent(message, to.withText));
       return urgentEmail({ sender: message.sender, group, text, link: this.linkTo(message) }, to, links);
     };
     return pager.email(this.roundOf(one), content, one.signal);
@@ -177,10 +178,6 @@ export class UrgentChannels {
   private async subjectOf(target: UrgentTarget): Promise<Pick<PushPayload, 'id' | 'generation'>> {
     const rewind = await readRewind(this.parts.context.store);
     return { id: urgentTag(target), ...(rewind && { generation: rewind.generation }) };
-  }
-
-  private async groupTitle({ conversationId }: Message): Promise<string | undefined> {
-    return (await readRow(this.parts.context.store, tables.group.at(conversationId)))?.record.title;
   }
 
   private linkTo(message: Message): string {

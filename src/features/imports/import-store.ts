@@ -4,7 +4,7 @@ import { importLimits } from '../../model/imports.js';
 import type { ImportMembers, ImportMessages, ImportTarget } from '../../model/imports.js';
 import type { AccountDecisions } from '../admin/account-decisions.js';
 import { lruCache } from '../../chat/concurrency/lru-cache.js';
-import { isGroupId, isId } from '../../chat/context/ids.js';
+import { isGroupId, isId, requireUnencrypted } from '../../chat/context/ids.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { EmailInvitations } from '../email-invitations/email-invitations.js';
 import type { EmojiStore } from '../emoji/emoji-store.js';
@@ -105,7 +105,10 @@ export class ImportStore {
         checkAccounts([request.creator]);
         requireValid(request.place.key !== '' && Number.isSafeInteger(request.createTime));
         const { id, merged } = await this.merges.destinationOf(request.place, true);
-        if (!merged && request.place.mergeInto) throw new ChatError('GROUP_NOT_FOUND');
+        if (!merged && request.place.mergeInto) {
+          requireUnencrypted(await handles.require(request.place.mergeInto));
+          throw new ChatError('GROUP_NOT_FOUND');
+        }
         await (merged ? this.merges.merge(id, request) : this.groups.create(id, request));
       },
       file: async (request) => {

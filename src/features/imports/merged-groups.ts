@@ -1,3 +1,4 @@
+import { requireUnencrypted } from '../../chat/context/ids.js';
 import { isEncrypted } from '../../model/content/encryption.js';
 import type { ImportGroup, ImportPlace } from '../../model/imports.js';
 import { readGroup } from '../../chat/commits/groups/group-state.js';
@@ -33,6 +34,8 @@ export class MergedGroups {
   /** `isTrial`: `place.mergeInto` counts, although `merge` may not have stored it. */
   async destinationOf(place: ImportPlace, isTrial: boolean): Promise<Destination> {
     const own = { id: conversationOf(place), merged: false };
+    // With enough attempts, somebody could find a key whose hash looks encrypted.
+    requireUnencrypted(own.id);
     if (place.key === '') return own;
     const { store } = this.context;
     const stored = await readRow(store, importTables.merge.at(hashOfKey(place.source, place.key)));

@@ -1,5 +1,6 @@
 import { LRUCache } from 'lru-cache';
 import type { Core } from '../../chat/chat-host.js';
+import { requireUnencrypted } from '../../chat/context/ids.js';
 import type { LinkPreview } from '../../model/link-preview.js';
 import { RateLimit } from '../../chat/concurrency/rate-limit.js';
 import type { Caller } from '../../chat/context/types.js';
@@ -46,6 +47,7 @@ export class LinkPreviews {
 
   async get(caller: Caller, conversationId: string, url: string): Promise<LinkPreview | undefined> {
     const { reader } = this;
+    requireUnencrypted(conversationId);
     if (!reader) throw new ChatError(linkPreviewReasons.LINK_PREVIEWS_OFF);
     await this.core.accesses.require(caller, conversationId, previewFor(caller));
     if (url.length > longestUrl) return undefined;

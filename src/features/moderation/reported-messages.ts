@@ -1,3 +1,4 @@
+import { shownText } from '../../chat/message-log/to-message.js';
 import type { Store } from '../../storage/kv/store.js';
 import { isGroupId } from '../../chat/context/ids.js';
 import type { Member, ServiceReport } from '../../chat/context/types.js';
@@ -111,7 +112,7 @@ export async function showReported(
     const account = senders[i]?.record;
     return {
       ...{ conversationId, seq, sender, groupTitle },
-      text: record.text ?? '',
+      text: shownText(conversationId, record.text ?? '').text,
       createTime: record.createTime,
       ...(record.editTime > 0 && { editTime: record.editTime }),
       ...(record.content?.type === 'urgent' && { urgent: true }),

@@ -1,6 +1,6 @@
 import type { Core } from '../../chat/chat-host.js';
 import { maxReason } from '../../model/limits.js';
-import { checkConversationId, isGroupId } from '../../chat/context/ids.js';
+import { checkConversationId, isGroupId, requireUnencrypted } from '../../chat/context/ids.js';
 import type { Caller, Page, PageRequest, ReportedMessage } from '../../chat/context/types.js';
 import { afterCommit } from '../../chat/errors/after-commit.js';
 import { ChatError, isRefusal } from '../../chat/errors/chat-error.js';
@@ -41,6 +41,8 @@ export class Reports {
     await requireSchema(this.parts.context.store, 3);
     checkConversationId(id);
     validateReason(reason);
+    // A reason often quotes the message.
+    if (reason !== '') requireUnencrypted(id);
     // Refuse early, before anything is written.
     const { kind } = await this.requireReportable(caller, id, seq);
     try {

@@ -1,4 +1,5 @@
 import type { Core } from '../../chat/chat-host.js';
+import { requireUnencrypted } from '../../chat/context/ids.js';
 import type { Caller, Time } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { requireWritable } from '../../chat/membership/group-permissions.js';
@@ -61,6 +62,7 @@ export class AlertWindows {
   async start(caller: Caller, request: NewMaintenanceWindow & MonitorTarget): Promise<MaintenanceWindow> {
     const { store, now } = this.parts.context;
     const { conversationId: groupId, id, reason: given = '' } = request;
+    requireUnencrypted(groupId);
     assertNotSilenced(caller);
     const channel = await this.parts.rights.require(caller, groupId);
     requireWritable(channel.group);

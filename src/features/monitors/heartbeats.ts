@@ -1,5 +1,5 @@
 import type { Core } from '../../chat/chat-host.js';
-import { isId } from '../../chat/context/ids.js';
+import { isId, requireUnencrypted } from '../../chat/context/ids.js';
 import type { Caller } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { authorize, requireWritable } from '../../chat/membership/group-permissions.js';
@@ -177,6 +177,7 @@ export class Heartbeats {
   }
 
   private async requireOwner(caller: Caller, groupId: string): Promise<Channel> {
+    requireUnencrypted(groupId);
     const channel = await this.parts.rights.require(caller, groupId);
     authorize(channel.access.member, 'own');
     return channel;

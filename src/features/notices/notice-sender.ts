@@ -13,7 +13,7 @@ import type { Mailer } from '../notifications/email/mailer.js';
 import { readMailBox } from '../notifications/email/mail-store.js';
 import type { MailBoxRecord } from '../notifications/email/mail-tables.js';
 import type { DevicePush } from '../notifications/push/device-push.js';
-import { pushContent } from '../notifications/push/push-content.js';
+import { pushContent, wordedIn } from '../notifications/push/push-content.js';
 import { pushThread } from '../notifications/push/push-thread.js';
 import { isQuiet } from '../notifications/quiet-hours/is-quiet.js';
 import { isUrgentKind } from './notice-rows.js';
@@ -126,7 +126,7 @@ export class NoticeSender {
       const place = [title, onCallFacts(notice), step && t('notice.step', { count: step })]
         .filter(Boolean)
         .join(', ');
-      const said = saidIn(notice, box.withText);
+      const said = saidIn(notice, box.withText, box.language);
       return [oneLine(place), said && `    ${said}`, message && page && permalink(page, message)];
     });
     const advice = t(
@@ -155,7 +155,7 @@ export class NoticeSender {
 function payloadOf({ first, listed, count }: Digest, withText: boolean, now: number): PushPayload {
   const { kind, conversationId, message, urgent } = first;
   const titles = [...new Set(listed.flatMap((one) => one.title ?? onCallFacts(one) ?? []))].join(', ');
-  const said = listed.length === 1 ? saidIn(first, withText) : '';
+  const said = listed.length === 1 ? saidIn(first, withText, 'en') : '';
   return {
     id: `${conversationId}/${kind}`,
     seq: now,
@@ -167,7 +167,7 @@ function payloadOf({ first, listed, count }: Digest, withText: boolean, now: num
   };
 }
 
-function saidIn({ message }: Notice, withText: boolean): string {
-  const text = message && pushContent(message, withText).text;
+function saidIn({ message }: Notice, withText: boolean, language: ServerLanguage): string {
+  const text = message && wordedIn(language, pushContent(message, withText));
   return text ? oneLine([message.sender, text].filter(Boolean).join(': ')) : '';
 }

@@ -3,10 +3,8 @@ import { reminderTag } from '../../model/reminder.js';
 import type { AnyReminder } from '../../model/reminder.js';
 import { lruCache } from '../../chat/concurrency/lru-cache.js';
 import type { Core } from '../../chat/chat-host.js';
-import { isGroupId } from '../../chat/context/ids.js';
 import { isSuspended } from '../../chat/service/suspension.js';
-import { readRow } from '../../chat/store-access/read-rows.js';
-import { tables } from '../../chat/tables/tables.js';
+import { groupTitle } from '../notifications/content/group-title.js';
 import { senderName } from '../notifications/content/sender-name.js';
 import type { DevicePush } from '../notifications/push/device-push.js';
 import { pushContent } from '../notifications/push/push-content.js';
@@ -52,10 +50,10 @@ export class ReminderPush {
   private async originOf(reminder: AnyReminder): Promise<Origin> {
     if ('id' in reminder || !reminder.message || reminder.message.deleted) return {};
     const { conversationId: id, message } = reminder;
-    const group = isGroupId(id) ? await readRow(this.core.context.store, tables.group.at(id)) : undefined;
+    const group = await groupTitle(this.core.context.store, id);
     return {
       ...(!message.senderDeleted && { sender: await senderName(this.core.profiles, message) }),
-      ...(group && { group: group.record.title }),
+      ...(group !== undefined && { group }),
     };
   }
 }

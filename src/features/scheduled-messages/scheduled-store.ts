@@ -1,4 +1,5 @@
 import type { Core } from '../../chat/chat-host.js';
+import { requireUnencrypted } from '../../chat/context/ids.js';
 import { schemaForThreads } from '../../chat/threads/threads.js';
 import { maxScheduleDelay, maxScheduled } from '../../model/scheduled.js';
 import type { ScheduledChange, ScheduledMessage } from '../../model/scheduled.js';
@@ -49,6 +50,7 @@ export class ScheduledStore {
       isExtendedId(id) ? extendedIdsSchema : scheduledTables.message.sinceSchema,
     );
     const { conversationId, peerId = '' } = await this.core.directs.resolve(caller, request.target);
+    requireUnencrypted(conversationId);
     if (threadSeq > 0) await requireSchema(this.core.context.store, schemaForThreads(conversationId));
     if (peerId === '') await this.core.accesses.requireWritable(caller, conversationId);
     const content = { conversationId, peerId, text, sendTime, replyTo, threadSeq, alsoToGroup, title };

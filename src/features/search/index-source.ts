@@ -1,3 +1,4 @@
+import { isEncrypted } from '../../model/content/encryption.js';
 import { limits } from '../../storage/kv/limits.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { ReadRequest, Revision, Store } from '../../storage/kv/store.js';
@@ -69,6 +70,14 @@ export async function readNews(
     const known = parts[i];
     if (!end || end.over) {
       if (known) writes.push({ id, part: undefined, put: [], remove: [] });
+      unindexed?.forget(id);
+      continue;
+    }
+    if (isEncrypted(id)) {
+      // It counts as indexed, so that no query waits for it.
+      const { seq: last, deletions: changes } = end.head;
+      if (known?.last !== last || known.changes !== changes)
+        writes.push({ id, part: { first: 1, last, changes, revision }, put: [], remove: [] });
       unindexed?.forget(id);
       continue;
     }

@@ -1,5 +1,6 @@
 import type { Core } from '../../chat/chat-host.js';
 import { reaches } from '../../chat/context/reach.js';
+import { isEncrypted } from '../../model/content/encryption.js';
 import { namePattern } from '../../model/limits.js';
 import type { SearchNode } from '../../model/search-query.js';
 import { MessageMatcher } from '../../model/search/message-matcher.js';
@@ -65,9 +66,12 @@ export class SearchScope {
     const ids = new Set(conversationId === '' ? named : [conversationId]);
     const senders = await this.sendersCalled(caller, namesIn('from', false));
     const excluded = await this.sendersCalled(caller, namesIn('from', true));
+    if (ids.size > 0 && [...ids].every(isEncrypted)) throw new ChatError('ENCRYPTION_EXCLUDES');
     const isLimited = names.length > 0 || conversationId !== '';
     const found = isLimited ? await this.only(caller, [...ids]) : await this.all(caller, previewable);
-    const searched = found.filter((one) => one.last > 0 && !excludedIds.includes(one.id));
+    const searched = found.filter(
+      ({ id, last }) => last > 0 && !isEncrypted(id) && !excludedIds.includes(id),
+    );
     const numbers = senders && (await this.numbersOf(searched, senders));
     const excludedNumbers = excluded && (await this.numbersOf(searched, excluded));
     return {

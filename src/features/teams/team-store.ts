@@ -1,4 +1,5 @@
 import type { Core } from '../../chat/chat-host.js';
+import { requireUnencrypted } from '../../chat/context/ids.js';
 import { addedAtOnce } from '../../model/limits.js';
 import { maxTeamMembers, maxTeams } from '../../model/teams.js';
 import type { Team, TeamChange, TeamSummary } from '../../model/teams.js';
@@ -154,6 +155,7 @@ export class TeamStore {
     admit?: (count: number) => void,
   ): Promise<readonly string[]> {
     const { conversationId, allHistory } = request;
+    requireUnencrypted(conversationId);
     const names = (await this.inGroup(caller, request)).absent.map(({ username }) => username);
     admit?.(names.length);
     for (let at = 0; at < names.length; at += addedAtOnce) {

@@ -1,13 +1,22 @@
 import { minutesAndSeconds } from './fallback.js';
 
-/** What a notification says of a poll, a call, a voice message or a sticker, in no language. */
+/** What a notification says of a poll, a call, a voice message, a sticker or an encrypted message, in no language. */
 export type ContentSummary =
   | { readonly type: 'poll'; readonly question: string }
   | { readonly type: 'call'; readonly video: boolean; readonly missed: boolean }
   | { readonly type: 'voice'; readonly seconds: number }
-  | { readonly type: 'sticker' };
+  | { readonly type: 'sticker' }
+  | { readonly type: 'encrypted' };
 
-type Term = 'poll' | 'voice' | 'sticker' | 'voiceCall' | 'videoCall' | 'missedCall' | 'missedVideoCall';
+type Term =
+  | 'poll'
+  | 'voice'
+  | 'sticker'
+  | 'encrypted'
+  | 'voiceCall'
+  | 'videoCall'
+  | 'missedCall'
+  | 'missedVideoCall';
 
 /** Undefined for a type of a later version. */
 export function summaryText(summary: ContentSummary, translate: (term: Term) => string): string | undefined {
@@ -20,7 +29,8 @@ export function summaryText(summary: ContentSummary, translate: (term: Term) => 
     case 'voice':
       return `${translate('voice')}, ${minutesAndSeconds(summary.seconds)}`;
     case 'sticker':
-      return translate('sticker');
+    case 'encrypted':
+      return translate(summary.type);
     default:
       return undefined;
   }

@@ -1,3 +1,4 @@
+import { isUnreadable } from '../content/encryption.js';
 import { mentionedIn } from '../markup/mentions.js';
 import { plainTextOf } from '../markup/plain-text.js';
 import { quietEnd } from './quiet-end.js';
@@ -60,6 +61,10 @@ type Written = Pick<
   | 'forwardedFrom'
   | 'createTime'
   | 'editTime'
+  | 'ciphertext'
+  | 'encryption'
+  | 'mentions'
+  | 'teams'
 >;
 
 /** What quiet hours do with a message: it notifies nobody, or comes through. Undefined: it is not quiet. */
@@ -83,6 +88,9 @@ export function quietEffect(
 function comesThrough({ people, words, mentions }: QuietRules, message: Written, username: string): boolean {
   const { senderId, title = '', withoutText, forwardedFrom } = message;
   if (people.some(({ accountId }) => accountId === senderId)) return true;
+  // The text is only a placeholder.
+  if (message.ciphertext !== undefined || isUnreadable(message.encryption))
+    return mentions && isListed(message, username);
   const text = withoutText ? '' : message.text;
   // A forward mentions nobody.
   if (mentions && forwardedFrom === undefined && mentionedIn(text).includes(username.toLowerCase()))
@@ -91,4 +99,12 @@ function comesThrough({ people, words, mentions }: QuietRules, message: Written,
   // As it is typed and as it is shown: a listed word can contain formatting signs, or stand between them.
   const texts = [title, text, plainTextOf(text, Infinity)].map(foldWords);
   return words.map(foldWords).some((word) => texts.some((one) => hasWord(one, word)));
+}
+
+/** Whether the message lists the person as mentioned, and not as a member of a team. */
+function isListed({ mentions = [], teams = [] }: Written, username: string): boolean {
+  const own = mentions.find((one) => one.username.toLowerCase() === username.toLowerCase());
+  return (
+    own !== undefined && !own.everyone && !teams.some(({ accountIds }) => accountIds.includes(own.accountId))
+  );
 }

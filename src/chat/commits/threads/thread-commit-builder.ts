@@ -1,3 +1,4 @@
+import { isEncryptedDirect } from '../../../model/content/encryption.js';
 import { maxMentionRows } from '../../../model/teams.js';
 import type { Key } from '../../../storage/kv/store.js';
 import type { Time } from '../../context/types.js';
@@ -157,6 +158,8 @@ export class ThreadCommitBuilder {
     this.writes.nextTurn();
     this.follow(root, record.sender);
     this.followMentioned(root, record, this.end(root));
+    // In a direct conversation, both people follow every thread.
+    if (isEncryptedDirect(this.id)) for (const number of [1, 2]) this.follow(root, number);
   }
 
   /** `since`: default: after the answers that the thread has now. Changes nothing for a follower. */

@@ -1,3 +1,4 @@
+import { requireUnencrypted } from '../../../chat/context/ids.js';
 import type { Caller } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { requireBotName } from '../../../chat/message-log/buttons.js';
@@ -36,6 +37,7 @@ export class ButtonPresses {
     const { conversationId, buttonId, rowId: row = '', ephemeralId = '' } = request;
     const seq = ephemeralId === '' ? (request.seq ?? 0) : 0;
     assertNotSilenced(caller);
+    requireUnencrypted(conversationId);
     if (isBot(await usernames.of(accountId))) throw new ChatError('BOT_SCOPE_DENIED');
     await accesses.requireWritable(caller, conversationId);
     await requireSchema(context.store, interactionTables.press.sinceSchema);

@@ -8,6 +8,7 @@ import { decodeKeywords } from '../../../chat/keywords/keyword-store.js';
 import { mentionsMember } from '../../../chat/message-log/mention-rows.js';
 import { read } from '../../../chat/store-access/read-rows.js';
 import { tables } from '../../../chat/tables/tables.js';
+import { isEncryptedDirect } from '../../../model/content/encryption.js';
 import { firstWords } from '../../../model/markup/plain-text.js';
 import { notificationLevel } from '../../../model/notification-level.js';
 import { quietEnd } from '../../../model/quiet/quiet-end.js';
@@ -124,7 +125,7 @@ export class DigestMaker {
         const isCalled = mentions.some((one) => one.everyone || one.accountId === accountId);
         const { seq, threadSeq, alsoToGroup = false } = message;
         const thread = threadSeq === undefined ? undefined : (threads.get(threadSeq) ?? unfollowed);
-        const hasKeyword = conversation.group !== undefined && keywords.find(message) !== undefined;
+        const hasKeyword = conversation.group !== undefined && keywords.find(id, message) !== undefined;
         if (!shouldNotify({ seq, thread, alsoToGroup, isCalled, hasKeyword }, { level, readSeq })) continue;
         if (isLoud(message)) return { last: message, isLoud: true };
         last ??= message;
@@ -182,7 +183,7 @@ export class DigestMaker {
   }
 
   private async describe(
-    { title, group }: Conversation,
+    { id, title, group }: Conversation,
     count: number,
     message: Message,
     withText: boolean,
@@ -195,8 +196,9 @@ export class DigestMaker {
       longest,
     );
     const summary = summaryOf(message, (words) => firstWords(words, longest));
+    const isGroup = group !== undefined && !isEncryptedDirect(id);
     return {
-      ...{ name: group ? title : sender, isGroup: group !== undefined, count },
+      ...{ name: isGroup ? title : sender, isGroup, count },
       ...(withText && { last: { sender, text, summary } }),
     };
   }

@@ -25,7 +25,7 @@ import { neverQuiet, quietTables } from '../quiet-hours/quiet-tables.js';
 import type { News } from './push-audience.js';
 import { pushContent } from './push-content.js';
 import { adds, mentionedBy } from './push-events.js';
-import { pushThread } from './push-thread.js';
+import { pushPlace, pushThread } from './push-thread.js';
 import { pushTables } from './push-tables.js';
 import type { AlertRecord, Device, PushSubscriptionRecord } from './push-tables.js';
 
@@ -160,12 +160,12 @@ export class AlertMaker {
       const called = access.kind === 'group' ? mentionedBy(record) : [];
       const isCalled = called.includes(0) || called.includes(access.self);
       const place = { thread: threads.get(record.thread), alsoToGroup: record.alsoToGroup };
-      const hasKeyword = found.keywords.find(record) !== undefined;
+      const hasKeyword = found.keywords.find(id, record) !== undefined;
       const isHeard = shouldNotify({ seq, isCalled, hasKeyword, ...place }, settings);
       const isSaid =
         record.event === ''
           ? isHeard
-          : adds(record) && record.subjects.includes(access.self) && seq > settings.readSeq;
+          : adds(id, record) && record.subjects.includes(access.self) && seq > settings.readSeq;
       const isOthers = record.text !== null && record.sender !== access.self;
       return isSaid && isOthers && isReadable(access.readable, seq);
     });
@@ -190,7 +190,7 @@ export class AlertMaker {
       .reduce<Message | undefined>((last, one) => (last && last.seq > one.seq ? last : one), undefined);
     if (!message || accountId === message.senderId)
       return { ...nothing, handled: unread.filter(isHandledCall).map(({ seq }) => seq) };
-    const place = access.kind === 'group' ? { group: title } : { with: message.sender };
+    const place = pushPlace(message, access.kind === 'group' ? title : undefined);
     const sender = await this.nameOf(message);
     const added = message.event && { added: true as const };
     const names = await mentionNames(message, async (person) => this.nameOf(person));

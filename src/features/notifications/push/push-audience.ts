@@ -128,7 +128,7 @@ export class PushAudience {
     listeners.forEach(({ accountId, number }, i) => {
       const news = messages.flatMap((message) => {
         const { seq, sender, called, isAddition = false, thread: root = 0, alsoToGroup = false } = message;
-        const hasKeyword = keywords.get(accountId)?.find(message) !== undefined;
+        const hasKeyword = keywords.get(accountId)?.find(conversationId, message) !== undefined;
         const isCalled = called.includes(0) || called.includes(number);
         // A direct conversation has no list of followers, because both people follow.
         const thread =

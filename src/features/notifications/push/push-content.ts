@@ -1,6 +1,7 @@
 import type { Message } from '../../../chat/context/types.js';
 import { summaryText } from '../../../model/content/content-summary.js';
 import { serverMessages } from '../../../model/i18n/server-messages.js';
+import type { ServerLanguage } from '../../../model/i18n/server-messages.js';
 import { firstWords } from '../../../model/markup/plain-text.js';
 import type { MentionNames } from '../../../model/markup/plain-text.js';
 import type { PushPayload } from '../../../model/push-payload.js';
@@ -19,14 +20,21 @@ export function pushContent(
   const { title, text, withoutText, files = [] } = message;
   const summary = summaryOf(message, wordsOf);
   if (!withText) return summary?.type === 'call' ? { summary } : {};
-  if (summary)
-    return { summary, text: summaryText(summary, (term) => serverMessages.en.t(`mail.${term}`)) ?? '' };
+  if (summary) return { summary, text: wordedIn('en', { summary }) };
   if (!withoutText) return { text: withTitle(title, wordsOf(text, names), longest) };
   if (title !== undefined) return { text: title };
   const kinds = new Set(files.map(({ type }) => type.split('/')[0]));
   const [first] = kinds.size === 1 ? kinds : [];
   const kind = first === 'image' ? 'picture' : first === 'video' ? 'video' : 'file';
   return { files: { count: files.length, kind } };
+}
+
+/** The content as one text in the reader's language, for emails and pages. */
+export function wordedIn(
+  language: ServerLanguage,
+  { summary, text = '' }: Pick<PushPayload, 'text' | 'summary'>,
+): string {
+  return (summary && summaryText(summary, (term) => serverMessages[language].t(`mail.${term}`))) ?? text;
 }
 
 /** The same text goes to many devices, one after the other. */

@@ -3,6 +3,7 @@ import { newlyMentioned } from '../../../chat/message-log/mention-rows.js';
 import { isImported } from '../../../chat/tables/imported-id.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { MessageRecord } from '../../../chat/tables/tables.js';
+import { isEncryptedDirect } from '../../../model/content/encryption.js';
 import type { Change, ChangeBatch } from '../../../storage/kv/store.js';
 import { pushTables } from './push-tables.js';
 import type { Device } from './push-tables.js';
@@ -19,8 +20,8 @@ export function mentionedBy({
 }
 
 /** Whether somebody has put `subjects` into the group with this message. */
-export function adds({ event }: Pick<MessageRecord, 'event'>): boolean {
-  return event === 'added' || event === 'created';
+export function adds(conversationId: string, { event }: Pick<MessageRecord, 'event'>): boolean {
+  return (event === 'added' || event === 'created') && !isEncryptedDirect(conversationId);
 }
 
 /** A change in the store that can concern what devices show. */
@@ -121,7 +122,7 @@ export function messageEvent(
   // Only edits and deletions store when a message was appended.
   if (text === null || appended !== null) return { type: 'changed', conversationId };
   if (isImported(message)) return undefined;
-  const isAddition = adds(message);
+  const isAddition = adds(conversationId, message);
   if (event !== '' && !isAddition) return undefined;
   const called = isAddition ? subjects : isGroupId(conversationId) ? mentionedBy(message) : [];
   return {

@@ -1,4 +1,5 @@
 import type { Core } from '../../../chat/chat-host.js';
+import { isEncrypted } from '../../../model/content/encryption.js';
 import type { AccountDecisions } from '../../admin/account-decisions.js';
 import { orderFor } from '../../admin/account-orders.js';
 import type { ServiceRole } from '../../../chat/context/types.js';
@@ -166,7 +167,13 @@ export class GroupSync {
     const ids = new Set<string>();
     for (const handle of handles) {
       try {
-        ids.add(await this.parts.handles.require(handle.replace(/^#/, '')));
+        const id = await this.parts.handles.require(handle.replace(/^#/, ''));
+        if (!isEncrypted(id)) ids.add(id);
+        else
+          this.parts.context.logger.warn(
+            { handle },
+            "the sign-in configuration can't add people to an encrypted channel",
+          );
       } catch (error) {
         if (!(error instanceof ChatError)) throw error;
         this.parts.context.logger.warn(

@@ -23,7 +23,7 @@ export const ownStatus: ListSource<EncryptionStatus | 'unsupported'> = {
   async load(client, signal) {
     if (!supportsEncryption()) return ['unsupported'];
     const overview = await EncryptionClient.of(client).overview({ signal });
-    if (!overview.isSetUp) return [{ ...overview, state: 'new' }];
+    if (!overview.isSetUp) return [{ ...overview, state: 'new', lacksRecoveryKey: false }];
     try {
       return [await (await encryptionOf(client)).status({ signal })];
     } catch (cause) {

@@ -26,7 +26,7 @@ import { useKeyAction } from './use-key-action.js';
 export function KeySettings({ onUnlock }: { readonly onUnlock: () => void }) {
   const status = useEncryptionStatus();
   const { items: sessions } = useLiveList(devices);
-  const { isUnsaved } = useNewRecoveryKey();
+  const { isUnsaved, isCreating, key } = useNewRecoveryKey();
   const [question, setQuestion] = useState<NewKeyQuestion>();
   const [approved, setApproved] = useState<EncryptionDevice>();
   if (typeof status !== 'object') return <StatusProblem waiting={<PaneLoading />} />;
@@ -34,11 +34,12 @@ export function KeySettings({ onUnlock }: { readonly onUnlock: () => void }) {
   const listed = status.devices
     .filter((one) => one.isApproved || (isReady && one.requestTime !== undefined))
     .toSorted((a, b) => Number(b.isCurrent) - Number(a.isCurrent));
+  const lacksKey = isUnsaved || (status.lacksRecoveryKey && !isCreating && key === undefined);
   const close = () => setQuestion(undefined);
   return (
     <>
       <StatusProblem />
-      {isReady && isUnsaved && <Notice look="warn">{t('keys.unsaved')}</Notice>}
+      {isReady && lacksKey && <Notice look="warn">{t('keys.unsaved')}</Notice>}
       <ul className={rows.list}>
         {isReady ? (
           <>

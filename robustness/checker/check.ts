@@ -1,7 +1,7 @@
 import type { History } from '../history/history.js';
 import { checkAccounts } from './accounts.js';
 import { checkAdministration } from './administration.js';
-import { checkAssumptions } from './assumptions.js';
+import { checkAssumptions, longRound } from './assumptions.js';
 import type { Expected } from './assumptions.js';
 import { checkAvailability } from './availability.js';
 import { checkChanges } from './changes/changes.js';
@@ -10,6 +10,7 @@ import { checkConversationLists } from './conversation-lists.js';
 import { conversationsOf } from './conversations.js';
 import { checkDeletions } from './deletions.js';
 import { checkDenials } from './denials.js';
+import { checkEncryption } from './encryption/encryption.js';
 import { checkEscalations } from './escalations.js';
 import { Facts } from './facts.js';
 import { checkFileCopies, checkFiles } from './files.js';
@@ -41,6 +42,9 @@ export function check(history: History, expected: Expected): Report {
   const findings = new Findings();
   checkAssumptions(history, expected, findings);
   checkPromises(history, expected.nodes, findings);
+  // A round reports it if this workload can't start.
+  if (history.encryption.length > 0)
+    checkEncryption(history.encryption, expected.duration >= longRound, findings);
   const judged = checkAvailability(history, expected.nodes, findings);
   return { findings, judged };
 }

@@ -18,6 +18,7 @@ export type Violation = {
     | 'G14'
     | 'G15'
     | 'G16'
+    | 'G18'
     | 'run';
   /** A short name for this kind of violation. */
   readonly kind: string;

@@ -1,5 +1,6 @@
 import { createReadStream } from 'node:fs';
 import { createInterface } from 'node:readline';
+import type { EncryptionRecord } from './encryption-record.js';
 import type {
   EventRecord,
   FaultRecord,
@@ -32,6 +33,7 @@ export class History {
   readonly faults: readonly FaultRecord[];
   readonly notes: readonly NoteRecord[];
   readonly traffic: TrafficRecord[] = [];
+  readonly encryption: EncryptionRecord[] = [];
 
   /** The records can be in any order, because they are sorted by time. */
   constructor(records: Iterable<HistoryRecord>) {
@@ -49,6 +51,7 @@ export class History {
       else if (record.type === 'event') events.push(record);
       else if (record.type === 'fault') faults.push(record);
       else if (record.type === 'traffic') this.traffic.push(record);
+      else if (record.type === 'encryption') this.encryption.push(record);
       else notes.push(record);
     }
     for (const { id, at, outcome, reason = '', result = {} } of returns) {

@@ -1,6 +1,7 @@
 import type { AdminRequest } from './admin-record.js';
 import type { BusyRequest, BusyResult } from './busy-record.js';
 import type { ChangeRequest, ChangeResult, ChangeStreamEvent } from './change-record.js';
+import type { EncryptionRecord } from './encryption-record.js';
 import type { FileRequest, FileResult } from './file-record.js';
 import type { GroupRequest, GroupResult, GroupStreamEvent } from './group-record.js';
 import type { PageRequest, PageResult } from './page-record.js';
@@ -17,7 +18,8 @@ export type HistoryRecord =
   | EventRecord
   | FaultRecord
   | NoteRecord
-  | TrafficRecord;
+  | TrafficRecord
+  | EncryptionRecord;
 
 /** The outcome of a call. `unknown`: it may have taken effect, or may still do so later. */
 export type Outcome = 'ok' | 'refused' | 'unknown';

@@ -1,6 +1,7 @@
 import type { FaultKind } from '../faults/fault.js';
 import { adminMutants } from './admin-mutants.js';
 import { changeMutants } from './change-mutants.js';
+import { encryptionMutants } from './encryption-mutants.js';
 import { exchangeMutants } from './exchange-mutants.js';
 import { forwardOnlyCommits, forwardingMutants } from './forwarding-mutants.js';
 import { groupMutants } from './group-mutants.js';
@@ -406,6 +407,7 @@ export const mutants: readonly Mutant[] = [
   ...urgentMutants,
   ...adminMutants,
   ...packMutants,
+  ...encryptionMutants,
   ...repairMutants,
   ...hostMutants,
 ];

@@ -1,5 +1,6 @@
 import type { History } from '../history/history.js';
 import type { Traffic } from '../history/transport-record.js';
+import { forbiddenTries } from '../checker/encryption/encryption.js';
 import { heldFaults } from '../checker/refusals.js';
 
 export function summary(history: History): string[] {
@@ -15,6 +16,7 @@ export function summary(history: History): string[] {
     `${history.calls.length} calls: ${outcomes.ok} ok, ${outcomes.refused} refused, ${outcomes.unknown} unknown; ${history.events.length} events`,
     ...trafficLines(history),
     `done: ${told(operations)}`,
+    ...encryptionLines(history),
     `faults: ${told(faults)}; nodes gone at a time: ${together} at most`,
     ...(ofDisks.length > 0
       ? [
@@ -30,6 +32,16 @@ function trafficLines({ traffic }: History): string[] {
     const total = (key: keyof Traffic) => own.reduce((sum, record) => sum + record[key], 0);
     return `over ${transport}: ${total('calls')} calls ok, ${total('events')} events, ${total('interrupted')} interrupted`;
   });
+}
+
+function encryptionLines({ encryption }: Pick<History, 'encryption'>): string[] {
+  const done = encryption.filter(({ failure }) => failure === undefined);
+  const read = done.flatMap((step) => ('messages' in step ? (step.messages ?? []) : []));
+  return [
+    `encrypted: ${told(count(done.map(({ op }) => op)))}`,
+    `encrypted messages read: ${told(count(read.map(({ state }) => state)))}`,
+    `ciphertexts tried with keys that must not open them: ${told(count(forbiddenTries(encryption)))}`,
+  ];
 }
 
 function count(names: readonly string[]): Map<string, number> {

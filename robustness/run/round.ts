@@ -27,6 +27,7 @@ import { enableAll, makeOwner } from './administration.js';
 import { BusyGroup } from './busy-group.js';
 import { openChanging, postLast, readChanging } from './changing.js';
 import { ClientProcesses } from './client-processes.js';
+import { Encrypting } from './encrypting.js';
 import { Escalating, escalatingPeople } from './escalating.js';
 import { FallingThrough, fallingThroughPeople } from './falling-through.js';
 import { readEverything, readFiles, sendLast } from './final-reads.js';
@@ -65,6 +66,7 @@ export type RoundOutcome = {
 const processes = 2;
 const people = 6;
 const editors = 3;
+const encryptingPeople = 4;
 /**
  * Average milliseconds between two calls of one client. All clients together make about 80 calls per second.
  */
@@ -82,6 +84,7 @@ export class Round {
   private readonly history: HistoryWriter;
   private readonly paths: string[];
   private readonly clients = new ClientProcesses();
+  private readonly encrypting = new Encrypting();
   private readonly connections: Connections[] = [];
   private readonly pushService = new PushService({ checksTokens: false });
   private readonly trouble: string[] = [];
@@ -92,7 +95,7 @@ export class Round {
   private constructor(private readonly options: RoundOptions) {
     const { folder } = options;
     const names = Array.from({ length: processes }, (_, i) => `clients${i + 1}`);
-    this.paths = ['run', ...names].map((name) => join(folder, `history-${name}.jsonl`));
+    this.paths = ['run', ...names, 'encryption'].map((name) => join(folder, `history-${name}.jsonl`));
     this.history = new HistoryWriter(this.paths[0] ?? '');
   }
 
@@ -218,6 +221,13 @@ export class Round {
       new Random(seed).fork('pages'),
     );
     this.workloads.push(keeper, searching, threading, planner, packing, busy, escalating, pages);
+    await this.encrypting.start({
+      history: this.paths.at(-1) ?? '',
+      folder: join(folder, 'data', 'devices'),
+      seed,
+      servers: addresses.map(({ address }) => address),
+      accounts: await createPeople(caller, 'k', encryptingPeople),
+    });
     await Promise.all([busy.start(), escalating.start(duration), pages.start(duration)]);
     // Last, because their load would slow down the preparations of the others.
     await this.clients.all((index) => ({
@@ -287,6 +297,8 @@ export class Round {
     for (const node of unsearchable) this.trouble.push(`${node} can't search all messages at the end`);
     for (const one of missed)
       this.trouble.push(`who followed from the start has waited in vain for the last message: ${one}`);
+    // Last, because it takes a core, and would slow down the requests whose duration is checked.
+    this.trouble.push(...(await this.encrypting.finish()));
     this.note('end');
   }
 
@@ -315,7 +327,7 @@ export class Round {
   private async close(): Promise<void> {
     // After a failure, they would go on beside the next round.
     for (const workload of this.workloads) workload.end().catch(() => undefined);
-    await this.clients.close();
+    await Promise.all([this.clients.close(), this.encrypting.close()]);
     for (const connections of this.connections.splice(0)) connections.close(this.history);
     await this.cluster?.close();
     this.pushService.close();

@@ -292,6 +292,23 @@ describe('members', () => {
     expect((await ann.messages(id)).at(-1)).toMatchObject({ text: 'thanks', encryption: 'confirmed' });
   });
 
+  it("who are added again with a key that a device doesn't accept aren't left out silently", async () => {
+    const { servers, ann, ben, id } = await team();
+    const cleo = await EncryptingDevice.setUp(servers, 'cleo');
+    const addition = { conversationId: id, usernames: ['cleo'] };
+    await ann.client.groups.addMembers(addition);
+    await ann.client.groups.removeMember({ conversationId: id, username: 'cleo' });
+    await ben.client.groups.addMembers(addition);
+    await ben.encryption.reset();
+    await ann.encryption.accept(await ann.encryption.person('ben'));
+    await expect(ann.say(id, 'blocked')).rejects.toEqual(refusal('ENCRYPTION_CONFIRMATION_NEEDED'));
+    const asked = (await ann.encryption.members(id)).filter(({ needsDecision }) => needsDecision);
+    expect(asked).toMatchObject([{ username: 'cleo', standing: 'unannounced' }]);
+    await ann.encryption.confirm(id, asked[0]);
+    await ann.say(id, 'welcome back');
+    expect(await cleo.read(id)).toEqual(['welcome back']);
+  });
+
   it('have one encrypted direct conversation beside the plain one, as equals', async () => {
     const { ann, ben } = await team();
     await ann.client.sendMessage({ target: { username: 'ben' }, text: 'plain', clientMessageId: '1' });

@@ -275,7 +275,9 @@ export function standingOf(
   roster: Roster,
 ): Standing {
   const membership = currentMembership(roster, accountId);
-  if (!membership && (roster.memberships[accountId] || isEncryptedDirect(conversationId))) return 'removed';
+  // Somebody who may have been added again must not be left out silently.
+  const hasLeft = roster.memberships[accountId] !== undefined && !roster.claimed?.includes(accountId);
+  if (!membership && (hasLeft || isEncryptedDirect(conversationId))) return 'removed';
   const shown = changed ?? pinned;
   if (!shown?.key || shown.devices.length === 0) return 'withoutKeys';
   if (!membership) return 'unannounced';

@@ -59,6 +59,8 @@ export type Roster = {
   readonly accepted: readonly string[];
   /** Names of the memberships that a statement has ended, or whose person was no longer listed. */
   readonly ended: readonly string[];
+  /** Listed people whom a member seems to have added, with a key that this device didn't accept at that point. */
+  readonly claimed?: readonly string[];
 };
 
 export type Reader = {
@@ -106,7 +108,7 @@ export async function withEntries(
     : strict;
 }
 
-/** An invalid entry changes nothing but the length and the head. */
+/** An invalid entry changes no membership. */
 async function withEntry(before: Roster, entry: RosterEntry, reader: Reader): Promise<Roster> {
   const position = before.length;
   const head = await sha256(JSON.stringify([before.head, entry.statement, entry.signature]));
@@ -115,8 +117,13 @@ async function withEntry(before: Roster, entry: RosterEntry, reader: Reader): Pr
   if (statement?.previous !== before.head || !isSigned(entry, statement.signerKey)) return skipped;
   const hash = await sha256(entry.statement);
   const isKnown = before.accepted.includes(hash);
-  if (!isKnown && !isValid(before, statement, hash, reader)) return skipped;
-  const { end = [], admit = [], informed = [] } = statement;
+  const { signerId, end = [], admit = [], informed = [] } = statement;
+  if (!isKnown && !isValid(before, statement, hash, reader)) {
+    const { claimed = [] } = before;
+    const mayBeTrue = currentMembership(before, signerId) !== undefined || claimed.includes(signerId);
+    const admitted = mayBeTrue ? admit.map((one) => one.accountId) : [];
+    return { ...skipped, claimed: [...new Set([...claimed, ...admitted])] };
+  }
   const sharesHistory = position === 0 ? statement.sharesHistory === true : before.sharesHistory;
   const memberships = { ...before.memberships };
   for (const [id, one] of Object.entries(memberships)) {
@@ -138,7 +145,8 @@ export function withMembers(roster: Roster, accountIds: readonly string[]): Rost
   const gone = Object.entries(roster.memberships).flatMap(([id, one]) =>
     one && !accountIds.includes(id) ? one.name : [],
   );
-  return { ...roster, ended: [...new Set([...roster.ended, ...gone])] };
+  const claimed = roster.claimed?.filter((id) => accountIds.includes(id)) ?? [];
+  return { ...roster, ended: [...new Set([...roster.ended, ...gone])], claimed };
 }
 
 /** The person's membership, unless it has ended. */

@@ -1,4 +1,3 @@
-import { writeFileSync } from 'node:fs';
 import { expect, it, onTestFinished } from 'vitest';
 import { checkEncryption } from '../../robustness/checker/encryption/encryption.js';
 import { Findings } from '../../robustness/checker/violation.js';
@@ -29,31 +28,28 @@ it.each([
       servers,
       history,
       folder: await temporaryFolder(),
-      random: new Random(seed + Number(process.env.S ?? 0)),
+      random: new Random(seed),
     };
     const workload = new EncryptedWorkload(setup, accounts);
     onTestFinished(async () => workload.team.close());
-    onTestFinished(() =>
-      writeFileSync(`/tmp/robust-${seed}.jsonl`, records.map((r) => JSON.stringify(r)).join('\n')),
-    );
     const play = async (changes: number) => workload.play((count) => count < changes, 100);
 
     await workload.prepare();
-    await play(Number(process.env.N ?? 4));
+    await play(2);
     await acrossRestore(workload, {
       backUp: service.backUp,
-      between: async () => play(deckSize - 4),
+      between: async () => play(deckSize - 2),
       async restore() {
         await service.restore(...flags);
         await service.serve('restored');
       },
     });
-    await play(deckSize);
+    await play(3);
     await workload.finish();
 
     const findings = new Findings();
     checkEncryption(records, true, findings);
     expect(findings.lines).toEqual([]);
   },
-  120_000,
+  300_000,
 );

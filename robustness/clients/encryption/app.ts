@@ -8,11 +8,13 @@ import { KeyFolder } from '../../../src/client-node/key-folder.js';
 import { ChatClient } from '../../../src/client/chat-client.js';
 import type { DeviceRecord } from '../../../src/client/encryption/device.js';
 import { Encryption } from '../../../src/client/encryption/encryption.js';
+import { SecurityClient } from '../../../src/client/rpc/security-client.js';
 import type { Failover } from '../../../src/client/transport/failover.js';
 import type { Message, SavedSession } from '../../../src/client/types.js';
 
 export type AppSetup = {
   readonly saved: SavedSession;
+  readonly password: string;
   readonly folder: string;
   /** Whether to act as if the server had asked for a new dehydrated device, which it does only after megabytes. */
   isDehydratedDue(): boolean;
@@ -35,7 +37,16 @@ export class App {
   constructor(private readonly setup: AppSetup) {
     const { servers, token, accountId } = setup.saved;
     const createTransport = this.transports.create;
-    this.client = ChatClient.create({ servers, createTransport, addresses: 'grpc' }).as(token);
+    // After a jump of the clock, replacing the identity needs the password again.
+    const prove = async () => {
+      await SecurityClient.of(this.client).prove({ password: setup.password });
+      return true;
+    };
+    this.client = ChatClient.create({ servers, createTransport, addresses: 'grpc' }).as(
+      token,
+      undefined,
+      prove,
+    );
     this.client.extend((failover) => watchResponses(failover, setup));
     this.encryption = new Encryption(this.client, accountId, {
       store: new MortalFolder(setup, this.stop.signal),

@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { ClientError } from '../../../src/client/client-error.js';
 import { hasReason } from '../../../src/client/encryption/errors.js';
 import { moment } from '../../moment.js';
+import type { Random } from '../../random.js';
 import type { App } from './app.js';
 import { ciphertextsOf, probeKeys } from './key-probe.js';
 import { Team, by, persist } from './team.js';
@@ -37,6 +38,8 @@ export class EncryptedWorkload {
   readonly team: Team;
   /** The first one owns the conversations, and never leaves them. */
   readonly people: readonly Person[];
+  /** Of its own, so that the order of the changes doesn't depend on timing. */
+  private readonly shuffler: Random;
   private deck: Change[] = [];
   /** By place and person. */
   private readonly absentUntil = new Map<string, number>();
@@ -44,6 +47,7 @@ export class EncryptedWorkload {
   private edits: { readonly person: Person; readonly edit: (editor: Device) => Promise<void> }[] = [];
 
   constructor(setup: TeamSetup, accounts: readonly Pick<Person, 'username' | 'password'>[]) {
+    this.shuffler = setup.random.fork('changes');
     this.team = new Team(setup);
     this.people = accounts.map((account) => ({ ...account, recoveryKey: '', identities: [] }));
   }
@@ -87,7 +91,7 @@ export class EncryptedWorkload {
     const talking = talk();
     try {
       for (let count = 0; goesOn(count); count += 1) {
-        if (this.deck.length === 0) this.deck = random.pickSome(changes, Infinity);
+        if (this.deck.length === 0) this.deck = this.shuffler.pickSome(changes, Infinity);
         await this.change(this.deck.pop() ?? 'add');
         await sleep(random.int(0, 2 * pause));
       }

@@ -190,9 +190,9 @@ export class Team {
   }
 
   private launch(device: Device): App {
-    const { identities } = device.person;
+    const { identities, password } = device.person;
     const app = new App({
-      ...{ saved: device.saved, folder: device.folder },
+      ...{ saved: device.saved, folder: device.folder, password },
       isDehydratedDue: () => this.random.chance(0.1),
       onDehydrated: () => this.note({ op: 'replaceDehydrated', ...by(device) }),
       onIdentity: (key) => void (identities.includes(key) || identities.push(key)),

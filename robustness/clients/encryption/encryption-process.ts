@@ -33,10 +33,13 @@ async function carryOut(order: EncryptionOrder): Promise<void> {
   playing.catch(() => undefined);
   finish = async () => {
     goesOn = false;
-    await playing
-      .then(async () => workload.finish())
-      .finally(async () => workload.team.close())
-      .finally(async () => history.close());
+    try {
+      await playing;
+      await workload.finish();
+    } finally {
+      await workload.team.close();
+      await history.close();
+    }
   };
 }
 

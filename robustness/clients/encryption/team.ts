@@ -71,10 +71,10 @@ export class Team {
   }
 
   /** Rethrows a failure. What `work` returns is added to the record. */
-  async record(step: EncryptionStep, work: () => Promise<object | void>): Promise<void> {
+  async record(step: EncryptionStep, work: () => Promise<unknown>): Promise<void> {
     const start = moment();
     try {
-      this.note({ ...step, ...(await work()) }, start);
+      this.note({ ...step, ...((await work()) as object | undefined) }, start);
     } catch (error) {
       this.note(step, start, describe(error));
       throw error;
@@ -195,7 +195,9 @@ export class Team {
       ...{ saved: device.saved, folder: device.folder, password },
       isDehydratedDue: () => this.random.chance(0.1),
       onDehydrated: () => this.note({ op: 'replaceDehydrated', ...by(device) }),
-      onIdentity: (key) => void (identities.includes(key) || identities.push(key)),
+      onIdentity: (key) => {
+        if (!identities.includes(key)) identities.push(key);
+      },
       onError: (error) => {
         if (!(error instanceof ClientError) || error.final)
           this.note({ op: 'error', ...by(device) }, moment(), describe(error));

@@ -226,7 +226,7 @@ export class Round {
       folder: join(folder, 'data', 'devices'),
       seed,
       servers: addresses.map(({ address }) => address),
-      accounts: await createPeople(caller, 'k', encryptingPeople),
+      accounts: await createPeople(caller, 'x', encryptingPeople),
     });
     await Promise.all([busy.start(), escalating.start(duration), pages.start(duration)]);
     // Last, because their load would slow down the preparations of the others.

@@ -65,6 +65,9 @@ it('a team works in encrypted conversations, and the browser sends none of their
   const id = /ge2ee-[\w-]+/.exec(page.url())?.[0] ?? '';
 
   // Suggestions, previews and commands
+  await field.fill('*see* #zebramenu');
+  await page.getByRole('group', named('links.draftPreview')).waitFor();
+  await field.fill('');
   await field.fill('@b');
   await page.getByRole('option', { name: /ben/ }).waitFor();
   const text = 'https://zebra.example/x *for* #zebragroup and @zebraname';

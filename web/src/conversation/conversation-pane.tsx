@@ -2,7 +2,7 @@ import { useLayoutEffect, useMemo, useState } from 'react';
 import { rightsIn } from '../../../src/client/rules/group-rights.js';
 import type { OutboxEntry } from '../../../src/client/outbox/outbox-entry.js';
 import type { Target } from '../../../src/client/types.js';
-import { isEncrypted } from '../../../src/model/content/encryption.js';
+import { isEncrypted, isEncryptedDirect } from '../../../src/model/content/encryption.js';
 import {
   BlockedNote,
   GonePane,
@@ -182,7 +182,7 @@ function OpenConversation(props: OpenTimeline & ConversationPaneProps) {
             <CallPanel {...{ target, conversation, mayCall }} />
           </LazyBoundary>
         )}
-        {conversation?.group?.reportCount !== undefined && (
+        {conversation?.group?.reportCount !== undefined && !isEncryptedDirect(id) && (
           <LazyBoundary>
             <ReportsNote conversation={conversation} />
           </LazyBoundary>

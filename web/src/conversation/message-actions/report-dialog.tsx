@@ -36,7 +36,11 @@ export function ReportDialog({ message, onClose }: ReportDialogProps) {
     onClose();
   };
   return (
-    <Dialog title={t('messages.reportThis')} description={t('messages.reportText')} onClose={onClose}>
+    <Dialog
+      title={t('messages.reportThis')}
+      description={isEncrypted(conversationId) ? t('encrypted.report') : t('messages.reportText')}
+      onClose={onClose}
+    >
       <form
         className={styles.form}
         onSubmit={(event) => {
@@ -44,9 +48,7 @@ export function ReportDialog({ message, onClose }: ReportDialogProps) {
           void report();
         }}
       >
-        {isEncrypted(conversationId) ? (
-          <Notice>{t('encrypted.report')}</Notice>
-        ) : (
+        {!isEncrypted(conversationId) && (
           <TextField
             label={t('messages.whatIsWrong')}
             placeholder={t('messages.optional')}

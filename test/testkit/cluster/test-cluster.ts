@@ -47,12 +47,17 @@ export class TestCluster<Links extends Network = PeerNetwork> extends Cluster<Te
 
   /**
    * Resolves once every node serves. `settings`: of every node's configuration. `direct`: without a network that tests can
-   * break, whose traffic all passes through this process. Default: true.
+   * break, whose traffic all passes through this process. Default: true. `env`: of every node.
    */
-  static async start(size: number, settings: object = {}, direct = true): Promise<TestCluster> {
+  static async start(
+    size: number,
+    settings: object = {},
+    direct = true,
+    env: Readonly<Record<string, string>> = {},
+  ): Promise<TestCluster> {
     const ends = lifetime();
     const folder = await temporaryFolder();
-    const setup = { size, folder, program, flags: cheapPasswords, config: settings, direct };
+    const setup = { size, folder, program, flags: cheapPasswords, config: settings, direct, env };
     const cluster = new TestCluster(...(await placeNodes(setup, (node) => new TestNode(node, ends))));
     ends(() => cluster.close());
     await cluster.start();

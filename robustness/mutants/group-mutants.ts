@@ -58,7 +58,7 @@ export const groupMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'chat/commits/groups/group-roster.js',
-        find: 'const readable = openedAt(union(union(member?.readable ?? [], draft.group.newcomers), granted), since);',
+        find: 'const readable = openedAt(union(union(earlier, draft.group.newcomers), granted), since);',
         replace: 'const readable = [1];',
       },
     ],

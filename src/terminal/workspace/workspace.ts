@@ -1,6 +1,5 @@
 import { hasKeyFiles } from '../../client-node/node-encryption.js';
 import type { OutboxEntry } from '../../client/outbox/outbox-entry.js';
-import { setMaxListeners } from 'node:events';
 import { InteractionClient } from '../../client/rpc/interaction-client.js';
 import { DraftFolder } from '../../client-node/draft-folder.js';
 import { teamNotes } from '../../client-node/team-notes.js';
@@ -152,8 +151,6 @@ export class Workspace {
   }
 
   start(): void {
-    // Node.js would print a warning over the screen at the eleventh listener.
-    setMaxListeners(0, this.stop.signal);
     this.parts.session.outbox.on((event) => this.onOutbox(event));
     void this.drafts.start();
     const say = (text: string, tone?: Look['tone']) => this.say(text, tone);

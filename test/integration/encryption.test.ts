@@ -328,6 +328,23 @@ describe('members', () => {
   });
 });
 
+it('after a restore that undoes a reset, the next reset keeps the keys that were never fetched', async () => {
+  const service = await rewoundService();
+  const { ann, ben, id } = await team(undefined, service.address);
+  await ann.say(id, 'only in the dehydrated inbox');
+  await service.backUp();
+  await ben.encryption.reset();
+  await service.restore('--no-sessions');
+  await service.serve('restored');
+
+  const again = await EncryptingDevice.open((await ben.signInElsewhere()).saved, ben.folder);
+  await expect(again.encryption.recover(ben.recoveryKey)).rejects.toEqual(
+    refusal('ENCRYPTION_IDENTITY_RETIRED'),
+  );
+  again.recoveryKey = await again.encryption.reset();
+  expect(await (await again.recoverElsewhere()).read(id)).toEqual(['only in the dehydrated inbox']);
+});
+
 it('after a restore, new messages reach members, but neither a removed member nor a signed-out device', async () => {
   const service = await rewoundService();
   const { servers, ann, ben, id } = await team(undefined, service.address);

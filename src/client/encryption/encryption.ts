@@ -169,7 +169,7 @@ export class Encryption implements EncryptionLayer {
     return this.changeKeys(options, async () =>
       untilCurrent(async () => {
         const own = await this.identity.refresh();
-        return this.identity.create(own, own.state === 'ready' ? await saveKeys(own) : undefined);
+        return this.identity.create(own, await saveKeys(own));
       }),
     );
   }

@@ -117,10 +117,11 @@ export class KeySources {
     if (!(error instanceof ClientError) || error.final) this.device.host.onError(error);
   }
 
-  /** Moves the dehydrated device's keys into the backup. Returns the ID of its last item, or ''. */
-  async emptyDehydrated(own: OwnState): Promise<string> {
+  /** Moves the dehydrated device's keys into the backup. Returns what `readDehydrated` does. */
+  async emptyDehydrated(own: OwnState): Promise<string | undefined> {
     const lastItemId = await this.readDehydrated(own);
-    await this.backUp();
+    // A retired identity's backup key may be stolen. The keys go into the next identity's backup instead.
+    if (own.state === 'ready') await this.backUp();
     return lastItemId;
   }
 
@@ -209,10 +210,12 @@ export class KeySources {
     } while (pageToken !== '');
   }
 
-  /** Returns the ID of the last item, or ''. */
-  private async readDehydrated({ state, server: { dehydrated } }: OwnState): Promise<string> {
+  /** Returns the ID of the last item, or ''. Undefined if this device lacks the identity's secrets. */
+  private async readDehydrated({
+    server: { identityId, dehydrated },
+  }: OwnState): Promise<string | undefined> {
     const { device } = this;
-    if (state !== 'ready' || !dehydrated?.device) return '';
+    if ((await device.record())?.secrets?.identityId !== identityId || !dehydrated?.device) return undefined;
     const inbox = dehydrated.device.deviceId;
     const [readInbox, afterItemId = ''] = (await device.existingRecord()).dehydratedItemId?.split(' ') ?? [];
     if (readInbox === inbox && (await device.call(rpc.listInbox, { inbox, afterItemId })).items.length === 0)
@@ -246,13 +249,18 @@ export class KeySources {
     const { device } = this;
     for await (const items of this.pages(historyInbox)) {
       for (const item of items) if (isConversationId(item.conversationId)) await this.importHistory(item);
-      await this.backUp();
-      const { keyProof } = await this.secrets();
-      await device.call(rpc.deleteInboxItems, {
-        inbox: historyInbox,
-        itemIds: items.map(({ id }) => id),
-        keyProof,
-      });
+      try {
+        await this.backUp();
+        const { keyProof } = await this.secrets();
+        await device.call(rpc.deleteInboxItems, {
+          inbox: historyInbox,
+          itemIds: items.map(({ id }) => id),
+          keyProof,
+        });
+      } catch (error) {
+        // Reading must work in a full store too. The items stay until a later attempt succeeds.
+        this.report(error);
+      }
     }
   }
 

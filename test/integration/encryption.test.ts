@@ -5,6 +5,7 @@ import { eventually } from '../../harness/deadline.js';
 import { EncryptionService } from '../../src/api/holdfast/v1/encryption_pb.js';
 import type { ComparedEmoji } from '../../src/client/encryption/approval.js';
 import { grpcFileTransfer, grpcFiles } from '../../src/client/files/grpc-file-transfer.js';
+import { BlockClient } from '../../src/client/rpc/block-client.js';
 import { unary } from '../../src/client/rpc/service-client.js';
 import type { Message } from '../../src/client/types.js';
 import { clientOf, signUp } from '../testkit/client/chat-user.js';
@@ -316,6 +317,8 @@ describe('members', () => {
     expect((await ben.encryption.openDirect('ann')).id).toBe(id);
     const { seq } = await ben.say(id, 'secret');
     expect(await ann.read(id)).toEqual(['secret']);
+    await BlockClient.of(ann.client).report({ conversationId: id, seq, reason: '' });
+    expect((await ben.client.getConversation({ conversationId: id })).group?.reportCount).toBeUndefined();
     const { groups } = ann.client;
     for (const change of [
       async () => groups.removeMember({ conversationId: id, username: 'ben' }),

@@ -1,4 +1,5 @@
 import type { Core } from '../../chat/chat-host.js';
+import { isEncryptedDirect } from '../../model/content/encryption.js';
 import { maxReason } from '../../model/limits.js';
 import { checkConversationId, isGroupId, requireUnencrypted } from '../../chat/context/ids.js';
 import type { Caller, Page, PageRequest, ReportedMessage } from '../../chat/context/types.js';
@@ -45,14 +46,16 @@ export class Reports {
     if (reason !== '') requireUnencrypted(id);
     // Refuse early, before anything is written.
     const { kind } = await this.requireReportable(caller, id, seq);
+    // In an encrypted direct conversation, the reported person is one of the owners.
+    const hasModerators = kind === 'group' && !isEncryptedDirect(id);
     try {
       await this.parts.serviceReports.add(caller.accountId, { conversationId: id, seq, reason });
     } catch (error) {
       // The group's moderators can still receive the report.
       const isFull = isRefusal(error, 'REPORTS_TOO_MANY');
-      if (!isFull || kind !== 'group') throw error;
+      if (!isFull || !hasModerators) throw error;
     }
-    if (kind === 'group') {
+    if (hasModerators) {
       await afterCommit(async () => this.tellModerators(caller, { conversationId: id, seq, reason }));
     }
   }

@@ -1170,7 +1170,7 @@ export const EncryptionService: GenService<{
     output: typeof PutSecretsResponseSchema;
   },
   /**
-   * Publishes the keys of the device that uses this session. The device is deleted when the session ends.
+   * Publishes the keys of the device that uses this session. Nobody gets them once the session has ended.
    *
    * @generated from rpc holdfast.v1.EncryptionService.PutDevice
    */

@@ -244,9 +244,12 @@ describe('notifications', () => {
     const { chat, ann, ben, cat, id: channel, pushed } = await startNotifying();
     await chat.administration.setRole(operator, { username: 'ben', role: 'owner' });
     const toCat = await createEncrypted(chat, ann, ['cat'], { direct: true });
-    await sendEncrypted(chat, ann, toCat, { content: any });
+    const unanswered = await sendEncrypted(chat, ann, toCat, { content: any });
     await eventually('Ann is told', async () => (await chat.notices.list(ann)).length > 0);
     expect([await chat.notices.list(ben), await chat.notices.list(cat)]).toEqual([[], []]);
+    expect(JSON.stringify(await chat.urgent.timeline(ann, unanswered, firstPage))).not.toContain(
+      'ownersPaged',
+    );
 
     const toBen = await createEncrypted(chat, cat, ['ben'], { direct: true });
     await chat.blocks.block(ben, 'cat');

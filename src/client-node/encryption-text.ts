@@ -33,6 +33,9 @@ export const encryptionAdvice = {
   unseenKey: 'Your recovery key was changed, but the new one was never shown to you. Create another one now.',
   lastDevice:
     "This is your only device with encryption keys. After signing out, you'll need your recovery key to read encrypted messages.",
+  secondSignIn:
+    "You're already signed in. Signing in again deletes this device's encryption keys, so you'll need another device or your recovery key to read encrypted messages.",
+  unsearched: "Some messages couldn't be decrypted, so they weren't searched.",
   confirm:
     "Confirm only after checking with them outside Holdfast. They'll be able to read new messages, and the history if the channel shares it.",
 };

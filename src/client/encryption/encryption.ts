@@ -120,7 +120,7 @@ export class Encryption implements EncryptionLayer {
 
   /** Creates the user's keys, and returns the recovery key. It can't be shown again. */
   async setUp(options: RequestOptions = {}): Promise<string> {
-    return this.changeKeys(options, async () =>
+    return this.withNewKey(options, async () =>
       untilCurrent(async () => {
         const own = await this.identity.refresh();
         if (own.state !== 'new') throw encryptionError('ENCRYPTION_ALREADY_SET_UP');
@@ -146,7 +146,7 @@ export class Encryption implements EncryptionLayer {
 
   /** For a recovery key that is lost. If somebody else may have seen it, use `reset`. */
   async replaceRecoveryKey(options: RequestOptions = {}): Promise<string> {
-    return this.device.run(options, async () => this.identity.replaceRecoveryKey());
+    return this.withNewKey(options, async () => this.identity.replaceRecoveryKey());
   }
 
   /**
@@ -166,7 +166,7 @@ export class Encryption implements EncryptionLayer {
       attempts += 1;
       return attempts < 5 ? lastItemId : undefined;
     };
-    return this.changeKeys(options, async () =>
+    return this.withNewKey(options, async () =>
       untilCurrent(async () => {
         const own = await this.identity.refresh();
         return this.identity.create(own, await saveKeys(own));
@@ -324,6 +324,15 @@ export class Encryption implements EncryptionLayer {
       // One of them is the dehydrated device.
       deviceCount: Math.max(0, ((changed ?? pinned)?.devices.length ?? 0) - 1),
     };
+  }
+
+  private async withNewKey(options: RequestOptions, create: () => Promise<string>): Promise<string> {
+    const { device, identity } = this;
+    const recoveryKey = await this.changeKeys(options, create);
+    await device
+      .run(options, async () => identity.noteShown())
+      .catch((error: unknown) => device.host.onError(error));
+    return recoveryKey;
   }
 
   private async changeKeys<T>(options: RequestOptions, work: () => Promise<T>): Promise<T> {

@@ -76,7 +76,9 @@ export class MessageReader {
       if (left.length === 0) continue;
       for (const [message, opened] of await this.openSafely(id, left, options, isHistory)) {
         results.set(message, opened);
-        if (isHistory || epoch !== this.epoch || opened.state === 'locked') continue;
+        if (isHistory || epoch !== this.epoch) continue;
+        // Without keys, trying again costs nothing, and another tab or program may get them at any time.
+        if (opened.state === 'locked' && !(await this.hasKeys().catch(() => false))) continue;
         const until = opened.payload ? Infinity : clock.now() + failureLifetime;
         this.cache.set(nameOf(message), { ...opened, whole: checkedFields(message), until });
       }
@@ -137,12 +139,8 @@ export class MessageReader {
   ): Promise<Results> {
     const { device } = this;
     const all = (state: EncryptionState): Results => new Map(messages.map((message) => [message, { state }]));
-    const hasKeys = async (): Promise<boolean> => {
-      const { secrets, nextSecrets } = (await device.record()) ?? {};
-      return (secrets ?? nextSecrets) !== undefined;
-    };
     try {
-      if (!(await hasKeys())) return all('locked');
+      if (!(await this.hasKeys())) return all('locked');
       return await device.run(options, async () => this.openIn(id, messages, isHistory));
     } catch (error) {
       if (
@@ -151,10 +149,15 @@ export class MessageReader {
       )
         throw error;
       // The keys of an earlier session were deleted meanwhile.
-      if (!(await hasKeys().catch(() => true))) return all('locked');
+      if (!(await this.hasKeys().catch(() => true))) return all('locked');
       device.host.onError(error);
       return all('unavailable');
     }
+  }
+
+  private async hasKeys(): Promise<boolean> {
+    const { secrets, nextSecrets } = (await this.device.record()) ?? {};
+    return (secrets ?? nextSecrets) !== undefined;
   }
 
   private async openIn(id: string, messages: readonly api.Message[], isHistory: boolean): Promise<Results> {

@@ -126,7 +126,7 @@ export class OwnIdentity {
       });
       // The recovery key must reach the user in any case. The next `refresh` completes the rest.
       await this.adopt(secrets).catch((error: unknown) => device.host.onError(error));
-      return await this.shown(recoveryKey);
+      return recoveryKey;
     } finally {
       scratch.close();
     }
@@ -147,7 +147,12 @@ export class OwnIdentity {
     const { recoveryKey, sealed } = await sealSecrets(secrets, this.device.accountId);
     await this.device.update({ unshownSecrets: sealed });
     await this.device.call(rpc.putSecrets, { keyProof: secrets.keyProof, secrets: sealed });
-    return this.shown(recoveryKey);
+    return recoveryKey;
+  }
+
+  /** The last step before the caller gets a new recovery key, because a failure before it loses the key. */
+  async noteShown(): Promise<void> {
+    await this.device.update({ unshownSecrets: undefined });
   }
 
   /** Whether the servers have stored a change whose response was lost, so that nobody knows the recovery key. */
@@ -220,12 +225,6 @@ export class OwnIdentity {
     // The library attaches the signed keys to what it sends, so that others can check them after this device is gone.
     await people.fetch([accountId]);
     await people.teach([accountId]);
-  }
-
-  private async shown(recoveryKey: string): Promise<string> {
-    const { device } = this;
-    await device.update({ unshownSecrets: undefined }).catch((error: unknown) => device.host.onError(error));
-    return recoveryKey;
   }
 
   private async isIntact(secrets: Secrets, server: api.GetEncryptionResponse): Promise<boolean> {

@@ -1,3 +1,5 @@
+import { encryptionAdvice } from '../../client-node/encryption-text.js';
+import { isEncrypted } from '../../model/content/encryption.js';
 import { placeSearch } from '../../client-node/place-search.js';
 import type { ChatClient } from '../../client/chat-client.js';
 import { ClientError } from '../../client/client-error.js';
@@ -31,15 +33,16 @@ export async function searchMessages(
 ): Promise<FoundMessages> {
   if (parseSearch(request.query).length === 0) return { items: [], nextPageToken: '', remark: '' };
   try {
-    const results = await SearchClient.of(client).messages(
-      await placeSearch(client, request, options),
-      options,
-    );
+    const placed = await placeSearch(client, request, options);
+    const results = await SearchClient.of(client).messages(placed, options);
     const { hits: items, nextPageToken, isCut, missingBefore } = results;
+    const missing = isEncrypted(placed.conversationId)
+      ? encryptionAdvice.unsearched
+      : `Messages from before ${dateAndTime(missingBefore)} may not be searchable yet.`;
     const remark = isCut
       ? 'The search timed out, so some results may be missing.'
       : missingBefore > 0
-        ? `Messages from before ${dateAndTime(missingBefore)} may not be searchable yet.`
+        ? missing
         : '';
     return { items, nextPageToken, remark };
   } catch (error) {

@@ -1,5 +1,5 @@
 import { encryptionAdvice } from '../../../client-node/encryption-text.js';
-import { isLastDevice } from '../../../client-node/node-encryption.js';
+import { hasKeyFiles, isLastDevice } from '../../../client-node/node-encryption.js';
 import { logOut } from '../../../client/login/log-out.js';
 import type { Command } from 'commander';
 import { openBrowser } from '../../../client-node/open-browser.js';
@@ -50,6 +50,17 @@ function showCode({ output }: CliSession, { url, code, urlWithCode }: ShownCode,
   output.incomplete(line, { url, code, url_with_code: urlWithCode });
 }
 
+/** A device's keys belong to its session. */
+async function warnAboutKeys(session: CliSession, username: string): Promise<void> {
+  // Signing in also replaces a damaged file.
+  const saved = await session.file.find(username || undefined).catch(() => undefined);
+  if (!saved || !(await hasKeyFiles(session.stateFolder, saved.accountId))) return;
+  const effect = encryptionAdvice.secondSignIn;
+  if (canAsk(session))
+    await askToConfirm(session, { question: `${effect}\nSign in again?`, effect, yes: false });
+  else session.output.incomplete(effect, { deletes_encryption_keys: true });
+}
+
 export function addSessionCommands(program: Command): void {
   program
     .command('login')
@@ -75,6 +86,7 @@ export function addSessionCommands(program: Command): void {
             hint: 'To use single sign-on instead, add --with PROVIDER.',
           });
         await session.file.requireWritable(username);
+        await warnAboutKeys(session, username);
         const account =
           provider === undefined
             ? await session.logIn(username)

@@ -1,4 +1,6 @@
 import { encryptedPrefix } from '../../../client-node/encrypted-names.js';
+import { encryptionAdvice } from '../../../client-node/encryption-text.js';
+import { isEncrypted } from '../../../model/content/encryption.js';
 import { placeSearch } from '../../../client-node/place-search.js';
 import { messageStateNote } from '../../../client/display-text/message-state-text.js';
 import { pollState } from '../../../client/display-text/poll-state.js';
@@ -134,7 +136,9 @@ async function search(session: CliSession, typed: string, options: SearchOptions
     });
   }
   if (missed.before > 0) {
-    const line = `Messages from before ${localTime(missed.before)} may be missing, because the server is still indexing them.`;
+    const line = isEncrypted(request.conversationId)
+      ? encryptionAdvice.unsearched
+      : `Messages from before ${localTime(missed.before)} may be missing, because the server is still indexing them.`;
     session.output.incomplete(line, { missing_before: iso(missed.before) });
   }
   session.output.more(`search ${commandWords(text, options)}`, nextPageToken);

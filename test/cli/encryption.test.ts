@@ -133,6 +133,9 @@ it('people set up encryption, talk, and add devices, from the shell', async () =
   expect((await laptop.run(['logout'])).err).toBe('');
   await expect(readFile(secrets)).rejects.toThrow('ENOENT');
   expect((await ben.run(['logout'])).err).toContain('your only device with encryption keys');
+  expect((await shell.run(['login', 'ann'], password)).err).toContain(
+    "deletes this device's encryption keys",
+  );
 });
 
 it('sends nothing to another channel that gets the name of an encrypted one', async () => {

@@ -2,13 +2,18 @@ import type { ChatClient } from '../../../src/client/chat-client.js';
 import type { Encryption } from '../../../src/client/encryption/encryption.js';
 import type { SessionKeys } from '../session/app.js';
 import { asClientError, dismissFailure, reportFailure } from './encryption-failure.js';
+import { noteInUse } from './in-use.js';
 import { keyDatabases, keysPrefix, supportsEncryption } from './key-databases.js';
+import { noteLastDevice } from './last-device.js';
 
 /** Milliseconds for which a response waits for its decryption. */
 const timeout = 2_500;
 const loaded = new WeakMap<ChatClient, Encryption>();
 
-export const encryptionChunk = async () => import('./encryption-chunk.js');
+export const encryptionChunk = async () => {
+  noteInUse();
+  return import('./encryption-chunk.js');
+};
 
 /** `Encryption.of` for code that must not import the library. Throws ClientError. */
 export async function encryptionOf(client: ChatClient): Promise<Encryption> {
@@ -19,6 +24,7 @@ export async function encryptionOf(client: ChatClient): Promise<Encryption> {
 export const sessionKeys: SessionKeys = {
   open(client, accountId) {
     if (!supportsEncryption()) return;
+    keyDatabases().then((names) => names.length > 0 && noteInUse(), noteInUse);
     let hasFailed = false;
     const load = async () => {
       const chunk = await encryptionChunk().catch((error: unknown) => {
@@ -43,6 +49,7 @@ export const sessionKeys: SessionKeys = {
   },
 
   async forget(signedOutId) {
+    noteLastDevice(false);
     const names = supportsEncryption() ? await keyDatabases().catch(() => []) : [];
     for (const id of new Set(names.map((name) => name.slice(keysPrefix.length).replace(/\/.*/, '')))) {
       const { BrowserStore } = await encryptionChunk();

@@ -4,6 +4,7 @@ import { ClientError } from '../../../src/client/client-error.js';
 import { typedUsername } from '../../../src/client/input/typed-username.js';
 import { InvitationClient } from '../../../src/client/mail/invitation-client.js';
 import type { OpenedInvitation } from '../../../src/client/mail/invitation-client.js';
+import { LastDeviceWarning } from '../encryption/last-device-warning.js';
 import { t } from '../i18n/translate.js';
 import { go, readdress } from '../navigation/route.js';
 import { useFreshServiceInfo } from '../session/service-info.js';
@@ -63,6 +64,7 @@ export function EmailInvitationPage({ code, signedInAs }: EmailInvitationPagePro
         {invitation && signedInAs !== undefined && (
           <>
             <Notice>{t('invite.signedIn', { username: signedInAs })}</Notice>
+            <LastDeviceWarning />
             <Button look="main" busy={leaving.busy} onClick={() => void leaving.run(signOut)}>
               {t('common.logOut')}
             </Button>

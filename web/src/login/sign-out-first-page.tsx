@@ -1,3 +1,4 @@
+import { LastDeviceWarning } from '../encryption/last-device-warning.js';
 import { t } from '../i18n/translate.js';
 import { go } from '../navigation/route.js';
 import { useApp } from '../session/session-context.js';
@@ -21,6 +22,7 @@ export function SignOutFirstPage({ code }: { readonly code: string }) {
           <p className={styles.lead}>{t('forgot.signedIn')}</p>
         </div>
         <div className={styles.form}>
+          <LastDeviceWarning />
           <Button look="main" onClick={() => void signOut()}>
             {t('forgot.signOut')}
           </Button>

@@ -140,23 +140,23 @@ function tell(
   text: string,
   {
     seq,
-    sender = '',
+    sender,
     threadSeq: thread,
     rings = false,
   }: Pick<Message, 'seq' | 'threadSeq'> & { readonly rings?: boolean; readonly sender?: string },
   nameOf: People['nameOf'],
 ): void {
   const { id: tag } = conversation;
-  const isPair = isEncryptedDirect(tag) && sender !== '';
-  const group = isPair ? undefined : conversation.group;
-  const name = group ? conversation.title : nameOf(isPair ? sender : conversation.title);
+  const other = isEncryptedDirect(tag) && sender;
+  const group = other ? undefined : conversation.group;
+  const name = group ? conversation.title : nameOf(other || conversation.title);
   const inThread = group
     ? t('threads.threadIn', { group: isolated(name) })
     : t('threads.threadWith', { name: isolated(name) });
   const title = thread ? inThread : name;
   announce(`${title}: ${text}`);
   // The operating system stores notifications, and shows them on the lock screen.
-  const body = isEncrypted(tag) && sender !== '' ? t('encryption.placeholder') : text;
+  const body = isEncrypted(tag) && sender !== undefined ? t('encryption.placeholder') : text;
   const hash = formatRoute({ ...routeOf(targetOfConversation(conversation)), thread });
   if (!isAnyTabWatched()) withNotifications(({ show }) => show({ tag, title, body, seq, hash, rings }));
 }

@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useState, useSyncExternalStore } from 'react';
 import {
   ArchiveUndo,
   DueReminders,
@@ -9,6 +9,7 @@ import {
   SecurityLine,
   UnsentLine,
 } from './lazy.js';
+import { encryptionInUse } from '../encryption/in-use.js';
 import { FilterChips, SearchPanel } from '../search/lazy.js';
 import { lazy } from '../ui/lazy/lazy-component.js';
 import { findPeople } from '../search/find-people.js';
@@ -38,6 +39,7 @@ export function Sidebar({ onShortcuts }: { readonly onShortcuts: () => void }) {
   const [search, setSearch] = useState(nothing);
   const { filters, text } = search;
   const { name = 'Holdfast' } = useFreshServiceInfo();
+  const usesEncryption = useSyncExternalStore(encryptionInUse.subscribe, encryptionInUse.getSnapshot);
   // A click on the empty search field shows everybody. Reaching it with Tab does not, because the user may be
   // on the way to the list.
   const [asked, setAsked] = useState(false);
@@ -138,9 +140,7 @@ export function Sidebar({ onShortcuts }: { readonly onShortcuts: () => void }) {
         <LazyBoundary>
           <RewindNotes />
         </LazyBoundary>
-        <LazyBoundary>
-          <EncryptionNotes />
-        </LazyBoundary>
+        <LazyBoundary>{usesEncryption && <EncryptionNotes />}</LazyBoundary>
         <LazyBoundary>
           <NewDeviceNote />
         </LazyBoundary>

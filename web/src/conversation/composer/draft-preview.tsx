@@ -88,7 +88,7 @@ const Preview = memo(function Preview({ field, text, isGroup, isNew, conversatio
           </p>
           <div className={styles.text} dir="auto">
             {/* In a group, it would look up the words after @ on a server. */}
-            <DraftText text={text} isGroup={isGroup && !encrypted} />
+            <DraftText text={text} isGroup={isGroup && !encrypted} isPlain={!encrypted} />
           </div>
         </div>
       )}
@@ -103,7 +103,11 @@ const Preview = memo(function Preview({ field, text, isGroup, isNew, conversatio
 const mostNames = 20;
 
 /** Only a server resolves mentions, so this takes every name of an account for one. */
-function DraftText({ text, isGroup }: Pick<DraftPreviewProps, 'text' | 'isGroup'>) {
+function DraftText({
+  text,
+  isGroup,
+  isPlain,
+}: Pick<DraftPreviewProps, 'text' | 'isGroup'> & { readonly isPlain: boolean }) {
   const people = usePeople();
   const names = isGroup ? text.match(/(?<=(?:^|[\s(*_~])@)[\p{L}\p{N}_.-]*[\p{L}\p{N}]/gu) : undefined;
   const mentions = [...new Set(names)].slice(0, mostNames).flatMap((name) => {
@@ -111,7 +115,12 @@ function DraftText({ text, isGroup }: Pick<DraftPreviewProps, 'text' | 'isGroup'
     return found ? [{ accountId: found.accountId, username: found.username, everyone: false }] : [];
   });
   return (
-    <FormattedText {...{ text, mentions }} accountId={undefined} inGroup={isGroup} shownAtFirst={Infinity} />
+    <FormattedText
+      {...{ text, mentions, isPlain }}
+      accountId={undefined}
+      inGroup={isGroup}
+      shownAtFirst={Infinity}
+    />
   );
 }
 

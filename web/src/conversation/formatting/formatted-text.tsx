@@ -28,6 +28,8 @@ type FormattedTextProps = {
   readonly shownAtFirst: number;
   /** The stored message with this text. Undefined: links have no preview. */
   readonly message?: Message | undefined;
+  /** For a text without `message`: whether it is known to be outside of encrypted conversations. */
+  readonly isPlain?: boolean;
 };
 
 /**
@@ -35,11 +37,11 @@ type FormattedTextProps = {
  * copying includes them.
  */
 export function FormattedText(props: FormattedTextProps) {
-  const { text, message } = props;
+  const { text, message, isPlain = false } = props;
   // Drafts, waiting messages and earlier versions have only a text.
   const unsent = message ? undefined : expectedContent({ text });
   const poll = unsent ? unconfirmedContent(unsent) : message?.content;
-  const mayLookUp = message !== undefined && !isEncrypted(message.conversationId);
+  const mayLookUp = message ? !isEncrypted(message.conversationId) : isPlain;
   if (poll?.type !== 'poll')
     return (
       <MayLookUp value={mayLookUp}>

@@ -9,7 +9,7 @@ import styles from './formatted-text.module.css';
 const most = 200;
 const asked = new WeakMap<ChatClient, Map<string, Promise<boolean>>>();
 
-/** Whether a server may be asked about the words of a text. Only for stored messages that are not encrypted. */
+/** Whether a server may be asked about the words of a text. Never in an encrypted conversation. */
 export const MayLookUp = createContext(false);
 
 /** A group name in a text, such as `#ops`. It is a link if the user is in this group or can join it. */

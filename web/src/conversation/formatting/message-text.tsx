@@ -29,6 +29,8 @@ type MessageTextProps = {
   readonly inGroup?: boolean;
   /** The stored message with this text. Undefined: links have no preview. */
   readonly message?: Message;
+  /** See `FormattedText`. */
+  readonly isPlain?: boolean;
   /** Placed at the end of the text, like the time. */
   readonly children?: ReactNode;
   /** A text as wide as the children. The last line leaves as much room, so that they need no line of their own. */
@@ -37,7 +39,7 @@ type MessageTextProps = {
 
 /** The text of a message. It is shown as typed until the part for formatting is loaded. */
 export const MessageText = memo(function MessageText(props: MessageTextProps) {
-  const { text, mentions, accountId, inGroup = false, message, children, room } = props;
+  const { text, mentions, accountId, inGroup = false, message, isPlain = false, children, room } = props;
   const teams = props.teams ?? message?.teams;
   const { whole, atFirst } = isPhone() ? onPhone : usual;
   const isLong = text.length > whole;
@@ -67,7 +69,9 @@ export const MessageText = memo(function MessageText(props: MessageTextProps) {
             }
             failed={() => text}
           >
-            <FormattedText {...{ text, mentions, teams, accountId, inGroup, message, shownAtFirst }} />
+            <FormattedText
+              {...{ text, mentions, teams, accountId, inGroup, message, isPlain, shownAtFirst }}
+            />
           </LazyBoundary>
         ) : (
           text

@@ -45,7 +45,7 @@ export function EphemeralReplies({
               <CloseIcon size={16} />
             </IconButton>
           </div>
-          <MessageText text={text} />
+          <MessageText text={text} isPlain />
           {buttons.length > 0 && <BotButtons {...{ conversationId, buttons }} ephemeralId={id} />}
         </div>
       ))}

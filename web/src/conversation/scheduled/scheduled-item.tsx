@@ -115,6 +115,7 @@ export function ScheduledItem({ message, isNamed, isGone, onEditing }: Scheduled
             mentions={undefined}
             accountId={undefined}
             inGroup={false}
+            isPlain
             shownAtFirst={shownAtFirst}
           />
         </div>

@@ -77,6 +77,10 @@ it.each(['a -in:G', 'in:G OR in:ben'])('%s is not limited to the group', (query)
   expect(conversationIn(query, [{ id: 'G' }])).toEqual({ query });
 });
 
+it('searches an encrypted conversation on the device before the list has loaded', () => {
+  expect(conversationIn('in:ge2ee-c-1 key', [])).toEqual({ query: 'key', conversationId: 'ge2ee-c-1' });
+});
+
 it.each(['in:ge2ee-c-1', 'in:#breach', 'in:#"big breach"'])('%s is searched on the device', (filter) => {
   const encrypted = { id: 'ge2ee-c-1', title: 'Big breach', group: { handle: 'breach' } };
   expect(conversationIn(`in:ben key ${filter}`, [encrypted])).toEqual({

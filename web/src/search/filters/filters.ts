@@ -99,6 +99,9 @@ export function conversationIn(
   const without = ({ start, end }: (typeof places)[number]): string =>
     `${query.slice(0, start)}${query.slice(end)}`.trim();
   for (const one of places) {
+    // The list may not have it, or not yet.
+    if (one.type === 'in' && isEncrypted(one.value))
+      return { query: without(one), conversationId: one.value };
     const named = conversations.find(
       (known) => one.type === 'in' && isEncrypted(known.id) && isCalled(known, one.value),
     );

@@ -11,6 +11,7 @@ export function missingNote(search: ShownSearch, isOffline: boolean): string | u
   if (problem !== '') return problem;
   if (hasMore && !isCut) return undefined;
   if (missingBefore > 0) {
+    if (search.isOnDevice) return t('search.undecrypted');
     const day = shortDate(missingBefore);
     return t('search.preparing', { day });
   }

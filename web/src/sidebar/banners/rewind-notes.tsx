@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { LostMessages } from '../../../../src/client/rewind/lost-messages.js';
+import { isLastDevice } from '../../encryption/last-device.js';
 import { t } from '../../i18n/translate.js';
 import { useApp, useSession } from '../../session/session-context.js';
 import { forgetRewind } from '../../session/storage/stored-rewind.js';
@@ -86,6 +87,7 @@ function SupersededNote() {
       <Notice look="warn">
         <p className={styles.title}>{refusal}</p>
         <p>{t('lost.wentBack')}</p>
+        {isLastDevice() && <p>{t('keys.lastDevice')}</p>}
         <div className={styles.actions}>
           <Button busy={busy} onClick={() => void run(() => app.logOut().then(forgetRewind))}>
             {t('lost.useAnyway')}

@@ -147,9 +147,9 @@ function tell(
   nameOf: People['nameOf'],
 ): void {
   const { id: tag } = conversation;
-  const other = isEncryptedDirect(tag) && sender;
-  const group = other ? undefined : conversation.group;
-  const name = group ? conversation.title : nameOf(other || conversation.title);
+  const other = isEncryptedDirect(tag) && sender !== '' ? sender : undefined;
+  const group = other === undefined ? conversation.group : undefined;
+  const name = group ? conversation.title : nameOf(other ?? conversation.title);
   const inThread = group
     ? t('threads.threadIn', { group: isolated(name) })
     : t('threads.threadWith', { name: isolated(name) });

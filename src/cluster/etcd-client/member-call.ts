@@ -1,6 +1,7 @@
 import { constants } from 'node:http2';
 import type { ClientHttp2Session, ClientHttp2Stream, IncomingHttpHeaders } from 'node:http2';
 import { unescape } from 'node:querystring';
+import { afterReceiving } from '../../platform/after-receiving.js';
 import { EtcdError } from './etcd-error.js';
 import type { EtcdErrorCode } from './etcd-error.js';
 import { toEtcdError } from './grpc-error.js';
@@ -126,7 +127,7 @@ export class MemberCall {
     const { stream, request } = this;
     request.signal?.removeEventListener('abort', this);
     if (stream && (error || request.staysOpen)) {
-      stream.close(constants.NGHTTP2_CANCEL);
+      afterReceiving(() => stream.close(constants.NGHTTP2_CANCEL));
       // A stream with unread data would never be released.
       stream.resume();
     }

@@ -1,6 +1,7 @@
 import { connect } from 'node:http2';
 import type { ClientHttp2Session } from 'node:http2';
 import { createConnection } from 'node:net';
+import { afterReceiving } from '../../platform/after-receiving.js';
 import { MemberCall } from './member-call.js';
 import type { CallListener, CallRequest } from './member-call.js';
 
@@ -21,6 +22,7 @@ export class MemberConnection {
   private readonly pinging: NodeJS.Timeout;
   private silence: NodeJS.Timeout | undefined;
   private isGreeted = false;
+  private isDropped = false;
   private started = 0;
 
   /** `target`: HOST:PORT, or `unix:` and the path of a socket. */
@@ -38,7 +40,7 @@ export class MemberConnection {
   }
 
   get takesCalls(): boolean {
-    return !this.session.closed && !this.session.destroyed && this.started < mostCalls;
+    return !this.isDropped && !this.session.closed && !this.session.destroyed && this.started < mostCalls;
   }
 
   start(request: CallRequest, listener: CallListener): MemberCall {
@@ -59,7 +61,7 @@ export class MemberConnection {
 
   /** Whether it has ended, with all its calls. */
   get isOver(): boolean {
-    return this.session.destroyed && this.calls.size === 0;
+    return this.isDropped || (this.session.destroyed && this.calls.size === 0);
   }
 
   /** Ends all calls. Idempotent. */
@@ -68,7 +70,7 @@ export class MemberConnection {
   }
 
   private begin(): void {
-    if (this.session.destroyed) return;
+    if (this.isDropped || this.session.destroyed) return;
     this.isGreeted = true;
     this.session.setLocalWindowSize(4 * streamWindow);
     for (const call of this.calls) call.send(this.session);
@@ -86,11 +88,13 @@ export class MemberConnection {
   }
 
   private drop(details: string, cause?: Error): void {
+    if (this.isDropped) return;
+    this.isDropped = true;
     clearInterval(this.pinging);
     clearTimeout(this.silence);
     const calls = [...this.calls];
     this.calls.clear();
-    this.session.destroy();
+    afterReceiving(() => this.session.destroy());
     for (const call of calls) call.fail(call.isSent ? 'OUTCOME_UNKNOWN' : 'NOT_SENT', details, cause);
   }
 }

@@ -1,3 +1,5 @@
+import { afterReceiving } from '../../platform/after-receiving.js';
+
 /** Approximate overhead of a call and of each chunk of its request, in bytes. */
 const callBytes = 8_192;
 const pieceBytes = 256;
@@ -83,8 +85,7 @@ export class RequestMemory {
       this.total -= holder.bytes;
       holder.gone = true;
       this.cut += 1;
-      // Not in the handler of the connection's data, because this corrupts the memory of Node 20.
-      setImmediate(() => holder.connection.destroy());
+      afterReceiving(() => holder.connection.destroy());
     }
   }
 }

@@ -3,7 +3,6 @@ import type { ClientHttp2Stream, IncomingHttpHeaders } from 'node:http2';
 import { findTrailerError } from '@connectrpc/connect/protocol-grpc';
 import { exchangePath } from '../client/exchange/frame-socket.js';
 import type { ExchangeHeaders, FrameListener, FrameSocket } from '../client/exchange/frame-socket.js';
-import { afterReceiving } from '../platform/after-receiving.js';
 import type { WindowedSessionManager } from './windowed-session-manager.js';
 
 /** Before each gRPC message: a flag for compression, and the length. */
@@ -49,7 +48,8 @@ export class GrpcFrameSocket implements FrameSocket {
 
   close(): void {
     this.closed = true;
-    afterReceiving(() => this.stream?.close(constants.NGHTTP2_CANCEL));
+    // A reset while Node.js is parsing the connection's input corrupts its memory.
+    setImmediate(() => this.stream?.close(constants.NGHTTP2_CANCEL));
   }
 
   private attach(stream: ClientHttp2Stream, manager: WindowedSessionManager): void {

@@ -167,7 +167,8 @@ it('goes on when the browser has closed the connection', async () => {
     const { openDatabase, DatabaseOutbox } = (globalThis as unknown as { parts: Parts }).parts;
     return new DatabaseOutbox(await openDatabase(), accountId);
   }, newAccount());
-  const put = async (key: string) => tab.evaluate(async (outbox, record) => outbox.put(record), { key });
+  const put = async (key: string) =>
+    tab.evaluate(async (outbox, record) => outbox.put(record), { key, target: { username: 'ben' } });
   await put('a');
   // Browsers also do this by themselves, but not when a test wants it. This also removes the data.
   const tools = await context.newCDPSession(page);
@@ -233,7 +234,7 @@ const oldFiles = `(async () => {
   for (const id of ['waits', 'chosen', 'left']) await contents.add(id, new Blob([id]));
   Date.now = now;
   const outbox = new parts.DatabaseOutbox(await parts.openDatabase(60000), 'ann');
-  await outbox.put({ key: 'k', files: [{ clientFileId: 'waits' }] });
+  await outbox.put({ key: 'k', target: { username: 'ben' }, files: [{ clientFileId: 'waits' }] });
   await contents.tidy(['chosen']);
   return [await contents.get('waits'), await contents.get('chosen'), await contents.get('left')].map(Boolean);
 })()`;

@@ -174,7 +174,10 @@ it('goes on when the browser has closed the connection', async () => {
   const tools = await context.newCDPSession(page);
   await tools.send('Storage.clearDataForOrigin', { origin, storageTypes: 'indexeddb' });
   await Promise.all([put('b'), put('c')]);
-  expect(await tab.evaluate(async (outbox) => outbox.load(undefined))).toEqual([{ key: 'b' }, { key: 'c' }]);
+  expect(await tab.evaluate(async (outbox) => outbox.load(undefined))).toEqual([
+    { key: 'b', target: { username: 'ben' } },
+    { key: 'c' },
+  ]);
 });
 
 /** Runs in the page: the database is to go, and a connection to it stays. */

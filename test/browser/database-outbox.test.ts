@@ -176,7 +176,7 @@ it('goes on when the browser has closed the connection', async () => {
   await Promise.all([put('b'), put('c')]);
   expect(await tab.evaluate(async (outbox) => outbox.load(undefined))).toEqual([
     { key: 'b', target: { username: 'ben' } },
-    { key: 'c' },
+    { key: 'c', target: { username: 'ben' } },
   ]);
 });
 

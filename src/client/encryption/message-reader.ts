@@ -74,11 +74,13 @@ export class MessageReader {
     for (const id of new Set(messages.map(({ conversationId }) => conversationId))) {
       const left = messages.filter((one) => one.conversationId === id && !results.has(one));
       if (left.length === 0) continue;
-      for (const [message, opened] of await this.openSafely(id, left, options, isHistory)) {
+      const fresh = await this.openSafely(id, left, options, isHistory);
+      // Without keys, trying again costs nothing, and another tab or program may get them at any time.
+      const isLocked = [...fresh.values()].some(({ state }) => state === 'locked');
+      const lacksKeys = isLocked && !(await this.hasKeys().catch(() => false));
+      for (const [message, opened] of fresh) {
         results.set(message, opened);
-        if (isHistory || epoch !== this.epoch) continue;
-        // Without keys, trying again costs nothing, and another tab or program may get them at any time.
-        if (opened.state === 'locked' && !(await this.hasKeys().catch(() => false))) continue;
+        if (isHistory || epoch !== this.epoch || (opened.state === 'locked' && lacksKeys)) continue;
         const until = opened.payload ? Infinity : clock.now() + failureLifetime;
         this.cache.set(nameOf(message), { ...opened, whole: checkedFields(message), until });
       }

@@ -89,8 +89,9 @@ export const adminSettingsRoutes: Routes<Services> = [
   ),
 
   unary(method.getServiceSetup, 'read', admin, async (call, _, actor) => {
-    const setup = encodeServiceSetup(await call.chat.setup.get(actor));
-    return { setup, allowsEncryption: await call.chat.setup.allowsEncryption() };
+    // This comes first, because the last read has to check the role.
+    const allowsEncryption = await call.chat.setup.allowsEncryption();
+    return { setup: encodeServiceSetup(await call.chat.setup.get(actor)), allowsEncryption };
   }),
 
   unary(method.updateServiceSetup, 'change', admin, async (call, request, actor) => {

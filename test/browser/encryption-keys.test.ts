@@ -134,6 +134,10 @@ it('sets up keys, approves and recovers devices, verifies a person, and replaces
   await dialog(page).waitFor({ state: 'detached' });
 
   // The stolen laptop loses its secrets, although both of its tabs have the library's database open.
+  // These connections stand for the library's, which stay open until the garbage collector happens to run.
+  await tab.evaluate(
+    `window.kept = ${JSON.stringify(await databases(tab))}.map((name) => indexedDB.open(name))`,
+  );
   laptop.nodesFail = true;
   await press(mobile.page, named('keys.stolen'));
   await press(mobile.page, named('keys.stolenYes'));

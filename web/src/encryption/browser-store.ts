@@ -3,13 +3,27 @@ import type { IDBPDatabase } from 'idb';
 import { deleteKeys } from '../../../src/client/encryption/device-store.js';
 import type { DeviceStore } from '../../../src/client/encryption/device-store.js';
 import { isClosed } from '../session/storage/database.js';
-import { keyDatabases, keysPrefix } from './key-databases.js';
+import { keyDatabases, keysPrefix, supportsEncryption } from './key-databases.js';
 
 const records = 'records';
 /** The record with the name of the library's database. */
 const databaseRecord = 'database';
 /** Milliseconds for which a sign-out waits for work in other tabs. */
 const clearTimeout = 3_000;
+
+// The library closes its connection only when the garbage collector has freed all of its objects. Until then, the
+// connection would block the deletion, and a stolen device would keep its secrets.
+if (supportsEncryption()) {
+  const open = indexedDB.open.bind(indexedDB);
+  indexedDB.open = (name, version) => {
+    const request = open(name, version);
+    if (name.startsWith(keysPrefix))
+      request.addEventListener('success', () => {
+        request.result.addEventListener('versionchange', () => request.result.close());
+      });
+    return request;
+  };
+}
 
 /** One account's encryption keys in this browser, shared by all tabs. */
 export class BrowserStore implements DeviceStore {
@@ -66,7 +80,7 @@ export class BrowserStore implements DeviceStore {
     }
   }
 
-  /** The browser deletes a database only once all tabs have closed it, so nothing waits, and the next one gets a new name. */
+  /** A frozen tab can delay the deletion, so nothing waits for it, and the next database gets a new name. */
   async deleteDatabase(): Promise<void> {
     await this.set(databaseRecord, undefined);
     for (const name of await keyDatabases())
@@ -90,7 +104,6 @@ export class BrowserStore implements DeviceStore {
   private async use<T>(action: (database: IDBPDatabase) => Promise<T>, isRepeated = false): Promise<T> {
     const used = (this.connection ??= openDB(this.name, 1, {
       upgrade: (database) => void database.createObjectStore(records),
-      blocking: (_current, _blocked, event) => (event.target as IDBDatabase).close(),
     }));
     try {
       return await action(await used);

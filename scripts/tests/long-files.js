@@ -23,8 +23,11 @@ const byFolder = {
     ...['contact-methods', 'message-actions', 'profile-card'],
     ...['sidebar', 'slash-commands', 'wrong-turns'],
     ...['alerts', 'channel-calls', 'message-lists', 'monitors'],
+    ...['blocks', 'composing', 'directory', 'drills', 'email-invitations', 'emoji-and-reminders'],
+    ...['guided-setup', 'killed-nodes', 'list', 'polls-and-drafts', 'scheduled-and-stickers'],
   ],
-  'test/cli': ['cluster', 'conditions', 'init-join', 'node-move', 'node-token'],
+  'test/cli': ['cluster', 'conditions', 'init-join', 'json', 'node-move', 'node-token'],
+  'test/domain': ['cut-off-store', 'group-half-done'],
   'test/engine': ['maintenance', 'moving', 'other-cluster'],
   'test/hosts': [
     ...[
@@ -40,7 +43,7 @@ const byFolder = {
     ...['on-call', 'peer-links', 'public-url', 'self-alerts', 'sites', 'slack-bot'],
   ],
   'test/integration': ['change-of-mode', 'dns-zone', 'node-trust', 'slow-download', 'slow-readers'],
-  'test/robustness': ['upgrade-hold', 'space'],
+  'test/robustness': ['encryption-restore', 'recovery', 'removed-node', 'space', 'upgrade-hold'],
   'test/scheduled-backups': ['cluster', 'page'],
   'test/terminal': ['held-scheduled'],
 };

@@ -20,10 +20,11 @@ const basics = ['build', 'strace', 'script'];
  */
 const lengthy = [
   ...['cli', 'fuzz', 'releases', 'scheduled-backups', 'terminal', 'transfer'].map((name) => `test/${name}/`),
-  ...['cut-off-store', 'group-half-done', 'pack-faults'].map((name) => `test/domain/${name}.test`),
+  'src/server/pki/authority-rotation.test',
+  'test/domain/pack-faults.test',
   ...[
     ...['authorisation', 'bot-reach', 'chat-model', 'client-failover', 'limits', 'login-flood', 'lost-role'],
-    ...['rewind', 'slack-socket-mode'],
+    ...['encryption', 'encryption-mock-server', 'encryption-transfer', 'rewind', 'slack-socket-mode'],
   ].map((name) => `test/integration/${name}.test`),
 ];
 

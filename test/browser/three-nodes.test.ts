@@ -59,49 +59,52 @@ it('opens the page again while the node that it came from is dead', async () => 
   expect(messages.map(({ text }) => text)).toEqual(['after', 'before']);
 });
 
-it('leaves a frozen node by itself, whether the page is idle, reloaded or not signed in yet', async () => {
-  const cluster = three();
-  const [node, other] = [cluster.node(0), cluster.node(1)];
-  const joe = withToken((await createLogin(other.webAddress, 'joe')).token.text);
-  const [ida, kim] = [await browser.person({ keepsPage: true }), await browser.person()];
-  for (const person of [ida, kim]) person.nodesFail = true;
-  await ida.signUp(node.webAddress, 'ida');
-  await ida.talkTo('joe');
-  await ida.say('joe', 'before');
-  const isSent = async (text: string) =>
-    ida
-      .messages('joe')
-      .filter({ hasText: text })
-      .getByText(t('conversation.sent'), { exact: true })
-      .waitFor();
-  await isSent('before');
-  await ida.page.evaluate('navigator.serviceWorker.ready.then(() => true)');
-  await kim.page.goto(node.webAddress);
-  await kim.page.getByRole('textbox', named('common.username')).fill('joe');
-  await kim.page.getByRole('textbox', named('common.password')).fill(password);
+itLong(
+  'leaves a frozen node by itself, whether the page is idle, reloaded or not signed in yet',
+  async () => {
+    const cluster = three();
+    const [node, other] = [cluster.node(0), cluster.node(1)];
+    const joe = withToken((await createLogin(other.webAddress, 'joe')).token.text);
+    const [ida, kim] = [await browser.person({ keepsPage: true }), await browser.person()];
+    for (const person of [ida, kim]) person.nodesFail = true;
+    await ida.signUp(node.webAddress, 'ida');
+    await ida.talkTo('joe');
+    await ida.say('joe', 'before');
+    const isSent = async (text: string) =>
+      ida
+        .messages('joe')
+        .filter({ hasText: text })
+        .getByText(t('conversation.sent'), { exact: true })
+        .waitFor();
+    await isSent('before');
+    await ida.page.evaluate('navigator.serviceWorker.ready.then(() => true)');
+    await kim.page.goto(node.webAddress);
+    await kim.page.getByRole('textbox', named('common.username')).fill('joe');
+    await kim.page.getByRole('textbox', named('common.password')).fill(password);
 
-  node.pause();
-  try {
-    const target = { case: 'username' as const, value: 'ida' };
-    const request = { target, text: 'Wake up', clientMessageId: 'a' };
-    // Only the comparison with other nodes asks them this. A timeout would not.
-    const pinged = ida.page.waitForRequest(`${other.webAddress}/holdfast.v1.ClusterService/Ping`);
-    await untilAvailable(async () => other.client.messages.sendMessage(request, joe));
-    await pinged;
-    await ida.messages('joe').filter({ hasText: 'Wake up' }).waitFor();
-    await ida.say('joe', 'after');
-    await isSent('after');
-    await ida.page.reload();
-    await ida.say('joe', 'reloaded');
-    await isSent('reloaded');
-    await kim.page.getByRole('button', named('common.logIn')).click();
-    await kim.loggedInAs('joe');
-    const { messages } = await untilAvailable(() => other.client.messages.listMessages({ target }, joe));
-    expect(messages.map(({ text }) => text)).toEqual(['reloaded', 'after', 'Wake up', 'before']);
-  } finally {
-    node.resume();
-  }
-});
+    node.pause();
+    try {
+      const target = { case: 'username' as const, value: 'ida' };
+      const request = { target, text: 'Wake up', clientMessageId: 'a' };
+      // Only the comparison with other nodes asks them this. A timeout would not.
+      const pinged = ida.page.waitForRequest(`${other.webAddress}/holdfast.v1.ClusterService/Ping`);
+      await untilAvailable(async () => other.client.messages.sendMessage(request, joe));
+      await pinged;
+      await ida.messages('joe').filter({ hasText: 'Wake up' }).waitFor();
+      await ida.say('joe', 'after');
+      await isSent('after');
+      await ida.page.reload();
+      await ida.say('joe', 'reloaded');
+      await isSent('reloaded');
+      await kim.page.getByRole('button', named('common.logIn')).click();
+      await kim.loggedInAs('joe');
+      const { messages } = await untilAvailable(() => other.client.messages.listMessages({ target }, joe));
+      expect(messages.map(({ text }) => text)).toEqual(['reloaded', 'after', 'Wake up', 'before']);
+    } finally {
+      node.resume();
+    }
+  },
+);
 
 it("acknowledges from the notification while no page is open and the page's node is dead", async () => {
   const cluster = three();

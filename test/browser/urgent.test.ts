@@ -10,6 +10,7 @@ import { named, pattern, regex, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { connect, join, login } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
+import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 const browser = TestBrowser.use({ whole: true, intercepts: true });
@@ -75,7 +76,7 @@ it('shows a banner, also after a reload, until the message is acknowledged or st
   await banner.waitFor({ state: 'detached' });
 });
 
-it('keeps the urgency of a draft as long as its text', async () => {
+itLong('keeps the urgency of a draft as long as its text', async () => {
   const joe = await signedUp('joe');
   await join(connect(server().address), 'kim');
   await joe.talkTo('kim');
@@ -95,7 +96,7 @@ it('keeps the urgency of a draft as long as its text', async () => {
   expect(await button(joe, t('urgent.label')).getAttribute('aria-pressed')).toBe('false');
 });
 
-it('does not offer to repeat a message that was stored without its urgency', async () => {
+itLong('does not offer to repeat a message that was stored without its urgency', async () => {
   // With bubbles, the sidebar shows the last message too.
   const lea = await browser.person({ layout: 'bubbles' });
   await lea.signUp(server().webAddress, 'lea');
@@ -115,7 +116,7 @@ it('does not offer to repeat a message that was stored without its urgency', asy
   await row.waitFor({ state: 'detached' });
 });
 
-it("addresses a group's first step, and tells the sender who cannot be reached", async () => {
+itLong("addresses a group's first step, and tells the sender who cannot be reached", async () => {
   const cat = await signedUp('cat');
   const { page } = cat;
   const client = connect(server().address);

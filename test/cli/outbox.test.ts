@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { DamagedWire } from '../testkit/network/damaged-wire.js';
+import { itLong } from '../testkit/runner/how-often.js';
 import { startNodes } from '../testkit/server/chat-nodes.js';
 import { startServer } from '../testkit/server/running-server.js';
 import { ServerProcess, program } from '../testkit/server/server-process.js';
@@ -54,7 +55,7 @@ async function behindWire<Server extends { readonly address: string }>(server: S
 
 const kept = 'The message is saved in your outbox';
 
-it('is sent once and told as sent, though other commands of its user send it, too', async () => {
+itLong('is sent once and told as sent, though other commands of its user send it, too', async () => {
   const { shell, read } = await start();
   const texts = Array.from({ length: 10 }, (_, i) => `text ${i}`);
   const results = await Promise.all(texts.map((text) => shell.start(['--as', 'ann', 'send', 'ben', text])));
@@ -119,7 +120,7 @@ describe('a message that cannot be sent', () => {
     expect(await read()).toEqual(['one', 'one']);
   });
 
-  it('is kept when the server is paused, and the person waits seconds for it', async () => {
+  itLong('is kept when the server is paused, and the person waits seconds for it', async () => {
     const { server, ann, read } = await startProcess();
     process.kill(server.pid, 'SIGSTOP');
     const waited = await runningTime(async () => {
@@ -280,7 +281,7 @@ describe('servers', () => {
 });
 
 describe('watch --resume', () => {
-  it('goes on where the last one ended, without a gap or a double', async () => {
+  itLong('goes on where the last one ended, without a gap or a double', async () => {
     const { server, folder, home } = await startProcess();
     // Without the wire, so that the server can be started again where it was.
     const shell = new CommandLine(home, server.address);

@@ -52,7 +52,7 @@ it('init refuses what cannot be delegated, and points out a private address', { 
   );
 });
 
-it('the operator is told which records to create and to delete', { timeout }, async () => {
+itLong('the operator is told which records to create and to delete', { timeout }, async () => {
   const parent = await ParentZoneServer.start();
   const [alpha, beta] = [await ManagedNode.create('alpha'), await ManagedNode.create('beta')];
   const port = await configure(alpha, parent, {});

@@ -6,6 +6,7 @@ import { flawOf } from '../../src/cluster/etcd-supervisor/choose-etcd.js';
 import { freePorts } from '../../harness/free-port.js';
 import { EngineCluster } from '../testkit/etcd/engine-cluster.js';
 import { get, putSurely } from '../testkit/etcd/etcd-keys.js';
+import { itLong } from '../testkit/runner/how-often.js';
 
 it('forms a cluster of five, started at once', async () => {
   const cluster = await EngineCluster.start(5);
@@ -79,27 +80,30 @@ it('never begins anew with a member that has lost its data', async () => {
   expect(await refusal).toMatchObject({ code: 'DATA_LOST' });
 });
 
-it('refuses peers that are not the members, with data and without, and leaves the data alone', async () => {
-  const cluster = await EngineCluster.start(3, { formation: { patience: 300 } });
-  const [port = 0, other = 0] = await freePorts(2);
-  const peers = { ...cluster.peers, node2: `127.0.0.1:${port}` };
-  const difference = `node2 at 127.0.0.1:${port} instead of ${cluster.peers.node2 ?? ''}`;
-  await cluster.closeNode('node1');
-  const marker = join(cluster.nodeFolder('node1'), 'holdfast.json');
-  const before = await readFile(marker, 'utf8');
-  expect(await cluster.refusal('node1', { peers })).toMatchObject({
-    code: 'PEERS_DIFFER',
-    message: expect.stringContaining(difference) as string,
-  });
-  expect(await readFile(marker, 'utf8')).toBe(before);
-  const more = { ...cluster.peers, node4: `127.0.0.1:${other}` };
-  expect(await cluster.refusal('node4', { peers: more })).toMatchObject({
-    code: 'PEERS_DIFFER',
-    message: expect.stringContaining(`node4 (127.0.0.1:${other}) is new`) as string,
-  });
-  const stranger = await cluster.startNode('node1');
-  await stranger.whenServing();
-});
+itLong(
+  'refuses peers that are not the members, with data and without, and leaves the data alone',
+  async () => {
+    const cluster = await EngineCluster.start(3, { formation: { patience: 300 } });
+    const [port = 0, other = 0] = await freePorts(2);
+    const peers = { ...cluster.peers, node2: `127.0.0.1:${port}` };
+    const difference = `node2 at 127.0.0.1:${port} instead of ${cluster.peers.node2 ?? ''}`;
+    await cluster.closeNode('node1');
+    const marker = join(cluster.nodeFolder('node1'), 'holdfast.json');
+    const before = await readFile(marker, 'utf8');
+    expect(await cluster.refusal('node1', { peers })).toMatchObject({
+      code: 'PEERS_DIFFER',
+      message: expect.stringContaining(difference) as string,
+    });
+    expect(await readFile(marker, 'utf8')).toBe(before);
+    const more = { ...cluster.peers, node4: `127.0.0.1:${other}` };
+    expect(await cluster.refusal('node4', { peers: more })).toMatchObject({
+      code: 'PEERS_DIFFER',
+      message: expect.stringContaining(`node4 (127.0.0.1:${other}) is new`) as string,
+    });
+    const stranger = await cluster.startNode('node1');
+    await stranger.whenServing();
+  },
+);
 
 it('refuses to form a cluster with a node that most others contradict', async () => {
   const cluster = await EngineCluster.create(3, { formation: { patience: 300 } });

@@ -24,13 +24,14 @@ import { RequestLog } from '../../src/server/rpc/request-log.js';
 import { requireValidUtf8 } from '../../src/server/rpc/strict-utf8.js';
 import { password, refusalOf } from '../testkit/client/api-client.js';
 import { openApi } from '../testkit/client/openapi.js';
-import { RawExchange, exchangeTransports, frameOf } from '../testkit/client/raw-exchange.js';
-import type { ExchangeTarget } from '../testkit/client/raw-exchange.js';
+import { RawExchange, frameOf } from '../testkit/client/raw-exchange.js';
+import type { ExchangeTarget, exchangeTransports } from '../testkit/client/raw-exchange.js';
 import { operator } from '../testkit/domain/admin.js';
 import { createEncrypted, setUpEncryption } from '../testkit/domain/encryption.js';
 import { directIndex } from '../testkit/domain/search-index.js';
 import { startChat } from '../testkit/domain/test-chat.js';
 import { accessWith } from '../testkit/network/peer-access.js';
+import { itLong } from '../testkit/runner/how-often.js';
 
 const secret = 'what the nodes share';
 const day = 24 * 60 * 60 * 1_000;
@@ -1132,7 +1133,7 @@ it('lists every method of the API', () => {
   expect(Object.keys(rules).sort()).toEqual(names.sort());
 });
 
-it.each(['grpc', 'web'] as const)('lets nobody do over %s but what they may', async (protocol) => {
+async function checkCalls(protocol: 'grpc' | 'web') {
   const methods = served().flatMap((service) => service.methods);
   let world = await createWorld();
   for (const method of methods) {
@@ -1160,7 +1161,10 @@ it.each(['grpc', 'web'] as const)('lets nobody do over %s but what they may', as
     }
     if (once) world = await createWorld();
   }
-});
+}
+
+it('lets nobody do over grpc but what they may', async () => checkCalls('grpc'));
+itLong('lets nobody do over web but what they may', async () => checkCalls('web'));
 
 /** Like `call`, with the status and the reason. */
 async function callInExchange(exchange: RawExchange, method: DescMethod, request: object) {
@@ -1175,7 +1179,7 @@ async function callInExchange(exchange: RawExchange, method: DescMethod, request
   }
 }
 
-it.each(exchangeTransports)('lets nobody do in an exchange over %s but what they may', async (transport) => {
+async function checkExchange(transport: (typeof exchangeTransports)[number]) {
   let world = await createWorld();
   for (const method of services.flatMap((service) => service.methods)) {
     const name = `${method.parent.typeName}.${method.name}`;
@@ -1200,7 +1204,10 @@ it.each(exchangeTransports)('lets nobody do in an exchange over %s but what they
     }
     if (once) world = await createWorld();
   }
-});
+}
+
+it('lets nobody do in an exchange over websocket but what they may', async () => checkExchange('websocket'));
+itLong('lets nobody do in an exchange over grpc but what they may', async () => checkExchange('grpc'));
 
 /** What somebody is in the whole service. */
 type Standing = ServiceRole | 'silenced' | 'disabled';

@@ -37,6 +37,7 @@ import { StolenNode, nodeWays } from '../testkit/cluster/stolen-node.js';
 import { TestCluster } from '../testkit/cluster/test-cluster.js';
 import { plainHasher, silentLogger, startChat } from '../testkit/domain/test-chat.js';
 import { appCode } from '../testkit/external/authenticator-app.js';
+import { itLong } from '../testkit/runner/how-often.js';
 import { ServerProcess } from '../testkit/server/server-process.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 import { setSchema } from '../testkit/store/set-schema.js';
@@ -225,35 +226,39 @@ it("a copy of a node's folder gives none either", async () => {
   expect(await breakIn(node, rows, workspace)).toEqual([]);
 }, 240_000);
 
-it('a copy of the folder of a node with `peers` gives none, although its gRPC port serves nodes', async () => {
-  const node = (await TestCluster.start(1)).node(0);
-  const workspace = await populate(node);
-  let thief: StolenNode | undefined;
-  const rows = await steal(node, node.dataFolder, async (copy) => {
-    const files = await MemberCopy.open(join(copy, etcdFolder));
-    thief = await StolenNode.read(files, node, workspace.fileId);
-    return files;
-  });
-  assert(thief);
-  expect(await breakIn(node, rows, workspace)).toEqual([]);
-  for (const token of [undefined, 'made up', thief.tokenHash])
-    expect(await thief.openWays(token)).toEqual(['status']);
-  expect(await thief.askWebPort()).toBe(404);
+itLong(
+  'a copy of the folder of a node with `peers` gives none, although its gRPC port serves nodes',
+  async () => {
+    const node = (await TestCluster.start(1)).node(0);
+    const workspace = await populate(node);
+    let thief: StolenNode | undefined;
+    const rows = await steal(node, node.dataFolder, async (copy) => {
+      const files = await MemberCopy.open(join(copy, etcdFolder));
+      thief = await StolenNode.read(files, node, workspace.fileId);
+      return files;
+    });
+    assert(thief);
+    expect(await breakIn(node, rows, workspace)).toEqual([]);
+    for (const token of [undefined, 'made up', thief.tokenHash])
+      expect(await thief.openWays(token)).toEqual(['status']);
+    expect(await thief.askWebPort()).toBe(404);
 
-  // The same requests succeed with a token that was announced, until the node puts its own back.
-  const { client, close } = await openLocalEtcd(dirname(node.dataFolder), node.id);
-  onTestFinished(close);
-  const own = await readNodeRecord(client, node.id);
-  const planted = JSON.stringify({ ...own, tokenHash: hashOfToken('announced') });
-  await eventually('an announced token opens every way', async () => {
-    await client.txn({ success: [put(nodePrefix + node.id, planted)] }, { deadline: 30_000 });
-    return (await thief?.openWays('announced'))?.length === nodeWays.length;
-  });
-  await eventually(
-    'the node announces its token again',
-    async () => (await readNodeRecord(client, node.id))?.tokenHash === own?.tokenHash,
-  );
-}, 240_000);
+    // The same requests succeed with a token that was announced, until the node puts its own back.
+    const { client, close } = await openLocalEtcd(dirname(node.dataFolder), node.id);
+    onTestFinished(close);
+    const own = await readNodeRecord(client, node.id);
+    const planted = JSON.stringify({ ...own, tokenHash: hashOfToken('announced') });
+    await eventually('an announced token opens every way', async () => {
+      await client.txn({ success: [put(nodePrefix + node.id, planted)] }, { deadline: 30_000 });
+      return (await thief?.openWays('announced'))?.length === nodeWays.length;
+    });
+    await eventually(
+      'the node announces its token again',
+      async () => (await readNodeRecord(client, node.id))?.tokenHash === own?.tokenHash,
+    );
+  },
+  240_000,
+);
 
 it('the same steps all succeed against a server that has to stay on schema 6', async () => {
   const folder = await temporaryFolder();

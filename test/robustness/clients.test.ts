@@ -24,6 +24,7 @@ import { untilAvailable } from '../testkit/client/until-available.js';
 import { rotateWithoutLastNode } from '../testkit/cluster/secret-rotation.js';
 import { sharedCluster } from '../testkit/cluster/shared-cluster.js';
 import { PushService } from '../testkit/external/push-service.js';
+import { itLong } from '../testkit/runner/how-often.js';
 import { program } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
@@ -207,29 +208,33 @@ it("notifies of an urgent message while the program of the leader's node stands 
   expect(phone.pushed[0]?.payload).toMatchObject({ text: 'disk full', urgent: { seq: 1 } });
 }, 240_000);
 
-it('admin rotate-secrets works while a node is down, and names that node if it is of an older version', async () => {
-  const cluster = three();
-  const [first, last] = [cluster.node(0), cluster.node(2)];
-  const etcd = await openLocalEtcd(dirname(first.dataFolder), first.id);
-  onTestFinished(etcd.close);
-  const directory = new NodeDirectory(etcd.client);
-  const { current: old } = await directory.secrets.read();
-  const shell = new CommandLine(await temporaryFolder(), first.address);
-  const { remaining } = await rotateWithoutLastNode(cluster.nodes, async () => {
-    await directory.refresh();
-    const older = JSON.stringify({ ...directory.get(last.id), schema: 6 });
-    await etcd.client.txn({ success: [put(nodePrefix + last.id, older)] }, { deadline: 30_000 });
-    const here = ['--config', first.configPath, '--node-id', first.id];
-    const { out, err } = await shell.run(['--json', 'admin', 'rotate-secrets', ...here]);
-    expect(err).toBe('');
-    await directory.secrets.read();
-    expect(directory.secrets.accepted).not.toContainEqual(old);
-    return out;
-  });
-  expect(remaining.slice(0, 2)).toMatchObject([
-    { id: 'older_nodes', names: [last.id] },
-    // On a busy machine, another node can miss the request too.
-    { id: 'unavailable_nodes', names: expect.arrayContaining([last.id]) as string[] },
-  ]);
-  await cluster.healthy(await joinSurely(last.client, 'returner'));
-}, 180_000);
+itLong(
+  'admin rotate-secrets works while a node is down, and names that node if it is of an older version',
+  async () => {
+    const cluster = three();
+    const [first, last] = [cluster.node(0), cluster.node(2)];
+    const etcd = await openLocalEtcd(dirname(first.dataFolder), first.id);
+    onTestFinished(etcd.close);
+    const directory = new NodeDirectory(etcd.client);
+    const { current: old } = await directory.secrets.read();
+    const shell = new CommandLine(await temporaryFolder(), first.address);
+    const { remaining } = await rotateWithoutLastNode(cluster.nodes, async () => {
+      await directory.refresh();
+      const older = JSON.stringify({ ...directory.get(last.id), schema: 6 });
+      await etcd.client.txn({ success: [put(nodePrefix + last.id, older)] }, { deadline: 30_000 });
+      const here = ['--config', first.configPath, '--node-id', first.id];
+      const { out, err } = await shell.run(['--json', 'admin', 'rotate-secrets', ...here]);
+      expect(err).toBe('');
+      await directory.secrets.read();
+      expect(directory.secrets.accepted).not.toContainEqual(old);
+      return out;
+    });
+    expect(remaining.slice(0, 2)).toMatchObject([
+      { id: 'older_nodes', names: [last.id] },
+      // On a busy machine, another node can miss the request too.
+      { id: 'unavailable_nodes', names: expect.arrayContaining([last.id]) as string[] },
+    ]);
+    await cluster.healthy(await joinSurely(last.client, 'returner'));
+  },
+  180_000,
+);

@@ -24,7 +24,7 @@ const five = sharedCluster(5, { push: { allowed_addresses: ['127.0.0.1'] } });
 
 const isElection = (refusal: string) => refusal.startsWith('Unavailable') && !refusal.endsWith('CONTENDED');
 
-it('asks its member and the other nodes little while idle', async () => {
+itLong('asks its member and the other nodes little while idle', async () => {
   // A write, an election or a busy machine ends a node's rest, so the count is repeated until each node has rested in one.
   const rested = new Set<number>();
   const excess = async () =>

@@ -4,8 +4,11 @@ import type { TestSpecification } from 'vitest/node';
 
 /** Seconds that files usually take on two cores: the first pattern that matches. */
 const usual: readonly (readonly [RegExp, number])[] = [
-  [/^test\/(robustness\/(killed-nodes|suite)|browser\/(calls|urgent|account|accessibility))\./, 70],
-  [/^test\/(integration\/authorisation|cli\/(json|outbox)|transfer\/faults)\./, 50],
+  [
+    /^test\/(robustness\/(killed-nodes|suite)|browser\/(calls|urgent|account|encryption-keys|accessibility))\./,
+    70,
+  ],
+  [/^test\/(integration\/(authorisation|encryption)|cli\/(json|outbox)|transfer\/faults)\./, 50],
   [/^test\/(robustness|engine|cli|hosts)\//, 30],
   [/^test\/(browser|integration|kv-etcd|terminal|transfer)\//, 15],
   [/^test\//, 4],

@@ -42,6 +42,23 @@ it('ends the sessions and streams of a deactivated person on every node, and let
   expect(await chat.administration.roleOf((await login(other, 'ben')).accountId)).toBe('member');
 });
 
+it('deactivates a leaver although the rest of the request is refused', async () => {
+  const { addUser, patch, send } = await start();
+  const user = `/Users/${await addUser('ann@example.org')}`;
+  const title = 'x'.repeat(2_000);
+  for (const request of [
+    async () => patch(user, { op: 'Replace', path: 'title', value: title }, { ...off, value: 'False' }),
+    async () => patch(user, off, { op: 'Remove', path: 'userName' }),
+    async () => patch(user, { op: 'replace', value: { 'title[': 'x', active: false } }),
+    async () => send('PUT', user, { userName: 'ann@example.org', title, active: false }),
+  ]) {
+    expect([(await request()).status, (await send('GET', user)).body.active]).toEqual([400, false]);
+    await patch(user, on);
+  }
+  await patch(user, off, on, { op: 'remove' });
+  expect((await send('GET', user)).body.active).toBe(true);
+});
+
 it("doesn't enable an account that an admin has disabled", async () => {
   const { chat, addUser, patch } = await start();
   const ann = `/Users/${await addUser('ann@example.org')}`;

@@ -31,6 +31,20 @@ export function parsePatch(type: ResourceType, body: Attributes): (stored: Attri
   };
 }
 
+/** Whether the body of a PUT or PATCH sets `active` to false, whatever else is wrong with it. Never throws. */
+export function deactivates(type: ResourceType, body: Attributes): boolean {
+  const operations = [memberOf(body, 'Operations') ?? { value: body }].flat().filter(isObject);
+  const changes = operations.flatMap((one): [unknown, unknown][] => {
+    const [path, value] = [memberOf(one, 'path'), memberOf(one, 'value')];
+    return !path && isObject(value) ? Object.entries(value) : [[path, value]];
+  });
+  const [, value] =
+    changes.findLast(
+      ([path]) => typeof path === 'string' && resolvePath(type, path)?.[0]?.name === 'active',
+    ) ?? [];
+  return value === false || (typeof value === 'string' && value.toLowerCase() === 'false');
+}
+
 function parseOperation(type: ResourceType, given: unknown): Operation[] {
   const [word, path, value] = ['op', 'path', 'value'].map((name) =>
     isObject(given) ? memberOf(given, name) : undefined,

@@ -3,7 +3,7 @@ import { isoTime } from '../../chat/context/iso-time.js';
 import { resourceTypes, schemas, serviceProviderConfig } from './discovery.js';
 import { ResourceFilter } from './filter.js';
 import { scimLimits } from './limits.js';
-import { parsePatch } from './patch.js';
+import { deactivates, parsePatch } from './patch.js';
 import { isObject } from './resources.js';
 import type { Attributes, Collection, GroupAttributes, Resource, UserAttributes } from './resources.js';
 import { cleanResource, groupType, memberOf, resolvePath, userType } from './schemas.js';
@@ -71,6 +71,8 @@ class Endpoint<A extends Attributes> {
     if (id !== undefined && method === 'GET') return { status: 200, body: show(await collection.get(id)) };
     if (id !== undefined && (method === 'PUT' || method === 'PATCH')) {
       const body = this.body();
+      // First, so that a problem with another attribute can't keep a leaver in.
+      if (deactivates(type, body)) await collection.deactivate?.(id);
       const change = method === 'PUT' ? () => cleanResource(type, body) : parsePatch(type, body);
       return { status: 200, body: show(await collection.update(id, (stored) => change(stored) as A)) };
     }

@@ -49,6 +49,8 @@ export interface Collection<A extends Attributes> {
   create(attributes: A): Promise<Resource>;
   /** `change` gets the stored attributes, and runs again after a concurrent change. */
   update(id: string, change: (stored: Attributes) => A): Promise<Resource>;
+  /** Only for users. Idempotent. */
+  deactivate?(id: string): Promise<void>;
   delete(id: string): Promise<void>;
 }
 

@@ -56,7 +56,9 @@ export async function handleScim(
     if (cause instanceof ScimError) running.succeed();
     const error =
       cause instanceof ScimError ? cause : translate(running.fail(cause, () => call.address).error);
-    const { status, scimType, message: detail } = error;
+    const { scimType, message: detail } = error;
+    // Okta retries only after 429. After any other failure, it stops managing the person until its admin retries by hand.
+    const status = error.status === 503 && /^Okta\b/.test(headers['user-agent'] ?? '') ? 429 : error.status;
     const schemas = ['urn:ietf:params:scim:api:messages:2.0:Error'];
     result = { status, body: { schemas, status: String(status), ...(scimType && { scimType }), detail } };
     const [path = '/'] = /^\/\w{1,30}(\/[\w-]{22}(?![\w-]))?/.exec(target) ?? [];

@@ -76,7 +76,6 @@ export class ScimUsers implements Collection<UserAttributes> {
       const { record, account } = await this.require(id);
       const stored = attributesOf(record);
       const next = change(stored);
-      // First, so that a problem with another attribute can't keep a leaver in.
       if (next.active === false) await this.activation.deactivate(account);
       const attributes = encode(next);
       if (attributes === record.attributes) return { before: stored, wanted: next };
@@ -93,9 +92,13 @@ export class ScimUsers implements Collection<UserAttributes> {
     return this.applyToAccount(id, before, wanted);
   }
 
+  async deactivate(id: string): Promise<void> {
+    await this.activation.deactivate((await this.require(id)).account);
+  }
+
   /** Only disables the account. Deleting it, with its messages or without, is for an admin to decide. */
   async delete(id: string): Promise<void> {
-    await this.activation.deactivate((await this.require(id)).account);
+    await this.deactivate(id);
     await this.remove(id);
   }
 

@@ -54,6 +54,15 @@ it('copies, repeats and partial ends ring once; an alert that joins after the ac
   expect(await states()).toEqual(['acknowledged', 'resolved']);
 });
 
+it('an alert rings that joins a group whose list is truncated', async () => {
+  const { chat, ben, post, states } = await world();
+  await chat.urgent.acknowledge(ben, await post({ ...alerts('a'), truncatedAlerts: 1 }));
+  await post({ ...alerts('a'), truncatedAlerts: 1 });
+  expect(await states()).toEqual(['acknowledged']);
+  await post({ ...alerts('a'), truncatedAlerts: 2 });
+  expect(await states()).toEqual(['acknowledged', 'open']);
+});
+
 it('a new firing rings, and late copies of the earlier one neither ring nor silence it', async () => {
   const { post, states } = await world();
   const later = '2026-01-02T00:00:00Z';

@@ -43,6 +43,15 @@ it("Alertmanager's webhook and PagerDuty receivers page until the alert is resol
   await expect.poll(states).toEqual([UrgentState.OPEN, UrgentState.OPEN]);
   await alertmanager.tell([{ alertname: 'DatabaseDown' }], 'resolved');
   await expect.poll(states).toEqual([UrgentState.RESOLVED, UrgentState.RESOLVED]);
+  // About 2 MiB in Alertmanager's own format.
+  const flood = Array.from({ length: 2_000 }, (_, i) => ({
+    alertname: 'DatabaseDown',
+    path: `${i}`.repeat(200),
+  }));
+  await alertmanager.tell(flood, 'firing');
+  await expect
+    .poll(states)
+    .toEqual([UrgentState.RESOLVED, UrgentState.RESOLVED, UrgentState.OPEN, UrgentState.OPEN]);
   expect((await alertmanager.requests()).failed).toBe(0);
 
   const enqueue = async (event: object | string) => {

@@ -17,7 +17,7 @@ import { isRetrying } from '../slack/retrying-senders.js';
 import { scopeNames } from '../slack/scope-names.js';
 import { Warnings } from '../slack/warnings.js';
 import { takeUpload } from './slack-upload.js';
-import { bodyOf } from './webhook-requests.js';
+import { postBodyOf } from './webhook-requests.js';
 
 export const slackApiPath = '/slack/api/';
 
@@ -100,7 +100,7 @@ async function callMethod(
   const method = slackMethods.get(name);
   if (!method) throw new SlackError('unknown_method');
   const origin = originOf(request, base);
-  const args = parseArguments(await bodyOf(request, hold), request.headers['content-type'], query);
+  const args = parseArguments(await postBodyOf(request, hold), request.headers['content-type'], query);
   const token = args.text('token');
   const authorization = token === '' ? base.authorization : `Bearer ${token}`;
   const userAgent = request.headers['user-agent'];

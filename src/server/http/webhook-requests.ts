@@ -7,6 +7,7 @@ import type { MemoryHold } from '../limits/request-memory.js';
 import type { RequestContext } from '../rpc/request-context.js';
 import type { RequestLog } from '../rpc/request-log.js';
 import { isRetrying } from '../slack/retrying-senders.js';
+import { AlertBody } from './alert-body.js';
 import { chunksOf } from './request-stream.js';
 import { payloadIn } from './webhook-body.js';
 import type { WebhookRelay } from './webhook-relay.js';
@@ -65,14 +66,14 @@ export async function handleWebhook(
   try {
     const target = token === '' ? undefined : await relay?.targetFor(request);
     if (relay && target !== undefined) {
-      const { status, text, headers } = await relay.send(target, request, await bodyOf(request, hold));
+      const { status, text, headers } = await relay.send(target, request, await postBodyOf(request, hold));
       running.succeed();
       send(response, status, text, headers);
       return;
     }
     const { sessions, webhooks } = call.chat;
     const caller = await call.time.apply('read', async () => sessions.authenticate(token));
-    const body = await bodyOf(request, hold);
+    const body = await postBodyOf(request, hold);
     const payload = (): unknown => payloadIn(body, request.headers['content-type']);
     const number = await call.time.apply('change', async () => {
       if (request.method === 'DELETE') await webhooks.delete(caller, Number(seq));
@@ -114,15 +115,24 @@ function optionsIn(query: string) {
   return { key: fields.get('key') ?? '', thread: Number(thread) };
 }
 
+/** Like `bodyOf`, but shortens a large group of alerts instead of refusing it. */
+export async function postBodyOf(request: IncomingMessage, hold: MemoryHold): Promise<Buffer> {
+  if (!isRetrying(request.headers['user-agent'])) return bodyOf(request, hold);
+  const alerts = new AlertBody();
+  return alerts.withCount(await bodyOf(request, hold, mostBytes, (chunk) => alerts.take(chunk)));
+}
+
 export async function bodyOf(
   request: IncomingMessage,
   hold: MemoryHold,
   maxBytes = mostBytes,
+  keep = (chunk: Buffer) => chunk,
 ): Promise<Buffer> {
   const parts: Buffer[] = [];
   let length = 0;
   try {
-    for await (const part of chunksOf(request)) {
+    for await (const chunk of chunksOf(request)) {
+      const part = keep(chunk);
       length += part.length;
       if (length > maxBytes) break;
       hold.add(part.length);

@@ -35,7 +35,8 @@ export function urgencyFor(
   const added = firing.filter((id) => !urgentIds.includes(id));
   const count = Math.max(1, alert.count);
   const hasRisen = alert.critical === true && !urgentIds.includes(criticalId);
-  const isNews = hasRisen || (firing.length > 0 ? added.length > 0 : count > urgentCount);
+  // Only the count tells of alerts that have no id, or that a truncated list leaves out.
+  const isNews = hasRisen || added.length > 0 || count > Math.max(urgentCount, firing.length);
   // Alerts that fire stay at the end, however many come and go beside them.
   const others = added.length === firing.length ? [] : urgentIds.filter((id) => !firing.includes(id));
   return {

@@ -61,9 +61,10 @@ describe('a table', () => {
   ])('finds the columns of %j', (text) => expect(read(text)).toEqual(['a@x.org|Ann Lee']));
 
   it('refuses a workbook, a broken table, and a list that is too long', () => {
-    expect(() => read('name,email\n"Ann,a@x.org')).toThrow(
-      expect.objectContaining({ reason: 'ADDRESS_LIST_MALFORMED' }),
-    );
+    for (const rows of ['"Ann,a@x.org', '"Ann,a@x.org\nBen,b@x.org\n"Cat",c@x.org'])
+      expect(() => read(`name,email\n${rows}`)).toThrow(
+        expect.objectContaining({ reason: 'ADDRESS_LIST_MALFORMED' }),
+      );
     expect(() => read('PK\x03\x04')).toThrow(expect.objectContaining({ reason: 'ADDRESS_LIST_UNREADABLE' }));
     expect(() => read('a@x.org\n'.repeat(10_001))).toThrow(
       expect.objectContaining({ reason: 'ADDRESS_LIST_TOO_LONG' }),

@@ -135,7 +135,9 @@ function split(text: string, delimiter: string, most?: number) {
     if (error instanceof CsvError) return { rows, isComplete: false };
     throw error;
   }
-  return { rows, isComplete: true };
+  // At the next quotation mark, the library would end such a cell with all the rows between in it.
+  const hasRows = (cell: string) => cell.startsWith('"') && cell.includes('\n') && cell.includes('@');
+  return { rows, isComplete: !rows.some(({ cells }) => cells.some(hasRows)) };
 }
 
 /** Reads `a@x, b@x`, `Ann <a@x>; "Doe, Jo" <b@x>`, and the row of a table without titles. */

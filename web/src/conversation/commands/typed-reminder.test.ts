@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { typedReminder } from './typed-reminder.js';
 
 /** A Wednesday. */
@@ -18,6 +18,8 @@ it.each([
   ['me tomorrow at 9 to call Ben', at(1, 14, 9)],
   ['me to call Ben tomorrow at 9', at(1, 14, 9)],
   ['me to call Ben at 3pm tomorrow.', at(1, 14, 15)],
+  ['me at midnight to call Ben', at(1, 14, 0)],
+  ['me tonight at 8 to call Ben', at(1, 13, 20)],
   ['me tomorrow call Ben', at(1, 14, 9)],
   ['me tomorrow morning to call Ben', at(1, 14, 9)],
   ['me at noon on Friday to call Ben', at(1, 15, 12)],
@@ -28,6 +30,15 @@ it.each([
   ['me on 3 March about call Ben', at(3, 3, 9)],
 ])('understands %j', (words, time) => {
   expect(typedReminder(words, now)).toEqual({ text: 'call Ben', time, isClear: true });
+});
+
+it('keeps the typed hour when the clocks change before that day', () => {
+  onTestFinished(() => void vi.unstubAllEnvs());
+  vi.stubEnv('TZ', 'America/New_York');
+  for (const day of ['in 7 days', 'next week'])
+    expect(typedReminder(`me ${day} at 9 to eat`, Date.parse('2027-03-12T15:30-05:00'))).toMatchObject({
+      time: Date.parse('2027-03-19T09:00-04:00'),
+    });
 });
 
 it('leaves times in the text alone', () => {
@@ -42,6 +53,9 @@ it.each([
   ['me today to eat', { text: 'eat' }],
   ['me at 3 to eat', { text: 'eat', time: at(1, 13, 15) }],
   ['me tomorrow at 3 to eat', { text: 'eat', time: at(1, 14, 15) }],
+  ['me tomorrow night at 1 to eat', { time: at(1, 15, 1) }],
+  ['me tomorrow at midnight to eat', { time: at(1, 15, 0) }],
+  ['me tonight at 12 to eat', { time: at(1, 14, 0) }],
   ['me on 3/4 to eat', { text: 'eat' }],
   ['me in March to eat', { text: 'eat' }],
   ['me to book Friday lunch at 4pm', { time: at(1, 13, 16) }],

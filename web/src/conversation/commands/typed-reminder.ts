@@ -68,9 +68,18 @@ function reminderAt({ start, text: phrase }: ParsedResult, text: string, now: Ti
   const hasDay = start.isCertain('day') || start.isCertain('weekday');
   const isDelay = /\b(?:in|after|within) (?!the\b)/i.test(phrase) && !/\bat\b|\d\s*[ap]m|:/i.test(phrase);
   if (!hasClock && !isDelay && !/noon|evening|night/i.test(phrase)) date.setHours(morning, 0, 0, 0);
+  // For "in 2 days at 9", chrono keeps today's UTC offset, although the clocks may change before that day.
+  const hasOwnOffset = start.get('timezoneOffset') === -new Date(now).getTimezoneOffset();
+  if (hasClock && !isDelay && hasOwnOffset && /\b(?:day|week|month)s?\b/i.test(phrase))
+    date.setTime(date.getTime() + (date.getTimezoneOffset() - new Date(now).getTimezoneOffset()) * 60_000);
+  // A day's night goes on after midnight.
+  const isAfterMidnight =
+    hasClock && hasDay && /night/i.test(phrase) && !/\d\s*pm/i.test(phrase) && date.getHours() % 12 < 5;
+  if (isAfterMidnight) date.setHours(24 + (date.getHours() % 12));
   // "At 3" is hardly meant for the night.
   const isEarly =
     hasClock &&
+    !isAfterMidnight &&
     !isDelay &&
     !start.isCertain('meridiem') &&
     /(?:^|\s)[1-6](?::\d\d)?(?:$|\s)/.test(phrase) &&
@@ -92,7 +101,7 @@ function reminderAt({ start, text: phrase }: ParsedResult, text: string, now: Ti
   const isVague =
     (/\d[./]\d/.test(phrase) && !isDelay) ||
     !(hasDay || hasClock || /noon|evening|night|morning/i.test(phrase));
-  return { text, time, isClear: !isEarly && !isVague };
+  return { text, time, isClear: !isEarly && !isAfterMidnight && !isVague };
 }
 
 /** Chrono skips such a part, and would go by the rest. */

@@ -2,18 +2,22 @@ import { mkdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
+import { Paging } from '../../src/adapters/paging/paging.js';
 import { PushPost } from '../../src/adapters/push/push-post.js';
 import { WebPush } from '../../src/adapters/push/web-push.js';
 import { SmtpMail } from '../../src/adapters/smtp/smtp-mail.js';
 import { SpaceLevel } from '../../src/api/holdfast/v1/cluster_pb.js';
 import type { ServiceRole } from '../../src/chat/context/types.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
+import type { NewContactMethod } from '../../src/model/content/contact-methods.js';
 import { DirectAlerts } from '../../src/server/direct-alerts/direct-alerts.js';
 import type { Condition } from '../../src/server/health/conditions.js';
 import { joinAs, operator } from '../testkit/domain/admin.js';
 import { silentLogger, startChat } from '../testkit/domain/test-chat.js';
 import { MailServer } from '../testkit/external/mail-server.js';
 import { PushService } from '../testkit/external/push-service.js';
+import { MockPushover } from '../testkit/external/pushover.js';
+import { MockTwilio } from '../testkit/external/twilio.js';
 import { UrlReceiver } from '../testkit/external/url-receiver.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
@@ -32,6 +36,13 @@ async function startWorld(runtimeFolder?: string, isMailInFile = true) {
     await MailServer.start(),
     await UrlReceiver.start(),
   ];
+  const [pushover, twilio] = [await MockPushover.start(), await MockTwilio.start()];
+  const { url, accountSid, authToken, from } = twilio;
+  const paging = {
+    pushover: pushover.settings,
+    twilio: { url, accountSid, authToken, from, sms: true, voice: true },
+    callbacks: true,
+  };
   const serverData = await temporaryFolder();
   const folder = join(serverData, 'alpha');
   await mkdir(folder);
@@ -42,6 +53,7 @@ async function startWorld(runtimeFolder?: string, isMailInFile = true) {
       url: 'https://chat.example.org',
       cluster: { nodeId: 'alpha' },
       push,
+      paging,
       alertWebhook: webhook.url,
     },
     mail: isMailInFile ? { ...mail.settings, awayTime: Infinity, page: undefined } : undefined,
@@ -86,6 +98,7 @@ async function startWorld(runtimeFolder?: string, isMailInFile = true) {
     webhook,
     folder,
     push,
+    ...{ paging, pushover, twilio },
     node,
     alerts,
     restart,
@@ -110,6 +123,7 @@ async function startPeople(isMailInFile = true) {
     mail: isMailInFile
       ? { service: new SmtpMail(mail.settings), pages: () => [], patience: Infinity }
       : undefined,
+    paging: new Paging(world.paging, () => ({ url: undefined, webServers: [] })),
     openMailServer: (login) => new SmtpMail(login),
     saveContacts: async (contacts) => alerts.saveContacts(contacts).then(() => void (saves += 1)),
   });
@@ -184,6 +198,48 @@ it('notifies owners and admins by email, push and webhook after a restart withou
   const [alarm, end] = ann.phone.pushed.map(({ payload }) => payload);
   expect(end?.seq).toBeGreaterThan(alarm?.seq ?? Infinity);
   expect(end?.rings).toBeUndefined();
+});
+
+it("rings an admin's verified contact methods without the store, and stops the repeats when it is over", async () => {
+  const { chat, pushover, twilio, add, stored, restart, after, setOutage } = await startPeople();
+  const { caller } = await add('ann', 'owner');
+  const [phone, unverified, removed] = ['+15550100123', '+15550100456', '+15550100789'];
+  const addMethod = async (method: NewContactMethod, lastText: () => string | undefined) => {
+    const id = await chat.contactMethods.add(caller, method);
+    await chat.contactMethods.verify(caller, id, lastText()?.replace(/\D/g, '').slice(0, 6) ?? '');
+    return id;
+  };
+  await chat.contactMethods.add(caller, { kind: 'sms', address: unverified });
+  await addMethod(
+    { kind: 'pushover', address: pushover.addUser() },
+    () => pushover.messages.pop()?.fields.message,
+  );
+  await addMethod({ kind: 'voice', address: phone, delaySeconds: 600 }, () => twilio.calls.pop()?.text);
+  await addMethod({ kind: 'sms', address: phone }, () => twilio.messages.pop()?.text);
+  const id = await addMethod({ kind: 'sms', address: removed }, () => twilio.messages.splice(0).at(-1)?.text);
+  await eventually('the methods are saved', async () => (await stored()).includes(removed));
+  await chat.contactMethods.remove(caller, id);
+  await eventually('the number is gone', async () => !(await stored()).includes(removed));
+  for (const secret of [unverified, pushover.token, twilio.authToken])
+    expect(await stored()).not.toContain(secret);
+  await chat.close();
+  await restart();
+  setOutage(noMajority);
+  await after(0);
+  await after(minute);
+  const text = 'Holdfast at chat.example.org: alpha cannot reach a majority of the nodes.';
+  expect(pushover.messages).toMatchObject([{ state: 'repeating', fields: { message: text } }]);
+  expect([twilio.messages, twilio.calls]).toMatchObject([[{ to: phone, text }], [{ to: phone }]]);
+
+  await restart();
+  setOutage();
+  await after(0);
+  await after(minute);
+  expect(pushover.messages.map(({ state }) => state)).toEqual(['canceled', 'sent']);
+  expect([twilio.messages[1]?.text, twilio.calls.length]).toEqual([
+    expect.stringContaining('working again'),
+    1,
+  ]);
 });
 
 it('keeps only current admins and devices in a private file, and rewrites it only for a change', async () => {

@@ -40,7 +40,7 @@ export class Ntfy implements Provider {
           }));
     // Headers could carry neither line breaks nor all of Unicode.
     const json = {
-      ...{ topic, actions, click: page.link, priority: purpose === 'code' ? 3 : 5 },
+      ...{ topic, actions, click: page.link, priority: purpose === 'page' || purpose === 'test' ? 5 : 3 },
       title: shorten(page.title.replace(/\s+/g, ' '), maxTitle),
       message: shorten(page.text, maxText),
     };

@@ -22,6 +22,7 @@ export class Paging implements PagingProviders {
   readonly receiver: CallbackReceiver;
   private readonly providers = new Map<ContactKind, Provider>();
   private readonly origins: CallbackOrigins;
+  private readonly pushover: Pushover | undefined;
 
   constructor(
     private readonly settings: PagingSettings,
@@ -33,6 +34,7 @@ export class Paging implements PagingProviders {
     if (pushover) this.providers.set('pushover', pushover);
     for (const kind of ['sms', 'voice'] as const)
       if (twilio?.[kind]) this.providers.set(kind, new Twilio(twilio, kind));
+    this.pushover = pushover;
     this.kinds = [...this.providers.keys()];
     this.phoneNumber = twilio?.from;
     this.ntfyUrl = ntfy?.url;
@@ -52,6 +54,10 @@ export class Paging implements PagingProviders {
 
   async cancel(kind: ContactKind, reference: string, signal: AbortSignal): Promise<boolean> {
     return this.providers.get(kind)?.cancel?.(reference, signal) ?? true;
+  }
+
+  async cancelRepeats(tag: string, signal: AbortSignal): Promise<boolean> {
+    return this.pushover?.cancelRepeats(tag, signal) ?? true;
   }
 
   async state(kind: ContactKind, reference: string, signal: AbortSignal): Promise<PageState | undefined> {

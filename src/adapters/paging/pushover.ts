@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import type {
   OutgoingPage,
   PageState,
@@ -28,7 +29,7 @@ export class Pushover implements Provider {
   constructor(private readonly settings: PushoverSettings) {}
 
   async send(page: OutgoingPage, [origin]: readonly string[], signal: AbortSignal): Promise<SendResult> {
-    const { address: user, purpose, link, token } = page;
+    const { address: user, purpose, link, token, tag } = page;
     if (purpose === 'code') {
       const validation = await this.request('send', '/1/users/validate.json', signal, { user });
       // It also refuses a valid key without devices, and names no field then.
@@ -37,8 +38,9 @@ export class Pushover implements Provider {
     const response = await this.request('send', '/1/messages.json', signal, {
       ...{ user, title: shorten(page.title, maxTitle), message: shorten(page.text, maxText) },
       ...(link !== undefined && link.length <= maxLink && { url: link }),
-      ...(purpose !== 'code' && {
+      ...((purpose === 'page' || purpose === 'test') && {
         ...{ priority: '2', ...repeats[purpose] },
+        ...(tag !== undefined && { tags: hashOf(tag) }),
         ...(origin && token && { callback: origin + callbackPaths.pushover + token }),
       }),
     });
@@ -52,6 +54,11 @@ export class Pushover implements Provider {
   async cancel(receipt: string, signal: AbortSignal): Promise<boolean> {
     if (!receiptPattern.test(receipt)) return true;
     return !isTemporary(await this.request('cancel', `/1/receipts/${receipt}/cancel.json`, signal, {}));
+  }
+
+  async cancelRepeats(tag: string, signal: AbortSignal): Promise<boolean> {
+    const path = `/1/receipts/cancel_by_tag/${hashOf(tag)}.json`;
+    return !isTemporary(await this.request('cancel', path, signal, {}));
   }
 
   async state(receipt: string, signal: AbortSignal, lane: Lane = 'poll'): Promise<PageState | undefined> {
@@ -87,6 +94,11 @@ export class Pushover implements Provider {
       }),
     );
   }
+}
+
+/** A tag can contain IDs, which Pushover doesn't need to know. */
+function hashOf(tag: string): string {
+  return createHash('sha256').update(tag).digest('hex').slice(0, 30);
 }
 
 /** A refusal names the invalid parameters as fields. */

@@ -7,9 +7,10 @@ import type { AttemptLabel, ContactKind } from '../../model/content/urgent-timel
 import { withReadBarrier } from '../../storage/kv/read-barrier.js';
 import type { Change, ChangeBatch } from '../../storage/kv/store.js';
 import { verifiedIn } from './contact-rows.js';
+import { keyOf } from './ladder-rows.js';
 import type { LadderName } from './ladder-rows.js';
 import { isStanding } from './ladder-rules.js';
-import { Ladders, keyOf } from './ladders.js';
+import { Ladders } from './ladders.js';
 import { pageKey } from './page-source.js';
 import type { OpenPage, PageName, PageSource } from './page-source.js';
 import { RungSender } from './rung-sender.js';

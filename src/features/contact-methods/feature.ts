@@ -26,6 +26,7 @@ const noProviders: PagingProviders = {
   callsBack: () => false,
   send: () => Promise.resolve({ status: 'misconfigured', cause: 'no provider is configured' }),
   cancel: () => Promise.resolve(true),
+  cancelRepeats: () => Promise.resolve(true),
   state: () => Promise.resolve(undefined),
 };
 

@@ -14,6 +14,10 @@ import type { LadderRecord } from './tables.js';
 
 export type LadderName = Pick<SendName, 'page' | 'accountId'>;
 
+export function keyOf({ page, accountId }: LadderName): string {
+  return `${page} ${accountId}`;
+}
+
 /** The stored ladders, and what any node can do to them. All commits work in a full store. */
 export class LadderRows {
   private readonly sources = new Map<PageName['source'], PageSource>();

@@ -5,6 +5,7 @@ import { deleteIfUnchanged } from '../../chat/store-access/transaction.js';
 import type { ContactKind } from '../../model/content/urgent-timeline.js';
 import { withReadBarrier } from '../../storage/kv/read-barrier.js';
 import { readContacts, recipientsIn, verifiedIn } from './contact-rows.js';
+import { keyOf } from './ladder-rows.js';
 import type { LadderName } from './ladder-rows.js';
 import { dueTimeOf, isStanding, rungOf } from './ladder-rules.js';
 import type { OpenPage } from './page-source.js';
@@ -124,23 +125,24 @@ export class Ladders {
   }
 
   /** The row stays until the providers have stopped ringing, so that the next leader can finish this. */
-  private async close({ page, accountId }: LadderName): Promise<Time> {
+  private async close(name: LadderName): Promise<Time> {
     const { context, providers, sender } = this.dependencies;
-    const row = await readRow(context.store, contactTables.ladder.at(page, accountId));
+    const row = await readRow(context.store, contactTables.ladder.at(name.page, name.accountId));
     if (!row) return Infinity;
-    const mayRing = ({ kind, state, reference, time }: Rung): boolean =>
-      reference !== '' &&
-      kind !== 'sms' &&
-      (kind !== 'voice' || state === 'accepted') &&
-      providers.kinds.includes(kind) &&
-      Math.abs(context.now() - time) < cancelPeriod;
-    const results = await Promise.all(
-      row.record.rungs
-        .filter(mayRing)
-        .flatMap(({ kind, reference, earlier }) =>
-          [reference, ...earlier].map(async (one) => providers.cancel(kind, one, sender.signal)),
-        ),
+    const recent = row.record.rungs.filter(
+      ({ kind, time }) => providers.kinds.includes(kind) && Math.abs(context.now() - time) < cancelPeriod,
     );
+    const mayRing = ({ kind, state, reference }: Rung): boolean =>
+      reference !== '' && kind !== 'sms' && (kind !== 'voice' || state === 'accepted');
+    const cancellations = recent
+      .filter(mayRing)
+      .flatMap(({ kind, reference, earlier }) =>
+        [reference, ...earlier].map(async (one) => providers.cancel(kind, one, sender.signal)),
+      );
+    // After a crash or a timeout, Pushover can have accepted a send whose receipt was never stored.
+    if (recent.some(({ kind, send, reference }) => kind === 'pushover' && (send > 1 || reference === '')))
+      cancellations.push(providers.cancelRepeats(keyOf(name), sender.signal));
+    const results = await Promise.all(cancellations);
     if (results.every(Boolean)) await deleteIfUnchanged(context.store, row);
     return Infinity;
   }
@@ -159,10 +161,6 @@ export class Ladders {
       if (turns.idle) this.turns.delete(key);
     }
   }
-}
-
-export function keyOf({ page, accountId }: LadderName): string {
-  return `${page} ${accountId}`;
 }
 
 /** Somebody who blocks the sender during a page must stop ringing. The next attempt gives them a silent ladder. */

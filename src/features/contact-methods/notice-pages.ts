@@ -1,6 +1,6 @@
 import { lruCache } from '../../chat/concurrency/lru-cache.js';
-import type { ServerLanguage } from '../../model/i18n/server-messages.js';
-import type { NoticePager } from '../notices/notice-sender.js';
+import { outsideRequest } from '../../storage/kv/read-barrier.js';
+import type { NoticePager, PagedNotice } from '../notices/notice-sender.js';
 import { readContacts, readPagingSettings, recipientsIn } from './contact-rows.js';
 import type { Recipient } from './contact-rows.js';
 import { noticeWords } from './contact-texts.js';
@@ -18,7 +18,7 @@ export class NoticePages implements NoticePager {
     return (await this.firstMethods(accountId)).length > 0;
   }
 
-  async page(accountId: string, id: string, summary: (language: ServerLanguage) => string): Promise<boolean> {
+  async page(accountId: string, { id, kind, summary }: PagedNotice): Promise<boolean> {
     const { context, sender, limits } = this.dependencies;
     const sends = (await this.firstMethods(accountId)).map(async (to) => {
       const name = `${id} ${to.method.id}`;
@@ -26,13 +26,25 @@ export class NoticePages implements NoticePager {
       const settings = await readPagingSettings(context.store);
       const [allowances, time] = [sendAllowances(settings, accountId, to.method.kind, false), context.now()];
       if (await limits.charge(allowances, time)) return false;
-      const { status } = await sender.send(to, noticeWords(to, summary(to.language)));
+      const words = noticeWords(to, summary(to.language));
+      const { status } = await sender.send(to, { ...words, tag: tagOf(accountId, kind) });
       if (status === 'accepted') this.sent.set(name, 1);
       // Otherwise the retries during an outage would use up half of the limits.
       else await limits.refund(allowances, time);
       return status === 'accepted';
     });
     return (await Promise.all(sends)).includes(true);
+  }
+
+  /** If this fails, the repeats go on until the person acknowledges them in Pushover. */
+  cancel(accountId: string, kind: string): void {
+    const { context, providers, sender } = this.dependencies;
+    const cancel = async (): Promise<void> => {
+      const { methods } = await readContacts(context.store, accountId);
+      if (methods.some((one) => one.kind === 'pushover'))
+        await providers.cancelRepeats(tagOf(accountId, kind), sender.signal);
+    };
+    if (providers.kinds.includes('pushover')) outsideRequest(cancel).catch(() => undefined);
   }
 
   private async firstMethods(accountId: string): Promise<readonly Recipient[]> {
@@ -42,4 +54,8 @@ export class NoticePages implements NoticePager {
     );
     return working.filter(({ method }) => method.delaySeconds === working[0]?.method.delaySeconds);
   }
+}
+
+function tagOf(accountId: string, kind: string): string {
+  return `notice ${kind} ${accountId}`;
 }

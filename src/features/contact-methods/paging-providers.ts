@@ -8,8 +8,8 @@ export type { ContactKind };
 export type OutgoingPage = {
   readonly kind: ContactKind;
   readonly address: string;
-  /** A page and a test are as loud as the provider allows. A verification code is an ordinary notification. */
-  readonly purpose: 'page' | 'test' | 'code';
+  /** A page and a test are as loud as the provider allows. The others are ordinary notifications. */
+  readonly purpose: 'page' | 'test' | 'code' | 'info';
   /** The heading of a notification. An SMS and a call leave it out. */
   readonly title: string;
   /** A call speaks it, so the digits of a code need separators: "1, 2, 3". */
@@ -22,6 +22,8 @@ export type OutgoingPage = {
   readonly language: string;
   /** Comes back in `PagingCallbacks`, and must be unforgeable. Up to 600 characters of `A-Za-z0-9._~-`. */
   readonly token?: string;
+  /** Names the page for `cancelRepeats`. Several pages can share it. */
+  readonly tag?: string;
 };
 
 export type PagingFailure = {
@@ -65,6 +67,8 @@ export interface PagingProviders {
   send(page: OutgoingPage, signal: AbortSignal): Promise<SendResult>;
   /** Stops Pushover's repeats, ends a call that is still ringing, or clears ntfy's notification. False: try again. */
   cancel(kind: ContactKind, reference: string, signal: AbortSignal): Promise<boolean>;
+  /** Stops Pushover's repeats of all pages with this tag, even if their references are lost. False: try again. */
+  cancelRepeats(tag: string, signal: AbortSignal): Promise<boolean>;
   /** Ask at most every 5 seconds. Undefined if the provider didn't respond, and always for ntfy. */
   state(kind: ContactKind, reference: string, signal: AbortSignal): Promise<PageState | undefined>;
 }

@@ -6,6 +6,7 @@ import { resultOf } from './contact-sender.js';
 import type { ContactSender } from './contact-sender.js';
 import { pageWords } from './contact-texts.js';
 import type { ContactTokens } from './contact-tokens.js';
+import { keyOf } from './ladder-rows.js';
 import type { LadderName, LadderRows } from './ladder-rows.js';
 import { rungAfter, rungOf, sendingRung, withReference, withRung } from './ladder-rules.js';
 import type { OpenPage } from './page-source.js';
@@ -102,7 +103,7 @@ export class RungSender {
       replyCode: kind === 'sms' && callsBack ? await replyCodeFor(context, accountId, name.page) : '',
       others: this.countOthers(name),
     });
-    const sent = await sender.send(to, { ...words, token });
+    const sent = await sender.send(to, { ...words, token, tag: keyOf(name) });
     if (sent.status === 'accepted') return { result: 'accepted', reference: sent.reference };
     // Otherwise the retries during an outage would use up the limits.
     await limits.refund(allowances, rung.time);

@@ -44,11 +44,20 @@ export type NoticeSenderDependencies = Pick<Core, 'context'> & {
   readonly mailer: Mailer;
 };
 
+/** `id`: the same for each retry. */
+export type PagedNotice = {
+  readonly id: string;
+  readonly kind: string;
+  readonly summary: (language: ServerLanguage) => string;
+};
+
 /** Another way of waking people, for urgent notices. */
 export interface NoticePager {
   canPage(accountId: string): Promise<boolean>;
-  /** `id`: the same for each retry. Returns whether a provider has accepted it. */
-  page(accountId: string, id: string, summary: (language: ServerLanguage) => string): Promise<boolean>;
+  /** Returns whether a provider has accepted it. */
+  page(accountId: string, notice: PagedNotice): Promise<boolean>;
+  /** Stops the repeats of the person's notices of this kind, without waiting for the provider. */
+  cancel(accountId: string, kind: string): void;
 }
 
 /** Sends one push or email about several notices. */
@@ -90,7 +99,7 @@ export class NoticeSender {
     const summary = (language: ServerLanguage): string => summaryOf(first.kind, digest.count, language);
     const [{ isReached, isDone }, isPaged = false] = await Promise.all([
       this.push(accountId, digest),
-      first.urgent ? this.pager?.page(accountId, digest.id, summary) : undefined,
+      first.urgent ? this.pager?.page(accountId, { id: digest.id, kind: first.kind, summary }) : undefined,
     ]);
     return { isReached: isReached || isPaged, isDone };
   }

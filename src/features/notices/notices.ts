@@ -145,6 +145,9 @@ export class Notices {
       }
     });
     const ended = changed.flatMap((subject) => after.get(subject) ?? []).filter((row) => !isShown(row));
+    const shownKinds = new Set([...after.values()].filter(isShown).map(({ kind }) => kind));
+    for (const kind of new Set(ended.map((row) => row.kind)))
+      if (isUrgentKind(kind) && !shownKinds.has(kind)) this.sender.pager?.cancel(accountId, kind);
     await afterCommit(async () => this.outcomes.reach(ended));
     return changed.length;
   }

@@ -1,3 +1,4 @@
+import { contactMethodsFeature } from '../contact-methods/feature.js';
 import { defineFeature } from '../define-feature.js';
 import { notificationsFeature } from '../notifications/feature.js';
 import { OperatorContacts } from './operator-contacts.js';
@@ -9,7 +10,7 @@ type OperatorContactsOptions = {
 };
 
 export const operatorContactsFeature = defineFeature({
-  needs: [notificationsFeature],
+  needs: [contactMethodsFeature, notificationsFeature],
   create(parts, { saveContacts }: OperatorContactsOptions) {
     return { services: {}, jobs: [saveContacts && new OperatorContacts(parts, saveContacts)] };
   },

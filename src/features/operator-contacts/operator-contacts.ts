@@ -7,6 +7,9 @@ import type { Background } from '../../chat/tasks/background.js';
 import { Job } from '../../platform/jobs/job.js';
 import { backOffDelay } from '../../platform/retry/back-off.js';
 import type { Change, ChangeBatch } from '../../storage/kv/store.js';
+import { readContacts } from '../contact-methods/contact-rows.js';
+import { contactTables } from '../contact-methods/tables.js';
+import type { StoredMethod } from '../contact-methods/tables.js';
 import type { MailLogin } from '../notifications/email/mail-service.js';
 import type { Mailer } from '../notifications/email/mailer.js';
 import { readMailBox } from '../notifications/email/mail-store.js';
@@ -24,11 +27,13 @@ export type OperatorContact = {
   /** A verified email address. */
   readonly email?: string | undefined;
   readonly devices: readonly (Omit<PushSubscription, 'withText'> & { readonly sessionId: string })[];
+  /** The verified contact methods, without those that the person has stopped. */
+  readonly methods: readonly Pick<StoredMethod, 'id' | 'kind' | 'address'>[];
 };
 
 /** Everything that a node needs to notify the owners and admins without the store. */
 export type Contacts = {
-  /** Only people who have an address or a device. */
+  /** Only people who have an address, a device or a contact method. */
   readonly operators: readonly OperatorContact[];
   /** Undefined if no one has a device. */
   readonly pushKeys?: PushKeyPair | undefined;
@@ -101,7 +106,11 @@ export class OperatorContacts implements Background {
         key,
         secret,
       }));
-      if (email !== undefined || devices.length > 0) operators.push({ accountId, email, devices });
+      const methods = (await readContacts(context.store, accountId)).methods
+        .filter(({ state }) => state === 'ready' || state === 'broken')
+        .map(({ id, kind, address }) => ({ id, kind, address }));
+      if (email !== undefined || devices.length + methods.length > 0)
+        operators.push({ accountId, email, devices, methods });
     }
     const hasDevices = operators.some(({ devices }) => devices.length > 0);
     const keys = hasDevices ? await readRow(context.store, pushTables.keys.at()) : undefined;
@@ -121,4 +130,4 @@ export class OperatorContacts implements Background {
 }
 
 /** Their keys begin with an account id. */
-const personalTables = [mailTables.box, pushTables.subscription, tables.suspension];
+const personalTables = [mailTables.box, pushTables.subscription, contactTables.contacts, tables.suspension];

@@ -2,14 +2,21 @@ import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 import type { Contacts } from '../../features/operator-contacts/operator-contacts.js';
+import { contactKinds } from '../../model/content/urgent-timeline.js';
 import { replaceFile } from '../../platform/folder/replace-file.js';
 
 const bytes = z.base64url().transform((text) => Buffer.from(text, 'base64url'));
 const device = z.object({ sessionId: z.string(), endpoint: z.url(), key: bytes, secret: bytes });
+const method = z.object({ id: z.string(), kind: z.enum(contactKinds), address: z.string() });
 const schema = z.object({
   version: z.literal(1),
   operators: z.array(
-    z.object({ accountId: z.string(), email: z.string().optional(), devices: z.array(device) }),
+    z.object({
+      accountId: z.string(),
+      email: z.string().optional(),
+      devices: z.array(device),
+      methods: z.array(method).default([]),
+    }),
   ),
   pushKeys: z.object({ publicKey: bytes, privateKey: bytes }).optional(),
   mailServer: z
@@ -84,10 +91,11 @@ function encode({ operators, pushKeys, mailServer }: Contacts): string {
   const text = (value: Uint8Array): string => Buffer.from(value).toString('base64url');
   const content: z.input<typeof schema> = {
     version: 1,
-    operators: operators.map(({ accountId, email, devices }) => ({
+    operators: operators.map(({ accountId, email, devices, methods }) => ({
       accountId,
       email,
       devices: devices.map((one) => ({ ...one, key: text(one.key), secret: text(one.secret) })),
+      methods: [...methods],
     })),
     pushKeys: pushKeys && { publicKey: text(pushKeys.publicKey), privateKey: text(pushKeys.privateKey) },
     mailServer,

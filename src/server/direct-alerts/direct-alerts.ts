@@ -44,7 +44,7 @@ export type WatchedServer = CommitSource & {
 };
 
 export type DirectAlertsOptions = {
-  readonly config: Pick<Config, 'serverData' | 'url' | 'mail' | 'push' | 'alertWebhook'> & {
+  readonly config: Pick<Config, 'serverData' | 'url' | 'mail' | 'push' | 'paging' | 'alertWebhook'> & {
     readonly cluster?: { readonly nodeId: string } | undefined;
   };
   readonly logger: Pick<Logger, 'info' | 'warn' | 'error'>;
@@ -241,7 +241,8 @@ export class DirectAlerts {
       .catch((error: unknown) => ({ delivery: 'failed' as const, reason: errorMessage(error) }));
     const [method] = recipient.id.split(' ');
     if (delivery === 'accepted') logger.info({ method }, `sent a direct alert: ${alert.title}`);
-    else if (failures === 0) logger.warn({ method, reason }, `could not send a direct alert: ${alert.title}`);
+    else if (delivery !== 'skipped' && failures === 0)
+      logger.warn({ method, reason }, `could not send a direct alert: ${alert.title}`);
     return delivery;
   }
 

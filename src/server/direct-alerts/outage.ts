@@ -40,8 +40,8 @@ export const outageSchema = z.object({
 
 export type Outage = Readonly<z.infer<typeof outageSchema>>;
 
-/** `rejected`: another attempt would not help. */
-export type Delivery = 'accepted' | 'rejected' | 'failed';
+/** `rejected`: another attempt would not help. `skipped`: the notification is not worth this method. */
+export type Delivery = 'accepted' | 'rejected' | 'skipped' | 'failed';
 
 /** Begins a notification if the outage or one of its problems is new, or a reminder is due. */
 export function withProblems(last: Outage | undefined, problems: readonly string[], now: number): Outage {
@@ -78,7 +78,7 @@ export function isDue({ isOver, notified, alert }: Outage, recipient: string, no
 export function withDeliveries(last: Outage, deliveries: ReadonlyMap<string, Delivery>, now: number): Outage {
   const having = (result: Delivery): string[] =>
     [...deliveries.keys()].filter((id) => deliveries.get(id) === result);
-  const done = [...last.alert.done, ...having('accepted'), ...having('rejected')];
+  const done = [...last.alert.done, ...having('accepted'), ...having('rejected'), ...having('skipped')];
   const notified = last.isOver
     ? last.notified.filter((id) => !done.includes(id))
     : [...new Set([...last.notified, ...having('accepted')])];

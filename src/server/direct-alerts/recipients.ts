@@ -1,13 +1,14 @@
 import { createHash } from 'node:crypto';
 import type { Logger } from 'pino';
 import { requestUrl } from '../../adapters/outbound-http/request-url.js';
+import { Paging } from '../../adapters/paging/paging.js';
 import { PushPost } from '../../adapters/push/push-post.js';
 import { WebPush } from '../../adapters/push/web-push.js';
 import { SmtpMail } from '../../adapters/smtp/smtp-mail.js';
 import type { SmtpSettings } from '../../adapters/smtp/smtp-settings.js';
 import { encodePayload } from '../../features/notifications/push/encode-payload.js';
 import type { PushKeyPair, PushSubscription } from '../../features/notifications/push/push-service.js';
-import type { Contacts } from '../../features/operator-contacts/operator-contacts.js';
+import type { Contacts, OperatorContact } from '../../features/operator-contacts/operator-contacts.js';
 import type { PushPayload } from '../../model/push-payload.js';
 import type { Config } from '../config/config.js';
 import type { AlertText } from './alert-text.js';
@@ -32,16 +33,17 @@ export interface Recipient {
   send(alert: Alert): Promise<SendResult>;
 }
 
-/** The addresses, devices and webhook that direct alerts go to. Its connections are its own, because the chat may not run. */
+/** The addresses, devices, phones and webhook that direct alerts go to. Its connections are its own, because the chat may not run. */
 export class Recipients {
   /** Set while the webhook's last response was an error. A node that is cut off gets no response at all. */
   webhookProblem: string | undefined;
   private mail: { readonly settings: string; readonly service: SmtpMail } | undefined;
   private readonly push: WebPush | undefined;
+  private readonly paging: Paging | undefined;
   private readonly closing = new AbortController();
 
   constructor(
-    private readonly config: Pick<Config, 'mail' | 'push' | 'alertWebhook'>,
+    private readonly config: Pick<Config, 'mail' | 'push' | 'paging' | 'alertWebhook'>,
     private readonly now: () => number,
     logger: Pick<Logger, 'warn'>,
   ) {
@@ -49,18 +51,26 @@ export class Recipients {
     const elapsed = (): number => performance.now();
     this.push =
       push && new WebPush({ allowed: push.allowed, poster: new PushPost(push, now), elapsed, logger });
+    this.paging = config.paging && new Paging(config.paging, () => ({ url: undefined, webServers: [] }));
   }
 
   of({ operators, pushKeys, mailServer }: Contacts): Recipient[] {
-    const { push } = this;
+    const { push, paging } = this;
+    const { signal } = this.closing;
     const mail = this.mailThrough(this.config.mail ?? mailServer);
     const { alertWebhook } = this.config;
     const recipients: Recipient[] = [];
     if (alertWebhook !== undefined)
       recipients.push({ id: 'webhook', send: async (alert) => this.post(alertWebhook, alert) });
-    for (const { accountId, email, devices } of operators) {
+    for (const { accountId, email, devices, methods } of operators) {
       if (mail && email !== undefined)
         recipients.push({ id: `email ${accountId}`, send: async (alert) => sendEmail(mail, email, alert) });
+      for (const method of methods)
+        if (paging?.kinds.includes(method.kind))
+          recipients.push({
+            id: `${method.kind} ${accountId} ${method.id}`,
+            send: async (alert) => sendPage(paging, method, alert, signal),
+          });
       if (!push || !pushKeys) continue;
       for (const { sessionId, ...device } of devices)
         recipients.push({
@@ -117,6 +127,24 @@ async function sendEmail(
   });
   const failure = result === 'refused' ? 'rejected' : 'failed';
   return { delivery: result === 'accepted' ? result : failure, reason: answer.replaceAll(to, '…') };
+}
+
+/** Providers get only the title. Nobody can acknowledge the alert, so the method's delay would only postpone it. */
+async function sendPage(
+  paging: Paging,
+  { kind, address }: OperatorContact['methods'][number],
+  { title, tag: server, isOver }: Alert,
+  signal: AbortSignal,
+): Promise<SendResult> {
+  const tag = `${server} ${address}`;
+  if (isOver && kind === 'voice') return { delivery: 'skipped', reason: '' };
+  if (isOver && kind === 'pushover' && !(await paging.cancelRepeats(tag, signal)))
+    return { delivery: 'failed', reason: 'the repeats could not be canceled' };
+  const purpose = isOver ? 'info' : 'page';
+  const words = { title: 'Holdfast', text: `${title}.`, language: 'en' };
+  const result = await paging.send({ ...words, kind, address, purpose, tag }, signal);
+  if (result.status === 'accepted') return { delivery: 'accepted', reason: '' };
+  return { delivery: result.status === 'temporary' ? 'failed' : 'rejected', reason: result.cause };
 }
 
 async function sendPush(

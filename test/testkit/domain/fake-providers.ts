@@ -13,6 +13,7 @@ export class FakeProviders implements PagingProviders {
   kinds: readonly ContactKind[] = contactKinds;
   readonly sent: OutgoingPage[] = [];
   readonly canceled: ContactKind[] = [];
+  readonly canceledTags: string[] = [];
   readonly failures = new Map<ContactKind, PagingFailure>();
   readonly states = new Map<ContactKind, PageState>();
 
@@ -37,6 +38,11 @@ export class FakeProviders implements PagingProviders {
 
   cancel(kind: ContactKind): Promise<boolean> {
     this.canceled.push(kind);
+    return Promise.resolve(true);
+  }
+
+  cancelRepeats(tag: string): Promise<boolean> {
+    this.canceledTags.push(tag);
     return Promise.resolve(true);
   }
 

@@ -61,6 +61,8 @@ export class MockPushover extends MockService {
       return refusal('application token is invalid', { token: 'invalid' });
     const route = `${method} ${path}`;
     if (route === 'GET /1/apps/limits.json') return success({ limit: 10_000, remaining: this.remaining });
+    const [, tag] = /^POST \/1\/receipts\/cancel_by_tag\/(\w+)\.json$/.exec(route) ?? [];
+    if (tag !== undefined) return this.cancelByTag(tag);
     const [, receipt, cancel] = /^\/1\/receipts\/(\w+)(\/cancel)?\.json$/.exec(path) ?? [];
     if (receipt !== undefined && method === (cancel ? 'POST' : 'GET'))
       return this.receipt(receipt, Boolean(cancel));
@@ -91,6 +93,14 @@ export class MockPushover extends MockService {
     const receipt = isEmergency ? newKey() : undefined;
     this.messages.push({ fields, receipt, state: isEmergency ? 'repeating' : 'sent' });
     return success({ receipt });
+  }
+
+  private cancelByTag(tag: string): MockResponse {
+    const tagged = this.messages.filter(
+      ({ fields, state }) => state === 'repeating' && fields.tags?.split(',').includes(tag),
+    );
+    for (const message of tagged) message.state = 'canceled';
+    return success({ canceled: tagged.length });
   }
 
   private receipt(receipt: string, cancel: boolean): MockResponse {

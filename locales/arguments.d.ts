@@ -683,6 +683,14 @@ export type MessageArguments = {
   'log.sentences.schedule.override': { subject: string; after: string };
   'log.sentences.schedule.override-remove': { subject: string; before: string };
   'log.sentences.schedule.swap': { subject: string; after: string };
+  'log.sentences.monitor.create': { subject: string; after: string };
+  'log.sentences.monitor.edit': { subject: string; after: string };
+  'log.sentences.monitor.pause': { subject: string; after: string };
+  'log.sentences.monitor.resume': { subject: string; after: string };
+  'log.sentences.monitor.replace-url': { subject: string; after: string };
+  'log.sentences.monitor.delete': { subject: string; after: string };
+  'log.sentences.window.start': { subject: string; after: string };
+  'log.sentences.window.end': { subject: string; after: string };
   'notices.step-emptied': { count: number };
   'notices.more': { count: number };
   'reach.omitted': { count: number };

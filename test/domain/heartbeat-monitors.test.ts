@@ -239,3 +239,50 @@ it('another failure pages again only after a person has resolved the alert', asy
   await call();
   expect((await after(0)).at(-1)).toMatch(/^resolved/);
 });
+
+it('a further missed beat pages again only after a person has resolved the alert', async () => {
+  const { chat, ben, after, call, messages } = await called();
+  const states = async (time: number) => (await after(time)).map((one) => one.split(' ')[0]);
+  await after(patience);
+  const [page = expect.fail()] = await messages();
+  await chat.urgent.acknowledge(ben, page);
+  expect(await states(hour)).toEqual(['acknowledged']);
+  await chat.urgent.resolve(ben, page);
+  expect(await states(hour - 1)).toEqual(['resolved']);
+  expect(await states(1)).toEqual(['resolved', 'open']);
+  expect(await states(2 * hour)).toEqual(['resolved', 'open']);
+  await call();
+  expect(await states(0)).toEqual(['resolved', 'resolved']);
+});
+
+it('the audit log has each change of a monitor or a window, and no refused or repeated one', async () => {
+  const { chat, ann, conversationId, settings, target } = await called();
+  await expect(chat.heartbeats.create(ann, settings)).rejects.toMatchObject({
+    reason: 'HEARTBEAT_NAME_TAKEN',
+  });
+  const window = {
+    conversationId,
+    id: 'w',
+    source: { kind: 'channel', id: '' },
+    durationSeconds: 60,
+  } as const;
+  for (const change of [
+    async () => chat.heartbeats.update(ann, { ...target, periodSeconds: 60 }),
+    async () => chat.heartbeats.update(ann, { ...target, paused: true }),
+    async () => chat.heartbeats.update(ann, { ...target, paused: false }),
+    async () => chat.alertWindows.start(ann, window),
+    async () => chat.alertWindows.end(ann, window),
+  ])
+    await change().then(change);
+  await chat.heartbeats.replaceUrl(ann, target);
+  await chat.heartbeats.delete(ann, target);
+  const query = { username: 'ann', actsOnly: true, pageSize: 0, pageToken: '' };
+  const entries = (await chat.auditLog.list(operator, query)).items.filter(({ action }) =>
+    /^(monitor|window)/.test(action),
+  );
+  expect(entries.map(({ action }) => action).reverse()).toEqual([
+    ...['monitor.create', 'monitor.edit', 'monitor.pause', 'monitor.resume'],
+    ...['window.start', 'window.end', 'monitor.replace-url', 'monitor.delete'],
+  ]);
+  expect(entries[0]).toMatchObject({ actor: 'ann', after: 'backup (period 60s, grace 300s)' });
+});

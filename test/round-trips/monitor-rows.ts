@@ -22,13 +22,13 @@ async function started(f: Fixture) {
 
 export const monitorRows: readonly Row[] = [
   // A channel's first monitor also creates a bot.
-  writes('createHeartbeatMonitor', [12, 12], settings),
+  writes('createHeartbeatMonitor', [13, 13], settings),
   reads('listHeartbeatMonitors', async (f) => monitor(f).then(() => ({}))),
-  writes('updateHeartbeatMonitor', [3, 3], async (f) => ({ ...(await monitor(f)), paused: true })),
-  writes('replaceHeartbeatUrl', [2, 2], monitor),
-  writes('deleteHeartbeatMonitor', [3, 3], monitor),
+  writes('updateHeartbeatMonitor', [4, 4], async (f) => ({ ...(await monitor(f)), paused: true })),
+  writes('replaceHeartbeatUrl', [3, 3], monitor),
+  writes('deleteHeartbeatMonitor', [4, 4], monitor),
   reads('listAlertSources', (f) => f.group),
-  writes('startMaintenanceWindow', [3, 3], window),
+  writes('startMaintenanceWindow', [4, 4], window),
   reads('listMaintenanceWindows', async (f) => started(f).then(() => ({}))),
-  writes('endMaintenanceWindow', [3, 3], started),
+  writes('endMaintenanceWindow', [4, 4], started),
 ];

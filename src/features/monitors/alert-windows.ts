@@ -1,5 +1,6 @@
 import type { Core } from '../../chat/chat-host.js';
 import { requireUnencrypted } from '../../chat/context/ids.js';
+import { isoTime } from '../../chat/context/iso-time.js';
 import type { Caller, Time } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { requireWritable } from '../../chat/membership/group-permissions.js';
@@ -18,18 +19,20 @@ import type {
   MonitorTarget,
   NewMaintenanceWindow,
 } from '../../model/content/monitors.js';
+import type { BotOwner } from '../bots/accounts/bot-audit-log.js';
 import { groupBots } from '../bots/accounts/group-bots.js';
 import { webhookTables } from '../bots/incoming-webhooks/webhook-tables.js';
 import type { WindowRecord } from '../bots/incoming-webhooks/webhook-tables.js';
 import { isActive } from '../bots/incoming-webhooks/window-cover.js';
 import { announce } from './announce.js';
+import { audit } from './audit.js';
 import type { Channel, ChannelRights } from './channel-rights.js';
 import { readMonitors } from './heartbeats.js';
 import { endText, startText } from './monitor-texts.js';
 import { monitorReasons } from './reasons.js';
 import { monitorTables } from './tables.js';
 
-type Dependencies = Pick<Core, 'context' | 'messages'> & { readonly rights: ChannelRights };
+type Dependencies = Pick<Core, 'context' | 'messages' | 'service'> & { readonly rights: ChannelRights };
 
 const { window } = webhookTables;
 
@@ -59,7 +62,7 @@ export class AlertWindows {
     );
   }
 
-  async start(caller: Caller, request: NewMaintenanceWindow & MonitorTarget): Promise<MaintenanceWindow> {
+  async start(caller: BotOwner, request: NewMaintenanceWindow & MonitorTarget): Promise<MaintenanceWindow> {
     const { store, now } = this.parts.context;
     const { conversationId: groupId, id, reason: given = '' } = request;
     requireUnencrypted(groupId);
@@ -83,6 +86,7 @@ export class AlertWindows {
     if (!source) throw new ChatError(monitorReasons.ALERT_SOURCE_NOT_FOUND);
     const record = { sourceKind, sourceId, ...timesOf(request, now()), reason, creatorId: caller.accountId };
     // First, so that no failure leaves a window that nobody knows of.
+    await audit(this.parts, caller, channel, { action: 'window.start', what: summaryOf(source, record) });
     const text = startText(await this.withDisplayName(source), record, now(), await this.zoneOf(channel));
     await this.announce(caller, channel, record, text, `maintenance:${id}`);
     const stored = await transact(store, async (tx) => {
@@ -94,10 +98,15 @@ export class AlertWindows {
   }
 
   /** `WindowJob` then pages the alerts that the window has held back, and deletes it. */
-  async end(caller: Caller, { conversationId: groupId, id }: MonitorTarget): Promise<void> {
+  async end(caller: BotOwner, { conversationId: groupId, id }: MonitorTarget): Promise<void> {
     const { store, now, logger } = this.parts.context;
     const channel = await this.parts.rights.require(caller, groupId);
     if (!windowIdPattern.test(id)) throw new ChatError(monitorReasons.MAINTENANCE_ID_INVALID);
+    const found = (await readRow(store, window.at(groupId, id)))?.record;
+    if (!found || found.endTime <= now()) return;
+    if (!mayEnd(channel, found)) throw new ChatError(monitorReasons.MAINTENANCE_DENIED);
+    const source = await this.sourceOf(found);
+    await audit(this.parts, caller, channel, { action: 'window.end', what: summaryOf(source, found) });
     const ended = await transact(store, async (tx) => {
       const row = await tx.readRow(window.at(groupId, id));
       if (!row || row.record.endTime <= now()) return undefined;
@@ -109,8 +118,7 @@ export class AlertWindows {
     });
     if (!ended) return;
     try {
-      const source = await this.withDisplayName(await this.sourceOf(ended));
-      const text = endText(source, ended, now(), await this.zoneOf(channel));
+      const text = endText(await this.withDisplayName(source), ended, now(), await this.zoneOf(channel));
       await this.announce(caller, channel, ended, text, `maintenance:${id}:end`);
     } catch (err) {
       logger.warn({ err }, 'the end of a maintenance window could not be announced');
@@ -184,6 +192,11 @@ export class AlertWindows {
 
 function mayEnd({ isResponder, access }: Channel, { creatorId }: WindowRecord): boolean {
   return isResponder || creatorId === access.member.accountId;
+}
+
+/** For the audit log. The reason is left out, because only the channel's members may read it. */
+function summaryOf({ kind, name }: AlertSource, { startTime, endTime }: WindowRecord): string {
+  return `${kind === 'channel' ? 'all alerts' : name} ${isoTime(startTime)} to ${isoTime(endTime)}`;
 }
 
 function timesOf(request: NewMaintenanceWindow, now: Time): Pick<WindowRecord, 'startTime' | 'endTime'> {

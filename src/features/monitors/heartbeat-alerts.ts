@@ -49,6 +49,13 @@ export class HeartbeatAlerts {
       await this.tracked.post(poster, { text: upText(monitor), alert, thread: 0 }, tracking);
   }
 
+  /** For a further missed beat: whether the outage's alert no longer stands, so that `open` must page or tell the owners. */
+  async needsPage(monitor: StoredMonitor): Promise<boolean> {
+    const { bot } = await this.parts.sender.inspect(monitor.groupId, monitor.botId);
+    const tracking = { kind: 'alert', alert: alertOf(monitor, false) } as const;
+    return !bot || this.tracked.isResolvedOrForgotten(posterOf(monitor, bot), tracking);
+  }
+
   /** The number of the message that pages for the monitor's outage, or that waits to. */
   async pageOf(monitor: StoredMonitor, bot: Caller): Promise<number | undefined> {
     return this.tracked.pageOf(posterOf(monitor, bot), { kind: 'alert', alert: alertOf(monitor, false) });

@@ -13,7 +13,7 @@ import { withReadBarrier } from '../../storage/kv/read-barrier.js';
 import type { ChangeBatch } from '../../storage/kv/store.js';
 import { hour } from '../bots/incoming-webhooks/post-steps.js';
 import type { HeartbeatAlerts } from './heartbeat-alerts.js';
-import { afterTime, noOutage } from './heartbeat-rules.js';
+import { afterTime, isDown, noOutage } from './heartbeat-rules.js';
 import type { StoredMonitor } from './heartbeats.js';
 import { isPassing } from './is-passing.js';
 import { monitorTables } from './tables.js';
@@ -146,7 +146,7 @@ export class HeartbeatJob implements Background {
 
   /** Stores what time has done to the monitor. The commit fails if a call comes first. Undefined if the monitor is gone. */
   private async judge(id: string): Promise<StoredMonitor | undefined> {
-    const { context, uptime } = this.parts;
+    const { context, uptime, alerts } = this.parts;
     const { store, now } = context;
     return transact(store, async (tx) => {
       const row = await tx.readRow(heartbeat.at(id));
@@ -159,7 +159,9 @@ export class HeartbeatJob implements Background {
         return undefined;
       }
       const reopenedAt = Math.min((await readRewind(store))?.reopenedAt ?? 0, now());
-      const after = afterTime(row.record, now(), Math.max(uptime.since(), reopenedAt));
+      let after = afterTime(row.record, now(), Math.max(uptime.since(), reopenedAt));
+      if (after?.report === 'posted' && isDown(after) && (await alerts.needsPage({ ...after, id })))
+        after = { ...after, report: 'due' };
       if (after) tx.put(row, after);
       return { ...(after ?? row.record), id };
     });

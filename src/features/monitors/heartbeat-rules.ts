@@ -10,6 +10,9 @@ export const callResolution = 5_000;
 /** Milliseconds that a new monitor waits at least, so that it doesn't page while somebody sets up its job. */
 const setupTime = 3_600_000;
 
+/** Minimum milliseconds between two checks of a monitor that is down, so that it costs few writes. */
+const minRecheckInterval = 300_000;
+
 export const noOutage: Outage = { cause: '', downTime: 0, upTime: 0, lastSeenTime: 0, report: 'due' };
 
 export function isDown({ cause, upTime }: Outage): boolean {
@@ -69,6 +72,7 @@ export function afterEdit(before: HeartbeatRecord, change: HeartbeatChange, now:
 
 /** Undefined if nothing is due. `upSince`: since when calls could arrive without an interruption. */
 export function afterTime(monitor: HeartbeatRecord, now: Time, upSince: Time): HeartbeatRecord | undefined {
+  if (isDown(monitor)) return withNextBeat(monitor, now);
   const deadline = deadlineOf(monitor);
   if (deadline === undefined) return undefined;
   const { expectTime, excuses } = monitor;
@@ -80,9 +84,20 @@ export function afterTime(monitor: HeartbeatRecord, now: Time, upSince: Time): H
   // A job's calls can be as early as they can be late. Before its first call, its rhythm is unknown.
   const lead = monitor.state === 'waiting' ? period : Math.min(monitor.graceSeconds * 1_000, period / 2);
   const lostBeats = Math.ceil((upSince - (expectTime - lead)) / period);
-  if (lostBeats <= 0) return withOutage(monitor, 'missed', now);
-  if (excuses >= heartbeatLimits.maxExcuses) return withOutage(monitor, 'unsure', now);
-  return { ...monitor, expectTime: expectTime + lostBeats * period, excuses: excuses + 1 };
+  if (lostBeats > 0 && excuses < heartbeatLimits.maxExcuses)
+    return { ...monitor, expectTime: expectTime + lostBeats * period, excuses: excuses + 1 };
+  return withNextBeat(withOutage(monitor, lostBeats > 0 ? 'unsure' : 'missed', now), now);
+}
+
+/** A monitor that is down keeps its rhythm. Undefined until it misses the beat that it expects. */
+function withNextBeat(monitor: HeartbeatRecord, now: Time): HeartbeatRecord | undefined {
+  const { expectTime, periodSeconds, graceSeconds } = monitor;
+  const interval = Math.max(periodSeconds * 1_000, minRecheckInterval);
+  // As in `afterTime`, for a clock that was ahead.
+  if (expectTime > now + 2 * interval) return { ...monitor, expectTime: now + interval };
+  const overdue = now - (expectTime + graceSeconds * 1_000 + callResolution);
+  if (overdue < 0) return undefined;
+  return { ...monitor, expectTime: expectTime + (Math.floor(overdue / interval) + 1) * interval };
 }
 
 export function withoutOutage(monitor: HeartbeatRecord, now: Time): HeartbeatRecord {

@@ -20,6 +20,7 @@ import type { BotOwner } from '../bots/accounts/bot-audit-log.js';
 import { webhookTables } from '../bots/incoming-webhooks/webhook-tables.js';
 import { coveredUntil } from '../bots/incoming-webhooks/window-cover.js';
 import { announce } from './announce.js';
+import { audit } from './audit.js';
 import type { Channel, ChannelRights } from './channel-rights.js';
 import {
   afterEdit,
@@ -41,7 +42,7 @@ import type { HeartbeatRecord } from './tables.js';
 
 export type StoredMonitor = HeartbeatRecord & { readonly id: string };
 
-type Dependencies = Pick<Core, 'context' | 'messages'> & {
+type Dependencies = Pick<Core, 'context' | 'messages' | 'service'> & {
   readonly rights: ChannelRights;
   readonly sender: HeartbeatSender;
 };
@@ -97,11 +98,10 @@ export class Heartbeats {
       outages: 0,
     };
     const record: HeartbeatRecord = { ...fresh, state: 'waiting', expectTime: now() + waitOf(fresh) };
+    requireRoom(await this.othersOf(id, record), groupId);
+    await audit(this.parts, caller, channel, { action: 'monitor.create', what: summaryOf(record) });
     await transact(store, async (tx) => {
-      const others = await this.claimName(tx, id, record);
-      const inChannel = others.filter((one) => one.groupId === groupId);
-      if (others.length >= heartbeatLimits.perWorkspace || inChannel.length >= heartbeatLimits.perChannel)
-        throw new ChatError(monitorReasons.HEARTBEATS_TOO_MANY);
+      requireRoom(await this.claimName(tx, id, record), groupId);
       tx.put(heartbeat.at(id), record);
     });
     return { monitor: await this.showOne({ ...record, id }, channel), token };
@@ -116,6 +116,14 @@ export class Heartbeats {
     const planned = afterEdit(found, request, context.now());
     checkSettings(planned);
     const [wasPaused, isPaused] = [found.state === 'paused', planned.state === 'paused'];
+    if (planned.name !== found.name) await this.othersOf(id, planned);
+    const what = summaryOf(planned);
+    if (what !== summaryOf(found)) await audit(this.parts, caller, channel, { action: 'monitor.edit', what });
+    if (isPaused !== wasPaused)
+      await audit(this.parts, caller, channel, {
+        action: isPaused ? 'monitor.pause' : 'monitor.resume',
+        what,
+      });
     if (isPaused && !wasPaused) await this.announce(caller, channel, { ...found, id }, 'paused');
     const needsSender =
       !isPaused && (await sender.inspect(groupId, planned.botId)).problem === 'senderRemoved';
@@ -133,9 +141,11 @@ export class Heartbeats {
   }
 
   /** Returns the new token. */
-  async replaceUrl(caller: Caller, target: MonitorTarget): Promise<string> {
+  async replaceUrl(caller: BotOwner, target: MonitorTarget): Promise<string> {
     const { store, random } = this.parts.context;
-    await this.requireOwner(caller, target.conversationId);
+    const channel = await this.requireOwner(caller, target.conversationId);
+    const what = summaryOf(required(await this.find(target)));
+    await audit(this.parts, caller, channel, { action: 'monitor.replace-url', what });
     const { token, secretHash } = newHeartbeatToken(target.id, random);
     await transact(store, async (tx) => {
       const before = required(await this.find(target, tx));
@@ -145,11 +155,13 @@ export class Heartbeats {
     return token;
   }
 
-  async delete(caller: Caller, target: MonitorTarget): Promise<void> {
+  async delete(caller: BotOwner, target: MonitorTarget): Promise<void> {
     const { store, now } = this.parts.context;
     const channel = await this.requireOwner(caller, target.conversationId);
     const found = await this.find(target);
-    if (found) await this.announce(caller, channel, { ...found, id: target.id }, 'deleted');
+    if (!found) return;
+    await audit(this.parts, caller, channel, { action: 'monitor.delete', what: summaryOf(found) });
+    await this.announce(caller, channel, { ...found, id: target.id }, 'deleted');
     await transact(store, async (tx) => {
       const before = await this.find(target, tx);
       if (!before) return;
@@ -194,13 +206,18 @@ export class Heartbeats {
     return row?.record.groupId === conversationId && row.record.state !== 'deleted' ? row.record : undefined;
   }
 
-  /** Returns the workspace's other monitors. Throws HEARTBEAT_NAME_TAKEN. */
-  private async claimName(tx: Transaction, id: string, { groupId, name }: HeartbeatRecord) {
+  /** Like `othersOf`, and the commit fails if another monitor gets a name first. */
+  private async claimName(tx: Transaction, id: string, record: HeartbeatRecord) {
     await tx.readRow(heartbeatHead.at());
+    tx.put(heartbeatHead.at(), {});
+    return this.othersOf(id, record);
+  }
+
+  /** Returns the workspace's other monitors. Throws HEARTBEAT_NAME_TAKEN. */
+  private async othersOf(id: string, { groupId, name }: HeartbeatRecord) {
     const others = (await readMonitors(this.parts.context.store)).filter((one) => one.id !== id);
     if (others.some((one) => one.groupId === groupId && one.name.toLowerCase() === name.toLowerCase()))
       throw new ChatError(monitorReasons.HEARTBEAT_NAME_TAKEN);
-    tx.put(heartbeatHead.at(), {});
     return others;
   }
 
@@ -254,6 +271,17 @@ export class Heartbeats {
 function required<T>(monitor: T | undefined): T {
   if (monitor === undefined) throw new ChatError(monitorReasons.HEARTBEAT_NOT_FOUND);
   return monitor;
+}
+
+function requireRoom(others: readonly StoredMonitor[], groupId: string): void {
+  const inChannel = others.filter((one) => one.groupId === groupId);
+  if (others.length >= heartbeatLimits.perWorkspace || inChannel.length >= heartbeatLimits.perChannel)
+    throw new ChatError(monitorReasons.HEARTBEATS_TOO_MANY);
+}
+
+/** For the audit log. */
+function summaryOf({ name, periodSeconds, graceSeconds }: HeartbeatSettings): string {
+  return `${name} (period ${periodSeconds}s, grace ${graceSeconds}s)`;
 }
 
 function checkSettings({ name, periodSeconds, graceSeconds }: HeartbeatSettings): void {

@@ -36,11 +36,14 @@ export const monitorRoutes: Routes<{ readonly heartbeats: Heartbeats; readonly a
     })),
 
     unary(method.replaceHeartbeatUrl, 'change', session, async (call, request, caller) => ({
-      urls: urlsOf(call.addresses, await call.chat.heartbeats.replaceUrl(caller, request)),
+      urls: urlsOf(
+        call.addresses,
+        await call.chat.heartbeats.replaceUrl({ ...caller, address: call.address }, request),
+      ),
     })),
 
     unary(method.deleteHeartbeatMonitor, 'change', session, async (call, request, caller) => {
-      await call.chat.heartbeats.delete(caller, request);
+      await call.chat.heartbeats.delete({ ...caller, address: call.address }, request);
       return {};
     }),
 
@@ -57,15 +60,18 @@ export const monitorRoutes: Routes<{ readonly heartbeats: Heartbeats; readonly a
       const { conversationId, id, source, startTime, endTime, durationSeconds, reason } = request;
       const kind = source && sourceKinds.nameOf(source.kind);
       if (!source || !kind) throw new ChatError(monitorReasons.ALERT_SOURCE_NOT_FOUND);
-      const window = await call.chat.alertWindows.start(caller, {
-        ...{ conversationId, id, durationSeconds, reason, source: { kind, id: source.id } },
-        ...{ startTime: startTime && timestampMs(startTime), endTime: endTime && timestampMs(endTime) },
-      });
+      const window = await call.chat.alertWindows.start(
+        { ...caller, address: call.address },
+        {
+          ...{ conversationId, id, durationSeconds, reason, source: { kind, id: source.id } },
+          ...{ startTime: startTime && timestampMs(startTime), endTime: endTime && timestampMs(endTime) },
+        },
+      );
       return { window: encodeWindow(window) };
     }),
 
     unary(method.endMaintenanceWindow, 'change', session, async (call, request, caller) => {
-      await call.chat.alertWindows.end(caller, request);
+      await call.chat.alertWindows.end({ ...caller, address: call.address }, request);
       return {};
     }),
   ];

@@ -125,6 +125,15 @@ export class TrackedPosts {
     return record?.urgentCount ? record.urgentSeq : undefined;
   }
 
+  /** Whether a person has resolved the page of a firing alert, or its record has outlived `postLifetime`. */
+  async isResolvedOrForgotten(poster: Poster, tracking: Tracking): Promise<boolean> {
+    const { row } = await this.find(poster, tracking);
+    if (!row) return true;
+    return (
+      (await this.urgent.stateOf(poster.caller, poster.groupId, row.record.urgentSeq ?? 0)) === 'resolved'
+    );
+  }
+
   /** Pages an alert that a maintenance window has held back. Repeat this for as long as its `held` row exists. */
   async pageHeld(poster: Poster, row: PostRow): Promise<void> {
     const step = isUnfinished(row.record) ? row : await this.held.planPage(poster, row);

@@ -225,3 +225,40 @@ it("doesn't count a notice that the provider has failed to send", async () => {
   const counts = async () => (await chat.providerHealth.status()).providers.map((one) => one.sentCount);
   await expect.poll(counts).toEqual([0, 0, 0, 0]);
 });
+
+it("cancels Pushover's repeats of a page whose receipt was never stored", async () => {
+  const { chat, cat, providers, add, send, settle, ladders } = await world();
+  await add('cat', 'pushover');
+  const tried = vi.spyOn(providers, 'send');
+  providers.failures.set('pushover', { status: 'temporary', cause: 'timed out' });
+  const sent = await send('@cat fire');
+  await settle();
+  await chat.urgent.acknowledge(cat, sent);
+  await expect.poll(ladders).toBe(0);
+  expect(providers.canceledTags).toEqual([tried.mock.calls[0]?.[0].tag]);
+});
+
+it("cancels Pushover's repeats of an urgent notice once it is dismissed", async () => {
+  const { chat, cat, providers, add, send, settle, paged, last } = await world();
+  await add('cat', 'pushover');
+  await send('@dan fire', {}, cat);
+  await settle();
+  await expect.poll(paged).toBe('pushover');
+  await chat.notices.dismiss(
+    cat,
+    (await chat.notices.list(cat)).map(({ id }) => id),
+  );
+  await expect.poll(() => providers.canceledTags).toEqual([last('pushover')?.tag]);
+});
+
+it('goes on at once if the only person in a step blocks the bot', async () => {
+  const { chat, cat, outside, add, addBot, addPhone, setPolicy, send, settle, paged } = await world();
+  const { bot } = await addBot();
+  await add('cat', 'sms');
+  for (const name of ['cat', 'ann'] as const) await addPhone(name);
+  await setPolicy({ steps: [{ ...step, afterSeconds: 0, people: ['cat'] }] });
+  await chat.blocks.block(cat, 'alerts[bot]');
+  await send('fire', {}, bot);
+  await settle();
+  expect([outside.notified, paged()]).toEqual([['push ann'], '']);
+});

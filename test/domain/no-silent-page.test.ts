@@ -79,7 +79,9 @@ async function run(given: Scenario): Promise<string> {
     for (const name of withApp)
       if ((await chat.reachability.pending(people[name])).some((one) => one.mayRing)) return 'rings';
     if (await isTold('page-unreached')) return 'told';
-    const lines = await world.timeline(sent, given.isAlert ? bot : people.ben);
+    // Only a person's block is hidden.
+    if (given.isAlert) return undefined;
+    const lines = await world.timeline(sent);
     const seemsNotified = (name: string) =>
       lines.some((line) => new RegExp(`${name} \\w+ accepted`).test(line));
     return stay.some((name) => given.people[name].blocks && seemsNotified(name)) ? 'blocked' : undefined;

@@ -8,6 +8,7 @@ import { isReadable } from '../../chat/tables/readable-ranges.js';
 import { tables } from '../../chat/tables/tables.js';
 import { waitingIn } from '../../chat/tables/urgent-tables.js';
 import { activePeople, membersNumbered, membersOfStep } from '../../chat/urgent/recipients.js';
+import { isBot } from '../../model/bots.js';
 import { deliveryMethods } from '../../model/content/urgent-timeline.js';
 import type { DeliveryMethod } from '../../model/content/urgent-timeline.js';
 import type { Store } from '../../storage/kv/store.js';
@@ -19,7 +20,7 @@ export type Audience = {
   readonly recipients: readonly Member[];
   /** The recipients and the people who block the sender. For anything that the sender may get to see. */
   readonly waiting: readonly Member[];
-  /** The numbers of all people who have not answered, by account id, whether they are notified or not. */
+  /** The numbers of all people who have not answered, by account id, whether they are notified or not. In a channel, without those who block a bot. */
   readonly numbers: ReadonlyMap<string, number>;
 };
 
@@ -54,11 +55,16 @@ export async function audienceOf(
     ids.map((one) => tables.hidden.at(one, id, seq)),
   );
   const waiting = readers.filter((_, i) => !hidden[i]);
+  // Hiding a block counts the person as reached. That isn't worth an alert that nobody hears.
+  const addressed =
+    isBot(message.sender) && !directHead
+      ? present.filter(({ accountId }) => !blockers.has(accountId))
+      : present;
   return {
     message,
     waiting,
     recipients: waiting.filter(({ accountId }) => !blockers.has(accountId)),
-    numbers: new Map(present.map(({ accountId, number }) => [accountId, number])),
+    numbers: new Map(addressed.map(({ accountId, number }) => [accountId, number])),
   };
 }
 
@@ -76,7 +82,8 @@ export async function aimOf(
   const hasNames = step !== undefined && step.people.length + step.teams.length > 0;
   const membersAt = async (time: number) =>
     hasNames ? membersOfStep(store, conversationId, step, time) : [];
-  const members = [...(await membersAt(dueTime)), ...(await membersAt(now()))];
+  // Only a schedule, which is listed among the teams, depends on the time.
+  const members = [...(await membersAt(now())), ...(step?.teams.length ? await membersAt(dueTime) : [])];
   const named = new Set(kind === 'owners' ? owners : members.map(({ number }) => number));
   const meant = waitingIn(row).filter((one) => named.has(one) || (!hasNames && kind !== 'owners'));
   return {

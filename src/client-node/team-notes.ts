@@ -16,7 +16,7 @@ export async function teamNotes(
       );
     else if (accountIds.length === 0) notes.push(`@${name} didn't notify anyone.`);
     try {
-      const absent = await client.listAbsent({ name, conversationId }, { patience: 0 });
+      const absent = await client.listAbsent({ name, conversationId, onCallOnly: true }, { patience: 0 });
       if (absent.length > 0)
         notes.push(
           `These members of @${name} weren't notified because they aren't in this channel: ${absent.join(', ')}.`,

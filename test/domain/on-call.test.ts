@@ -1,7 +1,8 @@
 import ICAL from 'ical.js';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import type { Caller } from '../../src/chat/context/types.js';
 import { mayRing } from '../../src/features/notifications/quiet-hours/may-ring.js';
+import { onCallTables } from '../../src/features/on-call/tables.js';
 import { restrictionPresets } from '../../src/model/content/on-call.js';
 import type { Layer, ScheduleSettings } from '../../src/model/content/on-call.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
@@ -225,4 +226,50 @@ it('survives an export and an import', async () => {
     ['ann'],
   ]);
   expect((await onCall.settings.get(dan)).leadMinutes).toBe(0);
+});
+
+it('tells of changed shifts once, even if the node dies right after the commit', async () => {
+  const { chat, store, schedules, dan, noticesOf } = await start();
+  const told = async () => (await noticesOf(dan, 'shifts-changed')).map(({ count }) => count);
+  expect(await told()).toEqual([1]);
+  const dead = vi.spyOn(chat.notices, 'tell').mockRejectedValue(new Error('dead'));
+  await schedules.delete(operator, 'primary');
+  dead.mockRestore();
+  expect([await told(), await told()]).toEqual([[2], [2]]);
+  expect(await store.count(onCallTables.untoldChange.range())).toBe(0);
+});
+
+it('pages the next person at once when the account of the person on call is disabled', async () => {
+  const { chat, outside, addPhone, send, settle } = await startPaging();
+  for (const name of ['cat', 'dan'] as const) await addPhone(name);
+  const layers = ['dan', 'cat'].map((name) => ({ ...layer, people: [name] }));
+  await chat.onCall.schedules.create(operator, { ...primary, layers });
+  const follow = vi.spyOn(chat.escalations, 'followShifts');
+  await send('@primary fire');
+  await settle();
+  await expect.poll(() => follow.mock.settledResults.map(({ type }) => type)).toContain('fulfilled');
+  await chat.administration.disable(operator, { username: 'cat' });
+  await expect.poll(() => outside.notified).toEqual(['push cat', 'push dan']);
+});
+
+it("tells a member nothing new about people's devices in a preview", async () => {
+  const { views, schedules, ann, cat } = await start();
+  const settings = { ...primary, owners: ['ann', 'cat'], layers: [{ ...layer, people: ['ben'] }] };
+  const unreachable = async (actor: Parameters<typeof views.preview>[0], name = 'primary') =>
+    (await views.preview(actor, { ...settings, name })).schedule.warnings.flatMap((one) =>
+      one.type === 'unreachable' ? one.username : [],
+    );
+  expect([await unreachable(actorOf(ann)), await unreachable(actorOf(ann), 'other')]).toEqual([[], []]);
+  expect(await unreachable(operator)).toEqual(['ben']);
+  await schedules.update(actorOf(ann), { ...settings, owners: ['ann'] }, 1);
+  expect([await unreachable(actorOf(ann)), await unreachable(actorOf(cat))]).toEqual([['ben'], []]);
+});
+
+it('lists only the person on call among those whom a mention has missed', async () => {
+  const { chat, clock, ann, id } = await start([{ ...layer, people: ['cat', 'olga'] }]);
+  const absent = async (onCallOnly: boolean) =>
+    chat.teams.listAbsent(ann, { name: 'primary', conversationId: id, onCallOnly });
+  expect([await absent(true), await absent(false)]).toEqual([[], ['olga']]);
+  clock.now += 7 * day;
+  expect(await absent(true)).toEqual(['olga']);
 });

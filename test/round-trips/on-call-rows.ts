@@ -19,25 +19,25 @@ async function override(f: Fixture) {
   };
 }
 
-// After a change, telling the people whose shifts have changed takes a read and two commits.
+// After a change, telling the people whose shifts have changed takes a read and three commits.
 export const onCallRows: readonly Row[] = [
   reads('listSchedules', async (f) => schedule(f).then(() => ({}))),
   reads('getSchedule', schedule),
   reads('previewSchedule', () => ({ settings })),
   reads('getOnCall', schedule),
   reads('getOnCallSettings'),
-  writes('createSchedule', [7, 7], () => ({ settings })),
-  writes('updateSchedule', [5, 5], async (f) => {
+  writes('createSchedule', [8, 8], () => ({ settings })),
+  writes('updateSchedule', [6, 6], async (f) => {
     await schedule(f);
     return { settings: { ...settings, layers: [{ ...layer, turnHours: 24 }] }, version: 1 };
   }),
-  writes('deleteSchedule', [5, 5], schedule),
-  writes('addOverride', [5, 5], override),
-  writes('removeOverride', [5, 5], async (f) => {
+  writes('deleteSchedule', [6, 6], schedule),
+  writes('addOverride', [6, 6], override),
+  writes('removeOverride', [6, 6], async (f) => {
     await f.ann.addOverride(await override(f));
     return { name, id: 1 };
   }),
-  writes('swapShifts', [5, 5], async (f) => {
+  writes('swapShifts', [6, 6], async (f) => {
     const { calendar } = await f.ann.getSchedule(await schedule(f));
     const [first = {}, second = {}] = (calendar?.shifts ?? []).map(({ username, startTime, endTime }) => ({
       username,

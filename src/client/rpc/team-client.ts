@@ -59,8 +59,11 @@ export class TeamClient extends ServiceClient {
     await this.once(rpc.deleteTeam, { name }, options);
   }
 
-  /** Usernames of the team's members who are not in the group. */
-  async listAbsent(request: TeamInGroup, options: RequestOptions = {}): Promise<readonly string[]> {
+  /** Usernames of the team's members who are not in the group. `onCallOnly`: leaves out a schedule's other participants. */
+  async listAbsent(
+    request: TeamInGroup & { readonly onCallOnly?: boolean },
+    options: RequestOptions = {},
+  ): Promise<readonly string[]> {
     return (await this.repeat(rpc.listAbsentMembers, request, options)).usernames;
   }
 

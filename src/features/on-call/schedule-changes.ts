@@ -9,6 +9,8 @@ import { readRow } from '../../chat/store-access/read-rows.js';
 import { tables } from '../../chat/tables/tables.js';
 import { scheduleLimits } from '../../model/content/on-call.js';
 import type { Notices } from '../notices/notices.js';
+import { putNotice, tellChange } from './change-notices.js';
+import type { ChangeNotice } from './change-notices.js';
 import { Coverage, changesBetween, day } from './coverage.js';
 import { onCallReasons } from './reasons.js';
 import { accountIdOf, rightsOf } from './schedule-rights.js';
@@ -41,18 +43,20 @@ export class ScheduleChanges {
       const row = await requireSchedule(context.store, name);
       const before = await Coverage.read(context.store, row.record);
       const decision = await decide(before, context.now());
+      const notice = this.noticeOf(actor, before, decision.after, decision.until);
       return service.change({
         reads: [tables.schedule.at(row.record.name)],
         apply: (tx, [current]) => {
           if (current?.revision !== row.revision) return undefined;
           if (!rightsOf(actor, tx.staff, before.rota, tx.now)[right]) throw new ChatError(refusals[right]);
           writeRota(tx, row.record.name, before.rota, decision.after?.rota);
+          putNotice(tx, notice);
           tx.log(actor, { ...decision.note, ...by, subject: row.record.name });
-          return { before, decision };
+          return { notice, decision };
         },
       });
     });
-    await this.tell(actor, done.before, done.decision.after, done.decision.until);
+    await this.tell(done.notice);
     return done.decision;
   }
 
@@ -63,28 +67,33 @@ export class ScheduleChanges {
     return { actor: profile?.record.username ?? '' };
   }
 
-  /** Tells the people whom somebody else has put on or taken off call. Never throws, because the change is committed. */
-  async tell(
+  /** The people whom somebody else puts on or takes off call. Undefined if there are none. Commit it with the change. */
+  noticeOf(
     actor: Actor,
     before: Coverage | undefined,
     after: Coverage | undefined,
     until?: Time,
-  ): Promise<void> {
-    const { context, notices } = this.parts;
+  ): ChangeNotice | undefined {
+    const { context } = this.parts;
     const now = context.now();
-    const schedule = (after ?? before)?.schedule.name ?? '';
     const changes = changesBetween(before, after, now, until ?? now + scheduleLimits.maxPeriodDays * day);
-    const event = { kind: 'shifts-changed', conversationId: '', schedule, isPersonal: true } as const;
-    const id = Buffer.from(context.random(12)).toString('hex');
-    await Promise.all(
-      [...changes]
-        .filter(([accountId]) => accountId !== accountIdOf(actor))
-        .map(async ([accountId, startTime]) =>
-          notices.tell([accountId], { ...event, id, startTime }).catch((err: unknown) => {
-            context.logger.warn({ err, schedule }, 'could not tell someone that their shifts have changed');
-          }),
-        ),
-    );
+    const others = [...changes].filter(([accountId]) => accountId !== accountIdOf(actor));
+    if (others.length === 0) return undefined;
+    return {
+      parts: [(after ?? before)?.schedule.name ?? '', Buffer.from(context.random(12)).toString('hex')],
+      record: { accountIds: others.map(([id]) => id), startTimes: others.map(([, time]) => time) },
+    };
+  }
+
+  /** Never throws, because the change is committed. `ScheduleWatch` repeats it after a failure or a crash. */
+  async tell(notice: ChangeNotice | undefined): Promise<void> {
+    if (!notice) return;
+    await tellChange(this.parts, notice).catch((err: unknown) => {
+      this.parts.context.logger.warn(
+        { err },
+        'could not tell someone that their shifts have changed; will retry',
+      );
+    });
   }
 }
 

@@ -15,6 +15,7 @@ import { tables } from '../../chat/tables/tables.js';
 import { scheduleLimits } from '../../model/content/on-call.js';
 import type { ScheduleCalendar, ScheduleSettings } from '../../model/content/on-call.js';
 import { adminTables } from '../admin/tables.js';
+import { putNotice } from './change-notices.js';
 import { Coverage } from './coverage.js';
 import { onCallReasons } from './reasons.js';
 import { writeRota } from './schedule-changes.js';
@@ -47,6 +48,7 @@ export class ScheduleStore {
     const by = await changes.describe(actor);
     await this.claim(actor, name);
     const id = await reserveTeamName(context, name);
+    const notice = changes.noticeOf(actor, undefined, after);
     await service.change({
       reads: [
         tables.team.at(name),
@@ -62,10 +64,11 @@ export class ScheduleStore {
         if (!holder || order || creator?.record.accountId !== accountIdOf(actor))
           throw new ChatError('CONTENDED');
         writeRota(tx, name, undefined, after.rota);
+        putNotice(tx, notice);
         tx.log(actor, { action: 'schedule.create', ...by, subject: name, after: summaryOf(after) });
       },
     });
-    await changes.tell(actor, undefined, after);
+    await changes.tell(notice);
     return afterCommit(async () => views.calendar(actor, after));
   }
 

@@ -20,7 +20,7 @@ import type {
 import type { Reachability } from '../escalation/reachability.js';
 import { Coverage, changesBetween, day } from './coverage.js';
 import { onCallReasons } from './reasons.js';
-import { accountIdOf, rightsOf } from './schedule-rights.js';
+import { accountIdOf, isAdmin, rightsOf } from './schedule-rights.js';
 import { requireSchedule, toRecord } from './schedule-settings.js';
 import { findWarnings } from './schedule-warnings.js';
 
@@ -69,7 +69,21 @@ export class ScheduleViews {
     const after = await Coverage.of(store, new Rota({ ...record, ownerIds }, before?.rota.overrides ?? []));
     const calendar = await this.calendar(actor, after, period);
     const changed = [...changesBetween(before, after, calendar.now, calendar.now + longest).keys()];
-    return { ...calendar, affected: changed.map((id) => after.nameOf(id) || (before?.nameOf(id) ?? '')) };
+    // A preview leaves no trace, so it tells members no more about people's devices than the saved schedule does.
+    const staff = await readStaff(store);
+    const isInvolved = before && rightsOf(actor, staff, before.rota, calendar.now).mayOverride;
+    const known = [accountIdOf(actor), ...(isInvolved ? before.rota.participants(calendar.now) : [])];
+    const warnings = calendar.schedule.warnings.filter(
+      (one) =>
+        one.type !== 'unreachable' ||
+        isAdmin(actor, staff) ||
+        known.some((id) => after.nameOf(id) === one.username),
+    );
+    return {
+      ...calendar,
+      schedule: { ...calendar.schedule, warnings },
+      affected: changed.map((id) => after.nameOf(id) || (before?.nameOf(id) ?? '')),
+    };
   }
 
   /** Throws SCHEDULE_NOT_FOUND or SCHEDULE_PERIOD_INVALID. */

@@ -2,7 +2,7 @@ import type { Core } from '../../chat/chat-host.js';
 import { yieldToEventLoop } from '../../chat/concurrency/yield-to-event-loop.js';
 import type { Time } from '../../chat/context/types.js';
 import { importUnfinished } from '../../chat/store-access/import-state.js';
-import { read, readRow, readRows } from '../../chat/store-access/read-rows.js';
+import { read, readRows } from '../../chat/store-access/read-rows.js';
 import { deleteRows, transact } from '../../chat/store-access/transaction.js';
 import type { RefOf } from '../../chat/tables/table.js';
 import { tables } from '../../chat/tables/tables.js';
@@ -14,13 +14,14 @@ import type { ChangeBatch } from '../../storage/kv/store.js';
 import type { Reachability } from '../escalation/reachability.js';
 import type { Notices } from '../notices/notices.js';
 import { policyChangeOf, staffTopic } from '../policy-reach/policy-change.js';
+import { tellChange } from './change-notices.js';
 import { Coverage } from './coverage.js';
 import { dueReminders, dueWarnings } from './due-notices.js';
 import type { DueNotice } from './due-notices.js';
 import { findWarnings } from './schedule-warnings.js';
 import { onCallTables } from './tables.js';
 
-const { openNotice, shiftReminder } = onCallTables;
+const { openNotice, shiftReminder, untoldChange } = onCallTables;
 
 /** Milliseconds. A round reads the store only for the schedules that are due. */
 const interval = 15_000;
@@ -129,6 +130,7 @@ export class ScheduleWatch {
       const rows = [
         ...(await readRows(store, tables.schedule.range())),
         ...(await readRows(store, openNotice.range())),
+        ...(await readRows(store, untoldChange.range())),
       ];
       for (const { parts } of rows) checked.set(parts[0], undefined);
       return checked;
@@ -142,7 +144,9 @@ export class ScheduleWatch {
   private async check(name: string): Promise<Checked | undefined> {
     const { context, notices, reachability } = this.dependencies;
     const { store } = context;
-    const schedule = (await readRow(store, tables.schedule.at(name)))?.record;
+    const [row, untold] = await read(store, [tables.schedule.at(name), untoldChange.range(name)]);
+    for (const change of untold) await tellChange(this.dependencies, change);
+    const schedule = row?.record;
     if (!schedule) {
       await this.reconcile(name, []);
       return undefined;

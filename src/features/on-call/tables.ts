@@ -5,7 +5,10 @@ import { defineRecord, kinds } from '../../chat/tables/record.js';
 import { defineTable } from '../../chat/tables/table.js';
 import type { NoticeKind } from '../../model/notice.js';
 
-const { text, number } = kinds;
+const { text, number, listOf } = kinds;
+
+/** The people whom a change has put on or taken off call, and the first instant that differs for each. */
+export type UntoldChange = { readonly accountIds: readonly string[]; readonly startTimes: readonly Time[] };
 
 /** The schedules and their overrides are in the core (schedule-tables.ts), because a send reads them. */
 export const onCallTables = {
@@ -20,6 +23,15 @@ export const onCallTables = {
   openNotice: defineTable({
     key: keyIn.service<[name: string, kind: NoticeKind, accountId: string, personId: string]>('ocw'),
     record: defineRecord<{ readonly eventId: string }>('notice about a schedule', 1, { eventId: text }),
+    sinceSchema: 7,
+  }),
+  /** Committed with a change of shifts, and deleted once its people have their notices. */
+  untoldChange: defineTable({
+    key: keyIn.service<[name: string, eventId: string]>('ocu'),
+    record: defineRecord<UntoldChange>('change of shifts', 1, {
+      accountIds: listOf(text),
+      startTimes: listOf(number),
+    }),
     sinceSchema: 7,
   }),
   shiftReminder: defineTable({

@@ -143,8 +143,12 @@ export class TeamStore {
   }
 
   /** Usernames of the team's members who are not in a group of the caller. */
-  async listAbsent(caller: Caller, request: GroupRequest): Promise<readonly string[]> {
-    const { absent, banned } = await this.inGroup(caller, request);
+  async listAbsent(
+    caller: Caller,
+    request: GroupRequest & { readonly onCallOnly?: boolean },
+  ): Promise<readonly string[]> {
+    const lookUp = request.onCallOnly ? readTeams : readWholeTeams;
+    const { absent, banned } = await this.inGroup(caller, request, lookUp);
     return [...absent, ...banned].map(({ username }) => username);
   }
 
@@ -169,8 +173,9 @@ export class TeamStore {
   private async inGroup(
     caller: Caller,
     { name, conversationId }: GroupRequest,
+    lookUp = readWholeTeams,
   ): ReturnType<typeof teamInGroup> {
-    const team = await this.find(caller, name, readWholeTeams);
+    const team = await this.find(caller, name, lookUp);
     await this.parts.accesses.requireGroup(caller, conversationId);
     return teamInGroup(this.parts.context.store, team, conversationId);
   }

@@ -24,7 +24,8 @@ export function TeamNote({ conversation: { id: conversationId, group }, team }: 
   const [isAdded, setAdded] = useState(false);
   const { value: absent = [] } = useLoaded(
     useCallback(
-      async (signal: AbortSignal) => client.listAbsent({ name, conversationId }, { signal }),
+      async (signal: AbortSignal) =>
+        client.listAbsent({ name, conversationId, onCallOnly: true }, { signal }),
       [client, name, conversationId],
     ),
   );

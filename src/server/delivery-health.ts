@@ -1,4 +1,5 @@
 import type { PushPoster } from '../adapters/push/push-post.js';
+import { lruCache } from '../chat/concurrency/lru-cache.js';
 import type { MailService } from '../features/notifications/email/mail-service.js';
 import { nodeName } from './health/conditions.js';
 import type { Condition } from './health/conditions.js';
@@ -6,11 +7,15 @@ import { FailureStreaks, serviceRule } from './health/failure-streaks.js';
 
 /** Statuses with which a working push service rejects one device or one message. */
 const deviceErrors: readonly number[] = [404, 410, 413];
+/** The browsers' own push services. Any other host can belong to one person. */
+const browserServices = /(^|\.)(googleapis|push\.apple|push\.services\.mozilla|notify\.windows)\.com$/;
 
 /** Reports when this node's emails or push notifications keep failing. It only watches the real ones. */
 export class DeliveryHealth {
   private readonly mail: FailureStreaks;
   private readonly push: FailureStreaks;
+  /** By the origin of a host that can be a person's own: its only failing endpoint, or '' if there are several. */
+  private readonly failingEndpoints = lruCache<string, string>(1_000);
 
   constructor(
     private readonly nodeId: string,
@@ -58,10 +63,24 @@ export class DeliveryHealth {
         const response = await poster.post(to, message, keys);
         const { status } = response;
         const works = (status >= 200 && status < 300) || deviceErrors.includes(status);
-        this.push.note(new URL(to.endpoint).origin, !works);
+        this.notePush(to.endpoint, works);
         return response;
       },
       close: () => poster.close(),
     };
+  }
+
+  /** While other devices get their notifications, one device's own host is nothing that an operator could fix. */
+  private notePush(endpoint: string, works: boolean): void {
+    const { origin, hostname } = new URL(endpoint);
+    this.push.note(origin, !works);
+    if (works) {
+      this.failingEndpoints.delete(origin);
+      for (const [other, only] of this.failingEndpoints.entries())
+        if (only !== '') this.push.note(other, false);
+    } else if (!browserServices.test(hostname)) {
+      const isOnly = (this.failingEndpoints.get(origin) ?? endpoint) === endpoint;
+      this.failingEndpoints.set(origin, isOnly ? endpoint : '');
+    }
   }
 }

@@ -7,7 +7,7 @@ import { IconButton } from '../ui/controls/icon-button.js';
 import { AlertIcon, CloseIcon, WarningIcon } from '../ui/icons/icons.js';
 import styles from './health-banner.module.css';
 import { useHealth, useIsStaff } from './use-health.js';
-import { useIsPaged } from './use-paged.js';
+import { usePaged } from './use-paged.js';
 
 /** Milliseconds between requests for the status. */
 const interval = 30_000;
@@ -21,7 +21,7 @@ export function HealthBanner() {
 function StaffBanner() {
   const { status, error } = useHealth(interval);
   const route = useRoute();
-  const isPaged = useIsPaged();
+  const isPaged = usePaged().hasCondition;
   const conditions = status ? announcedConditions(status) : [];
   const [isDismissed, dismiss] = useDismissal(status && conditions.map(conditionKey));
   if (route.page === 'admin' && route.part === undefined) return null;

@@ -1,28 +1,31 @@
-// A critical health condition pages owners and admins. While that page waits in the urgent banner, the health banner stays
-// away, so that the problem is shown once.
+// What the urgent banner shows, for the parts of the page that load before it.
 import { useLayoutEffect, useSyncExternalStore } from 'react';
+import { Observable } from '../../../src/client/async/observable.js';
 
-let isPaged = false;
-const listeners = new Set<() => void>();
+export type Paged = {
+  /** A critical health condition waits there. The health banner then stays away, so that the problem is shown once. */
+  readonly hasCondition: boolean;
+  /** The conversations in which an urgent message waits for the user. */
+  readonly conversationIds: readonly string[];
+};
 
-/** For the urgent banner: says whether it shows such a page. */
-export function useShowsPage(shows: boolean): void {
+const nothing: Paged = { hasCondition: false, conversationIds: [] };
+let paged = nothing;
+const view = new Observable(() => paged);
+
+/** For the urgent banner. Memoize `value`. */
+export function usePublishPaged(value: Paged): void {
   useLayoutEffect(() => {
-    publish(shows);
-    return () => publish(false);
-  }, [shows]);
+    publish(value);
+    return () => publish(nothing);
+  }, [value]);
 }
 
-export function useIsPaged(): boolean {
-  return useSyncExternalStore(subscribe, () => isPaged);
+export function usePaged(): Paged {
+  return useSyncExternalStore(view.subscribe, view.getSnapshot);
 }
 
-function publish(value: boolean): void {
-  isPaged = value;
-  for (const listener of listeners) listener();
-}
-
-function subscribe(listener: () => void): () => void {
-  listeners.add(listener);
-  return () => listeners.delete(listener);
+function publish(value: Paged): void {
+  paged = value;
+  view.changed();
 }

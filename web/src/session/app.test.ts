@@ -10,6 +10,7 @@ import { ChatClient } from '../../../src/client/chat-client.js';
 import type { SavedSession } from '../../../src/client/types.js';
 import { eventually } from '../../../harness/deadline.js';
 import { App } from './app.js';
+import { sharedList } from './use-live-list.js';
 import type { AppDependencies } from './app.js';
 import { noOfflineStorage } from './storage/offline-cache.js';
 import { PageOutbox } from './storage/page-outbox.js';
@@ -281,6 +282,25 @@ it('ends the notifications of the browser if no server knows that somebody has l
   await app.logOut();
   expect(JSON.stringify(app.getSnapshot())).toContain(t('app.loggedOutHere'));
   expect(server.endedPushes).toBe(1);
+});
+
+it('stops the shared lists after a sign-out that no server has confirmed', async () => {
+  const server = new Server();
+  const { app, connected } = open(server);
+  await app.logIn(ann);
+  await connected();
+  const state = app.getSnapshot();
+  if (state.kind !== 'open') throw new Error('not signed in');
+  let loads = 0;
+  const list = sharedList(state.open, { load: () => Promise.resolve([(loads += 1)]), changed: () => false });
+  await list.load();
+  server.loggingOut = () => {
+    throw refusal(Code.Internal, 'INTERNAL');
+  };
+  await app.logOut();
+  const before = loads;
+  await list.load();
+  expect(loads).toBe(before);
 });
 
 it('tells of a deleted account as such, though its session ends before the answer', async () => {

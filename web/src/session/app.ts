@@ -30,6 +30,7 @@ import type { LoginStorage } from './storage/login-storage.js';
 import { forgetShared } from '../browser/shared-content.js';
 import { askToReauthenticate } from './reauthentication.js';
 import { t } from '../i18n/translate.js';
+import { closeSharedLists } from './use-live-list.js';
 
 /** A login, and everything that the page needs for it. */
 export type OpenSession = {
@@ -472,6 +473,7 @@ export class App {
     this.view.changed();
     if (before.kind !== 'open') return;
     before.open.deletions.close();
+    closeSharedLists(before.open.model);
     await before.open.model.close();
     this.#parts.keys?.close(before.open.session.client);
   }

@@ -22,7 +22,7 @@ export type ShownList<T> = LiveListSnapshot<T> & {
   readonly list: LiveList<T> | undefined;
 };
 
-const shared = new WeakMap<OpenSession['model'], Map<object, unknown>>();
+const shared = new WeakMap<OpenSession['model'], Map<object, Pick<LiveList<unknown>, 'close'>>>();
 const nothing = {};
 const never = () => () => undefined;
 const none = () => nothing;
@@ -56,10 +56,15 @@ export function sharedList<T>(
   open: Pick<OpenSession, 'model' | 'session'>,
   source: ListSource<T>,
 ): LiveList<T> {
-  const lists = shared.get(open.model) ?? new Map<object, unknown>();
+  const lists = shared.get(open.model) ?? new Map<object, Pick<LiveList<unknown>, 'close'>>();
   shared.set(open.model, lists);
   if (!lists.has(source)) lists.set(source, startList(open, source));
   return lists.get(source) as LiveList<T>;
+}
+
+/** A session that only this device has ended gets no refusal, so its lists would retry forever. */
+export function closeSharedLists(model: OpenSession['model']): void {
+  for (const list of shared.get(model)?.values() ?? []) list.close();
 }
 
 function startList<T>(

@@ -1,10 +1,10 @@
-import { useEffect, useEffectEvent, useId, useSyncExternalStore } from 'react';
+import { useEffect, useEffectEvent, useId, useMemo, useSyncExternalStore } from 'react';
 import { pagedCondition } from '../../../../src/client/rules/paged-condition.js';
 import type { Message } from '../../../../src/client/types.js';
 import { isEncrypted, isEncryptedDirect } from '../../../../src/model/content/encryption.js';
 import { AboveDialogs } from '../../calls/above-dialogs.js';
 import { useAlarm } from '../../calls/media/sounds.js';
-import { useShowsPage } from '../../connection/use-paged.js';
+import { usePublishPaged } from '../../connection/use-paged.js';
 import { t } from '../../i18n/translate.js';
 import { previewOf } from '../../model/messages/preview.js';
 import { urgentOf } from '../../model/messages/use-urgent.js';
@@ -35,7 +35,14 @@ export function UrgentBanner() {
   const pending = useSyncExternalStore(list.subscribe, list.getSnapshot);
   useEffect(() => list.watch(), [list]);
   const isSoundBlocked = useAlarm(pending.some(({ ring }) => ring !== undefined));
-  useShowsPage(pending.slice(0, maxShown).some(({ message }) => pagedCondition(message) !== undefined));
+  const paged = useMemo(
+    () => ({
+      hasCondition: pending.slice(0, maxShown).some(({ message }) => pagedCondition(message) !== undefined),
+      conversationIds: pending.flatMap(({ message }) => message?.conversationId ?? []),
+    }),
+    [pending],
+  );
+  usePublishPaged(paged);
   const [first] = pending;
   const label = first ? t(first.message ? 'urgent.label' : 'drills.label') : '';
   useEffect(() => {

@@ -20,6 +20,7 @@ function arranged(all: readonly ListedConversation[], how: Partial<Arrangement> 
   const { sections, archived } = listSections(all, {
     ...{ folders: [], moves: new Map(), options: {}, directLimit: 25, openId: undefined, now: 0 },
     calls: new Map(),
+    pagedIds: [],
     alphabet: new Alphabet('en'),
     nameOf: ({ title }) => title,
     ...how,
@@ -131,6 +132,12 @@ it('hides neither a waiting urgent message nor a message that was not sent', () 
   expect(arranged(all, { directLimit: 0 }).rows.direct).toBe('refused urgent');
   for (const direct of [{ collapsed: true }, { onlyUnread: true }])
     expect(arranged(all, { options: { direct } }).rows.direct).toBe('refused urgent');
+});
+
+it('shows a conversation in which an earlier urgent message waits for the user', () => {
+  const all = listOf({ id: 'quiet', group }, { id: 'paged', group });
+  const options = { channels: { collapsed: true } };
+  expect(arranged(all, { options, pagedIds: ['paged'] }).rows.channels).toBe('paged');
 });
 
 it('never hides a conversation with a call', () => {

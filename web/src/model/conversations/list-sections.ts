@@ -39,6 +39,8 @@ export type Arrangement = {
   readonly openId: string | undefined;
   /** The calls that are going on, by conversation id. */
   readonly calls: ReadonlyMap<string, unknown>;
+  /** The conversations in which an urgent message waits for the user. */
+  readonly pagedIds: readonly string[];
   readonly now: Time;
   readonly alphabet: Alphabet;
   readonly nameOf: (conversation: ListedConversation) => string;
@@ -67,7 +69,7 @@ export function listSections(all: readonly ListedConversation[], how: Arrangemen
     (members.get(key) ?? members.get(homeOf(one)))?.push(one);
   }
   const isAlwaysListed = (one: ListedConversation) =>
-    one.id === how.openId || how.calls.has(one.id) || needsUser(one);
+    one.id === how.openId || how.calls.has(one.id) || how.pagedIds.includes(one.id) || needsUser(one);
   const section = (kind: ListSection['kind'], folder?: Folder): ListSection => {
     const key = folder?.id ?? kind;
     const options = { ...how.options[key], ...(folder && { collapsed: folder.collapsed }) };

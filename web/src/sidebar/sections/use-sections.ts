@@ -5,6 +5,7 @@ import { asDirect } from '../../../../src/client/rules/conversation-names.js';
 import type { Time } from '../../../../src/client/types.js';
 import { useStoredRecord } from '../../browser/use-stored-record.js';
 import { useLiveCalls } from '../../calls/live-calls.js';
+import { usePaged } from '../../connection/use-paged.js';
 import { locale } from '../../i18n/language.js';
 import { t } from '../../i18n/translate.js';
 import { Alphabet } from '../../model/conversations/alphabet.js';
@@ -43,6 +44,7 @@ export function useSections(): Sections {
   const [alphabet] = useState(() => new Alphabet(locale));
   const now = useNow(conversations);
   const calls = useLiveCalls();
+  const pagedIds = usePaged().conversationIds;
   const route = useRoute();
   const open = conversations.find((one) => isShown(one, route));
   const openId = open?.id;
@@ -58,7 +60,7 @@ export function useSections(): Sections {
       return displayName || title || t('common.deletedAccount');
     };
     const how = { folders: folders ?? [], moves, options, directLimit, openId, now, alphabet, nameOf };
-    return listSections(conversations, { ...how, calls });
+    return listSections(conversations, { ...how, calls, pagedIds });
   }, [
     conversations,
     folders,
@@ -67,6 +69,7 @@ export function useSections(): Sections {
     directLimit,
     openId,
     calls,
+    pagedIds,
     now,
     alphabet,
     people,

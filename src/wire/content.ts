@@ -118,7 +118,7 @@ export function encodeButton({ style, ...button }: Button): MessageInitShape<typ
 }
 
 export function decodeButton(button: api.Button): Button {
-  const { id, label, value, url, rowId } = button;
+  const { id, label, value, url, rowId, confirm } = button;
   const style = buttonStyles.nameOf(button.style);
   return {
     id,
@@ -127,6 +127,7 @@ export function decodeButton(button: api.Button): Button {
     ...(style && { style }),
     ...(url !== '' && { url }),
     ...(rowId !== '' && { rowId }),
+    ...(confirm && { confirm: { title: confirm.title, text: confirm.text } }),
   };
 }
 

@@ -25,7 +25,12 @@ async function start(name: string) {
     owner,
     [
       { id: 'yes', label: 'Approve', style: 'primary' },
-      { id: 'no', label: 'Reject', style: 'danger' },
+      {
+        id: 'no',
+        label: 'Reject',
+        style: 'danger',
+        confirm: { title: 'Reject it?', text: 'This is final.' },
+      },
       { id: 'later', label: '<b>Later</b>', rowId: 'more' },
       { id: 'log', label: 'Build log', url: new URL('/', page.url()).href, rowId: 'more' },
     ],
@@ -50,7 +55,16 @@ it('tells the bot of each press once, and follows its edits', async () => {
   await page.getByText(t('messages.bot.pressed', { label: '<b>Later</b>' })).waitFor();
   await page.getByRole('link', { name: 'Build log' }).click();
   await page.getByText(t('messages.bot.pressed', { label: 'Build log' })).waitFor();
+  const question = page.getByRole('dialog', { name: 'Reject it?' });
+  await button('Reject').click();
+  await question.getByText('This is final.').waitFor();
+  await question.getByRole('button', named('common.cancel')).click();
   expect(await presses()).toEqual(['ann yes', 'ann later', 'ann log']);
+  await question.waitFor({ state: 'detached' });
+  await button('Reject').click();
+  await question.getByRole('button', { name: 'Reject', exact: true }).click();
+  await page.getByText(t('messages.bot.pressed', { label: 'Reject' })).waitFor();
+  expect((await presses()).slice(3)).toEqual(['ann no']);
 
   await bot.changes.edit({ conversationId, seq, text: 'Shipped', content: { type: 'buttons', buttons: [] } });
   await button('Approve').waitFor({ state: 'detached' });

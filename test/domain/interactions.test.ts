@@ -291,3 +291,24 @@ it('stores no interactions beside a node of 0.3, and withholds an ephemeral answ
   await eventually('the bot has answered', async () => (await texts()).length === 2);
   expect((await texts())[1]).toContain('The response is hidden');
 });
+
+it("keeps a button's question, in an export too, and refuses it beside older nodes", async () => {
+  const { store, clock, bot, id, send } = await start();
+  const asking = { ...yes, confirm: { title: 'Sure?', text: 'It goes\nlive.' } };
+  expect((await send([asking])).content).toEqual({ type: 'buttons', buttons: [asking] });
+  const long = { ...yes, confirm: { title: '', text: 'x'.repeat(301) } };
+  await expect(send([long])).rejects.toMatchObject({ reason: 'BUTTONS_INVALID' });
+  const copy = await openStore();
+  await importText(copy, await exportText(store));
+  expect(await exportText(copy)).toMatch(/^[^\n]*"version":7[^]*"confirm":\{"title":"Sure\?"/);
+  await setSchema(store, 6);
+  const { chat } = await startChat({ store: storeOver(store, {}), clock });
+  const message = {
+    target: { conversationId: id },
+    text: 'Go?',
+    clientMessageId: 'old',
+    knownSeq: undefined,
+  };
+  const sending = chat.messages.send(bot, { ...message, content: { type: 'buttons', buttons: [asking] } });
+  await expect(sending).rejects.toMatchObject({ reason: 'UPGRADE_UNFINISHED' });
+});

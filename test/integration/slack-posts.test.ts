@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest';
+import { questionText } from '../../src/client/display-text/button-text.js';
+import type { Button } from '../../src/model/content/content.js';
 import { maxTextBytes } from '../../src/model/limits.js';
 import { maxFormFields } from '../../src/server/slack/multipart-form.js';
 import { slackWorkspace } from '../testkit/client/slack-workspace.js';
@@ -12,6 +14,7 @@ const button = (i: number, more: object = {}) => ({
 const row = (...elements: object[]) => ({ blocks: [{ type: 'actions', elements }] });
 const many = (length: number, more: object = {}) => Array.from({ length }, (_, i) => button(i + 1, more));
 const labels = (length: number) => Array.from({ length }, (_, i) => `B${i + 1}`);
+const labelOf = (one: Button) => (one.confirm ? `${one.label} asks ${questionText(one)}` : one.label);
 const missing = 'Not available here:';
 
 async function start() {
@@ -20,7 +23,7 @@ async function start() {
     const seq = Number(String(ts).slice(-6));
     const { items } = await workspace.ann.client.listMessages({ target: { conversationId: workspace.id } });
     const { text = '', content } = items.find((one) => one.seq === seq) ?? {};
-    return { text, labels: content?.type === 'buttons' ? content.buttons.map(({ label }) => label) : [] };
+    return { text, labels: content?.type === 'buttons' ? content.buttons.map(labelOf) : [] };
   };
   return { ...workspace, shown };
 }
@@ -50,7 +53,19 @@ it('keeps what it can of a post, and tells both the readers and the bot about th
     [row(button(1, { action_id: 'a\nb' })), 'button_too_large', [], `${missing} B1`],
     [row(button(1, long)), 'button_label_truncated', [`two lines ${'😀'.repeat(64)}…`], 'two lines'],
     [row(...many(2, { action_id: 'same' })), 'duplicate_action_id', labels(2), 'B1'],
-    [row(button(1, { confirm: {} })), 'confirm_unsupported', ['B1'], 'B1'],
+    [row(button(1, { confirm: {} })), undefined, ['B1 asks B1?'], 'B1'],
+    [
+      row(button(1, { confirm: { title: { text: 'Sure?' }, text: { text: 'x'.repeat(301) } } })),
+      undefined,
+      [`B1 asks Sure?\n${'x'.repeat(299)}…`],
+      'B1',
+    ],
+    [
+      { attachments: [{ actions: [{ type: 'button', name: 'a', text: 'Go', confirm: { text: 'Now' } }] }] },
+      undefined,
+      ['Go asks Go?\nNow'],
+      'Go',
+    ],
     [row(menu), 'element_unsupported', [], `${missing} Team`],
     [
       { attachments: [{ actions: [{ type: 'select', text: 'Pick *one*' }] }] },

@@ -25,13 +25,14 @@ it('completes a command, presses buttons, and pages through and dismisses an eph
     conversationId,
     accountId: ann.saved.accountId,
     text: `Sure?\n${'one more step\n'.repeat(40)}The end`,
-    buttons: [{ id: 'sure', label: 'Yes' }],
+    buttons: [{ id: 'sure', label: 'Yes', confirm: { title: 'Really?', text: '' } }],
     clientReplyId: 'r',
   });
   await screen.answer(
     ['Only visible to you', '\u000fb'],
     ['scroll for more', `${escape}[6~`.repeat(3)],
     ['The end', '1'],
+    ['Really?', 'y'],
   );
   await screen.answer(['Pressed: [Yes]', '\u000fb'], ['dismiss', 'x']);
   expect(await presses()).toEqual(['ann v10', 'ann sure']);

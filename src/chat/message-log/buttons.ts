@@ -15,13 +15,14 @@ export function buttonsIn(content: StoredContent | ContentInput | undefined): re
 /** The buttons as they are stored, without empty fields. Throws BUTTONS_INVALID. */
 export function checkedButtons(buttons: readonly Button[]): readonly Button[] {
   if (!areValidButtons(buttons)) throw new ChatError('BUTTONS_INVALID');
-  return buttons.map(({ id, label, value, style, url, rowId }) => ({
+  return buttons.map(({ id, label, value, style, url, rowId, confirm }) => ({
     id,
     label: label.trim(),
     ...(value ? { value } : {}),
     ...(style && { style }),
     ...(url ? { url } : {}),
     ...(rowId ? { rowId } : {}),
+    ...(confirm && { confirm: { title: confirm.title, text: confirm.text } }),
   }));
 }
 
@@ -37,7 +38,15 @@ export function areValidButtons(buttons: readonly Button[]): boolean {
 export function buttonBytes(buttons: readonly Button[]): number {
   return Buffer.byteLength(
     buttons
-      .flatMap(({ id, label, value = '', url = '', rowId = '' }) => [id, label, value, url, rowId])
+      .flatMap(({ id, label, value = '', url = '', rowId = '', confirm }) => [
+        id,
+        label,
+        value,
+        url,
+        rowId,
+        confirm?.title,
+        confirm?.text,
+      ])
       .join(''),
   );
 }
@@ -47,12 +56,14 @@ export function isShortLine(text: string, length: number): boolean {
   return Array.from(text).length <= length && !/[\p{Cc}\p{Cs}\p{Zl}\p{Zp}]/u.test(text);
 }
 
-function isValid({ id, label, value = '', url = '', rowId = '' }: Button): boolean {
+function isValid({ id, label, value = '', url = '', rowId = '', confirm }: Button): boolean {
   return (
     id !== '' &&
     label.trim() !== '' &&
     [id, rowId].every((one) => isShortLine(one, limits.maxIdLength)) &&
     isShortLine(label, limits.maxLabelLength) &&
+    isShortLine(confirm?.title ?? '', limits.maxConfirmTitleLength) &&
+    isShortLine(confirm?.text.replaceAll('\n', ' ') ?? '', limits.maxConfirmTextLength) &&
     value.isWellFormed() &&
     value.length <= limits.maxValueLength &&
     (url === '' || (isShortLine(url, limits.maxUrlLength) && /^https?:\/\//i.test(url) && URL.canParse(url)))

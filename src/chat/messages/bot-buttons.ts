@@ -11,7 +11,8 @@ export async function botButtons(
   { type, buttons }: Buttons,
 ): Promise<Buttons | undefined> {
   requireBotName(sender);
-  if (await hasSchema(store, firstSchemaWith.content)) return { type, buttons: checkedButtons(buttons) };
+  const needed = firstSchemaWith[buttons.some(({ confirm }) => confirm) ? 'buttonConfirmations' : 'content'];
+  if (await hasSchema(store, needed)) return { type, buttons: checkedButtons(buttons) };
   if (buttons.length > 0) throw new ChatError('UPGRADE_UNFINISHED');
   return undefined;
 }

@@ -39,6 +39,7 @@ export const firstSchemaWith = {
   profileDetails: 7,
   longEditHistories: 7,
   archivePreviews: 7,
+  buttonConfirmations: 7,
   encryption: 7,
 } as const;
 

@@ -44,9 +44,11 @@ export function isStoredContent(value: unknown): value is StoredContent {
 }
 
 export function isButton(button: unknown): button is Button {
-  const { id, label, value = '', style, url = '', rowId = '' } = fieldsOf(button);
+  const { id, label, value = '', style, url = '', rowId = '', confirm } = fieldsOf(button);
+  const question = confirm === undefined ? [] : [fieldsOf(confirm).title, fieldsOf(confirm).text];
   return (
-    [id, label, value, url, rowId].every(text) && (style === undefined || oneOf('primary', 'danger')(style))
+    [id, label, value, url, rowId, ...question].every(text) &&
+    (style === undefined || oneOf('primary', 'danger')(style))
   );
 }
 

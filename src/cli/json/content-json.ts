@@ -16,8 +16,8 @@ export function contentJson(content: Content) {
   return { poll: { question, options, single, closed } };
 }
 
-export function buttonJson({ id, label, value = '', style, url = '', rowId = '' }: Button) {
-  return { id, label, value, style: style ?? null, url, row_id: rowId };
+export function buttonJson({ id, label, value = '', style, url = '', rowId = '', confirm }: Button) {
+  return { id, label, value, style: style ?? null, url, row_id: rowId, ...(confirm && { confirm }) };
 }
 
 export function fileKindJson(kind: FileKind) {

@@ -88,6 +88,8 @@ export type Button = {
   readonly url?: string;
   /** Neighbours with the same one are shown in one row. */
   readonly rowId?: string;
+  /** The question that clients ask before a press, in plain text. Either part can be empty. */
+  readonly confirm?: { readonly title: string; readonly text: string };
 };
 
 /** Content as its author sends or edits it. */

@@ -7,6 +7,8 @@ export const interactionLimits = {
   maxIdLength: 255,
   maxValueLength: 2_000,
   maxUrlLength: 3_000,
+  maxConfirmTitleLength: 100,
+  maxConfirmTextLength: 300,
   /** All texts of one message's buttons together. */
   maxButtonBytes: 8_192,
   /** Unconfirmed ones, for each bot. */

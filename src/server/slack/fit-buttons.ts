@@ -3,11 +3,16 @@ import type { Button } from '../../model/content/content.js';
 import { interactionLimits } from '../../model/content/interactions.js';
 import { shortened } from '../../model/slack/controls.js';
 import type { Control } from '../../model/slack/controls.js';
+import type { PayloadPart } from '../../model/slack/payload-part.js';
 import { buttonId, legacyRowId } from './button-ids.js';
 import type { Warning, Warnings } from './warnings.js';
 
-/** The controls that become buttons, in their order. Warns of the others, and of changes. */
-export function fitButtons(controls: readonly Control[], warnings: Warnings): Map<Control, Button> {
+/** The controls that become buttons, in their order. Warns of the others, and of changes. `asks`: confirmations can be stored. */
+export function fitButtons(
+  controls: readonly Control[],
+  warnings: Warnings,
+  asks: boolean,
+): Map<Control, Button> {
   const kept = new Map<Control, Button>();
   const counts = new Map<string, number>();
   // A link is also in the text, so it is the first to give up its place.
@@ -15,7 +20,9 @@ export function fitButtons(controls: readonly Control[], warnings: Warnings): Ma
     const given = buttonOf(control);
     const key = JSON.stringify([given.rowId, given.id]);
     const earlier = counts.get(key) ?? 0;
-    const button = { ...given, id: buttonId(given.id, earlier) };
+    const hasDialog = control.element.has('confirm');
+    const confirm = hasDialog && asks && { confirm: questionOf(control.element.part('confirm')) };
+    const button = { ...given, ...confirm, id: buttonId(given.id, earlier) };
     const problem = problemOf(control, button, [...kept.values()]);
     if (problem) {
       warnings.add(problem);
@@ -25,7 +32,7 @@ export function fitButtons(controls: readonly Control[], warnings: Warnings): Ma
     kept.set(control, button);
     if (earlier > 0 && !control.isLegacy) warnings.add('duplicate_action_id');
     if (button.label !== control.label) warnings.add('button_label_truncated');
-    if (control.element.has('confirm')) warnings.add('confirm_unsupported');
+    if (hasDialog && !asks) warnings.add('confirm_unsupported');
   }
   return new Map([...kept].sort(([a], [b]) => controls.indexOf(a) - controls.indexOf(b)));
 }
@@ -41,6 +48,18 @@ function buttonOf({ element, label, parent, isLegacy, row, column }: Control): B
     ...(value && { value }),
     ...(url && { url }),
     ...((style === 'primary' || style === 'danger') && { style }),
+  };
+}
+
+/** A block has text objects where a legacy action has strings. */
+function questionOf(dialog: PayloadPart): NonNullable<Button['confirm']> {
+  const textOf = (name: string): string =>
+    (dialog.text(name) || dialog.part(name).text('text'))
+      .toWellFormed()
+      .replace(/(?!\n)[\p{Cc}\p{Zl}\p{Zp}]/gu, ' ');
+  return {
+    title: shortened(textOf('title').replaceAll('\n', ' '), interactionLimits.maxConfirmTitleLength),
+    text: shortened(textOf('text'), interactionLimits.maxConfirmTextLength),
   };
 }
 

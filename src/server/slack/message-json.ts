@@ -115,15 +115,25 @@ function attachmentsJson(buttons: readonly Button[]): object[] {
   return Array.from({ length }, (_, i) => {
     const own = buttons.filter((button) => legacyRowOf(button)?.number === i + 1);
     const actions = own.map((button, at) => {
-      const { label: text, value, style, url } = button;
-      return { id: String(at + 1), type: 'button', name: actionName(button), text, value, style, url };
+      const { label: text, value, style, url, confirm } = button;
+      return {
+        id: String(at + 1),
+        type: 'button',
+        name: actionName(button),
+        text,
+        value,
+        style,
+        url,
+        confirm,
+      };
     });
     return { id: i + 1, ...(own[0] && { callback_id: legacyRowOf(own[0])?.callbackId, actions }) };
   });
 }
 
 export function buttonJson(button: Button): object {
-  const { label, value, style, url } = button;
+  const { label, value, style, url, confirm } = button;
+  const plain = (text: string) => ({ type: 'plain_text', text });
   return {
     type: 'button',
     action_id: actionName(button),
@@ -131,6 +141,12 @@ export function buttonJson(button: Button): object {
     value,
     style,
     url,
+    confirm: confirm && {
+      title: plain(confirm.title),
+      text: plain(confirm.text),
+      confirm: plain(label),
+      deny: plain('Cancel'),
+    },
   };
 }
 

@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file holdfast/v1/content.proto.
  */
 export const file_holdfast_v1_content: GenFile = /*@__PURE__*/
-  fileDesc("Chlob2xkZmFzdC92MS9jb250ZW50LnByb3RvEgtob2xkZmFzdC52MSKnAQoHQ29udGVudBIhCgRwb2xsGAEgASgLMhEuaG9sZGZhc3QudjEuUG9sbEgAEiEKBGNhbGwYAiABKAsyES5ob2xkZmFzdC52MS5DYWxsSAASJQoGdXJnZW50GAMgASgLMhMuaG9sZGZhc3QudjEuVXJnZW50SAASJwoHYnV0dG9ucxgEIAEoCzIULmhvbGRmYXN0LnYxLkJ1dHRvbnNIAEIGCgR0eXBlImIKBFBvbGwSEAoIcXVlc3Rpb24YASABKAkSKAoHb3B0aW9ucxgCIAMoCzIXLmhvbGRmYXN0LnYxLlBvbGxPcHRpb24SDgoGc2luZ2xlGAMgASgIEg4KBmNsb3NlZBgEIAEoCCJCCgpQb2xsT3B0aW9uEgoKAmlkGAEgASgNEgwKBHRleHQYAiABKAkSDQoFdm90ZXMYAyABKA0SCwoDb3duGAQgASgIInAKBENhbGwSDQoFdmlkZW8YASABKAgSKQoHb3V0Y29tZRgCIAEoDjIYLmhvbGRmYXN0LnYxLkNhbGxPdXRjb21lEhgKEGR1cmF0aW9uX3NlY29uZHMYAyABKA0SFAoMcGFydGljaXBhbnRzGAQgAygJItcDCgZVcmdlbnQSJQoEbW9kZRgBIAEoDjIXLmhvbGRmYXN0LnYxLlVyZ2VudE1vZGUSCgoCdG8YAiADKAkSJwoFc3RhdGUYAyABKA4yGC5ob2xkZmFzdC52MS5VcmdlbnRTdGF0ZRIXCg9hZGRyZXNzZWRfY291bnQYBCABKA0SGgoSYWNrbm93bGVkZ2VkX2NvdW50GAUgASgNEhAKCGVuZGVkX2J5GAYgASgJEiwKCGVuZF90aW1lGAcgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBITCgtzdGVwc19iZWd1bhgIIAEoDRIPCgd2ZXJzaW9uGAkgASgNEhYKDnJlYWNoZWRfbm9ib2R5GAogASgIEhcKD2Fja25vd2xlZGdlZF9ieRgLIAEoCRI0ChBhY2tub3dsZWRnZV90aW1lGAwgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBIPCgdzbm9vemVkGA0gASgIEi8KC3Jlb3Blbl90aW1lGA4gASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBItCglvcGVuX3RpbWUYDyABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wIi8KB0J1dHRvbnMSJAoHYnV0dG9ucxgBIAMoCzITLmhvbGRmYXN0LnYxLkJ1dHRvbiJ4CgZCdXR0b24SCgoCaWQYASABKAkSDQoFbGFiZWwYAiABKAkSDQoFdmFsdWUYAyABKAkSJwoFc3R5bGUYBCABKA4yGC5ob2xkZmFzdC52MS5CdXR0b25TdHlsZRILCgN1cmwYBSABKAkSDgoGcm93X2lkGAYgASgJIl4KCUVuY3J5cHRlZBISCgpjaXBoZXJ0ZXh0GAEgASgJEhAKCG1lbnRpb25zGAIgAygJEhcKD21lbWJlcnNfdmVyc2lvbhgDIAEoBBISCgpnZW5lcmF0aW9uGAQgASgEImAKCEZpbGVLaW5kEiMKBXZvaWNlGAEgASgLMhIuaG9sZGZhc3QudjEuVm9pY2VIABInCgdzdGlja2VyGAIgASgLMhQuaG9sZGZhc3QudjEuU3RpY2tlckgAQgYKBHR5cGUiMwoFVm9pY2USGAoQZHVyYXRpb25fc2Vjb25kcxgBIAEoDRIQCgh3YXZlZm9ybRgCIAMoDSIjCgdTdGlja2VyEgoKAmlkGAEgASgJEgwKBG1vb2QYAiABKAkqewoLQ2FsbE91dGNvbWUSHAoYQ0FMTF9PVVRDT01FX1VOU1BFQ0lGSUVEEAASGgoWQ0FMTF9PVVRDT01FX0NPTVBMRVRFRBABEhcKE0NBTExfT1VUQ09NRV9NSVNTRUQQAhIZChVDQUxMX09VVENPTUVfREVDTElORUQQAypUCgpVcmdlbnRNb2RlEhsKF1VSR0VOVF9NT0RFX1VOU1BFQ0lGSUVEEAASEwoPVVJHRU5UX01PREVfQU5ZEAESFAoQVVJHRU5UX01PREVfRUFDSBACKrIBCgtVcmdlbnRTdGF0ZRIcChhVUkdFTlRfU1RBVEVfVU5TUEVDSUZJRUQQABIVChFVUkdFTlRfU1RBVEVfT1BFThABEh0KGVVSR0VOVF9TVEFURV9BQ0tOT1dMRURHRUQQAhIZChVVUkdFTlRfU1RBVEVfUkVTT0xWRUQQAxIaChZVUkdFTlRfU1RBVEVfQ0FOQ0VMTEVEEAQSGAoUVVJHRU5UX1NUQVRFX0VYUElSRUQQBSpeCgtCdXR0b25TdHlsZRIcChhCVVRUT05fU1RZTEVfVU5TUEVDSUZJRUQQABIYChRCVVRUT05fU1RZTEVfUFJJTUFSWRABEhcKE0JVVFRPTl9TVFlMRV9EQU5HRVIQAmIGcHJvdG8z", [file_google_protobuf_timestamp]);
+  fileDesc("Chlob2xkZmFzdC92MS9jb250ZW50LnByb3RvEgtob2xkZmFzdC52MSKnAQoHQ29udGVudBIhCgRwb2xsGAEgASgLMhEuaG9sZGZhc3QudjEuUG9sbEgAEiEKBGNhbGwYAiABKAsyES5ob2xkZmFzdC52MS5DYWxsSAASJQoGdXJnZW50GAMgASgLMhMuaG9sZGZhc3QudjEuVXJnZW50SAASJwoHYnV0dG9ucxgEIAEoCzIULmhvbGRmYXN0LnYxLkJ1dHRvbnNIAEIGCgR0eXBlImIKBFBvbGwSEAoIcXVlc3Rpb24YASABKAkSKAoHb3B0aW9ucxgCIAMoCzIXLmhvbGRmYXN0LnYxLlBvbGxPcHRpb24SDgoGc2luZ2xlGAMgASgIEg4KBmNsb3NlZBgEIAEoCCJCCgpQb2xsT3B0aW9uEgoKAmlkGAEgASgNEgwKBHRleHQYAiABKAkSDQoFdm90ZXMYAyABKA0SCwoDb3duGAQgASgIInAKBENhbGwSDQoFdmlkZW8YASABKAgSKQoHb3V0Y29tZRgCIAEoDjIYLmhvbGRmYXN0LnYxLkNhbGxPdXRjb21lEhgKEGR1cmF0aW9uX3NlY29uZHMYAyABKA0SFAoMcGFydGljaXBhbnRzGAQgAygJItcDCgZVcmdlbnQSJQoEbW9kZRgBIAEoDjIXLmhvbGRmYXN0LnYxLlVyZ2VudE1vZGUSCgoCdG8YAiADKAkSJwoFc3RhdGUYAyABKA4yGC5ob2xkZmFzdC52MS5VcmdlbnRTdGF0ZRIXCg9hZGRyZXNzZWRfY291bnQYBCABKA0SGgoSYWNrbm93bGVkZ2VkX2NvdW50GAUgASgNEhAKCGVuZGVkX2J5GAYgASgJEiwKCGVuZF90aW1lGAcgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBITCgtzdGVwc19iZWd1bhgIIAEoDRIPCgd2ZXJzaW9uGAkgASgNEhYKDnJlYWNoZWRfbm9ib2R5GAogASgIEhcKD2Fja25vd2xlZGdlZF9ieRgLIAEoCRI0ChBhY2tub3dsZWRnZV90aW1lGAwgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBIPCgdzbm9vemVkGA0gASgIEi8KC3Jlb3Blbl90aW1lGA4gASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBItCglvcGVuX3RpbWUYDyABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wIi8KB0J1dHRvbnMSJAoHYnV0dG9ucxgBIAMoCzITLmhvbGRmYXN0LnYxLkJ1dHRvbiKqAQoGQnV0dG9uEgoKAmlkGAEgASgJEg0KBWxhYmVsGAIgASgJEg0KBXZhbHVlGAMgASgJEicKBXN0eWxlGAQgASgOMhguaG9sZGZhc3QudjEuQnV0dG9uU3R5bGUSCwoDdXJsGAUgASgJEg4KBnJvd19pZBgGIAEoCRIwCgdjb25maXJtGAcgASgLMh8uaG9sZGZhc3QudjEuQnV0dG9uQ29uZmlybWF0aW9uIjEKEkJ1dHRvbkNvbmZpcm1hdGlvbhINCgV0aXRsZRgBIAEoCRIMCgR0ZXh0GAIgASgJIl4KCUVuY3J5cHRlZBISCgpjaXBoZXJ0ZXh0GAEgASgJEhAKCG1lbnRpb25zGAIgAygJEhcKD21lbWJlcnNfdmVyc2lvbhgDIAEoBBISCgpnZW5lcmF0aW9uGAQgASgEImAKCEZpbGVLaW5kEiMKBXZvaWNlGAEgASgLMhIuaG9sZGZhc3QudjEuVm9pY2VIABInCgdzdGlja2VyGAIgASgLMhQuaG9sZGZhc3QudjEuU3RpY2tlckgAQgYKBHR5cGUiMwoFVm9pY2USGAoQZHVyYXRpb25fc2Vjb25kcxgBIAEoDRIQCgh3YXZlZm9ybRgCIAMoDSIjCgdTdGlja2VyEgoKAmlkGAEgASgJEgwKBG1vb2QYAiABKAkqewoLQ2FsbE91dGNvbWUSHAoYQ0FMTF9PVVRDT01FX1VOU1BFQ0lGSUVEEAASGgoWQ0FMTF9PVVRDT01FX0NPTVBMRVRFRBABEhcKE0NBTExfT1VUQ09NRV9NSVNTRUQQAhIZChVDQUxMX09VVENPTUVfREVDTElORUQQAypUCgpVcmdlbnRNb2RlEhsKF1VSR0VOVF9NT0RFX1VOU1BFQ0lGSUVEEAASEwoPVVJHRU5UX01PREVfQU5ZEAESFAoQVVJHRU5UX01PREVfRUFDSBACKrIBCgtVcmdlbnRTdGF0ZRIcChhVUkdFTlRfU1RBVEVfVU5TUEVDSUZJRUQQABIVChFVUkdFTlRfU1RBVEVfT1BFThABEh0KGVVSR0VOVF9TVEFURV9BQ0tOT1dMRURHRUQQAhIZChVVUkdFTlRfU1RBVEVfUkVTT0xWRUQQAxIaChZVUkdFTlRfU1RBVEVfQ0FOQ0VMTEVEEAQSGAoUVVJHRU5UX1NUQVRFX0VYUElSRUQQBSpeCgtCdXR0b25TdHlsZRIcChhCVVRUT05fU1RZTEVfVU5TUEVDSUZJRUQQABIYChRCVVRUT05fU1RZTEVfUFJJTUFSWRABEhcKE0JVVFRPTl9TVFlMRV9EQU5HRVIQAmIGcHJvdG8z", [file_google_protobuf_timestamp]);
 
 /**
  * The structured content of a message. Clients that don't support the content's type can show Message.text instead.
@@ -353,6 +353,14 @@ export type Button = Message<"holdfast.v1.Button"> & {
    * @generated from field: string row_id = 6;
    */
   rowId: string;
+
+  /**
+   * If set, clients ask before they press the button. Clients older than 0.5.0 don't. Fails with UPGRADE_UNFINISHED in
+   * a message until the upgrade to 0.5.0 is finished.
+   *
+   * @generated from field: holdfast.v1.ButtonConfirmation confirm = 7;
+   */
+  confirm?: ButtonConfirmation | undefined;
 };
 
 /**
@@ -361,6 +369,34 @@ export type Button = Message<"holdfast.v1.Button"> & {
  */
 export const ButtonSchema: GenMessage<Button> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_content, 6);
+
+/**
+ * Plain text. Either field can be empty.
+ *
+ * @generated from message holdfast.v1.ButtonConfirmation
+ */
+export type ButtonConfirmation = Message<"holdfast.v1.ButtonConfirmation"> & {
+  /**
+   * One line of up to 100 characters.
+   *
+   * @generated from field: string title = 1;
+   */
+  title: string;
+
+  /**
+   * Up to 300 characters.
+   *
+   * @generated from field: string text = 2;
+   */
+  text: string;
+};
+
+/**
+ * Describes the message holdfast.v1.ButtonConfirmation.
+ * Use `create(ButtonConfirmationSchema)` to create a new message.
+ */
+export const ButtonConfirmationSchema: GenMessage<ButtonConfirmation> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_content, 7);
 
 /**
  * The text of a message in an end-to-end encrypted conversation. See EncryptionService.
@@ -401,7 +437,7 @@ export type Encrypted = Message<"holdfast.v1.Encrypted"> & {
  * Use `create(EncryptedSchema)` to create a new message.
  */
 export const EncryptedSchema: GenMessage<Encrypted> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_content, 7);
+  messageDesc(file_holdfast_v1_content, 8);
 
 /**
  * The kind of an attachment. If the type is missing or unknown, treat the attachment as an ordinary file.
@@ -432,7 +468,7 @@ export type FileKind = Message<"holdfast.v1.FileKind"> & {
  * Use `create(FileKindSchema)` to create a new message.
  */
 export const FileKindSchema: GenMessage<FileKind> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_content, 8);
+  messageDesc(file_holdfast_v1_content, 9);
 
 /**
  * A voice message.
@@ -458,7 +494,7 @@ export type Voice = Message<"holdfast.v1.Voice"> & {
  * Use `create(VoiceSchema)` to create a new message.
  */
 export const VoiceSchema: GenMessage<Voice> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_content, 9);
+  messageDesc(file_holdfast_v1_content, 10);
 
 /**
  * A PNG or WebP image of at most 512 x 512 pixels.
@@ -486,7 +522,7 @@ export type Sticker = Message<"holdfast.v1.Sticker"> & {
  * Use `create(StickerSchema)` to create a new message.
  */
 export const StickerSchema: GenMessage<Sticker> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_content, 10);
+  messageDesc(file_holdfast_v1_content, 11);
 
 /**
  * @generated from enum holdfast.v1.CallOutcome

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { buttonText } from '../../../client/display-text/button-text.js';
+import { buttonText, questionText } from '../../../client/display-text/button-text.js';
 import { systemRandom } from '../../../client/async/random.js';
 import { printableLines } from '../../../client/display-text/printable-lines.js';
 import { printable } from '../../../client/display-text/printable.js';
@@ -9,6 +9,7 @@ import { conversationOf, whoHelp } from '../../arguments/target.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { buttonJson } from '../../json/content-json.js';
 import { act, examples } from '../../session/command.js';
+import { canAsk, confirm } from '../../session/confirmation.js';
 
 export function addInteractionCommands(program: Command): void {
   program
@@ -38,6 +39,9 @@ export function addInteractionCommands(program: Command): void {
           throw new CliError(exitStatus.refused, 'There is no such button. (BUTTON_NOT_FOUND)', {
             reason: 'BUTTON_NOT_FOUND',
           });
+        const question = questionText(button);
+        // A script has nobody to ask, and names its button on purpose.
+        if (question !== undefined) await confirm(session, { question, effect: '', yes: !canAsk(session) });
         await interactions.press({
           conversationId,
           ...(reply ? { ephemeralId: reply.id } : { seq: seqFrom(number) }),

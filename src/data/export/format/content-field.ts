@@ -15,6 +15,8 @@ const buttonField = z.strictObject({
   style: z.enum(['primary', 'danger']).exactOptional(),
   url: z.string().exactOptional(),
   row_id: z.string().exactOptional(),
+  /** Since version 7. */
+  confirm: z.strictObject({ title: z.string(), text: z.string() }).exactOptional(),
 });
 
 function storedButton({ row_id: rowId, ...button }: z.infer<typeof buttonField>): Button {

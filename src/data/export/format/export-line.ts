@@ -230,6 +230,7 @@ export function versionOfCoreLine(line: CoreLine): FormatVersion {
   }
   const content = line.type === 'message' || line.type === 'group_message' ? line.content : undefined;
   if (content?.type === 'call' && content.participants) return 7;
+  if (content?.type === 'buttons' && content.buttons.some(({ confirm }) => confirm)) return 7;
   if (content?.type === 'urgent' && (content.acknowledge_time ?? content.acknowledged_by) !== undefined)
     return 7;
   if (line.type === 'group' && line.escalation?.page_again_seconds !== undefined) return 7;

@@ -121,7 +121,7 @@ async function versionOfEarlierTexts(reader: MomentReader, ids: readonly string[
   return 1;
 }
 
-/** 7 if a call has participants, or an urgent message has kept its first acknowledgement. Otherwise 6. */
+/** 7 if a call has participants, a button has a confirmation, or an urgent message has kept its first acknowledgement. Otherwise 6. */
 async function versionOfContent(reader: MomentReader, ids: readonly string[]): Promise<FormatVersion> {
   for (const id of ids)
     for await (const { parts, record } of reader.rows(tables.annotation.range(id))) {
@@ -129,6 +129,7 @@ async function versionOfContent(reader: MomentReader, ids: readonly string[]): P
       if (record.optionIds?.length !== 0) continue;
       const content = (await readRow(reader, tables.message.at(...parts)))?.record.content;
       if (content?.type === 'call' && content.people) return 7;
+      if (content?.type === 'buttons' && content.buttons.some(({ confirm }) => confirm)) return 7;
       if (content?.type === 'urgent' && content.acknowledgeTime !== undefined) return 7;
     }
   return 6;

@@ -4,7 +4,7 @@ import { ChatError } from '../../../chat/errors/chat-error.js';
 import { requireBotName } from '../../../chat/message-log/buttons.js';
 import { assertNotSilenced } from '../../../chat/people/restrictions.js';
 import { read } from '../../../chat/store-access/read-rows.js';
-import { requireSchema } from '../../../chat/store-access/schema.js';
+import { firstSchemaWith, hasSchema, requireSchema } from '../../../chat/store-access/schema.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { isBot } from '../../../model/bots.js';
 import { interactionLimits } from '../../../model/content/interactions.js';
@@ -29,6 +29,11 @@ export class ButtonPresses {
   ) {
     const { press: table, pressHead: head } = interactionTables;
     this.rows = new ExpiringRows(parts.context, timers, { table, head, announcesRemovals: false });
+  }
+
+  /** Whether a button can ask before it is pressed. */
+  async allowsQuestions(): Promise<boolean> {
+    return hasSchema(this.parts.context.store, firstSchemaWith.buttonConfirmations);
   }
 
   async press(caller: Caller, request: PressRequest): Promise<void> {

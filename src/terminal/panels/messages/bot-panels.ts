@@ -1,4 +1,4 @@
-import { buttonText } from '../../../client/display-text/button-text.js';
+import { buttonText, questionText } from '../../../client/display-text/button-text.js';
 import { systemRandom } from '../../../client/async/random.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { InteractionClient } from '../../../client/rpc/interaction-client.js';
@@ -27,7 +27,12 @@ export function buttonChoices(
       host.close();
       say(`Pressed: ${buttonText(button)}`);
     };
-    return { key: keys.charAt(at), label: buttonText(button), run };
+    const [label, question] = [buttonText(button), questionText(button)];
+    const ask = (text: string) => {
+      const cancel = { key: 'n', label: 'cancel', run: () => host.back() };
+      host.show(new ChoicePanel(host, 'Confirm', text, [cancel, { key: 'y', label, run }]));
+    };
+    return { key: keys.charAt(at), label, run: question === undefined ? run : () => ask(question) };
   });
 }
 

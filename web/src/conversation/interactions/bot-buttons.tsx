@@ -5,11 +5,19 @@ import { useSession } from '../../session/session-context.js';
 import { Button } from '../../ui/controls/button.js';
 import { Notice } from '../../ui/feedback/notice.js';
 import { useAction } from '../../ui/feedback/use-action.js';
-import type { Buttons, PressRequest } from '../../../../src/client/rpc/interaction-client.js';
+import { LazyBoundary } from '../../ui/lazy/lazy-boundary.js';
+import { lazy } from '../../ui/lazy/lazy-component.js';
+import type {
+  Button as BotButton,
+  Buttons,
+  PressRequest,
+} from '../../../../src/client/rpc/interaction-client.js';
 import { systemRandom } from '../../../../src/client/async/random.js';
 import { isMisleading } from '../../../../src/client/display-text/button-text.js';
 import { LabelledLink } from '../formatting/labelled-link.js';
 import styles from './interactions.module.css';
+
+const PressDialog = lazy(async () => (await import('./press-dialog.js')).PressDialog);
 
 type BotButtonsProps = Pick<Buttons, 'buttons'> &
   Pick<PressRequest, 'conversationId' | 'seq' | 'ephemeralId'>;
@@ -20,24 +28,30 @@ export function BotButtons({ buttons, ...place }: BotButtonsProps) {
   const [pressed, setPressed] = useState('');
   // A press that has failed is repeated with its id.
   const unconfirmed = useRef(new Map<string, string>());
-  const views = buttons.map(({ id, rowId, label, style, url }) => {
-    const key = JSON.stringify([rowId, id]);
+  const [askedKey, setAskedKey] = useState('');
+  const asked = buttons.find((one) => keyOf(one) === askedKey);
+  const viewOf = (button: BotButton, asksFirst: boolean) => {
+    const { id, rowId, label, style, url } = button;
+    const key = keyOf(button);
     const press = async () => {
       const clientPressId = unconfirmed.current.get(key) ?? systemRandom.id();
       unconfirmed.current.set(key, clientPressId);
       setPressed('');
+      setAskedKey('');
       await InteractionClient.of(session.client).press({ ...place, buttonId: id, rowId, clientPressId });
       unconfirmed.current.delete(key);
       setPressed(label);
     };
-    return url === undefined ? (
+    return url === undefined || asksFirst ? (
       <Button
         key={key}
         look={style === 'primary' ? 'main' : (style ?? 'quiet')}
         // A disabled button would lose the focus.
         aria-disabled={busy}
         onClick={({ detail: clicks }) => {
-          if (!busy && clicks < 2) void run(press);
+          if (busy || clicks > 1) return;
+          if (asksFirst) setAskedKey(key);
+          else void run(press);
         }}
       >
         {label}
@@ -58,18 +72,29 @@ export function BotButtons({ buttons, ...place }: BotButtonsProps) {
         {label} ·{' '}
       </LabelledLink>
     );
-  });
+  };
   return (
     <div data-tool>
       {[...new Set(buttons.map(({ rowId }) => rowId))].map((rowId) => (
         <div key={rowId ?? ''} className={styles.row}>
-          {views.filter((_, at) => buttons[at]?.rowId === rowId)}
+          {buttons.filter((one) => one.rowId === rowId).map((one) => viewOf(one, one.confirm !== undefined))}
         </div>
       ))}
       <p className={styles.note} aria-live="polite">
         {pressed !== '' && t('messages.bot.pressed', { label: pressed })}
       </p>
       {problem !== '' && <Notice look="bad">{problem}</Notice>}
+      {asked && (
+        <LazyBoundary>
+          <PressDialog button={asked} onClose={() => setAskedKey('')}>
+            {viewOf(asked, false)}
+          </PressDialog>
+        </LazyBoundary>
+      )}
     </div>
   );
+}
+
+function keyOf({ rowId, id }: BotButton): string {
+  return JSON.stringify([rowId, id]);
 }

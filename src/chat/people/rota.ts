@@ -2,13 +2,12 @@
 // layer's start, so nothing drifts. Only their boundaries are converted to instants.
 import { minutesPerWeek } from '../../model/content/on-call.js';
 import type { GapReason, WeeklyWindow } from '../../model/content/on-call.js';
+import { hour, minute } from '../../model/content/durations.js';
 import type { Time } from '../context/types.js';
 import type { OverrideRecord, ScheduleRecord } from '../tables/schedule-tables.js';
 import { WallClock } from './wall-clock.js';
 import type { Reading } from './wall-clock.js';
 
-const minute = 60_000;
-const hour = 60 * minute;
 const week = minutesPerWeek * minute;
 /** Midnight before Monday, January 5, 1970. */
 const firstMonday = 4 * 24 * hour;

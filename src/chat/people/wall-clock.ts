@@ -1,8 +1,7 @@
 import { Temporal } from 'temporal-polyfill';
+import { day } from '../../model/content/durations.js';
 import type { Time } from '../context/types.js';
 import { isTimeZone } from './time-zone.js';
-
-const day = 86_400_000;
 
 /** A local date and time, in milliseconds as if it were UTC. */
 export type Reading = number;

@@ -1,12 +1,11 @@
 import { isBot } from '../../model/bots.js';
 import { urgentLimits } from '../../model/content/urgent.js';
+import { hour } from '../../model/content/durations.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { ChatError } from '../errors/chat-error.js';
 import { callerProfile } from '../people/account-lookup.js';
 import { transact } from '../store-access/transaction.js';
 import { tables } from '../tables/tables.js';
-
-const hour = 3_600_000;
 
 /** With a later `knownSeq`, the same id can be a new message. */
 export function urgentSendName(

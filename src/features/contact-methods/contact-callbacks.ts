@@ -1,11 +1,11 @@
 import { serverMessages } from '../../model/i18n/server-messages.js';
+import { day } from '../../model/content/durations.js';
 import { readAllRecipients, readContacts, readPagingSettings, updateMethod } from './contact-rows.js';
 import type { Recipient } from './contact-rows.js';
 import type { SendName } from './contact-tokens.js';
 import type { ContactKind, PageState, PagingCallbacks, SpokenReply } from './paging-providers.js';
 import { pagesMeant, parseReply } from './reply-codes.js';
 import type { RungSenderDependencies } from './rung-sender.js';
-import { day } from './send-limits.js';
 
 /** Replies in a day to texts that have acknowledged nothing. Two machines must not text each other forever. */
 const maxIdleReplies = 5;

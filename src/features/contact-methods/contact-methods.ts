@@ -10,6 +10,7 @@ import { contactAddress, contactLimits } from '../../model/content/contact-metho
 import type { Contacts, ContactsUpdate, NewContactMethod } from '../../model/content/contact-methods.js';
 import type { ContactKind, DeliveryResult } from '../../model/content/urgent-timeline.js';
 import type { ServerLanguage } from '../../model/i18n/server-messages.js';
+import { day } from '../../model/content/durations.js';
 import type { DevicePush } from '../notifications/push/device-push.js';
 import { noContacts, readContacts, readPagingSettings, updateMethod } from './contact-rows.js';
 import type { Recipient } from './contact-rows.js';
@@ -19,7 +20,7 @@ import type { ProviderHealth } from './provider-health.js';
 import { contactReasons } from './reasons.js';
 import { randomDigits } from './reply-codes.js';
 import type { RungSenderDependencies } from './rung-sender.js';
-import { codeAllowances, day, sendAllowances } from './send-limits.js';
+import { codeAllowances, sendAllowances } from './send-limits.js';
 import { contactTables } from './tables.js';
 import type { ContactsRecord, StoredMethod } from './tables.js';
 

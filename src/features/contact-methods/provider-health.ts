@@ -6,11 +6,12 @@ import { SingletonJob } from '../../chat/tasks/singleton-job.js';
 import type { PagingSettings, PagingStatus, ProviderState } from '../../model/content/contact-methods.js';
 import { contactKinds } from '../../model/content/urgent-timeline.js';
 import type { ContactKind } from '../../model/content/urgent-timeline.js';
+import { day } from '../../model/content/durations.js';
 import type { ChangeBatch } from '../../storage/kv/store.js';
 import { readAllRecipients, readPagingSettings } from './contact-rows.js';
 import type { Recipient } from './contact-rows.js';
 import type { PagingFailure, PagingProviders } from './paging-providers.js';
-import { countWithin, day, isPhone, workspace, workspaceLimit } from './send-limits.js';
+import { countWithin, isPhone, workspace, workspaceLimit } from './send-limits.js';
 import { contactTables } from './tables.js';
 import type { ProviderRecord, UsageRecord } from './tables.js';
 

@@ -6,10 +6,10 @@ import { transact } from '../../chat/store-access/transaction.js';
 import { contactLimits } from '../../model/content/contact-methods.js';
 import type { PagingSettings } from '../../model/content/contact-methods.js';
 import type { ContactKind } from '../../model/content/urgent-timeline.js';
+import { day } from '../../model/content/durations.js';
 import { contactTables } from './tables.js';
 import type { StoredMethod, UsageRecord } from './tables.js';
 
-export const day = 86_400_000;
 const burst = 15 * 60_000;
 /** Milliseconds between two calls to one person, so that a call doesn't find the line busy with another page. */
 export const callGap = 60_000;

@@ -5,14 +5,13 @@ import { importUnfinished } from '../../chat/store-access/import-state.js';
 import { readRow } from '../../chat/store-access/read-rows.js';
 import { deleteRows, tryTransact } from '../../chat/store-access/transaction.js';
 import { drillLimits } from '../../model/drill.js';
+import { day } from '../../model/content/durations.js';
 import { listAudience } from './drill-audience.js';
 import type { DrillChannels } from './drill-channels.js';
 import { readDrills, updateRow } from './drill-rows.js';
 import { DrillRun } from './drill-run.js';
 import { drillTables } from './tables.js';
 import type { DrillRecord } from './tables.js';
-
-const day = 24 * 3_600_000;
 
 /** Starts scheduled drills, sends drills, and deletes old ones. The next leader can repeat every step. */
 export class DrillSender {

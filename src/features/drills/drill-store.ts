@@ -8,6 +8,7 @@ import { read, readRow } from '../../chat/store-access/read-rows.js';
 import { requireSchema } from '../../chat/store-access/schema.js';
 import { drillLimits } from '../../model/drill.js';
 import type { DrillList, DrillResult, DrillSchedule } from '../../model/drill.js';
+import { day } from '../../model/content/durations.js';
 import type { SetupStore } from '../admin/setup-store.js';
 import { readKeyReadiness } from '../encryption-keys/key-readiness.js';
 import { audienceNames, listAudience, resolveAudience } from './drill-audience.js';
@@ -18,7 +19,6 @@ import type { DrillRecord } from './tables.js';
 
 const idPattern = /^[\w-]{1,64}$/;
 const pageSize = 1_000;
-const day = 24 * 3_600_000;
 
 /** What administrators do with drills. All methods throw ADMINISTRATORS_ONLY. */
 export class DrillStore {

@@ -6,7 +6,8 @@ import type { ChatContext } from '../../chat/context/chat-context.js';
 import { readAccounts } from '../../chat/people/account-lookup.js';
 import { readAllSchedules, readAvailable, readRotas } from '../../chat/people/schedule-lookup.js';
 import { readRows } from '../../chat/store-access/read-rows.js';
-import { Coverage, day } from './coverage.js';
+import { day } from '../../model/content/durations.js';
+import { Coverage } from './coverage.js';
 import { onCallTables } from './tables.js';
 
 export const calendarPath = '/calendar/';

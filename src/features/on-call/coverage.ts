@@ -7,8 +7,6 @@ import { tables } from '../../chat/tables/tables.js';
 import type { Override, Shift } from '../../model/content/on-call.js';
 import type { Store } from '../../storage/kv/store.js';
 
-export const day = 86_400_000;
-
 /** A schedule together with the current state of its people's accounts. */
 export class Coverage {
   /** `usernames`: by account id, without deleted accounts. `available`: the accounts that can be on call. */

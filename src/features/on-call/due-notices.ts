@@ -2,10 +2,10 @@ import type { Time } from '../../chat/context/types.js';
 import type { RotaShift } from '../../chat/people/rota.js';
 import { scheduleLimits } from '../../model/content/on-call.js';
 import type { NoticeKind } from '../../model/notice.js';
+import { minute } from '../../model/content/durations.js';
 import type { Coverage } from './coverage.js';
 import type { FoundWarning } from './schedule-warnings.js';
 
-const minute = 60_000;
 /** After a shorter break, the same duty goes on. It is less than a day, so that a 23-hour day counts as a break. */
 const shortestBreak = 20 * 60 * minute;
 /** How long a reminder outlasts the start of its shift, so that a failover at that moment doesn't swallow it. */

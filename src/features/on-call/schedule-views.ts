@@ -17,8 +17,9 @@ import type {
   SchedulePreview,
   ScheduleSettings,
 } from '../../model/content/on-call.js';
+import { day } from '../../model/content/durations.js';
 import type { Reachability } from '../escalation/reachability.js';
-import { Coverage, changesBetween, day } from './coverage.js';
+import { Coverage, changesBetween } from './coverage.js';
 import { onCallReasons } from './reasons.js';
 import { accountIdOf, isAdmin, rightsOf } from './schedule-rights.js';
 import { requireSchedule, toRecord } from './schedule-settings.js';

@@ -1,10 +1,8 @@
 // When a server notifies the operators of an outage, reminds them, retries, and says that it is over. The state is saved
 // after each attempt, so a server that keeps restarting follows the same schedule as one that keeps running.
 import { z } from 'zod';
+import { hour, minute } from '../../model/content/durations.js';
 import { backOffDelay } from '../../platform/retry/back-off.js';
-
-const minute = 60_000;
-const hour = 60 * minute;
 
 const reminderDelays = [hour, 4 * hour, 24 * hour] as const;
 const retryDelays = { first: 5_000, longest: 15 * minute };

@@ -3,6 +3,7 @@ import type { SubmitEvent } from 'react';
 import { windowLimits } from '../../../src/client/rpc/monitor-client.js';
 import type { AlertSource, AlertSources, MonitorClient } from '../../../src/client/rpc/monitor-client.js';
 import { serverClock } from '../../../src/client/transport/server-clock.js';
+import { hour } from '../../../src/model/content/durations.js';
 import { t } from '../i18n/translate.js';
 import { Button } from '../ui/controls/button.js';
 import { RadioGroup } from '../ui/controls/radio-group.js';
@@ -26,7 +27,6 @@ export type WindowDraft = { readonly conversationId?: string | undefined; readon
 
 type WindowDialogProps = WindowDraft & { readonly onStarted: () => void; readonly onClose: () => void };
 
-const hour = 3_600_000;
 const presetSeconds = [1_800, 3_600, 7_200, 14_400];
 const wholeChannel: AlertSource = { kind: 'channel', id: '', name: '' };
 

@@ -2,6 +2,7 @@ import { useEffect, useSyncExternalStore } from 'react';
 import type { ReactNode } from 'react';
 import { isBot, unmarked } from '../../../../src/client/display-text/people-text.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
+import { minute } from '../../../../src/model/content/durations.js';
 import { locale } from '../../i18n/language.js';
 import { t } from '../../i18n/translate.js';
 import { formatRoute } from '../../navigation/route.js';
@@ -115,8 +116,6 @@ function Presence({ accountId }: { readonly accountId: string }) {
     </span>
   );
 }
-
-const minute = 60_000;
 
 function LocalTime({ timeZone }: { readonly timeZone: string }) {
   const now = useSyncExternalStore(watchMinutes, () => Math.floor(serverClock.time() / minute) * minute);

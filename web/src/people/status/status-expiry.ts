@@ -1,10 +1,9 @@
 import type { Time } from '../../../../src/client/types.js';
+import { minute } from '../../../../src/model/content/durations.js';
 
 /** The choices under "Clear after". */
 export const expiries = ['halfHour', 'hour', 'today', 'week', 'custom', 'never'] as const;
 export type Expiry = (typeof expiries)[number];
-
-const minute = 60_000;
 
 /** When a status ends, in the device's time zone. `custom`: the value of a `datetime-local` field. NaN if that is incomplete. */
 export function endOf(expiry: Expiry, custom: string, now: Time): Time | undefined {

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import type { SubmitEvent } from 'react';
 import type { Schedule, ShiftPart } from '../../../../../src/client/rpc/on-call-client.js';
+import { hour } from '../../../../../src/model/content/durations.js';
 import { t } from '../../../i18n/translate.js';
 import { bareName } from '../../../people/name-search.js';
 import { PersonField } from '../../../people/person-field.js';
@@ -28,7 +29,6 @@ type OverrideDialogProps = {
   readonly onClose: () => void;
 };
 
-const hour = 3_600_000;
 const lengths = [1, 8, 24] as const;
 
 /** Puts anybody on call for any period. */

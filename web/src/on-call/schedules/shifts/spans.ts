@@ -1,5 +1,6 @@
 import type { Gap, ScheduleCalendar, Shift } from '../../../../../src/client/rpc/on-call-client.js';
 import type { Time } from '../../../../../src/client/types.js';
+import { hour } from '../../../../../src/model/content/durations.js';
 
 /** A shift, or a time without one. */
 export type Span =
@@ -7,7 +8,6 @@ export type Span =
   | (Gap & Partial<Record<'username' | 'overrideId', never>>);
 
 /** Turns differ by this much when clocks change. */
-const hour = 3_600_000;
 
 /** The shifts and gaps that overlap a period, in order. */
 export function spansOf({ shifts, gaps }: ScheduleCalendar, from: Time, until: Time): readonly Span[] {

@@ -3,14 +3,13 @@ import { OnCallClient } from '../../../../../src/client/rpc/on-call-client.js';
 import type { Schedule } from '../../../../../src/client/rpc/on-call-client.js';
 import { serverClock } from '../../../../../src/client/transport/server-clock.js';
 import type { Time } from '../../../../../src/client/types.js';
+import { minute } from '../../../../../src/model/content/durations.js';
 import { t } from '../../../i18n/translate.js';
 import { useChat, useSession } from '../../../session/session-context.js';
 import { useLiveList } from '../../../session/use-live-list.js';
 import type { ListSource } from '../../../session/use-live-list.js';
 import { usePolling } from '../../../session/use-polling.js';
 import { watchClock } from '../../../ui/time/watch-clock.js';
-
-const minute = 60_000;
 
 export type Live<T> = {
   /** The last value that was loaded. It stays while another one loads, and after a failure. */

@@ -14,7 +14,7 @@ export function useRowHeights(): RowHeights {
   const withPreview = hasCompactRows ? 48 : 64;
   return {
     conversation: layout === 'bubbles' ? withPreview : line,
-    heading: line + (isDense || isTouch ? 4 : 12),
+    heading: line + (isTouch ? 4 : isDense ? 2 : 12),
     line,
   };
 }

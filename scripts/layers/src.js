@@ -19,6 +19,7 @@ export const arrows = {
     'server',
     'wire',
     'model',
+    'platform/http2',
     'platform/jobs',
     'platform/text',
     'storage/blobs',
@@ -38,7 +39,7 @@ export const arrows = {
   ],
   server: ['adapters', 'api', 'chat', 'cluster', 'data', 'features', 'model', 'platform', 'storage', 'wire'],
   client: ['api', 'model', 'platform/text', 'wire'],
-  'client-node': ['api', 'client', 'model/content', 'platform/folder', 'wire'],
+  'client-node': ['api', 'client', 'model/content', 'platform/folder', 'platform/http2', 'wire'],
   library: ['client'],
   terminal: ['client', 'client-node', 'model/content'],
   cli: [
@@ -64,7 +65,7 @@ export const everywhere = ['platform/retry'];
 
 /** @type {import('../import-rules.js').Layers} */
 export const layers = {
-  'src/platform': [['.'], ['retry', 'text'], ['folder', 'jobs', 'protobuf', 'tools']],
+  'src/platform': [['.'], ['retry', 'text'], ['folder', 'http2', 'jobs', 'protobuf', 'tools']],
   'src/cluster': [['certs', 'etcd-client', 'names'], ['repair'], ['etcd-supervisor'], ['launcher']],
   'src/storage': [['blobs', 'kv'], ['etcd', 'lmdb'], ['etcd-files']],
   'src/storage/blobs': [['.'], ['contract', 's3']],

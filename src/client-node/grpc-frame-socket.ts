@@ -48,8 +48,7 @@ export class GrpcFrameSocket implements FrameSocket {
 
   close(): void {
     this.closed = true;
-    // A reset while Node.js is parsing the connection's input corrupts its memory.
-    setImmediate(() => this.stream?.close(constants.NGHTTP2_CANCEL));
+    this.stream?.close(constants.NGHTTP2_CANCEL);
   }
 
   private attach(stream: ClientHttp2Stream, manager: WindowedSessionManager): void {

@@ -2,14 +2,16 @@ import type { ClientHttp2Stream, Http2Session, SecureClientSessionOptions } from
 import { connect, isIP } from 'node:net';
 import type { Socket } from 'node:net';
 import { connect as connectSecurely } from 'node:tls';
-import { Http2SessionManager } from '@connectrpc/connect-node';
+import type { Http2SessionManager } from '@connectrpc/connect-node';
+import { afterReceiving } from '../platform/http2/after-receiving.js';
+import { DeferringSessionManager } from '../platform/http2/deferring-session-manager.js';
 import { ConnectionWindow } from '../wire/connection-window.js';
 
 /** Bytes of a response that may arrive unread. */
 const streamWindow = 32 * 1_024 * 1_024;
 
 /** Keeps a connection whose receive windows suit long links. */
-export class WindowedSessionManager extends Http2SessionManager {
+export class WindowedSessionManager extends DeferringSessionManager {
   private readonly windows = new WeakMap<Http2Session, ConnectionWindow>();
   /** The number of requests that keep the process alive. */
   private readonly running = new WeakMap<Http2Session, number>();
@@ -30,7 +32,9 @@ export class WindowedSessionManager extends Http2SessionManager {
   /** Node.js ends a session's socket only once it has connected, which keeps the process alive for minutes if the machine is silent. */
   override abort(reason?: Error): void {
     super.abort(reason);
-    for (const socket of this.attempts) socket.destroy();
+    afterReceiving(() => {
+      for (const socket of this.attempts) socket.destroy();
+    });
   }
 
   override async request(...request: Parameters<Http2SessionManager['request']>): Promise<ClientHttp2Stream> {

@@ -1,7 +1,7 @@
 import { connect } from 'node:http2';
 import type { ClientHttp2Session } from 'node:http2';
 import { createConnection } from 'node:net';
-import { afterReceiving } from '../../platform/after-receiving.js';
+import { afterReceiving } from '../../platform/http2/after-receiving.js';
 import { MemberCall } from './member-call.js';
 import type { CallListener, CallRequest } from './member-call.js';
 

@@ -5,6 +5,7 @@ import { codeToHttpStatus, errorToJsonBytes } from '@connectrpc/connect/protocol
 import { FilePreview, FileService, UploadResponseSchema } from '../../api/holdfast/v1/file_pb.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { importFilePrefix } from '../../model/importing/import-job.js';
+import { afterReceiving } from '../../platform/http2/after-receiving.js';
 import type { OpenedFile } from './files.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import { authenticate } from '../../server/auth/authenticate.js';
@@ -79,7 +80,7 @@ export class FileRequests<Call extends FileCall> {
       const refusal = running.fail(error, () => call.address);
       // The headers can't be changed any more. The caller sees that the content is too short.
       if (response.headersSent) {
-        response.destroy(refusal.error);
+        afterReceiving(() => response.destroy(refusal.error));
         return;
       }
       const answer = refusal.toConnectError();

@@ -5,9 +5,10 @@ import { connect } from 'node:tls';
 import type { ConnectionOptions, TLSSocket } from 'node:tls';
 import { Code, ConnectError, createClient } from '@connectrpc/connect';
 import type { Client } from '@connectrpc/connect';
-import { Http2SessionManager, createGrpcTransport } from '@connectrpc/connect-node';
+import { createGrpcTransport } from '@connectrpc/connect-node';
 import { JoinService } from '../../api/holdfast/internal/v1/join_pb.js';
 import { keyFingerprint } from '../../cluster/certs/node-certificate.js';
+import { DeferringSessionManager } from '../../platform/http2/deferring-session-manager.js';
 import { JoinError } from './join-error.js';
 import { connectTimeout, describeFailure, dial } from './reachability.js';
 import { hostOf } from '../network/bind-address.js';
@@ -120,7 +121,7 @@ async function askOver<T>(
   request: (client: JoinClient) => Promise<T>,
 ): Promise<T> {
   const baseUrl = `https://${node}`;
-  const sessionManager = new Http2SessionManager(baseUrl, {}, { createConnection: () => socket });
+  const sessionManager = new DeferringSessionManager(baseUrl, {}, { createConnection: () => socket });
   const limits = { defaultTimeoutMs: requestTimeout, readMaxBytes: maxResponseBytes };
   try {
     return await request(

@@ -48,6 +48,7 @@ import { handleMailLink, mailPath } from './mail-links.js';
 import { isManualPath, sendManualFile } from './manual-requests.js';
 import { chunksToEnd, discardUnreadBody, isDisconnected } from './request-stream.js';
 import { handleSignIn, isSignInPath } from '../../features/single-sign-on/sign-in-requests.js';
+import { afterReceiving } from '../../platform/http2/after-receiving.js';
 import { cutOffSlowReader } from './slow-reader.js';
 import { UpgradeRequest } from './upgrade-request.js';
 import type { WebFiles } from './web-files.js';
@@ -418,7 +419,8 @@ export class WebServer {
 
 /** Ends the answer of a caller that does not read. The caller gets only what was already sent. */
 function endResponse(response: ServerResponse): void {
-  if ('stream' in response) (response.stream as ServerHttp2Stream).close(constants.NGHTTP2_ENHANCE_YOUR_CALM);
+  if ('stream' in response)
+    afterReceiving(() => (response.stream as ServerHttp2Stream).close(constants.NGHTTP2_ENHANCE_YOUR_CALM));
   else response.destroy();
 }
 

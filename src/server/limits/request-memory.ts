@@ -1,4 +1,4 @@
-import { afterReceiving } from '../../platform/after-receiving.js';
+import { afterReceiving } from '../../platform/http2/after-receiving.js';
 
 /** Approximate overhead of a call and of each chunk of its request, in bytes. */
 const callBytes = 8_192;

@@ -1,8 +1,9 @@
 import { connect } from 'node:net';
 import { basename } from 'node:path';
 import { createClient } from '@connectrpc/connect';
-import { Http2SessionManager, createGrpcTransport } from '@connectrpc/connect-node';
+import { createGrpcTransport } from '@connectrpc/connect-node';
 import { BackupService } from '../../api/holdfast/internal/v1/backup_pb.js';
+import { DeferringSessionManager } from '../../platform/http2/deferring-session-manager.js';
 import { snapshotsFolder, targetName } from '../config/backup-config.js';
 import { ConfigError } from '../config/config.js';
 import { readLocalConfig } from '../config/local-config.js';
@@ -27,7 +28,7 @@ export async function backUpNow(
     throw new StartError('the server is not running. Start it, or use "holdfast backup FILE".', { cause });
   });
   const baseUrl = 'http://localhost';
-  const sessionManager = new Http2SessionManager(
+  const sessionManager = new DeferringSessionManager(
     baseUrl,
     {},
     { createConnection: () => connect(socket.path) },

@@ -1,11 +1,12 @@
 import { connect } from 'node:net';
 import { Code, ConnectError, createClient } from '@connectrpc/connect';
 import type { Transport } from '@connectrpc/connect';
-import { Http2SessionManager, createGrpcTransport } from '@connectrpc/connect-node';
+import { createGrpcTransport } from '@connectrpc/connect-node';
 import { CertificateService } from '../../../api/holdfast/internal/v1/certificate_pb.js';
 import type { ListCertificatesResponse } from '../../../api/holdfast/internal/v1/certificate_pb.js';
 import { ClusterService } from '../../../api/holdfast/v1/cluster_pb.js';
 import type { GetStatusResponse } from '../../../api/holdfast/v1/cluster_pb.js';
+import { DeferringSessionManager } from '../../../platform/http2/deferring-session-manager.js';
 import { operatorSocketIn } from '../../operator/operator-client.js';
 import { Unavailable, attempt } from './attempt.js';
 
@@ -43,7 +44,7 @@ export async function ask<T>(
   );
   if (socket instanceof Unavailable) return socket;
   const baseUrl = 'http://localhost';
-  const sessionManager = new Http2SessionManager(
+  const sessionManager = new DeferringSessionManager(
     baseUrl,
     {},
     { createConnection: () => connect(socket.path) },

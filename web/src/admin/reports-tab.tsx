@@ -1,6 +1,7 @@
 import type { AdminClient } from '../../../src/client/rpc/admin-client.js';
 import { memberText } from '../../../src/client/display-text/people-text.js';
 import type { ServiceReport } from '../../../src/client/types.js';
+import { isEncrypted } from '../../../src/model/content/encryption.js';
 import { MessageText } from '../conversation/formatting/message-text.js';
 import { UrgentMark } from '../model/messages/urgent-badge.js';
 import { FullName } from '../people/full-name.js';
@@ -77,7 +78,7 @@ function Reported({ report, busy, onDecide }: ReportedProps) {
       </header>
       <div className={styles.said}>
         {report.urgent && <UrgentMark />}
-        <MessageText text={text} />
+        <MessageText text={text} isPlain={!isEncrypted(conversationId)} />
       </div>
       <ul className={styles.reasons}>
         {report.reports.map(({ reporter, reason, createTime: time }, at) => (

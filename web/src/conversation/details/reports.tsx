@@ -2,6 +2,7 @@ import { useCallback, useState } from 'react';
 import { BlockClient } from '../../../../src/client/rpc/block-client.js';
 import { memberText } from '../../../../src/client/display-text/people-text.js';
 import type { Conversation, Message, ReportedMessage } from '../../../../src/client/types.js';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { UrgentBadge } from '../../model/messages/urgent-badge.js';
 import { DeleteMessagesDialog } from '../message-actions/delete-messages-dialog.js';
 import { MessageText } from '../formatting/message-text.js';
@@ -90,7 +91,7 @@ function Reported({ reported: { message, reports }, busy, onDecide }: ReportedPr
       </div>
       <div className={reportStyles.said}>
         <UrgentBadge message={message} />
-        <MessageText text={text} />
+        <MessageText text={text} isPlain={!isEncrypted(conversationId)} />
       </div>
       <ul className={reportStyles.reasons}>
         {reports.map(({ reporter, reason }) => (

@@ -1,5 +1,6 @@
 import { useCallback } from 'react';
 import type { Message } from '../../../../src/client/types.js';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { useSession } from '../../session/session-context.js';
 import { Dialog } from '../../ui/layout/dialog.js';
 import { Notice } from '../../ui/feedback/notice.js';
@@ -34,7 +35,7 @@ export function EditHistoryDialog({ message, onClose }: EditHistoryDialogProps) 
               {at === 0 && ` · ${t('messages.asNow')}`}
               {at > 0 && at + 1 === versions.length && ` · ${t('messages.asSent')}`}
             </p>
-            <MessageText text={text} />
+            <MessageText text={text} isPlain={!isEncrypted(conversationId)} />
           </li>
         ))}
       </ol>

@@ -12,6 +12,7 @@ import { Button } from '../../ui/controls/button.js';
 import { classes } from '../../ui/styles/classes.js';
 import { AlertIcon, ClockIcon } from '../../ui/icons/icons.js';
 import { LazyBoundary } from '../../ui/lazy/lazy-boundary.js';
+import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { AskedMenu } from '../../ui/menus/menu-button.js';
 import { clockTime } from '../../ui/time/times.js';
 import type { Quoted } from './message-quote.js';
@@ -104,6 +105,7 @@ export const PendingRow = memo(function PendingRow(props: PendingRowProps) {
               text={
                 entry.content?.type === 'call' ? callText({ call: entry.content, own: true }) : entry.text
               }
+              isPlain={!isEncrypted(entry.target.conversationId)}
               room={room}
             >
               {state}

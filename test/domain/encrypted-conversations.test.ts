@@ -13,7 +13,7 @@ import { createEncrypted, joinEncrypted, sendEncrypted } from '../testkit/domain
 import { FakeProviders } from '../testkit/domain/fake-providers.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
 import { directIndex } from '../testkit/domain/search-index.js';
-import { Subscriber, silentLogger, startChat } from '../testkit/domain/test-chat.js';
+import { Subscriber, password, silentLogger, startChat } from '../testkit/domain/test-chat.js';
 import { any, hour } from '../testkit/domain/urgent-group.js';
 import { PushService } from '../testkit/external/push-service.js';
 import { storedData } from '../testkit/store/stored-data.js';
@@ -175,6 +175,17 @@ it('neither the ciphertext nor the placeholder is indexed, found, or taken for a
   const query = { terms: ['scrambled'], has: [], conversations, limit: 10, revision: 0 };
   expect(await chat.search.ask(query)).toMatchObject({ places: [], behind: [] });
 });
+
+it.each([false, true])(
+  "a deleted account's name leaves a direct conversation's title (left before: %s)",
+  async (hasLeft) => {
+    const { chat, ann, cat } = await startBreach();
+    const id = await createEncrypted(chat, ann, ['cat'], { direct: true });
+    if (hasLeft) await chat.groups.leave(cat, id);
+    await chat.accounts.delete(cat, { password });
+    expect((await chat.conversations.find(ann, id))?.title).toBe('ann');
+  },
+);
 
 describe('notifications', () => {
   it('have no text, and only mentions and people come through quiet hours', async () => {

@@ -161,9 +161,10 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
     this.setGroup(record);
   }
 
-  setGroup(record: GroupRecord): void {
+  /** `erase`: also erases the old record from the disk. */
+  setGroup(record: GroupRecord, erase = false): void {
     this.record = record;
-    this.putRow(tables.group.key(this.groupId), tables.group.encode(record));
+    this.putRow(tables.group.key(this.groupId), tables.group.encode(record), erase);
     this.changeHead({});
   }
 
@@ -184,6 +185,10 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
       tables.person.encode({ accountId, username: '' }),
       true,
     );
+    if (isEncryptedDirect(this.groupId)) {
+      const names = this.group.title.split(', ').filter((name) => foldUsername(name) !== folded);
+      this.setGroup({ ...this.group, title: names.join(', ') }, true);
+    }
     // The reactions stay on the messages. Only the index by account is deleted.
     const reactions = tables.reacted.range(this.groupId, accountId);
     this.rows.set(nameOf(reactions.start), { type: 'deleteRange', ...reactions });

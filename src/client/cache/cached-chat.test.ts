@@ -182,3 +182,18 @@ it('repeats with the next connection what could not be loaded again', async () =
   await clock.until('they are kept again', () => having('text').length === ids.length);
   await model.close();
 });
+
+it('loads the placeholders of an encrypted conversation again, because the device may have keys by now', async () => {
+  const script = new Script();
+  script.id = 'ge2ee-c-AAAAAAAAAAAAAAA';
+  script.event(1);
+  const device = new Device();
+  const before = await startModel(script, device.options);
+  await before.clock.until('it is kept', () => device.texts.size === 2);
+  await before.model.close();
+
+  script.asked.length = 0;
+  const { clock } = await startModel(script, device.options);
+  await clock.until('it is read again', () => script.asked.includes('read'));
+  expect(script.resumed).toBe('t');
+});

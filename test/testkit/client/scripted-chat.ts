@@ -14,6 +14,7 @@ type Event = SubscribeResponse['event'];
 
 /** A server with one conversation, c, between the user and ben. The test controls its answers. */
 export class Script {
+  id = 'c';
   /** Numbers of the messages that the reader can see. */
   seqs: number[] = [];
   headSeq = 0;
@@ -44,7 +45,7 @@ export class Script {
   message(seq: number, text = `text ${seq}`) {
     const senderId = seq % 2 === 0 ? 'me' : 'ben';
     return {
-      conversationId: 'c',
+      conversationId: this.id,
       seq: BigInt(seq),
       senderId,
       sender: senderId,
@@ -63,7 +64,7 @@ export class Script {
 
   deletion(seq: number): Event {
     this.seqs = this.seqs.filter((one) => one !== seq);
-    const value = { conversationId: 'c', seqs: [BigInt(seq)] };
+    const value = { conversationId: this.id, seqs: [BigInt(seq)] };
     return create(SubscribeResponseSchema, { event: { case: 'messageDeleted', value } }).event;
   }
 
@@ -82,7 +83,9 @@ export class Script {
             if (last === undefined) return {};
             const { headSeq, readSeq } = this;
             const counts = { headSeq: BigInt(headSeq), readSeq: BigInt(readSeq), unreadCount: 0n };
-            return { conversations: [{ id: 'c', title: 'ben', ...counts, lastMessage: this.message(last) }] };
+            return {
+              conversations: [{ id: this.id, title: 'ben', ...counts, lastMessage: this.message(last) }],
+            };
           }),
         markRead: ({ seq }) =>
           answer('mark', () => {
@@ -149,7 +152,7 @@ export async function startModel(script: Script, options: ChatModelOptions = {})
   const model = new ChatModel(session, options);
   model.start();
   await quiet();
-  const timeline = model.open({ conversationId: 'c' });
+  const timeline = model.open({ conversationId: script.id });
   await quiet();
   const shown = () => timeline.getSnapshot().messages.map(({ seq }) => seq);
   return { clock, session, model, timeline, shown };

@@ -731,6 +731,7 @@ export type MessageArguments = {
   'encrypted.decisions.withoutKeys': { name: string };
   'encrypted.decisions.retired': { name: string };
   'encrypted.heldBack': { count: number };
+  'keys.keptUntil': { day: string; until: string };
   'keys.request': { device: string };
   'keys.stolenTitle': { device: string };
   'keys.verifyTitle': { name: string };
@@ -757,6 +758,8 @@ export type MessageArguments = {
   'mail.codeSubject': { code: string };
   'mail.code': { name: string; code: string };
   'mail.device': { name: string };
+  'mail.keysReset': { name: string };
+  'mail.keysKept': { time: string };
   'reset.link': { name: string; link: string };
   'reset.done': { name: string };
   'mail.subject': { isCapped: boolean; count: number };

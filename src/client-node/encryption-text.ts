@@ -1,5 +1,5 @@
 // What the command line and the terminal client say about encryption.
-import type { EncryptedMember } from '../client/encryption/encryption.js';
+import type { EncryptedMember, EncryptionStatus } from '../client/encryption/encryption.js';
 import type { DeviceState } from '../client/encryption/own-identity.js';
 
 export const deviceStateTexts: Readonly<Record<DeviceState, string>> = {
@@ -40,6 +40,15 @@ export const encryptionAdvice = {
     "Confirm only after checking with them outside Holdfast. They'll be able to read new messages, and the history if the channel shares it.",
 };
 
+/** Empty unless an earlier recovery key would help this device. `format` writes a time. */
+export function keylessResetText(
+  { state, keylessReset }: EncryptionStatus,
+  format: (time: number) => string,
+): string {
+  if (!keylessReset || state === 'ready') return '';
+  return `Your encryption was reset on ${format(keylessReset.time)} from a device without your keys. Until ${format(keylessReset.expireTime)}, you can enter your previous recovery key to get your earlier messages back.`;
+}
+
 /** `feature`: in the plural. */
 export function unavailableText(feature: string): string {
   return `${feature} aren't available in end-to-end encrypted conversations.`;
@@ -48,7 +57,7 @@ export function unavailableText(feature: string): string {
 /** `isLocked`: this device has no keys. */
 export function resetEffect(isLocked: boolean): string {
   const history = isLocked
-    ? "This device has no keys, so you'll lose access to your earlier encrypted messages"
+    ? "This device has no keys, so you'll lose access to your earlier encrypted messages, unless you find your recovery key within 30 days"
     : 'Your earlier messages stay readable';
   return `This replaces your encryption keys and recovery key. Your other devices will need approval again, and other people will be asked to accept your new keys. ${history}`;
 }

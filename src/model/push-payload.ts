@@ -32,6 +32,8 @@ export type PushPayload = {
   readonly files?: { readonly count: number; readonly kind: 'picture' | 'video' | 'file' };
   /** Somebody has logged in to the account on this new device. Then `id` is 'device' and `seq` the time. */
   readonly device?: { readonly name: string; readonly address: string };
+  /** With `device`: the user's encryption keys were reset there. Then `id` is 'keys'. */
+  readonly keysReset?: true;
   /** A reminder about this message is due. Then `id` is its tag and `seq` its time. */
   readonly reminder?: {
     readonly conversationId: string;

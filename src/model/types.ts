@@ -616,6 +616,8 @@ export type SearchResults = {
   readonly isCut: boolean;
   /** Messages from before this time may be missing, because the server is still reading them; 0: none. */
   readonly missingBefore: Time;
+  /** Some messages of an encrypted conversation couldn't be decrypted, so they weren't searched. */
+  readonly hasUndecrypted?: true;
 };
 
 /** A message that waits for the user's acknowledgement. */

@@ -126,6 +126,10 @@ it('a team works in encrypted conversations, and the browser sends none of their
   await page.getByRole('searchbox', named('search.find')).fill('zebra edited');
   await page.getByText(t('search.place', { place: 1, count: 1, isMore: false })).waitFor();
   await press(page, named('search.stop'));
+  // The sidebar's words stay on the device too, although no `in:` has been typed yet.
+  await page.locator('#find').fill('zebra answer');
+  await page.getByText(t('encrypted.searchHeld')).waitFor();
+  await page.locator('#find').fill('');
 
   // Ben's new keys hold a message back, where older pages don't look for it.
   const newBen = await ben.signInElsewhere();

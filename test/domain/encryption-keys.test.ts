@@ -1,5 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
+import { eventually } from '../../harness/deadline.js';
 import type { Caller } from '../../src/chat/context/types.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { tables } from '../../src/chat/tables/tables.js';
@@ -217,6 +218,61 @@ describe('identities and devices', () => {
   });
 });
 
+describe('a reset without the keys', () => {
+  const day = 24 * 3_600_000;
+
+  it('can destroy nothing for 30 days', async () => {
+    const { chat, clock, store, ben, bens, toBen, inbox, putDevice } = await start();
+    for (const name of [bens.spare, 'history']) await toBen(name);
+    const { encryptionKeys: keys } = chat;
+    await keys.put(ben, { ...identityOf('two', bens.identityId), previousKeyProof: 'guessed' });
+    const dehydrated = { device: deviceOf(bens.spare), data: '{}' };
+    for (const reuse of [
+      async () => keys.put(ben, identityOf(bens.identityId, 'two')),
+      async () => keys.put(ben, { ...identityOf('three', 'two'), dehydrated }),
+      async () => keys.putDehydrated(ben, { keyProof, dehydrated, previousDeviceId: 'spare-two' }),
+    ])
+      expect(await reasonOf(reuse())).toBe('ENCRYPTION_INVALID');
+    await toBen('history', ['later']);
+    const deleteHistory = async (caller: Caller) => {
+      const itemIds = (await inbox(caller, 'history')).map(({ id }) => id);
+      await chat.inboxes.delete(caller, { inbox: 'history', itemIds, keyProof });
+      return (await inbox(caller, 'history')).map(({ content }) => content);
+    };
+    clock.now += 29 * day;
+    const later = await login(chat, 'ben');
+    expect(await deleteHistory(later)).toEqual(['key']);
+    expect(await inbox(later, bens.spare)).toHaveLength(1);
+    expect((await keys.own(later)).replaced).toMatchObject([
+      { identityId: bens.identityId, deviceId: bens.spare },
+    ]);
+
+    clock.now += day;
+    expect((await keys.own(later)).replaced).toEqual([]);
+    await putDevice(later, 'laptop');
+    expect(await inbox(later, bens.spare)).toEqual([]);
+    expect(await deleteHistory(later)).toEqual([]);
+    for (const table of [encryptionTables.replaced, encryptionTables.accountShare])
+      expect(await store.count(table.startingWith(ben.accountId))).toBe(0);
+  });
+
+  it("can't push out the owner's identity, or keep the owner from resetting", async () => {
+    const { chat, ben, bens } = await start();
+    let current = bens.identityId;
+    const reset = async (name: string, previousKeyProof = '') => {
+      await chat.encryptionKeys.put(ben, { ...identityOf(name, current), keyProof: name, previousKeyProof });
+      current = name;
+      return (await chat.encryptionKeys.own(ben)).replaced.map(({ identityId }) => identityId);
+    };
+    for (let i = 0; i < 10; i += 1) await reset(`intruder-${i}`);
+    expect(await reasonOf(reset('more'))).toBe('ENCRYPTION_RESETS_TOO_MANY');
+    expect(await reset('more', 'intruder-0')).toContain(bens.identityId);
+    const kept = await reset('owner', keyProof);
+    expect(kept).toHaveLength(10);
+    expect(await reset('with-the-keys', 'owner')).toEqual(kept);
+  });
+});
+
 describe('inboxes', () => {
   it('take items only from people who share the conversation', async () => {
     const { chat, ann, ben, id, bens, toBen, inbox, join } = await start();
@@ -237,11 +293,22 @@ describe('inboxes', () => {
       expect(await reasonOf(toBen(bens.device, contents))).toBe('ENCRYPTION_INVALID');
     for (let i = 0; i < 5; i += 1) await toBen(bens.device, large(15));
     expect(await store.count(deviceItem.startingWith(ben.accountId))).toBe(60);
-    const head = encryptionTables.accountInbox.at(ben.accountId, bens.spare);
-    const full = head.with({ last: 1_000, count: 1_000, bytes: 32_000_000 });
-    await store.commit({ checks: [], writes: [{ type: 'put', ...full }] });
-    expect(await reasonOf(toBen(bens.spare))).toBe('ENCRYPTION_INBOX_FULL');
+    for (let i = 0; i < 16; i += 1) await toBen(bens.spare, large(15));
+    expect(await reasonOf(toBen(bens.spare, large(15)))).toBe('ENCRYPTION_INBOX_FULL');
     expect((await chat.encryptionKeys.own(ben)).dehydratedIsDue).toBe(true);
+    // The other members have shares of their own.
+    expect(await toBen(bens.spare, large(15), ben)).toBe(false);
+  });
+
+  it("give a sender's share of the history back when its items are deleted", async () => {
+    const { chat, store, ann, ben, toBen, inbox } = await start();
+    const share = encryptionTables.accountShare.at(ben.accountId, 'history', ann.accountId);
+    await store.commit({ checks: [], writes: [{ type: 'put', ...share.with({ bytes: 31_999_700 }) }] });
+    await toBen('history');
+    expect(await reasonOf(toBen('history'))).toBe('ENCRYPTION_INBOX_FULL');
+    const itemIds = (await inbox(ben, 'history')).map(({ id }) => id);
+    await chat.inboxes.delete(ben, { inbox: 'history', itemIds, keyProof });
+    expect(await toBen('history')).toBe(false);
   });
 
   it('lose no key while the dehydrated device is replaced, whichever comes first', async () => {
@@ -275,7 +342,7 @@ describe('inboxes', () => {
   });
 });
 
-it("the key backup keeps a key's best copy, and always finds that of the current identity", async () => {
+it("the key backup keeps a key's best copy, and no number of later identities hides one", async () => {
   const { chat, ben, id, bens } = await start();
   const keyOf = (firstIndex: number) => ({
     conversationId: id,
@@ -290,12 +357,38 @@ it("the key backup keeps a key's best copy, and always finds that of the current
   for (const index of [5, 2, 7]) await chat.keyBackup.put(ben, keyProof, [keyOf(index)]);
   expect(await list()).toMatchObject([{ firstIndex: 2, identityId: bens.identityId }]);
   let previous = bens.identityId;
-  for (const next of ['z1', 'z2', 'z3', 'z4', 'z5']) {
+  for (const next of ['-1', '-2', '-3', '-4', '-5', '-6']) {
     await chat.encryptionKeys.put(ben, identityOf(next, previous));
     await chat.keyBackup.put(ben, keyProof, [keyOf(0)]);
     previous = next;
   }
-  expect((await list()).map(({ identityId }) => identityId)).toContain('z5');
+  expect((await list()).map(({ identityId }) => identityId)).toEqual(
+    expect.arrayContaining([bens.identityId, '-6']),
+  );
+});
+
+it('the key backup has a limit for each identity, and deleting a conversation makes room', async () => {
+  const { chat, store, ben, id, bens } = await start();
+  const other = await createEncrypted(chat, ben, []);
+  const put = async (conversationId: string, keyId: string) =>
+    reasonOf(
+      chat.keyBackup.put(ben, keyProof, [
+        { conversationId, keyId, firstIndex: 0, data: '{}', identityId: '' },
+      ]),
+    );
+  const fill = async (conversationId: string, identityId: string) => {
+    const usage = encryptionTables.backupUsage.at(ben.accountId, conversationId, identityId);
+    await store.commit({ checks: [], writes: [{ type: 'put', ...usage.with({ bytes: 199_999_700 }) }] });
+  };
+  await fill(id, 'earlier');
+  await fill(other, bens.identityId);
+  expect([await put(id, 'a'), await put(id, 'a'), await put(id, 'b')]).toEqual([
+    'none',
+    'none',
+    'ENCRYPTION_BACKUP_FULL',
+  ]);
+  await chat.groups.delete(ben, other);
+  await eventually('there is room', async () => (await put(id, 'b')) === 'none');
 });
 
 describe('rosters', () => {

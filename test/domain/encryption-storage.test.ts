@@ -12,7 +12,13 @@ import { restoreText } from '../testkit/data/backup.js';
 import { MemoryTarget, newSource, snapshotText } from '../testkit/data/repository.js';
 import { bodyOf, exportText, importText, openStore, sealed } from '../testkit/data/transfer.js';
 import { operator } from '../testkit/domain/admin.js';
-import { createEncrypted, joinEncrypted, keyProof, sendEncrypted } from '../testkit/domain/encryption.js';
+import {
+  createEncrypted,
+  joinEncrypted,
+  keyProof,
+  sendEncrypted,
+  setUpEncryption,
+} from '../testkit/domain/encryption.js';
 import { MemoryContents, historyOf, inStore, packedText, packing } from '../testkit/domain/packs.js';
 import { login, password, startChat } from '../testkit/domain/test-chat.js';
 import { storedData } from '../testkit/store/stored-data.js';
@@ -39,6 +45,7 @@ async function start(options: Parameters<typeof startChat>[0] = {}) {
   const { chat } = world;
   const [ann, ben] = [await joinEncrypted(world, 'ann'), await joinEncrypted(world, 'ben')];
   const id = await createEncrypted(chat, ann, ['ben'], { handle: 'breach' });
+  await setUpEncryption(chat, ben);
   const { devices, dehydrated } = await chat.encryptionKeys.own(ben);
   const items = [devices[0].device.deviceId, dehydrated?.deviceId ?? '', 'history'].flatMap((inbox) =>
     Array.from({ length: 6 }, (_, i) => ({ accountId: ben.accountId, inbox, content: `key ${i}` })),
@@ -80,7 +87,7 @@ describe('an export', () => {
 
     const copy = await openStore();
     await importText(copy, text);
-    expect(await rowsIn(copy)).toEqual({ ...rows, ...withoutDevices });
+    expect(await rowsIn(copy)).toEqual({ ...rows, ...withoutDevices, accountShare: [], backupUsage: [] });
     expect(bodyOf(await exportText(copy))).toEqual(bodyOf(text));
     const moved = (await startChat({ store: copy })).chat;
     expect(await moved.setup.allowsEncryption()).toBe(true);

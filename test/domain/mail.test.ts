@@ -5,6 +5,7 @@ import type { Caller } from '../../src/chat/context/types.js';
 import type { Chat, ChatOptions } from '../../src/features/create-chat.js';
 import type { Email, MailOptions } from '../../src/features/notifications/email/mail-service.js';
 import { mailTables } from '../../src/features/notifications/email/mail-tables.js';
+import { setUpEncryption } from '../testkit/domain/encryption.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
 import { password, say, startChat } from '../testkit/domain/test-chat.js';
 import { ThreadCalls } from '../testkit/domain/thread-calls.js';
@@ -370,6 +371,15 @@ it('tells of a login on a new device, and not of the next one there', async () =
   await chat.sessions.login(request);
   await chat.sessions.login({ ...request, device: { ...device, id: 'b' } });
   expect(await server.received(2)).toHaveLength(2);
+});
+
+it('tells of a reset of the encryption keys, and until when the earlier ones work', async () => {
+  const { chat, clock, server, ann } = await world();
+  await setUpEncryption(chat, ann);
+  await setUpEncryption(chat, ann);
+  const [letter] = await server.received(1);
+  const lastDay = new Date(clock.now + 30 * 24 * hour).toISOString().slice(0, 10);
+  expect(letter?.text).toContain(`earlier messages back until ${lastDay}`);
 });
 
 it('names the title of a message', async () => {

@@ -10,6 +10,7 @@ import type { Chat } from '../../src/features/create-chat.js';
 import { pushTables } from '../../src/features/notifications/push/push-tables.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
+import { setUpEncryption } from '../testkit/domain/encryption.js';
 import { login, password, say, silentLogger, startChat } from '../testkit/domain/test-chat.js';
 import { ThreadCalls } from '../testkit/domain/thread-calls.js';
 import { PushService } from '../testkit/external/push-service.js';
@@ -407,6 +408,15 @@ it('tells of a login on a new device', async () => {
   await chat.sessions.login(request);
   await told(phone, 1);
   expect(phone.pushed[0]?.payload).toMatchObject({ device: { name: 'Firefox', address: '10.0.0.7' } });
+});
+
+it('tells of a reset of the encryption keys', async () => {
+  const { chat, phone, told } = await world();
+  const intruder = await login(chat, 'ann');
+  await setUpEncryption(chat, intruder);
+  await setUpEncryption(chat, intruder);
+  await told(phone, 1);
+  expect(phone.pushed.map(({ payload }) => payload)).toMatchObject([{ id: 'keys', keysReset: true }]);
 });
 
 it('a notification begins with the title of its message', async () => {

@@ -13,7 +13,7 @@ it('a device searches an encrypted conversation as a server would, and says what
   await ben.say(id, 'Which keys? See https://example.com', { threadSeq: first.seq });
   const gone = await ann.say(id, 'a deleted key');
   await ann.client.deleteMessages({ conversationId: id, seqs: [gone.seq], forEveryone: true });
-  const last = await ann.say(id, 'Monkeys did it');
+  await ann.say(id, 'Monkeys did it');
   const search = async (query: string, request: Partial<SearchRequest> = {}, { client } = ben) =>
     SearchClient.of(client).messages({ conversationId: id, query, ...request });
   const texts = async (...given: Parameters<typeof search>) =>
@@ -41,5 +41,5 @@ it('a device searches an encrypted conversation as a server would, and says what
   const laptop = await ben.signInElsewhere();
   await expect(search('key', {}, laptop)).rejects.toMatchObject({ reason: 'ENCRYPTION_DEVICE_UNAPPROVED' });
   await laptop.encryption.reset();
-  expect(await search('key', {}, laptop)).toMatchObject({ hits: [], missingBefore: last.createTime + 1 });
+  expect(await search('key', {}, laptop)).toMatchObject({ hits: [], missingBefore: 0, hasUndecrypted: true });
 });

@@ -1,5 +1,6 @@
 // The mock stands between Ann's device and a real server. It records her requests, and changes the responses.
 import { create } from '@bufbuild/protobuf';
+import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { Code } from '@connectrpc/connect';
 import type { Transport } from '@connectrpc/connect';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -10,6 +11,7 @@ import { EncryptionService, RosterEntrySchema } from '../../src/api/holdfast/v1/
 import type {
   GetKeysResponse,
   GetRosterResponse,
+  ListInboxResponse,
   PersonKeys,
   SendToInboxesRequest,
 } from '../../src/api/holdfast/v1/encryption_pb.js';
@@ -64,7 +66,7 @@ async function mocked(history?: 'all') {
       method === 'SendToInboxes' ? (input as SendToInboxesRequest).items : [],
     );
   const sent = () => JSON.stringify(requests, (_, value: unknown) => (typeof value === 'bigint' ? 0 : value));
-  return { ann, ben, eve, id, rewrites, inboxItems, sent };
+  return { ann, ben, eve, id, rewrites, requests, inboxItems, sent };
 }
 
 async function keysOf({ client, saved }: EncryptingDevice): Promise<PersonKeys> {
@@ -219,7 +221,7 @@ describe('a server with a stolen key', () => {
     expect(await states()).toEqual(['confirmed', 'confirmed']);
     await ben.encryption.reportStolen(await thief.sessionId());
     await ann.encryption.confirm(id, await ann.encryption.person(ben.saved.username));
-    expect(await states()).toEqual(['unconfirmed', 'confirmed']);
+    expect(await states()).toEqual(['historical', 'confirmed']);
   });
 });
 
@@ -240,6 +242,44 @@ it('backs up the whole history, also after a backup request has failed', async (
   rewrites.clear();
   expect(await ann.read(id)).toEqual(['old', 'new']);
   expect(await (await ann.recoverElsewhere()).read(id)).toEqual(['old', 'new']);
+});
+
+it("a recent message whose key didn't come directly doesn't pass for history", async () => {
+  const { ann, ben, id, rewrites } = await mocked();
+  await ben.say(id, 'early');
+  await ben.say(id, 'an hour later');
+  rewrites.set('ListMessages', ({ messages }: ListMessagesResponse) =>
+    Object.assign(messages.at(-1) ?? {}, { createTime: timestampFromMs(Date.now() + 3_600_000) }),
+  );
+  // The first inbox that is read is the device's own.
+  rewrites.set('ListInbox', (response: ListInboxResponse) => {
+    response.items = [];
+    rewrites.delete('ListInbox');
+  });
+  const states = async (device: EncryptingDevice) =>
+    (await device.messages(id)).slice(1).map(({ encryption }) => encryption);
+  expect(await states(ann)).toEqual(['historical', 'unconfirmed']);
+  // It was only delayed.
+  expect(await states(await ann.again())).toEqual(['confirmed', 'confirmed']);
+});
+
+it('makes the same requests whether or not a text has a word after @', async () => {
+  const { ann, id, requests } = await mocked();
+  const methodsFor = async (text: string) => {
+    await ann.say(id, text);
+    return requests.splice(0).map(({ method }) => method);
+  };
+  expect(await methodsFor('ask @codename')).toEqual(await methodsFor('ask nobody'));
+});
+
+it('reports a full key backup, and still reads', async () => {
+  const { ann, ben, id, rewrites } = await mocked();
+  await ben.say(id, 'new');
+  rewrites.set('PutBackupKeys', () => {
+    throw new ClientError(Code.FailedPrecondition, 'ENCRYPTION_BACKUP_FULL', 'full');
+  });
+  expect(await ann.read(id)).toEqual(['secret one', 'new']);
+  expect(ann.errors.splice(0)).toEqual([refusal('ENCRYPTION_BACKUP_FULL')]);
 });
 
 it('says that nobody has the recovery key if the response to its change was lost', async () => {

@@ -155,7 +155,7 @@ describe('devices', () => {
     await laptop.encryption.recover(` ${ben.recoveryKey.toLowerCase().replaceAll(' ', '-')}\n`);
     await ann.say(id, 'new');
     expect(await laptop.read(id)).toEqual(['backed up', 'sent while Ben had no device', 'new']);
-    expect(statesOf(await laptop.messages(id))).toEqual(['unconfirmed', 'confirmed', 'confirmed']);
+    expect(statesOf(await laptop.messages(id))).toEqual(['historical', 'confirmed', 'confirmed']);
   });
 
   it.each([true, false])('are approved only if the emoji match: %s', async (matches) => {
@@ -232,6 +232,30 @@ describe('devices', () => {
 
     ben.recoveryKey = await ben.encryption.reportStolen(await intruder.sessionId());
     expect(await (await ben.recoverElsewhere()).read(id)).toEqual(['before', '[missingKey]']);
+  });
+
+  it('get everything back with the earlier recovery key, even what no device had fetched', async () => {
+    const { servers, ann, ben, id } = await team('all');
+    await ann.say(id, 'shared as history');
+    await ann.say(id, 'also history');
+    await (await ann.recoverElsewhere()).say(id, 'from another device');
+    const cleo = await EncryptingDevice.setUp(servers, 'cleo');
+    await ben.client.groups.addMembers({ conversationId: id, usernames: ['cleo'] });
+    await ann.say(id, 'waiting');
+    const all = ['shared as history', 'also history', 'from another device', 'waiting'];
+    const intruder = await cleo.signInElsewhere();
+    await intruder.client.revokeOtherSessions();
+    await intruder.encryption.reset();
+    expect(await intruder.read(id)).toEqual(all.map(() => '[missingKey]'));
+
+    const laptop = await cleo.signInElsewhere();
+    expect(await laptop.encryption.status()).toMatchObject({ state: 'locked', keylessReset: {} });
+    await expect(laptop.encryption.recover(cleo.recoveryKey)).rejects.toEqual(
+      refusal('RECOVERY_KEY_REPLACED'),
+    );
+    expect((await laptop.read(id)).at(-1)).toBe('waiting');
+    laptop.recoveryKey = await laptop.encryption.reportStolen(await intruder.sessionId());
+    expect(await (await laptop.recoverElsewhere()).read(id)).toEqual(all);
   });
 
   it('back up their keys again after a reset', async () => {

@@ -26,6 +26,9 @@ it('sets up encryption, writes in an encrypted channel, decides about changed ke
   await screen.answer(['The key is rotated', '\u0013'], ["Scheduled messages aren't available", '\r']);
   const { id } = await ben.client.getConversation({ handle: 'breach' });
   await expect.poll(async () => ben.read(id), { timeout: 20_000 }).toEqual(['The key is rotated']);
+  await screen.answer(['encrypted, to', '\u0012'], ['Search this encrypted conversation only', 'rotated']);
+  await screen.answer(['The key is rotated', '\u001b']);
+  await screen.showsNot('Search this encrypted');
 
   ben.recoveryKey = await ben.encryption.reset();
   await (await ben.recoverElsewhere()).say(id, 'It was me');

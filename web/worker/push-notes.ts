@@ -95,7 +95,10 @@ export function textOf(payload: PushPayload): { title: string; body: string } {
   }
   const { group, thread, sender = '', device, added } = payload;
   if (device)
-    return { title: t('push.device'), body: [device.name, device.address].filter(Boolean).join(', ') };
+    return {
+      title: payload.keysReset ? t('push.keysReset') : t('push.device'),
+      body: [device.name, device.address].filter(Boolean).join(', '),
+    };
   if (added) return { title: group ?? '', body: t('push.added', { name: apart(sender) }) };
   const said = saidIn(payload);
   const title = thread ? t('push.thread', { group: apart(group ?? '') }) : (group ?? sender);
@@ -128,7 +131,7 @@ function hashOf(payload: PushPayload): string {
     with: username = '',
   } = payload;
   if (check ?? textReminder) return '#/';
-  if (device) return '#/settings/devices';
+  if (device) return payload.keysReset ? '#/settings/encryption' : '#/settings/devices';
   const message = reminder ?? notice?.message;
   const root = thread ?? directThread;
   if (message)

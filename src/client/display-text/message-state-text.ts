@@ -3,7 +3,9 @@ import type { Message } from '../types.js';
 
 const messageStates: Readonly<Record<EncryptionState, string>> = {
   confirmed: '',
-  unconfirmed: 'sender not confirmed: the key came from a backup, another member or an unknown device',
+  historical: "from history: this device can't check who sent messages from before it had the current keys",
+  unconfirmed:
+    "sender not confirmed: its key didn't come from one of their approved devices, so it may be forged",
   untrusted: 'sender not trusted: their keys have changed, or no member added them',
   outdated: 'outdated: this device has seen a later edit',
   locked: "can't decrypt: this device doesn't have your encryption keys",

@@ -1,5 +1,5 @@
 import { create } from '@bufbuild/protobuf';
-import { timestampFromMs, timestampMs } from '@bufbuild/protobuf/wkt';
+import { timestampMs } from '@bufbuild/protobuf/wkt';
 import { Code } from '@connectrpc/connect';
 import type * as api from '../../api/holdfast/v1/conversation_pb.js';
 import {
@@ -16,7 +16,7 @@ import { ClientError } from '../client-error.js';
 import { decodeMessage } from '../codec/decode.js';
 import { encodeRequest } from '../codec/encode-request.js';
 import type { RequestOptions } from '../transport/failover.js';
-import type { Message, Time } from '../types.js';
+import type { Message } from '../types.js';
 import type { Device } from './device.js';
 import { encryptionError } from './errors.js';
 import type { MessageReader } from './message-reader.js';
@@ -36,8 +36,8 @@ type Scan = {
   readonly found: readonly Found[];
   /** Set if the time ran out: the last message that was compared. */
   readonly cutAt?: number;
-  /** 0: every message was readable. */
-  readonly missingBefore: Time;
+  /** Some messages were unreadable. */
+  readonly undecrypted: boolean;
 };
 
 const defaultPageSize = 20;
@@ -68,7 +68,7 @@ export async function searchOnDevice(
   const size = request.pageSize > 0 ? Math.min(request.pageSize, batchSize) : defaultPageSize;
   // A rank with `bestFirst`, and otherwise the number of a message.
   const position = Number(pageToken);
-  const { found, cutAt, missingBefore } = bestFirst
+  const { found, cutAt, undecrypted } = bestFirst
     ? await scan(dependencies, search, { count: rankedCount, beforeSeq: 0 }, options)
     : await scan(dependencies, search, { count: size + 1, beforeSeq: position }, options);
   const rest = bestFirst ? ranked(found, matcher).slice(position) : found;
@@ -79,7 +79,7 @@ export async function searchOnDevice(
     hits: hits.map(({ stored, message }) => ({ message: stored, excerpt: [...matcher.excerptOf(message)] })),
     nextPageToken: String(next ?? ''),
     cut: cutAt !== undefined,
-    ...(missingBefore > 0 && { missingBefore: timestampFromMs(missingBefore) }),
+    undecrypted,
   });
 }
 
@@ -95,7 +95,7 @@ async function scan(
   const target = { case: 'conversationId', value: conversationId } as const;
   const query = { target, pageSize: batchSize, beforeSeq: beforeSeq || undefined };
   const found: Found[] = [];
-  let missingBefore = 0;
+  let undecrypted = false;
   for (let pageToken = ''; ;) {
     const page = await device.call(MessageService.method.listMessages, { ...query, pageToken }, options);
     // A server could pass off a plain message as one of this conversation.
@@ -110,15 +110,15 @@ async function scan(
     for (const { stored, message: envelope } of candidates) {
       const { state, payload } = opened.get(stored) ?? {};
       if (state === 'locked') throw encryptionError('ENCRYPTION_DEVICE_UNAPPROVED');
-      if (!payload && state !== 'replayed') missingBefore = Math.max(missingBefore, envelope.createTime + 1);
+      if (!payload && state !== 'replayed') undecrypted = true;
       const message = payload && { ...envelope, ...shownContent(payload) };
       if (message && matcher.matches(message)) found.push({ stored, message });
-      if (found.length === count) return { found, missingBefore };
+      if (found.length === count) return { found, undecrypted };
     }
     const oldest = listed.at(-1)?.message;
     pageToken = page.nextPageToken;
-    if (pageToken === '' || (oldest && oldest.createTime < matcher.since)) return { found, missingBefore };
-    if (clock.now() >= deadline) return { found, missingBefore, cutAt: oldest?.seq ?? beforeSeq };
+    if (pageToken === '' || (oldest && oldest.createTime < matcher.since)) return { found, undecrypted };
+    if (clock.now() >= deadline) return { found, undecrypted, cutAt: oldest?.seq ?? beforeSeq };
   }
 }
 

@@ -29,6 +29,10 @@ export type DeviceRecord = {
   readonly versions: Readonly<Record<string, string>>;
   /** The last item of the dehydrated device that this device has read. */
   readonly dehydratedItemId?: string | undefined;
+  /** The replaced identities whose dehydrated devices this device has read. */
+  readonly replacedIds?: readonly string[] | undefined;
+  /** Since when senders have been giving this device their keys directly. */
+  readonly approveTime?: number | undefined;
   /** The workspace's generation, and the user's sessions with keys, when this device last looked. */
   readonly generation: number;
   readonly sessionIds: readonly string[];
@@ -203,6 +207,7 @@ export class Device {
       keys: undefined,
       fallbackKey: undefined,
       dehydratedItemId: undefined,
+      replacedIds: undefined,
     };
     await this.update({ ...lost, deviceId: this.failover.parts.random.id(), versions: {} });
     return this.openMachine();

@@ -22,6 +22,8 @@ export type EncryptionOverview = {
   readonly isAllowed: boolean;
   readonly isSetUp: boolean;
   readonly devices: readonly EncryptionDevice[];
+  /** The oldest reset from a device without the keys, while the previous recovery key still opens the earlier messages. */
+  readonly keylessReset?: { readonly time: Time; readonly expireTime: Time };
 };
 
 const rpc = EncryptionService.method;
@@ -45,7 +47,10 @@ export class EncryptionClient extends ServiceClient {
 }
 
 export function decodeOverview(reply: GetEncryptionResponse): EncryptionOverview {
+  const { replaceTime, expireTime } = reply.replaced[0] ?? {};
   return {
+    ...(replaceTime &&
+      expireTime && { keylessReset: { time: decodeTime(replaceTime), expireTime: decodeTime(expireTime) } }),
     isAllowed: reply.allowed,
     isSetUp: reply.identityId !== '',
     devices: reply.devices.map(({ sessionId, device, approved, requestTime }) => ({

@@ -129,8 +129,13 @@ export class Encryption implements EncryptionLayer {
     );
   }
 
+  /**
+   * Throws RECOVERY_KEY_REPLACED for a key from before `keylessReset`. The device can then read the earlier messages, and
+   * a `reset` keeps them.
+   */
   async recover(recoveryKey: string, options: RequestOptions = {}): Promise<void> {
-    await this.changeKeys(options, async () => this.identity.recover(recoveryKey));
+    const isCurrent = await this.changeKeys(options, async () => this.identity.recover(recoveryKey));
+    if (!isCurrent) throw encryptionError('RECOVERY_KEY_REPLACED');
   }
 
   /** Waits for another device's `approve`. Abort the signal to cancel. */

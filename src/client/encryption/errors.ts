@@ -21,6 +21,8 @@ const sentences = {
   ENCRYPTION_UNREADABLE: "This message or file can't be decrypted on this device.",
   ENCRYPTION_FILE_TOO_LARGE: 'Encrypted files can be up to 100 MB. Send a smaller file.',
   RECOVERY_KEY_WRONG: "That isn't your current recovery key. Check it for typos.",
+  RECOVERY_KEY_REPLACED:
+    'That recovery key is from before a reset. This device can read your earlier messages now. To keep them and get new keys, reset encryption on this device.',
   APPROVAL_CANCELED: 'The approval was canceled, or the emoji did not match. No keys were shared.',
   APPROVAL_TIMED_OUT: "The other device didn't respond in time. Start again on the new device.",
 };

@@ -21,6 +21,7 @@ import type { KnownPeople } from './known-people.js';
 import { idIn, parseForeign, parseObject, roomName, roomOf, userName } from './matrix-names.js';
 import { dehydrationKeyOf, newDehydratedDevice } from './own-identity.js';
 import type { OwnIdentity, OwnState } from './own-identity.js';
+import { dehydrationKeysIn } from './secrets.js';
 import type { Secrets } from './secrets.js';
 
 type BackupBody = {
@@ -60,9 +61,10 @@ export class KeySources {
       async () => this.readInbox(),
       fromBackup,
       async () => this.readDehydrated(await this.identity.refresh()),
+      async () => this.readReplaced(own),
       // Another device may have moved keys from there into the backup in the meantime, and likewise below.
       fromBackup,
-      ...(withHistory && own.state === 'ready' ? [async () => this.readHistory(), fromBackup] : []),
+      ...(withHistory && own.state === 'ready' ? [async () => this.readHistory(own), fromBackup] : []),
     ];
     for (const source of sources) {
       const keyIds = await missing();
@@ -75,8 +77,10 @@ export class KeySources {
   /** Gets every key of a conversation that the user has anywhere. */
   async findAll(conversationId: string): Promise<void> {
     await this.readInbox();
-    await this.readDehydrated(await this.identity.refresh());
-    await this.readHistory();
+    const own = await this.identity.refresh();
+    await this.readDehydrated(own);
+    await this.readReplaced(own);
+    await this.readHistory(own);
     await this.readBackup(conversationId, []);
   }
 
@@ -104,7 +108,12 @@ export class KeySources {
     const { device } = this;
     if (!(await device.record())?.owesBackup) return;
     try {
+      const server = await device.call(rpc.getEncryption, {});
       await this.readInbox();
+      await this.readReplaced({ server });
+      if (server.identityId !== (await this.secrets()).identityId) return;
+      // Like their dehydrated devices, the history for replaced identities is only kept for a time.
+      if (server.replaced.length > 0) await this.readHistory({ server });
       await this.backUp();
       await device.update({ owesBackup: undefined });
     } catch (error) {
@@ -220,14 +229,38 @@ export class KeySources {
     const [readInbox, afterItemId = ''] = (await device.existingRecord()).dehydratedItemId?.split(' ') ?? [];
     if (readInbox === inbox && (await device.call(rpc.listInbox, { inbox, afterItemId })).items.length === 0)
       return afterItemId;
-    const key = dehydrationKeyOf(await this.secrets());
+    const lastItemId = await this.rehydrate(inbox, dehydrated.data, (await this.secrets()).dehydrationKey);
+    await device.update({ dehydratedItemId: `${inbox} ${lastItemId}` });
+    return lastItemId;
+  }
+
+  /** Reads the dehydrated devices that were kept after a reset without the keys. Their inboxes no longer change. */
+  private async readReplaced({ server }: Pick<OwnState, 'server'>): Promise<void> {
+    const { device } = this;
+    for (const { identityId, deviceId, data } of server.replaced) {
+      const key = dehydrationKeysIn(await this.secrets())[identityId];
+      const { replacedIds = [] } = await device.existingRecord();
+      if (key === undefined || replacedIds.includes(identityId)) continue;
+      try {
+        await this.rehydrate(deviceId, data, key);
+        await device.update({ replacedIds: [...replacedIds, identityId] });
+      } catch (error) {
+        // A damaged one must not block the other sources.
+        if (error instanceof ClientError || device.requestOptions.signal?.aborted) throw error;
+        device.host.onError(error);
+      }
+    }
+  }
+
+  /** Imports the keys in a dehydrated device's inbox. Returns the ID of the last item, or ''. */
+  private async rehydrate(inbox: string, data: string, dehydrationKey: string): Promise<string> {
+    const { device } = this;
+    const key = dehydrationKeyOf({ dehydrationKey });
     // On this device's own machine, the library would overwrite better keys. An import keeps the better one.
     const scratch = await newMachine(device.accountId, 'rehydration');
     let lastItemId = '';
     try {
-      const rehydrated = await scratch
-        .dehydratedDevices()
-        .rehydrate(key, new DeviceId(inbox), dehydrated.data);
+      const rehydrated = await scratch.dehydratedDevices().rehydrate(key, new DeviceId(inbox), data);
       // Its state isn't saved, so it reads all items again.
       for await (const items of this.pages(inbox)) {
         await rehydrated.receiveEvents(JSON.stringify(items.flatMap(eventOf)));
@@ -240,14 +273,16 @@ export class KeySources {
       scratch.close();
     }
     await device.save();
-    await device.update({ dehydratedItemId: `${inbox} ${lastItemId}` });
     return lastItemId;
   }
 
   /** Imports the keys of earlier messages that members have shared, and passes them on to the backup. */
-  private async readHistory(): Promise<void> {
+  private async readHistory({ server: { replaced } }: Pick<OwnState, 'server'>): Promise<void> {
     const { device } = this;
-    for await (const items of this.pages(historyInbox)) {
+    const keys = dehydrationKeysIn(await this.secrets());
+    // Servers keep the items for replaced identities, which only their keys can open.
+    const skipped = replaced.some(({ identityId }) => identityId in keys) ? undefined : replaced.at(-1);
+    for await (const items of this.pages(historyInbox, skipped?.historyItemId)) {
       for (const item of items) if (isConversationId(item.conversationId)) await this.importHistory(item);
       try {
         await this.backUp();
@@ -291,8 +326,8 @@ export class KeySources {
     await this.people.teach(senderIds);
   }
 
-  private async *pages(inbox: string): AsyncGenerator<readonly api.InboxItem[]> {
-    for (let afterItemId = '', more = true; more;) {
+  private async *pages(inbox: string, after = ''): AsyncGenerator<readonly api.InboxItem[]> {
+    for (let afterItemId = after, more = true; more;) {
       const reply = await this.device.call(rpc.listInbox, { inbox, afterItemId });
       const last = reply.items.at(-1);
       if (!last) return;

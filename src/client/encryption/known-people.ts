@@ -8,6 +8,7 @@ import type {
 } from '@matrix-org/matrix-sdk-crypto-wasm';
 import { EncryptionService } from '../../api/holdfast/v1/encryption_pb.js';
 import type * as api from '../../api/holdfast/v1/encryption_pb.js';
+import { serverClock } from '../transport/server-clock.js';
 import type { Device } from './device.js';
 import { encryptionError, outdated } from './errors.js';
 import { idIn, parseForeign, userName, userOf } from './matrix-names.js';
@@ -26,8 +27,8 @@ export type KnownPerson = {
   readonly pinned?: PublicKeys | undefined;
   /** What servers show instead. */
   readonly changed?: PublicKeys | undefined;
-  /** Another identity was pinned before, so the library may still credit its devices. */
-  readonly wasReplaced?: boolean;
+  /** When this identity took the place of another pinned one, whose devices the library may still credit. */
+  readonly replaceTime?: number | undefined;
   /** Master keys that the person has replaced, perhaps because a device was stolen. */
   readonly retired: readonly string[];
 };
@@ -90,8 +91,9 @@ export class KnownPeople {
       throw encryptionError('ENCRYPTION_IDENTITY_CHANGED', known?.username);
     const all = new Set([...known.retired, ...(retiring ?? (known.pinned ? [known.pinned.key] : []))]);
     if (!retiring) all.delete(key);
-    const wasReplaced = known.wasReplaced === true || (known.pinned?.key ?? key) !== key;
-    const person = { username: known.username, pinned, wasReplaced, retired: [...all] };
+    const isSame = (known.pinned?.key ?? key) === key;
+    const replaceTime = isSame ? known.replaceTime : serverClock.time();
+    const person = { username: known.username, pinned, replaceTime, retired: [...all] };
     await this.device.set('people', { ...people, [accountId]: person });
   }
 

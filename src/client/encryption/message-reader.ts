@@ -1,3 +1,4 @@
+import { timestampMs } from '@bufbuild/protobuf/wkt';
 import { Code } from '@connectrpc/connect';
 import {
   DecryptionErrorCode,
@@ -10,6 +11,7 @@ import { MessageService } from '../../api/holdfast/v1/message_pb.js';
 import type { EncryptionState } from '../../model/content/encryption.js';
 import { ClientError } from '../client-error.js';
 import type { RequestOptions } from '../transport/failover.js';
+import { serverClock } from '../transport/server-clock.js';
 import type { Device } from './device.js';
 import { encryptionError, hasReason } from './errors.js';
 import { keyIdsIn } from './key-sources.js';
@@ -20,6 +22,7 @@ import { standingOf } from './members.js';
 import type { Members } from './members.js';
 import { payloadOf } from './payload.js';
 import type { Payload } from './payload.js';
+import type { Roster } from './roster.js';
 import { SeenMessages } from './seen-messages.js';
 
 /** Without a payload, the message is unreadable. */
@@ -35,6 +38,8 @@ type Results = Map<api.Message, Opened>;
 const maxCached = 2_000;
 /** Milliseconds for which an unreadable message isn't tried again, unless keys have changed. */
 const failureLifetime = 10_000;
+/** Milliseconds. `serverClock` can be five minutes off, and a message is encrypted a little before it is stored. */
+const timeTolerance = 6 * 60_000;
 const lackingKey = [DecryptionErrorCode.MissingRoomKey, DecryptionErrorCode.UnknownMessageIndex];
 
 /** Decrypts messages, and says how far each can be trusted. */
@@ -173,11 +178,13 @@ export class MessageReader {
     await decryptAll(messages);
     await this.judgeSenders(id, results);
     if (
-      having('missingKey', 'untrusted').length > 0 ||
-      (await this.hasUnknownSender(having('unconfirmed')))
+      having('missingKey', 'untrusted', 'unconfirmed').length > 0 ||
+      (await this.hasUnknownSender(having('historical')))
     ) {
       await this.learnSenders(id, messages);
-      await decryptAll(having('unconfirmed', 'untrusted'));
+      // The copy of a key that proves the sender may still be waiting, although another copy was imported.
+      if (having('unconfirmed').length > 0) await this.sources.readInbox();
+      await decryptAll(having('historical', 'unconfirmed', 'untrusted'));
       if (having('missingKey').length > 0) {
         const own = await this.sources.find(id, async () => {
           await decryptAll(having('missingKey'));
@@ -232,6 +239,7 @@ export class MessageReader {
   /** The library knows whose device sent a message, but not whether that person belongs here. */
   private async judgeSenders(id: string, results: Results): Promise<void> {
     const [roster, people] = [await this.members.storedRoster(id), await this.people.all()];
+    const directSince = await this.directSince(id, roster);
     const signed = new Map<string, ReadonlyMap<string, boolean>>();
     for (const [message, opened] of results) {
       const { senderId, sender } = message;
@@ -248,9 +256,27 @@ export class MessageReader {
         results.set(message, { state: 'invalid' });
       else if (stated === undefined || opened.state === 'untrusted')
         results.set(message, { ...opened, state: 'untrusted' });
-      else if (opened.state !== 'confirmed' || !isCredited(person, stated, isSigned))
-        results.set(message, { ...opened, state: hasChanged ? 'untrusted' : 'unconfirmed' });
+      else if (opened.state !== 'confirmed' || !isCredited(person, stated, isSigned)) {
+        const isOld = timeOf(message) < Math.max(directSince, person?.replaceTime ?? 0) + timeTolerance;
+        results.set(message, {
+          ...opened,
+          state: hasChanged ? 'untrusted' : isOld ? 'historical' : 'unconfirmed',
+        });
+      }
     }
+  }
+
+  /** Since when members have been sending this device their keys directly, as far as it knows. */
+  private async directSince(id: string, { memberships }: Roster): Promise<number> {
+    const { device } = this;
+    const { name, key } = memberships[device.accountId] ?? {};
+    const membership = `${name} ${key}`;
+    let joined = await device.get<{ readonly membership: string; readonly time: number }>(`joined-${id}`);
+    if (joined?.membership !== membership) {
+      joined = { membership, time: serverClock.time() };
+      await device.set(`joined-${id}`, joined);
+    }
+    return Math.max(joined.time, (await device.existingRecord()).approveTime ?? Infinity);
   }
 
   /** Whether the person's identity has signed each device that the library knows, by its key. */
@@ -280,7 +306,12 @@ function isCredited(
   isSigned: boolean | undefined,
 ): boolean {
   if (!person?.pinned || ![person.pinned.key, ...person.retired].includes(statedKey)) return false;
-  return isSigned === true || person.wasReplaced !== true;
+  return isSigned === true || person.replaceTime === undefined;
+}
+
+/** Servers state it, so a forgery can only pass for history by also showing an old date. */
+function timeOf({ createTime, editTime = createTime }: api.Message): number {
+  return editTime ? timestampMs(editTime) : Infinity;
 }
 
 function nameOf({ conversationId, seq }: api.Message): string {
@@ -290,6 +321,6 @@ function nameOf({ conversationId, seq }: api.Message): string {
 function checkedFields(message: api.Message): string {
   const { senderId, sender, clientMessageId, replyToSeq, threadSeq, directThreadSeq, edited, ciphertext } =
     message;
-  const numbers = [replyToSeq, threadSeq, directThreadSeq].join();
+  const numbers = [replyToSeq, threadSeq, directThreadSeq, timeOf(message)].join();
   return JSON.stringify([senderId, sender, clientMessageId, numbers, edited, ciphertext]);
 }

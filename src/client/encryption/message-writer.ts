@@ -111,10 +111,13 @@ export class MessageWriter {
     options: RequestOptions,
   ): Promise<string[]> {
     const known = new Set(['', online, ...aliasesOfAll, ...members.map(({ username }) => username)]);
-    if (names.some((name) => !known.has(name))) {
-      const { teams } = await this.device.call(TeamService.method.listTeams, {}, options);
-      for (const { name } of teams) known.add(name.toLowerCase());
-    }
+    const list = async (rules: RequestOptions) =>
+      (await this.device.call(TeamService.method.listTeams, {}, rules)).teams;
+    // It is always asked for, because the request would otherwise tell that the text has such a word.
+    const teams = await list({ ...options, patience: 0 }).catch(async (error: unknown) =>
+      hasReason(error, 'MEMBERS_ONLY') || names.every((name) => known.has(name)) ? [] : list(options),
+    );
+    for (const { name } of teams) known.add(name.toLowerCase());
     const kept = names.filter((name) => known.has(name) && /^@?[\w.-]*$/.test(name));
     return [...new Set(kept)].slice(0, 50).map((name) => (name === online ? 'here' : name || 'all'));
   }

@@ -4,6 +4,7 @@ import { base64 } from '@scure/base';
 import { EncryptionService } from '../../api/holdfast/v1/encryption_pb.js';
 import type * as api from '../../api/holdfast/v1/encryption_pb.js';
 import { SessionService } from '../../api/holdfast/v1/session_pb.js';
+import { serverClock } from '../transport/server-clock.js';
 import { deleteKeys } from './device-store.js';
 import { newMachine } from './device.js';
 import type { Device, DeviceRecord } from './device.js';
@@ -11,7 +12,7 @@ import { encryptionError, hasReason } from './errors.js';
 import { masterKeyIn, masterKeyOf } from './known-people.js';
 import type { KnownPeople, KnownPerson } from './known-people.js';
 import { userName, userOf } from './matrix-names.js';
-import { openSecrets, randomKey, sealSecrets } from './secrets.js';
+import { openSecrets, randomKey, sealSecrets, withEarlierKeys } from './secrets.js';
 import type { Secrets } from './secrets.js';
 
 export type DeviceState =
@@ -111,17 +112,18 @@ export class OwnIdentity {
       const identity = (await scratch.bootstrapCrossSigning(true)).uploadSigningKeysRequest.body;
       const { masterKey, selfSigningKey, userSigningKey } = await scratch.exportSecretsBundle();
       const identityId = masterKeyIn(identity);
-      const backupKeys = {
-        ...earlier?.backupKeys,
-        [identityId]: BackupDecryptionKey.createRandomKey().toBase64(),
-      };
+      const backupKeys = { [identityId]: BackupDecryptionKey.createRandomKey().toBase64() };
       const keys = { masterKey, selfSigningKey, userSigningKey, backupKeys };
-      const secrets = { identityId, ...keys, dehydrationKey: randomKey(), keyProof: randomKey() };
+      const secrets = withEarlierKeys(
+        { identityId, ...keys, dehydrationKey: randomKey(), keyProof: randomKey() },
+        earlier,
+      );
       const { recoveryKey, sealed } = await sealSecrets(secrets, device.accountId);
       await device.update({ nextSecrets: secrets, unshownSecrets: sealed });
       await device.call(rpc.putIdentity, {
         ...{ identityId, identity, secrets: sealed, keyProof: secrets.keyProof, lastItemId },
         previousIdentityId: server.identityId,
+        previousKeyProof: earlier?.keyProof,
         dehydrated: await newDehydratedDevice(scratch, secrets),
       });
       // The recovery key must reach the user in any case. The next `refresh` completes the rest.
@@ -132,13 +134,26 @@ export class OwnIdentity {
     }
   }
 
-  async recover(recoveryKey: string): Promise<void> {
+  /** Returns false if the key is that of a replaced identity, which only opens earlier messages. */
+  async recover(recoveryKey: string): Promise<boolean> {
+    const { device } = this;
     const { state, server } = await this.refresh();
     if (server.identityId === '') throw encryptionError('ENCRYPTION_NOT_SET_UP');
-    const secrets = await openSecrets(server.secrets, recoveryKey, this.device.accountId);
-    if (state === 'ready') return;
-    await this.begin(server);
-    await this.adopt(secrets);
+    for (const { identityId, secrets: sealed } of [server, ...server.replaced]) {
+      const opened = await openSecrets(sealed, recoveryKey, device.accountId);
+      if (!opened) continue;
+      const isCurrent = identityId === server.identityId;
+      if (isCurrent && state === 'ready') return true;
+      const { secrets: own } = await this.begin(server);
+      if (isCurrent) await this.adopt(opened);
+      else {
+        const secrets =
+          own?.identityId === server.identityId ? withEarlierKeys(own, opened) : withEarlierKeys(opened, own);
+        await device.update({ secrets, owesBackup: true });
+      }
+      return isCurrent;
+    }
+    throw encryptionError('RECOVERY_KEY_WRONG');
   }
 
   /** The old recovery key stops working, but still opens copies of the secrets in backups of the workspace. */
@@ -181,8 +196,8 @@ export class OwnIdentity {
     const { device, people } = this;
     const { accountId } = device;
     const { identityId, masterKey, selfSigningKey, userSigningKey, keyProof } = given;
-    const before = (await device.existingRecord()).secrets;
-    const secrets = { ...given, backupKeys: { ...before?.backupKeys, ...given.backupKeys } };
+    const { secrets: before, deviceId: ownId } = await device.existingRecord();
+    const secrets = withEarlierKeys(given, before);
     const own = (await people.fetch([accountId]))[accountId];
     if ((own?.changed ?? own?.pinned)?.key !== identityId) throw encryptionError('ENCRYPTION_MISMATCH');
     if (own?.retired.includes(identityId)) {
@@ -202,7 +217,10 @@ export class OwnIdentity {
       identityId,
       Object.keys(secrets.backupKeys).filter((id) => id !== identityId),
     );
-    await device.update({ secrets, nextSecrets: undefined });
+    const wasApproved =
+      before?.identityId === identityId && own?.pinned?.devices.some((one) => one.deviceId === ownId);
+    const approveTime = serverClock.time();
+    await device.update({ secrets, nextSecrets: undefined, ...(!wasApproved && { approveTime }) });
     await people.receive([]);
     await people.teach([accountId]);
     if (masterKeyOf(await olm.getIdentity(userOf(accountId))) !== identityId)
@@ -261,13 +279,17 @@ export class OwnIdentity {
       }
       await (await device.writer()).disableBackup();
       await device.save();
-      await device.update({ dehydratedItemId: undefined, ...(record.secrets && { owesBackup: true }) });
+      await device.update({
+        dehydratedItemId: undefined,
+        replacedIds: undefined,
+        ...(record.secrets && { owesBackup: true }),
+      });
     }
     await device.update({ generation, sessionIds });
   }
 }
 
-export function dehydrationKeyOf({ dehydrationKey }: Secrets): DehydratedDeviceKey {
+export function dehydrationKeyOf({ dehydrationKey }: Pick<Secrets, 'dehydrationKey'>): DehydratedDeviceKey {
   return DehydratedDeviceKey.createKeyFromArray(base64.decode(dehydrationKey));
 }
 

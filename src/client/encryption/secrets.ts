@@ -1,5 +1,4 @@
 import { base32crockford, base64, base64urlnopad } from '@scure/base';
-import { encryptionError } from './errors.js';
 
 /** All of an account's private keys. Every approved device has them. */
 export type Secrets = {
@@ -11,12 +10,29 @@ export type Secrets = {
   /** By identity. Earlier ones still open the older part of the key backup. */
   readonly backupKeys: Readonly<Record<string, string>>;
   readonly dehydrationKey: string;
+  /** Those of earlier identities, whose dehydrated devices servers may have kept. */
+  readonly earlierDehydrationKeys?: Readonly<Record<string, string>>;
   /** Shows servers that a request comes from an approved device. */
   readonly keyProof: string;
 };
 
 const keyBytes = 32;
 const nonceBytes = 12;
+
+/** Adds the keys with which `other` reads earlier messages. */
+export function withEarlierKeys(secrets: Secrets, other: Secrets | undefined): Secrets {
+  if (!other) return secrets;
+  const { [secrets.identityId]: _, ...earlierDehydrationKeys } = {
+    ...dehydrationKeysIn(other),
+    ...secrets.earlierDehydrationKeys,
+  };
+  return { ...secrets, backupKeys: { ...other.backupKeys, ...secrets.backupKeys }, earlierDehydrationKeys };
+}
+
+/** By identity. */
+export function dehydrationKeysIn(secrets: Secrets): Readonly<Record<string, string>> {
+  return { ...secrets.earlierDehydrationKeys, [secrets.identityId]: secrets.dehydrationKey };
+}
 
 export function randomKey(): string {
   return base64.encode(crypto.getRandomValues(new Uint8Array(keyBytes)));
@@ -43,8 +59,12 @@ export async function sealSecrets(
   };
 }
 
-/** Ignores case, spaces and hyphens in the key, and reads O as 0, and I or L as 1. Throws RECOVERY_KEY_WRONG. */
-export async function openSecrets(sealed: string, recoveryKey: string, accountId: string): Promise<Secrets> {
+/** Ignores case, spaces and hyphens in the key, and reads O as 0, and I or L as 1. Undefined: the key is wrong. */
+export async function openSecrets(
+  sealed: string,
+  recoveryKey: string,
+  accountId: string,
+): Promise<Secrets | undefined> {
   try {
     const key = Uint8Array.from(base32crockford.decode(recoveryKey.replaceAll(/[\s\p{Pd}]/gu, '')));
     const bytes = Uint8Array.from(base64.decode(sealed));
@@ -52,7 +72,7 @@ export async function openSecrets(sealed: string, recoveryKey: string, accountId
     const plain = await crypto.subtle.decrypt(algorithm(iv, accountId), await imported(key), data);
     return JSON.parse(new TextDecoder().decode(plain)) as Secrets;
   } catch {
-    throw encryptionError('RECOVERY_KEY_WRONG');
+    return undefined;
   }
 }
 

@@ -34,6 +34,11 @@ export class SearchClient extends ServiceClient {
       const place = unjoinedGroup && { unjoinedGroup: decodeSummary(unjoinedGroup) };
       return message ? [{ message: decodeMessage(message), excerpt, ...place }] : [];
     });
-    return { hits, isCut: reply.cut, ...pick(reply, 'nextPageToken', 'missingBefore') };
+    return {
+      hits,
+      isCut: reply.cut,
+      ...pick(reply, 'nextPageToken', 'missingBefore'),
+      ...(reply.undecrypted && { hasUndecrypted: true }),
+    };
   }
 }

@@ -8,10 +8,11 @@ import { historyInbox, isEncrypted } from '../../model/content/encryption.js';
 import { encryptionTables } from './tables.js';
 import { keyNamePattern, maxBytes } from './validation.js';
 
-const { identity, dehydrated, accountInbox, accountItem, backupKey, signature } = encryptionTables;
+const { identity, dehydrated, replaced, accountInbox, accountItem, backupKey, signature } = encryptionTables;
 
 const version = 7;
 const name = z.string().regex(keyNamePattern);
+const hash = z.string().regex(/^[\w-]{43}$/);
 const encryptedId = groupId.refine(isEncrypted);
 
 const identityLines = accountLinesOfTable({
@@ -25,7 +26,7 @@ const identityLines = accountLinesOfTable({
     identity_id: name,
     keys: opaque(maxBytes.key),
     secrets: opaque(maxBytes.document),
-    proof_hash: z.string().regex(/^[\w-]{43}$/),
+    proof_hash: hash,
   }),
   toLine: ({ record: { id: identityId, keys, secrets, proofHash } }) => ({
     identity_id: identityId,
@@ -154,6 +155,46 @@ const signatureLines = accountLinesOfTable({
   toRows: (line) => [signature.at(line.account_id, line.other_id).with({ signature: line.signature })],
 });
 
+const replacedLines = accountLinesOfTable({
+  table: replaced,
+  position: 76,
+  version,
+  noun: 'a replaced identity',
+  schema: z.strictObject({
+    type: z.literal('replaced_identity'),
+    account_id: id,
+    identity_id: name,
+    secrets: opaque(maxBytes.document),
+    proof_hash: hash,
+    device_id: name.refine((given) => given !== historyInbox),
+    data: opaque(maxBytes.dehydrated),
+    history_item_id: name.or(z.literal('')),
+    replace_time: time,
+    expire_time: time,
+  }),
+  toLine: ({ parts: [, identityId], record }) => ({
+    identity_id: identityId,
+    secrets: record.secrets,
+    proof_hash: record.proofHash,
+    device_id: record.deviceId,
+    data: record.data,
+    history_item_id: record.historyItemId,
+    replace_time: isoTime(record.replaceTime),
+    expire_time: isoTime(record.expireTime),
+  }),
+  toRows: (line) => [
+    replaced.at(line.account_id, line.identity_id).with({
+      secrets: line.secrets,
+      proofHash: line.proof_hash,
+      deviceId: line.device_id,
+      data: line.data,
+      historyItemId: line.history_item_id,
+      replaceTime: Date.parse(line.replace_time),
+      expireTime: Date.parse(line.expire_time),
+    }),
+  ],
+});
+
 export const encryptionLines = [
   identityLines,
   dehydratedLines,
@@ -161,4 +202,5 @@ export const encryptionLines = [
   itemLines,
   backupKeyLines,
   signatureLines,
+  replacedLines,
 ];

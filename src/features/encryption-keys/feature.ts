@@ -1,6 +1,7 @@
 import { isEncrypted } from '../../model/content/encryption.js';
 import { adminFeature } from '../admin/feature.js';
 import { defineFeature } from '../define-feature.js';
+import { notificationsFeature } from '../notifications/feature.js';
 import { keysInAccountFile } from './account-file.js';
 import { encryptionLines } from './export-lines.js';
 import { Identities } from './identities.js';
@@ -10,8 +11,10 @@ import { Rosters } from './rosters.js';
 import { encryptionRoutes } from './routes.js';
 import { encryptionTables } from './tables.js';
 
+const { backupKey, backupUsage } = encryptionTables;
+
 export const encryptionKeysFeature = defineFeature({
-  needs: [adminFeature],
+  needs: [adminFeature, notificationsFeature],
   tables: encryptionTables,
   routes: encryptionRoutes,
   exportLines: encryptionLines,
@@ -25,7 +28,9 @@ export const encryptionKeysFeature = defineFeature({
     hooks: {
       accountFile: keysInAccountFile(parts.context),
       deletedGroupRows: (accountId, groupId) =>
-        isEncrypted(groupId) ? [encryptionTables.backupKey.range(accountId, groupId)] : [],
+        isEncrypted(groupId)
+          ? [backupKey.range(accountId, groupId), backupUsage.range(accountId, groupId)]
+          : [],
     },
   }),
 });

@@ -4,11 +4,13 @@ import type { Caller, Time } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { transactAs } from '../../chat/people/account-lookup.js';
 import { requireMember } from '../../chat/people/restrictions.js';
-import { readRow } from '../../chat/store-access/read-rows.js';
+import { read, readRow } from '../../chat/store-access/read-rows.js';
 import { requireSchema } from '../../chat/store-access/schema.js';
 import type { Transaction } from '../../chat/store-access/transaction.js';
-import { encryptionLimits } from '../../model/content/encryption.js';
+import { encryptionLimits, historyInbox } from '../../model/content/encryption.js';
+import { StoreError } from '../../storage/kv/store-error.js';
 import type { SetupStore } from '../admin/setup-store.js';
+import type { SecurityNotices } from '../notifications/security-notices.js';
 import {
   approvedDevices,
   hashOf,
@@ -19,13 +21,16 @@ import {
 } from './account-keys.js';
 import type { AccountKeys, DeviceRow, PersonKeys } from './account-keys.js';
 import { encryptionReasons } from './reasons.js';
+import { deleteAccountInbox, deleteReplaced, keptIdentities } from './replaced-identities.js';
+import type { ReplacedRow } from './replaced-identities.js';
 import { encryptionTables } from './tables.js';
-import type { DehydratedRecord, DeviceKeys } from './tables.js';
+import type { DehydratedRecord, DeviceKeys, IdentityRecord, ReplacedRecord } from './tables.js';
 import { checkBatch, checkName, checkOpaque, checkedDevice, maxBytes } from './validation.js';
 
 const {
   identity,
   dehydrated,
+  replaced,
   device,
   deviceInbox,
   deviceItem,
@@ -41,6 +46,7 @@ const requestLifetime = 10 * 60_000;
 const replacement = { items: 200, age: 7 * 24 * 3_600_000, bytes: 4_000_000 };
 
 const endedAtOnce = 20;
+const day = 24 * 3_600_000;
 
 export type OwnKeys = {
   readonly allowed: boolean;
@@ -54,6 +60,8 @@ export type OwnKeys = {
   }[];
   readonly dehydrated: DehydratedRecord | undefined;
   readonly dehydratedIsDue: boolean;
+  /** Oldest first. */
+  readonly replaced: readonly (Omit<ReplacedRecord, 'proofHash'> & { readonly identityId: string })[];
 };
 
 type NewDehydrated = { readonly device?: DeviceKeys | undefined; readonly data: string };
@@ -66,17 +74,25 @@ export type NewIdentity = {
   readonly keyProof: string;
   readonly dehydrated?: NewDehydrated | undefined;
   readonly lastItemId?: string | undefined;
+  readonly previousKeyProof?: string;
+};
+
+type Dependencies = Pick<Core, 'context' | 'members' | 'service'> & {
+  readonly setup: SetupStore;
+  readonly securityNotices: SecurityNotices;
 };
 
 /** People's encryption identities and devices. */
 export class Identities {
-  constructor(
-    private readonly core: Pick<Core, 'context' | 'members' | 'service'> & { readonly setup: SetupStore },
-  ) {}
+  constructor(private readonly core: Dependencies) {}
 
   async own({ accountId }: Caller): Promise<OwnKeys> {
     const { store, now } = this.core.context;
-    const [keys, allowed] = await Promise.all([this.keysOf(accountId), this.core.setup.allowsEncryption()]);
+    const [keys, allowed, [kept]] = await Promise.all([
+      this.keysOf(accountId),
+      this.core.setup.allowsEncryption(),
+      read(store, [replaced.range(accountId)]),
+    ]);
     const spare = keys.dehydrated;
     const inbox = spare && (await readRow(store, accountInbox.at(accountId, spare.deviceId)));
     const { count = 0, bytes = 0 } = inbox?.record ?? {};
@@ -94,6 +110,10 @@ export class Identities {
       })),
       dehydrated: spare,
       dehydratedIsDue: bytes > replacement.bytes || (count > replacement.items && isOld),
+      replaced: kept
+        .filter(({ record }) => record.expireTime > now())
+        .map(({ parts: [, identityId], record: { proofHash: _, ...rest } }) => ({ identityId, ...rest }))
+        .sort((a, b) => a.replaceTime - b.replaceTime),
     };
   }
 
@@ -101,31 +121,53 @@ export class Identities {
    * An existing identity can be replaced even where encryption is forbidden, because a device may have been stolen.
    * `address`: the caller's, for the audit log.
    */
-  async put({ accountId }: Caller, request: NewIdentity, address = ''): Promise<void> {
-    const { store } = this.core.context;
+  async put({ accountId, sessionId }: Caller, request: NewIdentity, address = ''): Promise<void> {
+    const { context, securityNotices } = this.core;
+    const { store } = context;
     const { identityId: id, identity: keys, secrets, keyProof } = request;
     checkName(id);
     checkOpaque(keys, maxBytes.key);
     checkOpaque(secrets, maxBytes.document);
     checkOpaque(keyProof, maxBytes.key);
     await requireSchema(store, identity.sinceSchema);
-    let isLogged = false;
-    await transactAs(store, accountId, async (tx) => {
-      const current = (await tx.readRow(identity.at(accountId)))?.record.id ?? '';
-      if (current === id) return;
-      if (current !== request.previousIdentityId) throw new ChatError('ENCRYPTION_OUTDATED');
-      if (current === '' && !(await this.core.setup.allowsEncryption()))
+    let username: string | undefined;
+    let keptUntil: Time | undefined;
+    const commit = transactAs(store, accountId, async (tx) => {
+      const [stored, kept] = await Promise.all([
+        tx.readRow(identity.at(accountId)),
+        keptIdentities(context, tx, accountId),
+      ]);
+      const current = stored?.record;
+      if (current?.id === id) return;
+      if ((current?.id ?? '') !== request.previousIdentityId) throw new ChatError('ENCRYPTION_OUTDATED');
+      // Under a kept identity's ID, its backed-up keys could be overwritten.
+      if (kept.some(({ parts }) => parts[1] === id)) throw new ChatError('ENCRYPTION_INVALID');
+      if (!current && !(await this.core.setup.allowsEncryption()))
         throw new ChatError(encryptionReasons.ENCRYPTION_FORBIDDEN);
-      await this.replaceDehydrated(tx, accountId, request);
+      const proofHash = hashOf(request.previousKeyProof ?? '');
+      const previous = await this.replaceDehydrated(tx, accountId, request, kept);
+      if (current && previous && current.proofHash !== proofHash) {
+        makeRoom(tx, kept, proofHash);
+        keptUntil = await this.keep(tx, accountId, current, previous);
+      } else if (previous) deleteAccountInbox(tx, accountId, previous.deviceId);
       tx.put(identity.at(accountId), { id, keys, secrets, proofHash: hashOf(keyProof) }, { erase: true });
       tx.delete(signature.range(accountId));
       tx.put(change.at(accountId), {});
-      if (current === '') return;
+      if (!current) return;
       tx.useReserve();
       // The log is in another partition. It comes first, so that no replacement can go unrecorded.
-      if (!isLogged) await this.logReplacement(accountId, address);
-      isLogged = true;
+      username ??= await this.logReplacement(accountId, address);
     });
+    const tell = (): void => {
+      if (username !== undefined)
+        securityNotices.tellKeysReset({ accountId, username, sessionId, address, keptUntil });
+    };
+    await commit.catch((error: unknown) => {
+      // It may have been applied, and a retry would then change nothing.
+      if (error instanceof StoreError && error.code === 'UNKNOWN_OUTCOME') tell();
+      throw error;
+    });
+    tell();
   }
 
   async putSecrets(
@@ -152,7 +194,7 @@ export class Identities {
     const given = checkedDevice(request.device);
     await transactAs(store, accountId, async (tx) => {
       // Every change of a device writes this row, so the checks below can't be overtaken.
-      await tx.readRow(change.at(accountId));
+      await Promise.all([tx.readRow(change.at(accountId)), keptIdentities(this.core.context, tx, accountId)]);
       const keys = await this.keysOf(accountId);
       if (!keys.identity) throw new ChatError(encryptionReasons.ENCRYPTION_DEVICE_UNAPPROVED);
       const identityId =
@@ -187,10 +229,15 @@ export class Identities {
   ): Promise<void> {
     await transactAs(this.core.context.store, accountId, async (tx) => {
       await requireKeyProof(tx, accountId, request.keyProof);
-      const current = (await tx.readRow(dehydrated.at(accountId)))?.record.deviceId;
+      const [stored, kept] = await Promise.all([
+        tx.readRow(dehydrated.at(accountId)),
+        keptIdentities(this.core.context, tx, accountId),
+      ]);
+      const current = stored?.record.deviceId;
       if (current === request.dehydrated?.device?.deviceId) return;
       if (current !== request.previousDeviceId) throw new ChatError('ENCRYPTION_OUTDATED');
-      await this.replaceDehydrated(tx, accountId, request);
+      await this.replaceDehydrated(tx, accountId, request, kept);
+      deleteAccountInbox(tx, accountId, request.previousDeviceId);
       tx.useReserve();
     });
   }
@@ -224,12 +271,40 @@ export class Identities {
     });
   }
 
-  private async logReplacement(accountId: string, address: string): Promise<void> {
+  /** Returns until when. */
+  private async keep(
+    tx: Transaction,
+    accountId: string,
+    { id, secrets, proofHash }: IdentityRecord,
+    { deviceId, data }: DehydratedRecord,
+  ): Promise<Time> {
+    const [, [last]] = await tx.read([
+      accountInbox.at(accountId, historyInbox),
+      accountItem.range(accountId, historyInbox).last(1),
+    ]);
+    const replaceTime = this.core.context.now();
+    const expireTime = replaceTime + encryptionLimits.replacedDays * day;
+    const historyItemId = last?.parts[2] ?? '';
+    tx.put(replaced.at(accountId, id), {
+      secrets,
+      proofHash,
+      deviceId,
+      data,
+      historyItemId,
+      replaceTime,
+      expireTime,
+    });
+    return expireTime;
+  }
+
+  /** Returns the username. */
+  private async logReplacement(accountId: string, address: string): Promise<string> {
     const { username } = await this.keysOf(accountId);
     await this.core.service.log(
       { kind: 'account', accountId, address },
       { action: 'encryption.replace', actor: username, subjectId: accountId, subject: username },
     );
+    return username;
   }
 
   private async keysOf(accountId: string): Promise<AccountKeys> {
@@ -238,26 +313,40 @@ export class Identities {
     return keys;
   }
 
-  /** With `lastItemId`, fails if a key has arrived that the client hasn't moved into the backup. */
+  /**
+   * Returns the previous device, whose inbox is left to the caller. With `lastItemId`, fails if a key has arrived that the
+   * client hasn't moved into the backup.
+   */
   private async replaceDehydrated(
     tx: Transaction,
     accountId: string,
     { dehydrated: given, lastItemId }: Pick<NewIdentity, 'dehydrated' | 'lastItemId'>,
-  ): Promise<void> {
+    kept: readonly ReplacedRow[],
+  ): Promise<DehydratedRecord | undefined> {
     const { data = '' } = given ?? {};
     const keys = checkedDevice(given?.device);
     checkOpaque(data, maxBytes.dehydrated);
-    const previous = (await tx.readRow(dehydrated.at(accountId)))?.record.deviceId;
-    if (previous !== undefined) {
-      const items = accountItem.range(accountId, previous);
-      const [, [last]] = await tx.read([accountInbox.at(accountId, previous), items.last(1)]);
+    const previous = (await tx.readRow(dehydrated.at(accountId)))?.record;
+    // The next replacement would delete the inbox of that ID.
+    if ([previous, ...kept.map(({ record }) => record)].some((one) => one?.deviceId === keys.deviceId))
+      throw new ChatError('ENCRYPTION_INVALID');
+    if (previous) {
+      const items = accountItem.range(accountId, previous.deviceId);
+      const [, [last]] = await tx.read([accountInbox.at(accountId, previous.deviceId), items.last(1)]);
       if (lastItemId !== undefined && lastItemId !== (last?.parts[2] ?? ''))
         throw new ChatError('ENCRYPTION_OUTDATED');
-      tx.delete(accountInbox.at(accountId, previous));
-      tx.delete(items);
     }
     tx.put(dehydrated.at(accountId), { ...keys, data, createTime: this.core.context.now() }, { erase: true });
+    return previous;
   }
+}
+
+/** Further resets must not push out the real owner's identity, so only one whose proof the caller has can go. */
+function makeRoom(tx: Transaction, kept: readonly ReplacedRow[], proofHash: string): void {
+  if (kept.length < encryptionLimits.replacedIdentities) return;
+  const own = kept.find(({ record }) => record.proofHash === proofHash);
+  if (!own) throw new ChatError(encryptionReasons.ENCRYPTION_RESETS_TOO_MANY);
+  deleteReplaced(tx, own);
 }
 
 /** Deletes as many devices as fit beside the commit's other writes. Later commits delete the rest. */

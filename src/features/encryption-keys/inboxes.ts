@@ -13,17 +13,22 @@ import { readAccountKeys, requireKeyProof } from './account-keys.js';
 import type { AccountKeys } from './account-keys.js';
 import { deleteEnded } from './identities.js';
 import { encryptionReasons } from './reasons.js';
+import { keptIdentities } from './replaced-identities.js';
 import { encryptionTables } from './tables.js';
 import type { InboxHeadRecord, ItemRecord } from './tables.js';
 import { checkBatch, checkName, checkOpaque, maxBytes } from './validation.js';
 
-const { identity, dehydrated, device, change } = encryptionTables;
+const { identity, dehydrated, device, accountShare, change } = encryptionTables;
 
 const kinds = {
-  // A device that misses an item gets its key from the backup or the dehydrated device, so a full inbox drops items.
-  device: { head: encryptionTables.deviceInbox, item: encryptionTables.deviceItem, bytes: 2_000_000 },
-  account: { head: encryptionTables.accountInbox, item: encryptionTables.accountItem, bytes: 32_000_000 },
+  device: { head: encryptionTables.deviceInbox, item: encryptionTables.deviceItem },
+  account: { head: encryptionTables.accountInbox, item: encryptionTables.accountItem },
 };
+
+/** A device that misses an item gets its key from the backup or the dehydrated device, so a full inbox drops items. */
+const maxDeviceBytes = 2_000_000;
+/** The other inboxes refuse items instead. They limit each sender, so that nobody can block another member's sends. */
+const maxSenderBytes = { dehydrated: 8_000_000, history: 32_000_000 };
 
 const emptyHead: InboxHeadRecord = { last: 0, count: 0, bytes: 0 };
 const pageSize = 50;
@@ -91,13 +96,25 @@ export class Inboxes {
     await transactAs(this.core.context.store, accountId, async (tx) => {
       if (isHistory) await requireKeyProof(tx, accountId, request.keyProof);
       const places = [...new Set(itemIds)].map((id) => item.at(accountId, inbox, id));
-      const [stored, rows] = await tx.read([head.at(accountId, inbox), places]);
-      const found = rows.filter((row) => row !== undefined);
+      const [[stored, rows], kept] = await Promise.all([
+        tx.read([head.at(accountId, inbox), places]),
+        isHistory ? keptIdentities(this.core.context, tx, accountId) : [],
+      ]);
+      // What was waiting for a replaced identity isn't the new one's to delete.
+      const found = rows
+        .filter((row) => row !== undefined)
+        .filter(({ parts }) => kept.every(({ record }) => parts[2] > record.historyItemId));
       if (!stored || found.length === 0) return;
       for (const row of found) tx.delete(row);
       const { last, count, bytes } = stored.record;
       const freed = bytesOf(found.map(({ record }) => record));
       tx.put(stored, { last, count: count - found.length, bytes: bytes - freed });
+      if (isHistory)
+        await freeShares(
+          tx,
+          accountId,
+          found.map(({ record }) => record),
+        );
       tx.useReserve();
     });
   }
@@ -163,7 +180,10 @@ export class Inboxes {
           .filter((one) => one.inbox === inbox)
           .map(({ content }) => ({ ...from, content }));
         if (isShared || isDevice)
-          await this.append(tx, isShared ? kinds.account : kinds.device, keys, inbox, records);
+          await Promise.all([
+            this.append(tx, isShared ? kinds.account : kinds.device, accountId, inbox, records),
+            isShared && useShare(tx, keys, inbox, from.senderId, bytesOf(records)),
+          ]);
         else isComplete = false;
         if (inbox === historyInbox) tx.put(change.at(accountId), {});
       }
@@ -175,22 +195,43 @@ export class Inboxes {
   private async append(
     tx: Transaction,
     kind: Kind,
-    { accountId, username }: AccountKeys,
+    accountId: string,
     inbox: string,
     records: readonly ItemRecord[],
   ): Promise<void> {
     const place = kind.head.at(accountId, inbox);
     const { last, count, bytes: before } = (await tx.readRow(place))?.record ?? emptyHead;
     const bytes = before + bytesOf(records);
-    if (bytes > kind.bytes) {
-      if (kind === kinds.device) return;
-      throw new ChatError(encryptionReasons.ENCRYPTION_INBOX_FULL, { about: username });
-    }
+    if (kind === kinds.device && bytes > maxDeviceBytes) return;
     // A restore reuses numbers, so the random part keeps a late deletion from hitting a new item.
     const unique = Buffer.from(this.core.context.random(6)).toString('hex');
     for (const [i, record] of records.entries())
       tx.put(kind.item.at(accountId, inbox, `${String(last + 1 + i).padStart(12, '0')}-${unique}`), record);
     tx.put(place, { last: last + records.length, count: count + records.length, bytes });
+  }
+}
+
+async function useShare(
+  tx: Transaction,
+  { accountId, username }: AccountKeys,
+  inbox: string,
+  senderId: string,
+  added: number,
+): Promise<void> {
+  const place = accountShare.at(accountId, inbox, senderId);
+  const bytes = ((await tx.readRow(place))?.record.bytes ?? 0) + added;
+  if (bytes > (inbox === historyInbox ? maxSenderBytes.history : maxSenderBytes.dehydrated))
+    throw new ChatError(encryptionReasons.ENCRYPTION_INBOX_FULL, { about: username });
+  tx.put(place, { bytes });
+}
+
+async function freeShares(tx: Transaction, accountId: string, deleted: readonly ItemRecord[]): Promise<void> {
+  const senderIds = [...new Set(deleted.map(({ senderId }) => senderId))];
+  for (const row of await tx.read(senderIds.map((id) => accountShare.at(accountId, historyInbox, id)))) {
+    if (!row) continue;
+    const bytes = row.record.bytes - bytesOf(deleted.filter(({ senderId }) => senderId === row.parts[2]));
+    if (bytes > 0) tx.put(row, { bytes });
+    else tx.delete(row);
   }
 }
 

@@ -4,18 +4,20 @@ import type { Caller, Page } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { Paging } from '../../chat/paging/paging.js';
 import { transactAs } from '../../chat/people/account-lookup.js';
-import { read, readRow } from '../../chat/store-access/read-rows.js';
+import { read } from '../../chat/store-access/read-rows.js';
 import type { RowOf } from '../../chat/tables/table.js';
 import { tables } from '../../chat/tables/tables.js';
-import { isEncrypted } from '../../model/content/encryption.js';
+import { encryptionLimits, isEncrypted } from '../../model/content/encryption.js';
 import { requireKeyProof } from './account-keys.js';
+import { bytesOf } from './inboxes.js';
+import { encryptionReasons } from './reasons.js';
 import { encryptionTables } from './tables.js';
 import { checkBatch, checkName, checkOpaque, maxBytes } from './validation.js';
 
-const { backupKey, identity } = encryptionTables;
+const { backupKey, backupUsage } = encryptionTables;
 
 const pageSize = 200;
-/** Each identity can have a copy of a key. A response has this many, and always the current identity's. */
+/** Each identity can have a copy of a key. If one has more, all keys are listed, so that no copy can hide another. */
 const copiesPerKey = 5;
 
 export type BackupKey = {
@@ -45,16 +47,32 @@ export class KeyBackup {
       store,
       keys.map(({ conversationId }) => tables.groupHead.at(conversationId)),
     );
-    const wanted = keys.filter((_, i) => heads[i]?.record.closed !== true);
+    const wanted = keys.filter((_, i) => heads[i] !== undefined && !heads[i].record.closed);
     await transactAs(store, accountId, async (tx) => {
       const { id } = await requireKeyProof(tx, accountId, keyProof);
       const placeOf = ({ conversationId, keyId }: BackupKey) =>
         backupKey.at(accountId, conversationId, keyId, id);
-      const stored = await tx.read(wanted.map(placeOf));
+      const [stored, usage] = await tx.read([wanted.map(placeOf), backupUsage.range(accountId)]);
+      const added = new Map<string, number>();
       for (const [i, key] of wanted.entries()) {
-        const { firstIndex, data } = key;
-        if (firstIndex < (stored[i]?.record.firstIndex ?? Infinity))
-          tx.put(placeOf(key), { firstIndex, data });
+        const { conversationId, firstIndex, data } = key;
+        const before = stored[i]?.record;
+        if (before && before.firstIndex <= firstIndex) continue;
+        tx.put(placeOf(key), { firstIndex, data });
+        const growth = bytesOf([{ content: data }]) - (before ? bytesOf([{ content: before.data }]) : 0);
+        if (growth > 0) added.set(conversationId, (added.get(conversationId) ?? 0) + growth);
+      }
+      // Each identity has its own limit, so that somebody with the password can't use up the real owner's.
+      const own = usage.filter(({ parts }) => parts[2] === id);
+      let total = own.reduce((sum, { record }) => sum + record.bytes, 0);
+      for (const [conversationId, bytes] of added) {
+        total += bytes;
+        if (total > encryptionLimits.backupBytes)
+          throw new ChatError(encryptionReasons.ENCRYPTION_BACKUP_FULL);
+        const place = backupUsage.at(accountId, conversationId, id);
+        const row = own.find(({ parts }) => parts[1] === conversationId);
+        tx.check(place, row);
+        tx.put(place, { bytes: (row?.record.bytes ?? 0) + bytes });
       }
     });
   }
@@ -72,14 +90,13 @@ export class KeyBackup {
     checkConversation(id);
     checkBatch(keyIds);
     for (const keyId of keyIds) checkName(keyId);
-    if (keyIds.length > 0) {
-      const current = (await readRow(store, identity.at(accountId)))?.record.id ?? '';
-      const [own, some] = await read(store, [
-        keyIds.map((keyId) => backupKey.at(accountId, id, keyId, current)),
-        keyIds.map((keyId) => backupKey.range(accountId, id, keyId).first(copiesPerKey)),
-      ]);
-      const earlier = some.flat().filter(({ parts }) => parts[3] !== current);
-      return { items: [...own.filter((row) => row !== undefined), ...earlier].map(toKey), nextPageToken: '' };
+    if (keyIds.length > 0 && pageToken === '') {
+      const copies = await read(
+        store,
+        keyIds.map((keyId) => backupKey.range(accountId, id, keyId).first(copiesPerKey + 1)),
+      );
+      if (copies.every(({ length }) => length <= copiesPerKey))
+        return { items: copies.flat().map(toKey), nextPageToken: '' };
     }
     const paging = new Paging(['key backup', accountId, id], { pageSize, pageToken }, ['text', 'text']);
     const last = paging.position && backupKey.at(accountId, id, ...paging.position);

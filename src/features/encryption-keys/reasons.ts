@@ -25,4 +25,12 @@ export const encryptionReasons = defineReasons({
     'FAILED_PRECONDITION',
     'Too many keys are waiting for this person. Ask them to open an encrypted conversation, or remove them.',
   ],
+  ENCRYPTION_BACKUP_FULL: [
+    'FAILED_PRECONDITION',
+    "Your key backup is full, so new keys aren't backed up. To make room, delete an encrypted channel that you no longer need.",
+  ],
+  ENCRYPTION_RESETS_TOO_MANY: [
+    'FAILED_PRECONDITION',
+    'Your encryption was reset 10 times in 30 days without your keys. Enter a recovery key first, or try again in a few days.',
+  ],
 });

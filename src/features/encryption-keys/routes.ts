@@ -30,7 +30,7 @@ export const encryptionRoutes: Routes<{
   readonly setup: SetupStore;
 }> = [
   unary(method.getEncryption, 'read', sending, async (call, _, caller) => {
-    const { devices, dehydrated, ...own } = await call.chat.encryptionKeys.own(caller);
+    const { devices, dehydrated, replaced, ...own } = await call.chat.encryptionKeys.own(caller);
     return {
       ...own,
       sessionId: caller.sessionId,
@@ -39,6 +39,11 @@ export const encryptionRoutes: Routes<{
         ...(requestTime !== undefined && { requestTime: timestampFromMs(requestTime) }),
       })),
       ...(dehydrated && { dehydrated: { device: publicKeysOf(dehydrated), data: dehydrated.data } }),
+      replaced: replaced.map(({ replaceTime, expireTime, ...rest }) => ({
+        ...rest,
+        replaceTime: timestampFromMs(replaceTime),
+        expireTime: timestampFromMs(expireTime),
+      })),
     };
   }),
 

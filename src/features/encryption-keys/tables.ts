@@ -19,6 +19,15 @@ export type IdentityRecord = {
 
 export type DehydratedRecord = DeviceKeys & { readonly data: string; readonly createTime: Time };
 
+/** `deviceId` and `data` are those of the identity's last dehydrated device. */
+export type ReplacedRecord = Pick<IdentityRecord, 'secrets' | 'proofHash'> &
+  Pick<DehydratedRecord, 'deviceId' | 'data'> & {
+    /** The last item that the history inbox had at the time, or ''. */
+    readonly historyItemId: string;
+    readonly replaceTime: Time;
+    readonly expireTime: Time;
+  };
+
 export type DeviceRecord = DeviceKeys & {
   /** The identity whose proof the device has presented. '': none. */
   readonly identityId: string;
@@ -48,6 +57,7 @@ const item = defineRecord<ItemRecord>('inbox item', 1, {
   conversationId: text,
   content: text,
 });
+const usage = defineRecord<{ readonly bytes: number }>('size of stored keys', 1, { bytes: number });
 
 export const encryptionTables = {
   identity: defineTable({
@@ -66,6 +76,20 @@ export const encryptionTables = {
       ...deviceFields,
       data: text,
       createTime: number,
+    }),
+    sinceSchema,
+  }),
+  /** See replaced-identities.ts. */
+  replaced: defineTable({
+    key: keyIn.user<[identityId: string]>('ep'),
+    record: defineRecord<ReplacedRecord>('replaced identity', 1, {
+      secrets: text,
+      proofHash: text,
+      deviceId: text,
+      data: text,
+      historyItemId: text,
+      replaceTime: number,
+      expireTime: number,
     }),
     sinceSchema,
   }),
@@ -99,6 +123,13 @@ export const encryptionTables = {
     record: item,
     sinceSchema,
   }),
+  /** How much each sender has in such an inbox. Like `backupUsage`, it starts at zero after an import. */
+  accountShare: defineTable({
+    key: keyIn.user<[inbox: string, senderId: string]>('eq'),
+    record: usage,
+    sinceSchema,
+    export: false,
+  }),
   /** Keys of earlier identities stay, so that replacing the identity with a stolen password destroys nothing. */
   backupKey: defineTable({
     key: keyIn.user<[conversationId: string, keyId: string, identityId: string]>('eb'),
@@ -108,6 +139,12 @@ export const encryptionTables = {
     }),
     sinceSchema,
     backup: 'lasting',
+  }),
+  backupUsage: defineTable({
+    key: keyIn.user<[conversationId: string, identityId: string]>('eu'),
+    record: usage,
+    sinceSchema,
+    export: false,
   }),
   signature: defineTable({
     key: keyIn.user<[otherId: string]>('es'),

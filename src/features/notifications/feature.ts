@@ -11,7 +11,6 @@ import { Mailer } from './email/mailer.js';
 import type { MailerOptions } from './email/mailer.js';
 import { mailField, quietField } from './export-lines.js';
 import { mailRoutes } from './mail-routes.js';
-import { NewDeviceNotices } from './new-device-notices.js';
 import { Pager } from './pager.js';
 import { pushRoutes } from './push-routes.js';
 import { AlertMaker } from './push/alert-maker.js';
@@ -23,6 +22,7 @@ import { pushTables } from './push/push-tables.js';
 import { quietHoursRoutes } from './quiet-hours-routes.js';
 import { QuietStore } from './quiet-hours/quiet-store.js';
 import { quietTables } from './quiet-hours/quiet-tables.js';
+import { SecurityNotices } from './security-notices.js';
 
 type NotificationsFeatureOptions = MailerOptions & {
   /** Default: no notifications are sent to devices. */
@@ -41,7 +41,7 @@ export const notificationsFeature = defineFeature({
     const mailer = new Mailer(context, options);
     const push = new PushStore(context, pushServices);
     const devicePush = new DevicePush(context, push, pushServices);
-    const newDevices = new NewDeviceNotices(context, devicePush, mailer);
+    const securityNotices = new SecurityNotices(context, devicePush, mailer);
     const isInUse = (accountId: string): boolean => parts.live.isInUse(accountId);
     return {
       services: {
@@ -55,6 +55,7 @@ export const notificationsFeature = defineFeature({
         isPagingTurn: (): boolean => isMyTurn() || options.standsIn?.() === true,
         pushServices,
         mailer,
+        securityNotices,
       },
       jobs: [
         mailer,
@@ -66,7 +67,7 @@ export const notificationsFeature = defineFeature({
             interval: options.mail?.interval,
           },
         }),
-        newDevices,
+        securityNotices,
       ],
       hooks: {
         accountFile: quietHoursInAccountFile(context),
@@ -75,7 +76,7 @@ export const notificationsFeature = defineFeature({
           await clearRange(context.store, mailTables.box.startingWith(accountId));
           await clearRange(context.store, mailTables.code.startingWith(accountId));
         },
-        onNewDevice: (opened) => newDevices.tell(opened),
+        onNewDevice: (opened) => securityNotices.tellNewDevice(opened),
       },
     };
   },

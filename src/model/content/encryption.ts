@@ -37,13 +37,23 @@ export const encryptionLimits = {
   devicesPerPerson: 20,
   /** A file is encrypted and decrypted in memory. */
   fileBytes: 100_000_000,
+  /** Of one identity's key backup. That is about 200,000 keys, and each device starts one a week in each conversation. */
+  backupBytes: 200_000_000,
+  /** For how long an identity is kept after a reset without its keys, and how many are kept at once. */
+  replacedDays: 30,
+  replacedIdentities: 10,
 };
 
 /** A readable message in an encrypted conversation. */
 export type ReadableState =
   /** It comes from an approved device of the person who is shown as its sender. */
   | 'confirmed'
-  /** Its key came from the backup, another member or an unknown device, which doesn't prove who wrote it. */
+  /**
+   * Its key doesn't prove who wrote it, as is normal for its time: it is from before this device was approved, before the
+   * user joined, or before the sender replaced their keys.
+   */
+  | 'historical'
+  /** Its key doesn't prove who wrote it either, although it is recent enough that it should. */
   | 'unconfirmed'
   /** No member has added the sender, their device isn't approved, or the user hasn't accepted their new identity yet. */
   | 'untrusted'
@@ -68,5 +78,8 @@ export type UnreadableState =
 export type EncryptionState = ReadableState | UnreadableState;
 
 export function isUnreadable(state: EncryptionState | undefined): state is UnreadableState {
-  return state !== undefined && !['confirmed', 'unconfirmed', 'untrusted', 'outdated'].includes(state);
+  return (
+    state !== undefined &&
+    !['confirmed', 'historical', 'unconfirmed', 'untrusted', 'outdated'].includes(state)
+  );
 }

@@ -1,5 +1,4 @@
 import { encryptionAdvice } from '../../client-node/encryption-text.js';
-import { isEncrypted } from '../../model/content/encryption.js';
 import { placeSearch } from '../../client-node/place-search.js';
 import type { ChatClient } from '../../client/chat-client.js';
 import { ClientError } from '../../client/client-error.js';
@@ -9,7 +8,7 @@ import { isUnknownMethod } from '../../client/rpc/older-servers.js';
 import { SearchClient } from '../../client/rpc/search-client.js';
 import type { SearchRequest } from '../../client/rpc/search-client.js';
 import type { RequestOptions } from '../../client/transport/failover.js';
-import type { Page, SearchHit } from '../../client/types.js';
+import type { Page, SearchHit, SearchResults } from '../../client/types.js';
 import { dateAndTime } from '../render/dates.js';
 
 /** What was found, and a remark for the person; empty if there is nothing to say. */
@@ -35,16 +34,8 @@ export async function searchMessages(
   try {
     const placed = await placeSearch(client, request, options);
     const results = await SearchClient.of(client).messages(placed, options);
-    const { hits: items, nextPageToken, isCut, missingBefore } = results;
-    const missing = isEncrypted(placed.conversationId)
-      ? encryptionAdvice.unsearched
-      : `Messages from before ${dateAndTime(missingBefore)} may not be searchable yet.`;
-    const remark = isCut
-      ? 'The search timed out, so some results may be missing.'
-      : missingBefore > 0
-        ? missing
-        : '';
-    return { items, nextPageToken, remark };
+    const { hits: items, nextPageToken } = results;
+    return { items, nextPageToken, remark: remarkOn(results) };
   } catch (error) {
     if (!(error instanceof ClientError)) throw error;
     if (unknownNames.has(error.reason) || error.reason.startsWith('USERNAME_')) return nobody;
@@ -52,6 +43,14 @@ export async function searchMessages(
       throw new Error('This server is too old to search messages.', { cause: error });
     throw error;
   }
+}
+
+function remarkOn({ isCut, hasUndecrypted, missingBefore }: SearchResults): string {
+  if (isCut) return 'The search timed out, so some results may be missing.';
+  if (hasUndecrypted) return encryptionAdvice.unsearched;
+  return missingBefore > 0
+    ? `Messages from before ${dateAndTime(missingBefore)} may not be searchable yet.`
+    : '';
 }
 
 /** The words that a search has found, as the texts on the screen have them. */

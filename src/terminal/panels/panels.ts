@@ -5,6 +5,7 @@ import type { ChatModel } from '../../client/chat-model.js';
 import type { ChatSession } from '../../client/chat-session.js';
 import type { Target } from '../../client/types.js';
 import { LostMessages } from '../../client/rewind/lost-messages.js';
+import { isEncrypted } from '../../model/content/encryption.js';
 import { ConversationTitles } from '../conversation/conversation-titles.js';
 import type { TerminalDrafts } from '../conversation/terminal-drafts.js';
 import type { Key } from '../input/key-parser.js';
@@ -140,7 +141,9 @@ export class Panels {
     const { session, model } = this.parts;
     const { client } = session;
     const titles = new ConversationTitles(model, client);
+    const openId = navigation.open?.timeline.conversationId;
     const panel = new MessageSearchPanel(navigation.panelOpener, {
+      encryptedId: isEncrypted(openId) ? openId : undefined,
       ...{ client, titles, people: model.people },
       goTo: (hit, query) => {
         const open = () => {

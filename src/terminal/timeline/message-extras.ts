@@ -114,7 +114,7 @@ export function rowsAfter(
 export function encryptionRows(message: Message, columns: number): readonly Row[] {
   const { encryption } = message;
   const text = messageStateText(message) + (encryption === 'locked' ? ' (Ctrl-O, then x)' : '');
-  const isMild = encryption === 'pending' || encryption === 'unconfirmed';
+  const isMild = encryption === 'pending' || encryption === 'historical';
   return text === ''
     ? []
     : wrap(text, columns).map((line) => row(line, isMild ? { dim: true } : { tone: 'bad' }));

@@ -11,12 +11,13 @@ export const fakeCiphertext = '{"ciphertext":"scrambled"}';
 /** The same for every identity. */
 export const keyProof = 'proof';
 
-/** Gives the account an identity, and its session an approved device. */
+/** Gives the account a new identity, and its session an approved device. */
 export async function setUpEncryption(chat: Chat, caller: Caller): Promise<void> {
   if (!(await chat.setup.allowsEncryption())) await chat.setup.allowEncryption(operator, true);
   const newDevice = () => ({ deviceId: randomUUID(), keys: '{}', fallbackKey: '{}' });
+  const { identityId: previousIdentityId } = await chat.encryptionKeys.own(caller);
   await chat.encryptionKeys.put(caller, {
-    ...{ identityId: randomUUID(), previousIdentityId: '', identity: '{}', secrets: '{}', keyProof },
+    ...{ identityId: randomUUID(), previousIdentityId, identity: '{}', secrets: '{}', keyProof },
     dehydrated: { device: newDevice(), data: '{}' },
   });
   await chat.encryptionKeys.putDevice(caller, { device: newDevice(), keyProof, requestsApproval: false });

@@ -142,7 +142,9 @@ function countOf(search: ShownSearch, at: number): string {
     return t('search.place', { place: at + 1, count: hits.length, isMore: hasMore || isCut });
   if (problem !== '' && hasMore) return t('search.noConnection');
   if (!answered || problem !== '') return '';
-  return missingBefore > 0 || isCut ? t('search.nothingSoFar') : t('search.nothingFound');
+  return missingBefore > 0 || search.hasUndecrypted || isCut
+    ? t('search.nothingSoFar')
+    : t('search.nothingFound');
 }
 
 /** Number of the last message of the conversation on the screen; Infinity if there is none. */

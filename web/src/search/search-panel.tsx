@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { KeyboardEvent } from 'react';
+import { parseSearch } from '../../../src/client/input/search-query.js';
 import { isEncrypted } from '../../../src/model/content/encryption.js';
 import { useTrouble } from '../connection/connection-line.js';
 import { EncryptedHint } from './messages/encrypted-hint.js';
@@ -9,7 +10,7 @@ import { useChat } from '../session/session-context.js';
 import { announce } from '../ui/feedback/announcer.js';
 import { moveFocus } from '../ui/input/move-focus.js';
 import { SearchIcon } from '../ui/icons/icons.js';
-import { formatRoute, go } from '../navigation/route.js';
+import { formatRoute, go, useRoute } from '../navigation/route.js';
 import { FilterButtons } from './filters/filter-buttons.js';
 import type { Begin } from './filters/filter-buttons.js';
 import { FilterMenu } from './filters/filter-menu.js';
@@ -49,12 +50,18 @@ export function SearchPanel({ search, entered, onAnswered, onChange, onChosen }:
   const query = isOnDevice ? all : queryOf(search, typed);
   const isNamed = search.filters.length === 0 && !typed && !isOnDevice && query.length <= longestName;
   const name = isNamed ? query : undefined;
-  const messages = useMessageSearch({ ...conversationIn(query, conversations), pageSize });
+  // Beside an encrypted conversation, the words are probably about it, and its `in:` may be typed last.
+  const route = useRoute();
+  const openId = 'id' in route ? route.id : undefined;
+  const hasPlace = parseSearch(query).some(({ type, isNegated }) => type === 'in' && !isNegated);
+  const isHeld = isEncrypted(openId) && query !== '' && !hasPlace;
+  const place = isHeld ? { query, conversationId: openId } : conversationIn(query, conversations);
+  const messages = useMessageSearch({ ...place, pageSize });
   const [begun, setBegun] = useState<Begin>();
   // The text for which all people are shown.
   const [whole, setWhole] = useState<string>();
   const isWhole = whole === name || name === '' || !messages.isSupported;
-  const people = usePeopleResults(name, isWhole);
+  const people = usePeopleResults(name, isWhole, isHeld);
 
   const isAnswered = messages.answered && (name === undefined || people.answered);
   const { hits } = messages;
@@ -143,7 +150,7 @@ export function SearchPanel({ search, entered, onAnswered, onChange, onChosen }:
           </div>
         )}
         {query !== '' && messages.isSupported && <MessageResults search={messages} />}
-        {query !== '' && isAnswered && !isOnDevice && <EncryptedHint />}
+        {query !== '' && isAnswered && !isOnDevice && <EncryptedHint isHeld={isHeld} />}
         {!isAnswered && count === 0 && <Waiting />}
       </div>
     </>

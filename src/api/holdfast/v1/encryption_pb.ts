@@ -14,7 +14,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file holdfast/v1/encryption.proto.
  */
 export const file_holdfast_v1_encryption: GenFile = /*@__PURE__*/
-  fileDesc("Chxob2xkZmFzdC92MS9lbmNyeXB0aW9uLnByb3RvEgtob2xkZmFzdC52MSJDCgpEZXZpY2VLZXlzEhEKCWRldmljZV9pZBgBIAEoCRIMCgRrZXlzGAIgASgJEhQKDGZhbGxiYWNrX2tleRgDIAEoCSJJChBEZWh5ZHJhdGVkRGV2aWNlEicKBmRldmljZRgBIAEoCzIXLmhvbGRmYXN0LnYxLkRldmljZUtleXMSDAoEZGF0YRgCIAEoCSKSAQoKUGVyc29uS2V5cxISCgphY2NvdW50X2lkGAEgASgJEhAKCHVzZXJuYW1lGAIgASgJEg8KB3ZlcnNpb24YAyABKAkSEAoIaWRlbnRpdHkYBCABKAkSKAoHZGV2aWNlcxgFIAMoCzIXLmhvbGRmYXN0LnYxLkRldmljZUtleXMSEQoJc2lnbmF0dXJlGAYgASgJIhYKFEdldEVuY3J5cHRpb25SZXF1ZXN0ItkBChVHZXRFbmNyeXB0aW9uUmVzcG9uc2USDwoHYWxsb3dlZBgBIAEoCBISCgpzZXNzaW9uX2lkGAIgASgJEhMKC2lkZW50aXR5X2lkGAMgASgJEg8KB3NlY3JldHMYBCABKAkSJwoHZGV2aWNlcxgFIAMoCzIWLmhvbGRmYXN0LnYxLk93bkRldmljZRIxCgpkZWh5ZHJhdGVkGAYgASgLMh0uaG9sZGZhc3QudjEuRGVoeWRyYXRlZERldmljZRIZChFkZWh5ZHJhdGVkX2lzX2R1ZRgHIAEoCCKMAQoJT3duRGV2aWNlEhIKCnNlc3Npb25faWQYASABKAkSJwoGZGV2aWNlGAIgASgLMhcuaG9sZGZhc3QudjEuRGV2aWNlS2V5cxIQCghhcHByb3ZlZBgDIAEoCBIwCgxyZXF1ZXN0X3RpbWUYBCABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wIi0KGlNldEVuY3J5cHRpb25Qb2xpY3lSZXF1ZXN0Eg8KB2FsbG93ZWQYASABKAgiHQobU2V0RW5jcnlwdGlvblBvbGljeVJlc3BvbnNlItwBChJQdXRJZGVudGl0eVJlcXVlc3QSEwoLaWRlbnRpdHlfaWQYASABKAkSHAoUcHJldmlvdXNfaWRlbnRpdHlfaWQYAiABKAkSEAoIaWRlbnRpdHkYAyABKAkSDwoHc2VjcmV0cxgEIAEoCRIRCglrZXlfcHJvb2YYBSABKAkSMQoKZGVoeWRyYXRlZBgGIAEoCzIdLmhvbGRmYXN0LnYxLkRlaHlkcmF0ZWREZXZpY2USGQoMbGFzdF9pdGVtX2lkGAcgASgJSACIAQFCDwoNX2xhc3RfaXRlbV9pZCIVChNQdXRJZGVudGl0eVJlc3BvbnNlIjcKEVB1dFNlY3JldHNSZXF1ZXN0EhEKCWtleV9wcm9vZhgBIAEoCRIPCgdzZWNyZXRzGAIgASgJIhQKElB1dFNlY3JldHNSZXNwb25zZSJpChBQdXREZXZpY2VSZXF1ZXN0EicKBmRldmljZRgBIAEoCzIXLmhvbGRmYXN0LnYxLkRldmljZUtleXMSEQoJa2V5X3Byb29mGAIgASgJEhkKEXJlcXVlc3RzX2FwcHJvdmFsGAMgASgIIhMKEVB1dERldmljZVJlc3BvbnNlIpQBChpQdXREZWh5ZHJhdGVkRGV2aWNlUmVxdWVzdBIRCglrZXlfcHJvb2YYASABKAkSMQoKZGVoeWRyYXRlZBgCIAEoCzIdLmhvbGRmYXN0LnYxLkRlaHlkcmF0ZWREZXZpY2USGgoScHJldmlvdXNfZGV2aWNlX2lkGAMgASgJEhQKDGxhc3RfaXRlbV9pZBgEIAEoCSIdChtQdXREZWh5ZHJhdGVkRGV2aWNlUmVzcG9uc2UiOAoOR2V0S2V5c1JlcXVlc3QSEwoLYWNjb3VudF9pZHMYASADKAkSEQoJdXNlcm5hbWVzGAIgAygJIjoKD0dldEtleXNSZXNwb25zZRInCgZwZW9wbGUYASADKAsyFy5ob2xkZmFzdC52MS5QZXJzb25LZXlzIk8KE1B1dFNpZ25hdHVyZVJlcXVlc3QSEQoJa2V5X3Byb29mGAEgASgJEhIKCmFjY291bnRfaWQYAiABKAkSEQoJc2lnbmF0dXJlGAMgASgJIhYKFFB1dFNpZ25hdHVyZVJlc3BvbnNlIlkKFFNlbmRUb0luYm94ZXNSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRIoCgVpdGVtcxgCIAMoCzIZLmhvbGRmYXN0LnYxLk91dGdvaW5nSXRlbSJCCgxPdXRnb2luZ0l0ZW0SEgoKYWNjb3VudF9pZBgBIAEoCRINCgVpbmJveBgCIAEoCRIPCgdjb250ZW50GAMgASgJIikKFVNlbmRUb0luYm94ZXNSZXNwb25zZRIQCghvdXRkYXRlZBgBIAEoCCI4ChBMaXN0SW5ib3hSZXF1ZXN0Eg0KBWluYm94GAEgASgJEhUKDWFmdGVyX2l0ZW1faWQYAiABKAkiSAoRTGlzdEluYm94UmVzcG9uc2USJQoFaXRlbXMYASADKAsyFi5ob2xkZmFzdC52MS5JbmJveEl0ZW0SDAoEbW9yZRgCIAEoCCJUCglJbmJveEl0ZW0SCgoCaWQYASABKAkSEQoJc2VuZGVyX2lkGAIgASgJEhcKD2NvbnZlcnNhdGlvbl9pZBgDIAEoCRIPCgdjb250ZW50GAQgASgJIk0KF0RlbGV0ZUluYm94SXRlbXNSZXF1ZXN0Eg0KBWluYm94GAEgASgJEhAKCGl0ZW1faWRzGAIgAygJEhEKCWtleV9wcm9vZhgDIAEoCSIaChhEZWxldGVJbmJveEl0ZW1zUmVzcG9uc2UibAoJQmFja3VwS2V5EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRIOCgZrZXlfaWQYAiABKAkSEwoLZmlyc3RfaW5kZXgYAyABKA0SDAoEZGF0YRgEIAEoCRITCgtpZGVudGl0eV9pZBgFIAEoCSJPChRQdXRCYWNrdXBLZXlzUmVxdWVzdBIRCglrZXlfcHJvb2YYASABKAkSJAoEa2V5cxgCIAMoCzIWLmhvbGRmYXN0LnYxLkJhY2t1cEtleSIXChVQdXRCYWNrdXBLZXlzUmVzcG9uc2UiVQoVTGlzdEJhY2t1cEtleXNSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRIPCgdrZXlfaWRzGAIgAygJEhIKCnBhZ2VfdG9rZW4YAyABKAkiVwoWTGlzdEJhY2t1cEtleXNSZXNwb25zZRIkCgRrZXlzGAEgAygLMhYuaG9sZGZhc3QudjEuQmFja3VwS2V5EhcKD25leHRfcGFnZV90b2tlbhgCIAEoCSIzCgtSb3N0ZXJFbnRyeRIRCglzdGF0ZW1lbnQYASABKAkSEQoJc2lnbmF0dXJlGAIgASgJIqcCCiJDcmVhdGVFbmNyeXB0ZWRDb252ZXJzYXRpb25SZXF1ZXN0EicKBWVudHJ5GAEgASgLMhguaG9sZGZhc3QudjEuUm9zdGVyRW50cnkSEQoJdXNlcm5hbWVzGAIgAygJEg4KBmRpcmVjdBgDIAEoCBINCgV0aXRsZRgEIAEoCRINCgV0b3BpYxgFIAEoCRIOCgZoYW5kbGUYBiABKAkSKgoHaGlzdG9yeRgHIAEoDjIZLmhvbGRmYXN0LnYxLkdyb3VwSGlzdG9yeRItCgdwb3N0aW5nGAggASgOMhwuaG9sZGZhc3QudjEuR3JvdXBQZXJtaXNzaW9uEiwKBmFkZGluZxgJIAEoDjIcLmhvbGRmYXN0LnYxLkdyb3VwUGVybWlzc2lvbiJWCiNDcmVhdGVFbmNyeXB0ZWRDb252ZXJzYXRpb25SZXNwb25zZRIvCgxjb252ZXJzYXRpb24YASABKAsyGS5ob2xkZmFzdC52MS5Db252ZXJzYXRpb24iUQoQR2V0Um9zdGVyUmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSDAoEZnJvbRgCIAEoDRIWCg5rbm93bl92ZXJzaW9ucxgDIAMoCSKlAQoRR2V0Um9zdGVyUmVzcG9uc2USKQoHZW50cmllcxgBIAMoCzIYLmhvbGRmYXN0LnYxLlJvc3RlckVudHJ5Eg4KBmxlbmd0aBgCIAEoDRIoCgdtZW1iZXJzGAMgAygLMhcuaG9sZGZhc3QudjEuUGVyc29uS2V5cxIXCg9tZW1iZXJzX3ZlcnNpb24YBCABKAQSEgoKZ2VuZXJhdGlvbhgFIAEoBCKXAQoVQXBwZW5kVG9Sb3N0ZXJSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRInCgVlbnRyeRgCIAEoCzIYLmhvbGRmYXN0LnYxLlJvc3RlckVudHJ5EhAKCHBvc2l0aW9uGAMgASgNEhcKD21lbWJlcnNfdmVyc2lvbhgEIAEoBBIRCgl1c2VybmFtZXMYBSADKAkiGAoWQXBwZW5kVG9Sb3N0ZXJSZXNwb25zZTKpCwoRRW5jcnlwdGlvblNlcnZpY2USVgoNR2V0RW5jcnlwdGlvbhIhLmhvbGRmYXN0LnYxLkdldEVuY3J5cHRpb25SZXF1ZXN0GiIuaG9sZGZhc3QudjEuR2V0RW5jcnlwdGlvblJlc3BvbnNlEmgKE1NldEVuY3J5cHRpb25Qb2xpY3kSJy5ob2xkZmFzdC52MS5TZXRFbmNyeXB0aW9uUG9saWN5UmVxdWVzdBooLmhvbGRmYXN0LnYxLlNldEVuY3J5cHRpb25Qb2xpY3lSZXNwb25zZRJQCgtQdXRJZGVudGl0eRIfLmhvbGRmYXN0LnYxLlB1dElkZW50aXR5UmVxdWVzdBogLmhvbGRmYXN0LnYxLlB1dElkZW50aXR5UmVzcG9uc2USTQoKUHV0U2VjcmV0cxIeLmhvbGRmYXN0LnYxLlB1dFNlY3JldHNSZXF1ZXN0Gh8uaG9sZGZhc3QudjEuUHV0U2VjcmV0c1Jlc3BvbnNlEkoKCVB1dERldmljZRIdLmhvbGRmYXN0LnYxLlB1dERldmljZVJlcXVlc3QaHi5ob2xkZmFzdC52MS5QdXREZXZpY2VSZXNwb25zZRJoChNQdXREZWh5ZHJhdGVkRGV2aWNlEicuaG9sZGZhc3QudjEuUHV0RGVoeWRyYXRlZERldmljZVJlcXVlc3QaKC5ob2xkZmFzdC52MS5QdXREZWh5ZHJhdGVkRGV2aWNlUmVzcG9uc2USRAoHR2V0S2V5cxIbLmhvbGRmYXN0LnYxLkdldEtleXNSZXF1ZXN0GhwuaG9sZGZhc3QudjEuR2V0S2V5c1Jlc3BvbnNlElMKDFB1dFNpZ25hdHVyZRIgLmhvbGRmYXN0LnYxLlB1dFNpZ25hdHVyZVJlcXVlc3QaIS5ob2xkZmFzdC52MS5QdXRTaWduYXR1cmVSZXNwb25zZRJWCg1TZW5kVG9JbmJveGVzEiEuaG9sZGZhc3QudjEuU2VuZFRvSW5ib3hlc1JlcXVlc3QaIi5ob2xkZmFzdC52MS5TZW5kVG9JbmJveGVzUmVzcG9uc2USSgoJTGlzdEluYm94Eh0uaG9sZGZhc3QudjEuTGlzdEluYm94UmVxdWVzdBoeLmhvbGRmYXN0LnYxLkxpc3RJbmJveFJlc3BvbnNlEl8KEERlbGV0ZUluYm94SXRlbXMSJC5ob2xkZmFzdC52MS5EZWxldGVJbmJveEl0ZW1zUmVxdWVzdBolLmhvbGRmYXN0LnYxLkRlbGV0ZUluYm94SXRlbXNSZXNwb25zZRJWCg1QdXRCYWNrdXBLZXlzEiEuaG9sZGZhc3QudjEuUHV0QmFja3VwS2V5c1JlcXVlc3QaIi5ob2xkZmFzdC52MS5QdXRCYWNrdXBLZXlzUmVzcG9uc2USWQoOTGlzdEJhY2t1cEtleXMSIi5ob2xkZmFzdC52MS5MaXN0QmFja3VwS2V5c1JlcXVlc3QaIy5ob2xkZmFzdC52MS5MaXN0QmFja3VwS2V5c1Jlc3BvbnNlEoABChtDcmVhdGVFbmNyeXB0ZWRDb252ZXJzYXRpb24SLy5ob2xkZmFzdC52MS5DcmVhdGVFbmNyeXB0ZWRDb252ZXJzYXRpb25SZXF1ZXN0GjAuaG9sZGZhc3QudjEuQ3JlYXRlRW5jcnlwdGVkQ29udmVyc2F0aW9uUmVzcG9uc2USSgoJR2V0Um9zdGVyEh0uaG9sZGZhc3QudjEuR2V0Um9zdGVyUmVxdWVzdBoeLmhvbGRmYXN0LnYxLkdldFJvc3RlclJlc3BvbnNlElkKDkFwcGVuZFRvUm9zdGVyEiIuaG9sZGZhc3QudjEuQXBwZW5kVG9Sb3N0ZXJSZXF1ZXN0GiMuaG9sZGZhc3QudjEuQXBwZW5kVG9Sb3N0ZXJSZXNwb25zZWIGcHJvdG8z", [file_google_protobuf_timestamp, file_holdfast_v1_conversation]);
+  fileDesc("Chxob2xkZmFzdC92MS9lbmNyeXB0aW9uLnByb3RvEgtob2xkZmFzdC52MSJDCgpEZXZpY2VLZXlzEhEKCWRldmljZV9pZBgBIAEoCRIMCgRrZXlzGAIgASgJEhQKDGZhbGxiYWNrX2tleRgDIAEoCSJJChBEZWh5ZHJhdGVkRGV2aWNlEicKBmRldmljZRgBIAEoCzIXLmhvbGRmYXN0LnYxLkRldmljZUtleXMSDAoEZGF0YRgCIAEoCSKSAQoKUGVyc29uS2V5cxISCgphY2NvdW50X2lkGAEgASgJEhAKCHVzZXJuYW1lGAIgASgJEg8KB3ZlcnNpb24YAyABKAkSEAoIaWRlbnRpdHkYBCABKAkSKAoHZGV2aWNlcxgFIAMoCzIXLmhvbGRmYXN0LnYxLkRldmljZUtleXMSEQoJc2lnbmF0dXJlGAYgASgJIhYKFEdldEVuY3J5cHRpb25SZXF1ZXN0IooCChVHZXRFbmNyeXB0aW9uUmVzcG9uc2USDwoHYWxsb3dlZBgBIAEoCBISCgpzZXNzaW9uX2lkGAIgASgJEhMKC2lkZW50aXR5X2lkGAMgASgJEg8KB3NlY3JldHMYBCABKAkSJwoHZGV2aWNlcxgFIAMoCzIWLmhvbGRmYXN0LnYxLk93bkRldmljZRIxCgpkZWh5ZHJhdGVkGAYgASgLMh0uaG9sZGZhc3QudjEuRGVoeWRyYXRlZERldmljZRIZChFkZWh5ZHJhdGVkX2lzX2R1ZRgHIAEoCBIvCghyZXBsYWNlZBgIIAMoCzIdLmhvbGRmYXN0LnYxLlJlcGxhY2VkSWRlbnRpdHki1QEKEFJlcGxhY2VkSWRlbnRpdHkSEwoLaWRlbnRpdHlfaWQYASABKAkSDwoHc2VjcmV0cxgCIAEoCRIRCglkZXZpY2VfaWQYAyABKAkSDAoEZGF0YRgEIAEoCRIXCg9oaXN0b3J5X2l0ZW1faWQYBSABKAkSMAoMcmVwbGFjZV90aW1lGAYgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBIvCgtleHBpcmVfdGltZRgHIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXAijAEKCU93bkRldmljZRISCgpzZXNzaW9uX2lkGAEgASgJEicKBmRldmljZRgCIAEoCzIXLmhvbGRmYXN0LnYxLkRldmljZUtleXMSEAoIYXBwcm92ZWQYAyABKAgSMAoMcmVxdWVzdF90aW1lGAQgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcCItChpTZXRFbmNyeXB0aW9uUG9saWN5UmVxdWVzdBIPCgdhbGxvd2VkGAEgASgIIh0KG1NldEVuY3J5cHRpb25Qb2xpY3lSZXNwb25zZSL4AQoSUHV0SWRlbnRpdHlSZXF1ZXN0EhMKC2lkZW50aXR5X2lkGAEgASgJEhwKFHByZXZpb3VzX2lkZW50aXR5X2lkGAIgASgJEhAKCGlkZW50aXR5GAMgASgJEg8KB3NlY3JldHMYBCABKAkSEQoJa2V5X3Byb29mGAUgASgJEjEKCmRlaHlkcmF0ZWQYBiABKAsyHS5ob2xkZmFzdC52MS5EZWh5ZHJhdGVkRGV2aWNlEhkKDGxhc3RfaXRlbV9pZBgHIAEoCUgAiAEBEhoKEnByZXZpb3VzX2tleV9wcm9vZhgIIAEoCUIPCg1fbGFzdF9pdGVtX2lkIhUKE1B1dElkZW50aXR5UmVzcG9uc2UiNwoRUHV0U2VjcmV0c1JlcXVlc3QSEQoJa2V5X3Byb29mGAEgASgJEg8KB3NlY3JldHMYAiABKAkiFAoSUHV0U2VjcmV0c1Jlc3BvbnNlImkKEFB1dERldmljZVJlcXVlc3QSJwoGZGV2aWNlGAEgASgLMhcuaG9sZGZhc3QudjEuRGV2aWNlS2V5cxIRCglrZXlfcHJvb2YYAiABKAkSGQoRcmVxdWVzdHNfYXBwcm92YWwYAyABKAgiEwoRUHV0RGV2aWNlUmVzcG9uc2UilAEKGlB1dERlaHlkcmF0ZWREZXZpY2VSZXF1ZXN0EhEKCWtleV9wcm9vZhgBIAEoCRIxCgpkZWh5ZHJhdGVkGAIgASgLMh0uaG9sZGZhc3QudjEuRGVoeWRyYXRlZERldmljZRIaChJwcmV2aW91c19kZXZpY2VfaWQYAyABKAkSFAoMbGFzdF9pdGVtX2lkGAQgASgJIh0KG1B1dERlaHlkcmF0ZWREZXZpY2VSZXNwb25zZSI4Cg5HZXRLZXlzUmVxdWVzdBITCgthY2NvdW50X2lkcxgBIAMoCRIRCgl1c2VybmFtZXMYAiADKAkiOgoPR2V0S2V5c1Jlc3BvbnNlEicKBnBlb3BsZRgBIAMoCzIXLmhvbGRmYXN0LnYxLlBlcnNvbktleXMiTwoTUHV0U2lnbmF0dXJlUmVxdWVzdBIRCglrZXlfcHJvb2YYASABKAkSEgoKYWNjb3VudF9pZBgCIAEoCRIRCglzaWduYXR1cmUYAyABKAkiFgoUUHV0U2lnbmF0dXJlUmVzcG9uc2UiWQoUU2VuZFRvSW5ib3hlc1JlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEigKBWl0ZW1zGAIgAygLMhkuaG9sZGZhc3QudjEuT3V0Z29pbmdJdGVtIkIKDE91dGdvaW5nSXRlbRISCgphY2NvdW50X2lkGAEgASgJEg0KBWluYm94GAIgASgJEg8KB2NvbnRlbnQYAyABKAkiKQoVU2VuZFRvSW5ib3hlc1Jlc3BvbnNlEhAKCG91dGRhdGVkGAEgASgIIjgKEExpc3RJbmJveFJlcXVlc3QSDQoFaW5ib3gYASABKAkSFQoNYWZ0ZXJfaXRlbV9pZBgCIAEoCSJIChFMaXN0SW5ib3hSZXNwb25zZRIlCgVpdGVtcxgBIAMoCzIWLmhvbGRmYXN0LnYxLkluYm94SXRlbRIMCgRtb3JlGAIgASgIIlQKCUluYm94SXRlbRIKCgJpZBgBIAEoCRIRCglzZW5kZXJfaWQYAiABKAkSFwoPY29udmVyc2F0aW9uX2lkGAMgASgJEg8KB2NvbnRlbnQYBCABKAkiTQoXRGVsZXRlSW5ib3hJdGVtc1JlcXVlc3QSDQoFaW5ib3gYASABKAkSEAoIaXRlbV9pZHMYAiADKAkSEQoJa2V5X3Byb29mGAMgASgJIhoKGERlbGV0ZUluYm94SXRlbXNSZXNwb25zZSJsCglCYWNrdXBLZXkSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEg4KBmtleV9pZBgCIAEoCRITCgtmaXJzdF9pbmRleBgDIAEoDRIMCgRkYXRhGAQgASgJEhMKC2lkZW50aXR5X2lkGAUgASgJIk8KFFB1dEJhY2t1cEtleXNSZXF1ZXN0EhEKCWtleV9wcm9vZhgBIAEoCRIkCgRrZXlzGAIgAygLMhYuaG9sZGZhc3QudjEuQmFja3VwS2V5IhcKFVB1dEJhY2t1cEtleXNSZXNwb25zZSJVChVMaXN0QmFja3VwS2V5c1JlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEg8KB2tleV9pZHMYAiADKAkSEgoKcGFnZV90b2tlbhgDIAEoCSJXChZMaXN0QmFja3VwS2V5c1Jlc3BvbnNlEiQKBGtleXMYASADKAsyFi5ob2xkZmFzdC52MS5CYWNrdXBLZXkSFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJIjMKC1Jvc3RlckVudHJ5EhEKCXN0YXRlbWVudBgBIAEoCRIRCglzaWduYXR1cmUYAiABKAkipwIKIkNyZWF0ZUVuY3J5cHRlZENvbnZlcnNhdGlvblJlcXVlc3QSJwoFZW50cnkYASABKAsyGC5ob2xkZmFzdC52MS5Sb3N0ZXJFbnRyeRIRCgl1c2VybmFtZXMYAiADKAkSDgoGZGlyZWN0GAMgASgIEg0KBXRpdGxlGAQgASgJEg0KBXRvcGljGAUgASgJEg4KBmhhbmRsZRgGIAEoCRIqCgdoaXN0b3J5GAcgASgOMhkuaG9sZGZhc3QudjEuR3JvdXBIaXN0b3J5Ei0KB3Bvc3RpbmcYCCABKA4yHC5ob2xkZmFzdC52MS5Hcm91cFBlcm1pc3Npb24SLAoGYWRkaW5nGAkgASgOMhwuaG9sZGZhc3QudjEuR3JvdXBQZXJtaXNzaW9uIlYKI0NyZWF0ZUVuY3J5cHRlZENvbnZlcnNhdGlvblJlc3BvbnNlEi8KDGNvbnZlcnNhdGlvbhgBIAEoCzIZLmhvbGRmYXN0LnYxLkNvbnZlcnNhdGlvbiJRChBHZXRSb3N0ZXJSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRIMCgRmcm9tGAIgASgNEhYKDmtub3duX3ZlcnNpb25zGAMgAygJIqUBChFHZXRSb3N0ZXJSZXNwb25zZRIpCgdlbnRyaWVzGAEgAygLMhguaG9sZGZhc3QudjEuUm9zdGVyRW50cnkSDgoGbGVuZ3RoGAIgASgNEigKB21lbWJlcnMYAyADKAsyFy5ob2xkZmFzdC52MS5QZXJzb25LZXlzEhcKD21lbWJlcnNfdmVyc2lvbhgEIAEoBBISCgpnZW5lcmF0aW9uGAUgASgEIpcBChVBcHBlbmRUb1Jvc3RlclJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEicKBWVudHJ5GAIgASgLMhguaG9sZGZhc3QudjEuUm9zdGVyRW50cnkSEAoIcG9zaXRpb24YAyABKA0SFwoPbWVtYmVyc192ZXJzaW9uGAQgASgEEhEKCXVzZXJuYW1lcxgFIAMoCSIYChZBcHBlbmRUb1Jvc3RlclJlc3BvbnNlMqkLChFFbmNyeXB0aW9uU2VydmljZRJWCg1HZXRFbmNyeXB0aW9uEiEuaG9sZGZhc3QudjEuR2V0RW5jcnlwdGlvblJlcXVlc3QaIi5ob2xkZmFzdC52MS5HZXRFbmNyeXB0aW9uUmVzcG9uc2USaAoTU2V0RW5jcnlwdGlvblBvbGljeRInLmhvbGRmYXN0LnYxLlNldEVuY3J5cHRpb25Qb2xpY3lSZXF1ZXN0GiguaG9sZGZhc3QudjEuU2V0RW5jcnlwdGlvblBvbGljeVJlc3BvbnNlElAKC1B1dElkZW50aXR5Eh8uaG9sZGZhc3QudjEuUHV0SWRlbnRpdHlSZXF1ZXN0GiAuaG9sZGZhc3QudjEuUHV0SWRlbnRpdHlSZXNwb25zZRJNCgpQdXRTZWNyZXRzEh4uaG9sZGZhc3QudjEuUHV0U2VjcmV0c1JlcXVlc3QaHy5ob2xkZmFzdC52MS5QdXRTZWNyZXRzUmVzcG9uc2USSgoJUHV0RGV2aWNlEh0uaG9sZGZhc3QudjEuUHV0RGV2aWNlUmVxdWVzdBoeLmhvbGRmYXN0LnYxLlB1dERldmljZVJlc3BvbnNlEmgKE1B1dERlaHlkcmF0ZWREZXZpY2USJy5ob2xkZmFzdC52MS5QdXREZWh5ZHJhdGVkRGV2aWNlUmVxdWVzdBooLmhvbGRmYXN0LnYxLlB1dERlaHlkcmF0ZWREZXZpY2VSZXNwb25zZRJECgdHZXRLZXlzEhsuaG9sZGZhc3QudjEuR2V0S2V5c1JlcXVlc3QaHC5ob2xkZmFzdC52MS5HZXRLZXlzUmVzcG9uc2USUwoMUHV0U2lnbmF0dXJlEiAuaG9sZGZhc3QudjEuUHV0U2lnbmF0dXJlUmVxdWVzdBohLmhvbGRmYXN0LnYxLlB1dFNpZ25hdHVyZVJlc3BvbnNlElYKDVNlbmRUb0luYm94ZXMSIS5ob2xkZmFzdC52MS5TZW5kVG9JbmJveGVzUmVxdWVzdBoiLmhvbGRmYXN0LnYxLlNlbmRUb0luYm94ZXNSZXNwb25zZRJKCglMaXN0SW5ib3gSHS5ob2xkZmFzdC52MS5MaXN0SW5ib3hSZXF1ZXN0Gh4uaG9sZGZhc3QudjEuTGlzdEluYm94UmVzcG9uc2USXwoQRGVsZXRlSW5ib3hJdGVtcxIkLmhvbGRmYXN0LnYxLkRlbGV0ZUluYm94SXRlbXNSZXF1ZXN0GiUuaG9sZGZhc3QudjEuRGVsZXRlSW5ib3hJdGVtc1Jlc3BvbnNlElYKDVB1dEJhY2t1cEtleXMSIS5ob2xkZmFzdC52MS5QdXRCYWNrdXBLZXlzUmVxdWVzdBoiLmhvbGRmYXN0LnYxLlB1dEJhY2t1cEtleXNSZXNwb25zZRJZCg5MaXN0QmFja3VwS2V5cxIiLmhvbGRmYXN0LnYxLkxpc3RCYWNrdXBLZXlzUmVxdWVzdBojLmhvbGRmYXN0LnYxLkxpc3RCYWNrdXBLZXlzUmVzcG9uc2USgAEKG0NyZWF0ZUVuY3J5cHRlZENvbnZlcnNhdGlvbhIvLmhvbGRmYXN0LnYxLkNyZWF0ZUVuY3J5cHRlZENvbnZlcnNhdGlvblJlcXVlc3QaMC5ob2xkZmFzdC52MS5DcmVhdGVFbmNyeXB0ZWRDb252ZXJzYXRpb25SZXNwb25zZRJKCglHZXRSb3N0ZXISHS5ob2xkZmFzdC52MS5HZXRSb3N0ZXJSZXF1ZXN0Gh4uaG9sZGZhc3QudjEuR2V0Um9zdGVyUmVzcG9uc2USWQoOQXBwZW5kVG9Sb3N0ZXISIi5ob2xkZmFzdC52MS5BcHBlbmRUb1Jvc3RlclJlcXVlc3QaIy5ob2xkZmFzdC52MS5BcHBlbmRUb1Jvc3RlclJlc3BvbnNlYgZwcm90bzM", [file_google_protobuf_timestamp, file_holdfast_v1_conversation]);
 
 /**
  * @generated from message holdfast.v1.DeviceKeys
@@ -187,6 +187,13 @@ export type GetEncryptionResponse = Message<"holdfast.v1.GetEncryptionResponse">
    * @generated from field: bool dehydrated_is_due = 7;
    */
   dehydratedIsDue: boolean;
+
+  /**
+   * Up to 10, oldest first.
+   *
+   * @generated from field: repeated holdfast.v1.ReplacedIdentity replaced = 8;
+   */
+  replaced: ReplacedIdentity[];
 };
 
 /**
@@ -195,6 +202,62 @@ export type GetEncryptionResponse = Message<"holdfast.v1.GetEncryptionResponse">
  */
 export const GetEncryptionResponseSchema: GenMessage<GetEncryptionResponse> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_encryption, 4);
+
+/**
+ * An identity that was replaced without its key_proof, perhaps by someone who has only the password. It is kept for 30
+ * days, so that its owner can still get the earlier messages.
+ *
+ * @generated from message holdfast.v1.ReplacedIdentity
+ */
+export type ReplacedIdentity = Message<"holdfast.v1.ReplacedIdentity"> & {
+  /**
+   * @generated from field: string identity_id = 1;
+   */
+  identityId: string;
+
+  /**
+   * Its private keys, encrypted with the recovery key of that time.
+   *
+   * @generated from field: string secrets = 2;
+   */
+  secrets: string;
+
+  /**
+   * The ID and the encrypted private keys of its dehydrated device, whose inbox can still be listed.
+   *
+   * @generated from field: string device_id = 3;
+   */
+  deviceId: string;
+
+  /**
+   * @generated from field: string data = 4;
+   */
+  data: string;
+
+  /**
+   * The history inbox's items up to this one were sent to this identity or an earlier one. They can't be deleted yet.
+   *
+   * @generated from field: string history_item_id = 5;
+   */
+  historyItemId: string;
+
+  /**
+   * @generated from field: google.protobuf.Timestamp replace_time = 6;
+   */
+  replaceTime?: Timestamp | undefined;
+
+  /**
+   * @generated from field: google.protobuf.Timestamp expire_time = 7;
+   */
+  expireTime?: Timestamp | undefined;
+};
+
+/**
+ * Describes the message holdfast.v1.ReplacedIdentity.
+ * Use `create(ReplacedIdentitySchema)` to create a new message.
+ */
+export const ReplacedIdentitySchema: GenMessage<ReplacedIdentity> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_encryption, 5);
 
 /**
  * @generated from message holdfast.v1.OwnDevice
@@ -230,7 +293,7 @@ export type OwnDevice = Message<"holdfast.v1.OwnDevice"> & {
  * Use `create(OwnDeviceSchema)` to create a new message.
  */
 export const OwnDeviceSchema: GenMessage<OwnDevice> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 5);
+  messageDesc(file_holdfast_v1_encryption, 6);
 
 /**
  * @generated from message holdfast.v1.SetEncryptionPolicyRequest
@@ -247,7 +310,7 @@ export type SetEncryptionPolicyRequest = Message<"holdfast.v1.SetEncryptionPolic
  * Use `create(SetEncryptionPolicyRequestSchema)` to create a new message.
  */
 export const SetEncryptionPolicyRequestSchema: GenMessage<SetEncryptionPolicyRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 6);
+  messageDesc(file_holdfast_v1_encryption, 7);
 
 /**
  * @generated from message holdfast.v1.SetEncryptionPolicyResponse
@@ -260,7 +323,7 @@ export type SetEncryptionPolicyResponse = Message<"holdfast.v1.SetEncryptionPoli
  * Use `create(SetEncryptionPolicyResponseSchema)` to create a new message.
  */
 export const SetEncryptionPolicyResponseSchema: GenMessage<SetEncryptionPolicyResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 7);
+  messageDesc(file_holdfast_v1_encryption, 8);
 
 /**
  * @generated from message holdfast.v1.PutIdentityRequest
@@ -309,11 +372,20 @@ export type PutIdentityRequest = Message<"holdfast.v1.PutIdentityRequest"> & {
   dehydrated?: DehydratedDevice | undefined;
 
   /**
-   * The same as in PutDehydratedDeviceRequest. Unset to discard unread items.
+   * The same as in PutDehydratedDeviceRequest. Unset to ignore unread items.
    *
    * @generated from field: optional string last_item_id = 7;
    */
   lastItemId?: string | undefined;
+
+  /**
+   * The key_proof of the identity that is replaced, which is then deleted. Otherwise it is kept as a ReplacedIdentity.
+   * If 10 are kept already, this must be the proof of one of them, which makes room. The request fails with
+   * ENCRYPTION_RESETS_TOO_MANY if it isn't.
+   *
+   * @generated from field: string previous_key_proof = 8;
+   */
+  previousKeyProof: string;
 };
 
 /**
@@ -321,7 +393,7 @@ export type PutIdentityRequest = Message<"holdfast.v1.PutIdentityRequest"> & {
  * Use `create(PutIdentityRequestSchema)` to create a new message.
  */
 export const PutIdentityRequestSchema: GenMessage<PutIdentityRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 8);
+  messageDesc(file_holdfast_v1_encryption, 9);
 
 /**
  * @generated from message holdfast.v1.PutIdentityResponse
@@ -334,7 +406,7 @@ export type PutIdentityResponse = Message<"holdfast.v1.PutIdentityResponse"> & {
  * Use `create(PutIdentityResponseSchema)` to create a new message.
  */
 export const PutIdentityResponseSchema: GenMessage<PutIdentityResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 9);
+  messageDesc(file_holdfast_v1_encryption, 10);
 
 /**
  * @generated from message holdfast.v1.PutSecretsRequest
@@ -356,7 +428,7 @@ export type PutSecretsRequest = Message<"holdfast.v1.PutSecretsRequest"> & {
  * Use `create(PutSecretsRequestSchema)` to create a new message.
  */
 export const PutSecretsRequestSchema: GenMessage<PutSecretsRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 10);
+  messageDesc(file_holdfast_v1_encryption, 11);
 
 /**
  * @generated from message holdfast.v1.PutSecretsResponse
@@ -369,7 +441,7 @@ export type PutSecretsResponse = Message<"holdfast.v1.PutSecretsResponse"> & {
  * Use `create(PutSecretsResponseSchema)` to create a new message.
  */
 export const PutSecretsResponseSchema: GenMessage<PutSecretsResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 11);
+  messageDesc(file_holdfast_v1_encryption, 12);
 
 /**
  * @generated from message holdfast.v1.PutDeviceRequest
@@ -400,7 +472,7 @@ export type PutDeviceRequest = Message<"holdfast.v1.PutDeviceRequest"> & {
  * Use `create(PutDeviceRequestSchema)` to create a new message.
  */
 export const PutDeviceRequestSchema: GenMessage<PutDeviceRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 12);
+  messageDesc(file_holdfast_v1_encryption, 13);
 
 /**
  * @generated from message holdfast.v1.PutDeviceResponse
@@ -413,7 +485,7 @@ export type PutDeviceResponse = Message<"holdfast.v1.PutDeviceResponse"> & {
  * Use `create(PutDeviceResponseSchema)` to create a new message.
  */
 export const PutDeviceResponseSchema: GenMessage<PutDeviceResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 13);
+  messageDesc(file_holdfast_v1_encryption, 14);
 
 /**
  * @generated from message holdfast.v1.PutDehydratedDeviceRequest
@@ -448,7 +520,7 @@ export type PutDehydratedDeviceRequest = Message<"holdfast.v1.PutDehydratedDevic
  * Use `create(PutDehydratedDeviceRequestSchema)` to create a new message.
  */
 export const PutDehydratedDeviceRequestSchema: GenMessage<PutDehydratedDeviceRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 14);
+  messageDesc(file_holdfast_v1_encryption, 15);
 
 /**
  * @generated from message holdfast.v1.PutDehydratedDeviceResponse
@@ -461,7 +533,7 @@ export type PutDehydratedDeviceResponse = Message<"holdfast.v1.PutDehydratedDevi
  * Use `create(PutDehydratedDeviceResponseSchema)` to create a new message.
  */
 export const PutDehydratedDeviceResponseSchema: GenMessage<PutDehydratedDeviceResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 15);
+  messageDesc(file_holdfast_v1_encryption, 16);
 
 /**
  * @generated from message holdfast.v1.GetKeysRequest
@@ -485,7 +557,7 @@ export type GetKeysRequest = Message<"holdfast.v1.GetKeysRequest"> & {
  * Use `create(GetKeysRequestSchema)` to create a new message.
  */
 export const GetKeysRequestSchema: GenMessage<GetKeysRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 16);
+  messageDesc(file_holdfast_v1_encryption, 17);
 
 /**
  * @generated from message holdfast.v1.GetKeysResponse
@@ -502,7 +574,7 @@ export type GetKeysResponse = Message<"holdfast.v1.GetKeysResponse"> & {
  * Use `create(GetKeysResponseSchema)` to create a new message.
  */
 export const GetKeysResponseSchema: GenMessage<GetKeysResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 17);
+  messageDesc(file_holdfast_v1_encryption, 18);
 
 /**
  * @generated from message holdfast.v1.PutSignatureRequest
@@ -531,7 +603,7 @@ export type PutSignatureRequest = Message<"holdfast.v1.PutSignatureRequest"> & {
  * Use `create(PutSignatureRequestSchema)` to create a new message.
  */
 export const PutSignatureRequestSchema: GenMessage<PutSignatureRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 18);
+  messageDesc(file_holdfast_v1_encryption, 19);
 
 /**
  * @generated from message holdfast.v1.PutSignatureResponse
@@ -544,7 +616,7 @@ export type PutSignatureResponse = Message<"holdfast.v1.PutSignatureResponse"> &
  * Use `create(PutSignatureResponseSchema)` to create a new message.
  */
 export const PutSignatureResponseSchema: GenMessage<PutSignatureResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 19);
+  messageDesc(file_holdfast_v1_encryption, 20);
 
 /**
  * @generated from message holdfast.v1.SendToInboxesRequest
@@ -570,7 +642,7 @@ export type SendToInboxesRequest = Message<"holdfast.v1.SendToInboxesRequest"> &
  * Use `create(SendToInboxesRequestSchema)` to create a new message.
  */
 export const SendToInboxesRequestSchema: GenMessage<SendToInboxesRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 20);
+  messageDesc(file_holdfast_v1_encryption, 21);
 
 /**
  * @generated from message holdfast.v1.OutgoingItem
@@ -601,7 +673,7 @@ export type OutgoingItem = Message<"holdfast.v1.OutgoingItem"> & {
  * Use `create(OutgoingItemSchema)` to create a new message.
  */
 export const OutgoingItemSchema: GenMessage<OutgoingItem> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 21);
+  messageDesc(file_holdfast_v1_encryption, 22);
 
 /**
  * @generated from message holdfast.v1.SendToInboxesResponse
@@ -620,7 +692,7 @@ export type SendToInboxesResponse = Message<"holdfast.v1.SendToInboxesResponse">
  * Use `create(SendToInboxesResponseSchema)` to create a new message.
  */
 export const SendToInboxesResponseSchema: GenMessage<SendToInboxesResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 22);
+  messageDesc(file_holdfast_v1_encryption, 23);
 
 /**
  * @generated from message holdfast.v1.ListInboxRequest
@@ -646,7 +718,7 @@ export type ListInboxRequest = Message<"holdfast.v1.ListInboxRequest"> & {
  * Use `create(ListInboxRequestSchema)` to create a new message.
  */
 export const ListInboxRequestSchema: GenMessage<ListInboxRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 23);
+  messageDesc(file_holdfast_v1_encryption, 24);
 
 /**
  * @generated from message holdfast.v1.ListInboxResponse
@@ -670,7 +742,7 @@ export type ListInboxResponse = Message<"holdfast.v1.ListInboxResponse"> & {
  * Use `create(ListInboxResponseSchema)` to create a new message.
  */
 export const ListInboxResponseSchema: GenMessage<ListInboxResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 24);
+  messageDesc(file_holdfast_v1_encryption, 25);
 
 /**
  * @generated from message holdfast.v1.InboxItem
@@ -702,7 +774,7 @@ export type InboxItem = Message<"holdfast.v1.InboxItem"> & {
  * Use `create(InboxItemSchema)` to create a new message.
  */
 export const InboxItemSchema: GenMessage<InboxItem> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 25);
+  messageDesc(file_holdfast_v1_encryption, 26);
 
 /**
  * @generated from message holdfast.v1.DeleteInboxItemsRequest
@@ -733,7 +805,7 @@ export type DeleteInboxItemsRequest = Message<"holdfast.v1.DeleteInboxItemsReque
  * Use `create(DeleteInboxItemsRequestSchema)` to create a new message.
  */
 export const DeleteInboxItemsRequestSchema: GenMessage<DeleteInboxItemsRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 26);
+  messageDesc(file_holdfast_v1_encryption, 27);
 
 /**
  * @generated from message holdfast.v1.DeleteInboxItemsResponse
@@ -746,7 +818,7 @@ export type DeleteInboxItemsResponse = Message<"holdfast.v1.DeleteInboxItemsResp
  * Use `create(DeleteInboxItemsResponseSchema)` to create a new message.
  */
 export const DeleteInboxItemsResponseSchema: GenMessage<DeleteInboxItemsResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 27);
+  messageDesc(file_holdfast_v1_encryption, 28);
 
 /**
  * @generated from message holdfast.v1.BackupKey
@@ -791,7 +863,7 @@ export type BackupKey = Message<"holdfast.v1.BackupKey"> & {
  * Use `create(BackupKeySchema)` to create a new message.
  */
 export const BackupKeySchema: GenMessage<BackupKey> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 28);
+  messageDesc(file_holdfast_v1_encryption, 29);
 
 /**
  * @generated from message holdfast.v1.PutBackupKeysRequest
@@ -815,7 +887,7 @@ export type PutBackupKeysRequest = Message<"holdfast.v1.PutBackupKeysRequest"> &
  * Use `create(PutBackupKeysRequestSchema)` to create a new message.
  */
 export const PutBackupKeysRequestSchema: GenMessage<PutBackupKeysRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 29);
+  messageDesc(file_holdfast_v1_encryption, 30);
 
 /**
  * @generated from message holdfast.v1.PutBackupKeysResponse
@@ -828,7 +900,7 @@ export type PutBackupKeysResponse = Message<"holdfast.v1.PutBackupKeysResponse">
  * Use `create(PutBackupKeysResponseSchema)` to create a new message.
  */
 export const PutBackupKeysResponseSchema: GenMessage<PutBackupKeysResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 30);
+  messageDesc(file_holdfast_v1_encryption, 31);
 
 /**
  * @generated from message holdfast.v1.ListBackupKeysRequest
@@ -840,7 +912,7 @@ export type ListBackupKeysRequest = Message<"holdfast.v1.ListBackupKeysRequest">
   conversationId: string;
 
   /**
-   * Up to 100. If empty, all of the conversation's keys are listed, in pages.
+   * Up to 100. If empty, all of the conversation's keys are listed, in pages. So they are if one key has many copies.
    *
    * @generated from field: repeated string key_ids = 2;
    */
@@ -857,7 +929,7 @@ export type ListBackupKeysRequest = Message<"holdfast.v1.ListBackupKeysRequest">
  * Use `create(ListBackupKeysRequestSchema)` to create a new message.
  */
 export const ListBackupKeysRequestSchema: GenMessage<ListBackupKeysRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 31);
+  messageDesc(file_holdfast_v1_encryption, 32);
 
 /**
  * @generated from message holdfast.v1.ListBackupKeysResponse
@@ -881,7 +953,7 @@ export type ListBackupKeysResponse = Message<"holdfast.v1.ListBackupKeysResponse
  * Use `create(ListBackupKeysResponseSchema)` to create a new message.
  */
 export const ListBackupKeysResponseSchema: GenMessage<ListBackupKeysResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 32);
+  messageDesc(file_holdfast_v1_encryption, 33);
 
 /**
  * A member's signed statement about who belongs in a conversation.
@@ -907,7 +979,7 @@ export type RosterEntry = Message<"holdfast.v1.RosterEntry"> & {
  * Use `create(RosterEntrySchema)` to create a new message.
  */
 export const RosterEntrySchema: GenMessage<RosterEntry> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 33);
+  messageDesc(file_holdfast_v1_encryption, 34);
 
 /**
  * @generated from message holdfast.v1.CreateEncryptedConversationRequest
@@ -973,7 +1045,7 @@ export type CreateEncryptedConversationRequest = Message<"holdfast.v1.CreateEncr
  * Use `create(CreateEncryptedConversationRequestSchema)` to create a new message.
  */
 export const CreateEncryptedConversationRequestSchema: GenMessage<CreateEncryptedConversationRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 34);
+  messageDesc(file_holdfast_v1_encryption, 35);
 
 /**
  * @generated from message holdfast.v1.CreateEncryptedConversationResponse
@@ -990,7 +1062,7 @@ export type CreateEncryptedConversationResponse = Message<"holdfast.v1.CreateEnc
  * Use `create(CreateEncryptedConversationResponseSchema)` to create a new message.
  */
 export const CreateEncryptedConversationResponseSchema: GenMessage<CreateEncryptedConversationResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 35);
+  messageDesc(file_holdfast_v1_encryption, 36);
 
 /**
  * @generated from message holdfast.v1.GetRosterRequest
@@ -1021,7 +1093,7 @@ export type GetRosterRequest = Message<"holdfast.v1.GetRosterRequest"> & {
  * Use `create(GetRosterRequestSchema)` to create a new message.
  */
 export const GetRosterRequestSchema: GenMessage<GetRosterRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 36);
+  messageDesc(file_holdfast_v1_encryption, 37);
 
 /**
  * @generated from message holdfast.v1.GetRosterResponse
@@ -1064,7 +1136,7 @@ export type GetRosterResponse = Message<"holdfast.v1.GetRosterResponse"> & {
  * Use `create(GetRosterResponseSchema)` to create a new message.
  */
 export const GetRosterResponseSchema: GenMessage<GetRosterResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 37);
+  messageDesc(file_holdfast_v1_encryption, 38);
 
 /**
  * @generated from message holdfast.v1.AppendToRosterRequest
@@ -1105,7 +1177,7 @@ export type AppendToRosterRequest = Message<"holdfast.v1.AppendToRosterRequest">
  * Use `create(AppendToRosterRequestSchema)` to create a new message.
  */
 export const AppendToRosterRequestSchema: GenMessage<AppendToRosterRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 38);
+  messageDesc(file_holdfast_v1_encryption, 39);
 
 /**
  * @generated from message holdfast.v1.AppendToRosterResponse
@@ -1118,7 +1190,7 @@ export type AppendToRosterResponse = Message<"holdfast.v1.AppendToRosterResponse
  * Use `create(AppendToRosterResponseSchema)` to create a new message.
  */
 export const AppendToRosterResponseSchema: GenMessage<AppendToRosterResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 39);
+  messageDesc(file_holdfast_v1_encryption, 40);
 
 /**
  * Stores and forwards the keys of end-to-end encrypted conversations (docs/api/encryption.md). Keys, secrets and roster
@@ -1211,6 +1283,7 @@ export const EncryptionService: GenService<{
   },
   /**
    * Adds items to the inboxes of the caller's own devices, or of a conversation's members. A retry can add an item twice.
+   * Fails with ENCRYPTION_INBOX_FULL if too many of the caller's items are waiting for one person.
    *
    * @generated from rpc holdfast.v1.EncryptionService.SendToInboxes
    */
@@ -1241,6 +1314,7 @@ export const EncryptionService: GenService<{
   },
   /**
    * Adds message keys to the caller's key backup. A stored key is replaced only by one with a lower first_index.
+   * Fails with ENCRYPTION_BACKUP_FULL beyond 200 MB for the current identity.
    *
    * @generated from rpc holdfast.v1.EncryptionService.PutBackupKeys
    */

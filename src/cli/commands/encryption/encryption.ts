@@ -1,8 +1,13 @@
 import type { Command } from 'commander';
-import { deviceStateTexts, encryptionAdvice, resetEffect } from '../../../client-node/encryption-text.js';
+import {
+  deviceStateTexts,
+  encryptionAdvice,
+  keylessResetText,
+  resetEffect,
+} from '../../../client-node/encryption-text.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
-import { table } from '../../output/lines.js';
+import { localTime, table } from '../../output/lines.js';
 import { confirm } from '../../session/confirmation.js';
 import type { CliSession } from '../../session/session.js';
 import { addApprovalCommands } from './approval.js';
@@ -103,10 +108,8 @@ function printRecoveryKey({ output }: CliSession, key: string): void {
 }
 
 async function printStatus({ session: { output }, client, encryption }: EncryptionUser): Promise<void> {
-  const [{ state, isAllowed, lacksRecoveryKey, devices }, sessions] = await Promise.all([
-    encryption.status(),
-    client.listSessions(),
-  ]);
+  const [status, sessions] = await Promise.all([encryption.status(), client.listSessions()]);
+  const { state, isAllowed, lacksRecoveryKey, devices } = status;
   const listed = sessions.map(({ id, deviceName, current }) => {
     const { isApproved = false, requestTime } = devices.find(({ sessionId }) => sessionId === id) ?? {};
     return { id, device_name: deviceName, current, approved: isApproved, waiting: requestTime !== undefined };
@@ -124,6 +127,8 @@ async function printStatus({ session: { output }, client, encryption }: Encrypti
     devices: listed,
   });
   const next = (words: string) => output.commandLine(`encryption ${words}`);
+  const reset = keylessResetText(status, localTime);
+  if (reset !== '') output.note(reset);
   if (lacksRecoveryKey) output.note(`${encryptionAdvice.unseenKey} Run: ${next('new-recovery-key')}`);
   if (!isAllowed)
     output.note("Your workspace's admins don't allow new setups or new encrypted conversations.");

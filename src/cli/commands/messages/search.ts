@@ -1,6 +1,5 @@
 import { encryptedPrefix } from '../../../client-node/encrypted-names.js';
 import { encryptionAdvice } from '../../../client-node/encryption-text.js';
-import { isEncrypted } from '../../../model/content/encryption.js';
 import { placeSearch } from '../../../client-node/place-search.js';
 import { messageStateNote } from '../../../client/display-text/message-state-text.js';
 import { pollState } from '../../../client/display-text/poll-state.js';
@@ -117,12 +116,13 @@ async function search(session: CliSession, typed: string, options: SearchOptions
     includeUnjoined: options.unjoined ?? (isForPerson && !options.joined),
   });
   const calls = SearchClient.of(client);
-  const missed = { isCut: false, before: 0 };
+  const missed = { isCut: false, hasUndecrypted: false, before: 0 };
   const { items, nextPageToken } = await collect(partOf(options), async (page) => {
     const results = await calls.messages({ ...request, ...page }).catch((error: unknown) => {
       throw withPlace(error, nameIn(text, options, 'CONVERSATION_NOT_FOUND'));
     });
     missed.isCut ||= results.isCut;
+    missed.hasUndecrypted ||= results.hasUndecrypted === true;
     missed.before = Math.max(missed.before, results.missingBefore);
     return { items: results.hits, nextPageToken: results.nextPageToken };
   });
@@ -135,10 +135,9 @@ async function search(session: CliSession, typed: string, options: SearchOptions
       cut: true,
     });
   }
+  if (missed.hasUndecrypted) session.output.incomplete(encryptionAdvice.unsearched, { undecrypted: true });
   if (missed.before > 0) {
-    const line = isEncrypted(request.conversationId)
-      ? encryptionAdvice.unsearched
-      : `Messages from before ${localTime(missed.before)} may be missing, because the server is still indexing them.`;
+    const line = `Messages from before ${localTime(missed.before)} may be missing, because the server is still indexing them.`;
     session.output.incomplete(line, { missing_before: iso(missed.before) });
   }
   session.output.more(`search ${commandWords(text, options)}`, nextPageToken);

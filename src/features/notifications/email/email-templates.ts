@@ -7,7 +7,7 @@ import type { Email } from './mail-service.js';
 import type { MailLanguage } from './mail-tables.js';
 
 /** `id`: as in `Email`. */
-type Recipient = { readonly address: string; readonly id: string; readonly language: MailLanguage };
+export type Recipient = { readonly address: string; readonly id: string; readonly language: MailLanguage };
 
 /** A conversation with unread messages that arrived while the person was away. */
 export type Unread = {
@@ -43,30 +43,49 @@ export function codeEmail(to: string, username: string, code: string, language: 
   };
 }
 
+/** Who has done something, where and when. */
+type Origin = {
+  readonly username: string;
+  readonly deviceName: string;
+  readonly address: string;
+  readonly createTime: Time;
+};
+
 /** `pages`: as for `digestEmail`. */
-export function newDeviceEmail(
-  session: {
-    readonly username: string;
-    readonly deviceName: string;
-    readonly address: string;
-    readonly createTime: Time;
-  },
-  to: Recipient,
-  pages: readonly string[],
-): Email {
+export function newDeviceEmail(session: Origin, to: Recipient, pages: readonly string[]): Email {
   const { t } = serverMessages[to.language];
-  const time = `${new Date(session.createTime).toISOString().slice(0, 16).replace('T', ' ')} UTC`;
-  const about = [session.deviceName, session.address, time].map(oneLine).filter((part) => part !== '');
   const links = pages.map((page) => `${page.replace(/\/$/, '')}/#/settings/devices`);
   const text = [
     t('mail.device', { name: session.username }),
     '',
-    `    ${about.join(', ')}`,
+    originLine(session),
     '',
     t('mail.notMe'),
     ...(links.length > 0 ? ['', t('mail.devices'), ...links] : []),
   ].join('\n');
   return { to: to.address, id: to.id, subject: t('mail.deviceSubject'), text };
+}
+
+export function keysResetEmail(
+  reset: Origin & { readonly keptUntil: Time | undefined },
+  to: Recipient,
+): Email {
+  const { t } = serverMessages[to.language];
+  const paragraphs = [
+    t('mail.keysReset', { name: reset.username }),
+    originLine(reset),
+    t('mail.keysNotMe'),
+    ...(reset.keptUntil === undefined ? [] : [t('mail.keysKept', { time: utcTime(reset.keptUntil) })]),
+  ];
+  return { to: to.address, id: to.id, subject: t('mail.keysSubject'), text: paragraphs.join('\n\n') };
+}
+
+function originLine({ deviceName, address, createTime }: Origin): string {
+  return `    ${[deviceName, address, utcTime(createTime)].map(oneLine).filter(Boolean).join(', ')}`;
+}
+
+function utcTime(time: Time): string {
+  return `${new Date(time).toISOString().slice(0, 16).replace('T', ' ')} UTC`;
 }
 
 export function expiryEmail(

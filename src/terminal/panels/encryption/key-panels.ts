@@ -1,4 +1,9 @@
-import { deviceStateTexts, encryptionAdvice, resetEffect } from '../../../client-node/encryption-text.js';
+import {
+  deviceStateTexts,
+  encryptionAdvice,
+  keylessResetText,
+  resetEffect,
+} from '../../../client-node/encryption-text.js';
 import { encryptionOf } from '../../../client-node/node-encryption.js';
 import type { ChatClient } from '../../../client/chat-client.js';
 import { ClientError } from '../../../client/client-error.js';
@@ -6,6 +11,7 @@ import { printable } from '../../../client/display-text/printable.js';
 import type { Encryption, EncryptionStatus } from '../../../client/encryption/encryption.js';
 import { SecurityClient } from '../../../client/rpc/security-client.js';
 import type { Session } from '../../../client/types.js';
+import { dateAndTime } from '../../render/dates.js';
 import type { Look } from '../../render/row.js';
 import { ChoicePanel } from '../../widgets/choice-panel.js';
 import type { Choice } from '../../widgets/choice-panel.js';
@@ -31,6 +37,8 @@ export class KeyPanels {
     const { state, isAllowed } = status;
     const devices = sessions.map((one) => `${nameOf(one)}: ${keysOf(one, status)}`);
     const about = state === 'new' ? [introduction] : devices;
+    const reset = keylessResetText(status, dateAndTime);
+    if (reset !== '') about.unshift(reset, '');
     if (status.lacksRecoveryKey) about.unshift(encryptionAdvice.unseenKey, '');
     if (!isAllowed)
       about.push("Your workspace's admins don't allow new setups or new encrypted conversations.");

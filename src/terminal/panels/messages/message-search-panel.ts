@@ -22,17 +22,19 @@ export type MessageSearchDependencies = {
   readonly client: ChatClient;
   readonly people: People;
   readonly titles: ConversationTitles;
+  /** The open conversation, if it is encrypted. Only it is searched, because the words are probably about it. */
+  readonly encryptedId?: string | undefined;
   /** Opens the conversation at this message. `query`: what was searched for. */
   readonly goTo: (hit: SearchHit, query: string) => void;
 };
 
 /** Finds messages in all conversations. */
 export class MessageSearchPanel extends SearchPanel<SearchHit> {
-  constructor(host: PanelHost, { client, people, titles, goTo }: MessageSearchDependencies) {
+  constructor(host: PanelHost, { client, people, titles, encryptedId, goTo }: MessageSearchDependencies) {
     let query = '';
     let remark = '';
     super(host, {
-      title: 'Search messages',
+      title: encryptedId === undefined ? 'Search messages' : 'Search this encrypted conversation only',
       hints: [
         ['↑↓', 'choose'],
         ['Enter', 'go to message'],
@@ -45,7 +47,7 @@ export class MessageSearchPanel extends SearchPanel<SearchHit> {
       load: async ({ text, pageSize, pageToken }, options) => {
         const asked = searchMessages(
           client,
-          { query: text, pageSize, pageToken, includeUnjoined: true },
+          { query: text, conversationId: encryptedId, pageSize, pageToken, includeUnjoined: true },
           options,
         );
         const found = await people.with(asked, ({ message }) => peopleInMessage(message));

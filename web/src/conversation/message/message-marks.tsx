@@ -25,7 +25,7 @@ export function MessageMarks({ message, reader, actions, isFlat }: MessageMarksP
   const isGroup = reader.inGroup || reader.isEncrypted === true;
   return (
     <span className={isFlat ? flat.marks : styles.foot}>
-      {message.encryption === 'unconfirmed' && <EncryptionNote state="unconfirmed" />}
+      {message.encryption === 'historical' && <EncryptionNote state="historical" />}
       {pinned && (
         <span>
           <PinIcon size={13} />
@@ -62,5 +62,5 @@ export function MessageMarks({ message, reader, actions, isFlat }: MessageMarksP
 /** A text as wide as the marks in a bubble. An icon is about as wide as two digits. */
 export function roomFor({ createTime, editTime, pinned, encryption }: Message, own: boolean): string {
   const word = editTime === undefined ? '' : `${t('conversation.edited')} `;
-  return `${encryption === 'unconfirmed' ? '000' : ''}${pinned ? '000' : ''}${word}${clockTime(createTime)}${own ? ' 000' : ''}`;
+  return `${encryption === 'historical' ? '000' : ''}${pinned ? '000' : ''}${word}${clockTime(createTime)}${own ? ' 000' : ''}`;
 }

@@ -83,9 +83,9 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
   const linked = name === '' ? '' : sender;
   const call = message.content?.type === 'call' ? message.content : undefined;
   const { encryption = 'confirmed' } = message;
-  const hasNote = !deleted && encryption !== 'confirmed' && encryption !== 'unconfirmed';
+  const hasNote = !deleted && encryption !== 'confirmed' && encryption !== 'historical';
   const hasFoot =
-    last || encryption === 'unconfirmed' || pinned || editTime !== undefined || call !== undefined;
+    last || encryption === 'historical' || pinned || editTime !== undefined || call !== undefined;
   const foot = hasFoot && <MessageMarks {...{ message, reader, actions, isFlat }} />;
   const attached = files && !deleted && (
     <LazyBoundary>

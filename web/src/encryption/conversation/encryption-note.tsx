@@ -1,4 +1,4 @@
-import { ShieldQuestionMark } from 'lucide-react';
+import { History } from 'lucide-react';
 import type { EncryptionState } from '../../../../src/model/content/encryption.js';
 import { t } from '../../i18n/translate.js';
 import { showToast } from '../../ui/feedback/toast.js';
@@ -8,23 +8,23 @@ import styles from './conversation.module.css';
 type EncryptionNoteProps = { readonly state: Exclude<EncryptionState, 'confirmed'> };
 
 /** States that can mean that somebody has tampered with the conversation. */
-const alarming: readonly EncryptionState[] = ['untrusted', 'outdated', 'replayed', 'invalid'];
+const alarming: readonly EncryptionState[] = ['unconfirmed', 'untrusted', 'outdated', 'replayed', 'invalid'];
 
 /** Says why a message can't be read, or how far it can be trusted. */
 export function EncryptionNote({ state }: EncryptionNoteProps) {
   const text = t(`encrypted.states.${state}`);
   // On a new device, all earlier messages have this state.
-  if (state === 'unconfirmed') {
+  if (state === 'historical') {
     return (
       <button
         type="button"
-        className={styles.unconfirmed}
+        className={styles.historical}
         tabIndex={-1}
         title={text}
         aria-label={text}
         onClick={() => showToast({ text })}
       >
-        <ShieldQuestionMark size={13} />
+        <History size={13} />
       </button>
     );
   }

@@ -10,6 +10,7 @@ import { showToast } from '../../ui/feedback/toast.js';
 import { Dialog } from '../../ui/layout/dialog.js';
 import choice from '../../ui/styles/choice.module.css';
 import rows from '../../ui/styles/settings-row.module.css';
+import { shortDate } from '../../ui/time/times.js';
 import styles from '../keys.module.css';
 import { noteRecoveryKeySaved } from '../new-recovery-key.js';
 import { NewKeyDialog } from './new-key-dialog.js';
@@ -23,6 +24,7 @@ export function UnlockDialog({ status, onClose }: UnlockDialogProps) {
   const [way, setWay] = useState<'recover' | 'reset'>();
   const approval = useApproval(t('keys.waitingForApproval'));
   const isReplaced = status.state === 'replaced';
+  const { keylessReset } = status;
   const canApprove = status.devices.some(({ isApproved, isCurrent }) => isApproved && !isCurrent);
   const ask = async () =>
     approval.start(async (encryption, compare, signal) => {
@@ -52,6 +54,14 @@ export function UnlockDialog({ status, onClose }: UnlockDialogProps) {
         (approval.view ?? (
           <>
             <p>{isReplaced ? t('keys.replaced') : t('keys.locked')}</p>
+            {keylessReset && (
+              <p>
+                {t('keys.keptUntil', {
+                  day: shortDate(keylessReset.time),
+                  until: shortDate(keylessReset.expireTime),
+                })}
+              </p>
+            )}
             {isReplaced && <Notice look="warn">{t('keys.replacedNotYou')}</Notice>}
             {approval.problem !== '' && <Notice look="bad">{approval.problem}</Notice>}
             <div className={styles.ways}>

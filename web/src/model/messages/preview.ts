@@ -41,7 +41,8 @@ export function previewOf(message: Message | undefined, accountId: string, nameO
 export function saidIn(message: Message, nameOf?: NameOf): string {
   const { text, content, withoutText, files = [] } = message;
   // A single line has no room for the text and the warning.
-  if (message.encryption === 'untrusted') return t('encrypted.mayBeForged');
+  if (message.encryption === 'untrusted' || message.encryption === 'unconfirmed')
+    return t('encrypted.mayBeForged');
   const sole = soleKind(message);
   if (sole) return kindName(sole);
   const kinds = new Set(files.map(({ type }) => type.split('/')[0]));

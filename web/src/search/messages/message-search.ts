@@ -16,6 +16,8 @@ export type FoundMessages = {
   readonly isCut: boolean;
   /** Messages from before this time may be missing; 0: none. */
   readonly missingBefore: Time;
+  /** Some messages on the pages so far couldn't be decrypted. */
+  readonly hasUndecrypted: boolean;
   /** False: the server is of a version that can't search. */
   readonly isSupported: boolean;
 };
@@ -29,6 +31,7 @@ export const noMessages: FoundMessages = {
   problem: '',
   isCut: false,
   missingBefore: 0,
+  hasUndecrypted: false,
   isSupported: true,
 };
 
@@ -73,6 +76,7 @@ export class MessageSearch {
         loading: false,
         isCut: page.isCut,
         missingBefore: page.missingBefore,
+        hasUndecrypted: this.state.hasUndecrypted || page.hasUndecrypted === true,
       });
       for (const event of this.meanwhile.splice(0)) this.apply(event);
     } catch (error) {

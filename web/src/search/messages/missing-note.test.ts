@@ -5,7 +5,7 @@ import { noMessages } from './message-search.js';
 import { missingNote } from './missing-note.js';
 import type { ShownSearch } from './use-message-search.js';
 
-const search = { ...noMessages, answered: true, isOnDevice: false, loadMore: () => undefined };
+const search = { ...noMessages, answered: true, loadMore: () => undefined };
 
 it.each<[string | undefined, Partial<ShownSearch>, boolean]>([
   [undefined, {}, false],
@@ -14,7 +14,7 @@ it.each<[string | undefined, Partial<ShownSearch>, boolean]>([
   [undefined, {}, true],
   ['A problem.', { problem: 'A problem.' }, false],
   [t('search.preparing', { day: shortDate(1_700_000_000_000) }), { missingBefore: 1_700_000_000_000 }, false],
-  [t('search.undecrypted'), { missingBefore: 1_700_000_000_000, isOnDevice: true }, false],
+  [t('search.undecrypted'), { hasUndecrypted: true }, false],
   // More of them follow when scrolling.
   [undefined, { missingBefore: 1_700_000_000_000, hasMore: true }, false],
   [t('search.tookTooLong'), { isCut: true }, false],

@@ -10,8 +10,8 @@ export function missingNote(search: ShownSearch, isOffline: boolean): string | u
   }
   if (problem !== '') return problem;
   if (hasMore && !isCut) return undefined;
+  if (search.hasUndecrypted) return t('search.undecrypted');
   if (missingBefore > 0) {
-    if (search.isOnDevice) return t('search.undecrypted');
     const day = shortDate(missingBefore);
     return t('search.preparing', { day });
   }

@@ -1,6 +1,5 @@
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import { SearchClient } from '../../../../src/client/rpc/search-client.js';
-import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { useChat, useSession } from '../../session/session-context.js';
 import { useOnlyJoined } from '../filters/only-joined.js';
 import { MessageSearch, noMessages } from './message-search.js';
@@ -15,8 +14,6 @@ const longestPause = 20_000;
 export type ShownSearch = FoundMessages & {
   /** Whether the results belong to the current text. */
   readonly answered: boolean;
-  /** Then `missingBefore` means that messages couldn't be decrypted. */
-  readonly isOnDevice: boolean;
   readonly loadMore: () => void;
 };
 
@@ -76,9 +73,8 @@ export function useMessageSearch({ query, conversationId, pageSize }: Wanted): S
   }, [client, model, query, conversationId, includeUnjoined, pageSize, turn]);
   const found = useSyncExternalStore(search?.subscribe ?? never, search?.getSnapshot ?? nothing);
 
-  const isOnDevice = isEncrypted(search?.request.conversationId);
   // Not while somebody reads further pages, which would be lost.
-  const isBehind = !isOnDevice && found.missingBefore > 0 && found.hits.length <= pageSize;
+  const isBehind = found.missingBefore > 0 && found.hits.length <= pageSize;
   useEffect(() => {
     if (!isBehind) return;
     const timer = setTimeout(
@@ -96,5 +92,5 @@ export function useMessageSearch({ query, conversationId, pageSize }: Wanted): S
   const { request } = search ?? {};
   const answered =
     (request?.query ?? '') === query && (!request || request.conversationId === conversationId);
-  return { ...found, answered, isOnDevice, loadMore: () => void search?.loadMore() };
+  return { ...found, answered, loadMore: () => void search?.loadMore() };
 }

@@ -27,18 +27,21 @@ const ownBonus = 3;
 
 /**
  * Finds people and groups by name: among the user's conversations, in the cached directory and on the server. An @ before
- * the text finds only people, and a # only groups. `query`: undefined for no search.
+ * the text finds only people, and a # only groups. `query`: undefined for no search. `isOnDevice`: no server
+ * gets the text.
  */
-export function usePlaceSearch(query: string | undefined): PlaceSearch {
+export function usePlaceSearch(query: string | undefined, isOnDevice = false): PlaceSearch {
   const me = useSession().saved.username;
   const { conversations } = useChat();
   const known = usePeople();
   const directory = useDirectory();
   const name = bareName(query ?? '');
   const wanted = { person: !/^[#＃]/.test(query ?? ''), group: !/^[@＠]/.test(query ?? '') };
-  const people = usePeopleSearch(wanted.person ? query : undefined, 0, true);
-  const groups = useOpenGroups(wanted.group && name !== '' ? query : undefined);
-  const answered = (!wanted.person || people.answered) && (!wanted.group || name === '' || groups.answered);
+  const asked = isOnDevice ? undefined : query;
+  const people = usePeopleSearch(wanted.person ? asked : undefined, 0, true);
+  const groups = useOpenGroups(wanted.group && name !== '' ? asked : undefined);
+  const answered =
+    isOnDevice || ((!wanted.person || people.answered) && (!wanted.group || name === '' || groups.answered));
   const state = { answered, isComplete: directory.isComplete, people };
   if (name === '') return { ...state, found: [] };
 

@@ -36,12 +36,16 @@ export type PeopleFound = {
 
 /**
  * People and groups that match the typed text; everybody without a text, and nobody for undefined. `isWhole`: otherwise,
- * there are only a few, because messages follow.
+ * there are only a few, because messages follow. `isOnDevice`: see `usePlaceSearch`.
  */
-export function usePeopleResults(query: string | undefined, isWhole: boolean): PeopleFound {
+export function usePeopleResults(
+  query: string | undefined,
+  isWhole: boolean,
+  isOnDevice = false,
+): PeopleFound {
   const me = useSession().saved.accountId;
   const people = usePeople();
-  const { found, answered, people: search } = usePlaceSearch(query);
+  const { found, answered, people: search } = usePlaceSearch(query, isOnDevice);
   const suggestions = useSuggestions(search.found, query === '');
   if (query === '' || query === '@') {
     const everybody = search.found.map((one) => personResult(one, me));

@@ -112,7 +112,10 @@ export class Identities {
       dehydratedIsDue: bytes > replacement.bytes || (count > replacement.items && isOld),
       replaced: kept
         .filter(({ record }) => record.expireTime > now())
-        .map(({ parts: [, identityId], record: { proofHash: _, ...rest } }) => ({ identityId, ...rest }))
+        .map(({ parts: [, identityId], record }) => {
+          const { proofHash: _, ...shown } = record;
+          return { identityId, ...shown };
+        })
         .sort((a, b) => a.replaceTime - b.replaceTime),
     };
   }

@@ -1,8 +1,11 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
+import { tables } from '../../src/chat/tables/tables.js';
 import { readAllRecipients } from '../../src/features/contact-methods/contact-rows.js';
 import { parseReply } from '../../src/features/contact-methods/reply-codes.js';
+import { contactTables } from '../../src/features/contact-methods/tables.js';
 import type { ContactKind } from '../../src/model/content/urgent-timeline.js';
 import { pagingConditions } from '../../src/server/health/paging-conditions.js';
+import { StoreError } from '../../src/storage/kv/store-error.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { operator } from '../testkit/domain/admin.js';
 import { FakeProviders } from '../testkit/domain/fake-providers.js';
@@ -72,6 +75,34 @@ it('calls after the delay on the next leader, and a key on another node ends eve
   expect(await summary(sent)).toMatchObject({ state: 'acknowledged', endedBy: 'cat' });
   await expect.poll(() => providers.canceled).toEqual(['pushover']);
   expect(await timeline(sent)).not.toContain('send: reachedNobody');
+});
+
+it('shows a call and its result in the timeline although the store fails just after each', async () => {
+  const { chat, store, providers, add, send, paged, token, timeline } = await world();
+  await add('voice');
+  const commit = store.commit.bind(store);
+  let failures = 1;
+  let isDown = false;
+  vi.spyOn(store, 'commit').mockImplementation(async (request) => {
+    const writes = (has: (key: Uint8Array) => boolean) =>
+      request.writes.some((one) => 'key' in one && has(one.key));
+    if (isDown && writes((key) => tables.timelineEntry.has(key))) {
+      isDown = false;
+      throw new StoreError('UNAVAILABLE', 'no majority');
+    }
+    const result = await commit(request);
+    if (failures === 0 || providers.pages.length === 0 || !writes((key) => contactTables.ladder.has(key)))
+      return result;
+    failures -= 1;
+    isDown = true;
+    throw new StoreError('UNAVAILABLE', 'no majority');
+  });
+  const sent = await send('@cat fire');
+  await expect.poll(async () => timeline(sent)).toContain('send: cat voice accepted');
+  failures = 1;
+  await expect(chat.pagingCallbacks.stateChanged(token(), { status: 'unanswered' })).rejects.toThrow();
+  await expect.poll(async () => timeline(sent)).toContain('send: cat voice noAnswer');
+  expect(paged()).toBe('voice');
 });
 
 it('starts a delayed method at once, and goes on to the next step when the call is not answered', async () => {

@@ -1,8 +1,12 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { ChatContext } from '../../chat/context/chat-context.js';
 import type { Time } from '../../chat/context/types.js';
 import { readRow } from '../../chat/store-access/read-rows.js';
 import { transact } from '../../chat/store-access/transaction.js';
 import type { ContactKind, DeliveryResult } from '../../model/content/urgent-timeline.js';
+import { backOffDelay } from '../../platform/retry/back-off.js';
+import { retry } from '../../platform/retry/retry.js';
+import { outsideRequest, withReadBarrier } from '../../storage/kv/read-barrier.js';
 import type { ContactSender } from './contact-sender.js';
 import type { SendName } from './contact-tokens.js';
 import { rungAfter, rungOf, withRung } from './ladder-rules.js';
@@ -11,6 +15,11 @@ import type { PageName, PageSource } from './page-source.js';
 import type { PageState } from './paging-providers.js';
 import { contactTables } from './tables.js';
 import type { LadderRecord } from './tables.js';
+
+/** Milliseconds between the tries to write to a timeline. */
+const retryDelays = [100, 1_000, 5_000, 30_000] as const;
+/** About three hours. */
+const maxRetries = 360;
 
 export type LadderName = Pick<SendName, 'page' | 'accountId'>;
 
@@ -73,14 +82,19 @@ export class LadderRows {
   /** Stores the final result of a send. Only the first one counts. */
   async settle(name: SendName, resultOf: (kind: ContactKind) => DeliveryResult): Promise<void> {
     const time = this.context.now();
-    const news: { kind?: ContactKind | undefined } = {};
-    const ladder = await this.update(name, (before) => {
-      const rung = before && rungOf(before, name.methodId);
-      const isOpen = rung?.send === name.send && (rung.state === 'sending' || rung.state === 'accepted');
-      news.kind = isOpen ? rung.kind : undefined;
-      return before && isOpen ? withRung(before, rungAfter(rung, resultOf(rung.kind), time)) : undefined;
-    });
-    if (ladder && news.kind) await this.record(name, ladder, news.kind, resultOf(news.kind), time);
+    const news: { ladder?: LadderRecord | undefined; kind?: ContactKind | undefined } = {};
+    try {
+      await this.update(name, (before) => {
+        const rung = before && rungOf(before, name.methodId);
+        const isOpen = rung?.send === name.send && (rung.state === 'sending' || rung.state === 'accepted');
+        Object.assign(news, { ladder: before, kind: isOpen ? rung.kind : undefined });
+        return before && isOpen ? withRung(before, rungAfter(rung, resultOf(rung.kind), time)) : undefined;
+      });
+    } finally {
+      // A commit that has thrown may have been applied, and then a repeated report is no news.
+      if (news.ladder && news.kind)
+        await this.record(name, news.ladder, news.kind, resultOf(news.kind), time);
+    }
   }
 
   /** Never throws, because a timeline that can't be written must hold back no method. */
@@ -92,11 +106,27 @@ export class LadderRows {
     time: Time,
   ): Promise<void> {
     const { pageId, recipient, attempt, stage, step } = ladder;
+    const delivery = { attempt, stage, step, time, accountId, recipient, method, result };
+    const write = async (): Promise<void> => this.sourceOf(ladder).record(pageId, delivery);
     try {
-      const delivery = { attempt, stage, step, time, accountId, recipient, method, result };
-      await this.sourceOf(ladder).record(pageId, delivery);
+      await write();
     } catch (err) {
-      this.context.logger.warn({ err }, 'could not record the result of a contact method');
+      this.context.logger.warn({ err }, 'could not record the result of a contact method; will retry');
+      void outsideRequest(async () => this.repeat(write));
     }
+  }
+
+  /** Never throws. */
+  private async repeat(write: () => Promise<void>): Promise<void> {
+    const { signal } = this.sender;
+    await retry(
+      async () => withReadBarrier(write),
+      async (error, failures) => {
+        if (failures >= maxRetries) throw error;
+        await sleep(backOffDelay(failures, retryDelays), undefined, { signal, ref: false });
+      },
+    ).catch((err: unknown) =>
+      this.context.logger.warn({ err }, 'gave up recording the result of a contact method'),
+    );
   }
 }

@@ -40,20 +40,20 @@ export class RungSender {
     const { context, providers, sender, rows } = this.dependencies;
     const { id, kind } = to.method;
     const claim: { rung?: Rung | undefined } = {};
-    await rows.update(name, (ladder) => {
+    const claimed = await rows.update(name, (ladder) => {
       // Two nodes can both lead for a moment.
       const isFirst = ladder !== undefined && rungOf(ladder, id)?.send === seen?.send;
       claim.rung = isFirst ? sendingRung(ladder, to.method, context.now()) : undefined;
       return ladder && claim.rung && withRung(ladder, claim.rung);
     });
     const { rung } = claim;
-    if (!rung) return false;
+    if (!rung || !claimed) return false;
     const { result, reference, retryAfter } = await this.outcomeOf(name, page, to, rung, seen);
     // The next leader repeats the send.
     if (sender.signal.aborted && result !== 'accepted') return false;
     // A repeated call that has to wait says nothing new about whether the person was reached.
     const isPostponed = rung.reference !== '' && (result === 'limited' || result === 'queued');
-    const ladder = await rows.update(name, (before) => {
+    const updating = rows.update(name, (before) => {
       const current = before && rungOf(before, id);
       if (!before || current?.send !== rung.send) return undefined;
       const next =
@@ -64,6 +64,11 @@ export class RungSender {
         state,
       });
       return { ...after, isCounted: before.isCounted || result === 'accepted' };
+    });
+    const ladder = await updating.catch(async (error: unknown) => {
+      // The commit may have been applied, and then nothing repeats this send.
+      await rows.record(name, claimed, kind, result, rung.time);
+      throw error;
     });
     if (ladder) await rows.record(name, ladder, kind, result, rung.time);
     // Another node has closed the ladder meanwhile, without knowing of this send.

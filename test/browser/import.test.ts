@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { GroupJoin } from '../../src/api/holdfast/v1/conversation_pb.js';
-import { TestBrowser } from '../testkit/browser/browser.js';
+import { TestBrowser, refusedCall } from '../testkit/browser/browser.js';
 import { named, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
@@ -38,7 +38,11 @@ it('an owner imports a Slack export, merges a channel, and finds the history wit
   await upload(
     zipBytes(
       slackTeam({
-        'channels.json': ['deck', 'galley'].map((name) => ({ id: name, name, members: ['UJ'] })),
+        'channels.json': [
+          ...['deck', 'galley'].map((name) => ({ id: name, name, members: ['UJ'] })),
+          { id: 'attic', name: 'attic', members: ['UJ'], is_archived: true },
+        ],
+        'attic/2020-09-13.json': [said(8, 'UJ', 'Old sails')],
         'galley/2020-09-13.json': [said(6, 'UJ', 'Restart the kettle')],
         'hold/2020-09-13.json': [said(7, 'UJ', 'unlisted')],
       }),
@@ -69,4 +73,9 @@ it('an owner imports a Slack export, merges a channel, and finds the history wit
     await page.goto(`${webAddress}/#/search/${encodeURIComponent(query)}`);
     await page.getByRole('main').getByText(found, { exact: true }).waitFor();
   }
+
+  // A mention of an archived channel leads here. Its timeline is refused before the preview loads.
+  ida.foreseen = refusedCall;
+  await page.goto(`${webAddress}/#/join/attic`);
+  await page.getByRole('main').getByText('Old sails', { exact: true }).waitFor();
 });

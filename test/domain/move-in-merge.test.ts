@@ -172,12 +172,16 @@ it('lets everybody search and read an imported public archive, until an admin ar
   expect(
     (await chat.groups.list(ben, { pattern: '', pageSize: 1, pageToken: '', conversationId: id })).items,
   ).toMatchObject([{ readOnly: true }]);
+  // Search results and mentions name the channel by its handle.
+  const listed = async (pattern: string) =>
+    (await chat.groups.list(ben, { pattern, pageSize: 9, pageToken: '' })).items.map((one) => one.id);
+  expect([await listed('Deck'), await listed('de*'), await listed('bridge')]).toEqual([[id], [], []]);
   const copy = await openStore();
   await importText(copy, await exportText(store));
   expect((await exportText(copy)).match(/"archive_preview"/g)).toHaveLength(1);
 
   for (const readOnly of [false, true])
     await chat.groupAdministration.setReadOnly(operator, { handle: 'deck' }, readOnly);
-  expect(await find('ahoy')).toEqual([]);
+  expect([await find('ahoy'), await listed('deck')]).toEqual([[], []]);
   expect(await reasonOf(read())).toBe('CONVERSATION_NOT_FOUND');
 });

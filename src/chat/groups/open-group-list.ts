@@ -95,16 +95,17 @@ export class OpenGroupList {
 
   private async scan(caller: Caller, { wildcard, paging, isFound }: Scan): Promise<Page<GroupSummary>> {
     const show = async (handles: readonly HandleRow[]) => {
-      const groups = await this.summaries(caller, handles);
+      const groups = await this.summaries(caller, handles, wildcard.literal);
       return groups.map((group) => (group && isFound(group) ? group : undefined));
     };
     return scanNames({ store: this.store, wildcard, paging, at: (name) => tables.handle.at(name), show });
   }
 
-  /** Summaries of the open groups behind these handles; undefined for the others. */
+  /** Summaries of the open groups behind these handles; undefined for the others. `withArchives`: also of archived groups that have a preview. */
   private async summaries(
     caller: Caller,
     handles: readonly HandleRow[],
+    withArchives: boolean,
   ): Promise<readonly (GroupSummary | undefined)[]> {
     const { store, usernames } = this;
     const folded = await usernames.of(caller.accountId);
@@ -120,7 +121,11 @@ export class OpenGroupList {
       );
       for (const [i, [group, head, own]] of rows.entries()) {
         const hasHandle = group && group.record.handle.toLowerCase() === part[i]?.parts[0];
-        const isOpen = hasHandle && head && !head.record.closed && isJoinable(group.record);
+        const isOpen =
+          hasHandle &&
+          head &&
+          !head.record.closed &&
+          (isJoinable(group.record) || (withArchives && hasPreview(group.record, head.record)));
         shown.push(
           isOpen
             ? summaryOf(group.parts[0], group.record, head.record, caller.accountId, own?.record)

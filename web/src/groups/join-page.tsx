@@ -10,7 +10,7 @@ import { Notice } from '../ui/feedback/notice.js';
 import { isolated } from '../ui/text/bidi-isolate.js';
 import { PageHeader } from '../connection/page-header.js';
 import { PaneLoading } from '../ui/layout/pane-loading.js';
-import { go } from '../navigation/route.js';
+import { go, readdress } from '../navigation/route.js';
 import { useAction } from '../ui/feedback/use-action.js';
 import { t } from '../i18n/translate.js';
 import styles from './join-page.module.css';
@@ -45,6 +45,11 @@ export function JoinPage({ code }: { readonly code: string }) {
       go({ page: 'conversation', id });
     });
   const group = 'group' in asked ? asked.group : undefined;
+  const archiveId = isHandle && group?.readOnly ? group.id : undefined;
+  // An archived channel can be read, but not joined.
+  useEffect(() => {
+    if (archiveId !== undefined) readdress({ page: 'conversation', id: archiveId });
+  }, [archiveId]);
   const home = () => go({ page: 'home' });
   return (
     <div className={styles.page}>

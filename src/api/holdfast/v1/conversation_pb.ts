@@ -1304,7 +1304,8 @@ export const DeleteGroupResponseSchema: GenMessage<DeleteGroupResponse> = /*@__P
  */
 export type ListGroupsRequest = Message$1<"holdfast.v1.ListGroupsRequest"> & {
   /**
-   * The same as ListAccountsRequest.pattern, without '#'.
+   * The same as ListAccountsRequest.pattern, without '#'. A pattern without wildcards also finds a channel that was
+   * imported as archived.
    *
    * @generated from field: string pattern = 1;
    */

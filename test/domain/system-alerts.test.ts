@@ -29,6 +29,19 @@ it('posts one message for a condition, and updates it with the duration when the
   ]);
 });
 
+it("doesn't count the wait for a relapse as part of a problem", async () => {
+  const { clock, conditions, announce, lines } = await startAlerts();
+  await announce(warning('A', 'n2'));
+  clock.now += 8 * minute;
+  const ended = [
+    { id: 'A', nodeId: 'n3', age: minute },
+    { id: 'A', nodeId: 'n2', age: 5 * minute },
+  ];
+  Object.assign(conditions, { ended });
+  await announce();
+  expect(await lines()).toEqual(['🟢 Resolved after 3 minutes: An2 is wrong.']);
+});
+
 it.each([6, 7])('pages for a critical condition until it ends, at schema %i', async (schema) => {
   const { announce, lines } = await startAlerts({ schema });
   await announce(critical('A'), warning('B'));

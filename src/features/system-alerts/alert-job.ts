@@ -177,7 +177,10 @@ export class AlertJob {
     for (const one of firing)
       await attempt(posts.show(groupId, one, open.find((row) => isRowOf(row, one))?.record));
     const ended = open.filter((row) => hasEnded(row, health));
-    for (const row of ended) await attempt(posts.resolve(groupId, row));
+    for (const row of ended) {
+      const age = this.options.conditions.ended?.find((one) => isRowOf(row, one))?.age ?? 0;
+      await attempt(posts.resolve(groupId, row, age));
+    }
     if (ended.length > 0) await attempt(posts.prune(rows));
     return open.length > ended.length;
   }

@@ -26,7 +26,7 @@ export function isOpen({ record }: PostRow): boolean {
   return !record.resolved && record.count > 0;
 }
 
-export function isRowOf({ record }: PostRow, condition: Condition): boolean {
+export function isRowOf({ record }: PostRow, condition: Pick<Condition, 'id' | 'nodeId'>): boolean {
   return record.labels.join() === labelsOf(condition).map(hashOf).join();
 }
 
@@ -64,14 +64,14 @@ export class AlertPosts {
     await this.tracked.post(posterIn(groupId, pages), { text, alert, thread: 0 }, { kind: 'alert', alert });
   }
 
-  /** Marks a condition's message as resolved, and ends its page. */
-  async resolve(groupId: string, row: PostRow): Promise<void> {
+  /** Marks a condition's message as resolved, and ends its page. `age`: milliseconds since the condition ended. */
+  async resolve(groupId: string, row: PostRow, age: number): Promise<void> {
     const { changes, context } = this.parts;
     const request = { conversationId: groupId, seqs: [row.record.seq] };
     const [message] = (await unlessUnreadable(changes.get(sender, request))) ?? [];
     const text =
       message && !message.deleted
-        ? resolvedText(message.text, context.now() - message.createTime)
+        ? resolvedText(message.text, context.now() - age - message.createTime)
         : resolvedWithoutText;
     const alert = { subject: '', labels: [], resolved: true, count: 0, ids: [] };
     const tracking = { kind: 'alert', alert, place: row } as const;
@@ -118,6 +118,6 @@ function posterIn(groupId: string, pages: boolean): Poster {
   return { caller: sender, groupId, resolves: true, pages };
 }
 
-function labelsOf({ id, nodeId }: Condition): readonly string[] {
+function labelsOf({ id, nodeId }: Pick<Condition, 'id' | 'nodeId'>): readonly string[] {
   return [`condition ${id}`, `node ${nodeId}`];
 }

@@ -13,6 +13,8 @@ export type Health = {
   readonly all: readonly Condition[];
   readonly announced: readonly Condition[];
   readonly isSettled: boolean;
+  /** `age`: milliseconds since the condition ended. */
+  readonly ended?: readonly (Pick<Condition, 'id' | 'nodeId'> & { readonly age: number })[];
 };
 
 /** The ways in which the channel itself can fail. They are never posted, because that would fail in the same way. */

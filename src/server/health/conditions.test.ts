@@ -40,6 +40,16 @@ it('logs a condition once when it begins and once when it ends, also that of ano
   expect(lines).toEqual(['error A on one. Fix it.', 'warn A on two. Fix it.', 'info A is resolved on one']);
 });
 
+it('knows how long ago a condition ended, until it comes back', () => {
+  const { conditions, pass } = start();
+  const own = [condition('A', 'one')];
+  pass(3, { own });
+  pass(45, { own: [] });
+  expect(conditions.ended).toEqual([{ id: 'A', nodeId: 'one', age: 45_000 }]);
+  pass(1, { own });
+  expect(conditions.ended).toEqual([]);
+});
+
 it('lists an election, but never logs or announces it', () => {
   const { conditions, lines, pass } = start();
   for (let i = 0; i < 10; i += 1) {

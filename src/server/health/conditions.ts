@@ -64,6 +64,7 @@ export class Conditions {
   private firstSeen: ReadonlyMap<string, number> = new Map();
   private readonly logged = new Map<string, Condition>();
   private readonly told = new Map<string, Condition>();
+  private readonly endings = new Map<string, Pick<Condition, 'id' | 'nodeId'> & { readonly time: number }>();
   private recalled: readonly string[] = [];
   private settlingSince = Infinity;
 
@@ -106,6 +107,11 @@ export class Conditions {
    */
   get announced(): Condition[] {
     return [...this.told.values()].filter((condition) => !this.isSilenced(condition)).sort(byRank);
+  }
+
+  /** The conditions that this node has seen end. `age`: milliseconds since then. */
+  get ended(): { id: string; nodeId: string; age: number }[] {
+    return [...this.endings.values()].map(({ time, ...one }) => ({ ...one, age: this.elapsed() - time }));
   }
 
   /** False after a start or a loss of the majority, while this node may not have learned of every condition yet. */
@@ -210,6 +216,7 @@ export class Conditions {
   private write(entries: readonly Entry[]): void {
     for (const { key, condition, isHidden } of entries) {
       const { id, nodeId, severity, message, remedy } = condition;
+      this.endings.delete(key);
       if (isHidden || this.logged.get(key)?.message === message) continue;
       this.logged.set(key, condition);
       const level = severity === 'critical' ? 'error' : 'warn';
@@ -218,6 +225,7 @@ export class Conditions {
     for (const [key, { id, nodeId }] of this.logged) {
       if (this.firstSeen.has(key)) continue;
       this.logged.delete(key);
+      this.endings.set(key, { id, nodeId, time: this.elapsed() });
       const place = isNamedNode(nodeId) ? ` on ${nodeId}` : '';
       this.logger.info({ ended: id, node: nodeId }, `${id} is resolved${place}`);
     }

@@ -47,6 +47,13 @@ it('joins the names of the missing nodes with "and"', () => {
   expect(derive([up, up, up, dead, dead]).at(-1)?.message).toContain('without d and e,');
 });
 
+it('does not promise one more failure when a majority is missing', () => {
+  expect(derive([up, dead, dead, dead, dead]).at(-1)).toMatchObject({
+    id: 'NO_FAULT_TOLERANCE',
+    message: expect.stringContaining('b, c, d and e seem to be unavailable') as string,
+  });
+});
+
 it('counts a node without its etcd member as down, also on that node', () => {
   expect(derive([up, up, withoutEtcd])[0]?.message).toMatch(
     /^c is running, .* etcd member is not responding/,

@@ -107,12 +107,16 @@ function faultTolerance({ members, underRepair }: ClusterView): Condition[] {
   const out = voters.filter(isOut).map(({ id }) => id);
   const absent = [...new Set([...out, ...underRepair])].sort();
   const names = listFormat.format(absent);
+  // Around an outage, a node can be healthy while its probes of the others still fail.
+  const hasTooFew = 2 * out.length >= voters.length;
   if (absent.length > 0 && faultsToleratedNow(voters.length, voters.length - out.length) === 0)
     return [
       {
         // In a rolling restart, some node is always missing, but none for long.
         ...{ id: 'NO_FAULT_TOLERANCE', severity: 'critical', nodeId: '', variant: names },
-        message: `No fault tolerance: without ${names}, the next node failure stops the cluster.`,
+        message: hasTooFew
+          ? `No fault tolerance: ${names} ${absent.length > 1 ? 'seem' : 'seems'} to be unavailable, which leaves too few nodes for a majority.`
+          : `No fault tolerance: without ${names}, the next node failure stops the cluster.`,
         remedy: `Bring ${names} back now, and do not restart any other node until then.`,
       },
     ];

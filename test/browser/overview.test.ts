@@ -162,4 +162,11 @@ it('tells an owner whether it would work tonight, and shows trouble on every pag
   await row('conditions').getByText(nodeDown.message).waitFor();
   await open('');
   await banner.getByRole('alert').getByText(t('overview.outage')).waitFor();
+
+  // Nodes that are cut off may close their ports instead.
+  await report(noTolerance);
+  await banner.getByText(noTolerance.message).waitFor();
+  await zoe.intercept('GetStatus', { outcome: 'lost' });
+  await comeBack();
+  await banner.getByRole('alert').getByText(t('health.outdated')).waitFor();
 });

@@ -28,7 +28,12 @@ function StaffBanner() {
   if (isOutage(error)) return <Banner message={t('overview.outage')} more={0} />;
   const [worst] = conditions;
   if (!worst || isPaged) return null;
-  const shown = { message: worst.message, lang: 'en', more: conditions.length - 1 };
+  const shown = {
+    message: worst.message,
+    lang: 'en',
+    more: conditions.length - 1,
+    isOutdated: error !== undefined,
+  };
   if (worst.severity === 'critical') return <Banner {...shown} />;
   return isDismissed ? null : <Banner {...shown} onDismiss={dismiss} />;
 }
@@ -38,11 +43,13 @@ type BannerProps = {
   readonly lang?: string;
   /** The number of other conditions. */
   readonly more: number;
+  /** The latest request for the status has failed, so things may be worse by now. */
+  readonly isOutdated?: boolean;
   /** Missing for a critical condition. */
   readonly onDismiss?: () => void;
 };
 
-function Banner({ message, lang, more, onDismiss }: BannerProps) {
+function Banner({ message, lang, more, isOutdated, onDismiss }: BannerProps) {
   const severity = onDismiss ? 'warning' : 'critical';
   return (
     <section className={styles.banner} data-severity={severity} aria-label={t('health.title')}>
@@ -50,6 +57,7 @@ function Banner({ message, lang, more, onDismiss }: BannerProps) {
       <div className={styles.body}>
         <p key={severity} className={styles.text} role={onDismiss ? 'status' : 'alert'}>
           <span className="hidden-but-read">{t(`overview.states.${severity}`)}: </span>
+          {isOutdated && `${t('health.outdated')} `}
           <bdi lang={lang}>{message}</bdi>
         </p>
         <p className={styles.next}>

@@ -13,6 +13,7 @@ import {
   epoch,
   folderOf,
   leftOut,
+  mattermostExport,
   move,
   said,
   seenBy,
@@ -266,6 +267,32 @@ it("takes Mattermost's lines in any order, with their files and several teams", 
     total(again, 'messages', 'there'),
     total(again, 'files', 'there'),
   ]).toEqual([0, 6, 1]);
+});
+
+it('keeps the threads apart that one author has begun in the same millisecond', async () => {
+  const { chat } = (await startService()).first;
+  const post = (second: number, message: string, ...replies: object[]) => ({
+    ...{ team: 'port', channel: 'quay', user: 'ida', message, replies },
+    create_at: (epoch + second) * 1_000,
+  });
+  const exportOf = async (...replies: object[]) =>
+    zipOf(
+      mattermostExport({
+        team: [{ name: 'port', type: 'O', allow_open_invite: true }],
+        channel: [{ team: 'port', name: 'quay', display_name: 'Quay', type: 'O' }],
+        user: [{ username: 'ida', teams: [{ name: 'port', channels: [{ name: 'quay' }] }] }],
+        post: [post(1, 'disk', post(3, 'on disk')), post(1, 'cpu', post(2, 'on cpu'), ...replies)],
+      }),
+    );
+  await move(chat, await exportOf());
+  await move(chat, await exportOf(post(4, 'more on cpu')));
+  const { messages = [] } = (await seenBy(chat, await claim(chat, 'ida'))).Quay ?? {};
+  const rootOf = ({ threadSeq }: Message) => messages.find(({ seq }) => seq === threadSeq)?.text;
+  expect(messages.filter(({ threadSeq }) => threadSeq).map((one) => [one.text, rootOf(one)])).toEqual([
+    ['on cpu', 'cpu'],
+    ['on disk', 'disk'],
+    ['more on cpu', 'cpu'],
+  ]);
 });
 
 it('keeps what is larger than a message, a commit or a call', async () => {

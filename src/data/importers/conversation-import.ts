@@ -54,6 +54,8 @@ export class ConversationImport {
   /** The keys of the messages with the time of the last one, and their contents. */
   private readonly alike = new Map<string, string[]>();
   private time = 0;
+  /** By `thread`: the ids of first messages that have the key of an earlier message. */
+  private readonly roots = new Map<string | undefined, Buffer>();
   private readonly members: ReadonlyMap<string, ImportedAccount>;
 
   private constructor(
@@ -97,7 +99,10 @@ export class ConversationImport {
       return tally.leaveMessage({ ...message, files: [] }, 'empty');
     const isNew = !sender.has(id);
     if (isNew && sender.isArchived) return tally.leaveMessage({ ...message, files }, 'archived_here');
-    const root = message.root === undefined || deleted ? undefined : idOf(message.root);
+    const root =
+      message.root === undefined || deleted
+        ? undefined
+        : (this.roots.get(message.thread) ?? idOf(message.root));
     tally.keep('messages', isNew);
     if (deleted) tally.leaveExtras(message);
     const reactions =
@@ -212,14 +217,17 @@ export class ConversationImport {
   }
 
   /** Undefined if the message has come before. Two messages with the same key differ by their contents. */
-  private idOf({ key, time, text, files }: SourceMessage): Buffer | undefined {
+  private idOf({ key, time, text, files, root, thread }: SourceMessage): Buffer | undefined {
     if (time !== this.time) this.alike.clear();
     this.time = time;
     const content = files ? text + files.map((file) => file.key).join() : text;
     const before = this.alike.get(key) ?? [];
-    if (before.includes(content)) return undefined;
+    const position = [...before, content].indexOf(content);
+    const id = idOf(position === 0 ? key : `${key}\n${position}`);
+    if (position > 0 && thread !== undefined && root === undefined) this.roots.set(thread, id);
+    if (position < before.length) return undefined;
     this.alike.set(key, [...before, content]);
-    return idOf(before.length === 0 ? key : `${key}\n${before.length}`);
+    return id;
   }
 
   private find(key: string): ImportedAccount | Why {

@@ -219,10 +219,12 @@ class MattermostReader {
   /** `hasWebhooks`: a webhook can be an author here. */
   private thread(channel: string, post: Fields, place: string, hasWebhooks: boolean): void {
     let root: SourceMessage | undefined;
-    for (const [i, entry] of [post, ...listIn(post, 'replies')].entries()) {
+    const replies = listIn(post, 'replies');
+    const thread = replies.length > 0 ? place : undefined;
+    for (const [i, entry] of [post, ...replies].entries()) {
       try {
         const fields = fieldsOf(entry);
-        const own = this.message(fields, hasWebhooks);
+        const own = { ...this.message(fields, hasWebhooks), thread };
         const message = root ? { ...own, root: root.key, time: Math.max(own.time, root.time) } : own;
         root ??= message;
         const why = whySkipped(fields, message);

@@ -69,6 +69,8 @@ export type SourceMessage = {
   readonly editTime?: number | undefined;
   /** The key of the first message of its thread. */
   readonly root?: string | undefined;
+  /** Where messages can share a key: the same for all messages of one thread, and only within one export. */
+  readonly thread?: string | undefined;
   readonly alsoToGroup?: boolean | undefined;
   readonly pinned?: boolean | undefined;
   /** Only its answers are left. */

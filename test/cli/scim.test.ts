@@ -41,6 +41,28 @@ it('provisions over HTTP with the token of "admin scim-token", and shows what ha
   expect((await admin('scim')).out).toContain('POST /Users: 400 The body must be a JSON object.');
   expect((await admin('scim-match', 'ben@example.org', 'benjamin')).out).toContain('a new account benjamin');
 
+  // Only a change to the same person makes up for a failed one.
+  const troubles = async () =>
+    (JSON.parse((await admin('scim', '--json')).out) as { troubles: string[] }).troubles;
+  const setActive = async (value: unknown) => {
+    const body = JSON.stringify({ Operations: [{ op: 'replace', path: 'active', value }] });
+    const headers = { authorization: `Bearer ${token}` };
+    return (await fetch(`${url}/Users/${created.body.id}`, { method: 'PATCH', headers, body })).status;
+  };
+  const add = async (userName: string, active: unknown = true) =>
+    (await post(JSON.stringify({ userName, active }))).status;
+  expect([await setActive('no'), await add('cy@example.org'), await troubles()]).toEqual([
+    400,
+    201,
+    ['failing'],
+  ]);
+  expect([await add('di@example.org', 'no'), await setActive(true), await troubles()]).toEqual([
+    400,
+    200,
+    ['failing'],
+  ]);
+  expect([await add('di@example.org'), await troubles()]).toEqual([201, []]);
+
   expect((await admin('scim-token')).status).toBe(1);
   const next = (await admin('scim-token', '--replace')).out.trim();
   expect([(await post(ann)).status, (await post(ann, next)).status]).toEqual([401, 409]);

@@ -219,6 +219,13 @@ it('accepts only the newest token, which owners create and a rotation revokes', 
   expect(await troubles()).toEqual(['failing']);
   await access.note({ kind: 'change' });
   expect(await access.status(admin)).toMatchObject({ troubles: [], error: 'no', requestTime: clock.now });
+  await access.note({ kind: 'error', text: 'no', subject: 'ann' });
+  clock.now += 86_000_000;
+  await access.note({ kind: 'error', text: 'no', subject: 'ben' });
+  await access.note({ kind: 'change', subjects: ['ben'] });
+  expect(await troubles()).toEqual(['failing']);
+  clock.now += 400_000;
+  expect(await troubles()).toEqual([]);
   clock.now += 31 * 86_400_000;
   expect(await troubles()).toEqual(['quiet']);
 

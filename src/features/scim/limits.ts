@@ -17,4 +17,6 @@ export const scimLimits = {
   page: 200,
   /** A filter that no index answers works only up to this number of users. */
   scannedUsers: 1_000,
+  /** Users and groups whose failed changes are remembered. */
+  failures: 200,
 } as const;

@@ -9,6 +9,7 @@ import { tables } from '../../chat/tables/tables.js';
 import type { ScimStatus, ScimTrouble } from '../../model/scim.js';
 import { Job } from '../../platform/jobs/job.js';
 import type { Store } from '../../storage/kv/store.js';
+import { scimLimits } from './limits.js';
 import { scimTables } from './tables.js';
 import type { ActivityRecord } from './tables.js';
 
@@ -20,11 +21,20 @@ const periods = { failing: day, spared: 7 * day, quiet: 30 * day };
 /** Lets secret scanners recognize a token. */
 const prefix = 'hfscim_';
 
-const noActivity: ActivityRecord = { requestTime: 0, errorTime: 0, error: '', isFailing: false };
+const noActivity: ActivityRecord = {
+  requestTime: 0,
+  errorTime: 0,
+  error: '',
+  isFailing: false,
+  failed: [],
+  failTimes: [],
+};
 
+/** `subjects`: hashes for the user or group that a change was about. */
 export type Outcome =
-  | { readonly kind: 'read' | 'change' }
-  | { readonly kind: 'error'; readonly text: string };
+  | { readonly kind: 'read' }
+  | { readonly kind: 'change'; readonly subjects?: readonly string[] }
+  | { readonly kind: 'error'; readonly text: string; readonly subject?: string | undefined };
 
 /** The token, and what admins learn about its use. */
 export class ScimAccess {
@@ -82,11 +92,11 @@ export class ScimAccess {
       await tryTransact(store, async (tx) => {
         const before = (await readRow(store, scimTables.activity.at()))?.record ?? noActivity;
         const time = now();
-        const after: ActivityRecord =
-          outcome.kind === 'error'
-            ? { requestTime: time, errorTime: time, error: outcome.text, isFailing: true }
-            : { ...before, requestTime: time, isFailing: before.isFailing && outcome.kind === 'read' };
-        const isNews = after.error !== before.error || after.isFailing !== before.isFailing;
+        const after = activityAfter(before, outcome, time);
+        const isNews =
+          after.error !== before.error ||
+          after.isFailing !== before.isFailing ||
+          after.failed.join() !== before.failed.join();
         if (!isNews && time < before.requestTime + minute) return;
         if (outcome.kind === 'error') logger.warn({}, 'a SCIM request failed. See "holdfast admin scim".');
         tx.put(scimTables.activity.at(), after, {
@@ -126,12 +136,37 @@ export class ScimAccess {
       recent.map(({ parts }) => tables.profile.at(...parts)),
     );
     const spared = profiles.flatMap((one) => (one?.record.state === 'active' ? [one.record.username] : []));
-    const { requestTime, errorTime, error, isFailing } = activity?.record ?? noActivity;
+    const { requestTime, errorTime, error, isFailing, failTimes } = activity?.record ?? noActivity;
     const tokenTime = token?.record.hash ? token.record.createTime : 0;
     const troubles: ScimTrouble[] = [];
     if (spared.length > 0) troubles.push('spared');
-    if (isFailing && isWithin(errorTime, periods.failing)) troubles.push('failing');
+    if (isWithin(isFailing ? errorTime : (failTimes.at(-1) ?? -Infinity), periods.failing))
+      troubles.push('failing');
     if (tokenTime > 0 && !isWithin(Math.max(tokenTime, requestTime), periods.quiet)) troubles.push('quiet');
     return { tokenTime, requestTime, errorTime, error, spared, troubles };
   }
+}
+
+/** A failed change stays a failure until the same user or group is changed, because a provider goes on with the others. */
+function activityAfter(before: ActivityRecord, outcome: Outcome, time: Time): ActivityRecord {
+  const isRecent = (then: Time) => time < then + periods.failing;
+  const all = before.failed.map((subject, i) => [subject, before.failTimes[i] ?? 0] as const);
+  const failures = new Map(all.filter(([, then]) => isRecent(then)));
+  let isFailing = before.isFailing && outcome.kind !== 'change' && isRecent(before.errorTime);
+  if (outcome.kind === 'change') for (const subject of outcome.subjects ?? []) failures.delete(subject);
+  if (outcome.kind === 'error') {
+    if (outcome.subject === undefined) isFailing = true;
+    else {
+      failures.delete(outcome.subject);
+      failures.set(outcome.subject, time);
+    }
+  }
+  return {
+    ...before,
+    ...(outcome.kind === 'error' && { errorTime: time, error: outcome.text }),
+    requestTime: time,
+    isFailing,
+    failed: [...failures.keys()].slice(-scimLimits.failures),
+    failTimes: [...failures.values()].slice(-scimLimits.failures),
+  };
 }

@@ -6,10 +6,12 @@ import type { RequestContext } from '../../server/rpc/request-context.js';
 import type { RequestLog } from '../../server/rpc/request-log.js';
 import { scimLimits } from './limits.js';
 import type { ScimResponse } from './protocol.js';
+import { isObject } from './resources.js';
 import type { ScimAccess } from './scim-access.js';
 import { ScimError } from './scim-error.js';
 import type { ScimGroups } from './scim-groups.js';
 import type { ScimUsers } from './scim-users.js';
+import { hashOf } from './tables.js';
 
 export type Scim = { readonly access: ScimAccess; readonly users: ScimUsers; readonly groups: ScimGroups };
 
@@ -35,6 +37,7 @@ export async function handleScim(
   const isChange = method !== 'GET' && !target.includes('/.search');
   const running = log.begin('Scim');
   let known: ScimAccess | undefined;
+  let body = '';
   let result: ScimResponse;
   try {
     const { scim } = call.chat;
@@ -46,12 +49,15 @@ export async function handleScim(
       throw new ScimError(401, 'This token was replaced or revoked. Give the provider a new one.');
     if (verdict !== 'valid')
       throw new ScimError(401, 'Send the token from "holdfast admin scim-token" as a bearer token.');
-    const body = (await bodyOf(request, hold, scimLimits.bodyBytes)).toString();
+    body = (await bodyOf(request, hold, scimLimits.bodyBytes)).toString();
     const { respond } = await import('./protocol.js');
     const asked = { method, base: scimUrl(call), target, body };
     result = await call.time.apply(isChange ? 'change' : 'read', async () => respond(scim, asked));
     running.succeed();
-    await noteWithin(call, async () => known?.note({ kind: isChange ? 'change' : 'read' }));
+    const resource = result.body;
+    await noteWithin(call, async () =>
+      known?.note(isChange ? { kind: 'change', subjects: subjectsOf(target, resource) } : { kind: 'read' }),
+    );
   } catch (cause) {
     if (cause instanceof ScimError) running.succeed();
     const error =
@@ -65,7 +71,10 @@ export async function handleScim(
     // Providers ask for resources that don't exist, to find out whether they do.
     const isProbe = status === 404 && (method === 'GET' || method === 'DELETE');
     const text = `${method} ${path}: ${status} ${detail}`;
-    await noteWithin(call, async () => known?.note(isProbe ? { kind: 'read' } : { kind: 'error', text }));
+    const [subject] = isChange ? subjectsOf(target, parsed(body)) : [];
+    await noteWithin(call, async () =>
+      known?.note(isProbe ? { kind: 'read' } : { kind: 'error', text, subject }),
+    );
   }
   const json = result.body && JSON.stringify(result.body);
   response.writeHead(result.status, {
@@ -77,6 +86,25 @@ export async function handleScim(
     ...((result.status === 429 || result.status === 503) && { 'retry-after': '10' }),
   });
   response.end(json ?? '');
+}
+
+/** Hashes for the user or group of a change: of its id, if the URL has one, and of its name. A new one has no id. */
+function subjectsOf(target: string, resource: unknown): readonly string[] {
+  const [, endpoint = '', id] = /^\/+(\w+)(?:\/+([^/?]+))?/.exec(target) ?? [];
+  const kind = endpoint.toLowerCase();
+  const field = kind === 'users' ? 'username' : 'displayname';
+  const name = Object.entries(isObject(resource) ? resource : {}).find(
+    ([key]) => key.toLowerCase() === field,
+  )?.[1];
+  return [id, name].flatMap((value) => (typeof value === 'string' ? [hashOf(kind, value)] : []));
+}
+
+function parsed(body: string): unknown {
+  try {
+    return JSON.parse(body.trim());
+  } catch {
+    return undefined;
+  }
 }
 
 /** A store that doesn't respond must not hold back the response. */

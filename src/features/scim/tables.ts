@@ -22,8 +22,12 @@ export type ActivityRecord = {
   readonly requestTime: Time;
   readonly errorTime: Time;
   readonly error: string;
-  /** No change has succeeded since the error. */
+  /** No change has succeeded since a failure that was about no particular user or group. */
   readonly isFailing: boolean;
+  /** Hashes for the users and groups whose last change has failed, the latest last. */
+  readonly failed: readonly string[];
+  /** For each of `failed`. */
+  readonly failTimes: readonly Time[];
 };
 
 export type UserRecord = {
@@ -58,12 +62,19 @@ export const scimTables = {
   }),
   activity: defineTable({
     key: keyIn.service('sca'),
-    record: defineRecord<ActivityRecord>('SCIM activity', 1, {
-      requestTime: number,
-      errorTime: number,
-      error: text,
-      isFailing: flag,
-    }),
+    record: defineRecord<ActivityRecord>(
+      'SCIM activity',
+      2,
+      {
+        requestTime: number,
+        errorTime: number,
+        error: text,
+        isFailing: flag,
+        failed: listOf(text),
+        failTimes: listOf(number),
+      },
+      { failed: { since: 2, before: [] }, failTimes: { since: 2, before: [] } },
+    ),
     sinceSchema: 7,
     backup: false,
   }),

@@ -78,6 +78,8 @@ it.each([
   [21_614, 'page', 'bad-address'],
   [21_408, 'code', 'bad-address'],
   [21_408, 'page', 'misconfigured'],
+  [21_216, 'page', 'misconfigured'],
+  [21_268, 'code', 'bad-address'],
   [20_003, 'page', 'misconfigured'],
   [99_999, 'page', 'misconfigured'],
   [20_429, 'page', 'temporary'],

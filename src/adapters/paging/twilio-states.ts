@@ -17,9 +17,10 @@ const phoneOff = 30_003;
 const meanings: readonly Meaning[] = [
   ['bad-address', 'the phone number is not valid', 13_223, 13_224, 21_211, 21_214, 21_217, 30_005],
   ['bad-address', "the number can't receive SMS from the sender", 21_612, 21_614, 30_006],
-  ['bad-address', 'the number is blocked', 13_225, 21_216, 30_004],
+  ['bad-address', 'the number is blocked', 13_225, 21_268, 30_004],
   ['bad-address', 'the person has opted out with STOP', optedOut],
   ['not-permitted', "the account's geo permissions exclude the country", 13_227, 21_215, 21_408],
+  ['not-permitted', 'the account has no approved business profile, or the number is blocked', 21_216],
   ['not-permitted', 'a trial account reaches only its verified numbers', 21_219, 21_608],
   ['misconfigured', 'the credentials were rejected, or the account is suspended', 20_003],
   ['misconfigured', 'the account is not active', 10_001, 20_005, 30_002],

@@ -210,6 +210,23 @@ it('serves calendars with stable ids until the link is replaced or rotated, or t
   expect(await eventsAt(whole)).toBeUndefined();
 });
 
+it('limits a calendar to the nearest shifts, and says so in it', async () => {
+  const { feeds, schedules, settings, clock, ann, dan } = await start();
+  const layers = [{ ...layer, people: ['dan'], turnHours: 1 }];
+  for (const name of ['a1', 'a2']) await schedules.create(actorOf(ann), { ...primary, name, layers });
+  const feed = await feeds.find(await settings.createFeed(dan, ''));
+  const events = ICAL.Component.fromString(feed ? await feeds.render(feed) : '')
+    .getAllSubcomponents('vevent')
+    .map((one) => new ICAL.Event(one));
+  const note = events.pop();
+  expect(note?.summary).toMatch(/^Too many shifts/);
+  expect(events.length).toBeLessThanOrEqual(2_000);
+  const cut = note?.startDate.toUnixTime() ?? 0;
+  expect(cut * 1_000).toBeGreaterThan(clock.now + 30 * day);
+  for (const summary of ['On call: @a1', 'On call: @a2'])
+    expect(events.findLast((one) => one.summary === summary)?.endDate.toUnixTime()).toBe(cut);
+});
+
 it('survives an export and an import', async () => {
   const { views, overrides, settings, store, clock, dan } = await start([
     { ...layer, restrictions: restrictionPresets.weekends },

@@ -1,8 +1,9 @@
 import fc from 'fast-check';
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { minutesPerWeek, restrictionPresets } from '../../model/content/on-call.js';
 import type { OverrideRecord, StoredLayer } from '../tables/schedule-tables.js';
 import { Rota } from './rota.js';
+import { WallClock } from './wall-clock.js';
 
 const tick = 30 * 60_000;
 const day = 48 * tick;
@@ -184,4 +185,12 @@ it('tells why nobody is on call', () => {
     '01-05T17:00 01-06T09:00 restricted',
     '01-06T09:00 01-06T12:00 vacant',
   ]);
+});
+
+it('computes only the layer that changes at each handoff', () => {
+  const layers = Array.from({ length: 10 }, (_, i): StoredLayer => [[''], `2026-01-01T00:0${i}`, 1, []]);
+  const readings = vi.spyOn(WallClock.prototype, 'timeOf');
+  onTestFinished(() => readings.mockRestore());
+  expect([...rotaOf('UTC', layers).spans(from, from + day, active)]).toMatchObject([{ gap: 'vacant' }]);
+  expect(readings.mock.calls.length).toBeLessThanOrEqual(2 * 25 * layers.length);
 });

@@ -4,7 +4,7 @@ import { minutesPerWeek } from '../../model/content/on-call.js';
 import type { GapReason, WeeklyWindow } from '../../model/content/on-call.js';
 import { hour, minute } from '../../model/content/durations.js';
 import type { Time } from '../context/types.js';
-import type { OverrideRecord, ScheduleRecord } from '../tables/schedule-tables.js';
+import type { OverrideRecord, ScheduleRecord, StoredLayer } from '../tables/schedule-tables.js';
 import { WallClock } from './wall-clock.js';
 import type { Reading } from './wall-clock.js';
 
@@ -32,6 +32,10 @@ type Claim = Period & { readonly duty?: Duty; readonly isPending?: true };
 export class Rota {
   readonly clock: WallClock;
   private readonly latestFirst: readonly OverrideRecord[];
+  private readonly highestFirst: readonly (readonly [index: number, layer: StoredLayer])[];
+  /** The latest claims. A step in `spans` outdates about one of them, and a schedule can have 30,000 steps in 100 days. */
+  private ofOverrides: readonly Claim[] = [];
+  private readonly ofLayers: Claim[] = [];
 
   constructor(
     readonly schedule: ScheduleRecord,
@@ -39,6 +43,7 @@ export class Rota {
   ) {
     this.clock = new WallClock(schedule.timeZone);
     this.latestFirst = overrides.toSorted((a, b) => b.number - a.number);
+    this.highestFirst = [...schedule.layers.entries()].reverse();
   }
 
   /** Account ids of the people in the layers, and in the overrides that end after `time`. */
@@ -50,12 +55,12 @@ export class Rota {
 
   /** Account ids in the order of precedence: the first active one is on call. */
   candidatesAt(time: Time): readonly string[] {
-    return [...this.claimsAt(time)].flatMap(({ duty }) => (duty?.accountId ? [duty.accountId] : []));
+    return this.claimsAt(time).flatMap(({ duty }) => (duty?.accountId ? [duty.accountId] : []));
   }
 
   /** The first instant after `time` at which `candidatesAt` can change. */
   nextChange(time: Time): Time {
-    return Math.min(...[...this.claimsAt(time)].map(({ end }) => end));
+    return Math.min(...this.claimsAt(time).map(({ end }) => end));
   }
 
   /**
@@ -63,17 +68,16 @@ export class Rota {
    * period and end after it. A gap is cut to the period, because it can be endless. `active`: ids of active accounts.
    */
   *spans(from: Time, until: Time, active: Pick<ReadonlySet<string>, 'has'>): Generator<RotaSpan> {
+    let next: RotaSpan | undefined;
     for (let time = from; time < until;) {
-      const piece = this.pieceAt(time, active);
+      const piece = next ?? this.pieceAt(time, active);
       let { start, end } = piece;
-      const goesOn = (at: Time): RotaSpan | undefined => {
-        const other = this.pieceAt(at, active);
-        return sourceOf(other) === sourceOf(piece) ? other : undefined;
-      };
       const limit = piece.gap ? until : Infinity;
-      for (let next; end < limit && (next = goesOn(end));) end = next.end;
+      while (end < limit && haveSameSource(piece, (next = this.pieceAt(end, active)))) end = next.end;
       if (piece.gap || time > from) start = time;
-      else for (let previous; (previous = goesOn(start - 1));) start = previous.start;
+      else
+        for (let previous; haveSameSource(piece, (previous = this.pieceAt(start - 1, active)));)
+          start = previous.start;
       time = Math.min(end, limit);
       yield { ...piece, start, end: time };
     }
@@ -98,34 +102,56 @@ export class Rota {
   }
 
   /** In the order of precedence. */
-  private *claimsAt(time: Time): Generator<Claim> {
-    for (const { number, accountId, start, end } of this.latestFirst) {
-      if (time < start) yield { start: -Infinity, end: start };
-      else if (time >= end) yield { start: end, end: Infinity };
-      else yield { start, end, duty: { accountId, override: number } };
+  private claimsAt(time: Time): readonly Claim[] {
+    const holds = (claim: Claim | undefined): claim is Claim =>
+      claim !== undefined && claim.start <= time && time < claim.end;
+    if (!holds(this.ofOverrides[0])) this.ofOverrides = this.overrideClaims(time);
+    const claims = [...this.ofOverrides];
+    for (const [i, layer] of this.highestFirst) {
+      const last = this.ofLayers[i];
+      claims.push((this.ofLayers[i] = holds(last) ? last : this.layerClaim(i, layer, time)));
     }
+    return claims;
+  }
+
+  /** The first claim has the period in which no override begins or ends. The others have the current overrides. */
+  private overrideClaims(time: Time): readonly Claim[] {
+    const edges = this.overrides.flatMap(({ start, end }) => [start, end]);
+    const start = Math.max(...edges.filter((edge) => edge <= time));
+    const end = Math.min(...edges.filter((edge) => edge > time));
+    const current = this.latestFirst.filter((one) => one.start <= time && time < one.end);
+    return [
+      { start, end },
+      ...current.map(({ accountId, number }) => ({ start, end, duty: { accountId, override: number } })),
+    ];
+  }
+
+  private layerClaim(
+    index: number,
+    [accountIds, localStart, turnHours, windows]: StoredLayer,
+    time: Time,
+  ): Claim {
     const { clock } = this;
     const reading = clock.readingAt(time);
-    for (const [i, [accountIds, localStart, turnHours, windows]] of [
-      ...this.schedule.layers.entries(),
-    ].reverse()) {
-      const first = Date.parse(`${localStart}Z`);
-      const length = turnHours * hour;
-      const turn = Math.floor((reading - first) / length);
-      const window = windowAt(windows, reading);
-      const start = Math.max(window.start, turn < 0 ? -Infinity : first + turn * length);
-      const end = Math.min(window.end, first + Math.max(0, turn + 1) * length);
-      const period = { start: clock.timeOf(start), end: clock.timeOf(end) };
-      const accountId = accountIds[turn % accountIds.length] ?? '';
-      if (!window.isInside) yield period;
-      else if (turn < 0) yield { ...period, isPending: true };
-      else yield { ...period, duty: { accountId, layer: i + 1, turn } };
-    }
+    const first = Date.parse(`${localStart}Z`);
+    const length = turnHours * hour;
+    const turn = Math.floor((reading - first) / length);
+    const window = windowAt(windows, reading);
+    const start = Math.max(window.start, turn < 0 ? -Infinity : first + turn * length);
+    const end = Math.min(window.end, first + Math.max(0, turn + 1) * length);
+    const period = { start: clock.timeOf(start), end: clock.timeOf(end) };
+    if (!window.isInside) return period;
+    if (turn < 0) return { ...period, isPending: true };
+    return {
+      ...period,
+      duty: { accountId: accountIds[turn % accountIds.length] ?? '', layer: index + 1, turn },
+    };
   }
 }
 
-function sourceOf(span: RotaSpan): string {
-  return span.gap ?? `${span.override ?? 0} ${span.layer ?? 0} ${span.turn ?? 0}`;
+function haveSameSource(a: RotaSpan, b: RotaSpan): boolean {
+  if (a.gap !== undefined || b.gap !== undefined) return a.gap === b.gap;
+  return a.override === b.override && a.layer === b.layer && a.turn === b.turn;
 }
 
 /** Whether a reading is inside a layer's restrictions, and the nearest readings at which a window opens or closes. */
@@ -134,12 +160,14 @@ function windowAt(
   reading: Reading,
 ): Period & { readonly isInside: boolean } {
   let [start, end, isInside] = [-Infinity, Infinity, windows.length === 0];
+  const inWeek = (((reading - firstMonday) % week) + week) % week;
   const since = (minutes: number): number =>
-    (((reading - firstMonday - minutes * minute) % week) + week) % week;
+    inWeek - minutes * minute + (minutes * minute > inWeek ? week : 0);
   for (const [opens, closes] of windows) {
-    isInside ||= since(opens) <= since(closes);
-    start = Math.max(start, reading - Math.min(since(opens), since(closes)));
-    end = Math.min(end, reading + week - Math.max(since(opens), since(closes)));
+    const [opened, closed] = [since(opens), since(closes)];
+    isInside ||= opened <= closed;
+    start = Math.max(start, reading - Math.min(opened, closed));
+    end = Math.min(end, reading + week - Math.max(opened, closed));
   }
   return { start, end, isInside };
 }

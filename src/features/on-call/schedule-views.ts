@@ -107,10 +107,11 @@ export class ScheduleViews {
     const until = period.end ?? from + scheduleLimits.warningDays * day;
     requirePeriod(from, until);
     const overrides = coverage.rota.overrides.filter(({ end }) => end > from);
+    const spans = [...coverage.spans(from, until)];
     return {
       schedule: await this.describe(actor, coverage, now),
-      shifts: coverage.shifts(from, until).map((shift) => coverage.toShift(shift)),
-      gaps: coverage.gaps(from, until).map(({ start, end, gap }) => ({ start, end, reason: gap })),
+      shifts: spans.flatMap((span) => (span.gap ? [] : coverage.toShift(span))),
+      gaps: spans.flatMap(({ start, end, gap }) => (gap ? { start, end, reason: gap } : [])),
       overrides: overrides.map((one) => coverage.toOverride(one)).sort((a, b) => a.start - b.start),
       now,
     };

@@ -300,6 +300,20 @@ it('refuses bad input, and then changes nothing', async () => {
   await expect(addGroup('All staff', ...crowd)).rejects.toThrow('up to 500 members');
 });
 
+it('refuses requests whose work would block the node', async () => {
+  const { send, patch, addGroup } = await start();
+  const group = `/Groups/${await addGroup('Ops')}`;
+  const removals = (count: number, conditions: number) =>
+    Array.from({ length: count }, () => ({
+      op: 'remove',
+      path: `members[${Array<string>(conditions).fill('value eq "a"').join(' or ')}]`,
+    }));
+  expect((await patch(group, ...removals(1_000, 1))).status).toBe(200);
+  expect((await patch(group, ...removals(11, 100))).status).toBe(400);
+  expect((await send('POST', '/Users/.search', { more: Array(20_000).fill(0) })).status).toBe(413);
+  expect((await send('GET', `${group}?attributes=${'a,'.repeat(101)}`)).status).toBe(400);
+});
+
 it('pages through many people in a stable order, and looks them up without a scan', async () => {
   const { send, find, store } = await start();
   const ids: string[] = [];

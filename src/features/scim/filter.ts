@@ -39,6 +39,11 @@ export class ResourceFilter {
     this.test = compile(foldFilter(this.tree, within));
   }
 
+  /** The number of comparisons. */
+  get size(): number {
+    return sizeOf(this.tree);
+  }
+
   matches(value: Attributes): boolean {
     return this.test(foldValue(value, this.within));
   }
@@ -81,6 +86,12 @@ export class ResourceFilter {
 
 function join(parent: string, name: string): string {
   return parent === '' ? name : `${parent}.${name}`;
+}
+
+function sizeOf(node: Filter): number {
+  if ('filters' in node) return node.filters.reduce((sum, one) => sum + sizeOf(one), 0);
+  if (node.op === 'not') return 1 + sizeOf(node.filter);
+  return node.op === '[]' ? sizeOf(node.valFilter) : 1;
 }
 
 function depthOf(text: string): number {

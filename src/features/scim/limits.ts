@@ -1,10 +1,14 @@
 export const scimLimits = {
   /** Okta replaces all members of a group in one request, which takes about 50 KiB for the largest team. */
   bodyBytes: 1_048_576,
-  /** Entra sends one operation for each member that it adds or removes. */
+  /** In a request's JSON. The most operations need about 6,000. */
+  bodyValues: 20_000,
+  /** Entra sends one operation for each member that it adds or removes. Each condition of a filter counts as one. */
   operations: 1_000,
   /** Characters in a filter or a path. */
   filterLength: 2_000,
+  /** Paths in `attributes` or `excludedAttributes`. A user has fewer than 70. */
+  paths: 100,
   /** Nested brackets in a filter. */
   filterDepth: 10,
   /** Characters in one value. */

@@ -20,10 +20,21 @@ type Operation = {
 export function parsePatch(type: ResourceType, body: Attributes): (stored: Attributes) => Attributes {
   const given = memberOf(body, 'Operations');
   const tooMany = () =>
-    new ScimError('invalidSyntax', `Operations must list 1 to ${scimLimits.operations} operations.`);
+    new ScimError(
+      'invalidSyntax',
+      `Operations must list 1 to ${scimLimits.operations} operations. Each condition of a filter counts as one.`,
+    );
   if (!Array.isArray(given) || given.length === 0 || given.length > scimLimits.operations) throw tooMany();
-  const operations = given.flatMap((one) => parseOperation(type, one));
-  if (operations.length > scimLimits.operations) throw tooMany();
+  const operations: Operation[] = [];
+  let size = 0;
+  for (const one of given) {
+    for (const operation of parseOperation(type, one)) {
+      // Each condition is tested on every member of a group.
+      size += operation.filter?.size ?? 1;
+      if (size > scimLimits.operations) throw tooMany();
+      operations.push(operation);
+    }
+  }
   return (stored) => {
     const resource = structuredClone(stored);
     for (const operation of operations) apply(resource, operation.chain, operation);
@@ -45,7 +56,7 @@ export function deactivates(type: ResourceType, body: Attributes): boolean {
   return value === false || (typeof value === 'string' && value.toLowerCase() === 'false');
 }
 
-function parseOperation(type: ResourceType, given: unknown): Operation[] {
+function* parseOperation(type: ResourceType, given: unknown): Generator<Operation> {
   const [word, path, value] = ['op', 'path', 'value'].map((name) =>
     isObject(given) ? memberOf(given, name) : undefined,
   );
@@ -59,10 +70,10 @@ function parseOperation(type: ResourceType, given: unknown): Operation[] {
     throw new ScimError('invalidValue', 'Without a path, value must be an object.');
   // Without a path, Entra uses whole paths as keys.
   const targets: [unknown, unknown][] = hasPath ? [[path, value]] : Object.entries(value as Attributes);
-  return targets.flatMap(([where, what]) => {
+  for (const [where, what] of targets) {
     const target = parsePath(type, where);
-    return target ? [{ op, value: what, ...target }] : [];
-  });
+    if (target) yield { op, value: what, ...target };
+  }
 }
 
 /** Undefined for an attribute that is not stored. */
@@ -118,9 +129,11 @@ function applyToList(
   if (op === 'remove' && rest.length === 0) return values.filter((one) => !selected.includes(one));
   const added = selected.length === 0 && op !== 'remove' ? [valueFor(filter)] : [];
   const changed = [...selected, ...added];
-  for (const one of changed) {
-    if (rest.length > 0) apply(one, rest, operation);
-    else Object.assign(one, given()[0]);
+  if (changed.length > 0) {
+    // The value is cleaned only once, because it can be large.
+    const fields: Attributes = rest.length > 0 ? {} : (given()[0] ?? {});
+    apply(fields, rest, operation);
+    for (const one of changed) Object.assign(one, fields);
   }
   return limited(withOnePrimary([...values, ...added], changed));
 }

@@ -1,5 +1,6 @@
 // SCIM's endpoints (RFC 7644). This module and the libraries behind it are loaded with the first request.
 import { isoTime } from '../../chat/context/iso-time.js';
+import { countJson } from '../../platform/text/count-json.js';
 import { resourceTypes, schemas, serviceProviderConfig } from './discovery.js';
 import { ResourceFilter } from './filter.js';
 import { scimLimits } from './limits.js';
@@ -61,7 +62,7 @@ class Endpoint<A extends Attributes> {
   async respond(id: string | undefined, parameters: Attributes): Promise<ScimResponse> {
     const { type, collection } = this;
     const { method } = this.request;
-    const show = (resource: Resource) => this.select(this.describe(resource), parameters);
+    const show = (resource: Resource) => this.selector(parameters)(resource);
     if (id === undefined && method === 'GET') return this.list(parameters);
     if (id === '.search' && method === 'POST') return this.list(this.body());
     if (id === undefined && method === 'POST') {
@@ -89,7 +90,7 @@ class Endpoint<A extends Attributes> {
     if (typeof text !== 'string') throw new ScimError('invalidFilter', 'filter must be a string.');
     const { total, items } =
       text === '' ? await this.collection.page(start - 1, count) : await this.search(text, start - 1, count);
-    const shown = items.map((one) => this.select(this.describe(one), parameters));
+    const shown = items.map(this.selector(parameters));
     return { status: 200, body: listResponse(shown, total, start) };
   }
 
@@ -101,6 +102,8 @@ class Endpoint<A extends Attributes> {
   }
 
   private body(): Attributes {
+    if (countJson(this.request.body).values > scimLimits.bodyValues)
+      throw new ScimError(413, `The body can have up to ${scimLimits.bodyValues} values.`);
     let body: unknown;
     try {
       body = JSON.parse(this.request.body.replace(/^\ufeff/, ''));
@@ -126,8 +129,8 @@ class Endpoint<A extends Attributes> {
     return `${this.request.base}/${this.type.name}s/${id}`;
   }
 
-  /** Applies `attributes` and `excludedAttributes`. */
-  private select(resource: Attributes, parameters: Attributes): Attributes {
+  /** Returns a function that describes a resource, and applies `attributes` and `excludedAttributes`. */
+  private selector(parameters: Attributes): (resource: Resource) => Attributes {
     const [wanted, excluded] = ['attributes', 'excludedAttributes'].map((name) => {
       const text = [memberOf(parameters, name)]
         .flat()
@@ -138,10 +141,14 @@ class Endpoint<A extends Attributes> {
         .split(',')
         .map((path) => path.trim())
         .filter(Boolean);
+      if (paths.length > scimLimits.paths) throw new ScimError('invalidValue', `${name} is too long.`);
       return paths.map((path) => resolvePath(this.type, path)?.map((one) => one.name) ?? path.split('.'));
     }) as [string[][], string[][]];
-    const chosen = wanted.length > 0 ? project(resource, wanted, true) : project(resource, excluded, false);
-    return { schemas: resource.schemas, id: resource.id, ...(chosen as Attributes) };
+    return (resource) => {
+      const all = this.describe(resource);
+      const chosen = wanted.length > 0 ? project(all, wanted, true) : project(all, excluded, false);
+      return { schemas: all.schemas, id: all.id, ...(chosen as Attributes) };
+    };
   }
 }
 

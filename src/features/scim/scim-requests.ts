@@ -77,6 +77,7 @@ export async function handleScim(
     );
   }
   const json = result.body && JSON.stringify(result.body);
+  hold.add(json?.length ?? 0);
   response.writeHead(result.status, {
     'content-type': 'application/scim+json; charset=utf-8',
     'cache-control': 'no-store',

@@ -1,6 +1,6 @@
 import { RateLimit } from '../../chat/concurrency/rate-limit.js';
 import type { Rate } from '../../chat/concurrency/rate-limit.js';
-import { networkOf } from '../limits/client-address.js';
+import { sourceNetwork } from '../limits/client-address.js';
 
 /** Resolvers cache, so even a large one stays far below `network`. */
 export const responseRates = {
@@ -10,12 +10,6 @@ export const responseRates = {
   malformed: { burst: 50, perMinute: 5 * 60 },
 } satisfies Record<string, Rate>;
 const maxNetworks = 10_000;
-
-/** The /24 or /48 of an address. A flood that is aimed at a network can name any address in it. */
-export function sourceNetwork(address: string): string {
-  const network = networkOf(address);
-  return network.includes(':') ? network.split(':', 3).join(':') : network.split('.', 3).join('.');
-}
 
 /**
  * Limits responses over UDP, where the sender's address can be forged. A valid query over the limit is never dropped,

@@ -1,8 +1,8 @@
 import type { Socket } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { sourceNetwork } from '../limits/client-address.js';
 import { maxQueryBytes } from './query.js';
 import type { Responder } from './responder.js';
-import { sourceNetwork } from './response-limit.js';
 
 export type TcpLimits = {
   readonly connections: number;

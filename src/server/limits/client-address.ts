@@ -52,6 +52,12 @@ export function networkOf(address: string): string {
   return `${groups.map((group) => Number.parseInt(group, 16).toString(16)).join(':')}::/64`;
 }
 
+/** The /24 or /48 of an address. A flood can come from, or be aimed at, any address in such a network. */
+export function sourceNetwork(address: string): string {
+  const network = networkOf(address);
+  return network.includes(':') ? network.split(':', 3).join(':') : network.split('.', 3).join('.');
+}
+
 /** Removes port, brackets and zone, and turns an IPv4-mapped address into IPv4. */
 function plainAddress(text: string): string {
   const [, bracketed] = /^\[([^\]]*)\](?::\d+)?$/.exec(text) ?? [];

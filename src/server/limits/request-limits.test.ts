@@ -37,3 +37,19 @@ it('lets the event loop run between the pages of a long queue, although no read 
   );
   expect([await readBeforeTurn, read]).toEqual([16, 100]);
 });
+
+it('bounds the sign-ins that a flood from many addresses begins, and still admits other networks', () => {
+  const limits = new RequestLimits(defaultLimits, () => 0);
+  const admitted = (count: number, addressOf: (i: number) => string) =>
+    Array.from({ length: count }, (_, i) => addressOf(i)).filter((address) => {
+      try {
+        limits.signIn(address);
+        return true;
+      } catch {
+        return false;
+      }
+    }).length;
+  expect(admitted(10_100, (i) => `2001:db8:0:${i.toString(16)}::1`)).toBe(10_050);
+  expect(admitted(20, () => '192.0.2.1')).toBe(20);
+  expect(admitted(10_000, (i) => `2001:db8:${(i + 1).toString(16)}::1`)).toBe(9_930);
+});

@@ -6,7 +6,7 @@ import type { Caller, Time } from '../../chat/context/types.js';
 import { ChatError, isRefusal } from '../../chat/errors/chat-error.js';
 import type { Reason } from '../../chat/errors/chat-error.js';
 import type { LimitsConfig } from '../config/limits-config.js';
-import { networkOf } from './client-address.js';
+import { networkOf, sourceNetwork } from './client-address.js';
 import { DecodedRequests } from './decoded-requests.js';
 import { ReceiveWindows } from './receive-windows.js';
 import { RequestMemory } from './request-memory.js';
@@ -25,7 +25,12 @@ const pageWait = { most: 30_000, error: new ChatError('CALLS_TOO_MANY', { retryD
 
 /** Refusals of logins that count as failed ones. */
 const wrongLogins: ReadonlySet<Reason> = new Set(['CREDENTIALS_WRONG', 'CODE_WRONG', 'PASSKEY_REFUSED']);
-const begunSignIns: Rate = { burst: 2_000, perMinute: 120 };
+const begunSignIns = {
+  address: { burst: 2_000, perMinute: 120 },
+  /** Of each of the node's two budgets. A row stays for up to 20 minutes, so both together store at most 44,000. */
+  node: { burst: 10_000, perMinute: 600 },
+  networkInFlood: { burst: 50, perMinute: 10 },
+} satisfies Record<string, Rate>;
 const botAccesses: Rate = { burst: 200, perMinute: 1 };
 
 /** Enforces the configured limits. Methods throw a ChatError with status RESOURCE_EXHAUSTED and a delay. */
@@ -37,6 +42,8 @@ export class RequestLimits {
   private readonly creations: RateLimit | undefined;
   private readonly logins: RateLimit | undefined;
   private readonly signIns: RateLimit | undefined;
+  private readonly allSignIns: RateLimit | undefined;
+  private readonly floodSignIns: RateLimit | undefined;
   private readonly botAccesses: RateLimit | undefined;
   private readonly lists = new Open();
   private readonly streams = new Open();
@@ -59,7 +66,9 @@ export class RequestLimits {
     this.additions = limit(config.groupAdditions);
     this.creations = limit(config.accountCreations);
     this.logins = limit(config.failedLogins);
-    this.signIns = limit(config.failedLogins && begunSignIns);
+    this.signIns = limit(config.failedLogins && begunSignIns.address);
+    this.allSignIns = limit(config.failedLogins && begunSignIns.node);
+    this.floodSignIns = limit(config.failedLogins && begunSignIns.networkInFlood);
     this.botAccesses = limit(config.calls && botAccesses);
   }
 
@@ -155,10 +164,14 @@ export class RequestLimits {
 
   /**
    * Limits how many sign-ins through a provider begin in a network, because each is stored for some minutes. A whole
-   * organisation can share an address. Throws LOGINS_TOO_MANY.
+   * organization can share an address. Once a flood from many addresses has used up the node's budget, each network gets a
+   * small share of a second one, so that the flood keeps nobody else out. Throws LOGINS_TOO_MANY.
    */
   signIn(address: string): void {
     take(this.signIns, networkOf(address), 'LOGINS_TOO_MANY');
+    const isFlood = Boolean(this.allSignIns?.delay('usual'));
+    if (isFlood) take(this.floodSignIns, sourceNetwork(address), 'LOGINS_TOO_MANY');
+    take(this.allSignIns, isFlood ? 'flood' : 'usual', 'LOGINS_TOO_MANY');
   }
 
   /**

@@ -7,7 +7,7 @@ import type { RandomBytes } from '../../../chat/context/ids.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import type { RowRefs } from '../../../chat/service/service-store.js';
 import type { FlowRecord } from '../tables.js';
-import { read, readRow } from '../../../chat/store-access/read-rows.js';
+import { readRow, readRowPages, readRows } from '../../../chat/store-access/read-rows.js';
 import { firstSchemaWith, hasSchema, requireSchema } from '../../../chat/store-access/schema.js';
 import type { Transaction } from '../../../chat/store-access/transaction.js';
 import { deleteRows, tryTransact } from '../../../chat/store-access/transaction.js';
@@ -18,6 +18,7 @@ import { tokenVersion } from './token-version.js';
 
 /** Milliseconds that people have to sign in at the provider. */
 const life = 10 * 60_000;
+const pageSize = 500;
 /** Without vowels, so that no words come up, and without signs that look alike. */
 const letters = 'BCDFGHJKLMNPQRSTVWXZ';
 
@@ -120,11 +121,19 @@ export class SignInFlows {
   async sweep(): Promise<void> {
     const { store } = this.context;
     const now = confirmedTime(this.context);
-    const [flows, notices] = await read(store, [signInTables.flow.range(), signInTables.notice.range()]);
-    await deleteRows(store, [
-      ...flows.flatMap(({ parts: [id], record }) => (record.expireTime > now ? [] : flowRows(id, record))),
-      ...notices.filter(({ record }) => record.expireTime <= now),
-    ]);
+    // Anybody can begin a sign-in, so there can be many.
+    for await (const flows of readRowPages(store, signInTables.flow.range(), pageSize)) {
+      const ended = flows.filter(({ record }) => record.expireTime <= now);
+      await deleteRows(
+        store,
+        ended.flatMap(({ parts: [id], record }) => flowRows(id, record)),
+      );
+    }
+    const notices = await readRows(store, signInTables.notice.range());
+    await deleteRows(
+      store,
+      notices.filter(({ record }) => record.expireTime <= now),
+    );
   }
 
   /** Throws SIGN_IN_ENDED if the sign-in has changed since it was read. */

@@ -212,6 +212,18 @@ describe('bad packets', () => {
     expect(await start().exchange(packet)).toMatchObject({ id: 7, rcode: 'FORMERR', answers: [] });
   });
 
+  const withOption = queryFor('chat.test', 'A', {
+    additionals: [edns({ options: [{ code: 12, length: 9 }] })],
+  });
+
+  it.each([
+    ['a damaged option', withOption.subarray(0, -1), [question]],
+    ['two questions', queryFor('', '', { questions: [question, question], additionals: [edns()] }), []],
+  ])('shows that it supports EDNS when it reports %s', async (_, packet, questions) => {
+    const additionals = [{ type: 'OPT' }];
+    expect(await start().exchange(packet)).toMatchObject({ rcode: 'FORMERR', questions, additionals });
+  });
+
   it('never responds to a response, a fragment, or a port that would respond again', async () => {
     const { send, responder } = start();
     expect(await send(queryFor('chat.test', 'A', { type: 'response' }))).toBeUndefined();

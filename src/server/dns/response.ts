@@ -7,7 +7,7 @@ import {
   encode,
 } from 'dns-packet';
 import type { Answer } from 'dns-packet';
-import { headerBytes, opcodeMask } from './query.js';
+import { fixedBytes, headerBytes, opcodeMask } from './query.js';
 import type { Query } from './query.js';
 
 export const rcodes = {
@@ -38,8 +38,6 @@ export const maxUdpBytes = 1_232;
 const maxTcpBytes = 65_535;
 const pointerFlag = 0xc0_00;
 const maxPointer = 0x3f_ff;
-/** A record's type, class, TTL and length of data. */
-const fixedBytes = 10;
 
 /** The packet for a response. If the records don't fit, it has none, and is marked as truncated. */
 export function writeResponse(query: Query, response: Response, transport: Transport): Buffer {

@@ -17,6 +17,8 @@ const headLength = 20_000;
 /** Lines, or words outside a table. More are refused before they are parsed, which would block the server for seconds. */
 const maxLines = 3 * invitationLimits.people;
 const maxWords = 8 * invitationLimits.people;
+/** Columns of one kind, such as a contact's addresses, that are looked at in each row. */
+const maxColumns = 20;
 const maxCellLength = 1_000;
 const maxShownLength = 120;
 /** The first bytes of a zip file, such as .xlsx and .ods, and of the older .xls. */
@@ -101,7 +103,7 @@ function readTable(text: string): Entry[] | undefined {
   if (!isComplete) throw new ChatError(invitationReasons.ADDRESS_LIST_MALFORMED);
   const { head } = best;
   const columns = new Map(
-    Object.entries(titles).map(([kind, patterns]) => [kind, columnsOf(head, patterns)]),
+    Object.entries(titles).map(([kind, patterns]) => [kind, columnsOf(head, patterns).slice(0, maxColumns)]),
   );
   return rows.flatMap(({ line, cells }): Entry | Entry[] => {
     if (line <= head.line || cells.every((cell) => cell.trim() === '')) return [];

@@ -3,6 +3,10 @@ import { connect as connectHttp2 } from 'node:http2';
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { AccountService } from '../../src/api/holdfast/v1/account_pb.js';
+import { anybody } from '../../src/server/auth/policies.js';
+import { unary } from '../../src/server/rpc/route.js';
+import { responsePath } from '../../src/server/slack/socket-mode/paths.js';
 import { startBotWorld } from '../testkit/domain/bots.js';
 import { makeCertificate, readCertificate } from '../testkit/server/certificates.js';
 import { openPorts } from '../testkit/server/chat-ports.js';
@@ -11,9 +15,11 @@ import type { PortOptions } from '../testkit/server/chat-ports.js';
 /** More than the buffers of a connection hold. */
 const body = Buffer.alloc(16 * 1_024 * 1_024, ' ');
 
+const patience = { timeout: 10_000 };
+
 async function start(options: PortOptions = {}) {
   const world = await startBotWorld();
-  const { webAddress } = await openPorts(() => world.chat, options);
+  const { webAddress, limits } = await openPorts(() => world.chat, options);
   const { token } = await world.addBot('app');
   const refusals = [
     ['POST', `/hooks/${token}`, 413, 'invalid_payload'],
@@ -24,7 +30,7 @@ async function start(options: PortOptions = {}) {
     ['POST', '/holdfast.v1.SessionService/Login', 429, 'resource_exhausted'],
     ['POST', '/holdfast.v1.SessionService/Nothing', 404, 'unimplemented'],
   ] as const;
-  return { webAddress, refusals, token };
+  return { webAddress, limits, refusals, token };
 }
 
 function open(webAddress: string, method: string, path: string, headers: string) {
@@ -86,4 +92,51 @@ it('closes the connection of a body that does not end', async () => {
   onTestFinished(() => clearInterval(sending));
   vi.advanceTimersByTime(30_000);
   await ended;
+});
+
+it.each([
+  ['/v2/enqueue', 429],
+  ['/sign-in', 400],
+  ['/holdfast.v1.SessionService/Login', 429],
+])('counts the memory of a body that trickles to %s, and gives up on it', async (path, status) => {
+  const { webAddress, limits } = await start();
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const socket = open(webAddress, 'POST', path, 'content-length: 60000');
+  socket.write(Buffer.alloc(30_000, ' '));
+  const response = once(socket, 'data');
+  await expect.poll(() => limits.memory.bytes, patience).toBeGreaterThan(30_000);
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(String(await response)).toMatch(`HTTP/1.1 ${status} `);
+});
+
+it('forgets the memory of pipelined requests when their connection closes', async () => {
+  const endless = async () => new Promise<never>(() => undefined);
+  const routes = [unary(AccountService.method.getRegistration, 'long', anybody, endless)];
+  const { webAddress, limits } = await start({ routes });
+  const socket = open(webAddress, 'POST', '/holdfast.v1.AccountService/GetRegistration', 'content-length: 2');
+  socket.write(`{}${'GET /healthz HTTP/1.1\r\nhost: a\r\n\r\n'.repeat(20)}`);
+  await expect.poll(() => limits.memory.bytes, patience).toBeGreaterThan(100_000);
+  socket.destroy();
+  await expect.poll(() => limits.memory.bytes, patience).toBe(0);
+});
+
+it('parses a large body only if there is a valid token in the request', async () => {
+  const { webAddress, token } = await start();
+  const post = async (path: string, sent: string | Buffer) =>
+    (await fetch(webAddress + path, { method: 'POST', body: new Uint8Array(Buffer.from(sent)) })).text();
+  const padding = ' '.repeat(100_000);
+  const forged = `hf1_${'a'.repeat(65)}`;
+  for (const [path, stranger, malformed] of [
+    ['/v2/enqueue', 'not a bot token', 'send JSON'],
+    ['/slack/api/auth.test', 'invalid_auth', 'invalid_json'],
+  ] as const) {
+    expect(await post(path, `{${forged}${padding}`)).toContain(stranger);
+    expect(await post(path, `{${forged} ${token}${padding}`)).toContain(malformed);
+  }
+  expect(await post(`${responsePath}gone`, `{${padding}`)).toContain('expired_url');
+  const event = { routing_key: token, event_action: 'trigger', payload: { severity: 'info' } };
+  expect(await post('/v2/enqueue', Buffer.from(JSON.stringify(event) + padding, 'utf16le'))).toContain(
+    'success',
+  );
 });

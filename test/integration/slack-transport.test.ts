@@ -62,7 +62,8 @@ it("counts an unread answer towards the server's memory", async () => {
 it('refuses a body with very many values, but not a text with as many brackets', async () => {
   const { call } = await start();
   const many = `[${'{},'.repeat(maxJsonValues)}{}]`;
-  for (const body of [`{"a":"\\\\","b":${many}}`, `blocks=${many}`, 'a&'.repeat(maxJsonValues)])
+  const deep = `{"a":${'['.repeat(10_000)}${']'.repeat(10_000)}}`;
+  for (const body of [`{"a":"\\\\","b":${many}}`, `blocks=${many}`, deep, 'a&'.repeat(maxJsonValues)])
     expect(await call('auth.test', body)).toMatchObject({ ok: false });
   expect(await call('auth.test', JSON.stringify({ text: `"${many}` }))).toMatchObject({ ok: true });
 });

@@ -15,7 +15,7 @@ import type { RequestLog } from '../../server/rpc/request-log.js';
 import type { PolicyLookup } from '../../server/rpc/route.js';
 import { fileHeaders } from './file-headers.js';
 import { filesPath, tokenIn } from './file-paths.js';
-import { chunksOf, http2StreamOf, isDisconnected } from '../../server/http/request-stream.js';
+import { chunksOf, http2StreamOf, isDisconnected, timelyChunksOf } from '../../server/http/request-stream.js';
 import { decodePreview, placeOf } from './file-codec.js';
 import type { FileStore } from './file-store.js';
 
@@ -104,7 +104,7 @@ export class FileRequests<Call extends FileCall> {
     const exportPath = filesPath + importFilePrefix;
     if (pathname.startsWith(exportPath)) {
       const upload = { id: pathname.slice(exportPath.length), offset: numberIn(searchParams, 'offset') };
-      await call.limits.windows.upload(http2StreamOf(request), chunksOf(request), (chunks) =>
+      await call.limits.windows.upload(http2StreamOf(request), timelyChunksOf(request), (chunks) =>
         this.receiveExport(call, upload, chunks),
       );
       response.writeHead(200, { 'content-type': 'application/json' }).end('{}');

@@ -1,19 +1,26 @@
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http';
 import { isRefusal } from '../../chat/errors/chat-error.js';
+import type { MemoryHold } from '../../server/limits/request-memory.js';
 import type { RequestContext } from '../../server/rpc/request-context.js';
 import type { RequestLog } from '../../server/rpc/request-log.js';
 import type { CalendarFeeds } from './calendar-feeds.js';
 
 type Services = { readonly onCall: { readonly feeds: CalendarFeeds } };
 
+type CalendarContext = {
+  readonly call: RequestContext<Services>;
+  readonly log: RequestLog;
+  readonly hold: MemoryHold;
+};
+
 /** Serves calendar feeds. Never throws, and never logs the path, which is a secret. */
 export async function handleCalendar(
-  call: RequestContext<Services>,
-  log: RequestLog,
+  { call, log, hold }: CalendarContext,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
   const send = (status: number, text: string, headers: OutgoingHttpHeaders = {}): void => {
+    hold.add(text.length);
     response.writeHead(status, {
       'content-type': 'text/plain; charset=utf-8',
       'cache-control': 'no-store',

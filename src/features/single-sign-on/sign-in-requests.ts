@@ -9,9 +9,10 @@ import { ownOrigin } from '../../server/auth/service-origin.js';
 import { Refusal } from '../../server/rpc/refusal.js';
 import type { ServerContext } from '../../server/rpc/request-context.js';
 import { escapeHtml, sendPlainPage } from '../../server/http/plain-page.js';
-import { chunksOf } from '../../server/http/request-stream.js';
 import { detourParameter, signInDetour } from '../../server/http/sign-in-detour.js';
 import { securityHeaders } from '../../server/http/web-page.js';
+import { bodyOf } from '../../server/http/webhook-requests.js';
+import type { MemoryHold } from '../../server/limits/request-memory.js';
 
 type Services = { readonly signIns: SignIns };
 
@@ -31,6 +32,7 @@ export function isSignInPath(path: string): boolean {
 /** Answers the steps of sign-ins that happen in a browser outside of the page, and the messages of providers. */
 export async function handleSignIn(
   base: Base,
+  hold: MemoryHold,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
@@ -41,7 +43,7 @@ export async function handleSignIn(
   const language = /^\s*de\b/i.test(request.headers['accept-language'] ?? '') ? 'de' : 'en';
   const { t } = serverMessages[language];
   try {
-    const body = new URLSearchParams(isPost ? await readBody(request) : '');
+    const body = new URLSearchParams(isPost ? String(await bodyOf(request, hold, maxBody)) : '');
     if (step === 'notice' && isPost) await takeNotice(base, provider, body, response);
     else if (step === 'back' && !isPost)
       await comeBack(base, provider, new URLSearchParams(query), request, response, language);
@@ -162,17 +164,6 @@ async function takeNotice(
       JSON.stringify({ error: isWrong ? 'invalid_request' : 'server_error', error_description: message }),
     );
   }
-}
-
-async function readBody(request: IncomingMessage): Promise<string> {
-  const parts: Buffer[] = [];
-  let length = 0;
-  for await (const part of chunksOf(request)) {
-    length += part.length;
-    if (length > maxBody) throw new ChatError('REQUEST_TOO_LARGE');
-    parts.push(part);
-  }
-  return Buffer.concat(parts).toString();
 }
 
 function cookieOf({ headers }: IncomingMessage): string {

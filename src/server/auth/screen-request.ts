@@ -14,6 +14,11 @@ import { requireNode } from './require-node.js';
 
 export type ScreenedRoute = { readonly method: DescMethod; readonly policy: Rules };
 
+/** Also matches in UTF-16, which PowerShell sends. */
+const tokenPattern = /h\0?f\0?1\0?_(?:\0?[\w-]){65}/g;
+/** A message can quote other tokens before the sender's own. */
+const maxTokensTried = 4;
+
 /** Whether a request with this many uncompressed bytes has to pass `screenRequest` before it is decoded. */
 export function needsScreening(call: RequestContext, { policy }: ScreenedRoute, length: number): boolean {
   return (
@@ -41,6 +46,26 @@ export async function screenRequest(
   }
   await identify(call, route);
   return encoding === undefined ? bytes : decompress(bytes, encoding);
+}
+
+/**
+ * For protocols whose token can be in the body. Before a large body is parsed, the request must have a valid token anywhere.
+ * Which token counts is decided after parsing. Throws the errors of `callerOf`.
+ */
+export async function screenBody(call: RequestContext, body: Buffer, query = ''): Promise<void> {
+  if (body.length <= maxAnonymousBytes) return;
+  const found = `${call.authorization ?? ''} ${query} ${body.toString('latin1')}`.match(tokenPattern);
+  let refusal = new ChatError('TOKEN_MISSING');
+  for (const token of [...new Set(found)].slice(0, maxTokensTried)) {
+    try {
+      await call.time.apply('read', async () => call.chat.sessions.authenticate(token.replaceAll('\0', '')));
+      return;
+    } catch (error) {
+      if (!(error instanceof ChatError) || error.code !== 'UNAUTHENTICATED') throw error;
+      refusal = error;
+    }
+  }
+  throw refusal;
 }
 
 /** The route continues with this session and this read barrier, so the call reads neither twice. */

@@ -1,9 +1,10 @@
 // Serves the manual, which `npm run setup` builds into dist-help/. It needs no session and no store, so the runbooks stay
-// available in an outage. Files are read for each request, because the manual is large and rarely opened.
+// available in an outage. Files are read when they are requested, because the manual is large and rarely opened.
 import type { Stats } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { extname, join } from 'node:path';
+import { LRUCache } from 'lru-cache';
 import { packagePath } from '../../platform/package-path.js';
 import type { MemoryHold } from '../limits/request-memory.js';
 import { contentType } from './web-files.js';
@@ -30,6 +31,16 @@ const policy = [
 ].join('; ');
 
 type ManualFile = { readonly path: string; readonly stats: Stats };
+
+/** Simultaneous requests share a file's bytes. Otherwise, one packet of requests for the search index would take a gigabyte. */
+const contents = new LRUCache<string, Buffer, string>({
+  maxSize: 4 * 1_024 * 1_024,
+  sizeCalculation: (bytes) => bytes.length + 1,
+  ttl: 10_000,
+  ttlAutopurge: true,
+  ignoreFetchAbort: true,
+  fetchMethod: async (_key, _stale, { context: path }) => readFile(path),
+});
 
 export function isManualPath(path: string): boolean {
   return path === prefix || path.startsWith(`${prefix}/`);
@@ -61,7 +72,7 @@ export async function sendManualFile(
   const compressed = acceptsGzip ? await firstFile([`${file.path}.gz`]) : undefined;
   const sent = compressed ?? file;
   hold.add(sent.stats.size);
-  const bytes = await readFile(sent.path);
+  const bytes = await contents.forceFetch(`${sent.path} ${sent.stats.mtimeMs}`, { context: sent.path });
   response.writeHead(found ? 200 : 404, {
     ...headers,
     'content-type': contentType(file.path),

@@ -3,6 +3,7 @@ import { PayloadError, payloadOf } from '../../features/bots/incoming-webhooks/i
 import { pagerDutyEvent } from '../../features/bots/incoming-webhooks/pagerduty-event.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { StatusCode } from '../../chat/errors/chat-error.js';
+import { screenBody } from '../auth/screen-request.js';
 import { payloadIn } from './webhook-body.js';
 import { bodyOf, send } from './webhook-requests.js';
 import type { WebhookContext } from './webhook-requests.js';
@@ -40,6 +41,7 @@ export async function handlePagerDutyEvent(
       send(response, status, text, headers);
       return;
     }
+    await screenBody(call, body);
     const json = payloadIn(body);
     const token = payloadOf(json).text('routing_key');
     if (token === '') throw new PayloadError('routing_key is required: use a bot token');

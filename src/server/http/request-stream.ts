@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { ServerHttp2Stream } from 'node:http2';
 import { Socket } from 'node:net';
+import { UploadWatchdog } from '../../features/files/upload-watchdog.js';
 
 /** Milliseconds for which the rest of a refused body is read, like `lingering_time` of nginx. */
 const lingerTime = 30_000;
@@ -19,6 +20,23 @@ export function isDisconnected(request: IncomingMessage): boolean {
 /** The chunks of the body. Leaving the loop early keeps the request intact, so that it can be refused. */
 export function chunksOf(request: IncomingMessage): AsyncIterable<Buffer> {
   return request.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>;
+}
+
+/** Like `chunksOf`, but throws UPLOAD_SLOW. Single bytes would keep the connection from ever counting as silent. */
+export async function* timelyChunksOf(request: IncomingMessage): AsyncGenerator<Buffer> {
+  const chunks = chunksOf(request)[Symbol.asyncIterator]();
+  const watchdog = new UploadWatchdog();
+  try {
+    for (;;) {
+      const next = await (request.complete ? chunks.next() : watchdog.follow(chunks.next()));
+      if (next.done) return;
+      watchdog.add(next.value.length);
+      yield next.value;
+    }
+  } finally {
+    // Not awaited, because it waits for the chunk that is overdue.
+    void chunks.return?.().catch(() => undefined);
+  }
 }
 
 /**
@@ -45,11 +63,20 @@ export function discardUnreadBody(request: IncomingMessage, response: ServerResp
 }
 
 /** For Connect, which closes the connection soon after its response: leaving the loop early waits for the rest. */
-export async function* chunksToEnd(request: IncomingMessage): AsyncGenerator<Buffer> {
+export async function* chunksToEnd(
+  request: IncomingMessage,
+  response: ServerResponse,
+): AsyncGenerator<Buffer> {
+  let hasFailed = false;
   try {
-    yield* chunksOf(request);
+    yield* timelyChunksOf(request);
+  } catch (error) {
+    hasFailed = true;
+    // Otherwise, Connect waits for the rest of a body that trickles before it responds.
+    response.shouldKeepAlive = false;
+    throw error;
   } finally {
-    await new Promise((resolve) => discardBody(request, resolve));
+    if (!hasFailed) await new Promise((resolve) => discardBody(request, resolve));
   }
 }
 

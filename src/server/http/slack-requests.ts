@@ -3,6 +3,7 @@ import { codeToHttpStatus } from '@connectrpc/connect/protocol-connect';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { Chat } from '../../features/create-chat.js';
 import { authenticate } from '../auth/authenticate.js';
+import { screenBody } from '../auth/screen-request.js';
 import type { MemoryHold } from '../limits/request-memory.js';
 import { RequestContext } from '../rpc/request-context.js';
 import type { RequestLog } from '../rpc/request-log.js';
@@ -100,7 +101,9 @@ async function callMethod(
   const method = slackMethods.get(name);
   if (!method) throw new SlackError('unknown_method');
   const origin = originOf(request, base);
-  const args = parseArguments(await postBodyOf(request, hold), request.headers['content-type'], query);
+  const body = await postBodyOf(request, hold);
+  await screenBody(base, body, query);
+  const args = parseArguments(body, request.headers['content-type'], query);
   const token = args.text('token');
   const authorization = token === '' ? base.authorization : `Bearer ${token}`;
   const userAgent = request.headers['user-agent'];

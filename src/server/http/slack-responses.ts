@@ -18,10 +18,13 @@ export async function handleSlackResponse(
   const { call, hold } = context;
   await answerSlack(context, request, response, async () => {
     const [ticket = ''] = (request.url ?? '').slice(responsePath.length).split('?', 1);
-    const given = parseArguments(await bodyOf(request, hold), request.headers['content-type']).toJSON();
-    const body = typeof given.payload === 'string' ? fieldsOf(parseJson(given.payload)) : given;
+    const bytes = await bodyOf(request, hold);
+    const parse = () => {
+      const given = parseArguments(bytes, request.headers['content-type']).toJSON();
+      return typeof given.payload === 'string' ? fieldsOf(parseJson(given.payload)) : given;
+    };
     const warnings = new Warnings();
-    await respond({ call, origin: originOf(request, call), warnings }, ticket, body);
+    await respond({ call, origin: originOf(request, call), warnings }, ticket, parse);
     return warnings.addedTo({});
   });
 }

@@ -3,6 +3,7 @@ import { createServer } from 'node:http';
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { constants } from 'node:http2';
 import type { Http2SecureServer, ServerHttp2Session, ServerHttp2Stream } from 'node:http2';
+import type { Socket } from 'node:net';
 import type { DescMethod, Message } from '@bufbuild/protobuf';
 import { createConnectRouter, createContextKey, createContextValues } from '@connectrpc/connect';
 import type { ConnectRouter, HandlerContext } from '@connectrpc/connect';
@@ -83,6 +84,7 @@ export class WebServer {
   private readonly server: Server | Http2SecureServer;
   /** The sessions of HTTP/2. Each has to be closed, so that its client sends no more requests. */
   private readonly sessions = new Set<ServerHttp2Session>();
+  private readonly pipelines = new WeakSet<Socket>();
   readonly port: TcpPort;
   private readonly methods: ReadonlyMap<string, UniversalHandler>;
   private readonly policyOf: PolicyLookup;
@@ -180,6 +182,7 @@ export class WebServer {
     const slow = new AbortController();
     const hold = this.base.limits.memory.begin(connectionOf(request));
     response.once('close', () => hold.end());
+    if (response.socket === null) this.watchPipeline(request.socket);
     discardUnreadBody(request, response);
     try {
       if (this.shouldLeave) endConnectionAfter(response);
@@ -228,24 +231,20 @@ export class WebServer {
         return;
       }
       if (path.startsWith(acknowledgePath)) {
-        hold.end();
         await withReadBarrier(() => handleAcknowledgeLink(this.base, request, response));
         return;
       }
       if (path.startsWith(calendarPath)) {
-        hold.end();
         const call = new RequestContext(this.base, undefined, undefined, () => this.addressOf(request));
-        await withReadBarrier(() => handleCalendar(call, this.log, request, response));
+        await withReadBarrier(() => handleCalendar({ call, log: this.log, hold }, request, response));
         return;
       }
       if (path.startsWith(mailPath)) {
-        hold.end();
         await withReadBarrier(() => handleMailLink(this.base, request, response));
         return;
       }
       if (isSignInPath(path)) {
-        hold.end();
-        await withReadBarrier(() => handleSignIn(this.base, request, response));
+        await withReadBarrier(() => handleSignIn(this.base, hold, request, response));
         return;
       }
       const method = this.methods.get(path);
@@ -272,7 +271,7 @@ export class WebServer {
       const call = universalRequestFromNodeRequest(request, response, undefined, values);
       const screen = this.screen(method.method, { requestHeader: call.header, signal: call.signal, values });
       const { body, ...answer } = await method(
-        explainable({ ...call, body: chunksToEnd(request) }, method.method, hold, screen),
+        explainable({ ...call, body: chunksToEnd(request, response) }, method.method, hold, screen),
       );
       const cutOff = () => {
         slow.abort();
@@ -294,6 +293,13 @@ export class WebServer {
       if (!response.headersSent) response.writeHead(500);
       response.end();
     }
+  }
+
+  /** Node.js never closes a response that is still waiting behind another one when their connection ends. */
+  private watchPipeline(socket: Socket): void {
+    if (this.pipelines.has(socket)) return;
+    this.pipelines.add(socket);
+    socket.once('close', () => this.base.limits.memory.forget(socket));
   }
 
   private addressOf({ socket, headers }: IncomingMessage): string {

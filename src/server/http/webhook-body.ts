@@ -5,6 +5,11 @@ import { countJson, maxRequestValues } from '../../platform/text/count-json.js';
 import { EncodingError, decodeText } from '../../platform/text/decode-text.js';
 import { FormError, multipartFields } from '../slack/multipart-form.js';
 
+/** Of the control characters, by their codes. */
+const escapes = Array.from({ length: 32 }, (_, code) =>
+  JSON.stringify(String.fromCharCode(code)).slice(1, -1),
+);
+
 /**
  * Parses the body of a request to a webhook: JSON, or a form with JSON in its field `payload`. The content tells which,
  * because scripts often send the wrong type or none. Throws PayloadError or REQUEST_TOO_LARGE.
@@ -67,7 +72,7 @@ function escaped(text: string): string {
   // oxlint-disable-next-line no-control-regex
   return text.replace(/\\["\\]|["\0-\x1f]/g, (sign) => {
     if (sign === '"') isInText = !isInText;
-    return isInText && sign < ' ' ? JSON.stringify(sign).slice(1, -1) : sign;
+    return isInText && sign < ' ' ? (escapes[sign.charCodeAt(0)] ?? sign) : sign;
   });
 }
 

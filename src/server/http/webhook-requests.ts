@@ -8,7 +8,7 @@ import type { RequestContext } from '../rpc/request-context.js';
 import type { RequestLog } from '../rpc/request-log.js';
 import { isRetrying } from '../slack/retrying-senders.js';
 import { AlertBody } from './alert-body.js';
-import { chunksOf } from './request-stream.js';
+import { timelyChunksOf } from './request-stream.js';
 import { payloadIn } from './webhook-body.js';
 import type { WebhookRelay } from './webhook-relay.js';
 
@@ -131,7 +131,7 @@ export async function bodyOf(
   const parts: Buffer[] = [];
   let length = 0;
   try {
-    for await (const chunk of chunksOf(request)) {
+    for await (const chunk of timelyChunksOf(request)) {
       const part = keep(chunk);
       length += part.length;
       if (length > maxBytes) break;
@@ -139,7 +139,7 @@ export async function bodyOf(
       parts.push(part);
     }
   } catch (cause) {
-    throw new ChatError('REQUEST_MALFORMED', { cause });
+    throw cause instanceof ChatError ? cause : new ChatError('REQUEST_MALFORMED', { cause });
   }
   if (length > maxBytes) throw new ChatError('REQUEST_TOO_LARGE');
   return Buffer.concat(parts);

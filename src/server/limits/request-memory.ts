@@ -58,6 +58,13 @@ export class RequestMemory {
     return new Hold(this, this.holderOf(connection));
   }
 
+  /** For a connection that has closed, and whose calls may never end. */
+  forget(connection: Connection): void {
+    const holder = this.holderOf(connection);
+    this.change(holder, -holder.bytes);
+    holder.gone = true;
+  }
+
   /** Adjusts the memory of one connection. */
   change(holder: Holder, bytes: number): void {
     if (holder.gone) return;

@@ -13,6 +13,8 @@ const nested = {
 
 /** In one JSON text. Parsed, each takes up to 30 times its bytes. */
 export const maxJsonValues = 20_000;
+/** `JSON.stringify` overflows the stack at a few thousand levels. */
+const maxJsonDepth = 1_000;
 
 /** Reads a body, which is JSON or a form in either encoding, and a query. `type`: the body's content type. */
 export function parseArguments(body: Buffer, type = '', query = ''): PayloadPart {
@@ -43,7 +45,8 @@ export function listIn(args: PayloadPart, name: string): string[] {
 
 /** Throws REQUEST_TOO_LARGE, or a SlackError with the name `error`. */
 export function parseJson(text: string, error = 'invalid_json'): unknown {
-  if (countJson(text).values > maxJsonValues) throw new ChatError('REQUEST_TOO_LARGE');
+  const { values, depth } = countJson(text);
+  if (values > maxJsonValues || depth > maxJsonDepth) throw new ChatError('REQUEST_TOO_LARGE');
   try {
     return JSON.parse(text);
   } catch (cause) {

@@ -204,7 +204,9 @@ export class Connection extends MeteredWebSocket {
       const call = new RequestContext(base, undefined, undefined, () => address);
       const request = { call, origin, warnings: new Warnings() };
       const { conversationId } = event;
-      await withReadBarrier(async () => respond(request, ticket, { ...answer, client_msg_id: event.id }))
+      await withReadBarrier(async () =>
+        respond(request, ticket, () => ({ ...answer, client_msg_id: event.id })),
+      )
         .catch(async (cause: unknown) => {
           this.report(cause);
           await withReadBarrier(async () =>

@@ -31,11 +31,11 @@ export async function responseTicket(chat: Chat, bot: Caller, event: BotEvent): 
   ]);
 }
 
-/** Acts as the ticket's token. The body cannot choose another conversation, recipient or original. */
+/** Acts as the ticket's token. The body cannot choose another conversation, recipient or original, and is parsed only for a valid ticket. */
 export async function respond(
   { call, origin, warnings }: Pick<SlackCall, 'call' | 'origin' | 'warnings'>,
   ticket: string,
-  body: Readonly<Record<string, unknown>>,
+  parseBody: () => Readonly<Record<string, unknown>>,
 ): Promise<void> {
   const found = await call.time.apply('read', async () =>
     call.chat.botEvents.readTicket('bot-response', ticket),
@@ -44,6 +44,7 @@ export async function respond(
   const { bot: caller, details } = found;
   call.limits.call(caller.sessionId);
   requireScope(call.chat, caller, { bots: 'write' });
+  const body = parseBody();
   const [type, conversationId = '', accountId = '', threadTs, ts = '', id = '', form] = details;
   const fixed = { channel: channelId(conversationId), user: slackId('U', accountId), ts };
   const args = argumentsOf({ thread_ts: threadTs, ...body, ...fixed });

@@ -79,6 +79,20 @@ it('ends an importer that needs too much memory, and says so', async () => {
   });
 });
 
+it("keeps an export's huge values out of the node's memory", async () => {
+  const { chat } = await startChat();
+  const users = [{ id: 'U1', name: 'zed', profile: { email: 'a'.repeat(17_000_000) } }];
+  const task = {
+    path: await zipOf(slackTeam({ 'users.json': users })),
+    choices: noImportChoices,
+    dryRun: true,
+  };
+  const { signal } = new AbortController();
+  const link = { target: chat.imports.as(operator), signal, onProgress: () => undefined };
+  const outcome = await processImporter(silentLogger)(task, link);
+  expect('detail' in outcome && outcome.detail).toMatch('a name or a list that is too long');
+});
+
 it('ends an importer that makes no progress, and says so', async () => {
   const { chat } = await startChat();
   const task = { path: await zipOf(slackTeam()), choices: noImportChoices, dryRun: true };

@@ -1,4 +1,5 @@
 // The process that reads an uploaded export. It has no access to the store. run-importer.ts starts it, and may kill it at any time.
+import { serialize } from 'node:v8';
 import { AddressRules } from '../../adapters/outbound-http/address-rules.js';
 import { guardedFetch } from '../../adapters/outbound-http/guarded-fetch.js';
 import { runTask } from '../../data/importers/run-task.js';
@@ -12,6 +13,12 @@ import type { ToImporter, ToNode } from './process-messages.js';
 const progressInterval = 250;
 /** Milliseconds before further attempts to download a file. */
 const pauses = [500, 5_000];
+/** The node needs about eight times a message's size in memory, and a small zip file can hold a name of 100 MB. */
+const maxMessageBytes = 16 * 1_024 * 1_024;
+const tooLarge: ToNode = {
+  type: 'outcome',
+  outcome: { failure: 'unreadable', detail: 'The export has a name or a list that is too long.' },
+};
 
 const pending = new Map<number, PromiseExecutor>();
 let lastId = 0;
@@ -20,7 +27,8 @@ let lastProgress = -Infinity;
 type PromiseExecutor = { readonly resolve: (result: never) => void; readonly reject: (error: Error) => void };
 
 function send(message: ToNode): void {
-  process.send?.(message, undefined, undefined, () => undefined);
+  const fits = serialize(message).length <= maxMessageBytes;
+  process.send?.(fits ? message : tooLarge, undefined, undefined, () => undefined);
 }
 
 function method(name: keyof ImportTarget) {

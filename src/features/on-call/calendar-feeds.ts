@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { ICalCalendar, ICalEventTransparency } from 'ical-generator';
 import { idOfCode } from '../../chat/auth/secrets/secret-code.js';
+import { Semaphore } from '../../chat/concurrency/semaphore.js';
 import { yieldToEventLoop } from '../../chat/concurrency/yield-to-event-loop.js';
 import type { ChatContext } from '../../chat/context/chat-context.js';
 import type { Time } from '../../chat/context/types.js';
@@ -34,6 +35,9 @@ export function feedPath(accountId: string, code: string): string {
 
 /** Shifts in the iCalendar format (RFC 5545), for calendar apps, which can't sign in. */
 export class CalendarFeeds {
+  /** A large calendar blocks the node for a moment, so other requests get a turn between two. */
+  private readonly turns = new Semaphore(1);
+
   constructor(private readonly context: ChatContext) {}
 
   /** Undefined unless the path is a current secret of somebody who may read schedules now. */
@@ -50,6 +54,10 @@ export class CalendarFeeds {
 
   /** A deleted schedule has an empty calendar, because apps keep showing the old events after an error. */
   async render(feed: Feed): Promise<string> {
+    return this.turns.run(async () => this.calendarOf(feed));
+  }
+
+  private async calendarOf(feed: Feed): Promise<string> {
     const { accountId, schedule } = feed;
     const now = this.context.now();
     const calendar = new ICalCalendar({

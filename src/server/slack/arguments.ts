@@ -46,7 +46,8 @@ export function listIn(args: PayloadPart, name: string): string[] {
 /** Throws REQUEST_TOO_LARGE, or a SlackError with the name `error`. */
 export function parseJson(text: string, error = 'invalid_json'): unknown {
   const { values, depth } = countJson(text);
-  if (values > maxJsonValues || depth > maxJsonDepth) throw new ChatError('REQUEST_TOO_LARGE');
+  if (values > maxJsonValues) throw new ChatError('REQUEST_TOO_LARGE');
+  if (depth > maxJsonDepth) throw new SlackError(error);
   try {
     return JSON.parse(text);
   } catch (cause) {

@@ -1,3 +1,6 @@
+import { proxyClient } from './proxy.js';
+import type { Environment } from './tool-folders.js';
+
 /** In bytes. `total` is undefined if the server does not announce it. */
 export type DownloadProgress = { readonly received: number; readonly total: number | undefined };
 
@@ -10,14 +13,24 @@ export type DownloadOptions = {
   readonly maxBytes?: number;
   /** Called for each chunk that arrives. */
   readonly onProgress?: ((progress: DownloadProgress) => void) | undefined;
+  /** Names the proxies. Default: none. */
+  readonly env?: Environment;
   readonly signal?: AbortSignal | undefined;
 };
 
 /** Reads a file into memory, following redirects. Throws an error with a message of one line. */
 export async function download(
   url: string,
-  { idleTimeout = 30_000, timeout = 1_800_000, maxBytes = 200e6, onProgress, signal }: DownloadOptions = {},
+  {
+    idleTimeout = 30_000,
+    timeout = 1_800_000,
+    maxBytes = 200e6,
+    onProgress,
+    env = {},
+    signal,
+  }: DownloadOptions = {},
 ): Promise<Buffer> {
+  const proxy = await proxyClient(env);
   const end = new AbortController();
   const abort = (reason: string): void => end.abort(new Error(reason));
   const idle = setTimeout(
@@ -30,7 +43,10 @@ export async function download(
   signal?.addEventListener('abort', cancel);
   try {
     signal?.throwIfAborted();
-    const response = await fetch(url, { signal: end.signal, headers: { 'accept-encoding': 'identity' } });
+    const response = await (proxy?.fetch ?? fetch)(url, {
+      signal: end.signal,
+      headers: { 'accept-encoding': 'identity' },
+    });
     if (!response.ok || !response.body) throw new Error(`HTTP status ${response.status}`);
     const total = Number(response.headers.get('content-length')) || undefined;
     const chunks: Uint8Array[] = [];
@@ -45,12 +61,14 @@ export async function download(
     return Buffer.concat(chunks);
   } catch (cause) {
     signal?.throwIfAborted();
-    throw new Error(`${url}: ${describe(end.signal.aborted ? end.signal.reason : cause)}`, { cause });
+    const route = proxy?.used() ? ` through the proxy ${proxy.used()}` : '';
+    throw new Error(`${url}${route}: ${describe(end.signal.aborted ? end.signal.reason : cause)}`, { cause });
   } finally {
     clearTimeout(idle);
     clearTimeout(deadline);
     signal?.removeEventListener('abort', cancel);
     end.abort();
+    await proxy?.close();
   }
 }
 
@@ -58,6 +76,13 @@ export async function download(
 function describe(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   if (!(error.cause instanceof Error)) return error.message;
-  const { code, message }: NodeJS.ErrnoException = error.cause;
+  let { cause } = error;
+  while (cause.cause instanceof Error) cause = cause.cause;
+  const { code, message }: NodeJS.ErrnoException = cause;
+  // undici has no code for a proxy's refusal.
+  const [, status] = /^Proxy (?:response|Authentication Required) \((\d+)\)/.exec(message) ?? [];
+  if (status === '407')
+    return 'the proxy requires a valid username and password in its URL (HTTP status 407)';
+  if (status !== undefined) return `the proxy refused the connection with HTTP status ${status}`;
   return `the connection failed with ${code ?? message}; check the network`;
 }

@@ -38,8 +38,9 @@ export async function downloadRelease(
   const name = `etcd-v${version}-${platform}-${arch === 'x64' ? 'amd64' : arch}`;
   const format = platform === 'linux' ? 'tar.gz' : 'zip';
   const file = `${name}.${format}`;
-  const expected = checksums[file] ?? (await publishedChecksum(`${base}/SHA256SUMS`, file, options.signal));
-  const archive = await download(`${base}/${file}`, options);
+  const expected =
+    checksums[file] ?? (await publishedChecksum(`${base}/SHA256SUMS`, file, env, options.signal));
+  const archive = await download(`${base}/${file}`, { ...options, env });
   const actual = createHash('sha256').update(archive).digest('hex');
   if (actual !== expected)
     throw new Error(`${base}/${file} is damaged or altered: its SHA-256 is ${actual}, not ${expected}`);
@@ -62,9 +63,10 @@ function mirrorOf({ HOLDFAST_ETCD_MIRROR: mirror = '' }: Environment): string {
 async function publishedChecksum(
   url: string,
   file: string,
+  env: Environment,
   signal: AbortSignal | undefined,
 ): Promise<string> {
-  const list = (await download(url, { signal })).toString();
+  const list = (await download(url, { env, signal })).toString();
   for (const [, checksum = '', name] of list.matchAll(/^([\da-f]{64}) [ *](?:\.\/)?(\S+)/gm))
     if (name === file) return checksum;
   throw new Error(`${url} has no checksum for ${file}`);

@@ -3,6 +3,8 @@ import { existsSync } from 'node:fs';
 import { mkdir, readFile, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { aptEnvironment } from './proxy.js';
+import type { Environment } from './tool-folders.js';
 
 const keyring = '/usr/share/keyrings/debian-archive-keyring.gpg';
 
@@ -72,7 +74,8 @@ export class PrivateApt {
   /** Returns the output of apt-get. */
   async run(...words: readonly string[]): Promise<string> {
     const options = this.options.flatMap((option) => ['-o', option]);
-    return execute('apt-get', [...options, ...words], { cwd: this.folder, signal: this.signal });
+    const env = aptEnvironment(process.env);
+    return execute('apt-get', [...options, ...words], { cwd: this.folder, env, signal: this.signal });
   }
 
   /** The packages and their dependencies that are not installed. */
@@ -103,18 +106,23 @@ export class PrivateApt {
   }
 }
 
-export type ExecuteOptions = { readonly cwd?: string; readonly signal?: AbortSignal | undefined };
+export type ExecuteOptions = {
+  readonly cwd?: string;
+  readonly env?: Environment;
+  readonly signal?: AbortSignal | undefined;
+};
 
 /** Returns the output of the command. Throws an error with a message of one line. */
 export async function execute(
   command: string,
   words: readonly string[],
-  { cwd, signal }: ExecuteOptions = {},
+  { cwd, env, signal }: ExecuteOptions = {},
 ): Promise<string> {
   try {
     const { stdout } = await promisify(execFile)(command, words, {
       maxBuffer: 64 * 1_048_576,
       ...(cwd !== undefined && { cwd }),
+      ...(env && { env }),
       ...(signal && { signal }),
     });
     return stdout;

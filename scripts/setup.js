@@ -154,6 +154,7 @@ export function compile() {
     symlinkSync(join('..', '..', 'bin', 'holdfast.js'), link);
   }
   const bundler = join('scripts', 'bundle-program.js');
+  const licenses = ['scripts/licences.js', 'scripts/licenses'];
   const sources = [
     'src',
     'locales',
@@ -162,7 +163,7 @@ export function compile() {
     'package-lock.json',
     bundler,
     join('scripts', 'fast-spreads.js'),
-    join('scripts', 'licences.js'),
+    ...licenses,
     join('scripts', 'client-aliases.js'),
   ];
   step('build', 'compiling', sources, join('dist', 'program'), () => {
@@ -171,7 +172,7 @@ export function compile() {
     writeClientAliases(join(root, 'dist'));
     run(process.execPath, [bundler, join(root, 'dist')]);
   });
-  const page = [...pageSources, 'package-lock.json', 'scripts/build-web.js', 'scripts/licences.js'];
+  const page = [...pageSources, 'package-lock.json', 'scripts/build-web.js', ...licenses];
   step('web', 'building the web app', page, 'dist-web', () => {
     try {
       buildWeb();

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { build, defineConfig } from 'vite';
@@ -106,15 +105,8 @@ function fontLicences(): Plugin {
     name: 'font-licences',
     apply: 'build',
     generateBundle() {
-      const texts = fonts.map((name) => {
-        const licence = readFileSync(path(`../node_modules/${name}/LICENSE`), 'utf8');
-        return `${name}\n\n${licence.trim()}\n`;
-      });
-      this.emitFile({
-        type: 'asset',
-        fileName: 'font-licences.txt',
-        source: texts.join(`\n${'-'.repeat(80)}\n\n`),
-      });
+      const source = licencesOf(fonts.map((name) => path(`../node_modules/${name}`)));
+      this.emitFile({ type: 'asset', fileName: 'font-licences.txt', source });
     },
   };
 }

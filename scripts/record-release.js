@@ -53,6 +53,11 @@ const tokens = {};
 try {
   const requests = [...(await writeDirectMessages()), ...(hasGroups ? await writeGroup() : [])];
   if (isAtLeast('0.4.0')) requests.push(...(await writeIncident()));
+  let encrypted;
+  if (isAtLeast('0.5.0')) {
+    requests.push(...(await writeProfiles()), ...(await writeOnCall()));
+    encrypted = writeEncrypted();
+  }
   const reads = [];
   for (const [user, rpc, request = {}] of requests) {
     const response = await as(user, rpc, request);
@@ -63,7 +68,7 @@ try {
   // 0.1.0 exports only while its server is stopped.
   await stop();
   command(['export', join(output, 'export.jsonl'), 'config.json']);
-  const recording = { time: new Date(), password, tokens, reads };
+  const recording = { time: new Date(), password, tokens, reads, encrypted };
   writeFileSync(join(output, 'recording.json'), `${JSON.stringify(recording, undefined, 1)}\n`);
   cpSync(output, target, { recursive: true });
   process.stdout.write(`wrote ${target}\n`);
@@ -87,10 +92,15 @@ async function serving() {
   return fail('the server of the release did not start');
 }
 
-/** @type {(args: string[], input?: string) => void} */
+/** @type {(args: string[], input?: string) => string} */
 function command(args, input = '') {
   const env = { ...options.env, HOLDFAST_SERVER: address };
-  execFileSync(process.execPath, [program, ...args], { ...options, env, input, stdio: 'pipe' });
+  return execFileSync(process.execPath, [program, ...args], {
+    ...options,
+    env,
+    input,
+    stdio: 'pipe',
+  }).toString();
 }
 
 /** @type {(user: string, rpc: string, request: object) => Promise<any>} */
@@ -260,4 +270,96 @@ async function writeIncident() {
     ['Ben', 'ReminderService.ListReminders'],
     ['Ben', 'FolderService.ListFolders'],
   ];
+}
+
+/** @type {(days: number) => string} On the hour, because some times are stored without seconds. */
+function inDays(days) {
+  return new Date((Math.floor(Date.now() / 3_600_000) + days * 24) * 3_600_000).toISOString();
+}
+
+/** @returns {Promise<Read[]>} The requests that read it all back. */
+async function writeProfiles() {
+  const profile = {
+    title: 'SRE',
+    timeZone: 'Europe/Berlin',
+    status: 'traveling',
+    statusExpireTime: inDays(2),
+  };
+  const { accountId } = (await as('Ben', 'PeopleService.SetProfile', profile)).profile;
+  await as('Ben', 'PreferenceService.SetLayout', { layout: 'LAYOUT_STANDARD' });
+  await as('Ben', 'ReminderService.SetTextReminder', {
+    id: 'certificate',
+    text: 'renew it',
+    remindTime: inDays(2),
+  });
+  await as('ann', 'PasswordResetService.SetPasswordReset', { enabled: false });
+  const { conversationId, seq } = await send('ann', { username: 'Ben', text: 'about tonight' });
+  const thread = { conversationId, threadSeq: seq };
+  await send('Ben', { ...thread, text: 'in a direct thread' });
+  return [
+    ['ann', 'PeopleService.GetProfiles', { accountIds: [accountId] }],
+    ['Ben', 'PreferenceService.GetPreferences'],
+    ['ann', 'MessageService.ListMessages', { conversationId, directThreads: true }],
+    ['ann', 'ThreadService.ListAnswers', thread],
+  ];
+}
+
+/** @returns {Promise<Read[]>} The requests that read it all back. */
+async function writeOnCall() {
+  const { conversation } = await as('ann', 'ConversationService.CreateGroup', {
+    title: 'Pager',
+    usernames: ['Ben'],
+  });
+  const group = { conversationId: conversation.id };
+  const layers = [{ people: ['ann', 'Ben'], start: '2026-01-05T09:00', turnHours: 168 }];
+  const name = 'primary';
+  await as('ann', 'OnCallService.CreateSchedule', { settings: { name, timeZone: 'Europe/Berlin', layers } });
+  const shift = { username: 'Ben', startTime: inDays(2), endTime: inDays(3) };
+  await as('ann', 'OnCallService.AddOverride', { name, shift });
+  await as('Ben', 'OnCallService.SetShiftReminder', { leadMinutes: 60 });
+  await as('ann', 'ContactService.UpdatePaging', { settings: { smsPerDay: 7 } });
+  await as('Ben', 'ContactService.UpdateContacts', { withText: true, language: 'de' });
+
+  const policy = { steps: [{ afterSeconds: 600, teams: [name] }], pageAgainSeconds: 7_200 };
+  await as('ann', 'UrgentService.SetEscalationPolicy', { ...group, policy });
+  const alert = await send('ann', { ...group, text: 'the link is down, @Ben', content: { urgent: {} } });
+  await as('Ben', 'UrgentService.AcknowledgeMessage', alert);
+  await as('Ben', 'UrgentService.ResolveUrgent', alert);
+
+  const monitor = { ...group, name: 'nightly backup', periodSeconds: 86_400, graceSeconds: 3_600 };
+  await as('ann', 'MonitorService.CreateHeartbeatMonitor', monitor);
+  await as('ann', 'MonitorService.StartMaintenanceWindow', {
+    ...group,
+    id: 'switches',
+    source: { kind: 'ALERT_SOURCE_KIND_CHANNEL' },
+    startTime: inDays(2),
+    endTime: inDays(3),
+    reason: 'new switches',
+  });
+  const bot = { ...group, name: 'pager' };
+  await as('ann', 'BotService.CreateBot', bot);
+  await as('ann', 'BotService.CreateBotToken', { ...bot, scope: 'BOT_SCOPE_WRITE', urgent: true });
+  return [
+    ...[shift.startTime, inDays(30)].map((time) => ['ann', 'OnCallService.GetOnCall', { name, time }]),
+    ['Ben', 'OnCallService.GetOnCallSettings'],
+    ['ann', 'ContactService.GetPaging'],
+    ['Ben', 'ContactService.GetContacts'],
+    ['ann', 'UrgentService.GetEscalationPolicy', group],
+    ['ann', 'MessageService.ListMessages', group],
+    ['ann', 'UrgentService.ListAlertHistory', group],
+    ['ann', 'MonitorService.ListHeartbeatMonitors', group],
+    ['ann', 'MonitorService.ListMaintenanceWindows', group],
+    ['ann', 'BotService.ListBots', group],
+  ];
+}
+
+/** Only a client can encrypt, so this uses the command line. Returns what a new device needs to read the message. */
+function writeEncrypted() {
+  const [user, channel, text] = ['ann', '#breach', 'the key is rotated'];
+  command(['login', user], `${password}\n`);
+  const recoveryKey = command(['encryption', 'setup']).trim();
+  command(['channel', 'create', channel, '--encrypted']);
+  command(['send', channel, text]);
+  command(['logout']);
+  return { user, recoveryKey, channel, text };
 }

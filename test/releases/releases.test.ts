@@ -15,6 +15,8 @@ type Recording = {
   /** By username. */
   readonly tokens: Readonly<Record<string, string>>;
   readonly reads: readonly { user: string; rpc: string; request: JsonObject; response: JsonValue }[];
+  /** A message in an encrypted channel. Since 0.5.0. */
+  readonly encrypted?: { user: string; recoveryKey: string; channel: string; text: string };
 };
 
 const versions = readdirSync(import.meta.dirname).filter((name) => /^\d/.test(name));
@@ -57,5 +59,12 @@ describe.each(versions)('release %s', (version) => {
     }
     for (const { user, rpc, request, response } of recording.reads)
       expect.soft(await client.request(rpc, request, tokens[user]), `${rpc} as ${user}`).toEqual(response);
+
+    if (!recording.encrypted) return;
+    const { user, recoveryKey, channel, text } = recording.encrypted;
+    const device = new CommandLine(join(folder, 'device'), server.address, env);
+    await device.start(['login', user], recording.password);
+    expect(await device.start(['encryption', 'recover'], recoveryKey)).toMatchObject({ status: 0 });
+    expect((await device.start(['read', channel])).out).toContain(text);
   });
 });

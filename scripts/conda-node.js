@@ -1,21 +1,34 @@
 // Node.js as conda-forge builds it, with its libraries beside it: it runs from any folder, on glibc 2.28 and newer.
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  rmSync,
+  statSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, relative } from 'node:path';
+import { sqliteLicense } from './licenses/components.js';
 
 /**
- * Puts `bin/node`, `lib/` and the licences of both into `folder`. `version`: such as '24', for its newest release. Throws an
- * error that says what is missing.
+ * Puts `bin/node` and `lib/` into `folder`, and returns what they consist of. `version`: such as '24', for its newest release.
+ * Throws an error that says what is missing.
  *
  * @param {string} version
  * @param {string} folder
+ * @param {string} [prefix] Where it will be installed. OpenSSL looks for its modules and certificates there, so this must not
+ * stay a temporary folder, which any user of the other machine could create.
+ * @returns {import('./licenses/components.js').Component[]}
  */
-export function fetchNode(version, folder) {
+export function fetchNode(version, folder, prefix = folder) {
   const work = mkdtempSync(join(tmpdir(), 'holdfast-node-'));
   try {
     const whole = join(work, 'whole');
-    unpackFromConda(`nodejs=${version}`, whole, join(work, 'root'));
+    unpackFromConda(`nodejs=${version}`, whole, join(work, 'root'), ['--relocate-prefix', prefix]);
     const program = join(whole, 'bin', 'node');
     const files = [program, ...librariesOf(program, whole)];
     for (const file of files) {
@@ -23,12 +36,7 @@ export function fetchNode(version, folder) {
       mkdirSync(dirname(place), { recursive: true });
       cpSync(file, place, { dereference: true });
     }
-    for (const { name, extracted_package_dir: unpacked } of packagesOf(files, whole)) {
-      const licences = join(unpacked, 'info', 'licenses');
-      if (existsSync(licences)) cpSync(licences, join(folder, 'licences', name), { recursive: true });
-    }
-    // The compiler's libraries name theirs in another place.
-    cpSync(join(whole, 'share', 'licenses'), join(folder, 'licences'), { recursive: true });
+    return packagesOf(files, whole).map((one) => componentOf(one, whole));
   } finally {
     rmSync(work, { recursive: true, force: true });
   }
@@ -40,13 +48,37 @@ export function fetchNode(version, folder) {
  * @param {string} name with or without a version
  * @param {string} folder a new one
  * @param {string} downloads a folder for what was fetched, not needed any more afterwards
+ * @param {string[]} [options] for micromamba
  */
-export function unpackFromConda(name, folder, downloads) {
+export function unpackFromConda(name, folder, downloads, options = []) {
   // Neither this machine's settings nor other channels have a say in it.
   run('micromamba', [
     ...['create', '--yes', '--quiet', '--no-rc', '--root-prefix', downloads, '--prefix', folder],
-    ...['--override-channels', '--channel', 'conda-forge', name],
+    ...['--override-channels', '--channel', 'conda-forge', ...options, name],
   ]);
+}
+
+/**
+ * @param {ReturnType<typeof packagesOf>[number]} condaPackage
+ * @param {string} folder
+ */
+function componentOf({ name, version, license, extracted_package_dir: unpacked, files }, folder) {
+  const own = join(unpacked, 'info', 'licenses');
+  const paths = [
+    ...(existsSync(own) ? readdirSync(own, { recursive: true }).map((file) => join(own, String(file))) : []),
+    // The compiler's libraries have theirs in another place.
+    ...files.filter((file) => file.startsWith('share/licenses/')).map((file) => join(folder, file)),
+  ];
+  const texts = paths.filter((path) => statSync(path).isFile()).map((path) => readFileSync(path, 'utf8'));
+  if (name === 'libsqlite') texts.push(sqliteLicense());
+  if (texts.length === 0) throw new Error(`conda-forge's ${name} ${version} has no license text`);
+  return {
+    name,
+    version,
+    license,
+    purl: `pkg:conda/${name}@${version}?channel=conda-forge`,
+    text: texts.join('\n\n'),
+  };
 }
 
 /**
@@ -65,7 +97,7 @@ function librariesOf(program, folder) {
  *
  * @param {string[]} files
  * @param {string} folder
- * @returns {{ name: string, extracted_package_dir: string, files: string[] }[]}
+ * @returns {{ name: string, version: string, license: string, extracted_package_dir: string, files: string[] }[]}
  */
 function packagesOf(files, folder) {
   const notes = join(folder, 'conda-meta');

@@ -1,9 +1,10 @@
 // @ts-check
 // Selects the builds of etcd for a package. src/cluster/etcd-supervisor/find-etcd.ts reads the layout.
-import { existsSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { fetchEtcd } from './debian-tool.js';
+import { etcdLibraries } from './licenses/components.js';
 import { root } from './setup.js';
 
 const home = join('.setup', 'etcd');
@@ -17,25 +18,37 @@ const compiled = (name) => import(pathToFileURL(join(root, 'dist', 'cluster', 'e
 /**
  * Runs each program, and prints its known faults. Throws an error with a message of one line.
  * @param {readonly string[]} folders Each has the program `etcd` and its license.
- * @returns {Promise<[string, string][]>} For each file, its path in the package and its source.
+ * @returns {Promise<{ files: [string, string][], components: import('./licenses/components.js').Component[] }>} For each
+ * file, its path in the package and its source.
  */
 export async function packageEtcd(folders) {
-  /** @type {Map<string, { program: string, license: string }>} */
+  /** @type {Map<string, { program: string, license: string, version: string }>} */
   const builds = new Map();
   for (const folder of folders) {
     const program = join(folder, 'etcd');
-    const minor = minorOf(await verify(program));
+    const version = await verify(program);
+    const minor = minorOf(version);
     const license = ['LICENSE', 'copyright'].map((name) => join(folder, name)).find(existsSync);
     if (!license) throw new Error(`put etcd's license into ${folder}, as LICENSE or copyright`);
     if (builds.has(minor))
       throw new Error(`etcd ${minor} is given twice: name one build for each minor version`);
-    builds.set(minor, { program, license });
+    builds.set(minor, { program, license, version });
   }
   if (!builds.has(base)) builds.set(base, await fetchBase());
-  return [...builds].flatMap(([minor, { program, license }]) => [
+  /** @type {[string, string][]} */
+  const files = [...builds].flatMap(([minor, { program, license }]) => [
     [join(home, minor === base ? 'bin' : minor, 'etcd'), program],
     [join(home, minor === base ? '' : minor, 'copyright'), license],
   ]);
+  const components = [...builds.values()].map(({ license, version }) => ({
+    name: 'etcd',
+    version,
+    license: 'Apache-2.0',
+    purl: `pkg:golang/go.etcd.io/etcd/server/v3@v${version}`,
+    text: readFileSync(license, 'utf8'),
+    contains: etcdLibraries(),
+  }));
+  return { files, components };
 }
 
 async function fetchBase() {
@@ -45,8 +58,7 @@ async function fetchBase() {
   const program = String(
     await fetchEtcd(folder, (/** @type {string} */ version) => minorOf(version) === base),
   );
-  await verify(program);
-  return { program, license };
+  return { program, license, version: await verify(program) };
 }
 
 /**

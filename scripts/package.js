@@ -2,10 +2,10 @@
 // of this one's kind (system, processor, C library). `--deb`: as a Debian package, too, with Node.js and etcd.
 // `--etcd`: with etcd, which is fetched if it is missing. `--out FOLDER`: where to put them. Default: build/.
 // `--etcd-from FOLDER`, once for each minor version: with this build of etcd (docs/admin/install.md).
+// `--standalone`: the tarball has Node.js and etcd, and its licenses and bill of materials are also written next to it.
 import { spawnSync } from 'node:child_process';
 import {
   cpSync,
-  existsSync,
   mkdirSync,
   mkdtempSync,
   readFileSync,
@@ -18,6 +18,9 @@ import { tmpdir } from 'node:os';
 import { parseArgs } from 'node:util';
 import { debianArchive } from './debian-archive.js';
 import { packageEtcd } from './package-etcd.js';
+import { billFile, noticesFile, programComponents, writeInventory } from './release/inventory.js';
+import { addNode } from './release/own-node.js';
+import { productionPackages } from './release/production-packages.js';
 import { fail, root, setUp } from './setup.js';
 
 const { values } = parseArgs({
@@ -26,12 +29,14 @@ const { values } = parseArgs({
     etcd: { type: 'boolean' },
     'etcd-from': { type: 'string', multiple: true },
     out: { type: 'string' },
+    standalone: { type: 'boolean' },
   },
 });
 const { version, description } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 const out = resolve(values.out ?? join(root, 'build'));
 const builds = values['etcd-from'] ?? [];
-const withEtcd = values.etcd || values.deb || builds.length > 0;
+const withEtcd = values.etcd || values.deb || values.standalone || builds.length > 0;
+const system = `${process.platform}-${process.arch}`;
 const buildOnly = /\.(map|d\.[cm]?ts|tsbuildinfo)$/;
 
 function run(command, args, options = {}) {
@@ -39,14 +44,6 @@ function run(command, args, options = {}) {
   if (result.error) fail(`could not run ${command}: ${result.error.message}`);
   if (result.status !== 0) fail(`${command} ${args.join(' ')} failed:\n${result.stdout}${result.stderr}`);
   return result.stdout;
-}
-
-/** The folders of all packages that the program needs when it runs. */
-function productionPackages() {
-  const listed = run('npm', ['ls', '--omit=dev', '--all', '--parseable']).split('\n');
-  return listed
-    .map((path) => path.trim())
-    .filter((path) => path.includes('node_modules') && existsSync(path));
 }
 
 /** Everything below /opt/holdfast. */
@@ -82,36 +79,49 @@ function assemble(folder) {
       source !== nested && !source.startsWith(`${nested}/`) && !buildOnly.test(source);
     cpSync(path, join(folder, relative(root, path)), { recursive: true, dereference: true, filter });
   }
-  for (const [path, source] of etcdFiles) cpSync(source, join(folder, path), { dereference: true });
+  for (const [path, source] of etcd.files) cpSync(source, join(folder, path), { dereference: true });
 }
 
 /** The same files each time from the same sources: sorted, of nobody, as old as the last change of the sources. */
-function tarball(stage, name) {
-  const file = join(out, `${name}-${process.platform}-${process.arch}.tar.gz`);
+function tarball(stage, name, suffix = '') {
+  const file = join(out, `${name}-${system}${suffix}.tar.gz`);
   const time = `@${Math.floor(statSync(join(root, 'package.json')).mtimeMs / 1_000)}`;
   const reproducible = ['--sort=name', '--owner=0', '--group=0', '--numeric-owner', `--mtime=${time}`];
   run('tar', [...reproducible, '-czf', file, '-C', stage, name]);
   return file;
 }
 
+if (values.standalone && process.platform !== 'linux') fail('--standalone only works on Linux');
 setUp();
-const etcdFiles = withEtcd ? await packageEtcd(builds).catch((error) => fail(error.message)) : [];
+const etcd = withEtcd ? await packageEtcd(builds).catch((error) => fail(error.message)) : { files: [], components: [] };
 const stage = mkdtempSync(join(tmpdir(), 'holdfast-package-'));
+process.once('exit', () => rmSync(stage, { recursive: true, force: true }));
 try {
   const name = `holdfast-${version}`;
+  const assembled = join(stage, name);
+  const components = [...programComponents(), ...etcd.components];
+  const finish = () => {
+    writeInventory(assembled, components);
+    run('chmod', ['-R', 'u=rwX,go=rX', stage]);
+  };
   // What others may read, whatever this person's umask is.
   process.umask(0o022);
-  assemble(join(stage, name));
-  run('chmod', ['-R', 'u=rwX,go=rX', stage]);
+  assemble(assembled);
+  finish();
   mkdirSync(out, { recursive: true });
-  const files = [tarball(stage, name)];
-  if (values.deb) {
-    const assembled = join(stage, name);
-    files.push(debianArchive({ stage, assembled, out, run, version, description }));
+  const files = values.standalone ? [] : [tarball(stage, name)];
+  if (values.deb || values.standalone) {
+    components.push(...addNode(assembled));
+    finish();
   }
+  if (values.standalone) {
+    files.push(tarball(stage, name, '-standalone'));
+    for (const file of [noticesFile, billFile]) cpSync(join(assembled, file), join(out, `${name}-${system}-${file}`));
+  }
+  if (values.deb) files.push(debianArchive({ stage, assembled, out, run, version, description }));
   for (const file of files) {
     process.stdout.write(`${file} (${Math.round(statSync(file).size / 1_048_576)} MB)\n`);
   }
-} finally {
-  rmSync(stage, { recursive: true, force: true });
+} catch (error) {
+  fail(error.message);
 }

@@ -88,6 +88,8 @@ export const users = {
   curl: ['test/integration/api-guide', 'test/integration/bots', 'test/testkit/hosts/guide-site'],
   jq: ['test/integration/api-guide', 'test/integration/bots'],
   debootstrap: ['test/testkit/hosts/debian-root', 'test/testkit/hosts/systemd-machine'],
+  gpg: ['test/testkit/release/signing-key'],
+  actionlint: ['test/long/workflows'],
   helm: ['test/long/helm-chart'],
   prometheus: ['test/hosts/operations-guide'],
   promtool: ['test/docs/alerts.test'],

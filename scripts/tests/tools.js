@@ -21,6 +21,7 @@ import {
   provideUnbound,
 } from '../debian-tool.js';
 import { provideMinio } from '../minio.js';
+import { provideActionlint } from './actionlint.js';
 import { provideHelm } from './helm.js';
 import { provideNtfy } from './ntfy.js';
 
@@ -55,6 +56,8 @@ const tools = {
     () => assertWorks('unshare', '--mount', 'debootstrap', '--version'),
     'sudo apt install debootstrap, and run the test as root',
   ],
+  gpg: [() => assertWorks('gpg', '--version'), 'sudo apt install gpg gpg-agent'],
+  actionlint: [provideActionlint, 'micromamba install -c conda-forge actionlint'],
   helm: [provideHelm, 'micromamba install -c conda-forge kubernetes-helm'],
   prometheus: [providePrometheus, 'sudo apt install prometheus'],
   promtool: [providePromtool, 'sudo apt install prometheus'],

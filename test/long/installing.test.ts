@@ -54,6 +54,8 @@ async function expectConversation(...words: readonly [string, ...string[]]): Pro
   await say('', '--as', 'ann', 'send', 'ben', 'hello');
   expect(await say('', '--as', 'ben', 'read', 'ann')).toContain('hello');
   expect(await (await fetch(facts.web_address)).text()).toContain('<script');
+  expect(await (await fetch(new URL('/help/', facts.web_address))).text()).toContain('Manual');
+  expect(await say('', '--as', 'ann', 'encryption', 'setup')).toMatch(/^[A-Z\d -]+\n$/);
   server.signal('SIGTERM');
   expect((await server.ended()).status).toBe(0);
 }

@@ -7,7 +7,7 @@ import { lifetime } from '../lifetime.js';
 import { temporaryFolder } from '../temporary-folder.js';
 
 const run = promisify(execFile);
-const env = { PATH: '/usr/sbin:/usr/bin:/sbin:/bin', HOME: '/root' };
+const env = { PATH: '/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin', HOME: '/root' };
 const timeout = 300_000;
 
 /** A minimal Debian 12, booted with systemd. Its only network is its own loopback. Needs root. */

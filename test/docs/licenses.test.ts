@@ -3,9 +3,10 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { noticesOf, npmComponent } from '../../scripts/licenses/components.js';
 import { productionPackages } from '../../scripts/release/production-packages.js';
+import { itLong } from '../testkit/runner/how-often.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
-it('every dependency has a license text, and so has every library in its native code', () => {
+itLong('every dependency has a license text, and so has every library in its native code', () => {
   const notices = noticesOf(productionPackages().map(npmComponent));
   for (const library of ['vips', 'rsvg', 'vodozemac', 'ed25519-dalek', 'LMDB', 'SQLite'])
     expect(notices).toMatch(new RegExp(`^In \\S+: ${library} `, 'm'));

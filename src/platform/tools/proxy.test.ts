@@ -43,7 +43,7 @@ it.each(['HTTPS_PROXY', 'https_proxy'])(
     const { address, requests } = await startProxy();
     const target = await listen(createTlsServer(await readCertificate(await makeCertificate())));
     await expect(download(`https://${target}`, { env: { [name]: address } })).rejects.toThrow(
-      `through the proxy ${address}: the connection failed with UNABLE_TO_VERIFY_LEAF_SIGNATURE`,
+      `through the proxy ${address}: the connection failed with SELF_SIGNED_CERT_IN_CHAIN`,
     );
     expect(requests).toEqual([{ target, login: '' }]);
   },

@@ -45,3 +45,11 @@ it('is the path of a program that was only unpacked, also beside another one on 
   await put(join(bin, 'holdfast'), '#!/bin/sh\nexec node /another/bin/holdfast.js "$@"\n');
   expect(nameOf(folder, bin)).toBe(program);
 });
+
+it('is the launcher of a package with its own Node.js, or holdfast if PATH has a link to it', async () => {
+  const { folder, bin } = await install('opt', 'holdfast-1.0');
+  const launcher = await put(join(folder, 'bin', 'holdfast'));
+  expect(nameOf(folder, bin)).toBe(launcher);
+  await symlink(launcher, join(bin, 'holdfast'));
+  expect(nameOf(folder, bin)).toBe('holdfast');
+});

@@ -17,13 +17,19 @@ export function programName(): string {
 /** `holdfast` if that is on PATH; `npx holdfast` in a clone, or where npm has installed a package; or else a path. */
 export function nameOf(folder: string, path: string): string {
   const program = join(folder, 'bin', 'holdfast.js');
+  // Only a package with its own Node.js has it.
+  const launcher = join(folder, 'bin', 'holdfast');
+  const commands = existsSync(launcher) ? [launcher, program] : [program];
   // npm and npx add these folders for the programs that they start.
   const folders = path
     .split(delimiter)
     .filter((one) => one !== '' && !/[\\/]node_modules[\\/]\.bin$/.test(one));
-  if (folders.some((one) => starts(join(one, 'holdfast'), program))) return 'holdfast';
+  if (folders.some((one) => commands.some((command) => starts(join(one, 'holdfast'), command))))
+    return 'holdfast';
   const isClone = existsSync(join(folder, 'scripts', 'setup.js'));
-  return isClone || /[\\/]node_modules[\\/]/.test(folder) ? 'npx holdfast' : shellWord(program);
+  return isClone || /[\\/]node_modules[\\/]/.test(folder)
+    ? 'npx holdfast'
+    : shellWord(commands[0] ?? program);
 }
 
 /** Whether a file is a link to the program, or a script that starts it, as that of the Debian package. */

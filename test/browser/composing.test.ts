@@ -2,10 +2,12 @@ import { expect, it } from 'vitest';
 import { emojiButton } from '../testkit/browser/background-parts.js';
 import { TestBrowser, phone } from '../testkit/browser/browser.js';
 import type { PersonOptions } from '../testkit/browser/browser.js';
+import { chooseFromMenu } from '../testkit/browser/message-menu.js';
 import { recordedFor } from '../testkit/browser/recorded-for.js';
 import { named, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { connect, join } from '../testkit/client/api-client.js';
+import { clientOf, signUp } from '../testkit/client/chat-user.js';
 import { shared } from '../testkit/lifetime.js';
 import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
@@ -293,3 +295,25 @@ itLong(
     await expect.poll(() => field.inputValue()).toBe('_soon_');
   },
 );
+
+itLong("a waiting message and an earlier version link to a channel that the user hasn't joined", async () => {
+  const servers = [server().address];
+  const { token } = await signUp(servers, 'hiker');
+  await clientOf(servers).as(token).groups.create({ title: 'Hills', handle: 'hills', join: 'open' });
+  const person = await browser.person();
+  await person.signUp(server().webAddress, 'walker');
+  await person.talkTo('hiker');
+  await person.say('hiker', 'Hello');
+  await person.page.getByText(t('conversation.sent'), { exact: true }).waitFor();
+  const release = await person.hold('SendMessage');
+  await person.say('hiker', 'See #hills');
+  await person.unsent('hiker').getByRole('link', { name: '#hills' }).waitFor();
+  release();
+  await person.unsent('hiker').waitFor({ state: 'detached' });
+  const message = person.messages('hiker').nth(1);
+  await chooseFromMenu(message, t('messages.edit'));
+  await person.page.getByRole('group', named('messages.editMessage')).waitFor();
+  await person.say('hiker', 'Never mind');
+  await message.getByRole('button', named('conversation.edited')).click();
+  await person.page.getByRole('dialog').getByRole('link', { name: '#hills' }).waitFor();
+});

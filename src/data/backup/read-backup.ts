@@ -19,6 +19,7 @@ import {
 } from './backup-line.js';
 import type { BackupHeader, BackupTrailer } from './backup-line.js';
 import { BackupTally } from './backup-tally.js';
+import { RevocableRows } from './revocable-rows.js';
 
 /** An entry and its line number, counted from 1. */
 export type BackupEntry = {
@@ -37,6 +38,7 @@ export type CheckedBackup = {
   readonly header: BackupHeader;
   readonly trailer: BackupTrailer;
   readonly missing: MissingContent;
+  readonly revocable: RevocableRows['counts'];
 };
 
 const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
@@ -51,7 +53,9 @@ export async function* readBackup(
 ): AsyncGenerator<BackupEntry, CheckedBackup> {
   const tally = new BackupTally();
   const missing = new MissingContent();
+  const revocable = new RevocableRows();
   let header: BackupHeader | undefined;
+  let time = 0;
   let trailer: BackupTrailer | undefined;
   let last: BackupEntry | undefined;
   let number = 0;
@@ -63,6 +67,7 @@ export async function* readBackup(
     const value = parse(bytes, number);
     if (!header) {
       header = readHeader(value);
+      time = Date.parse(header.backup_time);
       tally.add(bytes);
     } else if (piece) {
       tally.add(bytes);
@@ -84,6 +89,7 @@ export async function* readBackup(
       if (last && !follows(entry, last)) throw damaged(number, 'is out of order');
       last = entry;
       tally.add(bytes, entry);
+      revocable.add(entry, time);
       const hasContent = header.version >= versionWithFiles && entry.kind.table === tables.piece;
       if (hasContent) piece = { entry, size: tables.piece.decode(entry.value).size, blocks: [] };
       else if (entry.kind.table === packTables.pack)
@@ -94,7 +100,7 @@ export async function* readBackup(
     }
   }
   if (!header || !trailer || piece) throw truncated();
-  return { header, trailer, missing };
+  return { header, trailer, missing, revocable: revocable.counts };
 }
 
 /** Reads a backup to its end. Throws TransferError if it is damaged or incomplete. */

@@ -20,6 +20,7 @@ import { sessionsPart } from './backup-kind.js';
 import type { BackupPart } from './backup-kind.js';
 import { readBackup } from './read-backup.js';
 import type { BackupEntry, CheckedBackup } from './read-backup.js';
+import { endedValue } from './revocable-rows.js';
 
 export type RestoreOptions = {
   /** Opens the file at its start. */
@@ -36,6 +37,8 @@ export type RestoreOptions = {
   readonly finish?: () => Promise<void>;
   /** Leaves out sessions, so that everybody has to log in again. */
   readonly withoutSessions?: boolean;
+  /** Ends the links and maintenance windows of revocable-rows.ts. Default: they stay, as in a move that loses nothing. */
+  readonly endsLinks?: boolean;
   /** Stops between two commits. Another run can resume it. */
   readonly signal?: AbortSignal;
   /** Maximum number of concurrent commits. Default: 64. */
@@ -73,6 +76,7 @@ async function writeEntries(
     wait,
     contents,
     withoutSessions = false,
+    endsLinks = false,
     signal,
     width = 64,
     unpackedUploads = 2_000,
@@ -131,7 +135,8 @@ async function writeEntries(
       continue;
     }
     if (content && contents) await putContent(contents, value, content);
-    commits.add({ key, value: asNew(entry) });
+    const kept = endsLinks ? endedValue(entry) : value;
+    if (kept) commits.add({ key, value: asNew({ ...entry, value: kept }) });
   }
 }
 

@@ -24,9 +24,12 @@ import { readAddressList } from './address-list.js';
 import {
   addressHash,
   deleteInvitee,
+  givesAccess,
   isSponsored,
+  nobody,
   notInvited,
   putInvitee,
+  withoutAccess,
   withoutLinks,
 } from './invitee-rows.js';
 import type { InviteeRow } from './invitee-rows.js';
@@ -40,8 +43,6 @@ const { invitee } = inviteeTables;
 
 /** People in one commit. Each needs up to 11 checks and writes. */
 const batchSize = 40;
-/** A sponsor who is never an admin. */
-const nobody = '-';
 
 type Dependencies = Pick<Core, 'context' | 'service' | 'admissions'> & { readonly mailer: Mailer };
 
@@ -167,12 +168,7 @@ export class EmailInvitations {
       signal?.throwIfAborted();
       count += await transact(store, async (tx) => {
         const rows = (await tx.read(page)).flatMap((row) => (row && givesAccess(row.record) ? row : []));
-        for (const { parts, record } of rows) {
-          putInvitee(tx, parts[0], record, {
-            ...withoutLinks(record),
-            sponsorId: record.sponsorId === '' ? '' : nobody,
-          });
-        }
+        for (const { parts, record } of rows) putInvitee(tx, parts[0], record, withoutAccess(record));
         tx.useReserve();
         return rows.length;
       });
@@ -246,11 +242,6 @@ function queueOne(
   const subject = account ? { subjectId: id, subject: username } : { subject: address };
   const action = account ? (addressOnly ? 'invitation.address' : 'invitation.claim') : 'invitation.email';
   tx.log(actor, { action, ...subject, after: account ? address : '' });
-}
-
-function givesAccess({ state, secrets, sponsorId }: InviteeRecord): boolean {
-  if (state === 'accepted') return false;
-  return state === 'queued' || secrets.length > 0 || (sponsorId !== '' && sponsorId !== nobody);
 }
 
 function resultOf({ address, name, username, outcome }: PlannedInvitation): InviteResult {

@@ -17,6 +17,9 @@ type Reader = Pick<Store, 'read'>;
 
 export type InviteeRow = RowOf<typeof invitee>;
 
+/** A sponsor who is never an admin. */
+export const nobody = '-';
+
 export const notInvited = {
   ...{ name: '', hasAccount: true, sponsorId: '', role: 'member', state: 'known', updateTime: 0 },
   ...{ inviter: '', language: 'en', groups: [], secrets: [], expireTime: 0, attempts: 0, dueTime: 0 },
@@ -66,6 +69,17 @@ export async function inviteesWith(store: Reader, hash: string): Promise<readonl
 export function withoutLinks(record: InviteeRecord): InviteeRecord {
   const state = record.state === 'queued' ? 'sent' : record.state;
   return { ...record, state, secrets: [], expireTime: 0, dueTime: 0 };
+}
+
+/** Whether it has a link, is about to get one, or has an address that an admin has entered. */
+export function givesAccess({ state, secrets, sponsorId }: InviteeRecord): boolean {
+  if (state === 'accepted') return false;
+  return state === 'queued' || secrets.length > 0 || (sponsorId !== '' && sponsorId !== nobody);
+}
+
+/** Without links, and with an address that an admin has to confirm again. */
+export function withoutAccess(record: InviteeRecord): InviteeRecord {
+  return { ...withoutLinks(record), sponsorId: record.sponsorId === '' ? '' : nobody };
 }
 
 /** Unlike `readStaff`, also knows who is suspended. */

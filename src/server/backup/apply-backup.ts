@@ -12,7 +12,10 @@ import { replaceLostPacksIn } from './lost-packs.js';
 import { repairLostRows } from './lost-rows.js';
 
 /** `finish`: by default, it records a rewind to the time of the backup. */
-export type ApplyOptions = Pick<RestoreOptions, 'open' | 'checked' | 'withoutSessions' | 'signal' | 'finish'>;
+export type ApplyOptions = Pick<
+  RestoreOptions,
+  'open' | 'checked' | 'withoutSessions' | 'endsLinks' | 'signal' | 'finish'
+>;
 
 /** Fills a server's empty store and its folder of files. Can be repeated. Throws like `restoreStore`, or StartError. */
 export async function applyBackup(store: Store, config: Config, options: ApplyOptions): Promise<FillOutcome> {

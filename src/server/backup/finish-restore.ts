@@ -45,7 +45,12 @@ export async function finishRestore(
   const advice =
     'Fix this and start again, or empty the data folders on all nodes and run "holdfast restore" again.';
   await runStep(backup, advice, async () =>
-    applyBackup(store, config, { open, checked: await checkBackup(open()), withoutSessions }),
+    applyBackup(store, config, {
+      open,
+      checked: await checkBackup(open()),
+      withoutSessions,
+      endsLinks: true,
+    }),
   );
 }
 

@@ -55,7 +55,7 @@ export async function restoreData(request: RestoreRequest): Promise<RestoreOutco
   const fill = async (store: Store): Promise<RestoreOutcome> => {
     const earlier = await findEarlier(store, checked, request);
     const chosen = earlier ?? { open, checked };
-    const outcome = await applyBackup(store, config, { ...chosen, withoutSessions, signal });
+    const outcome = await applyBackup(store, config, { ...chosen, withoutSessions, endsLinks: true, signal });
     return { ...outcome, checked: chosen.checked, config, server, earlier: earlier?.name };
   };
   if (server === 'stopped-alone' && runNode) {

@@ -87,6 +87,9 @@ export function lets(
   return invites && works(invitation, now) && !refusal(creator, 'add', group);
 }
 
-export function works({ expireTime, maxUses: most, uses }: InvitationRecord, now: Time): boolean {
+export function works(
+  { expireTime, maxUses: most, uses }: Pick<InvitationRecord, 'expireTime' | 'maxUses' | 'uses'>,
+  now: Time,
+): boolean {
   return expireTime > now && (most === 0 || uses < most);
 }

@@ -70,7 +70,7 @@ unencrypted.` +
     .argument('<file>', 'the backup to restore')
     .argument('[config]', "the new server's configuration file; without one, the default settings are used")
     .option('--node-id <id>', 'the ID of the cluster node on this machine')
-    .option('--no-sessions', "don't restore sessions, so everyone has to sign in again")
+    .option('--no-sessions', "don't restore sessions or bot tokens, so everyone has to sign in again")
     .description('restore a backup to a new server or cluster');
   withSourceOptions(restore)
     .addHelpText(
@@ -84,9 +84,12 @@ for the first time. You can also run it after "holdfast init --await-restore".
 The whole backup is checked before anything changes. If a restore is
 interrupted, run the same command again to continue.
 
-Sessions are restored too, including those that have been signed out since the
-backup was made. To prevent this, add "--no-sessions". If you have already
-restored without that option, run the restore again with it.` +
+Invitations, password links, the SCIM token, calendar links and maintenance
+windows are ended, because they may have been revoked since the backup was made.
+
+Sessions and bot tokens are restored, including those that have been revoked
+since. To prevent this, add "--no-sessions". If you have already restored
+without that option, run the restore again with it.` +
         `\n${examples(
           'holdfast restore monday.backup config.json --node-id node1',
           'holdfast restore /backups config.json --identity key.txt',

@@ -5,11 +5,15 @@ import { runOnFile } from '../../files/data-file-task.js';
 import { terminalOr } from '../../output/terminal-or.js';
 import type { CliSession } from '../../session/session.js';
 import { describe, lacks, loadBackup, missingJson, noteMissing, sourceName, warn } from './backup-report.js';
+import { restoreNotes } from './restore-notes.js';
 
 const sessionsEnded = terminalOr(
   'the sessions from the backup have now been signed out, but newer sessions remain active',
   'its sessions have ended now, and those that began since then go on',
 );
+
+const asInBackup =
+  ' Passwords, roles and disabled accounts are as they were then, so repeat any later changes to them.';
 
 const runNode: NonNullable<RestoreRequest['runNode']> = async (config, work) => {
   const { withNodeStore } = await import('../../../server/run-briefly.js');
@@ -51,11 +55,19 @@ export async function restoreBackup(
         `${sourceName(source, snapshot)} has been restored before: ${withoutSessions ? sessionsEnded : 'nothing was changed'}.`,
       )
     : `${pending ? 'Ready to restore' : 'Restored'} ${describe(counts)}, as of ${header.backup_time}.${lacks(counts)}${withoutSessions ? terminalOr(' Everyone has to sign in again.', ' Everyone has to log in again.') : ''}`;
-  session.output.print([sentence, ...nextSteps(outcome)].join('\n'), {
-    ...{ restored: source, snapshot, already, resumed, ...counts, sha256: trailer.sha256 },
-    ...(pending && { pending }),
-    ...missingJson(checked.missing.lines),
-  });
+  // A second run ends nothing but sessions, which include the tokens of bots.
+  const again = { bot_tokens: withoutSessions ? (checked.revocable.bot_tokens ?? 0) : 0 };
+  const notes = restoreNotes(already ? again : checked.revocable, withoutSessions);
+  session.output.print(
+    [sentence + (already ? '' : terminalOr(asInBackup, '')), ...nextSteps(outcome)].join('\n'),
+    {
+      ...{ restored: source, snapshot, already, resumed, ...counts, sha256: trailer.sha256 },
+      ...(pending && { pending }),
+      ...missingJson(checked.missing.lines),
+      ...notes.json,
+    },
+  );
+  for (const line of notes.lines) session.output.note(line);
   noteMissing(session, checked.missing.lines);
 }
 

@@ -24,7 +24,7 @@ export function addRecoverCommand(program: Command): void {
       (value: string, previous: readonly string[] | undefined) => [...(previous ?? []), value],
     )
     .option('--salvage', 'use a damaged data folder if it is newer than the undamaged ones')
-    .option('--no-sessions', 'sign everyone out')
+    .option('--no-sessions', 'sign everyone out, and end all bot tokens')
     .option(
       '--allow-second-cluster',
       'continue even if another node may already be running a recovered cluster',

@@ -82,7 +82,10 @@ export function describePlan(plan: RecoveryReport, survivors: Survivors): string
           'Everyone stays signed in. To sign everyone out, add --no-sessions.',
           'Everybody stays signed in; --no-sessions signs everybody out.',
         )
-      : terminalOr('Everyone will be signed out.', 'Everybody is signed out.'),
+      : terminalOr(
+          'Everyone will be signed out. Bots and incoming webhooks will need new tokens.',
+          'Everybody is signed out.',
+        ),
   );
   if (mayHaveMajority)
     lines.push(

@@ -233,3 +233,15 @@ it("tells the operators of an email that can't be sent, and doesn't count it aga
   expect(await request()).toHaveLength(1);
   expect(conditions()).toEqual([]);
 });
+
+it('sends the link from another node if the node that has accepted the request stops', async () => {
+  const { chat, other, store, clock, emails, use } = await world();
+  await other.resetRequests.request('ann', from);
+  await other.resetRequests.close();
+  expect(emails).toEqual([]);
+  clock.now += minute;
+  await chat.resetRequests.timers.round();
+  await chat.resetRequests.settled();
+  expect(await store.count(passwordResetTables.pendingEmail.startingWith())).toBe(0);
+  expect(await use(/^https:\S+$/m.exec(emails[0]?.text ?? '')?.[0])).toBe('none');
+});

@@ -114,7 +114,7 @@ export const adminRows: readonly Row[] = [
   reads('removeMailServer'),
   reads('getPasswordReset'),
   writes('setPasswordReset', [2, 2], () => ({ enabled: false })),
-  reads('requestPasswordReset', () => ({ account: 'nobody' })),
+  writes('requestPasswordReset', [2, 2], () => ({ account: 'nobody' })),
   reads('sendTestMail', () => ({ address: 'ann@chat.example' })),
   // Only the first request creates the channel.
   reads('openSystemChannel', (f) => f.ann.openSystemChannel({}).then(() => ({}))),

@@ -28,7 +28,7 @@ export const passwordResetFeature = defineFeature({
     resets.onReset((accountId, username) => resetRequests.announce(accountId, username));
     return {
       services: { resetRequests },
-      jobs: [resetRequests],
+      jobs: [resetRequests, resetRequests.timers],
       hooks: {
         accountState: async (accountId) => links.endAll(accountId),
         forgetAccount: async (accountId) => links.endAll(accountId),

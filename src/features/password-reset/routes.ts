@@ -21,7 +21,7 @@ export const passwordResetRoutes: Routes<{ readonly resetRequests: ResetRequests
     },
   ),
 
-  unary(method.requestPasswordReset, 'read', anybody, async (call, { account }) => {
+  unary(method.requestPasswordReset, 'change', anybody, async (call, { account }) => {
     await call.chat.resetRequests.request(account, call.address);
     return {};
   }),

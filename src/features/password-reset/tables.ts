@@ -16,6 +16,9 @@ export type EmailedLinksRecord = {
   readonly due: Time;
 };
 
+/** For a link: the typed username or address, and the client's address. For a notice: the account's id and username. */
+export type PendingEmail = [kind: 'link' | 'notice', subject: string, detail: string];
+
 export const passwordResetTables = {
   /** Missing: enabled. */
   setting: defineTable({
@@ -33,6 +36,13 @@ export const passwordResetTables = {
     }),
     sinceSchema: 7,
     // A restore must not bring back a link that was used.
+    backup: false,
+  }),
+  /** An email that another node sends at this time, unless the node that has accepted the work is done by then. */
+  pendingEmail: defineTable({
+    key: keyIn.service<[time: Time, ticket: string, ...PendingEmail]>('wep'),
+    record: defineRecord<object>('pending reset email', 1, {}),
+    sinceSchema: 7,
     backup: false,
   }),
 };

@@ -1,6 +1,11 @@
 import { expect, it, vi } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
+import { readRows } from '../../src/chat/store-access/read-rows.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
+import { transact } from '../../src/chat/store-access/transaction.js';
+import { partitions } from '../../src/chat/tables/partitions.js';
+import { tables } from '../../src/chat/tables/tables.js';
+import { maintenanceTables } from '../../src/features/maintenance/tables.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import { startChat } from '../testkit/domain/test-chat.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
@@ -15,10 +20,10 @@ async function startTwo() {
   return { store, clock, own: chat.maintenance, other };
 }
 
-it('tells all nodes with one commit, survives a restart, and expires without a commit', async () => {
+it('tells all nodes, survives a restart, and expires without a commit', async () => {
   const { store, clock, own, other } = await startTwo();
-  const commit = vi.spyOn(store, 'commit');
   const end = await own.begin('root', 'beta', 30 * minute);
+  const commit = vi.spyOn(store, 'commit');
   expect([...own.current]).toEqual([['beta', clock.now + 30 * minute]]);
   await eventually('the other node knows', () => other.current.has('beta'));
   const restarted = (await startChat({ store, clock })).chat.maintenance;
@@ -27,7 +32,7 @@ it('tells all nodes with one commit, survives a restart, and expires without a c
   clock.now = end;
   for (const node of [own, other, restarted]) expect(node.current.size).toBe(0);
   await own.end('root', 'beta');
-  expect(commit).toHaveBeenCalledTimes(1);
+  expect(commit).not.toHaveBeenCalled();
 });
 
 it('ends early on all nodes, and only for the named one', async () => {
@@ -49,9 +54,14 @@ it('is not prolonged by a clock that is set back, or by a store that cannot be r
   expect(own.current.size).toBe(0);
 });
 
-it('is refused while an older version may use the store', async () => {
-  const { chat } = await startChat({ store: new MemoryStore() });
-  await expect(chat.maintenance.begin('root', 'beta', minute)).rejects.toMatchObject({
-    reason: 'UPGRADE_UNFINISHED',
-  });
+it('works while 0.4.0 may use the store, whose backups must not meet an unknown row', async () => {
+  const store = new MemoryStore();
+  await transact(store, (tx) => tx.put(tables.schema.at(), { version: 6 }));
+  const { chat } = await startChat({ store });
+  await chat.maintenance.begin('root', 'beta', minute);
+  expect([...chat.maintenance.current.keys()]).toEqual(['beta']);
+  expect(maintenanceTables.maintenance.options.key.partition).toBe(partitions.store);
+  expect(await readRows(store, tables.log.range())).toMatchObject([
+    { record: { action: 'maintenance.begin' } },
+  ]);
 });

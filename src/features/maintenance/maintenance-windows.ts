@@ -1,8 +1,9 @@
 import type { Core } from '../../chat/chat-host.js';
 import { Semaphore } from '../../chat/concurrency/semaphore.js';
 import type { Time } from '../../chat/context/types.js';
-import { readRows } from '../../chat/store-access/read-rows.js';
-import { requireSchema } from '../../chat/store-access/schema.js';
+import type { AuditNote } from '../../chat/service/service-transaction.js';
+import { readRow, readRows } from '../../chat/store-access/read-rows.js';
+import { transact } from '../../chat/store-access/transaction.js';
 import type { Background } from '../../chat/tasks/background.js';
 import { Job } from '../../platform/jobs/job.js';
 import type { ChangeBatch } from '../../storage/kv/store.js';
@@ -45,35 +46,22 @@ export class MaintenanceWindows implements Background {
     return new Map(open.map(([nodeId, { endTime }]) => [nodeId, endTime]));
   }
 
-  /** Replaces the node's window, and returns its end. `duration`: in milliseconds. Throws UPGRADE_UNFINISHED. */
+  /** Replaces the node's window, and returns its end. `duration`: in milliseconds. */
   async begin(operator: string, nodeId: string, duration: number): Promise<Time> {
-    const { context, service } = this.dependencies;
-    await requireSchema(context.store, maintenance.sinceSchema);
-    const end = await service.change({
-      apply: (tx) => {
-        const endTime = tx.now + Math.min(duration, maxMaintenance);
-        tx.put(maintenance.at(nodeId), { startTime: tx.now, endTime });
-        const after = new Date(endTime).toISOString();
-        tx.log({ kind: 'operator', name: operator }, { action: 'maintenance.begin', subject: nodeId, after });
-        return endTime;
-      },
-    });
-    await this.refresh();
-    return end;
+    const startTime = this.dependencies.context.now();
+    const endTime = startTime + Math.min(duration, maxMaintenance);
+    const note = { action: 'maintenance.begin', after: new Date(endTime).toISOString() } as const;
+    await this.write(operator, nodeId, note, { startTime, endTime });
+    return endTime;
   }
 
   /** Writes nothing if the node is not under maintenance. */
   async end(operator: string, nodeId: string): Promise<void> {
-    await this.dependencies.service.change({
-      reads: [maintenance.at(nodeId)],
-      apply: (tx, [row]) => {
-        if (!row || row.record.endTime <= tx.now) return;
-        // A deletion would make the nodes erase their logs later.
-        tx.put(maintenance.at(nodeId), { startTime: 0, endTime: 0 });
-        tx.log({ kind: 'operator', name: operator }, { action: 'maintenance.end', subject: nodeId });
-      },
-    });
-    await this.refresh();
+    const { store, now } = this.dependencies.context;
+    const row = await readRow(store, maintenance.at(nodeId));
+    if (!row || row.record.endTime <= now()) return this.refresh();
+    // A deletion would make the nodes erase their logs later.
+    await this.write(operator, nodeId, { action: 'maintenance.end' }, { startTime: 0, endTime: 0 });
   }
 
   async start(): Promise<void> {
@@ -101,6 +89,22 @@ export class MaintenanceWindows implements Background {
         throw error;
       }
     });
+  }
+
+  /** The audit log is in another partition. It comes first, so that no alert is silenced without an entry. */
+  private async write(
+    operator: string,
+    nodeId: string,
+    note: AuditNote,
+    window: WindowRecord,
+  ): Promise<void> {
+    const { context, service } = this.dependencies;
+    await service.log({ kind: 'operator', name: operator }, { ...note, subject: nodeId });
+    await transact(context.store, (tx) => {
+      tx.put(maintenance.at(nodeId), window);
+      tx.useReserve();
+    });
+    await this.refresh();
   }
 
   private async refresh(): Promise<void> {

@@ -16,21 +16,28 @@ import { writeSnapshot } from '../../src/data/repository/write-snapshot.js';
 import { MissingContent } from '../../src/data/store-io/missing-content.js';
 import { applyBackup } from '../../src/server/backup/apply-backup.js';
 import { lostText } from '../../src/server/backup/lost-packs.js';
+import { backUpBeforeUpgrade } from '../../src/server/backup/upgrade-backup.js';
 import { ConfigFile } from '../../src/server/config/config-file.js';
 import { parseConfig } from '../../src/server/config/config.js';
+import { finalizeUpgrade } from '../../src/server/upgrade/finalize-upgrade.js';
 import { chunksOf as chunksOfPack } from '../../src/chat/packs/pack-tables.js';
 import { DiskBlobs } from '../../src/storage/blobs/disk-blobs.js';
 import { backupText, storeInFolder } from '../testkit/data/backup.js';
 import { MemoryTarget, identity, recipient } from '../testkit/data/repository.js';
 import { chunksOf, importText, noWait, openStore } from '../testkit/data/transfer.js';
 import { MemoryContents, newGroup, packing, sendMany } from '../testkit/domain/packs.js';
-import { startChat } from '../testkit/domain/test-chat.js';
+import { silentLogger, startChat } from '../testkit/domain/test-chat.js';
+import { itLong } from '../testkit/runner/how-often.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { readPacks } from '../../src/chat/packs/conversation-packs.js';
 
 /** Two channels with a pack each. */
 async function start() {
-  const [{ store }, contents, target] = [await storeInFolder(), new MemoryContents(), new MemoryTarget()];
+  const [{ store, folder }, contents, target] = [
+    await storeInFolder(),
+    new MemoryContents(),
+    new MemoryTarget(),
+  ];
   const { chat, join } = await startChat({ store, ...packing(contents) });
   const [ann] = [await join('ann'), await join('ben')];
   const [id, other] = [await newGroup(chat, ann, ['ben']), await newGroup(chat, ann, ['ben'])];
@@ -62,7 +69,7 @@ async function start() {
     await contents.remove(packs.flatMap(chunksOfPack).map(({ name }) => name));
     return packs.at(-1)?.last ?? 0;
   };
-  return { store, contents, target, id, other, grow, backUp, lose };
+  return { chat, store, folder, contents, target, id, other, grow, backUp, lose };
 }
 
 it('a lost pack that the last snapshot has is not missed', async () => {
@@ -116,4 +123,17 @@ it('at the schema of 0.4.0, a backup file gets the newer format only if it lacks
   expect(await backUp()).toContain('"version":1,"schema":6');
   await lose();
   expect(await backUp()).toContain('"version":3,"schema":6');
+});
+
+itLong('a single server that has lost packs does not upgrade by itself, but can be finalized', async () => {
+  // The packs are only in memory, so the server's folder has none.
+  const { chat, store, folder } = await start();
+  await chat.close();
+  const value = tables.schema.encode({ version: 6 });
+  await store.commit({ checks: [], writes: [{ type: 'put', key: tables.schema.key(), value }] });
+  const config = parseConfig(ConfigFile.parse('test', JSON.stringify({ server_data: folder })), {});
+  await expect(backUpBeforeUpgrade(store, config, silentLogger)).rejects.toThrow('holdfast upgrade finalize');
+  await store.close();
+  const lost = expect.stringMatching(/^messages 1 to/) as string;
+  expect(await finalizeUpgrade(config)).toMatchObject({ changed: true, missing: [lost, lost] });
 });

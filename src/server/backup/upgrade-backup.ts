@@ -2,6 +2,8 @@ import { join } from 'node:path';
 import type { Logger } from 'pino';
 import { newestSchema } from '../../chat/store-access/schema.js';
 import { writeBackup } from '../../data/backup/write-backup.js';
+import type { MissingContent } from '../../data/store-io/missing-content.js';
+import { TransferError } from '../../data/store-io/transfer-error.js';
 import { replaceFile } from '../../platform/folder/replace-file.js';
 import { errorMessage } from '../../platform/text/error-message.js';
 import { withPeriod } from '../../platform/text/with-period.js';
@@ -17,12 +19,14 @@ const timeouts = { deadline: 2_000, timeout: 5_000 };
 
 /**
  * Backs up a single server's data into its folder before its schema is raised, because older programs can't
- * read it after that. `store` must not change meanwhile. Returns the path. Throws StartError.
+ * read it after that. `store` must not change meanwhile. `missing`: accepts lost packs, and gets them.
+ * Returns the path. Throws StartError.
  */
 export async function backUpBeforeUpgrade(
   store: Pick<Store, 'read' | 'count'>,
   config: Config,
   logger: Pick<Logger, 'info'>,
+  missing?: MissingContent,
 ): Promise<string> {
   const { serverData: folder } = config;
   const path = join(folder, `before-schema-${newestSchema}.backup`);
@@ -42,14 +46,19 @@ export async function backUpBeforeUpgrade(
       await withBlobs(
         config,
         store,
-        async (contents) => writeBackup(moment, { ...settings, contents }),
+        async (contents) => writeBackup(moment, { ...settings, contents, ...(missing && { missing }) }),
         timeouts,
       );
     });
     return path;
   } catch (cause) {
+    // The previous version can't restore a backup that lacks a pack, so giving up the way back is the operator's decision.
+    const isLost = cause instanceof TransferError && cause.code === 'PACK_MISSING';
+    const advice = isLost
+      ? 'If these messages are lost for good, run "holdfast upgrade finalize" to upgrade without them.'
+      : 'Fix this, then try again.';
     throw new StartError(
-      `the data needs an upgrade, but could not be backed up to ${path} first: ${withPeriod(errorMessage(cause))} Fix this, then try again.`,
+      `the data needs an upgrade, but could not be backed up to ${path} first: ${withPeriod(errorMessage(cause))} ${advice}`,
       { cause },
     );
   }

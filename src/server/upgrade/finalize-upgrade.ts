@@ -2,6 +2,7 @@ import { Code, ConnectError, createClient } from '@connectrpc/connect';
 import { UpgradeService } from '../../api/holdfast/internal/v1/upgrade_pb.js';
 import { newestSchema, raiseSchema } from '../../chat/store-access/schema.js';
 import { EtcdError } from '../../cluster/etcd-client/etcd-error.js';
+import { MissingContent } from '../../data/store-io/missing-content.js';
 import { giveToOwner } from '../../platform/folder/give-to-owner.js';
 import { errorMessage } from '../../platform/text/error-message.js';
 import { withPeriod } from '../../platform/text/with-period.js';
@@ -29,6 +30,8 @@ export type FinalizedUpgrade = {
   readonly changed: boolean;
   /** The path of the backup that a single server has made first. */
   readonly backup?: string;
+  /** The lost packs that this backup lacks, in words. */
+  readonly missing: readonly string[];
 };
 
 /** Raises the schema of a single server or a whole cluster, in spite of any hold. Can be repeated. Throws StartError. */
@@ -37,9 +40,10 @@ export async function finalizeUpgrade(config: Config): Promise<FinalizedUpgrade>
   const state = await readUpgradeState(config);
   const changed = state.schema < newestSchema;
   let backup: string | undefined;
+  const missing = new MissingContent();
   try {
     if (changed && cluster) await finalizeCluster(config, cluster.nodeId, state);
-    else if (changed) backup = await finalizeSingle(config);
+    else if (changed) backup = await finalizeSingle(config, missing);
   } catch (cause) {
     throw cause instanceof EtcdError || cause instanceof StoreError
       ? unconfirmed(errorMessage(cause))
@@ -47,7 +51,12 @@ export async function finalizeUpgrade(config: Config): Promise<FinalizedUpgrade>
   }
   // Every server also removes its own hold once it sees the new schema.
   await removeHold(serverData).catch(() => undefined);
-  return { schema: Math.max(state.schema, newestSchema), changed, ...(backup !== undefined && { backup }) };
+  return {
+    schema: Math.max(state.schema, newestSchema),
+    changed,
+    missing: missing.lines,
+    ...(backup !== undefined && { backup }),
+  };
 }
 
 /** The other nodes need not be asked: a hold ends when the schema is above it. */
@@ -81,19 +90,21 @@ function requireUpgradedNodes(state: UpgradeState): void {
 }
 
 /** Returns the path of the backup. */
-async function finalizeSingle(config: Config): Promise<string> {
+async function finalizeSingle(config: Config, missing: MissingContent): Promise<string> {
   const supported = await askToFinalize(config, true);
   try {
-    return supported === stopped ? await finalizeStopped(config) : await finalizeRunning(config, supported);
+    return supported === stopped
+      ? await finalizeStopped(config, missing)
+      : await finalizeRunning(config, supported, missing);
   } finally {
     await giveToOwner(config.serverData);
   }
 }
 
-async function finalizeStopped(config: Config): Promise<string> {
+async function finalizeStopped(config: Config, missing: MissingContent): Promise<string> {
   const store = await openStore(config);
   try {
-    const backup = await backUpBeforeUpgrade(store, config, silent);
+    const backup = await backUpBeforeUpgrade(store, config, silent, missing);
     await raiseSchema(store);
     return backup;
   } finally {
@@ -101,7 +112,11 @@ async function finalizeStopped(config: Config): Promise<string> {
   }
 }
 
-async function finalizeRunning(config: Config, supported: number | Unavailable): Promise<string> {
+async function finalizeRunning(
+  config: Config,
+  supported: number | Unavailable,
+  missing: MissingContent,
+): Promise<string> {
   if (supported instanceof Unavailable) throw unconfirmed(supported.reason);
   if (supported < newestSchema)
     throw new StartError(
@@ -110,7 +125,7 @@ async function finalizeRunning(config: Config, supported: number | Unavailable):
   const moment = await openMoment(config);
   let backup: Awaited<ReturnType<typeof backUpBeforeUpgrade>>;
   try {
-    backup = await backUpBeforeUpgrade(moment, config, silent);
+    backup = await backUpBeforeUpgrade(moment, config, silent, missing);
   } finally {
     await moment.close();
   }

@@ -28,12 +28,20 @@ export async function runStatus(request: LocalConfigRequest, output: Output): Pr
 }
 
 export async function runFinalize(request: LocalConfigRequest, output: Output): Promise<void> {
-  const { schema, changed, backup } = await finalizeUpgrade(readLocalConfig(request));
+  const { schema, changed, backup, missing } = await finalizeUpgrade(readLocalConfig(request));
+  const kind =
+    missing.length > 0 ? 'A backup that only this version can restore' : 'A backup for the previous version';
   const lines = [
     `The upgrade ${changed ? 'is' : 'was already'} finished. The data has schema ${schema}.`,
-    ...(backup === undefined ? [] : [`A backup for the previous version is in ${printable(backup)}.`]),
+    ...(backup === undefined ? [] : [`${kind} is in ${printable(backup)}.`]),
+    ...missing.map((line) => `Not in this backup: ${line}.`),
   ];
-  output.print(lines.join('\n'), { schema, changed, backup: backup ?? null });
+  output.print(lines.join('\n'), {
+    schema,
+    changed,
+    backup: backup ?? null,
+    ...(missing.length > 0 && { missing }),
+  });
 }
 
 function print(report: UpgradeReport, { configPath, nodeId }: LocalConfigRequest, output: Output): void {

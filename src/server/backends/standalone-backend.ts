@@ -22,7 +22,7 @@ import { serverHistory } from '../../storage/kv/change-ring.js';
 import type { Store } from '../../storage/kv/store.js';
 import { DamagedDatabase } from '../../storage/lmdb/damaged-database.js';
 import { databaseIn } from '../../storage/lmdb/data-folder.js';
-import { LmdbStore } from '../../storage/lmdb/lmdb-store.js';
+import { LmdbStore, frozenReader } from '../../storage/lmdb/lmdb-store.js';
 import { restoreAdvice } from '../backup/restore-advice.js';
 import { fileReserve, filesFolder } from '../blobs/files-folder.js';
 import { readStoredTime } from '../clock/clock-monitor.js';
@@ -341,7 +341,8 @@ function faultLog(folder: string, logger: Pick<Logger, 'error'>): (error: Error)
     const now = performance.now();
     if (now < silentUntil) return;
     silentUntil = now + faultPause;
-    const message = `new data is being rejected because ${folder} cannot be written (${error.message}). Check the disk.`;
+    const advice = error.message === frozenReader ? 'Resume or end that process.' : 'Check the disk.';
+    const message = `new data is being rejected because ${folder} cannot be written (${error.message}). ${advice}`;
     logger.error({ err: error }, message);
   };
 }

@@ -84,7 +84,7 @@ function otherProblems(status: Status, name: string): Problem[] {
     problems.push({
       ...{ id: 'STORE_UNAVAILABLE', severity: 'critical' },
       message: 'The server cannot write to its database, so it is rejecting new messages.',
-      remedy: "Check the server's log and disk.",
+      remedy: "The server's log has the cause, such as a failing disk or a backup command that has frozen.",
     });
   if (underReplicatedFiles + underReplicatedPacks > 0)
     problems.push({

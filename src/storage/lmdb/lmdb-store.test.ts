@@ -10,7 +10,8 @@ import { storeContract } from '../kv/contract/store-contract.js';
 import { DataFolder } from './data-folder.js';
 import type { LmdbFiles } from './lmdb-files.js';
 import { LmdbMoment } from './lmdb-moment.js';
-import { LmdbStore } from './lmdb-store.js';
+import { LmdbStore, frozenReader } from './lmdb-store.js';
+import { whileWritesPause } from './write-pause.js';
 
 storeContract({
   name: 'lmdb',
@@ -38,6 +39,21 @@ describe('lmdb: its folder', () => {
     folder = await mkdtemp(join(tmpdir(), 'holdfast-lmdb-'));
   });
   afterEach(() => rm(folder, { recursive: true }));
+
+  it('blames a reader that freezes while it opens the database, and goes on after it', async () => {
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const onFault = vi.fn();
+    const store = await LmdbStore.open({ folder, onFault });
+    await whileWritesPause(folder, async () => {
+      vi.advanceTimersByTime(60_000);
+      await expect(write(store, put('a', 'refused'))).rejects.toThrow(frozenReader);
+    });
+    expect(onFault.mock.calls).toMatchObject([[{ message: frozenReader }]]);
+    await eventually('it is writable', () => store.writable);
+    await write(store, put('a', 'after'));
+    await store.close();
+  });
 
   it('is for one store at a time', async () => {
     const store = await LmdbStore.open({ folder });

@@ -36,6 +36,8 @@ import { WriteWatch } from './write-watch.js';
 /** Milliseconds after a failed write until the store tests the disk with an empty write. */
 const retryPause = 5_000;
 
+export const frozenReader = 'a backup, export or doctor command has frozen while opening the database';
+
 export type LmdbStoreOptions = {
   readonly folder: string;
   /** Creates a missing store. Default: true. Otherwise `open` throws FolderError MISSING. */
@@ -89,8 +91,13 @@ export class LmdbStore implements Store {
   private readonly interludes: (() => Promise<void>)[] = [];
   private readonly pauses = new WritePauses(async (work) => {
     this.requireOpen({});
-    await this.betweenBatches(work);
+    await this.betweenBatches(async () => {
+      this.isPaused = true;
+      await work().finally(() => (this.isPaused = false));
+    });
   });
+  /** A reader is opening the database. No timeout can end this, because a frozen reader may go on at any moment. */
+  private isPaused = false;
   private readonly ring: ChangeRing;
 
   private constructor(
@@ -106,7 +113,10 @@ export class LmdbStore implements Store {
     this.ring = new ChangeRing(this.durable.revision, feedBytes, feedHistory);
     this.watch = new WriteWatch(watchInterval, {
       silent: () => this.fallSilent(),
-      failed: () => this.fail(unanswered()),
+      failed: () => {
+        // A restart would only wait for the same reader.
+        if (!this.isPaused) this.fail(this.unanswered());
+      },
       idle: () => this.tryAgain(),
     });
   }
@@ -185,7 +195,7 @@ export class LmdbStore implements Store {
 
   async commit(commit: Commit, options: RequestOptions = {}): Promise<CommitResult> {
     this.requireOpen(options);
-    if (this.watch.silent) throw unanswered();
+    if (this.watch.silent) throw this.unanswered();
     validateCommit(commit);
     return this.enqueue(commit, options.signal);
   }
@@ -288,7 +298,7 @@ export class LmdbStore implements Store {
   async size(): Promise<StoreSize & { readonly full: boolean }> {
     if (this.replacing) await this.replacing;
     this.requireOpen({});
-    if (this.watch.silent) throw unanswered();
+    if (this.watch.silent) throw this.unanswered();
     const size = await this.measure();
     return {
       ...size,
@@ -308,11 +318,11 @@ export class LmdbStore implements Store {
   private async release(): Promise<void> {
     // Not awaited yet, because the disk may hang.
     const watchEnded = this.damageWatch?.close();
-    if (this.watch.silent) this.fail(unanswered());
+    if (this.watch.silent) this.fail(this.unanswered());
     await Promise.race([this.flushing, this.failure]);
     this.watch.close();
     this.ring.close();
-    if (this.flushing) throw this.failed ?? unanswered();
+    if (this.flushing) throw this.failed ?? this.unanswered();
     await this.pauses.close();
     await watchEnded;
     // After a failure, LMDB may already have released it.
@@ -331,15 +341,15 @@ export class LmdbStore implements Store {
 
   private fallSilent(): void {
     this.answerAll();
-    if (this.closing) this.fail(unanswered());
-    else this.onFault(unanswered());
+    if (this.closing) this.fail(this.unanswered());
+    else this.onFault(this.unanswered());
   }
 
   /** Rejects all commits although a write is still running. The next commit reads what it has done. */
   private answerAll(): void {
     const unknown = new StoreError('UNKNOWN_OUTCOME', 'a disk write timed out');
     for (const { reject } of this.underWay) reject(unknown);
-    this.queue.refuseAll(unanswered());
+    this.queue.refuseAll(this.unanswered());
   }
 
   /**
@@ -350,6 +360,14 @@ export class LmdbStore implements Store {
     if (!this.fault || this.closing || this.failed) return;
     if (performance.now() - this.fault.at < retryPause) return;
     this.enqueue({ checks: [], writes: [], reserve: true }).catch(() => undefined);
+  }
+
+  /** The error for commits of which nothing was written. */
+  private unanswered(): StoreError {
+    return new StoreError(
+      'UNAVAILABLE',
+      this.isPaused ? frozenReader : 'the disk is not responding to writes',
+    );
   }
 
   private requireOpen({ signal }: RequestOptions): void {
@@ -482,11 +500,6 @@ async function inspect(database: string, accept: NonNullable<LmdbStoreOptions['a
   } finally {
     await moment.close();
   }
-}
-
-/** The error for commits of which nothing was written. */
-function unanswered(): StoreError {
-  return new StoreError('UNAVAILABLE', 'the disk is not responding to writes');
 }
 
 function closed(): StoreError {

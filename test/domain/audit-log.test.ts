@@ -18,6 +18,15 @@ async function entries({ chat }: TestChat, query: { username?: string; actsOnly?
 }
 
 describe('the audit log', () => {
+  it('has one entry for a rotation of the CA that several nodes record', async () => {
+    const { first, nodes } = await startService(2);
+    const record = async ({ chat }: TestChat, fingerprint: string) =>
+      chat.joinAuditLog.writeAutomaticRotation({ fingerprint, strays: [`before ${fingerprint}`] });
+    await Promise.all(nodes.map(async (node) => record(node, 'one')));
+    for (const fingerprint of ['one', 'two']) await record(first, fingerprint);
+    expect((await entries(first)).map(({ after }) => after)).toEqual(['before two', 'before one']);
+  });
+
   it('says who did what to whom, before and after, in the order of the commits', async () => {
     const { first, nodes } = await startService(2);
     const other = nodes[1] ?? first;

@@ -33,7 +33,7 @@ export const adminFeature = defineFeature({
         invitations: new ServiceInvitations({ ...parts, decisions }),
         resets: new PasswordResets(parts.context, decisions),
         setup: new SetupStore(parts),
-        joinAuditLog: new JoinAuditLog(parts.service),
+        joinAuditLog: new JoinAuditLog(parts.service, parts.context.store),
         backups: new LastBackup(parts),
         groupAdministration: new GroupAdministration(parts),
         allGroups: new GroupList(parts),

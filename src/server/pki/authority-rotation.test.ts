@@ -236,6 +236,16 @@ describe('a rotation begins by itself', () => {
     expect([...etcd.entries.keys()].filter((key) => key.startsWith('n/'))).toEqual(['n/c']);
   });
 
+  it('and stays due for the audit log until any node has recorded it', async () => {
+    const { store, remove, finish } = await setUp('abcd');
+    remove('d');
+    await finish(60);
+    const audit = vi.fn().mockRejectedValueOnce(new Error('the node has died'));
+    await expect(store.auditPending(audit)).rejects.toThrow('died');
+    for (let i = 0; i < 2; i += 1) await store.auditPending(audit);
+    expect(audit.mock.calls).toMatchObject([[{ strays: ['d'] }], [{ strays: ['d'] }]]);
+  });
+
   it('after a replacement under the same name', async () => {
     const { nodes, create, remove, finish } = await setUp('abc');
     remove('c');

@@ -8,14 +8,14 @@
 import type { Logger } from 'pino';
 import { tables } from '../../chat/tables/tables.js';
 import type { Credentials } from '../../cluster/certs/certificate-maker.js';
-import { makeClusterAuthority, signNodeKey } from '../../cluster/certs/node-certificate.js';
+import { keyFingerprint, makeClusterAuthority, signNodeKey } from '../../cluster/certs/node-certificate.js';
 import type { PkiFolder } from '../../cluster/certs/pki-folder.js';
 import { deleteKey, deletePrefix } from '../../cluster/etcd-client/txn-operations.js';
 import { dataPrefix } from '../../storage/etcd/etcd-store.js';
 import { Keyspace } from '../../storage/etcd/keyspace.js';
 import { hostOf } from '../network/bind-address.js';
 import { requestSecretRotation } from '../peers/node-secrets.js';
-import { joinPrefix } from './authority-store.js';
+import { joinPrefix, markUnaudited } from './authority-store.js';
 import type { AuthorityStore, Rotation, StoredAuthority } from './authority-store.js';
 import { absenceTime } from './member-outages.js';
 import type { MemberOutages } from './member-outages.js';
@@ -111,7 +111,7 @@ export class AuthorityRotation {
    */
   async begin(
     { authority, rotation, revision }: StoredAuthority,
-    { members, joins, forgetStrays }: Census,
+    { members, joins, strays, forgetStrays }: Census,
     automatic: boolean,
   ): Promise<boolean> {
     const { store, folder, logger } = this.dependencies;
@@ -132,6 +132,9 @@ export class AuthorityRotation {
       ...{ done: [], publicKeys: {}, issued },
     };
     const also = [deletePrefix(joinPrefix), ...forgetStrays];
+    // An operator's request is in the audit log before it begins.
+    if (automatic && !rotation)
+      also.push(markUnaudited({ fingerprint: keyFingerprint(next.certificate), strays: [...strays] }));
     const hasBegun = await store.write(revision, { rotation: begun }, also, [joins.guard]);
     if (hasBegun) logger.info({}, 'started rotating the certificate authority (CA)');
     return hasBegun;

@@ -1,13 +1,15 @@
 import { z } from 'zod';
 import type { Credentials } from '../../cluster/certs/certificate-maker.js';
 import type { EtcdClient } from '../../cluster/etcd-client/etcd-client.js';
-import { put, unchanged } from '../../cluster/etcd-client/txn-operations.js';
+import { deleteKey, put, unchanged } from '../../cluster/etcd-client/txn-operations.js';
 import type { TxnCompare, TxnOperation } from '../../cluster/etcd-client/txn-operations.js';
 
 /** Outside the store's keys, so no export or backup has it. */
 const authorityKey = 'p/authority';
 /** The prefix of all join tokens and enrolments. A rotation deletes them. */
 export const joinPrefix = 'j/';
+/** The latest rotation that has begun by itself, until it is in the audit log. */
+const unauditedKey = 'p/unaudited';
 const deadline = 3_000;
 
 const rotationSchema = z.object({
@@ -35,6 +37,10 @@ const stateSchema = z.union([
   z.object({ rotation: rotationSchema }),
 ]);
 
+const causeSchema = z.object({ fingerprint: z.string(), strays: z.array(z.string()) });
+
+/** `fingerprint`: of the new authority's key. `strays`: the machines that have made the rotation due. */
+export type RotationCause = z.infer<typeof causeSchema>;
 export type Rotation = z.infer<typeof rotationSchema>;
 export type AuthorityState = z.infer<typeof stateSchema>;
 /** Has neither an authority nor a rotation before the first start of the first node. */
@@ -46,6 +52,11 @@ export type StoredAuthority = {
 
 /** `guard`: fails a transaction if a rotation has begun since the authority was read. */
 export type Issuer = Credentials & { readonly guard: TxnCompare };
+
+/** For the transaction that begins a rotation. */
+export function markUnaudited(cause: RotationCause): TxnOperation {
+  return put(unauditedKey, JSON.stringify(cause));
+}
 
 /** The authority of a managed cluster in etcd. All methods throw EtcdError. */
 export class AuthorityStore {
@@ -66,6 +77,15 @@ export class AuthorityStore {
       ...stateSchema.parse(JSON.parse(Buffer.from(entry.value).toString())),
       revision: entry.modRevision,
     };
+  }
+
+  /** Passes a rotation that is not in the audit log yet to `audit`, which has to be idempotent. Also throws its errors. */
+  async auditPending(audit: (cause: RotationCause) => Promise<void>): Promise<void> {
+    const [entry] = (await this.client.range({ key: Buffer.from(unauditedKey) }, { deadline })).kvs;
+    if (!entry) return;
+    await audit(causeSchema.parse(JSON.parse(Buffer.from(entry.value).toString())));
+    const compare = [unchanged(unauditedKey, entry.modRevision)];
+    await this.client.txn({ compare, success: [deleteKey(unauditedKey)] }, { deadline });
   }
 
   /** Returns false, and changes nothing, if the state has changed since `revision`, or a guard fails. */

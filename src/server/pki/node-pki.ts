@@ -14,7 +14,7 @@ import type { Certificates } from '../network/certificates.js';
 import type { NodeDirectory } from '../peers/node-directory.js';
 import { AuthorityRotation } from './authority-rotation.js';
 import { AuthorityStore } from './authority-store.js';
-import type { Rotation } from './authority-store.js';
+import type { Rotation, RotationCause } from './authority-store.js';
 import { MemberOutages } from './member-outages.js';
 import type { NodeState } from './member-outages.js';
 import { MemberRestarter } from './member-restarter.js';
@@ -71,8 +71,8 @@ export class NodePki {
   private readonly job: Job;
   /** The revision of the authority in this node's folder. */
   private copied: bigint | undefined;
-  /** Records a rotation that has begun by itself. */
-  audit: (strays: readonly string[]) => Promise<void> = async () => Promise.resolve();
+  /** Records a rotation that has begun by itself. Idempotent. Undefined until the node serves. */
+  audit: ((cause: RotationCause) => Promise<void>) | undefined;
   /** As last read. */
   private current: Rotation | undefined;
   /** Never older than the authority in the folder, unlike the members that the node's files name. */
@@ -88,8 +88,8 @@ export class NodePki {
   private readonly isSettled: CachedRead<boolean>;
   private records: NodeDirectory['all'] | undefined;
   private beginning: Promise<void> | undefined;
-  /** The cause of a rotation that this node has begun, until it is in the audit log. */
-  private unaudited: readonly string[] | undefined;
+  /** True after a start, and after each new rotation. Every node checks, because the one that began it may be dead. */
+  private mayBeUnaudited = true;
 
   constructor(private readonly dependencies: NodePkiDependencies) {
     const { engine, folder, directory, findUnavailable, jobObserver, nodeId, stateOf } = dependencies;
@@ -233,17 +233,18 @@ export class NodePki {
     if (stored.rotation || !this.rotation.isDue(census)) return;
     if (!(await this.rotation.begin(stored, census, true))) return;
     this.job.wake();
-    this.unaudited = census.strays;
+    this.mayBeUnaudited = true;
     await this.auditIfDue();
   }
 
   /** The members restart as a rotation begins, so the first attempt may fail. */
   private async auditIfDue(): Promise<void> {
-    if (!this.unaudited) return;
+    if (!this.mayBeUnaudited || !this.audit) return;
     try {
-      await this.audit(this.unaudited);
-      this.unaudited = undefined;
+      await this.store.auditPending(this.audit);
+      this.mayBeUnaudited = false;
     } catch (err) {
+      if (isOutage(err)) return;
       this.dependencies.logger.warn({ err }, 'could not record the CA rotation in the audit log yet');
     }
   }
@@ -270,13 +271,14 @@ export class NodePki {
       this.note(census);
       const { strays, joins } = census;
       if (!this.rotation.isDue(census))
-        return strays.length + joins.pending.length === 0 && !joins.hasUsableToken;
+        return strays.length + joins.pending.length === 0 && !joins.hasUsableToken && !this.mayBeUnaudited;
       this.beginning ??= this.beginIfDue().finally(() => (this.beginning = undefined));
       await this.beginning;
       return false;
     }
     const { authority, rotation, revision } = await this.store.read();
     const isNews = !rotation || rotation.certificate !== this.current?.certificate;
+    this.mayBeUnaudited ||= isNews;
     const census = await keys.census(!isNews);
     [this.current, this.listed] = [rotation, census.members];
     try {

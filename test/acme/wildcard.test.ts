@@ -1,9 +1,11 @@
+import { createPublicKey } from 'node:crypto';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pino } from 'pino';
 import { assert, expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
+import { certifyKey, makeAuthority } from '../../src/cluster/certs/certificate-maker.js';
 import { Acme } from '../../src/server/acme/acme.js';
 import { readConfig } from '../../src/server/config/config.js';
 import { NameServer } from '../../src/server/dns/name-server.js';
@@ -70,7 +72,7 @@ async function setUp() {
         ),
     };
   };
-  return { world, pebble, start };
+  return { world, pebble, folder, start };
 }
 
 it('a new cluster orders nothing before its NS records exist, and keeps the wildcard after dns is turned off', async () => {
@@ -114,4 +116,20 @@ it('a cluster that turns dns on relies on HTTP-01 until the wildcard arrives, an
   const old = node.acme.certificates.get(zone);
   world.offset = 85 * day;
   await eventually('HTTP-01 stands in', () => node.acme.certificates.get(zone) !== old, 90_000);
+}, 180_000);
+
+it('a wildcard that has expired while dns was off neither alarms nor skips the wait for the NS records', async () => {
+  const { folder, start } = await setUp();
+  const before = await start(false);
+  await eventually('the first certificate arrives', () => before.acme.isTrusted(zone), 90_000);
+  const lifetime = { from: new Date(Date.now() - 100 * day), days: 90 };
+  const own = await makeAuthority('old', lifetime);
+  const subject = { commonName: zone, names: [`*.${zone}`, zone], publicKey: createPublicKey(own.key) };
+  const path = join(folder, 'alpha', 'public-certificates', `_.${zone}.pem`);
+  await writeFile(path, own.key + (await certifyKey(own, subject, lifetime)));
+
+  const node = await start(true);
+  expect(node.acme.certificates.get(`*.${zone}`)).toBeDefined();
+  await eventually('the node waits for the NS records', node.waits);
+  expect(node.conditions()).toEqual(['ACME_NOT_ISSUED warning']);
 }, 180_000);

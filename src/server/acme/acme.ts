@@ -25,6 +25,7 @@ import { DnsChallenges } from './dns-challenges.js';
 import { certifiableNodeName, nodeHost } from './node-name.js';
 import { PublicCertificates } from './public-certificates.js';
 import { renewTime } from './renewal-schedule.js';
+import type { Validity } from './renewal-schedule.js';
 import { Renewal, messageOf } from './renewal.js';
 import { isWanted } from './wanted-names.js';
 
@@ -180,7 +181,7 @@ export class Acme {
         authority: async () => this.loadAuthority(),
         renewalInfo: async (chain, signal) => readRenewalInfo(this.authoritySettings, chain, signal),
         isReady: async (order, signal) =>
-          kind !== 'zone' || this.certificates.get(name) !== undefined || delegation.isOver(order, signal),
+          kind !== 'zone' || this.validityOf(name) !== undefined || delegation.isOver(order, signal),
       });
       this.renewals.set(name, renewal);
       const job: Job = this.startJob({
@@ -271,9 +272,16 @@ export class Acme {
     return !config.dns || isWanted(name, settings.name, this.certificates, this.now());
   }
 
+  /** A wildcard that has expired while `dns` was off counts as none: the switch begins anew, and `url` has its own certificate. */
+  private validityOf(name: string): Validity | undefined {
+    const validity = this.certificates.get(name);
+    const isLeftOver = name === this.wildcard && validity !== undefined && validity.until <= this.now();
+    return isLeftOver && this.isTrusted(this.options.settings.name) ? undefined : validity;
+  }
+
   private statusOf(name: string): CertificateStatus {
     const { name: host } = this.options.settings;
-    const validity = this.certificates.get(name);
+    const validity = this.validityOf(name);
     const renewal = this.renewals.get(name);
     const { requested, failures, error, retryTime } = renewal?.order ?? noOrder;
     const isWildcard = name === this.wildcard;

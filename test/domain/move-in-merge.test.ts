@@ -141,6 +141,21 @@ it('adds nobody to a private channel, removes nobody, and names who can read the
   expect(Object.keys(await seenBy(chat, await claim(chat, 'ida')))).not.toContain('Our bridge');
 });
 
+it('adds no guest to a public channel that has messages, and names them', async () => {
+  const { chat, ann, create } = await start();
+  await write(chat, ann, await create('deck', true), 'for members only');
+  const users = ['ida', 'jon', 'kim'].map((name) => {
+    return { id: `U${name[0]?.toUpperCase()}`, name, profile: {}, is_restricted: name === 'kim' };
+  });
+  const path = await folderOf(slackTeam({ 'users.json': users }));
+  for (const dryRun of [true, false]) {
+    const report = await move(chat, path, { merge: ['deck'], dryRun });
+    expect(printed(report)).toContain('earlier messages (its members can add them): kim.');
+  }
+  expect(Object.keys(await seenBy(chat, await claim(chat, 'kim')))).not.toContain('Our deck');
+  expect(Object.keys(await seenBy(chat, await claim(chat, 'ida')))).toContain('Our deck');
+});
+
 it('keeps an archived channel archived, and names what a newer export cannot add to it', async () => {
   const { chat, find } = await start();
   const channels = { 'channels.json': [{ id: 'C1', name: 'deck', members: ['UI'], is_archived: true }] };

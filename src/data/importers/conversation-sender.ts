@@ -145,7 +145,10 @@ export class ConversationSender {
     if (direct && group.headSeq === 0) return;
     if (dryRun && group.headSeq === 0) return plan.tally.keep('members', true, plan.members.length);
     if (!dryRun) await this.create();
-    const members = this.isInDoubt ? await this.withoutNewcomers() : plan.members;
+    // Guests can't join a public channel by themselves, so a merge must not show them its own messages (G11).
+    const guests =
+      group.merged && group.open && group.ownSeq > 0 ? plan.members.filter(({ canOwn }) => !canOwn) : [];
+    const members = await this.withoutNewcomers(this.isInDoubt ? plan.members : guests);
     for (let at = 0; at < members.length; at += importLimits.people) {
       const some = members.slice(at, at + importLimits.people);
       const {
@@ -167,16 +170,18 @@ export class ConversationSender {
       await this.members(group, [{ ...plan.keeper, moderator: false }], true);
   }
 
-  /** The members of the channel whom the group has, or has had. The tally gets the others. */
-  private async withoutNewcomers(): Promise<ConversationPlan['members']> {
+  /** The channel's members, without the `doubtful` ones whom the group has never had. The tally gets those. */
+  private async withoutNewcomers(
+    doubtful: ConversationPlan['members'],
+  ): Promise<ConversationPlan['members']> {
     const { members, tally } = this.plan;
     const newcomers = new Set<string>();
     const hasNewcomer = async (some: ConversationPlan['members']) => {
       const { there, gone } = await this.members(this.group, some, false, true);
       return there + gone < some.length;
     };
-    for (let at = 0; at < members.length; at += importLimits.people) {
-      const some = members.slice(at, at + importLimits.people);
+    for (let at = 0; at < doubtful.length; at += importLimits.people) {
+      const some = doubtful.slice(at, at + importLimits.people);
       if (!(await hasNewcomer(some))) continue;
       for (const one of some) if (await hasNewcomer([one])) newcomers.add(one.username);
     }

@@ -239,7 +239,7 @@ function mergeNotes({ label, renamedFrom, merged, tally }: ConversationReport): 
       tally.newReaders,
     ),
     ...note(
-      'these people were not added, because the channel is private (its members can add them)',
+      "these people were not added, because they could read the channel's earlier messages (its members can add them)",
       tally.withheld,
     ),
   ];

@@ -39,6 +39,8 @@ it("a hold keeps every text of a bot's message, also more than one read returns"
   for (let step = 1; step <= steps; step += 1) await edit(`step ${step}`, step);
   const listed = await chat.changes.listVersions(ann, place);
   expect([listed.length, listed.at(-1)?.text]).toEqual([maxEdits + 1, `step ${steps}`]);
+  const later = await chat.changes.listVersions(ann, place, steps - 2);
+  expect(later.map(({ text }) => text)).toEqual([2, 1, 0].map((back) => `step ${steps - back}`));
   expect(await auditChanges(store)).toEqual([]);
   const expectEveryText = async () => {
     const exported = await exportText(store);

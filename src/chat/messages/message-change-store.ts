@@ -150,13 +150,23 @@ export class MessageChangeStore {
     );
   }
 
-  /** The first `maxEdits` texts of a message and the current one. Only an export has those that a legal hold keeps between them. */
-  async listVersions(caller: Caller, { conversationId: id, seq }: MessageRequest): Promise<MessageVersion[]> {
+  /** Up to `maxEdits` earlier texts of a message, after the first `skip`, and the current one. Only a legal hold keeps more. */
+  async listVersions(
+    caller: Caller,
+    { conversationId: id, seq }: MessageRequest,
+    skip = 0,
+  ): Promise<MessageVersion[]> {
     checkConversationId(id);
     const { access, rows } = await this.accesses.read(
       caller,
       id,
-      [tables.message.at(id, seq), tables.version.range(id, seq).first(maxEdits)],
+      [
+        tables.message.at(id, seq),
+        tables.version
+          .range(id, seq)
+          .after(tables.version.at(id, seq, skip))
+          .first(maxEdits),
+      ],
       previewFor(caller),
     );
     const [message, versions] = rows;

@@ -64,8 +64,19 @@ export class MessageChangeClient extends ServiceClient {
 
   /** All texts of a message, from the oldest to the current one. */
   async listVersions(message: MessageName, options: RequestOptions = {}): Promise<readonly MessageVersion[]> {
-    const { versions } = await this.repeat(rpc.listVersions, message, options);
-    return versions.map((version) => pick(version, 'text', 'createTime'));
+    const all: MessageVersion[] = [];
+    for (;;) {
+      const { versions, more } = await this.repeat(
+        rpc.listVersions,
+        { ...message, skip: all.length },
+        options,
+      );
+      // Every response ends with the current text.
+      all.push(
+        ...(more ? versions.slice(0, -1) : versions).map((version) => pick(version, 'text', 'createTime')),
+      );
+      if (!more) return all;
+    }
   }
 
   /** Adds a reaction, or removes it with `remove`. */

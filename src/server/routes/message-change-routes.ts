@@ -1,6 +1,7 @@
 import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { MessageService } from '../../api/holdfast/v1/message_pb.js';
 import type { EditBase as ApiEditBase } from '../../api/holdfast/v1/message_pb.js';
+import { maxEdits } from '../../chat/commits/messages/log-commit-builder.js';
 import { buttonBytes, buttonsIn } from '../../chat/message-log/buttons.js';
 import { abridgerFor } from '../../chat/message-views/abridged-teams.js';
 import { textWith } from '../../model/content/fallback.js';
@@ -47,11 +48,16 @@ export const messageChangeRoutes: readonly Route[] = [
     { ...session, bots: 'read', breakGlass: true },
     async (call, request, caller) => {
       const { conversationId } = request;
-      const versions = await call.chat.changes.listVersions(caller, {
-        conversationId,
-        seq: decodeSeq(request.seq),
-      });
+      const versions = await call.chat.changes.listVersions(
+        caller,
+        {
+          conversationId,
+          seq: decodeSeq(request.seq),
+        },
+        request.skip,
+      );
       return {
+        more: versions.length > maxEdits,
         versions: versions.map((version) => ({
           ...version,
           createTime: timestampFromMs(version.createTime),

@@ -19,8 +19,8 @@ export function decodeText(bytes: Buffer): string {
   }
 }
 
-/** The first character also reveals UTF-16 without a byte-order mark. */
-function encodingOf([first, second]: Buffer): string {
+/** For a file whose first character is ASCII, which also reveals UTF-16 without a byte-order mark. */
+export function encodingOf([first, second]: Buffer): string {
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
   return (first === 0xfe && second === 0xff) || first === 0 ? 'utf-16be' : 'utf-8';
 }

@@ -175,7 +175,8 @@ export class ClusterHealth {
   }
 }
 
-function reportedIn({ conditions = [] }: NodeStatus): Condition[] {
+/** The conditions that a node has listed in its status. */
+export function reportedIn({ conditions = [] }: Pick<NodeStatus, 'conditions'>): Condition[] {
   return conditions.map(({ nodeId = '', id = '', severity = 0, message = '', remedy = '' }) =>
     decodeCondition(nodeId, { id, severity, message, remedy }),
   );

@@ -7,7 +7,6 @@ import type { Peers } from '../../cluster/etcd-supervisor/peers.js';
 import { RepairStore } from '../../cluster/repair/repair-store.js';
 import type { JobObserver } from '../../platform/jobs/job.js';
 import type { ClusterConfig } from '../config/config.js';
-import { decodeCondition } from '../health/conditions.js';
 import type { Condition, Conditions } from '../health/conditions.js';
 import type { Leadership } from '../leadership/leadership.js';
 import type { PeerMonitor } from '../peers/peer-monitor.js';
@@ -17,6 +16,7 @@ import { SelfRepair } from '../repair/self-repair.js';
 import type { Contacts } from '../repair/witness-record.js';
 import { Witnesses } from '../repair/witnesses.js';
 import type { StoredCluster } from '../survivor/stored-cluster.js';
+import { reportedIn } from './cluster-health.js';
 import type { ClusterTrust } from './cluster-trust.js';
 
 export type ClusterRepairDependencies = {
@@ -96,9 +96,7 @@ export class ClusterRepair {
   /** The same, or what it has reported in its last probe. For a node that has just missed a request. */
   lastDamageOf(nodeId: string): Condition[] {
     const conditions = this.dependencies.peers.statuses.get(nodeId)?.conditions ?? [];
-    return isUnderRepair({ conditions })
-      ? conditions.map((one) => decodeCondition(one.nodeId, one))
-      : this.damageOf(nodeId);
+    return isUnderRepair({ conditions }) ? reportedIn({ conditions }) : this.damageOf(nodeId);
   }
 
   async close(): Promise<void> {

@@ -1,7 +1,8 @@
-import { readFile, rename, writeFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Logger } from 'pino';
 import { z } from 'zod';
+import { replaceFile } from '../../platform/folder/replace-file.js';
 import { kindOf } from './condition-kinds.js';
 import { conditionKey, settleTime } from './conditions.js';
 import type { Conditions } from './conditions.js';
@@ -37,8 +38,7 @@ export class AnnouncedFile {
       .map(conditionKey);
     if (announced.join() === this.stored.join()) return;
     try {
-      await writeFile(`${path}.new`, `${JSON.stringify({ announced })}\n`, { mode: 0o600 });
-      await rename(`${path}.new`, path);
+      await replaceFile(path, `${JSON.stringify({ announced })}\n`);
       this.stored = announced;
     } catch (err) {
       this.logger.debug({ err }, 'the announced conditions cannot be stored now');

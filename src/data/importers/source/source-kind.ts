@@ -1,6 +1,6 @@
+import { encodingOf } from '../../../platform/text/decode-text.js';
 import { open, readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { encodingOf } from './text-lines.js';
 
 /** 'table': of people. 'lines': Mattermost's bulk export without a zip file around it. */
 export type SourceKind = 'folder' | 'zip' | 'lines' | 'table';

@@ -1,13 +1,8 @@
+import { encodingOf } from '../../../platform/text/decode-text.js';
 import { SourceError } from './source-error.js';
 
 /** A message with all its answers is one line. */
 const longestLine = 100_000_000;
-
-/** The encoding of a file whose first character is ASCII, as in `decodeText`. */
-export function encodingOf([first, second]: Buffer): string {
-  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
-  return (first === 0xfe && second === 0xff) || first === 0 ? 'utf-16be' : 'utf-8';
-}
 
 /** Yields the lines of a text of any length, some at a time, and the number of bytes read. Throws SourceError. */
 export async function* textLines(

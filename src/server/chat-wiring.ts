@@ -40,6 +40,7 @@ import type { Config } from './config/config.js';
 import { DeliveryHealth } from './delivery-health.js';
 import { ErasingJobs } from './erasure/erasing-jobs.js';
 import { indexNotErased } from './erasure/erasure-conditions.js';
+import { importConditions } from './health/import-conditions.js';
 import { mailConditions } from './health/mail-conditions.js';
 import { noticeConditions } from './health/notice-conditions.js';
 import { pagingConditions } from './health/paging-conditions.js';
@@ -131,7 +132,8 @@ export class ChatWiring {
     const nodeId = this.parts.config.cluster?.nodeId ?? 'standalone';
     conditions.watch(() => zoneConditions(nodeId, chat.onCall.zones.unknown));
     conditions.watch(() => mailConditions(nodeId, chat));
-    if (pki) pki.audit = async (strays) => chat.joinAuditLog.writeRotation(undefined, strays);
+    conditions.watch(() => importConditions(chat.importRunner?.isUnfinished ?? false));
+    if (pki) pki.audit = async (rotation) => chat.joinAuditLog.writeAutomaticRotation(rotation);
     return chat;
   }
 

@@ -5,6 +5,7 @@ import { readRows } from '../../src/chat/store-access/read-rows.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { inviteeTables } from '../../src/features/email-invitations/tables.js';
 import type { InviteRequest } from '../../src/model/content/invitees.js';
+import { mailConditions } from '../../src/server/health/mail-conditions.js';
 import { move, zipOf } from '../testkit/data/imports.js';
 import { actorOf, joinAs, operator, reasonOf } from '../testkit/domain/admin.js';
 import { fakeMail, importPeople, person } from '../testkit/domain/invitations.js';
@@ -61,6 +62,25 @@ describe('an email invitation', () => {
     await chat.accounts.delete(ann, { password });
     expect(await readRows(store, inviteeTables.invitee.range())).toEqual([]);
     expect(await readRows(store, inviteeTables.inviteeByAddress.startingWith())).toEqual([]);
+  });
+
+  it('that fails is reported to the operators until it is sent, or for a day', async () => {
+    const { other, clock, mail, invite } = await start();
+    const conditions = async () => {
+      await other.invitationFailures.load();
+      return mailConditions('alpha', other).map(({ id }) => id);
+    };
+    const { respond } = mail;
+    mail.respond = async () => Promise.resolve({ result: 'refused', answer: '550 no such user' });
+    await invite({ people: [person('ann@x.org')] });
+    expect(await conditions()).toEqual(['INVITATION_FAILED']);
+    clock.now += day;
+    expect(await conditions()).toEqual([]);
+    await invite({ people: [person('ann@x.org')], resend: true });
+    expect(await conditions()).toEqual(['INVITATION_FAILED']);
+    mail.respond = respond;
+    await invite({ people: [person('ann@x.org')], resend: true });
+    expect(await conditions()).toEqual([]);
   });
 
   it('survives a taken username, and ends when it is resent, expires, is revoked or the secrets are rotated', async () => {

@@ -219,6 +219,7 @@ it('says that the node is gone, and goes on with the same choices when another o
     hasFile: false,
     started: true,
   });
+  await eventually('the other node reports it', () => second.chat.importRunner?.isUnfinished);
 
   await upload('b', zip, second);
   expect(await reaches('done')).toMatchObject({ node: 'node2' });
@@ -286,8 +287,10 @@ it('waits for a store that is unavailable, and fails with the cause when it is r
     hasFile: true,
   });
   expect(await audit()).toContain('import.fail');
+  await eventually('the other node reports it', () => second.chat.importRunner?.isUnfinished);
   await jobs.run(actorOf(await joinAs(second, 'olga', 'owner')), 'a', itIsMe, false);
   await reaches('done');
+  await eventually('the report ends', () => second.chat.importRunner?.isUnfinished === false);
 });
 
 it('takes requests and exports only from owners', async () => {

@@ -119,6 +119,7 @@ it.each(['resolver', 'parent'] as const)(
       nodeId: 'alpha',
       settings,
       zone: () => view,
+      askNode: async () => Promise.resolve(),
       observer: undefined,
     });
     const check = async () => {
@@ -213,4 +214,26 @@ it('an unfinished switch is not reported as a differing setting', () => {
     nodeConditions({ id: 'alpha', differingSettings: keys.map((key) => ({ key })) }).map(({ id }) => id);
   expect(idsFor('dns')).toEqual(['DNS_PARTLY_ON']);
   expect(idsFor('dns', 'url')).toEqual(['DNS_PARTLY_ON', 'SETTING_DIFFERS']);
+});
+
+it.each([
+  ['a blocked protocol', ['203.0.113.2 TCP'], ['beta']],
+  ['a firewall on every node', ['203.0.113.2 UDP', '203.0.113.2 TCP', '203.0.113.3'], ['beta', 'gamma']],
+  ['a node without IPv6', [':'], []],
+  ["a router that doesn't loop back", [' '], []],
+])('a node reports the name servers that it cannot reach: %s', async (_, silent, expected) => {
+  const nodes = [node('alpha', '203.0.113.1'), beta, node('gamma', '203.0.113.3', '2001:db8::3')];
+  const parent = Object.assign(await ParentZoneServer.start(), { lines: linesOf(...nodes) });
+  const monitor = new DelegationMonitor({
+    ...{ nodeId: 'alpha', settings: { zone, resolver: parent.address }, observer: undefined },
+    zone: () => ({ name: zone, nodes, current: true, caa: [] }),
+    askNode: async (host, transport) =>
+      silent.some((part) => `${host} ${transport}`.includes(part))
+        ? Promise.reject(new Error('timed out'))
+        : undefined,
+  });
+  await monitor.check();
+  expect(monitor.conditions).toMatchObject(
+    expected.map((nodeId) => ({ id: 'NAME_SERVER_UNREACHABLE', nodeId })),
+  );
 });

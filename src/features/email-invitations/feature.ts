@@ -4,6 +4,7 @@ import { notificationsFeature } from '../notifications/feature.js';
 import { singleSignOnFeature } from '../single-sign-on/feature.js';
 import { Arrivals } from './arrivals.js';
 import { EmailInvitations } from './email-invitations.js';
+import { FailureWatch } from './failure-watch.js';
 import { InvitationSender } from './invitation-sender.js';
 import { emailInvitationRoutes } from './routes.js';
 import { inviteeTables } from './tables.js';
@@ -16,9 +17,10 @@ export const emailInvitationsFeature = defineFeature({
     const emailInvitations = new EmailInvitations(parts);
     const arrivals = new Arrivals(parts);
     const invitationSender = new InvitationSender(parts);
+    const invitationFailures = new FailureWatch(parts);
     return {
-      services: { emailInvitations, arrivals, invitationSender },
-      jobs: [invitationSender.job, invitationSender.pruning],
+      services: { emailInvitations, arrivals, invitationSender, invitationFailures },
+      jobs: [invitationSender.job, invitationSender.pruning, invitationFailures],
       hooks: {
         async accountState(accountId, state) {
           if (state === 'disabled') await emailInvitations.endLinksOf(accountId);

@@ -27,12 +27,14 @@ export const importJobsFeature = defineFeature({
   routes: importJobRoutes,
   create: (parts, { importing }: ImportJobOptions) => {
     const folder = importing && new ExportFolder(importing.folder, importing.reserve);
+    const importRunner = folder && new JobRunner(parts, folder, importing.importer);
     return {
       services: {
+        importRunner,
         importJobs: new ImportJobs(parts),
         exportUploads: new ExportUploads(parts, folder, importing?.node ?? ''),
       },
-      jobs: [folder && new JobRunner(parts, folder, importing.importer)],
+      jobs: [importRunner],
     };
   },
 });

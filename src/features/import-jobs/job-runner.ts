@@ -11,7 +11,7 @@ import type { ChangeBatch } from '../../storage/kv/store.js';
 import type { ImportStore } from '../imports/import-store.js';
 import type { ExportFolder } from './export-folder.js';
 import { packReport, unpack, writeDocument } from './job-documents.js';
-import { actorOf, failed, inState, isWorking, jobTimes } from './job-state.js';
+import { actorOf, failed, inState, isWorking, jobTimes, viewOf } from './job-state.js';
 import { importJobTables } from './tables.js';
 import type { JobRecord } from './tables.js';
 
@@ -41,6 +41,8 @@ export class JobRunner implements Background {
   private current: Run | undefined;
   private ended: Promise<unknown> = Promise.resolve();
   private hasExport = false;
+  /** As last read. */
+  private record: JobRecord | undefined;
 
   constructor(
     private readonly parts: Pick<Core, 'context' | 'service'> & { readonly imports: ImportStore },
@@ -59,6 +61,12 @@ export class JobRunner implements Background {
         if (failures === 1 && this.hasExport) logger.warn({ err }, 'the import job could not be updated');
       },
     });
+  }
+
+  /** Whether an import on any node has stopped halfway, and waits for an owner. */
+  get isUnfinished(): boolean {
+    const view = this.record && viewOf(this.record, this.parts.context.now());
+    return view?.started === true && (view.state === 'failed' || view.state === 'interrupted');
   }
 
   start(): void {
@@ -81,6 +89,7 @@ export class JobRunner implements Background {
     const names = await this.folder.names();
     const row = await readRow(store, job.at(), { signal: this.loop.signal });
     const record = row?.record;
+    this.record = record;
     const isHere = record !== undefined && names.includes(record.file);
     const { current } = this;
     if (

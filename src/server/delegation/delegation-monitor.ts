@@ -2,6 +2,8 @@ import { Job } from '../../platform/jobs/job.js';
 import type { JobObserver, JobResult } from '../../platform/jobs/job.js';
 import type { Zone } from '../dns/zone.js';
 import type { Condition } from '../health/conditions.js';
+import { blockedServers } from './blocked-servers.js';
+import type { Transport } from './blocked-servers.js';
 import { compareDelegation } from './compare-delegation.js';
 import { delegationConditions, uncheckedCondition } from './delegation-conditions.js';
 import { ParentUnknown, readReferrals, whyUnchecked } from './parent-zone.js';
@@ -19,6 +21,8 @@ export type DelegationMonitorDependencies = {
   readonly nodeId: string;
   readonly settings: ParentSettings;
   readonly zone: () => Zone;
+  /** Throws if that public address gives no DNS response. */
+  readonly askNode: (host: string, transport: Transport, signal: AbortSignal) => Promise<unknown>;
   readonly observer: JobObserver | undefined;
 };
 
@@ -47,14 +51,19 @@ export class DelegationMonitor {
   }
 
   async check(): Promise<JobResult> {
-    const { nodeId, settings, zone } = this.dependencies;
+    const { nodeId, settings, zone, askNode } = this.dependencies;
     try {
       const referrals = await readReferrals(settings, timeout, this.job.signal);
       const { name, nodes, current } = zone();
       this.failures = 0;
       // A node that is cut off may have missed a change of the members.
       if (!current) return this.holdBack();
-      this.found = delegationConditions(name, compareDelegation(name, nodes, referrals));
+      const delegation = compareDelegation(name, nodes, referrals);
+      const isInUse = delegation.state === 'matches' || delegation.state === 'differs';
+      const signal = AbortSignal.any([this.job.signal, AbortSignal.timeout(timeout)]);
+      const ask = async (host: string, transport: Transport) => askNode(host, transport, signal);
+      const blocked = isInUse ? await blockedServers(nodeId, zone(), ask) : [];
+      this.found = [...delegationConditions(name, delegation), ...blocked];
       return undefined;
     } catch (error) {
       if (!(error instanceof ParentUnknown)) throw error;

@@ -20,7 +20,7 @@ const slowness = ['SLOW_SENDS', 'COMMITS_WAITING', 'FEED_LAGGING'];
 const needsStore = [
   ...['CLOCK_UNCONFIRMED', 'COPIES_MISSING', 'ACME_NOT_ISSUED', 'ACME_NOT_RENEWED', 'CA_ROTATION_DUE'],
   ...['BACKUP_FAILED', 'BACKUP_OLD', 'JOB_FAILING', 'ERASURE_OVERDUE', 'FILES_NOT_ERASED', 'FILES_REFUSED'],
-  ...['REQUESTS_FAILING', 'OUTCOMES_UNKNOWN', 'LEADER_CHANGING', 'SLOW_STORE', ...slowness],
+  ...['REQUESTS_FAILING', 'OUTCOMES_UNKNOWN', 'LEADER_CHANGING', 'SLOW_STORE', 'IMPORT_FAILED', ...slowness],
 ];
 
 /** In the order of the list: causes first. The conditions from counters have no delay, because their rules have one. */
@@ -45,7 +45,7 @@ export const conditionKinds: Readonly<Record<string, ConditionKind>> = {
   NODE_REPAIRING: { delay: 5 * minute, hides: ['NODE_DOWN', 'COPIES_MISSING'] },
   NODE_DOWN: {
     grace: 5 * second,
-    hides: needsStore,
+    hides: [...needsStore, 'NAME_SERVER_UNREACHABLE'],
     alerts: ['HoldfastNodeDown', 'HoldfastFaultsToleratedLow'],
   },
   NO_FAULT_TOLERANCE: {
@@ -62,7 +62,8 @@ export const conditionKinds: Readonly<Record<string, ConditionKind>> = {
   CLOCK_OFF: { delay: 5 * minute, alerts: ['HoldfastClockWrong'] },
   CLOCK_UNCONFIRMED: { delay: 10 * minute, grace: 10 * second, alerts: ['HoldfastClockUnconfirmed'] },
   DNS_FAILING: { delay: 5 * minute },
-  NAME_SERVER_FAILING: { delay: 2 * minute },
+  NAME_SERVER_FAILING: { delay: 2 * minute, hides: ['NAME_SERVER_UNREACHABLE'] },
+  NAME_SERVER_UNREACHABLE: { delay: 15 * minute },
   DELEGATION_MISSING: { delay: 5 * minute },
   // These leave time to edit the parent zone after a change of the members, and to switch a cluster node by node.
   DELEGATION_STALE: { delay: 15 * minute },
@@ -79,6 +80,7 @@ export const conditionKinds: Readonly<Record<string, ConditionKind>> = {
   MAIL_FAILING: { delay: 5 * minute },
   MAIL_PASSWORD_MISSING: {},
   RESET_MAIL_FAILING: { delay: 2 * minute },
+  INVITATION_FAILED: { delay: 5 * minute },
   PUSH_FAILING: { delay: 5 * minute },
   PAGING_REJECTED: {},
   PAGING_FAILING: {},
@@ -89,6 +91,8 @@ export const conditionKinds: Readonly<Record<string, ConditionKind>> = {
   SCIM_FAILING: { delay: hour },
   // Okta sends nothing while nothing changes.
   SCIM_QUIET: { delay: Infinity },
+  // An owner who is watching resumes it sooner.
+  IMPORT_FAILED: { delay: 5 * minute },
   ACME_NOT_ISSUED: { delay: 3 * hour },
   ACME_NOT_RENEWED: { delay: 3 * hour, alerts: ['HoldfastCertificateOverdue'] },
   CERTIFICATE_EXPIRING: { delay: hour, alerts: ['HoldfastCertificateExpiring'] },

@@ -5,7 +5,11 @@ import type { Condition } from './conditions.js';
 /** Failures of email that no sender sees. They name no account. */
 export function mailConditions(
   nodeId: string,
-  { mailer, resetRequests }: Pick<Chat, 'mailer' | 'resetRequests'>,
+  {
+    mailer,
+    resetRequests,
+    invitationFailures,
+  }: Pick<Chat, 'mailer' | 'resetRequests' | 'invitationFailures'>,
 ): Condition[] {
   const conditions: Condition[] = [];
   if (mailer.isPasswordMissing)
@@ -20,6 +24,13 @@ export function mailConditions(
       message: `A password reset email could not be sent from ${nodeName(nodeId)}, so someone may be locked out.`,
       remedy:
         'The server\'s log has the reason, and the audit log names the account. To create a link yourself, run "holdfast admin reset NAME".',
+    });
+  if (invitationFailures.isFailing)
+    conditions.push({
+      ...{ id: 'INVITATION_FAILED', severity: 'warning', nodeId: '' },
+      message: 'An invitation email could not be sent.',
+      remedy:
+        'Ask an admin to check the list of invited people, and to resend or revoke the invitation (docs/admin/invitations.md).',
     });
   return conditions;
 }

@@ -1,6 +1,5 @@
-import { isLoopback } from '../../../cluster/etcd-supervisor/listen-address.js';
 import type { DnsConfig } from '../../config/dns-config.js';
-import { askServer } from '../../delegation/ask-server.js';
+import { askNode, publicPort } from '../../delegation/blocked-servers.js';
 import { compareDelegation } from '../../delegation/compare-delegation.js';
 import { delegationConditions, uncheckedCondition } from '../../delegation/delegation-conditions.js';
 import type { DelegatedNode } from '../../delegation/dns-records.js';
@@ -75,17 +74,15 @@ async function checkNode(dns: DnsConfig, node: DelegatedNode, timeout: number): 
 }
 
 async function probe(
-  { zone, port: ownPort }: DnsConfig,
+  dns: DnsConfig,
   id: string,
   host: string,
   transport: 'UDP' | 'TCP',
   timeout: number,
 ): Promise<Finding[]> {
-  // Resolvers know no other port, but nothing forwards port 53 on loopback.
-  const port = isLoopback(host) ? ownPort : 53;
-  const response = await attempt(timeout, async (signal) =>
-    askServer({ host, port }, transport, { name: zone, type: 'A' }, signal),
-  );
+  const { zone } = dns;
+  const port = publicPort(host, dns.port);
+  const response = await attempt(timeout, async (signal) => askNode(dns, host, transport, signal));
   if (response instanceof Unavailable)
     return [
       warning(

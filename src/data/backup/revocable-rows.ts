@@ -38,7 +38,7 @@ type Rule<T> = {
 };
 
 function rule<K extends KeyPart[], T>(table: Table<K, T>, one: Rule<T>): readonly [AnyTable, Rule<unknown>] {
-  return [table, one as Rule<unknown>];
+  return [table, one];
 }
 
 const leaveOut = (): undefined => undefined;

@@ -20,8 +20,8 @@ it('a new server keeps private snapshots that bring it back from a damaged datab
   const shell = new CommandLine(home, server.address);
   const ann = await signUp(connect(server.address), 'ann');
   await connect(server.address).messages.sendMessage({ target, text: 'hello', clientMessageId: '1' }, ann);
-  expect((await shell.run(['admin', 'last-backup', '--config', configPath])).out).toContain(
-    "don't replace an off-site",
+  expect((await shell.run(['admin', 'last-backup', '--config', configPath])).out).toMatch(
+    /don't replace an off-site.*\nThe next snapshot is due/,
   );
   expect(existsSync(snapshots)).toBe(false);
 

@@ -4,7 +4,7 @@ import { localTime } from './lines.js';
 import { terminalOr } from './terminal-or.js';
 
 export const localSnapshotsNote =
-  "Daily snapshots are kept in the data folder. They don't replace an off-site backup (docs/admin/scheduled-backups.md).";
+  "Daily snapshots are kept in the data folder of the server that takes them. They don't replace an off-site backup (docs/admin/scheduled-backups.md).";
 
 export function backupScheduleLines(schedule: BackupSchedule | undefined): string[] {
   if (!schedule) return [];
@@ -32,8 +32,9 @@ export function backupScheduleLines(schedule: BackupSchedule | undefined): strin
   return lines.map((line) => printable(line));
 }
 
+/** Leaves out `target`, the folder of the node that was asked, because another node may take the snapshots. */
 function snapshotLines({
-  target,
+  runningOn,
   nextTime,
   failures,
   lastSuccess: good,
@@ -43,7 +44,9 @@ function snapshotLines({
     ...(good
       ? [`The last snapshot was made on ${localTime(good.time)}${on(good.nodeId)}: ${good.snapshot}`]
       : []),
-    `The next snapshot to ${target} is due ${localTime(nextTime)}.`,
+    runningOn === undefined
+      ? `The next snapshot is due ${localTime(nextTime)}.`
+      : `A snapshot is being taken${on(runningOn)}.`,
     ...(bad && failures > 0
       ? [`The last attempt failed ${localTime(bad.time)}${on(bad.nodeId)}: ${bad.error}`]
       : []),

@@ -404,10 +404,8 @@ export class ClusterBackend implements Backend, Cluster {
   /** The configured addresses; by default those of all nodes, starting with this one. */
   get addresses(): Addresses {
     // Somebody else may hold the name of a removed node, and clients would send their tokens there.
-    const isMember = (id: string) =>
-      id in this.engine.knownPeers || this.members.some(({ name }) => name === id);
     const others = [...this.directory.all]
-      .filter(([id]) => id !== this.settings.nodeId && isMember(id))
+      .filter(([id]) => id !== this.settings.nodeId && this.isMember(id))
       .map(([, addresses]) => addresses);
     return announcedAddresses(this.config, [this.own, ...others]);
   }
@@ -483,6 +481,10 @@ export class ClusterBackend implements Backend, Cluster {
   async node(): Promise<NodeStatus> {
     const fresh = await Promise.race([this.engine.status(), sleep(memberTimeout, undefined, { ref: false })]);
     return fresh ? this.reporter.status(fresh.member) : this.cachedNode;
+  }
+
+  isMember(nodeId: string): boolean {
+    return nodeId in this.engine.knownPeers || this.members.some(({ name }) => name === nodeId);
   }
 
   get unavailableNodes(): readonly string[] {

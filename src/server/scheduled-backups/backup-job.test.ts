@@ -177,6 +177,23 @@ it('takes no daily snapshot in the first hour, and writes nothing between two', 
   expect(world.attempts).toEqual(['a', 'a']);
 });
 
+it('replaces the daily snapshots of a node that has left the cluster', async () => {
+  const { world, start, pass } = await setUp();
+  const members = new Set(['a', 'leader']);
+  const options: Local = { local: { firstTime: 0 }, isGone: (_, nodeId) => !members.has(nodeId) };
+  const first = start('a', [], options);
+  await pass(2_000);
+  const { job } = start('leader', [], options);
+  await pass(10_000);
+  expect(world.attempts).toEqual(['a']);
+  await first.job.close();
+  first.busy = true;
+  members.delete('a');
+  await pass(4_000, 10_000);
+  expect(world.attempts).toEqual(['a', 'leader']);
+  expect(job.schedule?.lastSuccess?.nodeId).toBe('leader');
+});
+
 it('counts no daily snapshot as a configured backup, and lets that go first', async () => {
   const { world, start, pass } = await setUp();
   const local = start('local', [], { local: { firstTime: 0 } });

@@ -38,8 +38,8 @@ export type BackupJobOptions = {
   readonly pollInterval?: number;
   /** The same while no backup is due. Default: `pollInterval`. */
   readonly idleInterval?: number;
-  /** Whether this node no longer has its snapshot of this name, so that another one is due. */
-  readonly isGone?: (snapshot: string) => boolean;
+  /** Whether the snapshot that a node took is known to be lost, so that another one is due. */
+  readonly isGone?: (snapshot: string, nodeId: string) => boolean;
 };
 
 // All in milliseconds.
@@ -200,7 +200,7 @@ export class BackupJob {
     // A backup that an operator asked for is retried too.
     if (this.backoff.failures > 0 && record.failures > 0 && record.errorNode === nodeId) return true;
     if (record.destination === this.destination) {
-      if (record.node === nodeId && isGone?.(record.snapshot)) return true;
+      if (isGone?.(record.snapshot, record.node)) return true;
     } else if (!config.local && record.snapshot === this.snapshotAtStart) {
       // Only once after a start, or nodes with different settings would take turns without end.
       return true;

@@ -24,7 +24,9 @@ import type { SnapshotExpiry } from './snapshot-expiry.js';
 
 export type ScheduledBackupsOptions = {
   readonly config: Config;
-  readonly node: BackupJobOptions['node'] & { readonly cluster: Pick<Cluster, 'clock' | 'conditions'> };
+  readonly node: BackupJobOptions['node'] & {
+    readonly cluster: Pick<Cluster, 'clock' | 'conditions' | 'isMember'>;
+  };
   readonly logger: Logger;
   readonly observer: JobObserver;
 };
@@ -118,7 +120,11 @@ export class ScheduledBackups implements BackupScheduler {
       take: backUp,
       ...(plan.local && {
         idleInterval,
-        isGone: (snapshot: string) => !existsSync(join(snapshotsPath(config), manifestPath(snapshot))),
+        // A node that leaves the cluster takes its snapshots along.
+        isGone: (snapshot: string, nodeId: string) =>
+          nodeId === this.nodeId
+            ? !existsSync(join(snapshotsPath(config), manifestPath(snapshot)))
+            : !node.cluster.isMember?.(nodeId),
         take: async (signal: AbortSignal) =>
           (await this.startExpiry()).whilePaused(async () => backUp(signal)),
       }),

@@ -41,6 +41,8 @@ export interface Cluster {
   readonly cachedNode?: NodeStatus;
   /** The members that were not healthy voters at the last check. Undefined for a single server. */
   readonly unavailableNodes?: readonly string[];
+  /** Also true for a node that is down or being repaired. Undefined for a single server. */
+  isMember?(nodeId: string): boolean;
   /** For other nodes only. Undefined for a single server. */
   readonly settingDigests?: SettingDigests | undefined;
   /** Whether reads and writes reach the store now. */

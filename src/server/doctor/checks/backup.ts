@@ -1,6 +1,8 @@
 import { stat } from 'node:fs/promises';
 import { withPeriod } from '../../../platform/text/with-period.js';
+import { snapshotsFolder } from '../../config/backup-config.js';
 import type { BackupConfig } from '../../config/backup-config.js';
+import type { Config } from '../../config/config.js';
 import { adviceConditions, scheduleConditions, utc } from '../../scheduled-backups/backup-conditions.js';
 import { backupPlan, hasSnapshots, snapshotsPath } from '../../scheduled-backups/daily-snapshots.js';
 import { describeSchedule, emptyRecord } from '../../scheduled-backups/schedule-record.js';
@@ -21,7 +23,9 @@ export async function checkBackup({ config, stored, now }: CheckContext): Promis
   const findings = plan ? judgeSchedule(plan, record, now) : [];
   const snapshots = snapshotsPath(config);
   if (plan?.local)
-    findings.push(ok(`Daily snapshots are kept in ${snapshots}. They don't replace an off-site backup.`));
+    findings.push(
+      ok(`Daily snapshots are kept ${snapshotPlace(config, record)}. They don't replace an off-site backup.`),
+    );
   else if (hasSnapshots(config)) {
     const when = config.backup ? 'once a scheduled backup has succeeded' : 'when it next starts';
     findings.push(ok(`${snapshots} still has daily snapshots. The server removes them ${when}.`));
@@ -34,6 +38,14 @@ export async function checkBackup({ config, stored, now }: CheckContext): Promis
   // A failing mount may hang.
   const isProbed = 'folder' in target && record.failures === 0;
   return [...findings, ...(isProbed ? await judgeFolder(target.folder, config.serverData) : [])];
+}
+
+/** In a cluster, only one node takes the snapshots, and its `server_data` may differ from this node's. */
+function snapshotPlace(config: Config, { node }: ScheduleRecord): string {
+  if (!config.cluster || node === config.cluster.nodeId) return `in ${snapshotsPath(config)}`;
+  return node === ''
+    ? 'in the data folder of the node that takes them'
+    : `on ${node}, in ${node}/${snapshotsFolder} in its data folder`;
 }
 
 /** The server's conditions. Whoever asks also gets the error, and is told of trouble that has not lasted yet. */

@@ -21,6 +21,7 @@ import type { GetStatusResponse } from '../../../api/holdfast/v1/cluster_pb.js';
 import { FolderError } from '../../../platform/folder/folder-error.js';
 import { conditionKinds } from '../../health/condition-kinds.js';
 import { readLastExit, writeLastExit } from '../../process/last-exit.js';
+import { emptyRecord } from '../../scheduled-backups/schedule-record.js';
 import { Unavailable } from '../probes/attempt.js';
 import { diskOf } from '../probes/disk.js';
 import { forbidden, stopped, waiting } from '../probes/local-status.js';
@@ -154,6 +155,23 @@ it("finds a single server's data beside that of the node", async () => {
   expect(await codesOf(checkConfiguration, { config: { serverData, insecure: true } })).toEqual([
     'DATA_UNUSED',
   ]);
+});
+
+it.each([
+  ['a', /kept in \S+a.daily-snapshots\./],
+  ['b', /kept on b, in b\/daily-snapshots /],
+  ['', /kept in the data folder of the node that takes them/],
+])('says where the daily snapshots are if node "%s" took the last one', async (node, place) => {
+  const stored = storedWith({
+    dailySnapshots: { enabled: true, since: Date.now() },
+    backupSchedule: { ...emptyRecord, node },
+  });
+  const check: typeof checkBackup = async (context) => {
+    const findings = await checkBackup(context);
+    expect(findings.map(({ message }) => message).join('\n')).toMatch(place);
+    return findings;
+  };
+  expect(await codesOf(check, { stored })).toEqual(['BACKUP_NONE']);
 });
 
 it('leaves nothing on the disk that it measures', async () => {

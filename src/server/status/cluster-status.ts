@@ -7,9 +7,10 @@ import type { Condition } from '../health/conditions.js';
 import type { NodeClient } from '../peers/node-client.js';
 import type { NodeDirectory } from '../peers/node-directory.js';
 import type { PeerMonitor } from '../peers/peer-monitor.js';
+import { isUnderRepair } from '../repair/repair-conditions.js';
 import { faultsTolerated, faultsToleratedNow } from './cluster.js';
 import type { ClusterStatus, NodeStatus } from './cluster.js';
-import { siteStatus } from './site-status.js';
+import { hasSeat, siteStatus } from './site-status.js';
 
 export type ClusterStatusDependencies = {
   readonly settings: Pick<ClusterConfig, 'peers'>;
@@ -28,7 +29,7 @@ export async function collectClusterStatus(
   members: readonly ClusterMember[] | undefined,
   dependencies: ClusterStatusDependencies,
 ): Promise<ClusterStatus> {
-  const { settings, engine, directory } = dependencies;
+  const { settings, engine, directory, conditionsOf } = dependencies;
   // The learner of a node that is being repaired has no name until it has started.
   const nameAt = (address: string) =>
     Object.keys(settings.peers).find((id) => settings.peers[id] === address) ?? address;
@@ -42,12 +43,17 @@ export async function collectClusterStatus(
       }));
   // A node that has just joined has not announced its addresses yet.
   if (engine && peers.some(({ id }) => !directory.get(id))) await directory.refresh().catch(() => undefined);
+  // For a part of its repair, a node is no member at all.
+  const setAside = Object.entries(settings.peers)
+    .filter(([id]) => !peers.some((peer) => peer.id === id))
+    .filter(([id]) => isUnderRepair({ conditions: conditionsOf(id) }))
+    .map(([id, address]) => ({ id, address, learner: true, memberId: '' }));
   const nodes = await Promise.all(
-    peers.map(async ({ id, address, learner, memberId }) => ({
-      learner,
-      memberId,
-      status: { ...(id === own.id ? own : await peerStatus(id, dependencies)), raftAddress: address },
-    })),
+    [...peers, ...setAside].map(async ({ id, address, learner, memberId }) => {
+      const status = { ...(id === own.id ? own : await peerStatus(id, dependencies)), raftAddress: address };
+      const conditions = (status.conditions ?? []).map((one) => ({ id: one.id ?? '' }));
+      return { learner, memberId, status, isUnderRepair: isUnderRepair({ conditions }) };
+    }),
   );
   const isSilent = ({ status }: (typeof nodes)[number]) => status.health === NodeHealth.UNREACHABLE;
   const diverged = engine && nodes.some(isSilent) ? await engine.diverged() : new Set<string>();
@@ -59,7 +65,7 @@ export async function collectClusterStatus(
     nodeId: own.id,
     nodes: nodes.map(({ status }) => status).sort((a, b) => (a.id < b.id ? -1 : 1)),
     faultsToleratedNow: quorum ? faultsToleratedNow(voters.length, healthy) : 0,
-    faultsToleratedMax: faultsTolerated(voters.length),
+    faultsToleratedMax: faultsTolerated(nodes.filter(hasSeat).length),
     ...siteStatus(nodes),
   };
 }

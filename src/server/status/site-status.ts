@@ -2,6 +2,8 @@ import { NodeHealth, SiteLoss } from '../../api/holdfast/v1/cluster_pb.js';
 
 export type SiteMember = {
   readonly learner: boolean;
+  /** A learner only until its repair ends. */
+  readonly isUnderRepair?: boolean;
   readonly status: { readonly id: string; readonly site?: string; readonly health?: NodeHealth };
 };
 
@@ -10,6 +12,8 @@ type PlacedNode = {
   /** Empty if unknown. */
   readonly site: string;
   readonly learner: boolean;
+  /** Whether it votes when all nodes are up. */
+  readonly hasSeat: boolean;
   readonly healthy: boolean;
 };
 
@@ -28,21 +32,26 @@ export type SiteStatus = {
   readonly siteLossNow: SiteLoss;
 };
 
+/** Whether the member votes when all nodes are up. A repair doesn't change the cluster's layout. */
+export function hasSeat({ learner, isUnderRepair = false }: SiteMember): boolean {
+  return !learner || isUnderRepair;
+}
+
 /** Groups the nodes by site, and tells for each site whether a majority of the voters remains without it. */
 export function siteStatus(members: readonly SiteMember[]): SiteStatus {
-  const nodes = members.map(({ learner, status: { id, site = '', health } }): PlacedNode => ({
-    id,
-    site,
-    learner,
-    healthy: health === NodeHealth.HEALTHY,
-  }));
+  const nodes = members.map((member): PlacedNode => {
+    const { id, site = '', health } = member.status;
+    const healthy = health === NodeHealth.HEALTHY;
+    return { id, site, learner: member.learner, hasSeat: hasSeat(member), healthy };
+  });
+  const seats = nodes.filter((node) => node.hasSeat);
   const voters = nodes.filter(({ learner }) => !learner);
   const healthyVoters = voters.filter(({ healthy }) => healthy);
-  const quorum = Math.floor(voters.length / 2) + 1;
   const placed = nodes.filter(({ site }) => site !== '').sort((a, b) => (a.id < b.id ? -1 : 1));
   const sites = [...new Set(placed.map(keyOf))].sort().map((key): Site => {
     const here = placed.filter((node) => keyOf(node) === key);
-    const lossAmong = (up: readonly PlacedNode[]): SiteLoss => {
+    const lossAmong = (up: readonly PlacedNode[], all: readonly PlacedNode[]): SiteLoss => {
+      const quorum = Math.floor(all.length / 2) + 1;
       const left = up.filter((node) => !here.includes(node));
       if (left.length < quorum) return SiteLoss.NOT_SURVIVED;
       // A node without a site may stand in this one.
@@ -53,9 +62,9 @@ export function siteStatus(members: readonly SiteMember[]): SiteStatus {
     return {
       name: here[0]?.site ?? key,
       nodeIds: here.map(({ id }) => id),
-      voters: here.filter(({ learner }) => !learner).length,
-      loss: lossAmong(voters),
-      lossNow: lossAmong(healthyVoters),
+      voters: here.filter((node) => node.hasSeat).length,
+      loss: lossAmong(seats, seats),
+      lossNow: lossAmong(healthyVoters, voters),
     };
   });
   return {

@@ -65,6 +65,19 @@ describe("a node's folder", () => {
     expect(await readFile(marker, 'utf8')).toBe(text);
   });
 
+  it.each(['\0\0\0', '{"format":"holdfast-node","version":1}', undefined])(
+    'is damaged, and not a wrong folder, if it has a log and the marker %j',
+    async (text) => {
+      const { marker, open, fill } = await setUp();
+      await fill();
+      if (text !== undefined) await writeFile(marker, text);
+      await expect(open()).rejects.toMatchObject({
+        code: 'DAMAGED',
+        message: expect.stringContaining(`${marker} is missing or damaged`) as string,
+      });
+    },
+  );
+
   it('refuses peers that differ from those it knows, untouched, and names the difference', async () => {
     const { marker, open, fill } = await setUp();
     await (await open()).close();

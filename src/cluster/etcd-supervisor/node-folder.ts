@@ -2,7 +2,7 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { FolderError } from '../../platform/folder/folder-error.js';
-import { MarkedFolder } from '../../platform/folder/marked-folder.js';
+import { MarkedFolder, markerName } from '../../platform/folder/marked-folder.js';
 import type { FolderKind } from '../../platform/folder/marked-folder.js';
 import { EngineError } from './engine-error.js';
 import { etcdFolder } from './member-flags.js';
@@ -103,7 +103,7 @@ export class NodeFolder {
    */
   static async open(options: OpenNodeFolderOptions): Promise<NodeFolder> {
     const path = join(options.serverData, options.nodeId);
-    const folder = await MarkedFolder.open(path, kind);
+    const folder = await NodeFolder.lock(path);
     try {
       const hasData = await hasLog(path);
       const record = options.managed
@@ -122,9 +122,11 @@ export class NodeFolder {
     return (await hasLog(path)) ? MarkedFolder.look(path, kind).catch(() => undefined) : undefined;
   }
 
-  /** Locks the folder of a managed node to set it up. Throws FolderError. */
+  /** Locks the folder without checking its record, as for setting up a managed node. Throws FolderError. */
   static async lock(path: string): Promise<MarkedFolder<FolderRecord>> {
-    return MarkedFolder.open(path, kind);
+    return MarkedFolder.open(path, kind).catch(async (cause: unknown) => {
+      throw await explainMarker(path, cause);
+    });
   }
 
   /** Like `look`, also for a node that has not started yet. */
@@ -267,6 +269,16 @@ async function agree(
     `the configured peers do not match the cluster that ${path} belongs to (${difference}). Correct the configuration. ` +
       'To change the members of a running cluster, use "holdfast node add" and "holdfast node remove".',
   );
+}
+
+/** A folder with a Raft log is a node's, so an unreadable marker in it is damage and not a wrong path. */
+async function explainMarker(path: string, cause: unknown): Promise<unknown> {
+  if (!(cause instanceof FolderError) || cause.code !== 'FOREIGN' || !(await hasLog(path))) return cause;
+  if (((await MarkedFolder.formatOf(path)) ?? kind.format) !== kind.format) return cause;
+  const message =
+    `${join(path, markerName)} is missing or damaged, so this node cannot start or repair itself. ` +
+    'Check the disk, then replace the node (docs/admin/failures.md#replace-a-dead-machine). If the cluster has no other node, restore a backup.';
+  return new FolderError('DAMAGED', message, { cause });
 }
 
 async function hasLog(path: string): Promise<boolean> {

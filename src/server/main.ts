@@ -47,6 +47,7 @@ const later = Symbol('later');
 const restartPurposes: Partial<Record<EngineError['code'], string>> = {
   DAMAGED: "repair this node's data",
   DIVERGED: "repair this node's data",
+  MEMBERS_CHANGED: "join again, because the cluster's members have changed",
   REISSUED: "use this node's new certificates",
 };
 

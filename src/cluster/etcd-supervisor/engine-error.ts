@@ -21,6 +21,8 @@ export type EngineErrorCode =
   | 'REMOVED'
   /** This node has got the certificates of a rotation that it missed. The next start uses them. */
   | 'REISSUED'
+  /** The members changed while this node was joining. The next start asks for them again. */
+  | 'MEMBERS_CHANGED'
   /** This node's data differs from that of a majority of the members. */
   | 'DIVERGED'
   /** This node's data can't be trusted. The next start repairs it: see `DataGuard`. */

@@ -35,6 +35,11 @@ export function isEarlyJoin({ reason }: MemberExit): boolean {
   return staleMembers.test(reason);
 }
 
+/** Another member was added or removed after the new one had got its list, as when two machines are replaced at once. */
+export function isOvertakenJoin({ reason }: MemberExit): boolean {
+  return reason.includes('member count is unequal');
+}
+
 /** What a crash says about the data. A panic without a known cause counts only if `isRepeated`. */
 export function crashDamage({ status, reason }: MemberExit, isRepeated: boolean): Damage | undefined {
   const [, verdict] = verdicts.find(([pattern]) => pattern.test(reason)) ?? [];

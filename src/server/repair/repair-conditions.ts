@@ -2,6 +2,7 @@ import type { DamagedNode } from '../../cluster/etcd-supervisor/peer-client.js';
 import type { Damage } from '../../cluster/repair/repair-record.js';
 import { withPeriod } from '../../platform/text/with-period.js';
 import type { Condition } from '../health/conditions.js';
+import { witnessFileName } from './witness-record.js';
 
 const causes: Readonly<Record<Damage['kind'], string>> = {
   log: 'its Raft log is damaged',
@@ -86,11 +87,14 @@ export function nodeRepaired(nodeId: string, time: number): Condition {
   };
 }
 
-export function nodeRolledBack(nodeId: string, witness: string): Condition {
+export function nodeRolledBack(nodeId: string, witness: string, hadRecord: boolean): Condition {
   return {
     ...{ id: 'NODE_ROLLED_BACK', severity: 'warning', nodeId },
-    message: `${nodeId} rejoined the cluster with an old copy of its data folder. ${witness} detected this only after the node had rejoined.`,
+    message: hadRecord
+      ? `${nodeId} rejoined the cluster with an old copy of its data folder. ${witness} detected this only after the node had rejoined.`
+      : `${nodeId} rejoined the cluster with a missing or damaged ${witnessFileName}, so the other nodes cannot tell whether its data folder is an old copy.`,
     remedy:
+      (hadRecord ? '' : 'Check its disk, unless you restored the folder yourself. ') +
       'Start any nodes that are down, because they may have writes that the cluster has lost. ' +
       `Make sure that no other server is running from a copy of that folder. Restart ${nodeId} to clear this warning.`,
   };

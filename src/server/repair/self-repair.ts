@@ -27,7 +27,7 @@ import { snapshotsFolder } from '../config/backup-config.js';
 import type { Condition } from '../health/conditions.js';
 import type { StoredCluster } from '../survivor/stored-cluster.js';
 import { askOtherMembers, awaitRepair } from './await-repair.js';
-import { crashDamage, isCrash, isEarlyJoin } from './crash-damage.js';
+import { crashDamage, isCrash, isEarlyJoin, isOvertakenJoin } from './crash-damage.js';
 import * as conditions from './repair-conditions.js';
 import * as files from './repair-files.js';
 import { clusterOf } from './witness-record.js';
@@ -93,7 +93,8 @@ export class SelfRepair implements DataGuard {
       !damage && rejoining && conditions.nodeRepairing(nodeId),
       !damage && !rejoining && repaired !== undefined && conditions.nodeRepaired(nodeId, repaired),
       !damage && disputedBy.length > 0 && conditions.dataDisputed(nodeId, disputedBy),
-      witnesses.lateWitness !== undefined && conditions.nodeRolledBack(nodeId, witnesses.lateWitness),
+      witnesses.lateWitness !== undefined &&
+        conditions.nodeRolledBack(nodeId, witnesses.lateWitness, witnesses.hadRecord),
     ].filter((condition) => typeof condition === 'object');
   }
 
@@ -123,6 +124,8 @@ export class SelfRepair implements DataGuard {
   async inspect(exit: MemberExit, isFirstStart: boolean): Promise<EngineError | undefined> {
     const { folder } = this.dependencies.engine;
     if (this.record.rejoining && isEarlyJoin(exit)) return new EngineError('DAMAGED', exit.reason);
+    if (isFirstStart && folder.record.origin?.command === 'join' && isOvertakenJoin(exit))
+      return new EngineError('MEMBERS_CHANGED', "the cluster's members changed while this node was joining");
     const hasCrashed = isCrash(exit);
     if (isFirstStart && !folder.hasData) {
       const damage = this.record.rejoining && hasCrashed ? crashDamage(exit, false) : undefined;

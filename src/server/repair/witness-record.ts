@@ -7,7 +7,7 @@ import { secretPairSchema } from '../peers/node-secrets.js';
 import type { StoredCluster } from '../survivor/stored-cluster.js';
 import { progressSchema, spanSchema } from './testimony.js';
 
-const fileName = 'witness.json';
+export const witnessFileName = 'witness.json';
 const header = { format: 'holdfast-witness', version: 1 } as const;
 
 /** Enough to call the other nodes before etcd has started, without reading its whole database. */
@@ -45,7 +45,7 @@ export type WitnessRecord = z.infer<typeof recordSchema>;
  */
 export async function readWitnessRecord(nodeFolder: string): Promise<WitnessRecord> {
   try {
-    return recordSchema.parse(JSON.parse(await readFile(join(nodeFolder, fileName), 'utf8')));
+    return recordSchema.parse(JSON.parse(await readFile(join(nodeFolder, witnessFileName), 'utf8')));
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code !== undefined && code !== 'ENOENT' && code !== 'EIO') throw error;
@@ -54,7 +54,7 @@ export async function readWitnessRecord(nodeFolder: string): Promise<WitnessReco
 }
 
 export async function writeWitnessRecord(nodeFolder: string, record: WitnessRecord): Promise<void> {
-  await replaceFile(join(nodeFolder, fileName), `${JSON.stringify({ ...header, ...record })}\n`);
+  await replaceFile(join(nodeFolder, witnessFileName), `${JSON.stringify({ ...header, ...record })}\n`);
 }
 
 export function clusterOf({ clusterId, members, records, secrets }: Contacts): StoredCluster {

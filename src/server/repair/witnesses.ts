@@ -59,6 +59,8 @@ export type WitnessesDependencies = {
 export class Witnesses {
   /** The node that has seen this one with more data, if this one only learned of it after it had rejoined. */
   lateWitness: string | undefined;
+  /** False if the record was missing or damaged at the start, which looks the same to the others as an old copy. */
+  hadRecord = true;
   private record: WitnessRecord = { spans: [], seen: {} };
   /** Undefined while this node has no data that it trusts. `spans` includes entries that may not be committed. */
   private atStart: { readonly index: number; readonly spans: readonly TermSpan[] } | undefined;
@@ -88,6 +90,7 @@ export class Witnesses {
 
   async load(): Promise<WitnessRecord> {
     this.record = await readWitnessRecord(this.dependencies.nodeFolder);
+    this.hadRecord = this.record.own !== undefined;
     return this.record;
   }
 
@@ -293,7 +296,7 @@ export class Witnesses {
         detail: `${nodeId} reports that this node previously had newer data`,
       });
     // The member has caught up with a leader, so stopping it would protect nothing.
-    if (hasForgotten) this.lateWitness = nodeId;
+    if (hasForgotten) this.lateWitness ??= nodeId;
     if (isRewound(other, own.seen)) return;
     if (isOtherRolledBack && other.standing === standings.starting) return;
     const isNewStart = own.seen?.startId !== other.progress.startId;

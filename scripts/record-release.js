@@ -338,7 +338,12 @@ async function writeOnCall() {
   });
   const bot = { ...group, name: 'pager' };
   await as('ann', 'BotService.CreateBot', bot);
-  await as('ann', 'BotService.CreateBotToken', { ...bot, scope: 'BOT_SCOPE_WRITE', urgent: true });
+  const access = { ...bot, scope: 'BOT_SCOPE_WRITE' };
+  await as('ann', 'BotService.CreateBotToken', { ...access, urgent: true });
+  tokens.pager = (await as('ann', 'BotService.CreateBotToken', access)).token;
+  const buttons = [{ id: 'go', label: 'Fail over', confirm: { text: 'Are you sure?' } }];
+  await send('pager', { ...group, text: 'Fail over?', content: { buttons: { buttons } } });
+  delete tokens.pager;
   return [
     ...[shift.startTime, inDays(30)].map((time) => ['ann', 'OnCallService.GetOnCall', { name, time }]),
     ['Ben', 'OnCallService.GetOnCallSettings'],

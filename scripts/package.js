@@ -4,15 +4,7 @@
 // `--etcd-from FOLDER`, once for each minor version: with this build of etcd (docs/admin/install.md).
 // `--standalone`: the tarball has Node.js and etcd, and its licenses and bill of materials are also written next to it.
 import { spawnSync } from 'node:child_process';
-import {
-  cpSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { tmpdir } from 'node:os';
 import { parseArgs } from 'node:util';
@@ -93,7 +85,9 @@ function tarball(stage, name, suffix = '') {
 
 if (values.standalone && process.platform !== 'linux') fail('--standalone only works on Linux');
 setUp();
-const etcd = withEtcd ? await packageEtcd(builds).catch((error) => fail(error.message)) : { files: [], components: [] };
+const etcd = withEtcd
+  ? await packageEtcd(builds).catch((error) => fail(error.message))
+  : { files: [], components: [] };
 const stage = mkdtempSync(join(tmpdir(), 'holdfast-package-'));
 process.once('exit', () => rmSync(stage, { recursive: true, force: true }));
 try {
@@ -116,7 +110,8 @@ try {
   }
   if (values.standalone) {
     files.push(tarball(stage, name, '-standalone'));
-    for (const file of [noticesFile, billFile]) cpSync(join(assembled, file), join(out, `${name}-${system}-${file}`));
+    for (const file of [noticesFile, billFile])
+      cpSync(join(assembled, file), join(out, `${name}-${system}-${file}`));
   }
   if (values.deb) files.push(debianArchive({ stage, assembled, out, run, version, description }));
   for (const file of files) {

@@ -20,6 +20,19 @@ const by = (license, authors, names) => names.split(' ').map((name) => ({ name, 
 
 const lgpl = 'LGPL-3.0-or-later';
 
+/** Its oldest part has terms of its own, which every copy must repeat. */
+const imagequantAuthors = `1989, 1991 by Jef Poskanzer.
+
+Permission to use, copy, modify, and distribute this software and its
+documentation for any purpose and without fee is hereby granted, provided
+that the above copyright notice appear in all copies and that both that
+copyright notice and this permission notice appear in supporting
+documentation.  This software is provided "as is" without express or
+implied warranty.
+
+Copyright (c) 1997-2002 by Greg Roelofs; based on an idea by Stefan Schneider.
+Copyright (c) 2009-2014 by Kornel Lesiński.`;
+
 /** By their keys in the package's versions.json. Its README says under which licenses they are used. */
 const libvips = [
   inDebian('aom', 'BSD-2-Clause'),
@@ -37,7 +50,7 @@ const libvips = [
   inDebian('heif', lgpl, 'libheif'),
   inDebian('highway', 'BSD-3-Clause'),
   // Debian has a later version, which is under the GPL.
-  ...by('BSD-2-Clause', 'Jef Poskanzer, Greg Roelofs and Kornel Lesiński', 'imagequant'),
+  ...by('BSD-2-Clause', imagequantAuthors, 'imagequant'),
   inDebian('lcms', 'MIT', 'lcms2'),
   // This fork and zlib-ng have the licenses of their origins.
   inDebian('mozjpeg', 'IJG AND BSD-3-Clause AND Zlib', 'libjpeg-turbo'),
@@ -58,30 +71,40 @@ const libvips = [
 
 /** The crates that Debian lacks. All others get their licenses from its packages. */
 export const otherCrates = [
-  ...by('MIT', 'LongYinan and Nugine', 'argon2-rust'),
-  ...by('MIT', 'LongYinan', 'napi napi-sys'),
+  ...by(
+    'MIT AND BSD-2-Clause',
+    'LongYinan, Nugine, Nick Galbreath, Wojciech Muła, Matthieu Darbois and Alfred Klomp',
+    'argon2-rust',
+  ),
+  ...by('MIT', 'LongYinan and GitHub', 'napi napi-sys'),
   ...by('MIT OR Apache-2.0', 'Alex Crichton', 'dlmalloc'),
   ...by('MIT OR Apache-2.0', 'David Herman', 'neon'),
   ...by('MIT OR Apache-2.0', 'the Rust and WebAssembly Working Group', 'gloo-utils'),
   ...by('MPL-2.0', 'Bodil Stokke and Joe Neeman', 'imbl'),
   ...by('MIT', 'Lucio Franco', 'tonic-web'),
-  ...by('MPL-2.0', 'Jonas Platte', 'eyeball eyeball-im readlock'),
+  ...by('MPL-2.0', 'the eyeball authors', 'eyeball eyeball-im'),
+  ...by('MPL-2.0', 'the readlock authors', 'readlock'),
   ...by('MIT', 'the libSQL authors', 'libsql libsql-replication libsql-sys'),
   ...by('MIT', 'the rusqlite developers', 'libsql-rusqlite'),
   ...by('MIT OR Apache-2.0', 'gwenn and the libSQL authors', 'libsql-sqlite3-parser'),
-  ...by('MIT', 'Arturas Molcanovas', 'matrix-indexed-db-futures wasm-evt-listener'),
+  ...by('MIT', 'Alorel', 'matrix-indexed-db-futures wasm-evt-listener'),
   ...by(
     'Apache-2.0',
     'The Matrix.org Foundation C.I.C.',
-    'matrix-sdk-common matrix-sdk-crypto matrix-sdk-qrcode',
+    'matrix-sdk-common matrix-sdk-indexeddb matrix-sdk-qrcode',
   ),
-  ...by('Apache-2.0', 'The Matrix.org Foundation C.I.C.', 'matrix-sdk-indexeddb matrix-sdk-store-encryption'),
+  ...by(
+    'Apache-2.0',
+    'The Matrix.org Foundation C.I.C., Damir Jelić, Devin Ragotzy, Karl Linderhed and Timo Kösters',
+    'matrix-sdk-crypto',
+  ),
+  ...by('Apache-2.0', 'The Matrix.org Foundation C.I.C. and Damir Jelić', 'matrix-sdk-store-encryption'),
 ];
 
 const rust = {
   name: 'Rust standard library',
   license: 'MIT OR Apache-2.0',
-  authors: 'The Rust Project Contributors',
+  authors: 'The Rust Project Developers',
 };
 
 /**

@@ -5,6 +5,7 @@ import { transact } from '../../src/chat/store-access/transaction.js';
 import { restoreNotes } from '../../src/cli/commands/data/restore-notes.js';
 import { onCallTables } from '../../src/features/on-call/tables.js';
 import { restoreData } from '../../src/server/backup/restore-data.js';
+import type { Store } from '../../src/storage/kv/store.js';
 import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
 import { backupText, storeInFolder } from '../testkit/data/backup.js';
 import { chunksOf } from '../testkit/data/transfer.js';
@@ -12,7 +13,22 @@ import { operator, reasonOf } from '../testkit/domain/admin.js';
 import { startBotWorld } from '../testkit/domain/bots.js';
 import { fakeMail, person } from '../testkit/domain/invitations.js';
 import { password, startChat } from '../testkit/domain/test-chat.js';
+import { setSchema } from '../testkit/store/set-schema.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
+
+async function restored(store: Store) {
+  const backup = await backupText(store);
+  const folder = await temporaryFolder();
+  const [configPath, data] = [joinPath(folder, 'config.json'), joinPath(folder, 'data')];
+  await writeFile(configPath, JSON.stringify({ server_data: data }));
+  const { checked } = await restoreData({
+    ...{ configPath, env: {}, signal: new AbortController().signal, withoutSessions: false },
+    ...{ open: () => chunksOf(backup), onChecked: () => undefined },
+  });
+  const copy = await LmdbStore.open({ folder: data });
+  onTestFinished(async () => copy.close());
+  return { copy, checked };
+}
 
 it('a restore ends every link and maintenance window, keeps bot tokens, and says so', async () => {
   const { mail, options } = fakeMail();
@@ -40,17 +56,8 @@ it('a restore ends every link and maintenance window, keeps bot tokens, and says
   await transact(store, (tx) => tx.put(feed, { hash: 'hash', createTime: 0 }));
   const source = { kind: 'channel', id: '' } as const;
   await chat.alertWindows.start(ann, { conversationId, id: 'w', source, durationSeconds: 3_600 });
-  const backup = await backupText(store);
 
-  const folder = await temporaryFolder();
-  const [configPath, data] = [joinPath(folder, 'config.json'), joinPath(folder, 'data')];
-  await writeFile(configPath, JSON.stringify({ server_data: data }));
-  const { checked } = await restoreData({
-    ...{ configPath, env: {}, signal: new AbortController().signal, withoutSessions: false },
-    ...{ open: () => chunksOf(backup), onChecked: () => undefined },
-  });
-  const copy = await LmdbStore.open({ folder: data });
-  onTestFinished(async () => copy.close());
+  const { copy, checked } = await restored(store);
   const next = (await startChat({ store: copy, ...settings })).chat;
   await next.invitationSender.round();
   expect([
@@ -65,14 +72,31 @@ it('a restore ends every link and maintenance window, keeps bot tokens, and says
   expect(await next.alertWindows.list(ann)).toEqual([]);
   expect(await reasonOf(next.sessions.authenticate(bot.token))).toBe('none');
 
-  expect(restoreNotes(checked.revocable, false).json).toEqual({
+  expect(restoreNotes(checked.header, checked.revocable, false).json).toEqual({
     ended: {
       ...{ workspace_invitations: 1, channel_invitations: 1, email_invitations: 2, password_links: 1 },
       ...{ scim_token: 1, calendar_feeds: 1, maintenance_windows: 1 },
     },
     kept: { bot_tokens: 1 },
   });
-  expect(restoreNotes(checked.revocable, true).lines.at(-1)).toContain(
+  expect(restoreNotes(checked.header, checked.revocable, true).lines.at(-1)).toContain(
     '1 bot token. Bots and incoming webhooks',
   );
+});
+
+it('a backup of 0.4.0 keeps its links, and the operator is told', async () => {
+  const { store } = await storeInFolder();
+  await setSchema(store, 6);
+  const { chat } = await startChat({ store });
+  const { code } = await chat.invitations.create(operator, {
+    role: 'member',
+    maxUses: 1,
+    expireTime: undefined,
+  });
+  const { copy, checked } = await restored(store);
+  const next = (await startChat({ store: copy })).chat;
+  expect(await reasonOf(next.accounts.create({ username: 'eve', password, invitation: code }))).toBe('none');
+  expect(restoreNotes(checked.header, checked.revocable, false).lines).toEqual([
+    expect.stringContaining('repeat any later changes to them: 1 workspace invitation.'),
+  ]);
 });

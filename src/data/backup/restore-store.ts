@@ -20,7 +20,7 @@ import { sessionsPart } from './backup-kind.js';
 import type { BackupPart } from './backup-kind.js';
 import { readBackup } from './read-backup.js';
 import type { BackupEntry, CheckedBackup } from './read-backup.js';
-import { endedValue } from './revocable-rows.js';
+import { endedValue, mayEndLinks } from './revocable-rows.js';
 
 export type RestoreOptions = {
   /** Opens the file at its start. */
@@ -135,7 +135,7 @@ async function writeEntries(
       continue;
     }
     if (content && contents) await putContent(contents, value, content);
-    const kept = endsLinks ? endedValue(entry) : value;
+    const kept = endsLinks && mayEndLinks(checked.header) ? endedValue(entry) : value;
     if (kept) commits.add({ key, value: asNew({ ...entry, value: kept }) });
   }
 }

@@ -15,6 +15,7 @@ import { breakGlassTables } from '../../features/single-sign-on/break-glass/brea
 import { isBot } from '../../model/bots.js';
 import type { KeyPart } from '../../storage/kv/key-codec.js';
 import type { Key } from '../../storage/kv/store.js';
+import type { BackupHeader } from './backup-line.js';
 
 export type EndedId =
   | 'workspace_invitations'
@@ -75,6 +76,11 @@ const rules = [
   rule(monitorTables.heartbeat, { id: 'paused_monitors', isInForce: ({ state }) => state === 'paused' }),
   rule(breakGlassTables.grant, { id: 'break_glass', isInForce: ({ withdrawn }) => !withdrawn }),
 ];
+
+/** The data of releases up to 0.4.0 always comes back whole. */
+export function mayEndLinks({ schema }: Pick<BackupHeader, 'schema'>): boolean {
+  return schema >= 7;
+}
 
 /** The value to restore for an entry. Undefined: none. */
 export function endedValue({ value, kind: { table } }: Entry): Uint8Array | undefined {

@@ -86,6 +86,7 @@ interrupted, run the same command again to continue.
 
 Invitations, password links, the SCIM token, calendar links and maintenance
 windows are ended, because they may have been revoked since the backup was made.
+A backup from 0.4.0 or earlier keeps them.
 
 Sessions and bot tokens are restored, including those that have been revoked
 since. To prevent this, add "--no-sessions". If you have already restored

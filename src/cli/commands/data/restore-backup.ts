@@ -57,7 +57,7 @@ export async function restoreBackup(
     : `${pending ? 'Ready to restore' : 'Restored'} ${describe(counts)}, as of ${header.backup_time}.${lacks(counts)}${withoutSessions ? terminalOr(' Everyone has to sign in again.', ' Everyone has to log in again.') : ''}`;
   // A second run ends nothing but sessions, which include the tokens of bots.
   const again = { bot_tokens: withoutSessions ? (checked.revocable.bot_tokens ?? 0) : 0 };
-  const notes = restoreNotes(already ? again : checked.revocable, withoutSessions);
+  const notes = restoreNotes(header, already ? again : checked.revocable, withoutSessions);
   session.output.print(
     [sentence + (already ? '' : terminalOr(asInBackup, '')), ...nextSteps(outcome)].join('\n'),
     {

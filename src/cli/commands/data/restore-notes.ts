@@ -1,3 +1,5 @@
+import type { BackupHeader } from '../../../data/backup/backup-line.js';
+import { mayEndLinks } from '../../../data/backup/revocable-rows.js';
 import type { EndedId, KeptId, RevocableId } from '../../../data/backup/revocable-rows.js';
 import { amount } from '../../files/data-file-task.js';
 
@@ -25,20 +27,27 @@ const kept: Readonly<Record<KeptId, string>> = {
   break_glass: 'emergency access grant',
 };
 
-const withBotTokens = {
-  ...ended,
+const botTokens = {
   bot_tokens: ['bot token', 'Bots and incoming webhooks cannot post alerts until they get new tokens.'],
 } as const;
 
 /** What a restore has ended, and what it has kept although it may have been revoked. Lists only what the backup has. */
-export function restoreNotes(counts: Counts, withoutSessions: boolean): { lines: string[]; json: object } {
+export function restoreNotes(
+  header: BackupHeader,
+  counts: Counts,
+  withoutSessions: boolean,
+): { lines: string[]; json: object } {
   const present = <T>(texts: Readonly<Partial<Record<RevocableId, T>>>) =>
     (Object.entries(texts) as [RevocableId, T][]).flatMap(([id, text]) => {
       const count = counts[id];
       return count ? [{ id, count, text }] : [];
     });
-  const gone = present<readonly [string, string]>(withoutSessions ? withBotTokens : ended);
-  const left = present(kept).filter(({ id }) => !gone.some((one) => one.id === id));
+  const gone = present<readonly [string, string]>({
+    ...(mayEndLinks(header) && ended),
+    ...(withoutSessions && botTokens),
+  });
+  const links = present(ended).map(({ text: [text], ...link }) => ({ ...link, text }));
+  const left = [...links, ...present(kept)].filter(({ id }) => !gone.some((one) => one.id === id));
   const lines = gone.map(({ count, text: [noun, advice] }) => `  ${amount(count, noun)}. ${advice}`);
   if (lines.length > 0)
     lines.unshift('The restore ends these, because they may have been revoked since the backup:');

@@ -31,9 +31,14 @@ it.each([
   expect([tierOf(file), needsOf(file)]).toEqual([tier, needs]);
 });
 
-it('keeps in CI a file for each outside program, but those that install Holdfast', () => {
+it('keeps in CI a file for each outside program, but those that release or install Holdfast', () => {
   const used = new Set(inCi().flatMap(needsOf));
-  expect(Object.keys(users).filter((tool) => !used.has(tool))).toEqual(['debootstrap', 'helm']);
+  expect(Object.keys(users).filter((tool) => !used.has(tool))).toEqual([
+    'debootstrap',
+    'gpg',
+    'actionlint',
+    'helm',
+  ]);
 });
 
 it('keeps in CI a file of each guarantee', () => {

@@ -28,3 +28,9 @@ it('keeps the first alerts, the start of the text and the key of a huge group, a
   expect([message.length > 65_536, whole.message.startsWith(message)]).toEqual([true, true]);
   expect(rest).toEqual({ groupLabels: whole.groupLabels, groupKey: whole.groupKey });
 });
+
+it('counts only the firing alerts among those that it leaves out', () => {
+  const whole = grafana(4_000);
+  const alerts = whole.alerts.map((one, i) => ({ status: i < 3_990 ? 'resolved' : 'firing', ...one }));
+  expect(shortened({ ...whole, alerts }).truncatedAlerts).toBe(13);
+});

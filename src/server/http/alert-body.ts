@@ -5,6 +5,8 @@
 const limits = { list: 512 * 1_024, string: 128 * 1_024, read: 64 * 1_024 * 1_024 };
 const [quote, backslash, space, comma, openList, closeList, openObject, closeObject] =
   Buffer.from('"\\ ,[]{}');
+/** How both senders begin an alert that is over. */
+const resolved = Buffer.from('{"status":"resolved"');
 
 /** Shortens JSON as the sender's own `max_alerts` would, and also cuts texts that list all alerts. */
 export class AlertBody {
@@ -16,6 +18,8 @@ export class AlertBody {
   private stringBytes = 0;
   private skipping: 'alerts' | 'string' | undefined;
   private dropped = 0;
+  /** How many bytes of `resolved` the alert that is being left out has matched. -1: it is another one. */
+  private matched = -1;
 
   /** The part of the next chunk that stays. */
   take(chunk: Buffer): Buffer {
@@ -24,6 +28,7 @@ export class AlertBody {
     let length = 0;
     for (const byte of chunk) {
       this.read += 1;
+      if (this.matched >= 0) this.match(byte);
       if (this.isInString) this.stepInString(byte);
       else this.step(byte);
       if (this.skipping === undefined) kept[length++] = byte;
@@ -32,11 +37,16 @@ export class AlertBody {
     return length === kept.length ? kept : Buffer.from(kept.subarray(0, length));
   }
 
-  /** Adds the alerts that were left out to the sender's count of such alerts. */
+  /** Adds the firing alerts that were left out to the sender's count of such alerts. */
   withCount(body: Buffer): Buffer {
     if (this.dropped === 0) return body;
     const add = (count: string) => String(Number(count) + this.dropped);
     return Buffer.from(body.toString().replace(/(?<="truncatedAlerts":)\d+/, add));
+  }
+
+  private match(byte: number): void {
+    this.matched = byte === resolved[this.matched] ? this.matched + 1 : -1;
+    if (this.matched === resolved.length) this.dropped -= 1;
   }
 
   private stepInString(byte: number): void {
@@ -64,6 +74,7 @@ export class AlertBody {
     } else if (byte === comma && this.depth === 2 && this.isInList && this.read > limits.list) {
       this.skipping = 'alerts';
       this.dropped += 1;
+      this.matched = 0;
     }
   }
 }

@@ -117,7 +117,8 @@ function optionsIn(query: string) {
 
 /** Like `bodyOf`, but shortens a large group of alerts instead of refusing it. */
 export async function postBodyOf(request: IncomingMessage, hold: MemoryHold): Promise<Buffer> {
-  if (!isRetrying(request.headers['user-agent'])) return bodyOf(request, hold);
+  const fits = Number(request.headers['content-length']) <= mostBytes;
+  if (fits || !isRetrying(request.headers['user-agent'])) return bodyOf(request, hold);
   const alerts = new AlertBody();
   return alerts.withCount(await bodyOf(request, hold, mostBytes, (chunk) => alerts.take(chunk)));
 }

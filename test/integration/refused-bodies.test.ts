@@ -96,6 +96,7 @@ it('closes the connection of a body that does not end', async () => {
 
 it.each([
   ['/v2/enqueue', 429],
+  ['/slack/api/chat.postMessage', 429],
   ['/sign-in', 400],
   ['/holdfast.v1.SessionService/Login', 429],
 ])('counts the memory of a body that trickles to %s, and gives up on it', async (path, status) => {

@@ -1,6 +1,8 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { ServerHttp2Stream } from 'node:http2';
 import { Socket } from 'node:net';
+import { ChatError } from '../../chat/errors/chat-error.js';
+import { fileReasons } from '../../features/files/reasons.js';
 import { UploadWatchdog } from '../../features/files/upload-watchdog.js';
 
 /** Milliseconds for which the rest of a refused body is read, like `lingering_time` of nginx. */
@@ -33,6 +35,9 @@ export async function* timelyChunksOf(request: IncomingMessage): AsyncGenerator<
       watchdog.add(next.value.length);
       yield next.value;
     }
+  } catch (cause) {
+    // Without a delay, clients would take the refusal as final, and drop their message.
+    throw cause instanceof ChatError ? new ChatError(fileReasons.UPLOAD_SLOW, { retryDelay: 1_000 }) : cause;
   } finally {
     // Not awaited, because it waits for the chunk that is overdue.
     void chunks.return?.().catch(() => undefined);

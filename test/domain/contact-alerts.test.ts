@@ -238,6 +238,21 @@ it("cancels Pushover's repeats of a page whose receipt was never stored", async 
   expect(providers.canceledTags).toEqual([tried.mock.calls[0]?.[0].tag]);
 });
 
+it("doesn't count an ended page as waiting while its provider can't be told", async () => {
+  const { chat, clock, cat, providers, add, send, settle, paged, last } = await world();
+  await add('cat', 'voice');
+  const canceled = vi.spyOn(providers, 'cancel').mockResolvedValue(false);
+  const sent = await send('@cat fire');
+  await settle();
+  await chat.urgent.acknowledge(cat, sent);
+  await expect.poll(() => canceled.mock.calls.length).toBeGreaterThan(0);
+  // Calls to one person are spaced out.
+  clock.now += 600_000;
+  await send('@cat flood');
+  await expect.poll(paged).toBe('voice,voice');
+  expect(JSON.stringify(last('voice'))).not.toContain('more urgent');
+});
+
 it("cancels Pushover's repeats of an urgent notice once it is dismissed", async () => {
   const { chat, cat, providers, add, send, settle, paged, last } = await world();
   await add('cat', 'pushover');

@@ -38,6 +38,8 @@ type Watched = {
   readonly name: LadderName;
   ladder: LadderRecord;
   isChanged: boolean;
+  /** The row stays while a provider can't be told to stop ringing. */
+  hasEnded?: boolean;
   dueTime: Time;
   lookTime: number;
   pollTime: number;
@@ -171,7 +173,9 @@ export class ContactPager {
           const page =
             pages.get(name.page) ?? withReadBarrier(async () => rows.sourceOf(ladder).open(ladder.pageId));
           pages.set(name.page, page);
-          one.dueTime = await this.ladders.advance(name, await page);
+          const open = await page;
+          one.hasEnded = !open?.waiting.has(name.accountId);
+          one.dueTime = await this.ladders.advance(name, open);
         });
     }
   }
@@ -212,7 +216,8 @@ export class ContactPager {
 
   private countOthers({ page, accountId }: LadderName): number {
     return [...this.watched.values()].filter(
-      ({ name, ladder }) =>
+      ({ name, ladder, hasEnded }) =>
+        !hasEnded &&
         name.accountId === accountId &&
         name.page !== page &&
         ladder.source === 'message' &&

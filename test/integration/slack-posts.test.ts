@@ -66,6 +66,12 @@ it('keeps what it can of a post, and tells both the readers and the bot about th
       ['Go asks Go?\nNow'],
       'Go',
     ],
+    [
+      row(...many(4, { value: 'v'.repeat(1_990), confirm: { text: { text: 'x'.repeat(300) } } })),
+      undefined,
+      labels(4).map((label) => `${label} asks ${label}?`),
+      'B4',
+    ],
     [row(menu), 'element_unsupported', [], `${missing} Team`],
     [
       { attachments: [{ actions: [{ type: 'select', text: 'Pick *one*' }] }] },

@@ -21,7 +21,7 @@ export function fitButtons(
     const key = JSON.stringify([given.rowId, given.id]);
     const earlier = counts.get(key) ?? 0;
     const hasDialog = control.element.has('confirm');
-    const confirm = hasDialog && asks && { confirm: questionOf(control.element.part('confirm')) };
+    const confirm = hasDialog && asks && { confirm: { title: '', text: '' } };
     const button = { ...given, ...confirm, id: buttonId(given.id, earlier) };
     const problem = problemOf(control, button, [...kept.values()]);
     if (problem) {
@@ -33,6 +33,12 @@ export function fitButtons(
     if (earlier > 0 && !control.isLegacy) warnings.add('duplicate_action_id');
     if (button.label !== control.label) warnings.add('button_label_truncated');
     if (hasDialog && !asks) warnings.add('confirm_unsupported');
+  }
+  // A dialog's words get the room that is left. Without them, clients ask with the button's label.
+  for (const [control, button] of kept) {
+    if (!button.confirm) continue;
+    kept.set(control, { ...button, confirm: questionOf(control.element.part('confirm')) });
+    if (!areValidButtons([...kept.values()])) kept.set(control, button);
   }
   return new Map([...kept].sort(([a], [b]) => controls.indexOf(a) - controls.indexOf(b)));
 }

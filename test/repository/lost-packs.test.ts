@@ -135,5 +135,9 @@ itLong('a single server that has lost packs does not upgrade by itself, but can 
   await expect(backUpBeforeUpgrade(store, config, silentLogger)).rejects.toThrow('holdfast upgrade finalize');
   await store.close();
   const lost = expect.stringMatching(/^messages 1 to/) as string;
-  expect(await finalizeUpgrade(config)).toMatchObject({ changed: true, missing: [lost, lost] });
+  await expect(finalizeUpgrade(config)).rejects.toThrow('--allow-missing');
+  expect(await finalizeUpgrade(config, { allowsMissing: true })).toMatchObject({
+    changed: true,
+    missing: [lost, lost],
+  });
 });

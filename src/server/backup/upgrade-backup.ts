@@ -55,7 +55,7 @@ export async function backUpBeforeUpgrade(
     // The previous version can't restore a backup that lacks a pack, so giving up the way back is the operator's decision.
     const isLost = cause instanceof TransferError && cause.code === 'PACK_MISSING';
     const advice = isLost
-      ? 'If these messages are lost for good, run "holdfast upgrade finalize" to upgrade without them.'
+      ? 'If these messages are lost for good, run "holdfast upgrade finalize --allow-missing" to upgrade without them.'
       : 'Fix this, then try again.';
     throw new StartError(
       `the data needs an upgrade, but could not be backed up to ${path} first: ${withPeriod(errorMessage(cause))} ${advice}`,

@@ -35,7 +35,10 @@ export type FinalizedUpgrade = {
 };
 
 /** Raises the schema of a single server or a whole cluster, in spite of any hold. Can be repeated. Throws StartError. */
-export async function finalizeUpgrade(config: Config): Promise<FinalizedUpgrade> {
+export async function finalizeUpgrade(
+  config: Config,
+  { allowsMissing = false } = {},
+): Promise<FinalizedUpgrade> {
   const { serverData, cluster } = config;
   const state = await readUpgradeState(config);
   const changed = state.schema < newestSchema;
@@ -43,7 +46,7 @@ export async function finalizeUpgrade(config: Config): Promise<FinalizedUpgrade>
   const missing = new MissingContent();
   try {
     if (changed && cluster) await finalizeCluster(config, cluster.nodeId, state);
-    else if (changed) backup = await finalizeSingle(config, missing);
+    else if (changed) backup = await finalizeSingle(config, allowsMissing ? missing : undefined);
   } catch (cause) {
     throw cause instanceof EtcdError || cause instanceof StoreError
       ? unconfirmed(errorMessage(cause))
@@ -90,7 +93,7 @@ function requireUpgradedNodes(state: UpgradeState): void {
 }
 
 /** Returns the path of the backup. */
-async function finalizeSingle(config: Config, missing: MissingContent): Promise<string> {
+async function finalizeSingle(config: Config, missing?: MissingContent): Promise<string> {
   const supported = await askToFinalize(config, true);
   try {
     return supported === stopped
@@ -101,7 +104,7 @@ async function finalizeSingle(config: Config, missing: MissingContent): Promise<
   }
 }
 
-async function finalizeStopped(config: Config, missing: MissingContent): Promise<string> {
+async function finalizeStopped(config: Config, missing?: MissingContent): Promise<string> {
   const store = await openStore(config);
   try {
     const backup = await backUpBeforeUpgrade(store, config, silent, missing);
@@ -115,7 +118,7 @@ async function finalizeStopped(config: Config, missing: MissingContent): Promise
 async function finalizeRunning(
   config: Config,
   supported: number | Unavailable,
-  missing: MissingContent,
+  missing?: MissingContent,
 ): Promise<string> {
   if (supported instanceof Unavailable) throw unconfirmed(supported.reason);
   if (supported < newestSchema)

@@ -27,8 +27,14 @@ export async function runStatus(request: LocalConfigRequest, output: Output): Pr
   print(reportUpgrade(request, await readUpgradeState(readLocalConfig(request))), request, output);
 }
 
-export async function runFinalize(request: LocalConfigRequest, output: Output): Promise<void> {
-  const { schema, changed, backup, missing } = await finalizeUpgrade(readLocalConfig(request));
+export async function runFinalize(
+  request: LocalConfigRequest,
+  output: Output,
+  allowsMissing: boolean,
+): Promise<void> {
+  const { schema, changed, backup, missing } = await finalizeUpgrade(readLocalConfig(request), {
+    allowsMissing,
+  });
   const kind =
     missing.length > 0 ? 'A backup that only this version can restore' : 'A backup for the previous version';
   const lines = [

@@ -28,8 +28,14 @@ start it. In a cluster, run it on any one node before you upgrade the last node.
     .description('show whether the upgrade is finished, and what would prevent going back')
     .addHelpText('after', examples('holdfast upgrade status'))
     .action(onThisMachine(async (request, output) => (await load()).runStatus(request, output)));
-  withServerOptions(upgrade.command('finalize'))
+  const finalize = withServerOptions(upgrade.command('finalize'));
+  finalize
+    .option('--allow-missing', 'upgrade a single server although some old messages are lost')
     .description('upgrade the data and turn on all new features; this cannot be undone')
     .addHelpText('after', examples('holdfast upgrade finalize'))
-    .action(onThisMachine(async (request, output) => (await load()).runFinalize(request, output)));
+    .action(
+      onThisMachine(async (request, output) =>
+        (await load()).runFinalize(request, output, finalize.getOptionValue('allowMissing') === true),
+      ),
+    );
 }

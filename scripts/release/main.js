@@ -3,6 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { manifestOf } from '../licenses/components.js';
 import { fail, root } from '../setup.js';
@@ -13,12 +14,12 @@ const { version } = manifestOf(root);
 const sums = 'SHA256SUMS';
 
 try {
-  release();
+  await release();
 } catch (error) {
   fail(error instanceof Error ? error.message : String(error));
 }
 
-function release() {
+async function release() {
   const { values } = parseArgs({
     options: {
       out: { type: 'string', default: join(root, 'build', `release-${version}`) },
@@ -49,6 +50,8 @@ function release() {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () => process.exit(1));
   const earlier = key && repository !== undefined ? publishedPackages(repository, key) : [];
   if (!values['sign-only']) build(out, values['etcd-from']);
+  // A signal that arrived during the build is handled here, before anything is published.
+  await setImmediate();
   if (key && repository !== undefined) {
     sign(out, repository, key);
     process.stdout.write(

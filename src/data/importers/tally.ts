@@ -38,7 +38,7 @@ export const whyLeftOut = {
   open_here: 'private in the export but public in Holdfast (make the channel private, then import again)',
   others_here:
     'private in the export, but the Holdfast channel has only former members (ask one of them to add a current member)',
-  other_history: 'new to a private channel that has older history (its members can add them)',
+  other_history: 'new to a channel that has older history (its members can add them)',
   nobody: 'in a conversation with no members',
   closed: 'in a conversation that was deleted or closed in Holdfast',
   archived_here: 'new in a channel that is archived in Holdfast (reopen it, then import again)',

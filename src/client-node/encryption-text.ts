@@ -30,7 +30,7 @@ export function standingText({ standing, isVerified, isRetired, needsDecision }:
 export const encryptionAdvice = {
   recoveryKey:
     "Save this recovery key in a safe place, such as a password manager. It won't be shown again. If you lose it and all your devices, no one can recover your encrypted messages.",
-  unseenKey: 'Your recovery key was changed, but the new one was never shown to you. Create another one now.',
+  unseenKey: 'The recovery key that you saved may not open all of your messages. Create a new one now.',
   lastDevice:
     "This is your only device with encryption keys. After signing out, you'll need your recovery key to read encrypted messages.",
   secondSignIn:

@@ -258,6 +258,21 @@ describe('devices', () => {
     expect(await (await laptop.recoverElsewhere()).read(id)).toEqual(all);
   });
 
+  it('are asked for a new recovery key after finding the earlier one', async () => {
+    const { ann, ben, id } = await team();
+    await ann.say(id, 'earlier');
+    const newer = await (await ben.signInElsewhere()).encryption.reset();
+    const laptop = await ben.signInElsewhere();
+    await expect(laptop.encryption.recover(ben.recoveryKey)).rejects.toEqual(
+      refusal('RECOVERY_KEY_REPLACED'),
+    );
+    await laptop.encryption.recover(newer);
+    expect(await laptop.encryption.status()).toMatchObject({ state: 'ready', lacksRecoveryKey: true });
+    laptop.recoveryKey = await laptop.encryption.replaceRecoveryKey();
+    expect((await laptop.encryption.status()).lacksRecoveryKey).toBe(false);
+    expect(await (await laptop.recoverElsewhere()).read(id)).toEqual(['earlier']);
+  });
+
   it('back up their keys again after a reset', async () => {
     const { ann, id } = await team();
     await ann.say(id, 'only on this device');

@@ -21,7 +21,7 @@ export type DeviceRecord = {
   readonly secrets?: Secrets | undefined;
   /** Of an identity whose upload may have succeeded. */
   readonly nextSecrets?: Secrets | undefined;
-  /** Encrypted secrets whose upload may have succeeded, although their recovery key never reached the user. */
+  /** Encrypted secrets that have to be replaced: their recovery key never reached the user, or they lack earlier keys. */
   readonly unshownSecrets?: string | undefined;
   /** All of this device's message keys have to be backed up again. */
   readonly owesBackup?: true | undefined;

@@ -34,7 +34,7 @@ import { safetyNumber } from './secrets.js';
 
 export type EncryptionStatus = EncryptionOverview & {
   readonly state: DeviceState;
-  /** A new recovery key was stored but never shown, because a response was lost. Ask for `replaceRecoveryKey`. */
+  /** The recovery key was never shown, because a response was lost, or it lacks earlier messages. Ask for `replaceRecoveryKey`. */
   readonly lacksRecoveryKey: boolean;
 };
 

@@ -151,6 +151,11 @@ export class OwnIdentity {
           own?.identityId === server.identityId ? withEarlierKeys(own, opened) : withEarlierKeys(opened, own);
         await device.update({ secrets, owesBackup: true });
       }
+      // Keys that only this device has would be lost with it, so the user is asked for a new recovery key.
+      const [sealedNow, other] = isCurrent ? [opened, own] : [own, opened];
+      const lacksKeys = Object.keys(other?.backupKeys ?? {}).some((id) => !sealedNow?.backupKeys[id]);
+      if (sealedNow?.identityId === server.identityId && lacksKeys)
+        await device.update({ unshownSecrets: server.secrets });
       return isCurrent;
     }
     throw encryptionError('RECOVERY_KEY_WRONG');
@@ -170,7 +175,7 @@ export class OwnIdentity {
     await this.device.update({ unshownSecrets: undefined });
   }
 
-  /** Whether the servers have stored a change whose response was lost, so that nobody knows the recovery key. */
+  /** Whether nobody knows the recovery key, because a response was lost, or it doesn't open all keys of this device. */
   async lacksRecoveryKey({ secrets }: api.GetEncryptionResponse): Promise<boolean> {
     return (await this.device.record())?.unshownSecrets === secrets;
   }

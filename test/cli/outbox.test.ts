@@ -281,7 +281,7 @@ describe('servers', () => {
 });
 
 describe('watch --resume', () => {
-  itLong('goes on where the last one ended, without a gap or a double', async () => {
+  it('goes on where the last one ended, without a gap or a double', async () => {
     const { server, folder, home } = await startProcess();
     // Without the wire, so that the server can be started again where it was.
     const shell = new CommandLine(home, server.address);

@@ -188,7 +188,7 @@ describe('export and import', () => {
 });
 
 describe('an import that is cut off', () => {
-  itLong('by SIGKILL keeps servers from starting, and goes on', async () => {
+  it('by SIGKILL keeps servers from starting, and goes on', async () => {
     const { folder, shell, file, to } = await cutOffImport('SIGKILL');
     const server = await ServerProcess.launch(folder, { config: { server_data: join(folder, 'new') } });
     expect(await server.ended()).toBe(1);

@@ -283,9 +283,19 @@ describe('an import', () => {
   it('ends when another run has taken over, and the other one brings everything', async () => {
     const store = await openStore();
     let second: Promise<unknown> | undefined;
-    const first = new FaultyStore(store, (number) => {
-      if (number === 8) second = importText(store, text, { width: 3 });
-      return 'done';
+    let takenOver: Promise<void> | undefined;
+    let commits = 0;
+    // The first run waits for the other's first commit, or it could finish while that one still checks the file.
+    const first = storeOver(store, {
+      commit: async (commit, options) => {
+        if ((commits += 1) === 9)
+          takenOver = new Promise((resolve) => {
+            const other = storeOver(store, { commit: async (own) => store.commit(own).finally(resolve) });
+            second = importText(other, text, { width: 3 });
+          });
+        await takenOver;
+        return store.commit(commit, options);
+      },
     });
     await expect(importText(first, text, { width: 3 })).rejects.toMatchObject({ code: 'CONFLICT' });
     expect(await second).toEqual({ already: false, resumed: true });

@@ -200,9 +200,11 @@ export class WebServer {
         if (this.base.zone) endConnectionAfter(response);
         const handleHook = path.startsWith(heartbeatPath) ? handleHeartbeat : handleWebhook;
         const handle = isEnqueuePath(path) ? handlePagerDutyEvent : handleHook;
-        const call = new RequestContext(this.base, undefined, undefined, () => this.addressOf(request));
-        const relay = this.ready ? undefined : this.relay;
-        await withReadBarrier(() => handle({ call, log: this.log, hold, relay }, request, response));
+        const renewed = () => {
+          const call = new RequestContext(this.base, undefined, undefined, () => this.addressOf(request));
+          return { call, log: this.log, hold, relay: this.ready ? undefined : this.relay, renewed };
+        };
+        await withReadBarrier(() => handle(renewed(), request, response));
         return;
       }
       if (path.startsWith(pagingPath) && this.base.pagingReceiver) {

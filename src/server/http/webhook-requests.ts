@@ -1,14 +1,16 @@
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { PayloadError } from '../../features/bots/incoming-webhooks/incoming-post.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { StatusCode } from '../../chat/errors/chat-error.js';
 import type { Webhooks } from '../../features/bots/incoming-webhooks/webhooks.js';
+import { withReadBarrier } from '../../storage/kv/read-barrier.js';
 import type { MemoryHold } from '../limits/request-memory.js';
 import type { RequestContext } from '../rpc/request-context.js';
 import type { RequestLog } from '../rpc/request-log.js';
-import { isRetrying } from '../slack/retrying-senders.js';
+import { holdTimeFor, isRetrying } from '../slack/retrying-senders.js';
 import { AlertBody } from './alert-body.js';
-import { timelyChunksOf } from './request-stream.js';
+import { isDisconnected, timelyChunksOf } from './request-stream.js';
 import { payloadIn } from './webhook-body.js';
 import type { WebhookRelay } from './webhook-relay.js';
 
@@ -25,6 +27,20 @@ export type WebhookContext = {
   /** Given while this node is not ready. */
   readonly relay: WebhookRelay | undefined;
 };
+
+/** `renewed`: the context for another attempt, with its own time limit. */
+type HeldContext = WebhookContext & { readonly renewed: () => HeldContext };
+
+type Post = {
+  readonly request: IncomingMessage;
+  readonly token: string;
+  readonly seq: string | undefined;
+  readonly query: string;
+  /** Reads the body when it is first needed. */
+  readonly body: () => Promise<Buffer>;
+};
+
+type Reply = { readonly status: number; readonly text: string; readonly headers: OutgoingHttpHeaders };
 
 type Answer = { readonly status: number; readonly word: string };
 
@@ -49,7 +65,7 @@ const prohibited = { status: 403, word: 'action_prohibited' };
 
 /** Answers requests to the webhooks of bots (docs/api/webhooks.md). Never throws, and never logs the path, which is a secret. */
 export async function handleWebhook(
-  { call, log, hold, relay }: WebhookContext,
+  context: HeldContext,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
@@ -60,20 +76,35 @@ export async function handleWebhook(
     send(response, 405, `invalid_method: use ${methods.join(' or ')}`, { allow: methods.join(', ') });
     return;
   }
+  const holdEnd = performance.now() + holdTimeFor(request.headers['user-agent']);
+  let body: Promise<Buffer> | undefined;
+  const post = { request, token, seq, query, body: async () => (body ??= postBodyOf(request, context.hold)) };
+  let reply = await replyTo(post, context);
+  while (reply.status === 503) {
+    const delay = Number(reply.headers['retry-after'] ?? 1) * 1_000;
+    if (performance.now() + delay > holdEnd) break;
+    await sleep(delay);
+    if (isDisconnected(request)) return;
+    reply = await withReadBarrier(async () => replyTo(post, context.renewed()));
+  }
+  send(response, reply.status, reply.text, reply.headers);
+}
+
+async function replyTo(post: Post, { call, log, relay }: WebhookContext): Promise<Reply> {
+  const { request, token, seq, query } = post;
   const userAgent = request.headers['user-agent'] ?? '';
   const retries = isRetrying(userAgent);
   const running = log.begin('Webhook');
   try {
     const target = token === '' ? undefined : await relay?.targetFor(request);
     if (relay && target !== undefined) {
-      const { status, text, headers } = await relay.send(target, request, await postBodyOf(request, hold));
+      const relayed = await relay.send(target, request, await post.body());
       running.succeed();
-      send(response, status, text, headers);
-      return;
+      return relayed;
     }
     const { sessions, webhooks } = call.chat;
     const caller = await call.time.apply('read', async () => sessions.authenticate(token));
-    const body = await postBodyOf(request, hold);
+    const body = await post.body();
     const payload = (): unknown => payloadIn(body, request.headers['content-type']);
     const number = await call.time.apply('change', async () => {
       if (request.method === 'DELETE') await webhooks.delete(caller, Number(seq));
@@ -87,9 +118,10 @@ export async function handleWebhook(
     });
     running.succeed();
     // Alertmanager takes nothing but exactly this text for success.
-    if (request.headers.accept !== 'application/json') send(response, 200, 'ok', { 'holdfast-seq': number });
-    else
-      send(response, 200, JSON.stringify({ ok: true, seq: number }), { 'content-type': 'application/json' });
+    if (request.headers.accept !== 'application/json')
+      return { status: 200, text: 'ok', headers: { 'holdfast-seq': number } };
+    const text = JSON.stringify({ ok: true, seq: number });
+    return { status: 200, text, headers: { 'content-type': 'application/json' } };
   } catch (cause) {
     const isPayload = cause instanceof PayloadError;
     const { error } = running.fail(
@@ -104,7 +136,7 @@ export async function handleWebhook(
         ? { 'retry-after': String(Math.ceil((error.retryDelay ?? 1_000) / 1_000)) }
         : {};
     const text = isPayload ? `${cause.word}: ${cause.message}` : `${word}: ${why}`;
-    send(response, status === 429 && retries ? 503 : status, text, headers);
+    return { status: status === 429 && retries ? 503 : status, text, headers };
   }
 }
 

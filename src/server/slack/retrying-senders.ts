@@ -5,3 +5,11 @@
 export function isRetrying(userAgent = ''): boolean {
   return /^(Alertmanager|Grafana)\b/.test(userAgent);
 }
+
+/**
+ * Milliseconds for which the node itself repeats a request that has failed, so that an alert doesn't wait for minutes. Grafana
+ * gives up after 30 s, and the last attempt can take 9.5 s.
+ */
+export function holdTimeFor(userAgent = ''): number {
+  return /^Grafana\b/.test(userAgent) ? 20_000 : 0;
+}

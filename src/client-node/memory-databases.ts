@@ -1,6 +1,7 @@
 // Copies in-memory IndexedDB databases to and from text, through the standard interface alone.
 import 'fake-indexeddb/auto';
 import { deserialize, serialize } from 'node:v8';
+import { closeOnDeletion } from '../client/encryption/close-on-deletion.js';
 
 type KeyPath = string | string[] | null;
 
@@ -44,17 +45,7 @@ type Factory = {
 };
 
 const factory = Reflect.get(globalThis, 'indexedDB') as unknown as Factory;
-
-// The library closes its connection only when the garbage collector has freed all of its objects. Until then, the
-// connection would block the deletion of its database.
-const open = factory.open.bind(factory);
-factory.open = (name, version) => {
-  const request = open(name, version);
-  request.addEventListener('success', () => {
-    request.result.addEventListener('versionchange', () => request.result.close());
-  });
-  return request;
-};
+closeOnDeletion(factory);
 
 /** All databases whose names begin with the prefix. */
 export async function dumpDatabases(prefix: string): Promise<string> {

@@ -41,6 +41,7 @@ export const firstSchemaWith = {
   archivePreviews: 7,
   buttonConfirmations: 7,
   encryption: 7,
+  endedLinks: 7,
 } as const;
 
 /** The schema of a store. A store without a schema record has schema 1. */

@@ -2,6 +2,7 @@
 // maintenance window, which would keep an alert from paging. What people and alerts depend on stays, and the operator is told.
 import { works } from '../../chat/commits/groups/invitation-use.js';
 import type { Time } from '../../chat/context/types.js';
+import { firstSchemaWith } from '../../chat/store-access/schema.js';
 import type { AnyTable, Table } from '../../chat/tables/table.js';
 import { tables } from '../../chat/tables/tables.js';
 import { webhookTables } from '../../features/bots/incoming-webhooks/webhook-tables.js';
@@ -79,7 +80,7 @@ const rules = [
 
 /** The data of releases up to 0.4.0 always comes back whole. */
 export function mayEndLinks({ schema }: Pick<BackupHeader, 'schema'>): boolean {
-  return schema >= 7;
+  return schema >= firstSchemaWith.endedLinks;
 }
 
 /** The value to restore for an entry. Undefined: none. */

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { UploadWatchdog } from './upload-watchdog.js';
 
 it('ends an upload that makes no progress, and no other', async () => {
-  const pace = new UploadWatchdog(20);
+  const pace = new UploadWatchdog({ period: 20 });
   const never = new Promise<never>(() => undefined);
   expect(await pace.follow(Promise.resolve('bytes'))).toBe('bytes');
   pace.add(100);

@@ -13,14 +13,16 @@ export class UploadWatchdog {
   private waited = 0;
   private bytes = 0;
 
-  constructor(private readonly period = defaultPeriod) {}
+  /** `retryDelay`: for the refusal. Without it, clients take the refusal as final. */
+  constructor(private readonly options: { readonly period?: number; readonly retryDelay?: number } = {}) {}
 
   /** Waits for the next bytes of a client. Throws UPLOAD_SLOW. */
   async follow<T>(next: Promise<T>): Promise<T> {
+    const { period = defaultPeriod, ...details } = this.options;
     const begin = performance.now();
     let timer: NodeJS.Timeout | undefined;
     const end = new Promise<never>((_, reject) => {
-      timer = setTimeout(() => reject(new ChatError(fileReasons.UPLOAD_SLOW)), this.period - this.waited);
+      timer = setTimeout(() => reject(new ChatError(fileReasons.UPLOAD_SLOW, details)), period - this.waited);
     });
     try {
       return await Promise.race([next, end]);

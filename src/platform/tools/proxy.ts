@@ -42,23 +42,27 @@ export async function proxyClient(env: Environment): Promise<ProxyClient | undef
   };
 }
 
-/** Reads HTTP_PROXY, HTTPS_PROXY and NO_PROXY. As for curl, lower case wins. */
+/** As for curl, lower case wins. */
+function variableIn(env: Environment, name: string): string | undefined {
+  return [env[name.toLowerCase()], env[name]].find(Boolean);
+}
+
 function proxySettings(env: Environment): ProxySettings {
-  const read = (name: string): string => [env[name.toLowerCase()], env[name]].find(Boolean) ?? '';
   const readUrl = (name: string): string => {
-    const value = read(name);
-    if (value === '') return '';
+    const value = variableIn(env, name);
+    if (value === undefined) return '';
     const url = value.includes('://') ? value : `http://${value}`;
     // The message leaves out the value, because it may contain a password.
     if (!URL.canParse(url) || !/^https?:/i.test(url))
       throw new Error(`${name} must be a URL such as http://proxy.example.org:3128`);
     return url;
   };
-  return { httpProxy: readUrl('HTTP_PROXY'), httpsProxy: readUrl('HTTPS_PROXY'), noProxy: read('NO_PROXY') };
+  const noProxy = variableIn(env, 'NO_PROXY') ?? '';
+  return { httpProxy: readUrl('HTTP_PROXY'), httpsProxy: readUrl('HTTPS_PROXY'), noProxy };
 }
 
 /** apt reads only the lower-case variables. */
 export function aptEnvironment(env: Environment): Environment {
-  const names = ['http_proxy', 'https_proxy', 'no_proxy'];
-  return { ...Object.fromEntries(names.map((name) => [name, env[name.toUpperCase()]])), ...env };
+  const names = ['HTTP_PROXY', 'HTTPS_PROXY', 'NO_PROXY'];
+  return { ...env, ...Object.fromEntries(names.map((name) => [name.toLowerCase(), variableIn(env, name)])) };
 }

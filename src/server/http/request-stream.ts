@@ -1,8 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { ServerHttp2Stream } from 'node:http2';
 import { Socket } from 'node:net';
-import { ChatError } from '../../chat/errors/chat-error.js';
-import { fileReasons } from '../../features/files/reasons.js';
 import { UploadWatchdog } from '../../features/files/upload-watchdog.js';
 
 /** Milliseconds for which the rest of a refused body is read, like `lingering_time` of nginx. */
@@ -27,7 +25,7 @@ export function chunksOf(request: IncomingMessage): AsyncIterable<Buffer> {
 /** Like `chunksOf`, but throws UPLOAD_SLOW. Single bytes would keep the connection from ever counting as silent. */
 export async function* timelyChunksOf(request: IncomingMessage): AsyncGenerator<Buffer> {
   const chunks = chunksOf(request)[Symbol.asyncIterator]();
-  const watchdog = new UploadWatchdog();
+  const watchdog = new UploadWatchdog({ retryDelay: 1_000 });
   try {
     for (;;) {
       const next = await (request.complete ? chunks.next() : watchdog.follow(chunks.next()));
@@ -35,9 +33,6 @@ export async function* timelyChunksOf(request: IncomingMessage): AsyncGenerator<
       watchdog.add(next.value.length);
       yield next.value;
     }
-  } catch (cause) {
-    // Without a delay, clients would take the refusal as final, and drop their message.
-    throw cause instanceof ChatError ? new ChatError(fileReasons.UPLOAD_SLOW, { retryDelay: 1_000 }) : cause;
   } finally {
     // Not awaited, because it waits for the chunk that is overdue.
     void chunks.return?.().catch(() => undefined);

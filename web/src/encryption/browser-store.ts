@@ -1,5 +1,6 @@
 import { openDB } from 'idb';
 import type { IDBPDatabase } from 'idb';
+import { closeOnDeletion } from '../../../src/client/encryption/close-on-deletion.js';
 import { deleteKeys } from '../../../src/client/encryption/device-store.js';
 import type { DeviceStore } from '../../../src/client/encryption/device-store.js';
 import { isClosed } from '../session/storage/database.js';
@@ -11,19 +12,7 @@ const databaseRecord = 'database';
 /** Milliseconds for which a sign-out waits for work in other tabs. */
 const clearTimeout = 3_000;
 
-// The library closes its connection only when the garbage collector has freed all of its objects. Until then, the
-// connection would block the deletion, and a stolen device would keep its secrets.
-if (supportsEncryption()) {
-  const open = indexedDB.open.bind(indexedDB);
-  indexedDB.open = (name, version) => {
-    const request = open(name, version);
-    if (name.startsWith(keysPrefix))
-      request.addEventListener('success', () => {
-        request.result.addEventListener('versionchange', () => request.result.close());
-      });
-    return request;
-  };
-}
+if (supportsEncryption()) closeOnDeletion(indexedDB, keysPrefix);
 
 /** One account's encryption keys in this browser, shared by all tabs. */
 export class BrowserStore implements DeviceStore {

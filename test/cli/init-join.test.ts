@@ -51,7 +51,7 @@ it('init makes a service by invitation, can be repeated, and takes a backup', { 
 
   await node.kill();
   await rm(join(node.folder, 'etcd'), { recursive: true });
-  await expect(node.start()).rejects.toThrow('the data of alpha is missing');
+  await expect(node.start()).rejects.toThrow(/the data of alpha in \S+ is missing/);
   await rm(node.folder, { recursive: true });
   expectRefusal(await node.init(), "is for an existing cluster, but the node's data is missing from");
 });

@@ -61,7 +61,7 @@ itLong(
     const subscription = { endpoint, p256dh: Buffer.from(key), auth: Buffer.from(secret), withText };
     await before.push.setPushSubscription({ subscription }, ben);
 
-    expect((await node.init()).stderr).toContain('stop');
+    expect((await node.init()).stderr).toContain('Stop that program');
     await node.stop();
     const steps = joinPath(home, 'steps');
     await writeFile(steps, '');

@@ -191,7 +191,7 @@ itLong(
       /node1 .*: damaged \([^]*the intact data from node3 will be used. To lose less data, add --salvage/,
     );
     expect(plan).not.toContain('would be a majority');
-    expect(succeeded(await recover('--salvage', '--yes'))).toMatch(/data of node1 is damaged .*Its database/);
+    expect(succeeded(await recover('--salvage', '--yes'))).toMatch(/data on node1 is damaged .*Its database/);
     await damaged.start();
     expect(await textsAt(damaged, ann)).toEqual(['early', 'late']);
 

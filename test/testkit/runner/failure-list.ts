@@ -8,13 +8,14 @@ type Failure = { readonly message: string; readonly stack?: string | undefined }
 export class FailureList implements Reporter {
   constructor(private readonly path: string) {}
 
-  onTestRunEnd(modules: readonly TestModule[], unhandled: readonly Failure[]): void {
-    for (const module of modules) {
-      const file = relative('', module.moduleId);
-      for (const suite of [module, ...module.children.allSuites()]) this.add(file, suite.errors());
-      for (const test of module.children.allTests('failed'))
-        this.add(`${file} > ${test.fullName}`, test.result().errors ?? []);
-    }
+  onTestModuleEnd(module: TestModule): void {
+    const file = relative('', module.moduleId);
+    for (const suite of [module, ...module.children.allSuites()]) this.add(file, suite.errors());
+    for (const test of module.children.allTests('failed'))
+      this.add(`${file} > ${test.fullName}`, test.result().errors ?? []);
+  }
+
+  onTestRunEnd(_modules: readonly TestModule[], unhandled: readonly Failure[]): void {
     this.add('outside the tests', unhandled);
   }
 

@@ -63,18 +63,21 @@ for (const signal of ['SIGTERM', 'SIGHUP']) process.once(signal, () => process.e
 
 const needs = [...new Set(files.flatMap(needsOf))];
 install();
-if (needs.length > 0) compile();
 // Failures are repeated at the end, which is all that some readers of a long log get to see.
 const failureList = join(root, '.setup', `failures-${process.pid}`);
 const failureLog = openSync(failureList, 'a');
 process.once('exit', () => rmSync(failureList, { force: true }));
-// Beside the fetching, which waits much.
-const checks = tier === 'default' && isWholeTier ? start([join('scripts', 'check.js')], {}, failureLog) : 0;
+const check = (part) =>
+  tier === 'default' && isWholeTier ? start([join('scripts', 'check.js'), part], {}, failureLog) : 0;
+// Beside the build and the fetching, which use one core at most.
+const lint = check('--only-lint');
+if (needs.length > 0) compile();
+const checks = check('--no-lint');
 const missing = await provideTools(needs.filter((need) => need !== 'build'));
 const usersOf = ({ name }) => files.filter((file) => needsOf(file).includes(name));
 const skipped = new Set(missing.flatMap(usersOf));
 
-const failures = (await checks) === 0 ? [] : ['the checks'];
+const failures = (await lint) + (await checks) === 0 ? [] : ['the checks'];
 const stages = stagesOf(files.filter((file) => !skipped.has(file)));
 process.stderr.write(readFileSync(failureList));
 const times = join(root, 'test-results', `times-${isWholeTier ? tier : 'chosen'}.tsv`);

@@ -26,9 +26,18 @@ const byFolder = {
     ...['blocks', 'composing', 'directory', 'drills', 'email-invitations', 'emoji-and-reminders'],
     ...['guided-setup', 'killed-nodes', 'list', 'polls-and-drafts', 'scheduled-and-stickers'],
   ],
-  'test/cli': ['cluster', 'conditions', 'init-join', 'json', 'node-move', 'node-token'],
-  'test/domain': ['cut-off-store', 'group-half-done'],
-  'test/engine': ['maintenance', 'moving', 'other-cluster'],
+  'test/cli': [
+    'backup',
+    'cluster',
+    'conditions',
+    'init-join',
+    'json',
+    'minimal-system',
+    'node-move',
+    'node-token',
+  ],
+  'test/domain': ['cut-off-store', 'group-half-done', 'pack-faults'],
+  'test/engine': ['maintenance', 'moving', 'other-cluster', 'supervision'],
   'test/hosts': [
     ...[
       'diagnoses',
@@ -41,11 +50,13 @@ const byFolder = {
       'leadership',
     ],
     ...['on-call', 'peer-links', 'public-url', 'self-alerts', 'sites', 'slack-bot'],
+    ...['nodes-by-hand', 'raft-address'],
   ],
   'test/integration': ['change-of-mode', 'dns-zone', 'node-trust', 'slow-download', 'slow-readers'],
   'test/robustness': ['encryption-restore', 'recovery', 'removed-node', 'space', 'upgrade-hold'],
   'test/scheduled-backups': ['cluster', 'page'],
   'test/terminal': ['held-scheduled'],
+  'test/transfer': ['groups', 'packed-history'],
 };
 
 export const longFiles = Object.entries(byFolder).flatMap(([folder, names]) =>

@@ -26,7 +26,7 @@ async function start() {
   return { address, ann, page: ann.page, group, unread };
 }
 
-it('stops at mentions deep in a backlog, in a thread, and at one that arrives meanwhile', async () => {
+itLong('stops at mentions deep in a backlog, in a thread, and at one that arrives meanwhile', async () => {
   const { ann, page, group, unread } = await start();
   const threadSeq = await group.say('ben', '@ann deep');
   for (let i = 0; i < 220; i += 1) await group.say('ben', `line ${i}`);

@@ -160,65 +160,69 @@ itLong("addresses a group's first step, and tells the sender who cannot be reach
     .waitFor();
 });
 
-it('rings in one tab when a later step adds the user, also in a thread, and falls silent without a server', async () => {
-  const gus = await signedUp('gus');
-  const client = connect(server().address);
-  const hal = await join(client, 'hal');
-  await join(client, 'ida');
-  const { conversation } = await client.conversations.createGroup(
-    { title: 'Ops', usernames: ['gus', 'ida'] },
-    hal,
-  );
-  const conversationId = conversation?.id ?? '';
-  const steps = [
-    { afterSeconds: 1, people: ['gus'] },
-    { afterSeconds: 3_600, people: ['ida'] },
-  ];
-  await client.urgent.setEscalationPolicy(
-    { conversationId, policy: { senders: UrgentSenders.MEMBERS, repeatSeconds: 120, steps } },
-    hal,
-  );
-  const second = await gus.context.newPage();
-  await Promise.all([gus.calls.response('ListPendingUrgent'), second.goto(server().webAddress)]);
-  const tabs = [second, gus.page];
-  for (const tab of tabs) await tab.getByRole('searchbox', named('list.findAll')).click();
-  const target = { case: 'conversationId' as const, value: conversationId };
-  const { message: root } = await client.messages.sendMessage(
-    { target, text: 'Tonight', clientMessageId: 'a' },
-    hal,
-  );
-  const text = '@ida The primary database in Frankfurt has refused all writes since 03:12, and payments fail';
-  await client.messages.sendMessage(
-    { target, text, clientMessageId: 'b', threadSeq: root?.seq ?? 0n, content },
-    hal,
-  );
-  for (const tab of tabs) await bannerIn(tab).getByText('payments fail').waitFor();
-  const alarms = async () =>
-    gus.page.evaluate<number[]>(
-      `navigator.locks.query().then(({ held, pending }) => [held, pending].map((all) => all.filter(({ name }) => name === 'holdfast-urgent').length))`,
+itLong(
+  'rings in one tab when a later step adds the user, also in a thread, and falls silent without a server',
+  async () => {
+    const gus = await signedUp('gus');
+    const client = connect(server().address);
+    const hal = await join(client, 'hal');
+    await join(client, 'ida');
+    const { conversation } = await client.conversations.createGroup(
+      { title: 'Ops', usernames: ['gus', 'ida'] },
+      hal,
     );
-  await expect.poll(alarms).toEqual([1, 1]);
-  await bannerIn(gus.page).getByRole('link').click();
-  await status(gus).getByText(pattern('urgent.nextStep')).waitFor();
+    const conversationId = conversation?.id ?? '';
+    const steps = [
+      { afterSeconds: 1, people: ['gus'] },
+      { afterSeconds: 3_600, people: ['ida'] },
+    ];
+    await client.urgent.setEscalationPolicy(
+      { conversationId, policy: { senders: UrgentSenders.MEMBERS, repeatSeconds: 120, steps } },
+      hal,
+    );
+    const second = await gus.context.newPage();
+    await Promise.all([gus.calls.response('ListPendingUrgent'), second.goto(server().webAddress)]);
+    const tabs = [second, gus.page];
+    for (const tab of tabs) await tab.getByRole('searchbox', named('list.findAll')).click();
+    const target = { case: 'conversationId' as const, value: conversationId };
+    const { message: root } = await client.messages.sendMessage(
+      { target, text: 'Tonight', clientMessageId: 'a' },
+      hal,
+    );
+    const text =
+      '@ida The primary database in Frankfurt has refused all writes since 03:12, and payments fail';
+    await client.messages.sendMessage(
+      { target, text, clientMessageId: 'b', threadSeq: root?.seq ?? 0n, content },
+      hal,
+    );
+    for (const tab of tabs) await bannerIn(tab).getByText('payments fail').waitFor();
+    const alarms = async () =>
+      gus.page.evaluate<number[]>(
+        `navigator.locks.query().then(({ held, pending }) => [held, pending].map((all) => all.filter(({ name }) => name === 'holdfast-urgent').length))`,
+      );
+    await expect.poll(alarms).toEqual([1, 1]);
+    await bannerIn(gus.page).getByRole('link').click();
+    await status(gus).getByText(pattern('urgent.nextStep')).waitFor();
 
-  const release = await gus.hold('AcknowledgeMessage');
-  await bannerIn(gus.page).getByRole('button', named('urgent.acknowledge')).click();
-  await expect.poll(alarms).toEqual([0, 0]);
-  expect(await bannerIn(second).count()).toBe(1);
-  release();
-  for (const tab of tabs) await bannerIn(tab).waitFor({ state: 'detached' });
+    const release = await gus.hold('AcknowledgeMessage');
+    await bannerIn(gus.page).getByRole('button', named('urgent.acknowledge')).click();
+    await expect.poll(alarms).toEqual([0, 0]);
+    expect(await bannerIn(second).count()).toBe(1);
+    release();
+    for (const tab of tabs) await bannerIn(tab).waitFor({ state: 'detached' });
 
-  const { message } = await client.messages.sendMessage(
-    { target, text: 'Oops', clientMessageId: 'c', content },
-    hal,
-  );
-  await bannerIn(second).waitFor();
-  // The open conversation asks for the recipients, and the deletion can overtake that request.
-  gus.foreseen = /\(MESSAGE_DELETED\) .*\/GetUrgent/;
-  await client.messages.deleteMessages(
-    { conversationId, seqs: [message?.seq ?? 0n], forEveryone: true },
-    hal,
-  );
-  for (const tab of tabs) await bannerIn(tab).waitFor({ state: 'detached' });
-  await button(gus, t('urgent.acknowledge')).waitFor({ state: 'detached' });
-});
+    const { message } = await client.messages.sendMessage(
+      { target, text: 'Oops', clientMessageId: 'c', content },
+      hal,
+    );
+    await bannerIn(second).waitFor();
+    // The open conversation asks for the recipients, and the deletion can overtake that request.
+    gus.foreseen = /\(MESSAGE_DELETED\) .*\/GetUrgent/;
+    await client.messages.deleteMessages(
+      { conversationId, seqs: [message?.seq ?? 0n], forEveryone: true },
+      hal,
+    );
+    for (const tab of tabs) await bannerIn(tab).waitFor({ state: 'detached' });
+    await button(gus, t('urgent.acknowledge')).waitFor({ state: 'detached' });
+  },
+);

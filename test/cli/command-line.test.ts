@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
+import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
 import { ServerProcess, program } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
@@ -85,7 +86,7 @@ describe('a conversation from a shell', () => {
     expect((JSON.parse(out) as { text: string }).text.trimEnd()).toBe('two\nlines');
   });
 
-  it('sends what is piped in, and waits for nothing where nothing is', async () => {
+  itLong('sends what is piped in, and waits for nothing where nothing is', async () => {
     const { shell } = await startWithTwo();
     // Whoever starts it keeps the pipe open, and says nothing.
     const silent = shell.spawn(process.execPath, [program, '--as', 'ann', 'send', 'ben']);
@@ -183,7 +184,7 @@ describe('what is asked of a person', () => {
     expect((await readdir(home, { recursive: true })).sort()).toEqual([...folders, ...files].sort());
   });
 
-  it('asks again for a new password that is refused', async () => {
+  itLong('asks again for a new password that is refused', async () => {
     const { shell } = await start();
     const command = shell.onTerminal(['account', 'create', 'ann']);
     await command.shows('Password');
@@ -231,7 +232,7 @@ describe('what is asked of a person', () => {
     expect([last.status, last.out.match(/CREDENTIALS_WRONG/g)?.length]).toEqual([1, 3]);
   });
 
-  it('takes passwords that are pasted before they are asked for', async () => {
+  itLong('takes passwords that are pasted before they are asked for', async () => {
     const { shell } = await start();
     const command = shell.onTerminal(['account', 'create', 'ann']);
     await command.shows('Password');

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { startPeople } from '../testkit/cli/cli-people.js';
 import { shellProgram } from '../testkit/cli/shell-program.js';
+import { howOften, itLong } from '../testkit/runner/how-often.js';
 import { program } from '../testkit/server/server-process.js';
 
 /** Ann, who talks with ben, in the group #ops and with a person whose account is gone, and a machine where `holdfast` is on PATH. */
@@ -75,7 +76,7 @@ describe('completion', () => {
     expect(ran(output)).toEqual(typing.map(([, words]) => words));
   });
 
-  it('in bash, what is proposed', async () => {
+  itLong('in bash, what is proposed', async () => {
     const { home, run } = await start();
     const script = `
 source <(holdfast completion bash)
@@ -147,7 +148,7 @@ precmd() { count=$((count + 1)); PS1="ready$count> " }
       ['holdfast --server localhost:1 send ', ''],
       ['holdfast import ba', 'backup.jsonl'],
       ['npx holdfast acc', 'account'],
-    ];
+    ].slice(0, howOften(5, Infinity));
     const tries = lines.map(([line]) => `echo (complete -C '${line}' | string replace -r '\\t.*' '')`);
     await writeFile(join(home, 'try'), ['holdfast completion fish | source', ...tries].join('\n'));
     const output = (await run('fish', 'try')).trimEnd().split('\n');

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { objects, startPeople } from '../testkit/cli/cli-people.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
+import { itLong } from '../testkit/runner/how-often.js';
 import { program } from '../testkit/server/server-process.js';
 
 /** A message line without its time. */
@@ -80,7 +81,7 @@ it('several people talk in a group, from the shell', async () => {
   }
 });
 
-it('takes the time until which something is muted from the servers, not from this machine', async () => {
+itLong('takes the time until which something is muted from the servers, not from this machine', async () => {
   const { home } = await startPeople('ben', 'cleo');
   const ahead = 'data:text/javascript,const{now}=Date;Date.now=()=>now()+18e6';
   const shell = new CommandLine(home, '', { NODE_OPTIONS: `--import=${ahead}` });
@@ -132,32 +133,35 @@ it('a message to a group is kept while no server can be reached', async () => {
   expect((await ana.run(['outbox', '--send'])).err).toContain('Sent message 2 to #Night shift: late\n');
 });
 
-it('takes a title with a space wherever a conversation is named, and prints names that a shell understands', async () => {
-  const { people, shell } = await startPeople('ben', 'ana');
-  const { ana, ben } = people;
-  const title = "Ana's trip";
-  await ana.client.groups.create({ title, usernames: ['ben'] });
-  expect((await ana.run(['send', title, 'ok'])).out).toBe('Sent, number 2.\n');
-  expect((await ben.run(['react', title, '2', '👍'])).status).toBe(0);
-  expect((await ben.run(['read', title])).out).toContain('ana: ok');
-  expect((await ben.run(['forward', title, '2', title])).status).toBe(0);
-  for (const list of [['conversations'], ['group', 'list'], ['group', 'show', title]]) {
-    const { out } = await ana.run(list);
-    const [, name = ''] = /^(?:name +)?('.*')(?:  |$)/m.exec(out) ?? [];
-    const pasted = shell.spawn('/bin/sh', [
-      '-c',
-      `exec "$0" "$1" --as ana group show ${name}`,
-      process.execPath,
-      program,
-    ]);
-    const { status, out: shown } = await pasted.ended();
-    expect([status, shown]).toEqual([0, expect.stringContaining(title)]);
-  }
-  expect((await ana.run(['read', "#Ana's"])).err).toContain(`Did you mean '#"Ana'\\''s trip"'?`);
-  expect((await ana.run(['send', 'Anas trip', 'ok'])).err).toContain(`Did you mean '#"Ana'\\''s trip"'?`);
-});
+itLong(
+  'takes a title with a space wherever a conversation is named, and prints names that a shell understands',
+  async () => {
+    const { people, shell } = await startPeople('ben', 'ana');
+    const { ana, ben } = people;
+    const title = "Ana's trip";
+    await ana.client.groups.create({ title, usernames: ['ben'] });
+    expect((await ana.run(['send', title, 'ok'])).out).toBe('Sent, number 2.\n');
+    expect((await ben.run(['react', title, '2', '👍'])).status).toBe(0);
+    expect((await ben.run(['read', title])).out).toContain('ana: ok');
+    expect((await ben.run(['forward', title, '2', title])).status).toBe(0);
+    for (const list of [['conversations'], ['group', 'list'], ['group', 'show', title]]) {
+      const { out } = await ana.run(list);
+      const [, name = ''] = /^(?:name +)?('.*')(?:  |$)/m.exec(out) ?? [];
+      const pasted = shell.spawn('/bin/sh', [
+        '-c',
+        `exec "$0" "$1" --as ana group show ${name}`,
+        process.execPath,
+        program,
+      ]);
+      const { status, out: shown } = await pasted.ended();
+      expect([status, shown]).toEqual([0, expect.stringContaining(title)]);
+    }
+    expect((await ana.run(['read', "#Ana's"])).err).toContain(`Did you mean '#"Ana'\\''s trip"'?`);
+    expect((await ana.run(['send', 'Anas trip', 'ok'])).err).toContain(`Did you mean '#"Ana'\\''s trip"'?`);
+  },
+);
 
-it('asks before many people are notified, or a group is deleted', async () => {
+itLong('asks before many people are notified, or a group is deleted', async () => {
   const names = ['p1', 'p2', 'p3', 'p4', 'p5', 'p6', 'p7', 'p8', 'p9', 'everyone', 'ana'] as const;
   const { people, shell } = await startPeople(...names);
   const { ana } = people;
@@ -194,7 +198,7 @@ it('asks before many people are notified, or a group is deleted', async () => {
   expect((await ana.run(['group', 'delete', '#ops', '--yes'])).out).toBe('#ops is deleted.\n');
 });
 
-it('what is mistyped or missing gets an answer that helps', async () => {
+itLong('what is mistyped or missing gets an answer that helps', async () => {
   const { people, shell } = await startPeople('ben', 'ana');
   const { ana, ben } = people;
   await ana.client.groups.create({ title: 'Ops', handle: 'ops', join: 'open' });
@@ -249,7 +253,7 @@ it('what is mistyped or missing gets an answer that helps', async () => {
   expect(left.out).toBe('You have left #"Family". ana owns it now.\n');
 });
 
-it('somebody is blocked, and what they wrote is reported to the moderators', async () => {
+itLong('somebody is blocked, and what they wrote is reported to the moderators', async () => {
   const { people } = await startPeople('ann', 'ben', 'cat');
   const { ann, ben, cat } = people;
   const { id } = await ann.client.groups.create({ title: 'Ops', handle: 'ops', usernames: ['ben', 'cat'] });

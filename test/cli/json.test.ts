@@ -587,4 +587,4 @@ it('every command prints one object a line with --json, and nothing else', async
     ({ path, children, name }) => path !== '' && children.length === 0 && name !== 'help',
   );
   expect([...walked].sort()).toEqual(commands.map(({ path }) => path).sort());
-});
+}, 600_000);

@@ -81,7 +81,7 @@ describe('export and import', () => {
     expect(message?.seq).toBe(1n);
   });
 
-  it('write to standard output, whose reader may go away', async () => {
+  itLong('write to standard output, whose reader may go away', async () => {
     const { folder, shell } = await start();
     const from = await fill(folder);
     const { status, out, err } = await shell.run(['export', '-', from]);
@@ -171,7 +171,7 @@ describe('export and import', () => {
     expect(await textsOf(connect(copy.address))).toEqual(texts);
   });
 
-  it('show how far they are on a terminal', async () => {
+  itLong('show how far they are on a terminal', async () => {
     const { folder, shell, config } = await start();
     const file = join(folder, 'big.jsonl');
     await writeBigExport(file, 2_000, 100);
@@ -261,7 +261,7 @@ itLong('export and import need little memory, however much there is', async () =
   expect(await digest(copy)).toBe(await digest(file));
 });
 
-it('a cluster takes the data of a server alone while its nodes run, and gives it back', async () => {
+itLong('a cluster takes the data of a server alone while its nodes run, and gives it back', async () => {
   const { folder, shell, config } = await start();
   const from = await fill(folder);
   const file = join(folder, 'backup.jsonl');

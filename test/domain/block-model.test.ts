@@ -3,6 +3,7 @@ import { it } from 'vitest';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { startChat } from '../testkit/domain/test-chat.js';
 import { BlockPair, blockStep } from '../testkit/models/block-pair.js';
+import { howOften } from '../testkit/runner/how-often.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 
 /** HOLDFAST_MODEL_RUNS: more of them, with other steps. */
@@ -23,5 +24,5 @@ it('answers as the model of blocks does, on two nodes by turns', { timeout: 600_
       await Promise.all([first.chat.close(), second.chat.close()]);
     }
   });
-  await fc.assert(property, runs > 0 ? { numRuns: runs } : { numRuns: 60, seed: 1 });
+  await fc.assert(property, runs > 0 ? { numRuns: runs } : { numRuns: howOften(20, 60), seed: 1 });
 });

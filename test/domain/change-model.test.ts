@@ -9,6 +9,7 @@ import { say } from '../testkit/domain/test-chat.js';
 import { LivingModel } from '../testkit/models/living-model.js';
 import type { SeenMessage } from '../testkit/models/living-model.js';
 import { MessageCopy, readAll } from '../testkit/models/message-copy.js';
+import { howOften } from '../testkit/runner/how-often.js';
 import { auditChanges } from '../testkit/store/change-audit.js';
 
 /** HOLDFAST_MODEL_RUNS: more of them, with other steps. */
@@ -217,5 +218,5 @@ async function run(steps: readonly Step[]): Promise<void> {
 
 it('everybody sees of messages what the model says, whoever changes them through which node', async () => {
   const property = fc.asyncProperty(fc.array(step, { minLength: 20, maxLength: 60 }), run);
-  await fc.assert(property, runs > 0 ? { numRuns: runs } : { numRuns: 40, seed: 1 });
+  await fc.assert(property, runs > 0 ? { numRuns: runs } : { numRuns: howOften(20, 40), seed: 1 });
 }, 600_000);

@@ -9,6 +9,7 @@ import { login, say, startChat } from '../testkit/domain/test-chat.js';
 import { ThreadCalls } from '../testkit/domain/thread-calls.js';
 import { DirectThreadModel } from '../testkit/models/direct-thread-model.js';
 import { ThreadFollower } from '../testkit/models/thread-follower.js';
+import { howOften } from '../testkit/runner/how-often.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 
 /** HOLDFAST_MODEL_RUNS: more of them, with other steps. */
@@ -153,6 +154,9 @@ it(
   { timeout: 600_000 },
   async () => {
     const property = fc.asyncProperty(fc.array(step, { minLength: 40, maxLength: 120, size: 'max' }), run);
-    await fc.assert(property, runs > 0 ? { numRuns: runs, endOnFailure: true } : { numRuns: 10, seed: 1 });
+    await fc.assert(
+      property,
+      runs > 0 ? { numRuns: runs, endOnFailure: true } : { numRuns: howOften(5, 10), seed: 1 },
+    );
   },
 );

@@ -4,6 +4,7 @@ import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { startChat } from '../testkit/domain/test-chat.js';
 import { groupStep } from '../testkit/models/group-actions.js';
 import { GroupPair } from '../testkit/models/group-pair.js';
+import { howOften } from '../testkit/runner/how-often.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 
 /** HOLDFAST_MODEL_RUNS: more of them, with other steps. */
@@ -37,5 +38,5 @@ it('answers as the model of groups does, on two nodes by turns', { timeout: 600_
       await Promise.all([first.chat.close(), second.chat.close()]);
     }
   });
-  await fc.assert(property, runs > 0 ? { numRuns: runs } : { numRuns: 60, seed: 1 });
+  await fc.assert(property, runs > 0 ? { numRuns: runs } : { numRuns: howOften(25, 60), seed: 1 });
 });

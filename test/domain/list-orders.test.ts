@@ -18,6 +18,7 @@ import { BarrierStore, withReadBarrier } from '../../src/storage/kv/read-barrier
 import type { Store } from '../../src/storage/kv/store.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
 import { password, say, startChat } from '../testkit/domain/test-chat.js';
+import { howOften } from '../testkit/runner/how-often.js';
 import { LaggingReplica } from '../testkit/store/lagging-replica.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 import { storeOver } from '../testkit/store/store-over.js';
@@ -73,61 +74,64 @@ function listingNode(shared: Store, limits: ListLimits) {
   };
 }
 
-it.each([1, 2, 3])('lists what reading everything would, whatever the feed does (seed %i)', async (seed) => {
-  const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 5_000 });
-  const pick = <T>(items: readonly T[]) => items[(numbers.pop() ?? 0) % items.length] as T;
-  const shared = new MemoryStore();
-  await raiseSchema(shared);
-  const first = await startChat({ store: shared });
-  const writers = [first, await startChat({ store: shared, clock: first.clock })];
-  const ann = await first.join('ann');
-  const owner = await first.join('owner');
-  const people: [string, Caller][] = [];
-  for (let i = 0; i < 20; i += 1) people.push([`person${i}`, await first.join(`person${i}`)]);
-  const ids = [(await say(first.chat, ann, 'ann', 'a note')).conversationId];
-  const groups: string[] = [];
-  const nodes = [{}, { segmentSize: 2 }, { cachedRanks: 30 }].map((limits) => listingNode(shared, limits));
+it.each([1, 2, 3].slice(0, howOften(1, 3)))(
+  'lists what reading everything would, whatever the feed does (seed %i)',
+  async (seed) => {
+    const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 5_000 });
+    const pick = <T>(items: readonly T[]) => items[(numbers.pop() ?? 0) % items.length] as T;
+    const shared = new MemoryStore();
+    await raiseSchema(shared);
+    const first = await startChat({ store: shared });
+    const writers = [first, await startChat({ store: shared, clock: first.clock })];
+    const ann = await first.join('ann');
+    const owner = await first.join('owner');
+    const people: [string, Caller][] = [];
+    for (let i = 0; i < 20; i += 1) people.push([`person${i}`, await first.join(`person${i}`)]);
+    const ids = [(await say(first.chat, ann, 'ann', 'a note')).conversationId];
+    const groups: string[] = [];
+    const nodes = [{}, { segmentSize: 2 }, { cachedRanks: 30 }].map((limits) => listingNode(shared, limits));
 
-  for (let step = 0; step < 250; step += 1) {
-    const { chat } = pick(writers);
-    const [username, person] = pick(people);
-    const [id, conversationId = ''] = [pick([...ids, ...groups]), pick<string | undefined>(groups)];
-    const message = { text: 'hi', clientMessageId: randomUUID(), knownSeq: undefined };
-    const often = [
-      async () => ids.push((await say(chat, person, 'ann', 'hi')).conversationId),
-      async () => ids.push((await say(chat, ann, username, 'hi')).conversationId),
-      async () => chat.messages.send(owner, { ...message, target: { conversationId } }),
-      async () => chat.conversations.setSection(ann, id, pick(['main', 'pinned', 'archive'] as const)),
-      async () => chat.groups.addMembers(owner, { conversationId, usernames: ['ann'], allHistory: false }),
-      async () => groups.push((await chat.groups.create(owner, groupOf({ usernames: ['ann'] }))).id),
-      async () => chat.blocks.block(ann, username),
-      async () => chat.blocks.unblock(ann, username),
-    ];
-    const act = pick<() => Promise<unknown>>([
-      ...often,
-      ...often,
-      async () => chat.conversations.markRead(ann, { conversationId: id, seq: 1 }),
-      async () => chat.conversations.setNotifications(ann, { username, notifications: undefined }),
-      async () => chat.groups.leave(ann, conversationId),
-      async () => chat.groups.removeMember(owner, { conversationId, username: 'ann', ban: false }),
-      async () => chat.groups.delete(owner, conversationId),
-      async () => chat.accounts.delete(person, { password }),
-    ]);
-    first.clock.now += pick([0, 1, 1_000]);
-    await act().catch((error: unknown) => expect(error).toBeInstanceOf(ChatError));
-    await settled(shared);
-    for (const node of nodes) {
-      const fate = pick(Array.from({ length: 30 }, (_, i) => i));
-      if (fate === 0) await node.skip();
-      else if (fate > 1) await node.follow();
-      if (pick([true, false])) continue;
-      const kinds = pick<Kinds>([['direct'], ['group'], ['direct', 'group'], ['direct', 'group']]);
-      const query = { accountId: ann.accountId, kinds, pinnedFirst: kinds.length > 1 };
-      await node.check(query, pick([1, 3, 7]), pick([1, 1, 1, 8]));
+    for (let step = 0; step < 250; step += 1) {
+      const { chat } = pick(writers);
+      const [username, person] = pick(people);
+      const [id, conversationId = ''] = [pick([...ids, ...groups]), pick<string | undefined>(groups)];
+      const message = { text: 'hi', clientMessageId: randomUUID(), knownSeq: undefined };
+      const often = [
+        async () => ids.push((await say(chat, person, 'ann', 'hi')).conversationId),
+        async () => ids.push((await say(chat, ann, username, 'hi')).conversationId),
+        async () => chat.messages.send(owner, { ...message, target: { conversationId } }),
+        async () => chat.conversations.setSection(ann, id, pick(['main', 'pinned', 'archive'] as const)),
+        async () => chat.groups.addMembers(owner, { conversationId, usernames: ['ann'], allHistory: false }),
+        async () => groups.push((await chat.groups.create(owner, groupOf({ usernames: ['ann'] }))).id),
+        async () => chat.blocks.block(ann, username),
+        async () => chat.blocks.unblock(ann, username),
+      ];
+      const act = pick<() => Promise<unknown>>([
+        ...often,
+        ...often,
+        async () => chat.conversations.markRead(ann, { conversationId: id, seq: 1 }),
+        async () => chat.conversations.setNotifications(ann, { username, notifications: undefined }),
+        async () => chat.groups.leave(ann, conversationId),
+        async () => chat.groups.removeMember(owner, { conversationId, username: 'ann', ban: false }),
+        async () => chat.groups.delete(owner, conversationId),
+        async () => chat.accounts.delete(person, { password }),
+      ]);
+      first.clock.now += pick([0, 1, 1_000]);
+      await act().catch((error: unknown) => expect(error).toBeInstanceOf(ChatError));
+      await settled(shared);
+      for (const node of nodes) {
+        const fate = pick(Array.from({ length: 30 }, (_, i) => i));
+        if (fate === 0) await node.skip();
+        else if (fate > 1) await node.follow();
+        if (pick([true, false])) continue;
+        const kinds = pick<Kinds>([['direct'], ['group'], ['direct', 'group'], ['direct', 'group']]);
+        const query = { accountId: ann.accountId, kinds, pinnedFirst: kinds.length > 1 };
+        await node.check(query, pick([1, 3, 7]), pick([1, 1, 1, 8]));
+      }
     }
-  }
-  expect(new Set([...ids, ...groups]).size).toBeGreaterThan(20);
-});
+    expect(new Set([...ids, ...groups]).size).toBeGreaterThan(20);
+  },
+);
 
 /** Deletions go on in the background. */
 async function settled(store: Store): Promise<void> {

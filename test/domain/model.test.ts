@@ -29,7 +29,7 @@ it('answers as the model does, whatever several people do in whatever order', as
   });
   const runs = await Promise.allSettled(
     Array.from({ length: lanes }, async (_, lane) =>
-      fc.assert(property, { numRuns: howOften(20, 40), seed: seed + lane }),
+      fc.assert(property, { numRuns: howOften(10, 40), seed: seed + lane }),
     ),
   );
   for (const run of runs) if (run.status === 'rejected') throw run.reason;

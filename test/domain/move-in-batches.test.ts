@@ -107,7 +107,7 @@ const histories = fc.record({
 
 it('imports any mix of edits, threads, reactions, files and pins as the dry run says', async () => {
   await fc.assert(fc.asyncProperty(histories, expectComplete), {
-    numRuns: howOften(10, 60),
+    numRuns: howOften(4, 60),
     endOnFailure: true,
   });
 });

@@ -9,6 +9,7 @@ import { groupOf, write } from '../testkit/domain/group-requests.js';
 import { directIndex } from '../testkit/domain/search-index.js';
 import { startChat } from '../testkit/domain/test-chat.js';
 import { scan } from '../testkit/models/search-scan.js';
+import { howOften } from '../testkit/runner/how-often.js';
 import { MemoryStore, outOfDate } from '../testkit/store/memory-store.js';
 
 function turn<T>(list: readonly T[], place: number): T {
@@ -155,7 +156,7 @@ it('finds what a plain scan finds, on two nodes by turns', { timeout: 600_000 },
     for (const one of steps) if (one.type === 'search') await compare(chat(0), caller(one.who), one.words);
     await Promise.all(nodes.map(async (node) => node.chat.close()));
   });
-  await fc.assert(property, runs > 0 ? { numRuns: runs } : { numRuns: 40, seed: 1 });
+  await fc.assert(property, runs > 0 ? { numRuns: runs } : { numRuns: howOften(15, 40), seed: 1 });
 });
 
 /** Answers like a node of 0.3.0, which a node without a complete index may ask. */

@@ -10,6 +10,7 @@ import { login, startChat } from '../testkit/domain/test-chat.js';
 import { ThreadCalls } from '../testkit/domain/thread-calls.js';
 import { ThreadFollower } from '../testkit/models/thread-follower.js';
 import { calling, Refused, ThreadModel } from '../testkit/models/thread-model.js';
+import { howOften } from '../testkit/runner/how-often.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 
 /** HOLDFAST_MODEL_RUNS: more of them, with other steps. */
@@ -224,6 +225,9 @@ it(
   { timeout: 600_000 },
   async () => {
     const property = fc.asyncProperty(fc.array(step, { minLength: 40, maxLength: 140, size: 'max' }), run);
-    await fc.assert(property, runs > 0 ? { numRuns: runs, endOnFailure: true } : { numRuns: 12, seed: 1 });
+    await fc.assert(
+      property,
+      runs > 0 ? { numRuns: runs, endOnFailure: true } : { numRuns: howOften(6, 12), seed: 1 },
+    );
   },
 );

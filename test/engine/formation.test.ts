@@ -33,7 +33,7 @@ it('forms a cluster of five, started at once', async () => {
   );
 });
 
-it('begins with a majority, and takes in the others when they come', async () => {
+itLong('begins with a majority, and takes in the others when they come', async () => {
   const cluster = await EngineCluster.create(5, { formation: { patience: 300 } });
   const early = ['node1', 'node2'].map((id) => cluster.startNode(id));
   await eventually('it is said who is missing', () => cluster.log.find('warn', 'Start node').length === 2);
@@ -105,7 +105,7 @@ itLong(
   },
 );
 
-it('refuses to form a cluster with a node that most others contradict', async () => {
+itLong('refuses to form a cluster with a node that most others contradict', async () => {
   const cluster = await EngineCluster.create(3, { formation: { patience: 300 } });
   const [port = 0] = await freePorts(1);
   const peers = { ...cluster.peers, node1: `127.0.0.1:${port}` };

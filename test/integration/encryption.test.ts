@@ -10,6 +10,7 @@ import { unary } from '../../src/client/rpc/service-client.js';
 import type { Message } from '../../src/client/types.js';
 import { clientOf, signUp } from '../testkit/client/chat-user.js';
 import { EncryptingDevice } from '../testkit/client/encrypting-device.js';
+import { itLong } from '../testkit/runner/how-often.js';
 import { rewoundService } from '../testkit/server/rewound-service.js';
 import { startServer } from '../testkit/server/running-server.js';
 
@@ -234,7 +235,7 @@ describe('devices', () => {
     expect(await (await ben.recoverElsewhere()).read(id)).toEqual(['before', '[missingKey]']);
   });
 
-  it('get everything back with the earlier recovery key, even what no device had fetched', async () => {
+  itLong('get everything back with the earlier recovery key, even what no device had fetched', async () => {
     const { servers, ann, ben, id } = await team('all');
     await ann.say(id, 'shared as history');
     await ann.say(id, 'also history');
@@ -258,7 +259,7 @@ describe('devices', () => {
     expect(await (await laptop.recoverElsewhere()).read(id)).toEqual(all);
   });
 
-  it('are asked for a new recovery key after finding the earlier one', async () => {
+  itLong('are asked for a new recovery key after finding the earlier one', async () => {
     const { ann, ben, id } = await team();
     await ann.say(id, 'earlier');
     const newer = await (await ben.signInElsewhere()).encryption.reset();
@@ -273,7 +274,7 @@ describe('devices', () => {
     expect(await (await laptop.recoverElsewhere()).read(id)).toEqual(['earlier']);
   });
 
-  it('back up their keys again after a reset', async () => {
+  itLong('back up their keys again after a reset', async () => {
     const { ann, id } = await team();
     await ann.say(id, 'only on this device');
     await (await ann.signInElsewhere()).encryption.reset();
@@ -332,7 +333,7 @@ describe('members', () => {
     expect((await ann.messages(id)).at(-1)).toMatchObject({ text: 'thanks', encryption: 'confirmed' });
   });
 
-  it("who are added again with a key that a device doesn't accept aren't left out silently", async () => {
+  itLong("who are added again with a key that a device doesn't accept aren't left out silently", async () => {
     const { servers, ann, ben, id } = await team();
     const cleo = await EncryptingDevice.setUp(servers, 'cleo');
     const addition = { conversationId: id, usernames: ['cleo'] };
@@ -370,22 +371,25 @@ describe('members', () => {
   });
 });
 
-it('after a restore that undoes a reset, the next reset keeps the keys that were never fetched', async () => {
-  const service = await rewoundService();
-  const { ann, ben, id } = await team(undefined, service.address);
-  await ann.say(id, 'only in the dehydrated inbox');
-  await service.backUp();
-  await ben.encryption.reset();
-  await service.restore('--no-sessions');
-  await service.serve('restored');
+itLong(
+  'after a restore that undoes a reset, the next reset keeps the keys that were never fetched',
+  async () => {
+    const service = await rewoundService();
+    const { ann, ben, id } = await team(undefined, service.address);
+    await ann.say(id, 'only in the dehydrated inbox');
+    await service.backUp();
+    await ben.encryption.reset();
+    await service.restore('--no-sessions');
+    await service.serve('restored');
 
-  const again = await EncryptingDevice.open((await ben.signInElsewhere()).saved, ben.folder);
-  await expect(again.encryption.recover(ben.recoveryKey)).rejects.toEqual(
-    refusal('ENCRYPTION_IDENTITY_RETIRED'),
-  );
-  again.recoveryKey = await again.encryption.reset();
-  expect(await (await again.recoverElsewhere()).read(id)).toEqual(['only in the dehydrated inbox']);
-});
+    const again = await EncryptingDevice.open((await ben.signInElsewhere()).saved, ben.folder);
+    await expect(again.encryption.recover(ben.recoveryKey)).rejects.toEqual(
+      refusal('ENCRYPTION_IDENTITY_RETIRED'),
+    );
+    again.recoveryKey = await again.encryption.reset();
+    expect(await (await again.recoverElsewhere()).read(id)).toEqual(['only in the dehydrated inbox']);
+  },
+);
 
 it('after a restore, new messages reach members, but neither a removed member nor a signed-out device', async () => {
   const service = await rewoundService();

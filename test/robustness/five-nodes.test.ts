@@ -148,73 +148,77 @@ it('shows what a write acknowledged in every later read through any node (G6)', 
   }
 });
 
-it('50 people who vote at once through five nodes are counted exactly', { timeout: 240_000 }, async () => {
-  const cluster = five();
-  const through = (i: number) => cluster.node(i % 5).client;
-  const pat = await joinSurely(through(0), 'pat');
-  const usernames = Array.from({ length: 50 }, (_, i) => `voter${i}`);
-  const voters = await Promise.all(usernames.map((name, i) => joinSurely(through(i), name)));
-  const { conversation } = await untilAvailable(() =>
-    through(0).conversations.createGroup({ title: 'Team', usernames, clientGroupId: 'team' }, pat),
-  );
-  const conversationId = conversation?.id ?? '';
-  const ids = [1, 2, 3, 4, 5];
-  const value = { question: 'Day?', single: true, options: ids.map((id) => ({ text: `day ${id}` })) };
-  const { message } = await untilAvailable(() =>
-    through(0).messages.sendMessage(
-      {
-        target: { case: 'conversationId', value: conversationId },
-        clientMessageId: 'poll',
-        content: { type: { case: 'poll', value } },
-      },
-      pat,
-    ),
-  );
-  const place = { conversationId, seq: message?.seq ?? 0n };
-  const vote = (i: number, optionId: number, node = i) =>
-    untilAvailable(() => through(node).messages.vote({ ...place, optionId }, voters[i]));
-  const countsIn = (one: typeof message) =>
-    one?.content?.type.case === 'poll' ? one.content.type.value.options.map(({ votes }) => votes) : [];
-  /** The voters of each option. Everybody has one vote, and all nodes count alike. */
-  const audit = async (): Promise<string[][]> => {
-    const lists = await Promise.all(
-      ids.map(async (optionId) => {
-        const { members } = await untilAvailable(() =>
-          through(optionId).messages.listVoters({ ...place, optionId, pageSize: 100 }, pat),
+itLong(
+  '50 people who vote at once through five nodes are counted exactly',
+  { timeout: 240_000 },
+  async () => {
+    const cluster = five();
+    const through = (i: number) => cluster.node(i % 5).client;
+    const pat = await joinSurely(through(0), 'pat');
+    const usernames = Array.from({ length: 50 }, (_, i) => `voter${i}`);
+    const voters = await Promise.all(usernames.map((name, i) => joinSurely(through(i), name)));
+    const { conversation } = await untilAvailable(() =>
+      through(0).conversations.createGroup({ title: 'Team', usernames, clientGroupId: 'team' }, pat),
+    );
+    const conversationId = conversation?.id ?? '';
+    const ids = [1, 2, 3, 4, 5];
+    const value = { question: 'Day?', single: true, options: ids.map((id) => ({ text: `day ${id}` })) };
+    const { message } = await untilAvailable(() =>
+      through(0).messages.sendMessage(
+        {
+          target: { case: 'conversationId', value: conversationId },
+          clientMessageId: 'poll',
+          content: { type: { case: 'poll', value } },
+        },
+        pat,
+      ),
+    );
+    const place = { conversationId, seq: message?.seq ?? 0n };
+    const vote = (i: number, optionId: number, node = i) =>
+      untilAvailable(() => through(node).messages.vote({ ...place, optionId }, voters[i]));
+    const countsIn = (one: typeof message) =>
+      one?.content?.type.case === 'poll' ? one.content.type.value.options.map(({ votes }) => votes) : [];
+    /** The voters of each option. Everybody has one vote, and all nodes count alike. */
+    const audit = async (): Promise<string[][]> => {
+      const lists = await Promise.all(
+        ids.map(async (optionId) => {
+          const { members } = await untilAvailable(() =>
+            through(optionId).messages.listVoters({ ...place, optionId, pageSize: 100 }, pat),
+          );
+          return members.map(({ username }) => username).sort();
+        }),
+      );
+      expect(lists.flat().sort()).toEqual(usernames.toSorted());
+      for (const { client } of cluster.nodes) {
+        const { messages } = await untilAvailable(() =>
+          client.messages.getMessages({ conversationId, seqs: [place.seq] }, pat),
         );
-        return members.map(({ username }) => username).sort();
+        expect(countsIn(messages[0])).toEqual(lists.map(({ length }) => length));
+      }
+      return lists;
+    };
+
+    await Promise.all(voters.map((_, i) => vote(i, i < 20 ? 1 : 2)));
+    expect((await audit()).map(({ length }) => length)).toEqual([20, 30, 0, 0, 0]);
+
+    await Promise.all(voters.flatMap((_, i) => [vote(i, 3), vote(i, 4, i + 1)]));
+    expect((await audit()).slice(0, 2)).toEqual([[], []]);
+
+    // The first vote comes before the closing and the last one after it. The others race with it.
+    const first = vote(0, 5);
+    const closing = first.then(() => untilAvailable(() => through(2).messages.closePoll(place, pat)));
+    const outcomes = await Promise.all(
+      voters.map(async (_, i) => {
+        if (i >= 25) await (i === 49 ? closing : first);
+        return refusalOf(vote(i, 5));
       }),
     );
-    expect(lists.flat().sort()).toEqual(usernames.toSorted());
-    for (const { client } of cluster.nodes) {
-      const { messages } = await untilAvailable(() =>
-        client.messages.getMessages({ conversationId, seqs: [place.seq] }, pat),
-      );
-      expect(countsIn(messages[0])).toEqual(lists.map(({ length }) => length));
-    }
-    return lists;
-  };
-
-  await Promise.all(voters.map((_, i) => vote(i, i < 20 ? 1 : 2)));
-  expect((await audit()).map(({ length }) => length)).toEqual([20, 30, 0, 0, 0]);
-
-  await Promise.all(voters.flatMap((_, i) => [vote(i, 3), vote(i, 4, i + 1)]));
-  expect((await audit()).slice(0, 2)).toEqual([[], []]);
-
-  // The first vote comes before the closing and the last one after it. The others race with it.
-  const first = vote(0, 5);
-  const closing = first.then(() => untilAvailable(() => through(2).messages.closePoll(place, pat)));
-  const outcomes = await Promise.all(
-    voters.map(async (_, i) => {
-      if (i >= 25) await (i === 49 ? closing : first);
-      return refusalOf(vote(i, 5));
-    }),
-  );
-  expect(new Set(outcomes)).toEqual(new Set(['not refused', 'FailedPrecondition POLL_CLOSED']));
-  const final = await audit();
-  expect(final[4]).toEqual(usernames.filter((_, i) => outcomes[i] === 'not refused').sort());
-  expect(countsIn((await closing).message)).toEqual(final.map(({ length }) => length));
-});
+    expect(new Set(outcomes)).toEqual(new Set(['not refused', 'FailedPrecondition POLL_CLOSED']));
+    const final = await audit();
+    expect(final[4]).toEqual(usernames.filter((_, i) => outcomes[i] === 'not refused').sort());
+    expect(countsIn((await closing).message)).toEqual(final.map(({ length }) => length));
+  },
+);
 
 it('a closed phone is told once, although the node that took the message dies with another one', async () => {
   const service = await PushService.start();
@@ -250,53 +254,56 @@ it('a closed phone is told once, although the node that took the message dies wi
   expect(phone.texts).toEqual(['@pia the pumps have stopped', '@pia all is well']);
 }, 120_000);
 
-it('the terminal client goes on through another node when its own dies in the middle of typing, twice', async () => {
-  const cluster = five();
-  const servers = cluster.nodes.map(({ address }) => address);
-  const tia = await TerminalPerson.join(servers, 'tia');
-  const tom = await TerminalPerson.join(servers, 'tom');
-  await cluster.healthy(withToken(tia.saved.token));
-  await tom.say('tia', 'before');
-  const screen = tia.chat({ columns: 100 });
-  /** The number of the node in use, as the first row tells it; -1: none. */
-  const inUse = () =>
-    cluster.nodes.findIndex(({ address, id }) => screen.rows[0]?.includes(`● ${id} ${address}`));
-  await screen.until('a node is in use', () => inUse() >= 0);
-  await screen.answer(['tom', '\r'], ['tom: before', 'This is being typed']);
-  const dead: number[] = [];
-  for (const text of ['first', 'second']) {
-    await screen.shows('▌ This is being typed');
-    let number = -1;
-    await screen.until('a node is in use', () => (number = inUse()) >= 0);
-    expect(dead).not.toContain(number);
-    dead.push(number);
-    screen.type(` while the ${text} `);
-    await cluster.node(number).kill();
-    screen.type('node dies');
-    await screen.until('another node is in use', () => inUse() >= 0 && inUse() !== number);
-    await screen.shows(`▌ This is being typed while the ${text} node dies`);
-    screen.type('\r');
-    await screen.until(
-      'it is sent',
-      () => screen.text.includes(`the ${text} node dies`) && /▌ *\n/.test(screen.text),
-    );
-    const sent = new RegExp(`\\d\\d:\\d\\d tia: This is being typed while the ${text} node dies`);
-    await screen.until('it is sent', () => sent.test(screen.text));
-    await tom.say('tia', `after the ${text}`);
-    await screen.shows(`tom: after the ${text}`);
-    screen.type('This is being typed');
-  }
-  screen.type('\u000fc');
-  await screen.shows('No fault tolerance: the next node failure stops the cluster.');
-  const { items } = await tom.client.listMessages({ target: { username: 'tia' } });
-  expect(items.map(({ seq, text }) => [seq, text])).toEqual([
-    [5, 'after the second'],
-    [4, 'This is being typed while the second node dies'],
-    [3, 'after the first'],
-    [2, 'This is being typed while the first node dies'],
-    [1, 'before'],
-  ]);
-});
+itLong(
+  'the terminal client goes on through another node when its own dies in the middle of typing, twice',
+  async () => {
+    const cluster = five();
+    const servers = cluster.nodes.map(({ address }) => address);
+    const tia = await TerminalPerson.join(servers, 'tia');
+    const tom = await TerminalPerson.join(servers, 'tom');
+    await cluster.healthy(withToken(tia.saved.token));
+    await tom.say('tia', 'before');
+    const screen = tia.chat({ columns: 100 });
+    /** The number of the node in use, as the first row tells it; -1: none. */
+    const inUse = () =>
+      cluster.nodes.findIndex(({ address, id }) => screen.rows[0]?.includes(`● ${id} ${address}`));
+    await screen.until('a node is in use', () => inUse() >= 0);
+    await screen.answer(['tom', '\r'], ['tom: before', 'This is being typed']);
+    const dead: number[] = [];
+    for (const text of ['first', 'second']) {
+      await screen.shows('▌ This is being typed');
+      let number = -1;
+      await screen.until('a node is in use', () => (number = inUse()) >= 0);
+      expect(dead).not.toContain(number);
+      dead.push(number);
+      screen.type(` while the ${text} `);
+      await cluster.node(number).kill();
+      screen.type('node dies');
+      await screen.until('another node is in use', () => inUse() >= 0 && inUse() !== number);
+      await screen.shows(`▌ This is being typed while the ${text} node dies`);
+      screen.type('\r');
+      await screen.until(
+        'it is sent',
+        () => screen.text.includes(`the ${text} node dies`) && /▌ *\n/.test(screen.text),
+      );
+      const sent = new RegExp(`\\d\\d:\\d\\d tia: This is being typed while the ${text} node dies`);
+      await screen.until('it is sent', () => sent.test(screen.text));
+      await tom.say('tia', `after the ${text}`);
+      await screen.shows(`tom: after the ${text}`);
+      screen.type('This is being typed');
+    }
+    screen.type('\u000fc');
+    await screen.shows('No fault tolerance: the next node failure stops the cluster.');
+    const { items } = await tom.client.listMessages({ target: { username: 'tia' } });
+    expect(items.map(({ seq, text }) => [seq, text])).toEqual([
+      [5, 'after the second'],
+      [4, 'This is being typed while the second node dies'],
+      [3, 'after the first'],
+      [2, 'This is being typed while the first node dies'],
+      [1, 'before'],
+    ]);
+  },
+);
 
 itLong(
   'takes fresh nodes in the places of two dead ones while people write, and then bears two failures again',

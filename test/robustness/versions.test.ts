@@ -15,6 +15,7 @@ import { CommandLine } from '../testkit/cli/command-line.js';
 import { connect, join as joinAs } from '../testkit/client/api-client.js';
 import { joinSurely } from '../testkit/client/patient-client.js';
 import { untilAvailable } from '../testkit/client/until-available.js';
+import { itLong } from '../testkit/runner/how-often.js';
 import { buildNextVersion, nextSchema } from '../testkit/server/next-version.js';
 import { ServerProcess, program as current } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
@@ -72,7 +73,7 @@ it('a server alone takes older data to its own schema, and an older one refuses 
   expect([restored.status, restored.err]).toEqual([0, '']);
 });
 
-it('a server with packs is upgraded, and its backup from before has the packed messages', async () => {
+itLong('a server with packs is upgraded, and its backup from before has the packed messages', async () => {
   const [folder, other] = [await temporaryFolder(), await temporaryFolder()];
   const first = await ServerProcess.start(folder, {
     config: { packing: { keep_messages: 8, interval_seconds: 1 } },

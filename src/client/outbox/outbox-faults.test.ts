@@ -131,7 +131,7 @@ function draws(seed: number): () => number {
 }
 
 it('stores each message once, in the order of adding, through failures, crashes and a second process', async () => {
-  const runs = howOften(50, 100);
+  const runs = howOften(25, 100);
   let crashes = 0;
   let repeats = 0;
   await fc.assert(

@@ -14,6 +14,7 @@ import { decoderOf, encoderOf } from '../../platform/protobuf/compile-codec.js';
 import { WireReader } from '../../platform/protobuf/wire-reader.js';
 import { WireWriter } from '../../platform/protobuf/wire-writer.js';
 import { requireValidUtf8 } from '../rpc/strict-utf8.js';
+import { howOften } from '../../../test/testkit/runner/how-often.js';
 
 requireValidUtf8();
 
@@ -88,7 +89,7 @@ it('agrees with the library on every message type, also for damaged input', () =
       ])
         expect(outcome(decodeBinary, type, input)).toStrictEqual(outcome(fromBinary, type, input));
     });
-    fc.assert(property, { numRuns: 10 });
+    fc.assert(property, { numRuns: howOften(3, 10) });
   }
 });
 

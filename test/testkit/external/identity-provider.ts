@@ -18,6 +18,9 @@ type Person = {
 };
 type Key = ReturnType<typeof newKey>;
 
+/** Making a key takes longer than most tests. */
+let firstKey: Key | undefined;
+
 export const clientId = 'holdfast';
 export const clientSecret = 'a secret that both know';
 
@@ -25,7 +28,7 @@ export const clientSecret = 'a secret that both know';
 export class IdentityProvider {
   readonly server = createServer((request, response) => void this.answer(request, response));
   private provider: Provider | undefined;
-  private key = newKey();
+  private key = (firstKey ??= newKey());
   issuer = '';
   readonly people: Record<string, Person> = {};
   /** Who uses the browser. */

@@ -1,7 +1,7 @@
 import { howOften } from './how-often.js';
 
 /** HOLDFAST_STORMS: other storms, as `FIRST-LAST`. */
-const [firstSeed = 1, lastSeed = howOften(10, 30)] = (process.env.HOLDFAST_STORMS ?? '')
+const [firstSeed = 1, lastSeed = howOften(6, 30)] = (process.env.HOLDFAST_STORMS ?? '')
   .split('-')
   .filter(Boolean)
   .map(Number);

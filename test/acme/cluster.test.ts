@@ -64,5 +64,7 @@ it('five nodes share a certificate, renew it with two dead, and show it without 
   await Promise.all(nodes.slice(2).map(async (node) => node.kill()));
   await last.launch();
   expect(await commonSerial(hosts.slice(4))).toBe(second);
-  expect(await last.stop()).toBe(0);
+  // Until then, it has nothing to close, and leaves the signal to the system.
+  await eventually('it waits for its cluster', () => last.output.includes('is starting'));
+  expect(await last.stop(), last.log).toBe(0);
 }, 360_000);

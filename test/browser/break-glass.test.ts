@@ -61,7 +61,7 @@ it('a named person logs in with a passkey while the provider is down, until it r
   expect(await violations(ben)).toEqual([]);
   await page.goto(`${url}/#/settings`);
   await page.getByRole('button', named('security.setUp')).click();
-  await page.getByText(errorText('BREAK_GLASS_RESTRICTED')).waitFor();
+  await page.getByRole('alert').getByText(errorText('BREAK_GLASS_RESTRICTED')).waitFor();
 
   identity.fault = undefined;
   await page.getByRole('button', named('outside.with', { provider: 'Example' })).waitFor();

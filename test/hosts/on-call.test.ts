@@ -170,7 +170,10 @@ describeOnBed('an alert just before a handoff', () => {
     const [before, calls] = [await sent(), twilio.calls.length];
     expect([await cleo.isPaged(), callTo(phones.cleo)]).toEqual([false, undefined]);
     await run(ann, 'send --urgent cleo Hello');
-    await eventually('Cleo is paged', cleo.isPaged, timeout);
+    await eventually('Cleo is paged', cleo.isPaged, timeout).catch(async (cause: unknown) => {
+      const { out } = await ann.run(['urgent', 'show', 'cleo', '1']);
+      throw new Error([out, ...nodes.map(({ log }) => log.slice(-3_000))].join('\n'), { cause });
+    });
     await skipTo(20 * minute);
     await eventually('Cleo is called', () => callTo(phones.cleo) !== undefined, timeout);
     expect(await twilio.press('1', callTo(phones.cleo))).toContain('Acknowledged');

@@ -254,7 +254,7 @@ itLong('has the draft of another device, saved messages, and marks as unread', a
   await screen.until('it is there', () => screen.text.includes('▌ Again from the phone'));
 
   screen.type('\u001b');
-  await screen.answer(['Tab', up], ['save', 's'], ['Message saved', '\u001b']);
+  await screen.answer(['Tab', up], ['p pin', 's'], ['Message saved', '\u001b']);
   await screen.answer(
     ['s settings', 'm'],
     ['Saved messages', '4711'],

@@ -75,7 +75,7 @@ async function workingTeam(settings: object = {}) {
   const browser = await trustingBrowser(site, alpha);
   const ann = await browser.person({ hosts: [name, ...Object.keys(ownNames)], keepsPage: true });
   ann.nodesFail = true;
-  await signUp(ann, founded, 'ann');
+  await signUp(ann, founded, 'ann', 'owner');
   const desk = async (commands: string) => site.shell(bed.client, commands);
   await bed.client.writeFile('plan.bin', randomBytes(1_500_000));
   await desk(`

@@ -69,7 +69,7 @@ describeOnBed("five empty machines and the README's commands", () => {
       return person;
     };
     const ann = await visitor();
-    await signUp(ann, founded, 'ann');
+    await signUp(ann, founded, 'ann', 'owner');
     await site.shell(
       bed.client,
       `echo '${password}' | holdfast --server ${url} login ann; holdfast group create '#ops'`,

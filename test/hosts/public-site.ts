@@ -42,7 +42,7 @@ export async function awaitCertificate(site: GuideSite, hosts: readonly Host[], 
   }
 }
 
-export async function signUp(person: Person, output: string, username: string) {
+export async function signUp(person: Person, output: string, username: string, role?: 'owner') {
   const { page } = person;
   const [link = ''] = /\S+#\/signup\/\S+/.exec(output) ?? [];
   expect(new URL(link).origin).toBe(url);
@@ -50,6 +50,7 @@ export async function signUp(person: Person, output: string, username: string) {
   await page.getByRole('textbox', named('common.username')).fill(username);
   await page.getByRole('textbox', named('common.password')).fill(password);
   await page.getByRole('button', named('welcome.signUp')).click();
+  if (role === 'owner') await page.getByRole('button', named('setup.later')).click();
   await person.loggedInAs(username);
 }
 

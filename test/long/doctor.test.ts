@@ -33,7 +33,8 @@ it('finds nothing wrong with two managed nodes but their number, and still reads
   );
   succeeded(await first.command('backup', join(first.dir, 'backup'), first.configPath));
   const second = await cluster.add();
-  await expect.poll(async () => problemsOf(second), slowly).toEqual(['server TWO_NODES', 'mail SKIPPED']);
+  const unused = ['dns SKIPPED', 'mail SKIPPED', 'paging SKIPPED'];
+  await expect.poll(async () => problemsOf(second), slowly).toEqual(['server TWO_NODES', ...unused]);
   expect([service.connections > 0, service.requests]).toEqual([true, 0]);
 
   await first.kill();

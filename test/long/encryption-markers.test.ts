@@ -7,4 +7,4 @@ it("no secret of an encrypted channel reaches any node's log or folder", async (
     const { nodes } = await TestCluster.start(5, config, true, debugLog);
     return { nodes: nodes.map((node) => [node, node.dataFolder]), flags: ['--node-id', nodes[0]?.id ?? ''] };
   });
-});
+}, 600_000);

@@ -16,9 +16,12 @@ const { files, workers } = stage
   : { files: testFiles().filter((file) => !file.startsWith('test/long/')), workers: 3 };
 
 // What puts something in the place of a module, or comes before it is loaded, needs a process where nothing is loaded yet.
-// So does what counts timers: those of an earlier file would count, too. Only here can a test wait for the imports of the source.
-const alone = files.filter((file) =>
-  /\bvi\.(mock|hoisted|getTimerCount|dynamicImportSettled)\(/.test(readFileSync(file, 'utf8')),
+// Only there can a test wait for the imports of the source.
+const using = (pattern: RegExp) => files.filter((file) => pattern.test(readFileSync(file, 'utf8')));
+const alone = using(/\bvi\.(mock|hoisted|dynamicImportSettled)\(/);
+// These would also count or stop the timers of an earlier file.
+const timed = using(/\bvi\.getTimerCount\(|replaceBuiltin\(\s*timers/).filter(
+  (file) => !alone.includes(file),
 );
 const common = {
   maxWorkers: workers,
@@ -43,7 +46,11 @@ const execArgv = ['--min-semi-space-size=64', '--max-semi-space-size=64'];
 // Only scripts/test.js knows that dist/ is current.
 const plugins = process.env.HOLDFAST_TEST_COMPILED ? [compiledSources(import.meta.dirname)] : [];
 const projects = [
-  { plugins, test: { ...common, name: 'shared process', include: files, exclude: alone, execArgv } },
+  {
+    plugins,
+    test: { ...common, name: 'shared process', include: files, exclude: [...alone, ...timed], execArgv },
+  },
+  { plugins, test: { ...common, name: 'own timers', include: timed, isolate: true } },
   { test: { ...common, name: 'alone', include: alone, isolate: true } },
 ].filter(({ test }) => test.include.length > 0);
 

@@ -69,7 +69,7 @@ const failureLog = openSync(failureList, 'a');
 process.once('exit', () => rmSync(failureList, { force: true }));
 const check = (part) =>
   tier === 'default' && isWholeTier ? start([join('scripts', 'check.js'), part], {}, failureLog) : 0;
-// Beside the build and the fetching, which use one core at most.
+// Beside the build, the fetching and the first tests.
 const lint = check('--only-lint');
 if (needs.length > 0) compile();
 const checks = check('--no-lint');
@@ -77,7 +77,7 @@ const missing = await provideTools(needs.filter((need) => need !== 'build'));
 const usersOf = ({ name }) => files.filter((file) => needsOf(file).includes(name));
 const skipped = new Set(missing.flatMap(usersOf));
 
-const failures = (await lint) + (await checks) === 0 ? [] : ['the checks'];
+const failures = (await checks) === 0 ? [] : ['the checks'];
 const stages = stagesOf(files.filter((file) => !skipped.has(file)));
 process.stderr.write(readFileSync(failureList));
 const times = join(root, 'test-results', `times-${isWholeTier ? tier : 'chosen'}.tsv`);
@@ -95,6 +95,7 @@ for (const [i, stage] of stages.entries()) {
   if (status !== 0) failures.push(`run ${i + 1} of ${stages.length}`);
 }
 
+if ((await lint) !== 0) failures.push('the linter');
 process.stdout.write(slowestFiles(readFileSync(times, 'utf8')));
 for (const tool of missing) {
   const lines = [

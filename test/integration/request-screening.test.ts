@@ -1,27 +1,28 @@
 import { once } from 'node:events';
 import { connect } from 'node:http2';
 import { gzipSync } from 'node:zlib';
-import type * as zlib from 'node:zlib';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import zlib from 'node:zlib';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { AccountService } from '../../src/api/holdfast/v1/account_pb.js';
 import { maxAnonymousBytes } from '../../src/server/rpc/parse-request.js';
 import { BarrierStore } from '../../src/storage/kv/read-barrier.js';
 import { RawExchange, frameOf } from '../testkit/client/raw-exchange.js';
 import { password, startChat } from '../testkit/domain/test-chat.js';
+import { replaceBuiltin } from '../testkit/replace-builtin.js';
 import { openPorts } from '../testkit/server/chat-ports.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 import { storeOver } from '../testkit/store/store-over.js';
 
 /** The limits with which requests were decompressed. */
-const outputLimits = vi.hoisted((): number[] => []);
-vi.mock('node:zlib', async (original) => {
-  const real = await original<typeof zlib>();
-  const gunzip = (bytes: Buffer, options: zlib.ZlibOptions, done: zlib.CompressCallback) => {
+const outputLimits: number[] = [];
+replaceBuiltin(
+  zlib,
+  'gunzip',
+  (gunzip) => (bytes: Buffer, options: zlib.ZlibOptions, done: zlib.CompressCallback) => {
     outputLimits.push(options.maxOutputLength ?? Infinity);
-    real.gunzip(bytes, options, done);
-  };
-  return { ...real, gunzip };
-});
+    gunzip(bytes, options, done);
+  },
+);
 
 const forged = `Bearer hf1_${'a'.repeat(65)}`;
 const large = 2 * maxAnonymousBytes;

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { randomBytes } from 'node:crypto';
-import type * as fs from 'node:fs/promises';
+import fs from 'node:fs/promises';
 import { pino } from 'pino';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { readIncarnation } from '../../src/chat/store-access/incarnation.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { FolderTarget } from '../../src/data/repository/folder-target.js';
@@ -30,15 +30,16 @@ import {
 } from '../../src/server/scheduled-backups/snapshot-room.js';
 import { newSource, objectPaths } from '../testkit/data/repository.js';
 import { openStore } from '../testkit/data/transfer.js';
+import { replaceBuiltin } from '../testkit/replace-builtin.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
-const disk = vi.hoisted(() => ({ free: undefined as number | undefined }));
-vi.mock('node:fs/promises', async (original) => {
-  const real = await original<typeof fs>();
-  const statfs = async (path: string) =>
-    disk.free === undefined ? real.statfs(path) : { bavail: disk.free, bsize: 1 };
-  return { ...real, statfs };
-});
+const disk = { free: undefined as number | undefined };
+replaceBuiltin(
+  fs,
+  'statfs',
+  (statfs) => async (path: string) =>
+    disk.free === undefined ? statfs(path) : { bavail: disk.free, bsize: 1 },
+);
 
 const configWith = (settings: object) => parseConfig(ConfigFile.parse('test', JSON.stringify(settings)), {});
 

@@ -1,6 +1,7 @@
 // Each sequential quorum operation costs a round trip between sites. The tables in `*-rows.ts` state how many every
 // method takes. Time stands still, so that no periodic job adds operations.
-import type * as Timers from 'node:timers/promises';
+import type { TimerOptions } from 'node:timers';
+import timers from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { uploadMerges } from '../../src/chat/packs/upload-merges.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
@@ -9,6 +10,7 @@ import { tokenIn } from '../../src/features/files/file-paths.js';
 import { withReadBarrier } from '../../src/storage/kv/read-barrier.js';
 import { shared } from '../testkit/lifetime.js';
 import { WriterLink } from '../testkit/network/writer-link.js';
+import { replaceBuiltin } from '../testkit/replace-builtin.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 import { accountRows } from './account-rows.js';
 import { adminRows } from './admin-rows.js';
@@ -28,11 +30,11 @@ import type { MethodName } from './route-client.js';
 import type { Row } from './row.js';
 
 // Fake timers do not reach this module. A pause ends only when its job is stopped.
-vi.mock('node:timers/promises', async (original) => {
-  const timers = await original<typeof Timers>();
-  const setTimeout: typeof timers.setTimeout = (_delay, ...rest) => timers.setTimeout(2 ** 31 - 1, ...rest);
-  return { ...timers, setTimeout };
-});
+replaceBuiltin(
+  timers,
+  'setTimeout',
+  (sleep) => (_delay: number, value: unknown, options: TimerOptions) => sleep(2 ** 31 - 1, value, options),
+);
 beforeAll(
   () => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'] }),
 );

@@ -4,10 +4,6 @@ import { Semaphore } from '../../chat/concurrency/semaphore.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { maxRequestBytes } from './parse-request.js';
 
-const decompressors = new Map([
-  ['gzip', promisify(gunzip)],
-  ['deflate', promisify(inflate)],
-]);
 /**
  * Decompresses two requests at a time, because a thousand small ones could fill the memory, and the commits of a single server
  * need the other two of libuv's threads.
@@ -20,8 +16,8 @@ export async function decompress(
   encoding: string,
   maxBytes = maxRequestBytes,
 ): Promise<Buffer> {
-  const act = decompressors.get(encoding);
-  if (!act) throw new ChatError('REQUEST_COMPRESSION_UNKNOWN');
+  if (encoding !== 'gzip' && encoding !== 'deflate') throw new ChatError('REQUEST_COMPRESSION_UNKNOWN');
+  const act = promisify(encoding === 'gzip' ? gunzip : inflate);
   try {
     return await gate.run(async () => act(bytes, { maxOutputLength: maxBytes }));
   } catch (cause) {

@@ -245,7 +245,7 @@ async function countLines(path: string): Promise<number> {
 }
 
 describe('watch', () => {
-  itLong('says in whose conversation something was deleted', async () => {
+  it('says in whose conversation something was deleted', async () => {
     const { people, watching } = await start();
     const running = await watching();
     await people.ann.say('bot', 'to be deleted');

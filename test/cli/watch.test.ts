@@ -124,55 +124,52 @@ describe('watch --exec', () => {
 });
 
 describe('watch --mentions', () => {
-  itLong(
-    'runs the command for messages to the user alone and for mentions, with the message as JSON',
-    async () => {
-      const { people, shell } = await startPeople('ann', 'eve', 'bot');
-      await people.bot.run(['block', 'eve']);
-      const command = 'printf "%s|%s|%s\\n" "$HOLDFAST_GROUP" "$HOLDFAST_TEXT" "$(cat)"; exit 1';
-      const watch = () =>
-        shell.spawn(process.execPath, [
-          ...[program, '--as', 'bot', 'watch', '--resume', '--mentions', '--exec', command],
-        ]);
-      const running = watch();
-      await eventually('it watches', () => running.err.includes('Watching as bot'));
-      const { id } = await people.ann.client.groups.create({ title: 'ops', usernames: ['bot', 'eve'] });
-      const target = { conversationId: id };
-      const { seq } = await people.ann.client.sendMessage({ target, text: 'to all', clientMessageId: 'all' });
-      await people.eve.client.sendMessage({ target, text: '@bot from eve', clientMessageId: 'eve' });
-      await people.ann.say('bot', '$(id) "alone"\nand more');
-      await running.shows('and more"');
-      await people.ann.client.changes.edit({ conversationId: id, seq, text: '@bot after all' });
-      await running.shows('@bot after all"');
-      // Muting and quiet hours count, as on all other devices.
-      await people.bot.run(['mute', `id:${id}`]);
-      await people.ann.client.sendMessage({ target, text: '@bot muted', clientMessageId: 'muted' });
-      await people.ann.say('bot', 'after the muted one');
-      await running.shows('after the muted one"');
-      await people.bot.run(['unmute', `id:${id}`]);
-      const quiet = await people.bot.run(['quiet', 'now', '2h']);
-      expect(quiet.out).toMatch(/^now +quiet until 20/);
-      await people.ann.say('bot', 'in quiet hours');
-      await people.bot.run(['quiet', 'allow', '--word', 'fire']);
-      await people.ann.say('bot', 'FIRE');
-      await running.shows('FIRE"');
-      expect((await people.bot.run(['quiet', 'end'])).out).toContain('not quiet');
-      await stop(running);
-      await people.ann.client.sendMessage({ target, text: '@bot meanwhile', clientMessageId: 'meanwhile' });
-      const again = watch();
-      await again.shows('meanwhile"');
-      await stop(again);
-      const handled = `${running.out}${again.out}`.split(/(?<=})\n/).filter(Boolean);
-      const parts = handled.map((one) => /^(.*?)\|([^]*)\|(.*)$/.exec(one)?.slice(1) ?? []);
-      expect(parts.map(([group, text, json = '']) => [group, text, objects(json)[0]?.text])).toEqual([
-        ['', '$(id) "alone"\nand more', '$(id) "alone"\nand more'],
-        ['#"ops"', '@bot after all', '@bot after all'],
-        ['', 'after the muted one', 'after the muted one'],
-        ['', 'FIRE', 'FIRE'],
-        ['#"ops"', '@bot meanwhile', '@bot meanwhile'],
+  it('runs the command for messages to the user alone and for mentions, with the message as JSON', async () => {
+    const { people, shell } = await startPeople('ann', 'eve', 'bot');
+    await people.bot.run(['block', 'eve']);
+    const command = 'printf "%s|%s|%s\\n" "$HOLDFAST_GROUP" "$HOLDFAST_TEXT" "$(cat)"; exit 1';
+    const watch = () =>
+      shell.spawn(process.execPath, [
+        ...[program, '--as', 'bot', 'watch', '--resume', '--mentions', '--exec', command],
       ]);
-    },
-  );
+    const running = watch();
+    await eventually('it watches', () => running.err.includes('Watching as bot'));
+    const { id } = await people.ann.client.groups.create({ title: 'ops', usernames: ['bot', 'eve'] });
+    const target = { conversationId: id };
+    const { seq } = await people.ann.client.sendMessage({ target, text: 'to all', clientMessageId: 'all' });
+    await people.eve.client.sendMessage({ target, text: '@bot from eve', clientMessageId: 'eve' });
+    await people.ann.say('bot', '$(id) "alone"\nand more');
+    await running.shows('and more"');
+    await people.ann.client.changes.edit({ conversationId: id, seq, text: '@bot after all' });
+    await running.shows('@bot after all"');
+    // Muting and quiet hours count, as on all other devices.
+    await people.bot.run(['mute', `id:${id}`]);
+    await people.ann.client.sendMessage({ target, text: '@bot muted', clientMessageId: 'muted' });
+    await people.ann.say('bot', 'after the muted one');
+    await running.shows('after the muted one"');
+    await people.bot.run(['unmute', `id:${id}`]);
+    const quiet = await people.bot.run(['quiet', 'now', '2h']);
+    expect(quiet.out).toMatch(/^now +quiet until 20/);
+    await people.ann.say('bot', 'in quiet hours');
+    await people.bot.run(['quiet', 'allow', '--word', 'fire']);
+    await people.ann.say('bot', 'FIRE');
+    await running.shows('FIRE"');
+    expect((await people.bot.run(['quiet', 'end'])).out).toContain('not quiet');
+    await stop(running);
+    await people.ann.client.sendMessage({ target, text: '@bot meanwhile', clientMessageId: 'meanwhile' });
+    const again = watch();
+    await again.shows('meanwhile"');
+    await stop(again);
+    const handled = `${running.out}${again.out}`.split(/(?<=})\n/).filter(Boolean);
+    const parts = handled.map((one) => /^(.*?)\|([^]*)\|(.*)$/.exec(one)?.slice(1) ?? []);
+    expect(parts.map(([group, text, json = '']) => [group, text, objects(json)[0]?.text])).toEqual([
+      ['', '$(id) "alone"\nand more', '$(id) "alone"\nand more'],
+      ['#"ops"', '@bot after all', '@bot after all'],
+      ['', 'after the muted one', 'after the muted one'],
+      ['', 'FIRE', 'FIRE'],
+      ['#"ops"', '@bot meanwhile', '@bot meanwhile'],
+    ]);
+  });
 });
 
 describe('watch --resume', () => {

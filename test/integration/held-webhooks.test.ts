@@ -16,22 +16,41 @@ async function start(onRefusal = (): unknown => undefined) {
   const { webAddress, metrics } = await openPorts(() => world.chat);
   const { token } = await world.addBot('app');
   outage.isDown = true;
-  const post = async (userAgent: string) => {
-    const headers = { 'user-agent': userAgent, 'content-type': 'application/json' };
-    const body = JSON.stringify({ text: 'The disk is full' });
-    return (await fetch(`${webAddress}/hooks/${token}`, { method: 'POST', headers, body })).status;
+  const text = 'The disk is full';
+  const event = { event_action: 'trigger', payload: { summary: text, source: 'db', severity: 'critical' } };
+  const requests = {
+    Webhook: [`/hooks/${token}`, { text }],
+    Slack: ['/slack/api/chat.postMessage', { channel: '#ops', text }],
+    PagerDutyEvent: ['/v2/enqueue', { ...event, routing_key: token, dedup_key: 'disk' }],
+  } as const;
+  const post = async (userAgent: string, method: keyof typeof requests = 'Webhook') => {
+    const [path, body] = requests[method];
+    const headers = {
+      'user-agent': userAgent,
+      'content-type': 'application/json',
+      authorization: `Bearer ${token}`,
+    };
+    return (await fetch(`${webAddress}${path}`, { method: 'POST', headers, body: JSON.stringify(body) }))
+      .status;
   };
   return { ...world, outage, post, metrics };
 }
 
-it("posts Grafana's alert once the store is back, because Grafana would not retry it for minutes", async () => {
-  const { outage, post, texts, metrics } = await start();
-  const posted = post('Grafana');
-  await expect.poll(metrics).toMatch(/method="Webhook".*UNAVAILABLE/i);
-  outage.isDown = false;
-  expect(await posted).toBe(200);
-  expect((await texts()).filter((text) => text.includes('disk'))).toEqual(['The disk is full']);
-});
+it.each([
+  ['Webhook', 200],
+  ['Slack', 200],
+  ['PagerDutyEvent', 202],
+] as const)(
+  "posts Grafana's alert once the store is back, because Grafana would not retry it for minutes: %s",
+  async (method, status) => {
+    const { outage, post, texts, metrics } = await start();
+    const posted = post('Grafana', method);
+    await expect.poll(metrics).toMatch(new RegExp(`method="${method}".*UNAVAILABLE`, 'i'));
+    outage.isDown = false;
+    expect(await posted).toBe(status);
+    expect((await texts()).filter((text) => text.includes('The disk is full'))).toHaveLength(1);
+  },
+);
 
 it('refuses other senders at once, because they retry on their own', async () => {
   const { post, metrics } = await start();

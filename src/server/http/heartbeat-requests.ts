@@ -5,7 +5,8 @@ import type { HeartbeatCalls } from '../../features/monitors/heartbeat-calls.js'
 import { heartbeatPath } from '../../model/content/monitors.js';
 import type { RequestContext } from '../rpc/request-context.js';
 import { payloadIn } from './webhook-body.js';
-import { bodyOf, send } from './webhook-requests.js';
+import { send } from './replies.js';
+import { bodyOf } from './webhook-requests.js';
 import type { WebhookContext } from './webhook-requests.js';
 
 type HeartbeatContext = Omit<WebhookContext, 'call'> & {

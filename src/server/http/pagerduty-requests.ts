@@ -1,11 +1,13 @@
-import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http';
+import type { IncomingMessage, ServerResponse } from 'node:http';
 import { PayloadError, payloadOf } from '../../features/bots/incoming-webhooks/incoming-post.js';
 import { pagerDutyEvent } from '../../features/bots/incoming-webhooks/pagerduty-event.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { StatusCode } from '../../chat/errors/chat-error.js';
 import { screenBody } from '../auth/screen-request.js';
+import { jsonReply, sendHeld } from './replies.js';
+import type { Renewable, Reply } from './replies.js';
 import { payloadIn } from './webhook-body.js';
-import { bodyOf, send } from './webhook-requests.js';
+import { bodyOf } from './webhook-requests.js';
 import type { WebhookContext } from './webhook-requests.js';
 
 /** Failures that are worth a retry. All others get 400, the only status whose reasons Alertmanager logs. */
@@ -23,23 +25,31 @@ export function isEnqueuePath(path: string): boolean {
 
 /** Serves PagerDuty's Events API v2 (docs/api/webhooks.md). Never throws, and never logs the body, which has the token. */
 export async function handlePagerDutyEvent(
-  { call, log, hold, relay }: WebhookContext,
+  context: Renewable<WebhookContext>,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
-  if (request.method !== 'POST') {
-    reply(response, 405, invalid('use POST'), { allow: 'POST' });
-    return;
-  }
+  let body: Promise<Buffer> | undefined;
+  const read = async () => (body ??= bodyOf(request, context.hold));
+  await sendHeld(context, request, response, async (current: WebhookContext) =>
+    replyTo(current, request, read),
+  );
+}
+
+async function replyTo(
+  { call, log, relay }: WebhookContext,
+  request: IncomingMessage,
+  read: () => Promise<Buffer>,
+): Promise<Reply> {
+  if (request.method !== 'POST') return jsonReply(405, invalid('use POST'), { allow: 'POST' });
   const running = log.begin('PagerDutyEvent');
   try {
-    const body = await bodyOf(request, hold);
+    const body = await read();
     const target = await relay?.targetFor(request);
     if (relay && target !== undefined) {
-      const { status, text, headers } = await relay.send(target, request, body);
+      const relayed = await relay.send(target, request, body);
       running.succeed();
-      send(response, status, text, headers);
-      return;
+      return relayed;
     }
     await screenBody(call, body);
     const json = payloadIn(body);
@@ -50,7 +60,7 @@ export async function handlePagerDutyEvent(
     const event = pagerDutyEvent(json);
     await call.time.apply('change', async () => webhooks.enqueue(caller, event));
     running.succeed();
-    reply(response, 202, { status: 'success', message: 'Event processed', dedup_key: event.alert.subject });
+    return jsonReply(202, { status: 'success', message: 'Event processed', dedup_key: event.alert.subject });
   } catch (cause) {
     const isPayload = cause instanceof PayloadError;
     const { error } = running.fail(
@@ -60,27 +70,18 @@ export async function handlePagerDutyEvent(
     const status = error.reason === 'REQUEST_TOO_LARGE' ? undefined : retryStatuses[error.code];
     if (status !== undefined) {
       const headers = { 'retry-after': String(Math.ceil((error.retryDelay ?? 1_000) / 1_000)) };
-      reply(
-        response,
+      return jsonReply(
         status,
         { status: 'error', message: 'Event not processed', errors: [error.message] },
         headers,
       );
-    } else if (error.code === 'UNAUTHENTICATED')
-      reply(response, 400, invalid('routing_key is not a bot token, or the token was revoked'));
-    else reply(response, 400, invalid(isPayload ? cause.message : error.message));
+    }
+    if (error.code === 'UNAUTHENTICATED')
+      return jsonReply(400, invalid('routing_key is not a bot token, or the token was revoked'));
+    return jsonReply(400, invalid(isPayload ? cause.message : error.message));
   }
 }
 
 function invalid(problem: string): object {
   return { status: 'invalid event', message: 'Event object is invalid', errors: [problem] };
-}
-
-function reply(
-  response: ServerResponse,
-  status: number,
-  body: object,
-  headers: OutgoingHttpHeaders = {},
-): void {
-  send(response, status, JSON.stringify(body), { 'content-type': 'application/json', ...headers });
 }

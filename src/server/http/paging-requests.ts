@@ -4,7 +4,8 @@ import { ChatError } from '../../chat/errors/chat-error.js';
 import type { PagingCallbacks } from '../../features/contact-methods/paging-providers.js';
 import type { RequestContext } from '../rpc/request-context.js';
 import { allowEveryOrigin, handlePreflight } from './cors.js';
-import { bodyOf, send } from './webhook-requests.js';
+import { send } from './replies.js';
+import { bodyOf } from './webhook-requests.js';
 import type { WebhookContext } from './webhook-requests.js';
 
 /** The longest SMS has 1,600 characters, which a form encodes in up to 9 bytes each. */

@@ -17,6 +17,8 @@ import { originOf } from '../slack/origin.js';
 import { isRetrying } from '../slack/retrying-senders.js';
 import { scopeNames } from '../slack/scope-names.js';
 import { Warnings } from '../slack/warnings.js';
+import { jsonReply, send, sendHeld } from './replies.js';
+import type { Renewable, Reply } from './replies.js';
 import { takeUpload } from './slack-upload.js';
 import { postBodyOf } from './webhook-requests.js';
 
@@ -32,7 +34,7 @@ type ApiContext = SlackContext & { readonly policyOf: PolicyLookup };
 
 /** Answers Slack's Web API (docs/api/slack.md). */
 export async function handleSlackApi(
-  context: ApiContext,
+  context: Renewable<ApiContext>,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
@@ -44,64 +46,74 @@ export async function handleSlackApi(
     await answerSlack(context, request, response, async () => takeUpload(context.call, token, request));
   } else {
     const name = path.slice(slackApiPath.length);
-    await answerSlack(
-      context,
-      request,
-      response,
-      async () => callMethod(context, request, response, name, query),
-      200,
+    let body: Promise<Buffer> | undefined;
+    const read = async () => (body ??= postBodyOf(request, context.hold));
+    await sendHeld(context, request, response, async (current: ApiContext) =>
+      replyOf(
+        current,
+        request,
+        async () => callMethod(current, request, response, { name, query, read }),
+        200,
+      ),
     );
   }
 }
 
-/** Sends the result or the error of `work` in Slack's form. `refusedStatus`: for final refusals; default: their own. */
+/** Sends the result or the error of `work` in Slack's form. */
 export async function answerSlack(
-  { call, log, hold }: SlackContext,
+  context: SlackContext,
   request: IncomingMessage,
   response: ServerResponse,
   work: () => Promise<object>,
-  refusedStatus?: number,
 ): Promise<void> {
+  const { status, text, headers } = await replyOf(context, request, work);
+  send(response, status, text, headers);
+}
+
+/** `refusedStatus`: for final refusals; default: their own. */
+async function replyOf(
+  { call, log, hold }: SlackContext,
+  request: IncomingMessage,
+  work: () => Promise<object>,
+  refusedStatus?: number,
+): Promise<Reply> {
   const running = log.begin('Slack');
-  const send = (status: number, body: object): void => {
-    const bytes = Buffer.from(JSON.stringify(body));
-    hold.add(bytes.length);
-    response.writeHead(status, {
-      'content-type': 'application/json; charset=utf-8',
-      'cache-control': 'no-store',
-      'x-content-type-options': 'nosniff',
-    });
-    response.end(bytes);
+  const reply = (status: number, body: object, headers = {}): Reply => {
+    const json = jsonReply(status, body, { 'content-type': 'application/json; charset=utf-8', ...headers });
+    hold.add(Buffer.byteLength(json.text));
+    return json;
   };
   try {
-    send(200, { ok: true, ...(await work()) });
+    const result = reply(200, { ok: true, ...(await work()) });
     running.succeed();
+    return result;
   } catch (cause) {
     const isOwn = cause instanceof SlackError;
     const refusal = running.fail(isOwn ? new ChatError('REQUEST_MALFORMED') : cause, () => call.address);
     const { code, retryDelay } = refusal.error;
     const body = { ok: false, error: isOwn ? cause.message : errorName(refusal.error) };
-    if (code === 'UNAVAILABLE') send(503, body);
-    else if (code !== 'RESOURCE_EXHAUSTED') send(refusedStatus ?? codeToHttpStatus(refusal.code), body);
-    else if (retryDelay === undefined) send(refusedStatus ?? 413, body);
-    else {
-      response.setHeader('retry-after', Math.ceil(retryDelay / 1_000));
-      send(isRetrying(request.headers['user-agent']) ? 503 : 429, { ok: false, error: 'ratelimited' });
-    }
+    if (code === 'UNAVAILABLE') return reply(503, body);
+    if (code !== 'RESOURCE_EXHAUSTED') return reply(refusedStatus ?? codeToHttpStatus(refusal.code), body);
+    if (retryDelay === undefined) return reply(refusedStatus ?? 413, body);
+    const status = isRetrying(request.headers['user-agent']) ? 503 : 429;
+    return reply(
+      status,
+      { ok: false, error: 'ratelimited' },
+      { 'retry-after': Math.ceil(retryDelay / 1_000) },
+    );
   }
 }
 
 async function callMethod(
-  { call: base, hold, policyOf }: ApiContext,
+  { call: base, policyOf }: ApiContext,
   request: IncomingMessage,
   response: ServerResponse,
-  name: string,
-  query: string,
+  { name, query, read }: { name: string; query: string; read: () => Promise<Buffer> },
 ): Promise<object> {
   const method = slackMethods.get(name);
   if (!method) throw new SlackError('unknown_method');
   const origin = originOf(request, base);
-  const body = await postBodyOf(request, hold);
+  const body = await read();
   await screenBody(base, body, query);
   const args = parseArguments(body, request.headers['content-type'], query);
   const token = args.text('token');

@@ -215,11 +215,12 @@ export class WebServer {
         return;
       }
       if (path.startsWith(slackApiPath)) {
-        const call = new RequestContext(this.base, request.headers.authorization, undefined, () =>
-          this.addressOf(request),
-        );
-        const context = { call, log: this.log, hold, policyOf: this.policyOf };
-        await withReadBarrier(() => handleSlackApi(context, request, response));
+        const renewed = () => {
+          const { authorization } = request.headers;
+          const call = new RequestContext(this.base, authorization, undefined, () => this.addressOf(request));
+          return { call, log: this.log, hold, policyOf: this.policyOf, renewed };
+        };
+        await withReadBarrier(() => handleSlackApi(renewed(), request, response));
         return;
       }
       if (isScimPath(path)) {

@@ -5,6 +5,7 @@ import type { RequestOptions } from 'node:https';
 import { isIP } from 'node:net';
 import type { LookupFunction } from 'node:net';
 import { ChatError } from '../../chat/errors/chat-error.js';
+import type { Reply } from './replies.js';
 
 /** Marks a request that was relayed, and is not relayed again. */
 const relayedHeader = 'holdfast-relayed';
@@ -20,8 +21,6 @@ const maxResponseLength = 16 * 1_024;
 
 /** A web port, and the private authority that has signed its certificate, if any. */
 type Target = { readonly url: string; readonly ca?: Buffer | string };
-
-type Relayed = { readonly status: number; readonly text: string; readonly headers: OutgoingHttpHeaders };
 
 /** Passes webhooks to the web port of a node that is ready. Many senders follow no redirect, or take it for success. */
 export class WebhookRelay {
@@ -58,7 +57,7 @@ export class WebhookRelay {
   }
 
   /** Sends the request once. Throws STORE_UNAVAILABLE or OUTCOME_UNKNOWN. */
-  async send(target: Target, request: IncomingMessage, body: Buffer): Promise<Relayed> {
+  async send(target: Target, request: IncomingMessage, body: Buffer): Promise<Reply> {
     if (this.running >= maxConcurrent) throw new ChatError('STORE_UNAVAILABLE');
     const headers = { ...pick(request, requestHeaders), [relayedHeader]: '1', 'content-length': body.length };
     this.running += 1;
@@ -81,7 +80,7 @@ export class WebhookRelay {
     given: RequestOptions,
     timeout: number,
     body?: Buffer,
-  ): Promise<Relayed> {
+  ): Promise<Reply> {
     const lookup = lookupAmong(this.addressesOf(new URL(url).hostname));
     const options = { ...given, ca, lookup, signal: AbortSignal.timeout(timeout) };
     const open = url.startsWith('https:') ? secureRequest : plainRequest;

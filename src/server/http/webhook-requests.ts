@@ -1,16 +1,16 @@
-import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http';
-import { setTimeout as sleep } from 'node:timers/promises';
+import type { IncomingMessage, ServerResponse } from 'node:http';
 import { PayloadError } from '../../features/bots/incoming-webhooks/incoming-post.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { StatusCode } from '../../chat/errors/chat-error.js';
 import type { Webhooks } from '../../features/bots/incoming-webhooks/webhooks.js';
-import { withReadBarrier } from '../../storage/kv/read-barrier.js';
 import type { MemoryHold } from '../limits/request-memory.js';
 import type { RequestContext } from '../rpc/request-context.js';
 import type { RequestLog } from '../rpc/request-log.js';
-import { holdTimeFor, isRetrying } from '../slack/retrying-senders.js';
+import { isRetrying } from '../slack/retrying-senders.js';
 import { AlertBody } from './alert-body.js';
-import { isDisconnected, timelyChunksOf } from './request-stream.js';
+import { jsonReply, send, sendHeld } from './replies.js';
+import type { Renewable, Reply } from './replies.js';
+import { timelyChunksOf } from './request-stream.js';
 import { payloadIn } from './webhook-body.js';
 import type { WebhookRelay } from './webhook-relay.js';
 
@@ -28,9 +28,6 @@ export type WebhookContext = {
   readonly relay: WebhookRelay | undefined;
 };
 
-/** `renewed`: the context for another attempt, with its own time limit. */
-type HeldContext = WebhookContext & { readonly renewed: () => HeldContext };
-
 type Post = {
   readonly request: IncomingMessage;
   readonly token: string;
@@ -39,8 +36,6 @@ type Post = {
   /** Reads the body when it is first needed. */
   readonly body: () => Promise<Buffer>;
 };
-
-type Reply = { readonly status: number; readonly text: string; readonly headers: OutgoingHttpHeaders };
 
 type Answer = { readonly status: number; readonly word: string };
 
@@ -65,7 +60,7 @@ const prohibited = { status: 403, word: 'action_prohibited' };
 
 /** Answers requests to the webhooks of bots (docs/api/webhooks.md). Never throws, and never logs the path, which is a secret. */
 export async function handleWebhook(
-  context: HeldContext,
+  context: Renewable<WebhookContext>,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
@@ -76,18 +71,9 @@ export async function handleWebhook(
     send(response, 405, `invalid_method: use ${methods.join(' or ')}`, { allow: methods.join(', ') });
     return;
   }
-  const holdEnd = performance.now() + holdTimeFor(request.headers['user-agent']);
   let body: Promise<Buffer> | undefined;
   const post = { request, token, seq, query, body: async () => (body ??= postBodyOf(request, context.hold)) };
-  let reply = await replyTo(post, context);
-  while (reply.status === 503) {
-    const delay = Number(reply.headers['retry-after'] ?? 1) * 1_000;
-    if (performance.now() + delay > holdEnd) break;
-    await sleep(delay);
-    if (isDisconnected(request)) return;
-    reply = await withReadBarrier(async () => replyTo(post, context.renewed()));
-  }
-  send(response, reply.status, reply.text, reply.headers);
+  await sendHeld(context, request, response, async (current: WebhookContext) => replyTo(post, current));
 }
 
 async function replyTo(post: Post, { call, log, relay }: WebhookContext): Promise<Reply> {
@@ -120,8 +106,7 @@ async function replyTo(post: Post, { call, log, relay }: WebhookContext): Promis
     // Alertmanager takes nothing but exactly this text for success.
     if (request.headers.accept !== 'application/json')
       return { status: 200, text: 'ok', headers: { 'holdfast-seq': number } };
-    const text = JSON.stringify({ ok: true, seq: number });
-    return { status: 200, text, headers: { 'content-type': 'application/json' } };
+    return jsonReply(200, { ok: true, seq: number });
   } catch (cause) {
     const isPayload = cause instanceof PayloadError;
     const { error } = running.fail(
@@ -176,15 +161,4 @@ export async function bodyOf(
   }
   if (length > maxBytes) throw new ChatError('REQUEST_TOO_LARGE');
   return Buffer.concat(parts);
-}
-
-export function send(
-  response: ServerResponse,
-  status: number,
-  text: string,
-  headers: OutgoingHttpHeaders,
-): void {
-  const common = { 'cache-control': 'no-store', 'x-content-type-options': 'nosniff' };
-  response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8', ...common, ...headers });
-  response.end(text);
 }

@@ -207,7 +207,7 @@ export const reasons = {
   ],
   OUTCOME_UNKNOWN: [
     'UNAVAILABLE',
-    "The server couldn't confirm that this request succeeded. Check the result before you try again. API clients can retry with the same client_message_id.",
+    "The server couldn't confirm that this request succeeded. Check the result before you try again.",
   ],
   IMPORT_UNFINISHED: [
     'UNAVAILABLE',

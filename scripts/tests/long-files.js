@@ -4,7 +4,9 @@
 
 /** @type {Readonly<Record<string, readonly string[]>>} */
 const byFolder = {
+  'bench/capacity': ['team'],
   'harness/bed': ['bed'],
+  'src/server/pki': ['authority-rotation'],
   'test/acme': ['cluster', 'node-names', 'wildcard', 'wildcard-cluster'],
   'test/browser': [
     ...['palette'],
@@ -24,6 +26,7 @@ const byFolder = {
     ...['sidebar', 'slash-commands', 'wrong-turns'],
     ...['alerts', 'channel-calls', 'message-lists', 'monitors'],
     ...['blocks', 'composing', 'directory', 'drills', 'email-invitations', 'emoji-and-reminders'],
+    ...['encryption-keys', 'import', 'notices', 'offline-copy', 'overview', 'password-reset'],
     ...['guided-setup', 'killed-nodes', 'list', 'polls-and-drafts', 'scheduled-and-stickers'],
   ],
   'test/cli': [
@@ -35,6 +38,8 @@ const byFolder = {
     'minimal-system',
     'node-move',
     'node-token',
+    'restore-sources',
+    'survivor',
   ],
   'test/domain': ['cut-off-store', 'group-half-done', 'pack-faults'],
   'test/engine': ['maintenance', 'moving', 'other-cluster', 'supervision'],
@@ -56,15 +61,17 @@ const byFolder = {
     'change-of-mode',
     'dns-zone',
     'node-trust',
+    'packed-rows',
     'page-bytes',
     'short-pages',
     'slow-download',
     'slow-readers',
   ],
+  'test/kv-etcd': ['member-copy', 'salvage'],
   'test/robustness': ['encryption-restore', 'recovery', 'removed-node', 'space', 'upgrade-hold'],
   'test/scheduled-backups': ['cluster', 'page'],
-  'test/terminal': ['held-scheduled'],
-  'test/transfer': ['groups', 'packed-history'],
+  'test/terminal': ['emoji-and-reminders', 'held-scheduled', 'history', 'names'],
+  'test/transfer': ['groups', 'packed-history', 'packed-rows'],
 };
 
 export const longFiles = Object.entries(byFolder).flatMap(([folder, names]) =>

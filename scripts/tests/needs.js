@@ -135,8 +135,18 @@ export function modulesOf(file) {
  * @returns {string[]} Keys of `users`.
  */
 export function needsOf(file) {
-  const paths = [...modulesOf(file)];
-  return Object.entries(users)
-    .filter(([, prefixes]) => prefixes.some((prefix) => paths.some((path) => path.startsWith(prefix))))
-    .map(([need]) => need);
+  const needs = new Set([...modulesOf(file)].flatMap(ownNeedsOf));
+  return Object.keys(users).filter((need) => needs.has(need));
+}
+
+/** @type {Map<string, string[]>} */
+const ownNeeds = new Map();
+
+/** @param {string} module */
+function ownNeedsOf(module) {
+  const needs =
+    ownNeeds.get(module) ??
+    Object.keys(users).filter((need) => users[need]?.some((prefix) => module.startsWith(prefix)));
+  ownNeeds.set(module, needs);
+  return needs;
 }

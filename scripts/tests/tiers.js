@@ -20,7 +20,6 @@ const basics = ['build', 'strace', 'script'];
  */
 const lengthy = [
   ...['cli', 'fuzz', 'releases', 'scheduled-backups', 'terminal', 'transfer'].map((name) => `test/${name}/`),
-  'src/server/pki/authority-rotation.test',
   ...[
     ...['authorisation', 'bot-reach', 'chat-model', 'client-failover', 'limits', 'login-flood', 'lost-role'],
     ...['encryption', 'encryption-mock-server', 'encryption-transfer', 'rewind', 'slack-socket-mode'],

@@ -18,7 +18,7 @@ const browser = TestBrowser.use();
 const withNotifications = TestBrowser.use({ whole: true });
 const three = sharedCluster(3, { push: { allowed_addresses: ['127.0.0.1'] } });
 
-it('opens the page again while the node that it came from is dead', async () => {
+itLong('opens the page again while the node that it came from is dead', async () => {
   const cluster = three();
   const [node, other] = [cluster.node(0), cluster.node(1)];
   const client = connect(other.address);

@@ -38,7 +38,7 @@ async function start() {
 }
 
 /** What is typed, with Tab, and what the shell then runs. */
-const typing: readonly (readonly [string, string])[] = [
+const typing = [
   ['holdfast acc\tlis\t', 'account list'],
   ['holdfast send ben hi', 'send ben hi'],
   ['holdfast send be\thi', 'send ben hi'],
@@ -54,7 +54,7 @@ const typing: readonly (readonly [string, string])[] = [
   ['holdfast --as=z\tcompl\tzs\t', '--as=zoe completion zsh'],
   ['holdfast export ba\t', 'export backup.jsonl'],
   ['holdfast send ben --file ba\thi', 'send ben --file backup.jsonl hi'],
-];
+].filter((_, i) => i % howOften(3, 1) === 0);
 
 /** The prompt counts up; a completed command is shown instead of run. */
 const prelude = `
@@ -148,7 +148,7 @@ precmd() { count=$((count + 1)); PS1="ready$count> " }
       ['holdfast --server localhost:1 send ', ''],
       ['holdfast import ba', 'backup.jsonl'],
       ['npx holdfast acc', 'account'],
-    ].slice(0, howOften(5, Infinity));
+    ].slice(0, howOften(3, Infinity));
     const tries = lines.map(([line]) => `echo (complete -C '${line}' | string replace -r '\\t.*' '')`);
     await writeFile(join(home, 'try'), ['holdfast completion fish | source', ...tries].join('\n'));
     const output = (await run('fish', 'try')).trimEnd().split('\n');

@@ -9,6 +9,7 @@ import { objects, startPeople } from '../testkit/cli/cli-people.js';
 import type { Person } from '../testkit/cli/cli-people.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { DamagedWire } from '../testkit/network/damaged-wire.js';
+import { itLong } from '../testkit/runner/how-often.js';
 import { program } from '../testkit/server/server-process.js';
 
 /** Ann and ben with a folder for files, and Ann's commands through a wire that can be damaged. */
@@ -127,7 +128,7 @@ it('keeps files that cannot be sent now, in their place, whatever happens to the
   expect(await copies()).toEqual([]);
 });
 
-it('cancels an upload with Ctrl-C', async () => {
+itLong('cancels an upload with Ctrl-C', async () => {
   const { wire, wired, ann, ben, make, copies } = await start();
   const path = await make('big', randomBytes(1_000_000));
   wire.set('hang');

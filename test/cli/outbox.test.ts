@@ -254,7 +254,7 @@ describe('servers', () => {
     expect(new Set(await known())).toEqual(new Set([wire.address, first, second]));
   });
 
-  it('are tried for as long as HOLDFAST_TIMEOUT says', async () => {
+  itLong('are tried for as long as HOLDFAST_TIMEOUT says', async () => {
     const { wire, home } = await start();
     const list = async (HOLDFAST_TIMEOUT: string) =>
       new CommandLine(home, wire.address, { HOLDFAST_TIMEOUT }).run(['--as', 'ann', 'account', 'list']);

@@ -145,7 +145,7 @@ describe('export and import', () => {
     expect(unchanged.out.split('\n').slice(1, -2)).toEqual(content.split('\n').slice(1, -2));
   });
 
-  it('copy a server that runs as it was at one moment, and import nothing into it', async () => {
+  itLong('copy a server that runs as it was at one moment, and import nothing into it', async () => {
     const { folder, shell, config } = await start();
     const server = await ServerProcess.start(folder);
     const from = join(folder, 'config.json');

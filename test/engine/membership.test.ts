@@ -155,7 +155,7 @@ it('adds and removes a node; the removed one stops for good', async () => {
   expect(await cluster.refusal('node4', { peers })).toMatchObject({ code: 'REMOVED' });
 });
 
-it('refuses to remove what the quorum needs', async () => {
+itLong('refuses to remove what the quorum needs', async () => {
   const cluster = await EngineCluster.start(3, { supervision });
   await breakDown(cluster, 'node3');
   const { membership } = cluster.get('node1');

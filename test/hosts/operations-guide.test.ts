@@ -137,7 +137,7 @@ describeOnBed('the operations guide', () => {
     expect(await site.shell(site.host(0), verify)).toContain('1 account');
   });
 
-  it('a first server is reached with its own certificate', async () => {
+  itLong('a first server is reached with its own certificate', async () => {
     const site = await GuideSite.start(1);
     await site.installCertificates();
     await site.serve(guideConfig('Set up a server'));

@@ -61,9 +61,14 @@ export function missedLimits(times: Times): string[] {
 
 /**
  * Returns a function that runs one failure, and heals it. `resolver`: that of the open pages, Alertmanager and Pebble.
- * Only the last failure renews the certificate.
+ * Only the last failure renews the certificate. `takesPart` chooses the browsers, by names such as `Firefox BIND` for a
+ * visitor and `Firefox reader` for an open page.
  */
-export async function prepareFailures(dns: DnsSite, browsers: Readonly<Record<string, BrowserStarter>>) {
+export async function prepareFailures(
+  dns: DnsSite,
+  browsers: Readonly<Record<string, BrowserStarter>>,
+  takesPart: (client: string) => boolean = () => true,
+) {
   const { site, tree, authority, addHost, desk, webhook } = dns;
   const { bed, hosts } = site;
   const addClient = async (role: string, browser: string, starter: BrowserStarter): Promise<Client> => {
@@ -73,8 +78,10 @@ export async function prepareFailures(dns: DnsSite, browsers: Readonly<Record<st
   const visitors: (Client & { readonly kind: ResolverKind })[] = [];
   const readers: Client[] = [];
   for (const [browser, starter] of Object.entries(browsers)) {
-    for (const kind of resolvers) visitors.push({ ...(await addClient(kind, browser, starter)), kind });
-    readers.push(await addClient('reader', browser, starter));
+    for (const kind of resolvers)
+      if (takesPart(`${browser} ${kind}`))
+        visitors.push({ ...(await addClient(kind, browser, starter)), kind });
+    if (takesPart(`${browser} reader`)) readers.push(await addClient('reader', browser, starter));
   }
   const monitoring = await addHost('monitoring');
   const connected = [monitoring, ...readers.map(({ host }) => host)];

@@ -42,7 +42,7 @@ describe('messages', () => {
     await expect(sending).rejects.toEqual(refusal('ENCRYPTION_REQUIRED'));
   });
 
-  it('can have the longest text, and are stored once however often they are sent', async () => {
+  itLong('can have the longest text, and are stored once however often they are sent', async () => {
     const { ann, ben, id } = await team();
     const request = { target: { conversationId: id }, text: 'é'.repeat(8_192), clientMessageId: 'once' };
     const [first, second] = [await ann.client.sendMessage(request), await ann.client.sendMessage(request)];
@@ -131,7 +131,7 @@ describe('messages', () => {
     );
   });
 
-  it('from several processes of one device are all readable', async () => {
+  itLong('from several processes of one device are all readable', async () => {
     const { ann, ben, id } = await team();
     const processes = [ann, await ann.again(), await ann.again()];
     const texts = Array.from({ length: 9 }, (_, i) => `message ${i}`);
@@ -296,7 +296,7 @@ describe('devices', () => {
     expect(await ben.read(id)).toEqual(['still arrives']);
   });
 
-  it('share a verification, and show both people the same safety number', async () => {
+  itLong('share a verification, and show both people the same safety number', async () => {
     const { ann, ben } = await team();
     const seen = await ann.encryption.person('Ben');
     expect(seen).toMatchObject({
@@ -391,30 +391,33 @@ itLong(
   },
 );
 
-it('after a restore, new messages reach members, but neither a removed member nor a signed-out device', async () => {
-  const service = await rewoundService();
-  const { servers, ann, ben, id } = await team(undefined, service.address);
-  const cleo = await EncryptingDevice.setUp(servers, 'cleo');
-  const phone = await ann.recoverElsewhere();
-  await ann.encryption.status();
-  await ann.client.groups.addMembers({ conversationId: id, usernames: ['cleo'] });
-  await ann.say(id, 'kept');
-  await service.backUp();
-  await ann.client.groups.removeMember({ conversationId: id, username: 'cleo' });
-  await ann.client.revokeSession(await phone.sessionId());
-  await ann.encryption.status();
-  await ann.say(id, 'lost');
-  await service.restore();
-  await service.serve('restored');
+itLong(
+  'after a restore, new messages reach members, but neither a removed member nor a signed-out device',
+  async () => {
+    const service = await rewoundService();
+    const { servers, ann, ben, id } = await team(undefined, service.address);
+    const cleo = await EncryptingDevice.setUp(servers, 'cleo');
+    const phone = await ann.recoverElsewhere();
+    await ann.encryption.status();
+    await ann.client.groups.addMembers({ conversationId: id, usernames: ['cleo'] });
+    await ann.say(id, 'kept');
+    await service.backUp();
+    await ann.client.groups.removeMember({ conversationId: id, username: 'cleo' });
+    await ann.client.revokeSession(await phone.sessionId());
+    await ann.encryption.status();
+    await ann.say(id, 'lost');
+    await service.restore();
+    await service.serve('restored');
 
-  await ann.say(id, 'new');
-  await ben.say(id, 'from Ben, who never saw the removal');
-  const all = ['kept', 'new', 'from Ben, who never saw the removal'];
-  expect(await ben.read(id)).toEqual(all);
-  expect(await ann.read(id)).toEqual(all);
-  expect(await cleo.read(id)).toEqual(['kept', '[missingKey]', '[missingKey]']);
-  expect(await ben.encryption.members(id)).toContainEqual(
-    expect.objectContaining({ username: 'cleo', standing: 'removed' }),
-  );
-  await expect(phone.read(id)).rejects.toEqual(refusal('SESSION_ENDED'));
-});
+    await ann.say(id, 'new');
+    await ben.say(id, 'from Ben, who never saw the removal');
+    const all = ['kept', 'new', 'from Ben, who never saw the removal'];
+    expect(await ben.read(id)).toEqual(all);
+    expect(await ann.read(id)).toEqual(all);
+    expect(await cleo.read(id)).toEqual(['kept', '[missingKey]', '[missingKey]']);
+    expect(await ben.encryption.members(id)).toContainEqual(
+      expect.objectContaining({ username: 'cleo', standing: 'removed' }),
+    );
+    await expect(phone.read(id)).rejects.toEqual(refusal('SESSION_ENDED'));
+  },
+);

@@ -105,7 +105,7 @@ it('nothing that waits hits a message that has taken over a number, and lost mes
   expect(await lost.check()).toEqual([]);
 });
 
-it('says what is lost with a message, and never goes back to the old server', async () => {
+itLong('says what is lost with a message, and never goes back to the old server', async () => {
   const { service, saved, session, model, outbox, drained, ben, lost } = await start();
   const { client } = session;
   const kept = { conversationId: (await client.groups.create({ title: 'Kept', usernames: ['ben'] })).id };
@@ -180,7 +180,7 @@ itLong('the command line and the terminal client offer lost messages, and a logo
   expect(await shell.run(['login', 'ann'], `${password}\n`)).toMatchObject({ status: 0 });
 });
 
-it('a device erases sent texts that were deleted or edited while it got no events', async () => {
+itLong('a device erases sent texts that were deleted or edited while it got no events', async () => {
   const { address } = await rewoundService();
   await signUp([address], 'ben');
   const home = await temporaryFolder();
@@ -239,7 +239,7 @@ it('a program that stores only its stream position resumes on a restored service
   expect(seen).not.toContain('resync');
 });
 
-it('a lost urgent message is urgent again, unless it has ended or is old', async () => {
+itLong('a lost urgent message is urgent again, unless it has ended or is old', async () => {
   const { service, session, outbox, drained, ben, lost } = await start();
   const { client, sent } = session;
   const { id: conversationId } = await client.groups.create({ title: 'Ops', usernames: ['ben'] });

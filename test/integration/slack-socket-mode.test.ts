@@ -7,6 +7,7 @@ import { BotClient } from '../../src/client/rpc/bot-client.js';
 import { InteractionClient } from '../../src/client/rpc/interaction-client.js';
 import { maxFrameBytes } from '../../src/server/exchange/exchange-limits.js';
 import { clientOf, signUp } from '../testkit/client/chat-user.js';
+import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 const slowly = { timeout: 20_000 };
@@ -235,22 +236,26 @@ it('tells Bolt, the channel and the metrics that a response was rejected', async
   expect(items.find(({ sender }) => sender !== 'ann')).toMatchObject({ mentions: [{ username: 'ann' }] });
 });
 
-it('repeats only unconfirmed events, and gives none to a connection that does not answer', async () => {
-  const { say, connect } = await start();
-  const dead = await connect({ autoPong: false });
-  const { socket, frames, lines } = await connect();
-  for (const text of ['confirmed', 'ignored']) await say(text);
-  await expect.poll(lines, slowly).toHaveLength(2);
-  socket.send(JSON.stringify({ envelope_id: frames[1]?.envelope_id }));
-  const next = await connect();
-  // Three idle rounds are longer than a lease.
-  for (let i = 0; i < 4; i += 1) await once(socket, 'ping');
-  expect([lines(), next.lines()]).toEqual([['confirmed 0', 'ignored 0'], []]);
-  socket.close();
-  await expect.poll(next.lines, slowly).toEqual(['ignored 1']);
-  expect(next.frames[1]?.payload).toEqual(frames[2]?.payload);
-  expect(dead.lines()).toEqual([]);
-}, 60_000);
+itLong(
+  'repeats only unconfirmed events, and gives none to a connection that does not answer',
+  async () => {
+    const { say, connect } = await start();
+    const dead = await connect({ autoPong: false });
+    const { socket, frames, lines } = await connect();
+    for (const text of ['confirmed', 'ignored']) await say(text);
+    await expect.poll(lines, slowly).toHaveLength(2);
+    socket.send(JSON.stringify({ envelope_id: frames[1]?.envelope_id }));
+    const next = await connect();
+    // Three idle rounds are longer than a lease.
+    for (let i = 0; i < 4; i += 1) await once(socket, 'ping');
+    expect([lines(), next.lines()]).toEqual([['confirmed 0', 'ignored 0'], []]);
+    socket.close();
+    await expect.poll(next.lines, slowly).toEqual(['ignored 1']);
+    expect(next.frames[1]?.payload).toEqual(frames[2]?.payload);
+    expect(dead.lines()).toEqual([]);
+  },
+  60_000,
+);
 
 it('keeps addresses within their token, and ends them with it', async () => {
   const { bots, tokenId, interactions, conversationId, say, connect } = await start();

@@ -7,6 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { connect, join, password, refusalOf, withToken } from '../testkit/client/api-client.js';
+import { itLong } from '../testkit/runner/how-often.js';
 import { ServerProcess } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 import { runningTime } from '../testkit/time/running-time.js';
@@ -73,7 +74,7 @@ describe('starting', () => {
     await join(connect(first.address), 'still-works');
   });
 
-  it('is refused in a folder that a server in another container has', async () => {
+  itLong('is refused in a folder that a server in another container has', async () => {
     const folder = await temporaryFolder();
     const first = await ServerProcess.start(folder);
     // It does not see the names of sockets that the other one sees.

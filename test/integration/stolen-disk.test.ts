@@ -217,14 +217,18 @@ it("a copy of a single server's folder gives no session, file or other access", 
   expect(await breakIntoServer(await temporaryFolder())).toEqual([]);
 });
 
-it("a copy of a node's folder gives none either", async () => {
-  const [node] = (await ManagedCluster.start(1)).nodes;
-  assert(node);
-  succeeded(await node.run('admin', 'registration', 'open'));
-  const workspace = await populate(node);
-  const rows = await steal(node, node.folder, async (copy) => MemberCopy.open(join(copy, etcdFolder)));
-  expect(await breakIn(node, rows, workspace)).toEqual([]);
-}, 240_000);
+itLong(
+  "a copy of a node's folder gives none either",
+  async () => {
+    const [node] = (await ManagedCluster.start(1)).nodes;
+    assert(node);
+    succeeded(await node.run('admin', 'registration', 'open'));
+    const workspace = await populate(node);
+    const rows = await steal(node, node.folder, async (copy) => MemberCopy.open(join(copy, etcdFolder)));
+    expect(await breakIn(node, rows, workspace)).toEqual([]);
+  },
+  240_000,
+);
 
 itLong(
   'a copy of the folder of a node with `peers` gives none, although its gRPC port serves nodes',
@@ -260,7 +264,7 @@ itLong(
   240_000,
 );
 
-it('the same steps all succeed against a server that has to stay on schema 6', async () => {
+itLong('the same steps all succeed against a server that has to stay on schema 6', async () => {
   const folder = await temporaryFolder();
   const store = await LmdbStore.open({ folder: join(folder, 'data') });
   await setSchema(store, 6);

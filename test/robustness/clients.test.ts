@@ -103,25 +103,29 @@ it('a follower keeps the order of sends (G4), and without a majority refuses cal
     expect([await exchange.outcome(1), await exchange.ping()]).toEqual(['STORE_UNAVAILABLE', 'OK']);
 });
 
-it('the library moves to a node that it has discovered, and answers each message once', async () => {
-  const cluster = three();
-  const { token, say, texts } = await libraryGroup([cluster.node(1).address], 'lea');
-  const bot = await connect({ servers: [cluster.node(0).webAddress], token, patience: Infinity });
-  onTestFinished(() => bot.close());
-  let started: Promise<unknown> | undefined;
-  for await (const event of bot.events({ onConnected: () => (started ??= say('1')) })) {
-    if (event.type !== 'message' || event.message.sender !== 'lea') continue;
-    const { text } = event.message;
-    if (text === '1') {
-      await cluster.node(0).kill();
-      await say('2');
-      await say('3');
+itLong(
+  'the library moves to a node that it has discovered, and answers each message once',
+  async () => {
+    const cluster = three();
+    const { token, say, texts } = await libraryGroup([cluster.node(1).address], 'lea');
+    const bot = await connect({ servers: [cluster.node(0).webAddress], token, patience: Infinity });
+    onTestFinished(() => bot.close());
+    let started: Promise<unknown> | undefined;
+    for await (const event of bot.events({ onConnected: () => (started ??= say('1')) })) {
+      if (event.type !== 'message' || event.message.sender !== 'lea') continue;
+      const { text } = event.message;
+      if (text === '1') {
+        await cluster.node(0).kill();
+        await say('2');
+        await say('3');
+      }
+      await bot.reply(event.message, `re ${text}`);
+      if (text === '3') break;
     }
-    await bot.reply(event.message, `re ${text}`);
-    if (text === '3') break;
-  }
-  expect(await texts()).toEqual(['1', '2', '3', 're 1', 're 2', 're 3']);
-}, 120_000);
+    expect(await texts()).toEqual(['1', '2', '3', 're 1', 're 2', 're 3']);
+  },
+  120_000,
+);
 
 itLong(
   'a watch learns the nodes, and misses and doubles nothing when the leader dies that it uses',

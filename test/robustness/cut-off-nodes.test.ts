@@ -68,23 +68,30 @@ it('refuses on the side that is cut off, and goes on on the other, the leader am
   for (const node of cluster.nodes) await untilAvailable(() => load.verify(node, [/^through /]));
 }, 400_000);
 
-it('ends idle streams on a node that is cut off, before their next heartbeat is due (G9, G11)', async () => {
-  const cluster = five();
-  const load = await Load.start(cluster.nodes, 'i');
-  await load.stop();
-  await cluster.healthy(load.caller);
-  const node = cluster.node(((await cluster.leader(load.caller)) + 1) % 5);
-  const follow = async () => {
-    let heartbeats = 0;
-    for await (const { event } of node.client.messages.subscribe({}, { ...load.caller, timeoutMs: 24_000 })) {
-      // The second heartbeat says that the stream has caught up.
-      if (event.case === 'heartbeat' && (heartbeats += 1) === 2) cluster.network.isolate(node.number);
-    }
-  };
-  await expect(follow()).rejects.toMatchObject({ code: Code.Unavailable });
-  cluster.network.heal(node.number);
-  await cluster.healthy(load.caller);
-}, 400_000);
+itLong(
+  'ends idle streams on a node that is cut off, before their next heartbeat is due (G9, G11)',
+  async () => {
+    const cluster = five();
+    const load = await Load.start(cluster.nodes, 'i');
+    await load.stop();
+    await cluster.healthy(load.caller);
+    const node = cluster.node(((await cluster.leader(load.caller)) + 1) % 5);
+    const follow = async () => {
+      let heartbeats = 0;
+      for await (const { event } of node.client.messages.subscribe(
+        {},
+        { ...load.caller, timeoutMs: 24_000 },
+      )) {
+        // The second heartbeat says that the stream has caught up.
+        if (event.case === 'heartbeat' && (heartbeats += 1) === 2) cluster.network.isolate(node.number);
+      }
+    };
+    await expect(follow()).rejects.toMatchObject({ code: Code.Unavailable });
+    cluster.network.heal(node.number);
+    await cluster.healthy(load.caller);
+  },
+  400_000,
+);
 
 itLong(
   'bears a leader and a follower that are paused, and takes them back when they go on',

@@ -134,48 +134,51 @@ it('a server alone whose disk or file descriptors fail refuses, says why, and go
   await ann.expectKept(connect(again.address));
 });
 
-it('a node whose member finds a failing disk, or no memory, says why, and goes on, also when its clock jumps', async () => {
-  const folder = await temporaryFolder();
-  const clock = joinPath(folder, 'clock');
-  await writeFile(clock, '0');
-  const { node, member } = await startNode(folder, { ...jumping, JUMPING_CLOCK: clock });
-  const ann = await Ann.start(node);
-  const first = member();
-  const repair = await failDisk(first);
-  // It may have been started again before the call has ended: then it is done.
-  expect(await ann.send()).toMatch(/^Unavailable |^not refused$/);
-  await eventually('etcd exited', () => member() !== first);
-  await repair();
-  await ann.sendsAgain();
-  expect(node.log).toMatch(/etcd has ended \(exit status 1: .*input\/output error\) and will be restarted/);
-  await ann.expectKept();
-
-  const second = member();
-  expect(second).toBeGreaterThan(0);
-  // Less than it has mapped already: the next memory, or thread, that it asks the kernel for, it does not get.
-  execFileSync('prlimit', ['--pid', String(second), '--as=1000000']);
-  await eventually('etcd exited', async () => {
-    await ann.send(16_000);
-    return member() !== second;
-  });
-  await ann.sendsAgain();
-  // Now and then, etcd dies of a segmentation fault before it can name the lack of memory.
-  expect(node.log).toMatch(
-    /etcd has ended .*(out of memory|allocate memory|pthread_create failed|SIGSEGV).* and will be restarted/,
-  );
-  await ann.expectKept();
-
-  // The machine's own clock, which its member goes by, stays.
-  for (const hours of [30, -100, 0]) {
-    await writeFile(clock, String(hours * hour));
-    expect(await ann.send()).toBe('not refused');
-    const { sessions } = await ann.newSession();
-    const begun = sessions.map(({ createTime }) => Number(createTime?.seconds) * 1_000 - Date.now());
-    expect(begun.some((ahead) => Math.abs(ahead - hours * hour) < hour)).toBe(true);
+itLong(
+  'a node whose member finds a failing disk, or no memory, says why, and goes on, also when its clock jumps',
+  async () => {
+    const folder = await temporaryFolder();
+    const clock = joinPath(folder, 'clock');
+    await writeFile(clock, '0');
+    const { node, member } = await startNode(folder, { ...jumping, JUMPING_CLOCK: clock });
+    const ann = await Ann.start(node);
+    const first = member();
+    const repair = await failDisk(first);
+    // It may have been started again before the call has ended: then it is done.
+    expect(await ann.send()).toMatch(/^Unavailable |^not refused$/);
+    await eventually('etcd exited', () => member() !== first);
+    await repair();
+    await ann.sendsAgain();
+    expect(node.log).toMatch(/etcd has ended \(exit status 1: .*input\/output error\) and will be restarted/);
     await ann.expectKept();
-  }
-  expect(await node.stop()).toBe(0);
-});
+
+    const second = member();
+    expect(second).toBeGreaterThan(0);
+    // Less than it has mapped already: the next memory, or thread, that it asks the kernel for, it does not get.
+    execFileSync('prlimit', ['--pid', String(second), '--as=1000000']);
+    await eventually('etcd exited', async () => {
+      await ann.send(16_000);
+      return member() !== second;
+    });
+    await ann.sendsAgain();
+    // Now and then, etcd dies of a segmentation fault before it can name the lack of memory.
+    expect(node.log).toMatch(
+      /etcd has ended .*(out of memory|allocate memory|pthread_create failed|SIGSEGV).* and will be restarted/,
+    );
+    await ann.expectKept();
+
+    // The machine's own clock, which its member goes by, stays.
+    for (const hours of [30, -100, 0]) {
+      await writeFile(clock, String(hours * hour));
+      expect(await ann.send()).toBe('not refused');
+      const { sessions } = await ann.newSession();
+      const begun = sessions.map(({ createTime }) => Number(createTime?.seconds) * 1_000 - Date.now());
+      expect(begun.some((ahead) => Math.abs(ahead - hours * hour) < hour)).toBe(true);
+      await ann.expectKept();
+    }
+    expect(await node.stop()).toBe(0);
+  },
+);
 
 itLong(
   'a cluster goes on without a node whose disk is full or fails, which says so, and is back when the cause is gone',

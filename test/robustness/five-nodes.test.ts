@@ -76,7 +76,7 @@ it('gives a username to one of 50 clients on five nodes, always (G7)', async () 
   }
 }, 400_000);
 
-it('lets one of many logins in with a code, whichever of five nodes they reach', async () => {
+itLong('lets one of many logins in with a code, whichever of five nodes they reach', async () => {
   const cluster = five();
   const { security } = cluster.node(0).client;
   const eve = await joinSurely(cluster.node(1).client, 'eve');

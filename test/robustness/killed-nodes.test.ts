@@ -90,7 +90,7 @@ itLong(
 );
 
 // The last one: two nodes stay dead.
-it('refuses within 5 s while three of five are dead, and serves again by itself (G9)', async () => {
+itLong('refuses within 5 s while three of five are dead, and serves again by itself (G9)', async () => {
   const cluster = five();
   const load = await Load.start(cluster.nodes, 'm');
   const caller = await login(patient(cluster.node(0).client), 'm0a');

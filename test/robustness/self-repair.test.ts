@@ -79,7 +79,7 @@ itLong(
   },
 );
 
-it('a node that keeps needing repairs reports its disk, and waits for "node repair"', async () => {
+itLong('a node that keeps needing repairs reports its disk, and waits for "node repair"', async () => {
   const { cluster } = three();
   const node = cluster.node(2);
   await node.stop();

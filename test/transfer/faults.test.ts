@@ -106,7 +106,8 @@ async function expectWhole(store: Store): Promise<void> {
 }
 
 describe('an import', () => {
-  it.each(['killedBefore', 'killedAfter', 'lost', 'applied', 'late', 'unavailable'] as const)(
+  const faults = ['killedAfter', 'lost', 'killedBefore', 'applied', 'late', 'unavailable'] as const;
+  it.each(faults.slice(0, howOften(2, Infinity)))(
     'ends with the same data when one of its commits, whichever, is %s',
     async (fate) => {
       let happened = 0;

@@ -57,8 +57,11 @@ describe.each(versions)('release %s', (version) => {
       // Only a backup has the sessions.
       if (command === 'import') tokens[username] = (login as { token: string }).token;
     }
-    for (const { user, rpc, request, response } of recording.reads)
-      expect.soft(await client.request(rpc, request, tokens[user]), `${rpc} as ${user}`).toEqual(response);
+    for (const { user, rpc, request, response } of recording.reads) {
+      // A restore ends maintenance windows, so that none that was ended since the backup silences alerts again.
+      const expected = command === 'restore' && rpc.endsWith('.ListMaintenanceWindows') ? {} : response;
+      expect.soft(await client.request(rpc, request, tokens[user]), `${rpc} as ${user}`).toEqual(expected);
+    }
 
     if (!recording.encrypted) return;
     const { user, recoveryKey, channel, text } = recording.encrypted;

@@ -6,6 +6,7 @@ import { eventually } from '../../harness/deadline.js';
 import { deleteFile, putBackCopy, takeCopy } from '../../harness/disk-faults.js';
 import { NodeFolder } from '../../src/cluster/etcd-supervisor/node-folder.js';
 import { readRepairRecord, writeRepairRecord } from '../../src/cluster/repair/repair-record.js';
+import { readWitnessRecord } from '../../src/server/repair/witness-record.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { joinSurely } from '../testkit/client/patient-client.js';
 import { logged, sendTexts } from '../testkit/cluster/damage.js';
@@ -30,6 +31,8 @@ async function run({ configPath, id }: TestNode, ...words: string[]) {
 }
 
 const memberIdOf = async ({ dataFolder }: TestNode) => (await NodeFolder.readRecord(dataFolder))?.memberId;
+const secretsOf = async ({ dataFolder }: { dataFolder: string }) =>
+  (await readWitnessRecord(dataFolder)).contacts?.secrets.map(({ secret }) => secret) ?? [];
 const databaseOf = ({ dataFolder }: TestNode) => join(dataFolder, 'etcd', 'member', 'snap', 'db');
 
 async function expectWhole(node: TestNode): Promise<void> {
@@ -78,6 +81,22 @@ itLong(
     expect((await run(node, 'doctor', '--json')).out).toContain('NODE_REPAIRED');
   },
 );
+
+it("an old copy of a folder learns from the others that it is old, although the nodes' secrets have changed", async () => {
+  const { cluster } = three();
+  const node = cluster.node(0);
+  const copy = join(await temporaryFolder(), 'copy');
+  await node.stop();
+  takeCopy(node.dataFolder, copy);
+  await node.start();
+  const [secret] = await secretsOf({ dataFolder: copy });
+  await run(node, 'admin', 'rotate-secrets', '--json');
+  const isRetired = async () =>
+    (await Promise.all(cluster.nodes.map(secretsOf))).flat().every((one) => one !== secret);
+  await eventually('every node has given up the secret', isRetired, 60_000);
+  await expectRepair(node, 'its data folder is an old copy', () => putBackCopy(node.dataFolder, copy));
+  expect(node.log).toContain('reports that this node previously had newer data');
+});
 
 itLong('a node that keeps needing repairs reports its disk, and waits for "node repair"', async () => {
   const { cluster } = three();

@@ -124,6 +124,7 @@ export class ClusterRepair {
       members: [...members()],
       records: Object.fromEntries(all),
       secrets: [...secrets.accepted],
+      retired: [...secrets.retired],
     };
   }
 }

@@ -13,8 +13,10 @@ const keys = {
   commitSecret: 's/commits',
   rotation: 's/rotation',
   requested: 's/requested',
+  retired: 's/retired',
 };
 const deadline = 3_000;
+const maxRetired = 32;
 
 export const secretPairSchema = z.object({
   /** Nodes send it with their requests. */
@@ -36,6 +38,8 @@ export type SecretPair = z.infer<typeof secretPairSchema>;
 type RotationState = z.infer<typeof rotationSchema>;
 export type StoredSecrets = RotationState & {
   readonly current: SecretPair;
+  /** No longer accepted, newest first. */
+  readonly retired: readonly SecretPair[];
   /** Of the rotation's state, and of the request for a rotation; 0 if there is none. */
   readonly revision: bigint;
   readonly requestRevision: bigint;
@@ -57,6 +61,7 @@ export function decodeSecrets(entries: readonly KeyValue[]): StoredSecrets | und
   return {
     ...(rotation ? rotationSchema.parse(JSON.parse(rotation.text)) : { holders: [] }),
     current: { secret, commitSecret },
+    retired: z.array(secretPairSchema).parse(JSON.parse(find(entries, keys.retired)?.text ?? '[]')),
     revision: rotation?.revision ?? 0n,
     requestRevision: find(entries, keys.requested)?.revision ?? 0n,
   };
@@ -82,6 +87,11 @@ export class NodeSecrets {
   get accepted(): readonly SecretPair[] {
     const { current, next, previous } = this.stored ?? {};
     return [current, next, previous].filter((pair) => pair !== undefined);
+  }
+
+  /** What an old copy of a node's folder may have. */
+  get retired(): readonly SecretPair[] {
+    return this.stored?.retired ?? [];
   }
 
   /** The first node that finds a secret missing creates it. `serializable`: needs no majority, but may be behind. */
@@ -114,6 +124,10 @@ export class NodeSecrets {
     ];
     const success = [put(keys.rotation, JSON.stringify(state))];
     if (current) success.push(put(keys.secret, current.secret), put(keys.commitSecret, current.commitSecret));
+    if (before.previous && !state.previous)
+      success.push(
+        put(keys.retired, JSON.stringify([before.previous, ...before.retired].slice(0, maxRetired))),
+      );
     if (state.next && !before.next) success.push(deleteKey(keys.requested));
     return (await this.client.txn({ compare, success }, { deadline })).succeeded;
   }

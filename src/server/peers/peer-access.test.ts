@@ -5,14 +5,16 @@ import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { pino } from 'pino';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { NodeService } from '../../api/holdfast/internal/v1/node_pb.js';
+import { NodeService, WitnessResponseSchema } from '../../api/holdfast/internal/v1/node_pb.js';
 import { keyFingerprint, makeClusterAuthority, signNodeKey } from '../../cluster/certs/node-certificate.js';
 import { PkiFolder } from '../../cluster/certs/pki-folder.js';
+import { decodeBinary } from '../../platform/protobuf/binary.js';
 import { runningNode } from '../auth/policies.js';
 import { defaultLimits } from '../config/limits-config.js';
 import { GrpcServer } from '../grpc/grpc-server.js';
 import { RequestLimits } from '../limits/request-limits.js';
 import { Certificates } from '../network/certificates.js';
+import { coreNodeRoutes } from '../routes/node-routes.js';
 import type { ServerContext } from '../rpc/request-context.js';
 import { RequestLog } from '../rpc/request-log.js';
 import { duplex } from '../rpc/route.js';
@@ -42,6 +44,7 @@ async function start(managed: boolean) {
   const [a, b] = [await makeNode('a'), await makeNode('b')];
   const members = [{ name: 'a' }, { name: 'b' }];
   const accepted = ['old', 'new'].map((secret) => ({ secret, commitSecret: `${secret} key` }));
+  const retired: typeof accepted = [];
   const directory = new Map([['b', { server: '', web: '', schema: 6, key: b.key }]]);
   const schema = { needsToken: false };
   const accepts = ({ processToken }: TokenBearer) => !schema.needsToken || processToken === 'in memory';
@@ -49,7 +52,7 @@ async function start(managed: boolean) {
     managed,
     // The caller's first message arrives while etcd is asked.
     tokens: managed ? undefined : { accepts, verify: async (bearer) => nextTurn(accepts(bearer)) },
-    secrets: { accepted },
+    secrets: { accepted, retired },
     directory,
     members: () => members,
     onUnknown: () => undefined,
@@ -57,7 +60,7 @@ async function start(managed: boolean) {
   const identity = { nodeId: 'a', clusterId: 'c' };
   const base = {
     limits: new RequestLimits(defaultLimits, Date.now),
-    cluster: { peerAccess, identity },
+    cluster: { peerAccess, identity, witnesses: { respond: () => 'believed', testify: () => 'only told' } },
   } as unknown as ServerContext;
   const route = duplex(NodeService.method.commit, runningNode, (_, answer) => {
     return {
@@ -67,7 +70,7 @@ async function start(managed: boolean) {
     };
   });
   const server = new GrpcServer(
-    [route],
+    [route, ...coreNodeRoutes.filter(({ method }) => method === NodeService.method.witness)],
     base,
     new RequestLog(logger),
     undefined,
@@ -76,7 +79,7 @@ async function start(managed: boolean) {
   );
   onTestFinished(() => server.close(0));
   const address = `${host}:${await server.listen(host, 0)}`;
-  const open = async (
+  const call = (
     changes: Partial<NodeAddress> = {},
     authorities: Authorities = managed ? { own: b.own } : {},
   ) => {
@@ -91,7 +94,16 @@ async function start(managed: boolean) {
       secret: 'old',
       pskSecret: 'old key',
     };
-    const stream = client.commits({ ...node, ...changes }).on('error', () => undefined);
+    return { client, node: { ...node, ...changes } };
+  };
+  const witness = async (changes?: Partial<NodeAddress>) => {
+    const { client, node } = call(changes);
+    const response = await client.askNamed(NodeService.method.witness, node, Buffer.alloc(0), 30_000);
+    return decodeBinary(WitnessResponseSchema, response).testimony;
+  };
+  const open = async (...options: Parameters<typeof call>) => {
+    const { client, node } = call(...options);
+    const stream = client.commits(node).on('error', () => undefined);
     const ping = async () => {
       stream.write(Buffer.from('ping'));
       await once(stream, 'data');
@@ -99,7 +111,7 @@ async function start(managed: boolean) {
     await ping();
     return ping;
   };
-  return { b, members, accepted, schema, peerAccess, open };
+  return { b, members, accepted, retired, schema, peerAccess, open, witness };
 }
 
 describe.each([true, false])('managed: %s', (managed) => {
@@ -113,14 +125,24 @@ describe.each([true, false])('managed: %s', (managed) => {
   });
 
   it('accepts two secrets during a rotation, and then ends the streams of the old one', async () => {
-    const { accepted, peerAccess, open } = await start(managed);
+    const { accepted, retired, peerAccess, open } = await start(managed);
     const [older, newer] = [await open(), await open({ secret: 'new', pskSecret: 'new key' })];
-    accepted.shift();
+    retired.push(...accepted.splice(0, 1));
     peerAccess.recheck();
     await expect(older()).rejects.toThrow('CANCELLED');
     await newer();
     await expect(open({ pskSecret: 'new key' })).rejects.toThrow(refused);
+    await expect(open()).rejects.toThrow(refused);
   });
+});
+
+it('lets a retired secret hear a witness, but believes nothing that it says', async () => {
+  const { accepted, retired, witness } = await start(false);
+  expect(await witness()).toBe('believed');
+  retired.push(...accepted.splice(0, 1));
+  expect(await witness()).toBe('only told');
+  await expect(witness({ sender: 'removed' })).rejects.toThrow(refused);
+  await expect(witness({ secret: 'guessed' })).rejects.toThrow(refused);
 });
 
 it('ends the streams without a process token when the schema rises', async () => {

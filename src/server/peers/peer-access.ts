@@ -14,7 +14,7 @@ export type PeerCaller = TokenBearer & {
 
 export type PeerAccessDependencies = {
   readonly managed: boolean;
-  readonly secrets: Pick<NodeSecrets, 'accepted'>;
+  readonly secrets: Pick<NodeSecrets, 'accepted' | 'retired'>;
   readonly directory: Pick<NodeDirectory, 'get'>;
   /** Undefined for a managed node, whose clients' ports serve no nodes. */
   readonly tokens: Pick<ProcessTokens, 'accepts' | 'verify'> | undefined;
@@ -34,17 +34,15 @@ export class PeerAccess {
     return this.dependencies.managed;
   }
 
+  /** A connection grants nothing by itself, so retired secrets can open one too. */
   get pskSecrets(): readonly string[] {
-    return this.dependencies.secrets.accepted.map(({ commitSecret }) => commitSecret);
+    const { accepted, retired } = this.dependencies.secrets;
+    return [...accepted, ...retired].map(({ commitSecret }) => commitSecret);
   }
 
   /** Returns the secrets that the caller uses; undefined if it is refused. */
   admit(caller: PeerCaller): SecretPair | undefined {
-    const shown = Buffer.from(caller.authorization ?? '');
-    const pair = this.dependencies.secrets.accepted.find(({ secret }) => {
-      const expected = Buffer.from(`Bearer ${secret}`);
-      return shown.length === expected.length && timingSafeEqual(shown, expected);
-    });
+    const pair = pairOf(caller, this.dependencies.secrets.accepted);
     if (!pair || this.isMember(caller)) return pair;
     this.dependencies.onUnknown();
     return undefined;
@@ -58,6 +56,11 @@ export class PeerAccess {
   /** Whether the caller has shown the key of a member, which only managed nodes can. It may lack the current secrets. */
   hasMemberKey(caller: PeerCaller): boolean {
     return this.managed && this.isMember(caller);
+  }
+
+  /** Whether the caller names a member, and has retired secrets. It may be that member, or a machine that was removed. */
+  hasRetiredSecret(caller: PeerCaller): boolean {
+    return pairOf(caller, this.dependencies.secrets.retired) !== undefined && this.isMember(caller);
   }
 
   /** Remembers a node's stream for `recheck`. `isFinite`: it may finish although its secret has been replaced. */
@@ -86,4 +89,12 @@ export class PeerAccess {
     // Every former member has the authority's key, so a name in a certificate proves too little.
     return !managed || (peerKey !== undefined && peerKey === directory.get(sender)?.key);
   }
+}
+
+function pairOf({ authorization }: PeerCaller, pairs: readonly SecretPair[]): SecretPair | undefined {
+  const shown = Buffer.from(authorization ?? '');
+  return pairs.find(({ secret }) => {
+    const expected = Buffer.from(`Bearer ${secret}`);
+    return shown.length === expected.length && timingSafeEqual(shown, expected);
+  });
 }

@@ -63,6 +63,17 @@ it('waits until no member runs 0.3.0', async () => {
   expectReplaced(first, await run(10));
 });
 
+it('remembers the last 32 retired secrets', async () => {
+  const { etcd, secrets, run } = await open();
+  const used = [];
+  for (let i = 0; i < 33; i += 1) {
+    used.unshift(secrets.current);
+    await etcd.txn({ success: [requestSecretRotation] });
+    await run(6);
+  }
+  expect(secrets.retired).toEqual(used.slice(0, 32));
+});
+
 it('rotates once on request', async () => {
   const { etcd, run, first } = await open();
   await etcd.txn({ success: [requestSecretRotation] });

@@ -22,6 +22,7 @@ const contactsSchema = z.object({
   records: z.record(z.string(), nodeRecordSchema),
   /** The one in use comes first. */
   secrets: z.array(secretPairSchema),
+  retired: z.array(secretPairSchema).optional(),
 });
 
 const recordSchema = z.object({
@@ -57,10 +58,10 @@ export async function writeWitnessRecord(nodeFolder: string, record: WitnessReco
   await replaceFile(join(nodeFolder, witnessFileName), `${JSON.stringify({ ...header, ...record })}\n`);
 }
 
-export function clusterOf({ clusterId, members, records, secrets }: Contacts): StoredCluster {
+export function clusterOf({ clusterId, members, records, secrets, retired = [] }: Contacts): StoredCluster {
   const [current, next, previous] = secrets;
   return {
     ...{ clusterId, members, records: new Map(Object.entries(records)) },
-    secrets: current && { current, next, previous, holders: [], revision: 0n, requestRevision: 0n },
+    secrets: current && { current, next, previous, retired, holders: [], revision: 0n, requestRevision: 0n },
   };
 }

@@ -147,13 +147,19 @@ export class Witnesses {
     const other = parseTestimony(text);
     if (nodeId === undefined || !other) return '';
     await this.readNewTerms(other.spans.at(-1)?.term);
-    const own = this.testimonyFor(nodeId);
+    const own = this.testify(nodeId);
     // A thief must not stop a working node, so it asks the member itself, at the member's address.
     if (this.dependencies.member()?.hasLeader && !(await isProven())) this.exchanged = -Infinity;
     else {
       await this.judge(nodeId, other);
       this.callers.add(nodeId);
     }
+    return own;
+  }
+
+  /** Returns this node's testimony, or an empty text. For a caller whose own testimony must not count. */
+  testify(nodeId: string | undefined): string {
+    const own = nodeId === undefined ? undefined : this.testimonyFor(nodeId);
     return own ? JSON.stringify(own) : '';
   }
 

@@ -32,8 +32,12 @@ const chunkReader = policy(clusterNode, async (call): Promise<'readHere' | 'read
 });
 
 /** An old copy of a folder has old secrets, and is the one that has to hear the witnesses. */
-const nodeOrOldCopy = policy(clusterNode, (call) => {
-  if (call.misdirected || !call.cluster.peerAccess?.hasMemberKey(call)) requireNode(call);
+const nodeOrOldCopy = policy(clusterNode, (call): 'member' | 'listener' => {
+  const access = call.misdirected ? undefined : call.cluster.peerAccess;
+  if (access?.hasMemberKey(call)) return 'member';
+  if (access?.hasRetiredSecret(call)) return 'listener';
+  requireNode(call);
+  return 'member';
 });
 
 export const coreNodeRoutes: readonly Route[] = [
@@ -116,7 +120,8 @@ export const coreNodeRoutes: readonly Route[] = [
     return reachable === undefined ? {} : { reachable };
   }),
 
-  unary(method.witness, 'read', nodeOrOldCopy, async (call, { testimony }) => {
+  unary(method.witness, 'read', nodeOrOldCopy, async (call, { testimony }, caller) => {
+    if (caller === 'listener') return { testimony: call.cluster.witnesses?.testify(call.sender) ?? '' };
     const isProven = async () => (await call.cluster.peerAccess?.mayUseData(call)) === true;
     return { testimony: (await call.cluster.witnesses?.respond(call.sender, testimony, isProven)) ?? '' };
   }),

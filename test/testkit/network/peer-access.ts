@@ -6,6 +6,7 @@ export function accessWith(
   commitSecret: () => string | undefined = () => 'what they never show',
 ): PeerAccess {
   const secrets = {
+    retired: [],
     get accepted() {
       const known = commitSecret();
       return known === undefined ? [] : [{ secret, commitSecret: known }];

@@ -2,6 +2,7 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
+import { ciphertextsOf, probeKeys } from '../../robustness/clients/encryption/key-probe.js';
 import { EncryptionService } from '../../src/api/holdfast/v1/encryption_pb.js';
 import type { ComparedEmoji } from '../../src/client/encryption/approval.js';
 import { grpcFileTransfer, grpcFiles } from '../../src/client/files/grpc-file-transfer.js';
@@ -21,6 +22,16 @@ async function team(history?: 'all', address?: string) {
   const request = { title: 'Breach', handle: 'breach', usernames: ['ben'], ...(history && { history }) };
   const { id } = await ann.encryption.createChannel(request);
   return { servers, ann, ben, id };
+}
+
+/** The texts that a device's keys open, if it gets all ciphertexts from a member. */
+async function openedBy(
+  { folder, saved, encryption }: EncryptingDevice,
+  member: EncryptingDevice,
+  id: string,
+) {
+  await encryption.close();
+  return probeKeys({ folder, accountId: saved.accountId }, undefined, await ciphertextsOf(member.client, id));
 }
 
 const refusal = (reason: string) => expect.objectContaining({ reason }) as unknown;
@@ -157,6 +168,17 @@ describe('devices', () => {
     await ann.say(id, 'new');
     expect(await laptop.read(id)).toEqual(['backed up', 'sent while Ben had no device', 'new']);
     expect(statesOf(await laptop.messages(id))).toEqual(['historical', 'confirmed', 'confirmed']);
+  });
+
+  it("that come and go between two of somebody's messages can't decrypt the second", async () => {
+    const { ann, ben, id } = await team();
+    await ann.say(id, 'before');
+    const borrowed = await ben.recoverElsewhere();
+    expect(await borrowed.read(id)).toEqual(['before']);
+    await ben.client.revokeSession(await borrowed.sessionId());
+    await ann.say(id, 'after');
+    expect(await openedBy(borrowed, ann, id)).toEqual(['before']);
+    expect(await ben.read(id)).toEqual(['before', 'after']);
   });
 
   it.each([true, false])('are approved only if the emoji match: %s', async (matches) => {
@@ -332,6 +354,21 @@ describe('members', () => {
     await laptop.say(id, 'thanks');
     expect((await ann.messages(id)).at(-1)).toMatchObject({ text: 'thanks', encryption: 'confirmed' });
   });
+
+  it.each(['member', 'device'])(
+    "who get the history between two of somebody's messages can't decrypt the second once the %s is gone",
+    async (gone) => {
+      const { servers, ann, ben, id } = await team('all');
+      await ann.say(id, 'before');
+      const cleo = await EncryptingDevice.setUp(servers, 'cleo');
+      await ben.client.groups.addMembers({ conversationId: id, usernames: ['cleo'] });
+      expect(await cleo.read(id)).toEqual(['before']);
+      if (gone === 'member') await cleo.client.groups.leave(id);
+      else await clientOf(servers).as(cleo.saved.token).logOut();
+      await ann.say(id, 'after');
+      expect(await openedBy(cleo, ann, id)).toEqual(['before']);
+    },
+  );
 
   itLong("who are added again with a key that a device doesn't accept aren't left out silently", async () => {
     const { servers, ann, ben, id } = await team();

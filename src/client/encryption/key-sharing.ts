@@ -11,7 +11,7 @@ import type { MemberView, Members } from './members.js';
 import type { OwnIdentity } from './own-identity.js';
 import { currentMembership } from './roster.js';
 
-/** Who has got this device's current sending key for a conversation. */
+/** Who may have got this device's current sending key for a conversation. */
 type SharedKey = {
   readonly generation: number;
   readonly createTime: number;
@@ -100,19 +100,25 @@ export class KeySharing {
   }
 
   /**
-   * Discards the sending key if somebody who has it is no longer a recipient, or if a restore may have lost the items that
+   * Discards the sending key if somebody who may have it is no longer a recipient, or if a restore may have lost the items that
    * delivered it. Returns whether the recipients have changed.
    */
   private async noteRecipients(
-    { conversationId, roster }: MemberView,
+    { conversationId, roster, members }: MemberView,
     accountIds: readonly string[],
   ): Promise<boolean> {
     const { device } = this;
     const known = await this.people.all();
-    const recipients = accountIds.flatMap((id) => {
+    const direct = accountIds.flatMap((id) => {
       const { key = '', devices = [] } = known[id]?.pinned ?? {};
       return devices.map(({ deviceId }) => `${key} ${deviceId}`);
     });
+    // Devices and members can come and go between two sends, and get the key from a backup or with the history.
+    const formerDevices = [device, ...members].map(({ accountId: id }) => {
+      return `${id} ${(known[id]?.changed ?? known[id]?.pinned)?.formerDevices ?? 0}`;
+    });
+    const turnover = roster.sharesHistory ? [`${members.length} members, ${roster.ended.length} ended`] : [];
+    const recipients = [...direct, ...formerDevices, ...turnover];
     const name = `shared-${conversationId}`;
     const shared = await device.get<SharedKey>(name);
     const now = device.failover.parts.clock.time();

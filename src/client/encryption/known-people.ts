@@ -14,7 +14,7 @@ import { encryptionError, outdated } from './errors.js';
 import { idIn, parseForeign, userName, userOf } from './matrix-names.js';
 
 /** A person's public keys, as a server has shown them. */
-export type PublicKeys = Pick<api.PersonKeys, 'version' | 'identity' | 'signature'> & {
+export type PublicKeys = Pick<api.PersonKeys, 'version' | 'identity' | 'signature' | 'formerDevices'> & {
   /** The public master key. '': the person hasn't set up encryption. */
   readonly key: string;
   readonly devices: readonly Pick<api.DeviceKeys, 'deviceId' | 'keys' | 'fallbackKey'>[];
@@ -66,12 +66,12 @@ export class KnownPeople {
   /** Pins each identity at first sight. */
   async learn(shown: readonly api.PersonKeys[]): Promise<KnownPeopleRecord> {
     const people = { ...(await this.all()) };
-    for (const { accountId, username: name, version, identity, signature, devices } of shown) {
+    for (const { accountId, username: name, version, identity, signature, devices, formerDevices } of shown) {
       if (!/^[\w-]{22}$/.test(accountId)) throw encryptionError('ENCRYPTION_MISMATCH');
       const known = people[accountId] ?? { username: name.toLowerCase(), retired: [] };
       if ((known.changed ?? known.pinned)?.version === version) continue;
       const own = devices.map(({ deviceId, keys, fallbackKey }) => ({ deviceId, keys, fallbackKey }));
-      const keys = { version, identity, signature, devices: own, key: masterKeyIn(identity) };
+      const keys = { version, identity, signature, formerDevices, devices: own, key: masterKeyIn(identity) };
       const isNameTaken = Object.values(people).some(
         (other) => other?.pinned && other.username === known.username,
       );

@@ -9,7 +9,7 @@ import { encryptionReasons } from './reasons.js';
 import { encryptionTables } from './tables.js';
 import type { DehydratedRecord, DeviceKeys, IdentityRecord } from './tables.js';
 
-const { identity, dehydrated, device, signature } = encryptionTables;
+const { identity, dehydrated, device, approvals, signature } = encryptionTables;
 
 export type DeviceRow = RowOf<typeof device>;
 
@@ -23,6 +23,7 @@ export type AccountKeys = {
   readonly devices: readonly DeviceRow[];
   /** The other ones. Nobody sees them, and the next change of the person's keys deletes them. */
   readonly ended: readonly DeviceRow[];
+  readonly approvals: number;
 };
 
 /** What one person may see of another's keys. */
@@ -31,6 +32,8 @@ export type PersonKeys = Pick<AccountKeys, 'accountId' | 'username'> & {
   readonly identity: string;
   readonly devices: readonly DeviceKeys[];
   readonly signature: string;
+  /** How many devices were approved once, but are no longer. */
+  readonly formerDevices: number;
 };
 
 type Reading = Pick<ChatContext, 'store' | 'now'>;
@@ -43,14 +46,21 @@ export async function readAccountKeys(
   const found = await read(
     store,
     accountIds.map(
-      (id) => [tables.profile.at(id), identity.at(id), dehydrated.at(id), device.range(id)] as const,
+      (id) =>
+        [
+          tables.profile.at(id),
+          identity.at(id),
+          dehydrated.at(id),
+          device.range(id),
+          approvals.at(id),
+        ] as const,
     ),
   );
   const sessions = await read(
     store,
     found.map(([, , , rows]) => rows.map(({ parts }) => tables.session.at(...parts))),
   );
-  return found.flatMap(([profile, own, spare, rows], i) => {
+  return found.flatMap(([profile, own, spare, rows, approved], i) => {
     if (!profile || profile.record.state === 'deleting') return [];
     const devices = rows.filter((_, k) => (sessions[i]?.[k]?.record.expireTime ?? 0) > now());
     return {
@@ -60,6 +70,7 @@ export async function readAccountKeys(
       dehydrated: spare?.record,
       devices,
       ended: rows.filter((row) => !devices.includes(row)),
+      approvals: approved?.record.count ?? 0,
     };
   });
 }
@@ -80,13 +91,15 @@ export async function readPersonKeys(
   );
   return all.map((keys, i) => {
     const { accountId, username } = keys;
-    const rows = accountId === readerId ? keys.devices : approvedDevices(keys);
+    const approved = approvedDevices(keys);
+    const rows = accountId === readerId ? keys.devices : approved;
     const records = [...rows.map(({ record }) => record), ...(keys.dehydrated ? [keys.dehydrated] : [])];
     const shown = {
       accountId,
       identity: keys.identity?.keys ?? '',
       devices: records.map(publicKeysOf),
       signature: signatures[i]?.record.signature ?? '',
+      formerDevices: Math.max(0, keys.approvals - approved.length),
     };
     return { ...shown, username, version: hashOf(JSON.stringify(shown)).slice(0, 22) };
   });

@@ -32,6 +32,7 @@ const {
   dehydrated,
   replaced,
   device,
+  approvals,
   deviceInbox,
   deviceItem,
   accountInbox,
@@ -217,6 +218,8 @@ export class Identities {
         keys.ended.filter(({ parts }) => parts[1] !== sessionId),
       );
       if (own && own.record.deviceId !== given.deviceId) deleteInbox(tx, own);
+      const isKnown = own?.record.deviceId === given.deviceId && own.record.identityId === identityId;
+      if (identityId !== '' && !isKnown) tx.put(approvals.at(accountId), { count: keys.approvals + 1 });
       const requestTime = request.requestsApproval ? now() : 0;
       tx.put(device.at(accountId, sessionId), { ...given, identityId, requestTime });
       tx.put(change.at(accountId), {});

@@ -104,6 +104,13 @@ export const encryptionTables = {
     sinceSchema,
     backup: false,
   }),
+  /** How many of the person's devices have ever been approved. */
+  approvals: defineTable({
+    key: keyIn.user('ev'),
+    record: defineRecord<{ readonly count: number }>('number of approvals', 1, { count: number }),
+    sinceSchema,
+    backup: false,
+  }),
   deviceInbox: defineTable({
     key: keyIn.user<[inbox: string]>('ex'),
     record: inboxHead,

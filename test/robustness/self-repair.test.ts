@@ -82,21 +82,32 @@ itLong(
   },
 );
 
-it("an old copy of a folder learns from the others that it is old, although the nodes' secrets have changed", async () => {
-  const { cluster } = three();
-  const node = cluster.node(0);
-  const copy = join(await temporaryFolder(), 'copy');
-  await node.stop();
-  takeCopy(node.dataFolder, copy);
-  await node.start();
-  const [secret] = await secretsOf({ dataFolder: copy });
-  await run(node, 'admin', 'rotate-secrets', '--json');
-  const isRetired = async () =>
-    (await Promise.all(cluster.nodes.map(secretsOf))).flat().every((one) => one !== secret);
-  await eventually('every node has given up the secret', isRetired, 60_000);
-  await expectRepair(node, 'its data folder is an old copy', () => putBackCopy(node.dataFolder, copy));
-  expect(node.log).toContain('reports that this node previously had newer data');
-});
+itLong(
+  "an old copy of a folder never starts its member, although the nodes' secrets have changed since",
+  async () => {
+    const { cluster } = three();
+    const node = cluster.node(0);
+    const copy = join(await temporaryFolder(), 'copy');
+    await node.stop();
+    takeCopy(node.dataFolder, copy);
+    await node.start();
+    const [secret] = await secretsOf({ dataFolder: copy });
+    expect(await run(node, 'admin', 'rotate-secrets', '--json')).toMatchObject({ status: 0 });
+    const isRetired = async () =>
+      (await Promise.all(cluster.nodes.map(secretsOf))).flat().every((one) => one !== secret);
+    await eventually('every node has given up the secret', isRetired, 60_000);
+    // Without a majority of the others, no repair replaces the files.
+    await Promise.all([node.stop(), cluster.node(2).stop()]);
+    putBackCopy(node.dataFolder, copy);
+    const database = readFileSync(databaseOf(node));
+    await node.launch();
+    await logged(node, 'node2 reports that this node previously had newer data');
+    expect(readFileSync(databaseOf(node)).equals(database)).toBe(true);
+    await cluster.node(2).start();
+    await node.serving();
+    await expectWhole(node);
+  },
+);
 
 itLong('a node that keeps needing repairs reports its disk, and waits for "node repair"', async () => {
   const { cluster } = three();

@@ -140,7 +140,7 @@ describe('a conversation from a shell', () => {
 });
 
 describe('a watch whose server is gone', () => {
-  itLong('says once that it reconnects', async () => {
+  it('says once that it reconnects', async () => {
     const { server, folder, shell } = await startProcessWithTwo();
     const watching = shell.spawn(process.execPath, [program, '--as', 'ben', 'watch']);
     await eventually('it watches', () => watching.err.includes('Watching as ben'));

@@ -6,11 +6,14 @@
 const byFolder = {
   'bench/capacity': ['team'],
   'harness/bed': ['bed'],
+  'src/cluster/launcher': ['ensure-etcd'],
+  'src/platform/tools': ['etcd-release'],
   'src/server/pki': ['authority-rotation'],
   'test/acme': ['cluster', 'node-names', 'wildcard', 'wildcard-cluster'],
   'test/browser': [
     ...['palette'],
     ...[
+      'accessibility',
       'bot-administration',
       'break-glass',
       'bucket-outage',
@@ -26,7 +29,7 @@ const byFolder = {
     ...['sidebar', 'slash-commands', 'wrong-turns'],
     ...['alerts', 'channel-calls', 'message-lists', 'monitors'],
     ...['blocks', 'composing', 'directory', 'drills', 'email-invitations', 'emoji-and-reminders'],
-    ...['encryption-keys', 'import', 'notices', 'offline-copy', 'overview', 'password-reset'],
+    ...['encryption-keys', 'import', 'notices', 'offline-copy', 'outbox', 'overview', 'password-reset'],
     ...['guided-setup', 'killed-nodes', 'list', 'polls-and-drafts', 'scheduled-and-stickers'],
   ],
   'test/cli': [
@@ -41,7 +44,7 @@ const byFolder = {
     'restore-sources',
     'survivor',
   ],
-  'test/domain': ['cut-off-store', 'group-half-done', 'pack-faults'],
+  'test/domain': ['cut-off-store', 'group-half-done', 'move-in-batches', 'pack-faults'],
   'test/engine': ['maintenance', 'moving', 'other-cluster', 'supervision'],
   'test/hosts': [
     ...[
@@ -60,6 +63,7 @@ const byFolder = {
   'test/integration': [
     'change-of-mode',
     'dns-zone',
+    'lost-role',
     'node-trust',
     'packed-rows',
     'page-bytes',

@@ -21,7 +21,7 @@ const basics = ['build', 'strace', 'script'];
 const lengthy = [
   ...['cli', 'fuzz', 'releases', 'scheduled-backups', 'terminal', 'transfer'].map((name) => `test/${name}/`),
   ...[
-    ...['authorisation', 'bot-reach', 'chat-model', 'client-failover', 'limits', 'login-flood', 'lost-role'],
+    ...['authorisation', 'bot-reach', 'chat-model', 'client-failover', 'limits', 'login-flood'],
     ...['encryption', 'encryption-mock-server', 'encryption-transfer', 'rewind', 'slack-socket-mode'],
   ].map((name) => `test/integration/${name}.test`),
 ];

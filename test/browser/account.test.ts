@@ -219,7 +219,7 @@ itLong('goes back from the form of a new account to that of the login, also on a
   await ann.signUpOnPage(server.webAddress, 'ann');
 });
 
-it('speaks German where the browser does: its own words, those of servers, and plurals', async () => {
+itLong('speaks German where the browser does: its own words, those of servers, and plurals', async () => {
   const server = await startServer();
   const client = connect(server.address);
   await join(client, 'ben');

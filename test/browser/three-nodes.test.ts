@@ -106,7 +106,7 @@ itLong(
   },
 );
 
-it("acknowledges from the notification while no page is open and the page's node is dead", async () => {
+itLong("acknowledges from the notification while no page is open and the page's node is dead", async () => {
   const cluster = three();
   const origin = cluster.node(0).webAddress;
   const { client, webAddress } = cluster.node(1);

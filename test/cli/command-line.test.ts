@@ -139,25 +139,23 @@ describe('a conversation from a shell', () => {
   });
 });
 
-describe('a watch whose server is gone', () => {
-  it('says once that it reconnects', async () => {
-    const { server, folder, shell } = await startProcessWithTwo();
-    const watching = shell.spawn(process.execPath, [program, '--as', 'ben', 'watch']);
-    await eventually('it watches', () => watching.err.includes('Watching as ben'));
-    await server.stop();
-    const port = Number(server.address.split(':').at(-1));
-    let attempts = 0;
-    const broken = createServer((socket) => {
-      attempts += 1;
-      socket.destroy();
-    });
-    await listen(broken, port);
-    await eventually('it tries several times', () => attempts >= 4);
-    broken.close();
-    await ServerProcess.start(folder, { config: { port } });
-    await eventually('it is back', () => watching.err.includes('Reconnected.'));
-    expect(watching.err.split('Reconnecting …')).toHaveLength(2);
+itLong('a watch whose server is gone says once that it reconnects', async () => {
+  const { server, folder, shell } = await startProcessWithTwo();
+  const watching = shell.spawn(process.execPath, [program, '--as', 'ben', 'watch']);
+  await eventually('it watches', () => watching.err.includes('Watching as ben'));
+  await server.stop();
+  const port = Number(server.address.split(':').at(-1));
+  let attempts = 0;
+  const broken = createServer((socket) => {
+    attempts += 1;
+    socket.destroy();
   });
+  await listen(broken, port);
+  await eventually('it tries several times', () => attempts >= 4);
+  broken.close();
+  await ServerProcess.start(folder, { config: { port } });
+  await eventually('it is back', () => watching.err.includes('Reconnected.'));
+  expect(watching.err.split('Reconnecting …')).toHaveLength(2);
 });
 
 describe('what is asked of a person', () => {

@@ -8,6 +8,7 @@ import type { Person } from '../testkit/cli/cli-people.js';
 import type { Outcome } from '../testkit/cli/command-here.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { password } from '../testkit/client/chat-user.js';
+import { itLong } from '../testkit/runner/how-often.js';
 import { program } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
@@ -167,7 +168,7 @@ it('sends nothing to another channel that gets the name of an encrypted one', as
   expect(await succeeds(ann.run(['search', 'in:#old', 'queued']))).toContain('ann: queued');
 });
 
-it('loads no code for encryption until an encrypted conversation turns up', async () => {
+itLong('loads no code for encryption until an encrypted conversation turns up', async () => {
   const { home } = await startPeople('ben', 'ann');
   const hook = join(home, 'loaded.cjs');
   await writeFile(hook, "process.on('exit', () => console.error(Object.keys(require.cache).join()));");

@@ -4,6 +4,7 @@ import { limits } from '../../src/storage/kv/limits.js';
 import { startBotWorld } from '../testkit/domain/bots.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { operator } from '../testkit/domain/admin.js';
+import { itLong } from '../testkit/runner/how-often.js';
 import { auditChanges } from '../testkit/store/change-audit.js';
 
 async function start(first: string) {
@@ -32,7 +33,7 @@ it('a bot edits without end, in constant space', async () => {
   await importText(await openStore(), await exportText(store));
 });
 
-it("a hold keeps every text of a bot's message, also more than one read returns", async () => {
+itLong("a hold keeps every text of a bot's message, also more than one read returns", async () => {
   const { chat, store, ann, bot, place, edit } = await start('step 0');
   await chat.holds.begin(operator, { conversationId: place.conversationId });
   const steps = limits.readEntries + 5;

@@ -15,6 +15,7 @@ import { login, password, say, silentLogger, startChat } from '../testkit/domain
 import { ThreadCalls } from '../testkit/domain/thread-calls.js';
 import { PushService } from '../testkit/external/push-service.js';
 import type { PushDevice } from '../testkit/external/push-service.js';
+import { itLong } from '../testkit/runner/how-often.js';
 import { markRewound } from '../testkit/store/mark-rewound.js';
 import { storeOver } from '../testkit/store/store-over.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
@@ -69,7 +70,7 @@ it('a message reaches a device on which nothing is open, once', async () => {
   expect(await told(phone, 2)).toEqual(['the pumps have stopped', 'again']);
 });
 
-it("a flood of a bot's messages notifies a device at a slow pace, and of the newest", async () => {
+itLong("a flood of a bot's messages notifies a device at a slow pace, and of the newest", async () => {
   const { chat, clock, ben, phone, told } = await world();
   const named = { conversationId: (await group(chat, ben)).id, name: 'alerts' };
   await chat.bots.create(ben, named);

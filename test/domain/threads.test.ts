@@ -10,6 +10,7 @@ import { groupOf } from '../testkit/domain/group-requests.js';
 import { directIndex } from '../testkit/domain/search-index.js';
 import { password, say, startChat, Subscriber } from '../testkit/domain/test-chat.js';
 import { ThreadCalls } from '../testkit/domain/thread-calls.js';
+import { itLong } from '../testkit/runner/how-often.js';
 import { FaultyStore } from '../testkit/store/faulty-store.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 import { storeOver } from '../testkit/store/store-over.js';
@@ -297,7 +298,7 @@ describe('many', () => {
     expect([(await ann.answers(root)).length, (await ann.unread()).length]).toEqual([1_101, 1_102]);
   });
 
-  it('an old unread thread stays in the news, and the threads after it are not read again', async () => {
+  itLong('an old unread thread stays in the news, and the threads after it are not read again', async () => {
     let rows = 0;
     const counting = (store: Store) =>
       storeOver(store, {

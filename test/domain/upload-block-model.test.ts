@@ -65,7 +65,7 @@ function chunkRows(random: Random, id: string): Write[] {
   });
 }
 
-it.each(times(howOften(3, 40), (seed) => seed))(
+it.each(times(howOften(1, 40), (seed) => seed))(
   'packing uploads changes no read and no check (seed %i)',
   async (seed) => {
     const random = new Random(seed);

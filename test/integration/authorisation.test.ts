@@ -1206,7 +1206,9 @@ async function checkExchange(transport: (typeof exchangeTransports)[number]) {
   }
 }
 
-it('lets nobody do in an exchange over websocket but what they may', async () => checkExchange('websocket'));
+itLong('lets nobody do in an exchange over websocket but what they may', async () =>
+  checkExchange('websocket'),
+);
 itLong('lets nobody do in an exchange over grpc but what they may', async () => checkExchange('grpc'));
 
 /** What somebody is in the whole service. */

@@ -95,7 +95,7 @@ describe('messages', () => {
     expect((await ben.messages(id))[1]).toMatchObject({ text: 'Wake up', content: { type: 'urgent' } });
   });
 
-  it('arrive decrypted in the stream', async () => {
+  itLong('arrive decrypted in the stream', async () => {
     const { ann, ben, id } = await team();
     const stop = new AbortController();
     let sent: Promise<Message> | undefined;
@@ -240,7 +240,7 @@ describe('devices', () => {
     expect(await next.read(id)).toEqual(['before', 'it was me', 'after']);
   });
 
-  it('keep the history if somebody with the password resets the keys', async () => {
+  itLong('keep the history if somebody with the password resets the keys', async () => {
     const { ann, ben, id } = await team();
     await ann.say(id, 'before');
     await ben.read(id);

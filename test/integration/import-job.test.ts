@@ -12,8 +12,9 @@ import { importJobsOf, longExport } from '../testkit/client/import-jobs.js';
 import { slackTeam, zipOf } from '../testkit/data/imports.js';
 import { operator } from '../testkit/domain/admin.js';
 import { silentLogger, startChat } from '../testkit/domain/test-chat.js';
+import { itLong } from '../testkit/runner/how-often.js';
 
-it(
+itLong(
   'goes on with an import after the server was killed, without duplicates',
   { timeout: 240_000 },
   async () => {

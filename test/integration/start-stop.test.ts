@@ -7,7 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { connect, join, password, refusalOf, withToken } from '../testkit/client/api-client.js';
-import { itLong } from '../testkit/runner/how-often.js';
+import { howOften, itLong } from '../testkit/runner/how-often.js';
 import { ServerProcess } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 import { runningTime } from '../testkit/time/running-time.js';
@@ -48,7 +48,7 @@ describe('starting', () => {
     expect(server.log).toContain('"stopped"');
   });
 
-  it('refuses a port that is taken, and a foreign or used folder, in one line', async () => {
+  itLong('refuses a port that is taken, and a foreign or used folder, in one line', async () => {
     const folder = await temporaryFolder();
     const other = createServer();
     onTestFinished(() => void other.close());
@@ -102,7 +102,7 @@ describe('stopping', () => {
     expect(server.log).not.toContain('correct horse');
   });
 
-  it.each<[string, (server: ServerProcess, token: string) => Promise<void>]>([
+  const burdens: [string, (server: ServerProcess, token: string) => Promise<void>][] = [
     ['connections that never say anything', openIdly],
     [
       'a connection without any call',
@@ -146,16 +146,20 @@ describe('stopping', () => {
         await Promise.race(all);
       },
     ],
-  ])('ends soon and in order, in spite of %s', async (_, burden) => {
-    const server = await ServerProcess.start(await temporaryFolder());
-    const client = connect(server.address);
-    await client.accounts.createAccount({ username: 'ann', password });
-    const { token } = await client.sessions.login({ username: 'ann', password });
-    await burden(server, token);
-    const took = await runningTime(async () => expect(await server.stop()).toBe(0));
-    expect(took).toBeLessThan(5_000);
-    expect(server.log).toContain('"stopped"');
-  });
+  ];
+  it.each(burdens.slice(0, howOften(2, Infinity)))(
+    'ends soon and in order, in spite of %s',
+    async (_, burden) => {
+      const server = await ServerProcess.start(await temporaryFolder());
+      const client = connect(server.address);
+      await client.accounts.createAccount({ username: 'ann', password });
+      const { token } = await client.sessions.login({ username: 'ann', password });
+      await burden(server, token);
+      const took = await runningTime(async () => expect(await server.stop()).toBe(0));
+      expect(took).toBeLessThan(5_000);
+      expect(server.log).toContain('"stopped"');
+    },
+  );
 });
 
 async function open(address: string) {

@@ -28,6 +28,7 @@ import { unary } from '../../src/server/rpc/route.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { connect, join, login, password } from '../testkit/client/api-client.js';
 import { clientOf } from '../testkit/client/chat-user.js';
+import { itLong } from '../testkit/runner/how-often.js';
 import {
   makeAnother,
   makeCertificate,
@@ -225,64 +226,67 @@ it('cuts off a connection over HTTP/2 that keeps too much in memory', async () =
   expect(await askHttp2(next, { ':path': '/healthz' })).toMatchObject({ ':status': 200 });
 });
 
-it('takes another certificate when its files change and on SIGHUP, under open streams; what is broken leaves the old one', async () => {
-  const files = await makeCertificate();
-  const { ca, cert } = await readCertificate(files);
-  const server = await startServer(files);
-  const { address, webAddress } = server;
-  const web = webAddress.replace('https://', '');
-  const seen = async () => Promise.all([fingerprintOf(address, ca), fingerprintOf(web, ca)]);
-  const print = (pem: Buffer) => new X509Certificate(pem).fingerprint256;
-  const told = (text: string) => eventually(`the log says: ${text}`, () => server.log.includes(text));
-  expect(await seen()).toEqual([print(cert), print(cert)]);
+itLong(
+  'takes another certificate when its files change and on SIGHUP, under open streams; what is broken leaves the old one',
+  async () => {
+    const files = await makeCertificate();
+    const { ca, cert } = await readCertificate(files);
+    const server = await startServer(files);
+    const { address, webAddress } = server;
+    const web = webAddress.replace('https://', '');
+    const seen = async () => Promise.all([fingerprintOf(address, ca), fingerprintOf(web, ca)]);
+    const print = (pem: Buffer) => new X509Certificate(pem).fingerprint256;
+    const told = (text: string) => eventually(`the log says: ${text}`, () => server.log.includes(text));
+    expect(await seen()).toEqual([print(cert), print(cert)]);
 
-  const client = connect(address, ca);
-  const ann = await join(client, 'ann');
-  const transport = createConnectTransport({ baseUrl: webAddress, httpVersion: '2', nodeOptions: { ca } });
-  const texts: string[][] = [[], []];
-  const stop = new AbortController();
-  const begun = new Set<number>();
-  const watching = [client.messages, createClient(MessageService, transport)].map(async (messages, at) => {
-    for await (const { event } of messages.subscribe({}, { ...ann, signal: stop.signal })) {
-      begun.add(at);
-      if (event.case === 'message') texts[at]?.push(event.value.text);
-    }
-  });
-  const ends = Promise.allSettled(watching);
-  const send = async (text: string) => {
-    await client.messages.sendMessage(
-      { target: { case: 'username', value: 'ann' }, text, clientMessageId: text },
-      ann,
+    const client = connect(address, ca);
+    const ann = await join(client, 'ann');
+    const transport = createConnectTransport({ baseUrl: webAddress, httpVersion: '2', nodeOptions: { ca } });
+    const texts: string[][] = [[], []];
+    const stop = new AbortController();
+    const begun = new Set<number>();
+    const watching = [client.messages, createClient(MessageService, transport)].map(async (messages, at) => {
+      for await (const { event } of messages.subscribe({}, { ...ann, signal: stop.signal })) {
+        begun.add(at);
+        if (event.case === 'message') texts[at]?.push(event.value.text);
+      }
+    });
+    const ends = Promise.allSettled(watching);
+    const send = async (text: string) => {
+      await client.messages.sendMessage(
+        { target: { case: 'username', value: 'ann' }, text, clientMessageId: text },
+        ann,
+      );
+      const last = () => texts.every((received) => received.at(-1) === text);
+      await eventually(`both streams have ${text}`, last);
+    };
+    await eventually('both streams have begun', () => begun.size === 2);
+    await send('before');
+
+    const next = await makeAnother(files, 'next.test');
+    await copyFile(next.cert, files.cert);
+    await copyFile(next.key, files.key);
+    const nextPrint = print(await readFile(next.cert));
+    await eventually('new connections see the new certificate', async () =>
+      (await seen()).every((one) => one === nextPrint),
     );
-    const last = () => texts.every((received) => received.at(-1) === text);
-    await eventually(`both streams have ${text}`, last);
-  };
-  await eventually('both streams have begun', () => begun.size === 2);
-  await send('before');
+    await send('renewed');
 
-  const next = await makeAnother(files, 'next.test');
-  await copyFile(next.cert, files.cert);
-  await copyFile(next.key, files.key);
-  const nextPrint = print(await readFile(next.cert));
-  await eventually('new connections see the new certificate', async () =>
-    (await seen()).every((one) => one === nextPrint),
-  );
-  await send('renewed');
+    await writeFile(files.cert, 'garbage');
+    await told('the new certificate cannot be used');
+    expect(await seen()).toEqual([nextPrint, nextPrint]);
+    await copyFile(next.cert, files.cert);
 
-  await writeFile(files.cert, 'garbage');
-  await told('the new certificate cannot be used');
-  expect(await seen()).toEqual([nextPrint, nextPrint]);
-  await copyFile(next.cert, files.cert);
-
-  server.signal('SIGHUP');
-  await told('reloaded the certificate files, which have not changed');
-  expect(await seen()).toEqual([nextPrint, nextPrint]);
-  await send('after');
-  expect(texts).toEqual(Array(2).fill(['before', 'renewed', 'after']));
-  stop.abort();
-  await ends;
-  await login(client, 'ann');
-});
+    server.signal('SIGHUP');
+    await told('reloaded the certificate files, which have not changed');
+    expect(await seen()).toEqual([nextPrint, nextPrint]);
+    await send('after');
+    expect(texts).toEqual(Array(2).fill(['before', 'renewed', 'after']));
+    stop.abort();
+    await ends;
+    await login(client, 'ann');
+  },
+);
 
 it.each([
   [

@@ -18,6 +18,7 @@ import { joinSurely } from '../testkit/client/patient-client.js';
 import { TestCluster } from '../testkit/cluster/test-cluster.js';
 import type { TestNode } from '../testkit/cluster/test-cluster.js';
 import { shared } from '../testkit/lifetime.js';
+import { itLong } from '../testkit/runner/how-often.js';
 import { hangDisk } from '../testkit/server/failing-disk.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 import { runningTime } from '../testkit/time/running-time.js';
@@ -84,29 +85,32 @@ it('a node whose disk hangs is not ready, though nobody calls it; the others say
   await expect.poll(() => send(hanging, 'refused')).toBe('not refused');
 });
 
-it('a node whose disk hangs while its member holds the lock of its database is not taken for unreachable', async () => {
-  const { cluster, ann } = sick();
-  await cluster.healthy(ann);
-  const leader = await cluster.leader(ann);
-  const [well, hanging] = [cluster.node(leader), cluster.node((leader + 1) % 3)];
-  const [pid = 0] = await findMembers(hanging.dataFolder, hanging.id);
-  const files = await readdir(hanging.dataFolder, { recursive: true });
-  const database = joinPath(hanging.dataFolder, files.find((name) => name.endsWith('snap/db')) ?? '');
-  const member = await memberOf(hanging);
-  const answerAgain = await hangDisk(pid, database);
-  await expect.poll(() => send(well, 'into-the-database')).toBe('not refused');
-  await eventually('the member tells no status', async () =>
-    memberStatus(member, { deadline: 1_000 }).then(
-      () => false,
-      () => true,
-    ),
-  );
-  const health = async () =>
-    (await well.client.cluster.getStatus({}, ann)).nodes.find(({ id }) => id === hanging.id)?.health;
-  await expect.poll(health).toBe(NodeHealth.NO_QUORUM);
-  await answerAgain();
-  await cluster.healthy(ann);
-});
+itLong(
+  'a node whose disk hangs while its member holds the lock of its database is not taken for unreachable',
+  async () => {
+    const { cluster, ann } = sick();
+    await cluster.healthy(ann);
+    const leader = await cluster.leader(ann);
+    const [well, hanging] = [cluster.node(leader), cluster.node((leader + 1) % 3)];
+    const [pid = 0] = await findMembers(hanging.dataFolder, hanging.id);
+    const files = await readdir(hanging.dataFolder, { recursive: true });
+    const database = joinPath(hanging.dataFolder, files.find((name) => name.endsWith('snap/db')) ?? '');
+    const member = await memberOf(hanging);
+    const answerAgain = await hangDisk(pid, database);
+    await expect.poll(() => send(well, 'into-the-database')).toBe('not refused');
+    await eventually('the member tells no status', async () =>
+      memberStatus(member, { deadline: 1_000 }).then(
+        () => false,
+        () => true,
+      ),
+    );
+    const health = async () =>
+      (await well.client.cluster.getStatus({}, ann)).nodes.find(({ id }) => id === hanging.id)?.health;
+    await expect.poll(health).toBe(NodeHealth.NO_QUORUM);
+    await answerAgain();
+    await cluster.healthy(ann);
+  },
+);
 
 it("etcd's alarm CORRUPT shows: nothing is written, no node is ready, and calls may be tried again", async () => {
   const { cluster } = sick();
@@ -123,19 +127,22 @@ it("etcd's alarm CORRUPT shows: nothing is written, no node is ready, and calls 
   await expect.poll(() => send(node, 'refused-by-all')).toBe('not refused');
 });
 
-it('a node that has stopped because its data differs is named by the others, until it is replaced', async () => {
-  const { cluster } = sick();
-  const [well, diverged] = [cluster.node(0), cluster.node(2)];
-  const member = await memberOf(diverged);
-  const { memberId } = await memberStatus(member, call);
-  // As the node does by itself: test/engine/divergence.test.ts.
-  await noteDiverged(member, memberId, call);
-  await diverged.kill();
-  const said = await status(well);
-  expect(said).toMatch(/^node3 .* data differs/m);
-  expect(said).toContain('The data of node3 differs from that of the other nodes');
-  const metrics = async () => (await fetch(`${well.webAddress}/metrics`)).text();
-  await eventually('the metrics tell', async () => /^holdfast_nodes_diverged 1$/m.test(await metrics()));
-  await diverged.start();
-  await eventually('nobody says so any more', async () => !(await status(well)).includes('differs'));
-});
+itLong(
+  'a node that has stopped because its data differs is named by the others, until it is replaced',
+  async () => {
+    const { cluster } = sick();
+    const [well, diverged] = [cluster.node(0), cluster.node(2)];
+    const member = await memberOf(diverged);
+    const { memberId } = await memberStatus(member, call);
+    // As the node does by itself: test/engine/divergence.test.ts.
+    await noteDiverged(member, memberId, call);
+    await diverged.kill();
+    const said = await status(well);
+    expect(said).toMatch(/^node3 .* data differs/m);
+    expect(said).toContain('The data of node3 differs from that of the other nodes');
+    const metrics = async () => (await fetch(`${well.webAddress}/metrics`)).text();
+    await eventually('the metrics tell', async () => /^holdfast_nodes_diverged 1$/m.test(await metrics()));
+    await diverged.start();
+    await eventually('nobody says so any more', async () => !(await status(well)).includes('differs'));
+  },
+);

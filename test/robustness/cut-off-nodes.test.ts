@@ -191,28 +191,32 @@ itLong(
   400_000,
 );
 
-it("loses and doubles nothing when the answers of the leader's node no longer arrive", async () => {
-  const cluster = five();
-  const load = await Load.start(cluster.nodes, 'a');
-  await cluster.healthy(load.caller);
-  await commitsThrough(cluster, load);
-  const { network } = cluster;
-  let lost = 0;
-  for (let round = 0; round < 3; round += 1) {
-    // The round before may have ended with an election.
-    const leader = await cluster.leader(load.caller);
-    const follower = cluster.node((leader + 1) % 5);
-    const before = await unanswered(follower);
-    load.useToo(follower);
-    const held = network.held(leader, follower.number);
-    await load.amid(() => network.block(leader, follower.number));
-    await load.progress();
-    await expect.poll(() => network.held(leader, follower.number)).toBeGreaterThan(held);
-    network.unblock(leader, follower.number);
+itLong(
+  "loses and doubles nothing when the answers of the leader's node no longer arrive",
+  async () => {
+    const cluster = five();
+    const load = await Load.start(cluster.nodes, 'a');
     await cluster.healthy(load.caller);
-    lost += (await unanswered(follower)) - before;
-  }
-  expect(lost).toBeGreaterThan(0);
-  await load.stop();
-  for (const node of cluster.nodes) await untilAvailable(() => load.verify(node));
-}, 400_000);
+    await commitsThrough(cluster, load);
+    const { network } = cluster;
+    let lost = 0;
+    for (let round = 0; round < 3; round += 1) {
+      // The round before may have ended with an election.
+      const leader = await cluster.leader(load.caller);
+      const follower = cluster.node((leader + 1) % 5);
+      const before = await unanswered(follower);
+      load.useToo(follower);
+      const held = network.held(leader, follower.number);
+      await load.amid(() => network.block(leader, follower.number));
+      await load.progress();
+      await expect.poll(() => network.held(leader, follower.number)).toBeGreaterThan(held);
+      network.unblock(leader, follower.number);
+      await cluster.healthy(load.caller);
+      lost += (await unanswered(follower)) - before;
+    }
+    expect(lost).toBeGreaterThan(0);
+    await load.stop();
+    for (const node of cluster.nodes) await untilAvailable(() => load.verify(node));
+  },
+  400_000,
+);

@@ -11,6 +11,7 @@ import { withReadBarrier } from '../../src/storage/kv/read-barrier.js';
 import { shared } from '../testkit/lifetime.js';
 import { WriterLink } from '../testkit/network/writer-link.js';
 import { replaceBuiltin } from '../testkit/replace-builtin.js';
+import { itLong } from '../testkit/runner/how-often.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 import { accountRows } from './account-rows.js';
 import { adminRows } from './admin-rows.js';
@@ -113,10 +114,11 @@ it('counts parallel operations as one round, and local reads as none', async () 
   expect(rounds).toEqual([['read', 'read'], ['commit']]);
 });
 
-describe.each(['warm', 'cold'] as const)('with %s caches', (caches) => {
+for (const caches of ['warm', 'cold'] as const) {
+  const check = caches === 'warm' ? it : itLong;
   for (const row of rows) {
     const depth = row.depth?.[caches === 'warm' ? 0 : 1];
-    it(row.title, async () => {
+    check(`with ${caches} caches: ${row.title}`, async () => {
       const rounds = await measure(await start(), row, caches);
       const trace = rounds.map((round) => round.join('+')).join(', ');
       if (depth === undefined) expect(trace).toMatch(/^(read)?$/);
@@ -126,7 +128,7 @@ describe.each(['warm', 'cold'] as const)('with %s caches', (caches) => {
       }
     });
   }
-});
+}
 
 describe('through a node that forwards, counting both nodes', () => {
   // The response leaves out the reactions of people whom the editor blocks. They are read after the commit.

@@ -21,6 +21,7 @@ import { noBlobs } from '../../src/storage/blobs/no-blobs.js';
 import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { connect, join as signUp } from '../testkit/client/api-client.js';
+import { itLong } from '../testkit/runner/how-often.js';
 import { ServerProcess } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
@@ -103,7 +104,7 @@ it('shows a failing target to administrators only, and then a good backup', asyn
   expect(await run('doctor', '--config', configPath)).toMatch(/WARNING .*on the same disk as the data/);
 });
 
-it('serves beside a hanging target, and its backup ends with it', async () => {
+itLong('serves beside a hanging target, and its backup ends with it', async () => {
   const { s3, sockets } = await hangingBucket();
   const server = await ServerProcess.start(await temporaryFolder(), {
     config: { backup: { s3, recipients } },
@@ -133,7 +134,7 @@ it('gives up a backup without progress', async () => {
   expect((await runBackup({ ...options, stallTimeout: 500 })).error).toContain('no progress');
 });
 
-it('rotates only while the time is confirmed', async () => {
+itLong('rotates only while the time is confirmed', async () => {
   const folder = await temporaryFolder();
   const options = await withoutServer({ folder, keep: { last: 1, daily: 0, weekly: 0 } });
   const counts: number[] = [];

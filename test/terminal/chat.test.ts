@@ -44,7 +44,7 @@ it('creates an account, finds somebody, and has a conversation', async () => {
   expect(await screen.ended()).toBe(0);
 });
 
-it('remembers who is logged in, what was being written, and what is unread', async () => {
+itLong('remembers who is logged in, what was being written, and what is unread', async () => {
   const { servers } = await start();
   const [ann, ben, eve] = [
     await TerminalPerson.join(servers, 'ann'),

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { howOften } from '../../../test/testkit/runner/how-often.js';
 import { minutesPerWeek, restrictionPresets } from '../../model/content/on-call.js';
 import type { OverrideRecord, StoredLayer } from '../tables/schedule-tables.js';
 import { Rota } from './rota.js';
@@ -95,55 +96,60 @@ const overrides = fc
   );
 
 // Each zone comes with a local time that it skips, and one that it repeats.
-it.each([
+const zones = [
   ['Europe/Berlin', '02:30', '02:30'],
   ['America/New_York', '02:30', '01:30'],
   ['Australia/Lord_Howe', '02:00', '01:30'],
   ['America/Santiago', '00:30', '23:30'],
   ['Africa/Casablanca', '02:30', '02:30'],
-])('agrees with a simple model for ten years in %s', (zone, skipped, repeated) => {
-  const faces = clockFaces(zone);
-  const steps = faces.slice(1).map((face, i) => face - (faces[i] ?? 0));
-  expect([steps.some((step) => step > tick), steps.some((step) => step < tick)]).toEqual([true, true]);
-  const check = (layers: readonly StoredLayer[], some: readonly OverrideRecord[]): void => {
-    const rota = rotaOf(zone, layers, some);
-    const expected = model(faces, layers, some);
-    const spans = [...rota.spans(from, until, active)];
-    const problems = spans.filter(({ start, end, accountId = '' }, i) => {
-      const [first, last] = [Math.max(start, from), Math.min(end, until)];
-      const lookUp = (time: number) => rota.candidatesAt(time).find((id) => active.has(id)) ?? '';
-      const people = [
-        lookUp(first),
-        lookUp(last - 1),
-        ...expected.slice((first - from) / tick, (last - from) / tick),
-      ];
-      const isJoined = first === (spans[i - 1]?.end ?? from) && start < end && end % tick === 0;
-      return !isJoined || people.some((one) => one !== accountId);
-    });
-    expect(problems.slice(0, 3)).toEqual([]);
-    expect(spans.at(-1)?.end).toBeGreaterThanOrEqual(until);
-  };
-  const sunday = (time: string) => 6 * 1_440 + Number(time.slice(0, 2)) * 60 + Number(time.slice(3));
-  const atTheChanges: readonly StoredLayer[] = [
-    [['ann', 'ben', 'cleo'], `2026-12-01T${skipped}`, 24, []],
-    [
-      ['dan', 'disabled', 'ben'],
-      `2026-12-01T${repeated}`,
-      24,
+] as const;
+
+it.each(zones.slice(0, howOften(2, Infinity)))(
+  'agrees with a simple model for ten years in %s',
+  (zone, skipped, repeated) => {
+    const faces = clockFaces(zone);
+    const steps = faces.slice(1).map((face, i) => face - (faces[i] ?? 0));
+    expect([steps.some((step) => step > tick), steps.some((step) => step < tick)]).toEqual([true, true]);
+    const check = (layers: readonly StoredLayer[], some: readonly OverrideRecord[]): void => {
+      const rota = rotaOf(zone, layers, some);
+      const expected = model(faces, layers, some);
+      const spans = [...rota.spans(from, until, active)];
+      const problems = spans.filter(({ start, end, accountId = '' }, i) => {
+        const [first, last] = [Math.max(start, from), Math.min(end, until)];
+        const lookUp = (time: number) => rota.candidatesAt(time).find((id) => active.has(id)) ?? '';
+        const people = [
+          lookUp(first),
+          lookUp(last - 1),
+          ...expected.slice((first - from) / tick, (last - from) / tick),
+        ];
+        const isJoined = first === (spans[i - 1]?.end ?? from) && start < end && end % tick === 0;
+        return !isJoined || people.some((one) => one !== accountId);
+      });
+      expect(problems.slice(0, 3)).toEqual([]);
+      expect(spans.at(-1)?.end).toBeGreaterThanOrEqual(until);
+    };
+    const sunday = (time: string) => 6 * 1_440 + Number(time.slice(0, 2)) * 60 + Number(time.slice(3));
+    const atTheChanges: readonly StoredLayer[] = [
+      [['ann', 'ben', 'cleo'], `2026-12-01T${skipped}`, 24, []],
       [
-        [sunday('12:00') - 1_440, sunday(skipped)],
-        [sunday(skipped) + 30, 0],
+        ['dan', 'disabled', 'ben'],
+        `2026-12-01T${repeated}`,
+        24,
+        [
+          [sunday('12:00') - 1_440, sunday(skipped)],
+          [sunday(skipped) + 30, 0],
+        ],
       ],
-    ],
-  ];
-  check(atTheChanges, []);
-  fc.assert(
-    fc.property(fc.array(layer, { minLength: 1, maxLength: 3 }), overrides, (layers, some) =>
-      check([...atTheChanges.slice(1), ...layers], some),
-    ),
-    { numRuns: 2, endOnFailure: true },
-  );
-});
+    ];
+    check(atTheChanges, []);
+    fc.assert(
+      fc.property(fc.array(layer, { minLength: 1, maxLength: 3 }), overrides, (layers, some) =>
+        check([...atTheChanges.slice(1), ...layers], some),
+      ),
+      { numRuns: 2, endOnFailure: true },
+    );
+  },
+);
 
 function describeSpans(rota: Rota, start: string, end: string): readonly string[] {
   const text = (time: number) => new Date(time).toISOString().slice(5, 16);

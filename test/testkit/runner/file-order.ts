@@ -5,7 +5,7 @@ import type { TestSpecification } from 'vitest/node';
 /** Seconds that files usually take on two cores: the first pattern that matches. */
 const usual: readonly (readonly [RegExp, number])[] = [
   [
-    /^test\/(robustness\/(killed-nodes|suite)|hosts\/operations-guide|browser\/(calls|urgent|account|encrypted-conversations|accessibility))\./,
+    /^test\/(robustness\/(killed-nodes|suite)|hosts\/operations-guide|browser\/(calls|urgent|account|encrypted-conversations))\./,
     70,
   ],
   [/^test\/(integration\/(authorisation|encryption)|cli\/(json|outbox)|transfer\/faults)\./, 50],

@@ -38,7 +38,7 @@ export type SecretPair = z.infer<typeof secretPairSchema>;
 type RotationState = z.infer<typeof rotationSchema>;
 export type StoredSecrets = RotationState & {
   readonly current: SecretPair;
-  /** No longer accepted, newest first. */
+  /** Accepted only for Witness requests. Newest first. */
   readonly retired: readonly SecretPair[];
   /** Of the rotation's state, and of the request for a rotation; 0 if there is none. */
   readonly revision: bigint;
@@ -89,7 +89,7 @@ export class NodeSecrets {
     return [current, next, previous].filter((pair) => pair !== undefined);
   }
 
-  /** What an old copy of a node's folder may have. */
+  /** Earlier secrets, which an old copy of a node's folder may still use. */
   get retired(): readonly SecretPair[] {
     return this.stored?.retired ?? [];
   }

@@ -1,6 +1,6 @@
 import { hkdfSync } from 'node:crypto';
 
-/** Returns the known secrets that the nodes never send, or none until this node has read them. */
+/** Returns the current and retired secrets from which keys are derived. Empty until this node has read them. */
 export type SecretSource = () => readonly string[];
 
 /** How the name of a pre-shared key begins (RFC 8446, 4.2.11). It is sent in plain text. */

@@ -1,10 +1,13 @@
 import { pino } from 'pino';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { temporaryFolder } from '../../../test/testkit/temporary-folder.js';
+import { WitnessResponseSchema } from '../../api/holdfast/internal/v1/node_pb.js';
 import type { MemberStatus } from '../../cluster/etcd-supervisor/member-status.js';
+import { encodeBinary } from '../../platform/protobuf/binary.js';
 import type { LogSummary } from '../../storage/etcd-files/log-check.js';
 import type { NodeAddress, NodeClient } from '../peers/node-client.js';
 import { standings } from './testimony.js';
+import { writeWitnessRecord } from './witness-record.js';
 import { Witnesses } from './witnesses.js';
 
 it.each([
@@ -30,6 +33,42 @@ it.each([
   const own = (JSON.parse(await ask()) as { progress: object }).progress;
   await ask({ ...own, index: 1_000 });
   expect(condemn).toHaveBeenCalledTimes(stops);
+  await witnesses.close();
+});
+
+it('a starting node reaches an old copy with a retired secret, but neither trusts it nor shows its token', async () => {
+  const nodeFolder = await temporaryFolder();
+  const pair = (secret: string) => ({ secret, commitSecret: `${secret} key` });
+  const contacts = {
+    clusterId: 'c',
+    members: [],
+    records: {},
+    secrets: [pair('new')],
+    retired: [pair('old')],
+  };
+  await writeWitnessRecord(nodeFolder, { spans: [], seen: {}, contacts });
+  const progress = { memberId: 'a', starts: 9, startId: 'later', index: 1_000 };
+  const accusation = { progress, startIndex: 5, standing: standings.leads, spans: [], seen: progress };
+  const accepted: NodeAddress[] = [];
+  const askNamed: NodeClient['askNamed'] = async (_, node) => {
+    if (node.secret !== 'old') throw new Error('refused');
+    accepted.push(node);
+    return Promise.resolve(encodeBinary(WitnessResponseSchema, { testimony: JSON.stringify(accusation) }));
+  };
+  const condemn = vi.fn(() => Promise.resolve());
+  const witnesses = new Witnesses({
+    ...{ nodeFolder, condemn, logger: pino({ level: 'silent' }), calls: { askNamed } },
+    ...{ contacts: () => undefined, member: () => undefined, jobObserver: undefined },
+    addresses: () => [{ nodeId: 'b', secret: 'new', pskSecret: 'new key', processToken: 't' } as NodeAddress],
+    memberRuns: () => Promise.resolve(true),
+  });
+  await witnesses.load();
+  await witnesses.consult(
+    { memberId: 'a', commitIndex: 5, endIndex: 5, spans: [] } as unknown as LogSummary,
+    5,
+  );
+  expect(accepted).toEqual([{ nodeId: 'b', secret: 'old', pskSecret: 'old key' }]);
+  expect(condemn).not.toHaveBeenCalled();
   await witnesses.close();
 });
 

@@ -22,6 +22,7 @@ import type { LogSummary } from '../../storage/etcd-files/log-check.js';
 import { clipSpans, mergeSpans, spansConflict } from '../../storage/etcd-files/term-spans.js';
 import type { TermSpan } from '../../storage/etcd-files/term-spans.js';
 import type { NodeAddress, NodeClient } from '../peers/node-client.js';
+import type { SecretPair } from '../peers/node-secrets.js';
 import { compareHistories, isRewound, isRolledBack, parseTestimony, standings } from './testimony.js';
 import type { Testimony } from './testimony.js';
 import { readWitnessRecord, writeWitnessRecord } from './witness-record.js';
@@ -157,7 +158,7 @@ export class Witnesses {
     return own;
   }
 
-  /** Returns this node's testimony, or an empty text. For a caller whose own testimony must not count. */
+  /** Returns this node's testimony, or an empty string. Use it when the caller's own testimony must be ignored. */
   testify(nodeId: string | undefined): string {
     const own = nodeId === undefined ? undefined : this.testimonyFor(nodeId);
     return own ? JSON.stringify(own) : '';
@@ -249,14 +250,28 @@ export class Witnesses {
   /** A member that runs could elect a leader with this one, so its node gets more than one chance to respond. */
   private async insist(node: NodeAddress): Promise<void> {
     const runs = this.dependencies.memberRuns(node.nodeId);
-    for (let attempt = 1; (await this.exchange(node)) === 'late' && (await runs); attempt += 1) {
-      if (attempt < attempts) continue;
+    let reply = await this.exchange(node);
+    for (let attempt = 1; attempt < attempts && reply === 'late' && (await runs); attempt += 1)
+      reply = await this.exchange(node);
+    if (reply === undefined && (await runs)) await this.tellOldCopy(node);
+    if (reply === 'late' && (await runs))
       this.dependencies.logger.warn(
         {},
         `could not check with ${node.nodeId} whether this node's data folder is an old copy`,
       );
-      return;
-    }
+  }
+
+  /**
+   * A node that refuses the current secrets may run on an old copy, so it gets the testimony under each earlier secret. A
+   * removed machine knows those too, so the request has no process token, and the response is ignored.
+   */
+  private async tellOldCopy(node: NodeAddress): Promise<void> {
+    const { secrets = [], retired = [] } = this.record.contacts ?? {};
+    // Managed nodes recognize each other by their keys.
+    const earlier = node.key === undefined ? [...secrets.slice(1), ...retired] : [];
+    const tell = async ({ secret, commitSecret }: SecretPair) =>
+      this.ask({ ...node, secret, pskSecret: node.pskSecret && commitSecret, processToken: undefined });
+    await Promise.all(earlier.map(tell));
   }
 
   private async exchange(node: NodeAddress): Promise<Reply> {

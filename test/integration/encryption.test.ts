@@ -370,6 +370,25 @@ describe('members', () => {
     },
   );
 
+  itLong(
+    "whom a sender leaves out can't read on with the history that another member gives them",
+    async () => {
+      const { servers, ann, ben, id } = await team('all');
+      const dan = await EncryptingDevice.setUp(servers, 'dan');
+      await ann.client.groups.addMembers({ conversationId: id, usernames: ['dan'] });
+      await dan.say(id, 'hello');
+      await ben.encryption.reportStolen(await (await ben.recoverElsewhere()).sessionId());
+      const benFor = async ({ encryption }: EncryptingDevice) =>
+        (await encryption.members(id)).find(({ username }) => username === 'ben');
+      await ann.encryption.exclude(id, await benFor(ann));
+      await ann.say(id, 'before');
+      await dan.encryption.confirm(id, await benFor(dan));
+      await dan.say(id, 'welcome back');
+      await ann.say(id, 'after');
+      expect(await ben.read(id)).toEqual(['hello', 'before', 'welcome back', '[missingKey]']);
+    },
+  );
+
   itLong("who are added again with a key that a device doesn't accept aren't left out silently", async () => {
     const { servers, ann, ben, id } = await team();
     const cleo = await EncryptingDevice.setUp(servers, 'cleo');

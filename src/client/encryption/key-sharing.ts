@@ -11,7 +11,7 @@ import type { MemberView, Members } from './members.js';
 import type { OwnIdentity } from './own-identity.js';
 import { currentMembership } from './roster.js';
 
-/** Who may have got this device's current sending key for a conversation. */
+/** The recipients that may have this device's current sending key for a conversation. */
 type SharedKey = {
   readonly generation: number;
   readonly createTime: number;
@@ -117,8 +117,11 @@ export class KeySharing {
     const formerDevices = [device, ...members].map(({ accountId: id }) => {
       return `${id} ${(known[id]?.changed ?? known[id]?.pinned)?.formerDevices ?? 0}`;
     });
-    const turnover = roster.sharesHistory ? [`${members.length} members, ${roster.ended.length} ended`] : [];
-    const recipients = [...direct, ...formerDevices, ...turnover];
+    const turnover = [
+      `${members.length} members, ${roster.ended.length} ended`,
+      ...members.map(({ accountId: id }) => `${id} admitted as ${roster.memberships[id]?.key ?? ''}`),
+    ];
+    const recipients = [...direct, ...formerDevices, ...(roster.sharesHistory ? turnover : [])];
     const name = `shared-${conversationId}`;
     const shared = await device.get<SharedKey>(name);
     const now = device.failover.parts.clock.time();

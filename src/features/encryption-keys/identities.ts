@@ -219,7 +219,8 @@ export class Identities {
       );
       if (own && own.record.deviceId !== given.deviceId) deleteInbox(tx, own);
       const isKnown = own?.record.deviceId === given.deviceId && own.record.identityId === identityId;
-      if (identityId !== '' && !isKnown) tx.put(approvals.at(accountId), { count: keys.approvals + 1 });
+      const count = Math.max(keys.approvals, approvedDevices(keys).length) + 1;
+      if (identityId !== '' && !isKnown) tx.put(approvals.at(accountId), { count });
       const requestTime = request.requestsApproval ? now() : 0;
       tx.put(device.at(accountId, sessionId), { ...given, identityId, requestTime });
       tx.put(change.at(accountId), {});

@@ -119,8 +119,8 @@ export type PersonKeys = Message<"holdfast.v1.PersonKeys"> & {
   signature: string;
 
   /**
-   * The number of the person's devices that were approved once, but are no longer. Start a new sending key when it
-   * changes, because a device that you never saw can have got the current one from the dehydrated device.
+   * The number of this person's devices that are no longer approved. Start a new sending key when it changes, because a
+   * device you never saw may have received the current key from the dehydrated device.
    *
    * @generated from field: uint32 former_devices = 7;
    */

@@ -37,18 +37,18 @@ async function start(onRefusal = (): unknown => undefined) {
 }
 
 it.each([
-  ['Webhook', 200],
-  ['Slack', 200],
-  ['PagerDutyEvent', 202],
+  ['Webhook', 200, 'The disk is full'],
+  ['Slack', 200, 'The disk is full'],
+  ['PagerDutyEvent', 202, expect.stringContaining('The disk is full') as string],
 ] as const)(
   "posts Grafana's alert once the store is back, because Grafana would not retry it for minutes: %s",
-  async (method, status) => {
+  async (method, status, expected) => {
     const { outage, post, texts, metrics } = await start();
     const posted = post('Grafana', method);
     await expect.poll(metrics).toMatch(new RegExp(`method="${method}".*UNAVAILABLE`, 'i'));
     outage.isDown = false;
     expect(await posted).toBe(status);
-    expect((await texts()).filter((text) => text.includes('The disk is full'))).toHaveLength(1);
+    expect((await texts()).filter((text) => text.includes('disk'))).toEqual([expected]);
   },
 );
 

@@ -72,7 +72,7 @@ async function rowsIn(store: Store) {
   return Object.fromEntries(entries);
 }
 
-const withoutDevices = { device: [], deviceInbox: [], deviceItem: [], approvals: [], change: [] };
+const withoutDevices = { device: [], deviceInbox: [], deviceItem: [], deviceCount: [], change: [] };
 
 describe('an export', () => {
   it('carries all keys but those of devices, and the longest ciphertexts, also as held texts', async () => {

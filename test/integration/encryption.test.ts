@@ -448,6 +448,27 @@ itLong(
 );
 
 itLong(
+  "after a restore that undoes its reset, a device that signs out can't decrypt later messages",
+  async () => {
+    const service = await rewoundService();
+    const { servers, ann, ben, id } = await team(undefined, service.address);
+    const laptop = await ben.signInElsewhere();
+    await service.backUp();
+    await laptop.encryption.recover(ben.recoveryKey);
+    await laptop.encryption.reset();
+    await service.restore();
+    await service.serve('restored');
+
+    await ann.say(id, 'before');
+    await ben.read(id);
+    expect(await laptop.read(id)).toEqual(['before']);
+    await clientOf(servers).as(laptop.saved.token).logOut();
+    await ann.say(id, 'after');
+    expect(await openedBy(laptop, ann, id)).toEqual(['before']);
+  },
+);
+
+itLong(
   'after a restore, new messages reach members, but neither a removed member nor a signed-out device',
   async () => {
     const service = await rewoundService();

@@ -72,6 +72,7 @@ export class OwnIdentity {
       await this.adopt(secrets);
       server = await device.call(rpc.getEncryption, {});
     }
+    if (state === 'replaced' && secrets?.backupKeys[server.identityId]) await this.register(record, server);
     return { state, server };
   }
 
@@ -248,6 +249,22 @@ export class OwnIdentity {
     // The library attaches the signed keys to what it sends, so that others can check them after this device is gone.
     await people.fetch([accountId]);
     await people.teach([accountId]);
+  }
+
+  /**
+   * After a restore has undone a reset, this device can still get keys from the backup. Senders replace their keys when it
+   * signs out only if the server knows of it (G18).
+   */
+  private async register(record: DeviceRecord, { devices }: api.GetEncryptionResponse): Promise<void> {
+    const { deviceId, keys, fallbackKey } = record;
+    if (devices.some((one) => one.device?.deviceId === deviceId)) return;
+    await this.device
+      .call(rpc.putDevice, { device: { deviceId, keys, fallbackKey } })
+      .catch((error: unknown) => {
+        // It must remain possible to reset the keys again.
+        if (!hasReason(error, 'ENCRYPTION_DEVICES_TOO_MANY')) throw error;
+        this.device.host.onError(error);
+      });
   }
 
   private async isIntact(secrets: Secrets, server: api.GetEncryptionResponse): Promise<boolean> {

@@ -9,7 +9,7 @@ import { encryptionReasons } from './reasons.js';
 import { encryptionTables } from './tables.js';
 import type { DehydratedRecord, DeviceKeys, IdentityRecord } from './tables.js';
 
-const { identity, dehydrated, device, approvals, signature } = encryptionTables;
+const { identity, dehydrated, device, deviceCount, signature } = encryptionTables;
 
 export type DeviceRow = RowOf<typeof device>;
 
@@ -23,7 +23,8 @@ export type AccountKeys = {
   readonly devices: readonly DeviceRow[];
   /** The other ones. Nobody sees them, and the next change of the person's keys deletes them. */
   readonly ended: readonly DeviceRow[];
-  readonly approvals: number;
+  /** Including all earlier ones. */
+  readonly deviceCount: number;
 };
 
 /** What one person may see of another's keys. */
@@ -32,7 +33,7 @@ export type PersonKeys = Pick<AccountKeys, 'accountId' | 'username'> & {
   readonly identity: string;
   readonly devices: readonly DeviceKeys[];
   readonly signature: string;
-  /** How many devices were approved once, but are no longer. */
+  /** How many devices have signed out or expired. */
   readonly formerDevices: number;
 };
 
@@ -52,7 +53,7 @@ export async function readAccountKeys(
           identity.at(id),
           dehydrated.at(id),
           device.range(id),
-          approvals.at(id),
+          deviceCount.at(id),
         ] as const,
     ),
   );
@@ -60,7 +61,7 @@ export async function readAccountKeys(
     store,
     found.map(([, , , rows]) => rows.map(({ parts }) => tables.session.at(...parts))),
   );
-  return found.flatMap(([profile, own, spare, rows, approved], i) => {
+  return found.flatMap(([profile, own, spare, rows, counted], i) => {
     if (!profile || profile.record.state === 'deleting') return [];
     const devices = rows.filter((_, k) => (sessions[i]?.[k]?.record.expireTime ?? 0) > now());
     return {
@@ -70,7 +71,7 @@ export async function readAccountKeys(
       dehydrated: spare?.record,
       devices,
       ended: rows.filter((row) => !devices.includes(row)),
-      approvals: approved?.record.count ?? 0,
+      deviceCount: Math.max(counted?.record.count ?? 0, devices.length),
     };
   });
 }
@@ -91,15 +92,14 @@ export async function readPersonKeys(
   );
   return all.map((keys, i) => {
     const { accountId, username } = keys;
-    const approved = approvedDevices(keys);
-    const rows = accountId === readerId ? keys.devices : approved;
+    const rows = accountId === readerId ? keys.devices : approvedDevices(keys);
     const records = [...rows.map(({ record }) => record), ...(keys.dehydrated ? [keys.dehydrated] : [])];
     const shown = {
       accountId,
       identity: keys.identity?.keys ?? '',
       devices: records.map(publicKeysOf),
       signature: signatures[i]?.record.signature ?? '',
-      formerDevices: Math.max(0, keys.approvals - approved.length),
+      formerDevices: keys.deviceCount - keys.devices.length,
     };
     return { ...shown, username, version: hashOf(JSON.stringify(shown)).slice(0, 22) };
   });

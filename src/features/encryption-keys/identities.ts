@@ -32,7 +32,7 @@ const {
   dehydrated,
   replaced,
   device,
-  approvals,
+  deviceCount,
   deviceInbox,
   deviceItem,
   accountInbox,
@@ -218,9 +218,8 @@ export class Identities {
         keys.ended.filter(({ parts }) => parts[1] !== sessionId),
       );
       if (own && own.record.deviceId !== given.deviceId) deleteInbox(tx, own);
-      const isKnown = own?.record.deviceId === given.deviceId && own.record.identityId === identityId;
-      const count = Math.max(keys.approvals, approvedDevices(keys).length) + 1;
-      if (identityId !== '' && !isKnown) tx.put(approvals.at(accountId), { count });
+      if (own?.record.deviceId !== given.deviceId)
+        tx.put(deviceCount.at(accountId), { count: keys.deviceCount + 1 });
       const requestTime = request.requestsApproval ? now() : 0;
       tx.put(device.at(accountId, sessionId), { ...given, identityId, requestTime });
       tx.put(change.at(accountId), {});

@@ -104,10 +104,10 @@ export const encryptionTables = {
     sinceSchema,
     backup: false,
   }),
-  /** How many of the person's devices have ever been approved. */
-  approvals: defineTable({
+  /** How many devices the person has ever had, approved or not. */
+  deviceCount: defineTable({
     key: keyIn.user('ev'),
-    record: defineRecord<{ readonly count: number }>('number of approvals', 1, { count: number }),
+    record: defineRecord<{ readonly count: number }>('number of devices', 1, { count: number }),
     sinceSchema,
     backup: false,
   }),

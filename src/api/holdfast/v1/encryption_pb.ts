@@ -119,7 +119,7 @@ export type PersonKeys = Message<"holdfast.v1.PersonKeys"> & {
   signature: string;
 
   /**
-   * The number of this person's devices that are no longer approved. Start a new sending key when it changes, because a
+   * The number of this person's devices that have signed out or expired. Start a new sending key when it changes, because a
    * device you never saw may have received the current key from the dehydrated device.
    *
    * @generated from field: uint32 former_devices = 7;

@@ -5,7 +5,7 @@ import { desktop, phone, TestBrowser } from '../testkit/browser/browser.js';
 import { inOutbox, offlineCopy } from '../testkit/browser/on-device.js';
 import { copied, openOperations, prepare, readsCopy } from '../testkit/browser/runbook.js';
 import { named, pattern, regex, t } from '../testkit/browser/texts.js';
-import { connect } from '../testkit/client/api-client.js';
+import { connect, join } from '../testkit/client/api-client.js';
 import { itLong } from '../testkit/runner/how-often.js';
 import { ServerProcess } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
@@ -63,6 +63,36 @@ it('shows the pins and newest messages of a group that was never opened while al
   await page.getByRole('button', { name: pattern('list.account') }).click();
   await page.getByRole('menuitem', named('common.logOut')).click();
   await eventually('the copy is erased', async () => (await offlineCopy(page)) === '');
+});
+
+it("keeps an urgent message's banner through a reload while no server responds, until a server says otherwise", async () => {
+  const [port = 0] = await freePorts(1);
+  const [folder, config] = [await temporaryFolder(), { host: '127.0.0.1', web_port: port }];
+  const first = await ServerProcess.start(folder, { config });
+  const ann = await join(connect(first.address), 'ann');
+  const ben = await browser.person({ keepsPage: true });
+  const { page } = ben;
+  const banner = page.getByRole('region', named('urgent.title'));
+  await ben.signUp(first.webAddress, 'ben');
+  const target = { case: 'username' as const, value: 'ben' };
+  const content = { type: { case: 'urgent' as const, value: {} } };
+  const request = { target, text: 'Fire', clientMessageId: 'u', content };
+  const { message } = await connect(first.address).messages.sendMessage(request, ann);
+  const isKept = `new Promise((resolve) => (indexedDB.open('holdfast-kept').onsuccess = ({ target }) =>
+    (target.result.transaction('holder').objectStore('holder').count('pending-urgent').onsuccess =
+      (event) => resolve(event.target.result))))`;
+  await expect.poll(async () => page.evaluate(isKept)).toBe(1);
+  await page.evaluate('navigator.serviceWorker.ready.then(() => true)');
+  ben.nodesFail = true;
+  await first.stop();
+  await page.reload();
+  await banner.getByText('Fire').waitFor();
+
+  const second = await ServerProcess.start(folder, { config });
+  const { conversationId, seq } = message ?? expect.fail();
+  await connect(second.address).urgent.cancelUrgent({ conversationId, seq }, ann);
+  await banner.waitFor({ state: 'detached' });
+  await expect.poll(async () => page.evaluate(isKept)).toBe(0);
 });
 
 itLong(

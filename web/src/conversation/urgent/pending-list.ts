@@ -10,6 +10,7 @@ import type { Message } from '../../../../src/client/types.js';
 import { urgentOf } from '../../model/messages/use-urgent.js';
 import { withNotifications } from '../../notifications/notifications.js';
 import type { OpenSession } from '../../session/app.js';
+import { keepPending, keptPending } from './kept-pending.js';
 
 export type PendingItem = {
   readonly tag: string;
@@ -31,6 +32,7 @@ export class PendingList {
   /** These go without waiting for the next list, and a list that was on its way cannot revive them. */
   private readonly ended = new Set<string>();
   private readonly rings = new Map<string, number>();
+  private source: 'none' | 'device' | 'server' = 'none';
   private otherTabs: BroadcastChannel | undefined;
   private drillTimer: ReturnType<typeof setTimeout> | undefined;
   private readonly view = new Observable<readonly PendingItem[]>(() =>
@@ -48,10 +50,11 @@ export class PendingList {
   private constructor(
     private readonly client: OpenSession['session']['client'],
     private readonly model: OpenSession['model'],
+    private readonly accountId: string,
   ) {}
 
-  static of({ model, session }: OpenSession): PendingList {
-    const list = lists.get(model) ?? new PendingList(session.client, model);
+  static of({ model, session, saved }: OpenSession): PendingList {
+    const list = lists.get(model) ?? new PendingList(session.client, model, saved.accountId);
     lists.set(model, list);
     return list;
   }
@@ -76,11 +79,14 @@ export class PendingList {
       const { content } = event.message;
       if (content?.type === 'urgent' && content.state !== 'open') this.end(urgentTag(event.message));
     });
+    const stopWaiting = this.model.subscribe(() => void this.useKept());
+    void this.useKept();
     const otherTabs = (this.otherTabs = new BroadcastChannel('holdfast/urgent'));
     otherTabs.onmessage = ({ data }: MessageEvent<string>) => this.silence(data);
     return () => {
       for (const notifier of notifiers) notifier.close();
       stop();
+      stopWaiting();
       clearTimeout(this.drillTimer);
       otherTabs.close();
       this.otherTabs = undefined;
@@ -116,8 +122,32 @@ export class PendingList {
   private async loadMessages(signal: AbortSignal): Promise<readonly PendingUrgent[]> {
     const replace = this.beginLoad('messages');
     const pending = await UrgentClient.of(this.client).listPending({ signal });
+    this.source = 'server';
     replace(pending.map((one) => ({ ...one, tag: urgentTag(one.message) })));
+    this.keep();
     return pending;
+  }
+
+  /** Shows the last known list if no server can be reached. It's silent, because it may be out of date. */
+  private async useKept(): Promise<void> {
+    if (this.source !== 'none' || this.model.getSnapshot().connection.state !== 'reconnecting') return;
+    this.source = 'device';
+    const messages = await keptPending(this.accountId);
+    if (this.hasServerList()) return;
+    this.listed.messages = messages.map((message) => ({ tag: urgentTag(message), message, mayRing: false }));
+    this.view.changed();
+  }
+
+  private hasServerList(): boolean {
+    return this.source === 'server';
+  }
+
+  private keep(): void {
+    if (!this.hasServerList()) return;
+    keepPending(
+      this.accountId,
+      this.getSnapshot().flatMap(({ message }) => message ?? []),
+    );
   }
 
   private async loadDrill(signal: AbortSignal): Promise<PendingDrill | undefined> {
@@ -158,5 +188,6 @@ export class PendingList {
   private end(tag: string): void {
     this.ended.add(tag);
     this.silence(tag);
+    this.keep();
   }
 }

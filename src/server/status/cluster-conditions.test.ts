@@ -54,6 +54,13 @@ it('does not promise one more failure when a majority is missing', () => {
   });
 });
 
+it('asks only for the dead nodes while the others wait for a majority', () => {
+  const waiting = derive([up, withoutEtcd, dead, dead, withoutEtcd]).at(-1);
+  expect(waiting).toMatchObject({ id: 'NO_FAULT_TOLERANCE', variant: 'c and d' });
+  expect(waiting?.remedy).toContain('Bring c and d back');
+  expect(derive([up, up, up, dead, withoutEtcd]).at(-1)?.variant).toBe('d and e');
+});
+
 it('counts a node without its etcd member as down, also on that node', () => {
   expect(derive([up, up, withoutEtcd])[0]?.message).toMatch(
     /^c is running, .* etcd member is not responding/,

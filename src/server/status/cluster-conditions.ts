@@ -104,18 +104,21 @@ function availability({
 
 function faultTolerance({ members, underRepair }: ClusterView): Condition[] {
   const voters = members.filter(({ learner }) => !learner);
-  const out = voters.filter(isOut).map(({ id }) => id);
-  const absent = [...new Set([...out, ...underRepair])].sort();
-  const names = listFormat.format(absent);
+  const out = voters.filter(isOut);
   // Around an outage, a node can be healthy while its probes of the others still fail.
   const hasTooFew = 2 * out.length >= voters.length;
+  // Without a majority, the working nodes are out of service too.
+  const causes = out.filter((member) => member.isSilent || faultOf(member) !== undefined);
+  const named = hasTooFew && causes.length > 0 ? causes : out;
+  const absent = [...new Set([...named.map(({ id }) => id), ...underRepair])].sort();
+  const names = listFormat.format(absent);
   if (absent.length > 0 && faultsToleratedNow(voters.length, voters.length - out.length) === 0)
     return [
       {
         // In a rolling restart, some node is always missing, but none for long.
         ...{ id: 'NO_FAULT_TOLERANCE', severity: 'critical', nodeId: '', variant: names },
         message: hasTooFew
-          ? `No fault tolerance: ${names} ${absent.length > 1 ? 'seem' : 'seems'} to be unavailable, which leaves too few nodes for a majority.`
+          ? `No fault tolerance: ${names} ${absent.length > 1 ? 'seem' : 'seems'} to be unavailable, and too few nodes are in service for a majority.`
           : `No fault tolerance: without ${names}, the next node failure stops the cluster.`,
         remedy: `Bring ${names} back now, and do not restart any other node until then.`,
       },

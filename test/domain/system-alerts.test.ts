@@ -102,7 +102,7 @@ it('notifies the members by push and email without any setup, and of a warning i
   }
   const keys = { key: new Uint8Array(65), secret: new Uint8Array(16) };
   await chat.push.subscribe(olga, { endpoint: 'https://push.example/olga', ...keys, withText: true });
-  await chat.mail.set(adam, { address: 'adam@example.org', withText: true, language: 'en' });
+  await chat.mail.set(adam, { address: 'adam@example.org', withText: false, language: 'en' });
   await chat.mail.confirm(adam, /code is (\d+)/.exec(mailed.join())?.[1] ?? '');
   set(warning('A'));
   await expect.poll(() => pushed.map(({ text }) => text).join()).toContain('A is wrong');

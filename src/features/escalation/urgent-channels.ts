@@ -1,4 +1,5 @@
 import type { Core } from '../../chat/chat-host.js';
+import { systemAccountId } from '../../chat/context/system-ids.js';
 import type { Message } from '../../chat/context/types.js';
 import { readRow } from '../../chat/store-access/read-rows.js';
 import { readRewind } from '../../chat/store-access/rewind.js';
@@ -140,7 +141,9 @@ export class UrgentChannels {
       const links = mailer
         .pages()
         .map((page) => new URL(`${acknowledgePath}${token}?language=${to.language}`, page).href);
-      const text = wordedIn(to.language, pushContent(message, to.withText));
+      // Holdfast's own pages quote nobody, and the app may be unreachable when they arrive.
+      const withText = to.withText || message.senderId === systemAccountId;
+      const text = wordedIn(to.language, pushContent(message, withText));
       return urgentEmail({ sender: message.sender, group, text, link: this.linkTo(message) }, to, links);
     };
     return pager.email(this.roundOf(one), content, one.signal);

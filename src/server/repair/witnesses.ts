@@ -253,7 +253,7 @@ export class Witnesses {
     let reply = await this.exchange(node);
     for (let attempt = 1; attempt < attempts && reply === 'late' && (await runs); attempt += 1)
       reply = await this.exchange(node);
-    if (reply === undefined && (await runs)) await this.tellOldCopy(node);
+    if (reply === undefined) await this.tellOldCopy(node, runs);
     if (reply === 'late' && (await runs))
       this.dependencies.logger.warn(
         {},
@@ -265,10 +265,11 @@ export class Witnesses {
    * A node that refuses the current secrets may run on an old copy, so it gets the testimony under each earlier secret. A
    * removed machine knows those too, so the request has no process token, and the response is ignored.
    */
-  private async tellOldCopy(node: NodeAddress): Promise<void> {
+  private async tellOldCopy(node: NodeAddress, runs: Promise<boolean>): Promise<void> {
     const { secrets = [], retired = [] } = this.record.contacts ?? {};
     // Managed nodes recognize each other by their keys.
     const earlier = node.key === undefined ? [...secrets.slice(1), ...retired] : [];
+    if (earlier.length === 0 || !(await runs)) return;
     const tell = async ({ secret, commitSecret }: SecretPair) =>
       this.ask({ ...node, secret, pskSecret: node.pskSecret && commitSecret, processToken: undefined });
     await Promise.all(earlier.map(tell));

@@ -1,4 +1,5 @@
 import { expect, it, vi } from 'vitest';
+import { readRows } from '../../src/chat/store-access/read-rows.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { readAllRecipients } from '../../src/features/contact-methods/contact-rows.js';
 import { parseReply } from '../../src/features/contact-methods/reply-codes.js';
@@ -75,6 +76,32 @@ it('calls after the delay on the next leader, and a key on another node ends eve
   expect(await summary(sent)).toMatchObject({ state: 'acknowledged', endedBy: 'cat' });
   await expect.poll(() => providers.canceled).toEqual(['pushover']);
   expect(await timeline(sent)).not.toContain('send: reachedNobody');
+});
+
+it('has a call and its result in the timeline before its node can die with them, and counts each once', async () => {
+  const { chat, store, clock, providers, add, send, token, timeline } = await world();
+  await add('voice');
+  const commit = store.commit.bind(store);
+  const shown: string[][] = [];
+  let fails = false;
+  vi.spyOn(store, 'commit').mockImplementation(async (request) => {
+    const isLadder = request.writes.some((one) => 'key' in one && contactTables.ladder.has(one.key));
+    if (isLadder && providers.pages.length > 0) shown.push(await timeline(await sending));
+    if (isLadder && fails) throw new StoreError('UNAVAILABLE', 'no majority');
+    return commit(request);
+  });
+  const sending = send('@cat fire');
+  const report = async () => chat.pagingCallbacks.stateChanged(token(), { status: 'unanswered' });
+  await expect.poll(() => shown[0]).toContain('send: cat voice accepted');
+  fails = true;
+  await expect(report()).rejects.toThrow();
+  expect(shown.at(-1)).toContain('send: cat voice noAnswer');
+  fails = false;
+  clock.now += 1_000;
+  await report();
+  const { conversationId, seq } = await sending;
+  const rows = await readRows(store, tables.timelineEntry.range(conversationId, seq));
+  expect(rows.flatMap(({ record }) => (record.method === 'voice' ? record.count : []))).toEqual([1, 1]);
 });
 
 it('shows a call and its result in the timeline although the store fails just after each', async () => {

@@ -24,6 +24,8 @@ export type LogPlace<Prefix extends KeyPart[]> = {
 
 export type LoggedDelivery = AttemptLabel & {
   readonly time: Time;
+  /** For a result that was reported later: when the page was sent. Each send counts once. */
+  readonly sendTime?: Time;
   readonly recipient: TimelineRecord['recipient'];
   readonly method: DeliveryMethod;
   readonly result: DeliveryResult;
@@ -74,7 +76,7 @@ export class DeliveryLog {
       };
       // A call can be repeated within one attempt.
       const isKnown = isContactKind(one.method)
-        ? first.count > 0 && first.lastTime >= one.time
+        ? first.count > 0 && first.lastTime >= (one.sendTime ?? one.time)
         : first.lastAttempt >= one.attempt;
       if (isKnown) return [];
       return { ...first, count: first.count + 1, lastAttempt: one.attempt, lastTime: one.time };

@@ -14,7 +14,7 @@ import { pageNamed } from './page-source.js';
 import type { PageName, PageSource } from './page-source.js';
 import type { PageState } from './paging-providers.js';
 import { contactTables } from './tables.js';
-import type { LadderRecord } from './tables.js';
+import type { LadderRecord, Rung } from './tables.js';
 
 /** Milliseconds between the tries to write to a timeline. */
 const retryDelays = [100, 1_000, 5_000, 30_000] as const;
@@ -82,19 +82,20 @@ export class LadderRows {
   /** Stores the final result of a send. Only the first one counts. */
   async settle(name: SendName, resultOf: (kind: ContactKind) => DeliveryResult): Promise<void> {
     const time = this.context.now();
-    const news: { ladder?: LadderRecord | undefined; kind?: ContactKind | undefined } = {};
-    try {
-      await this.update(name, (before) => {
-        const rung = before && rungOf(before, name.methodId);
-        const isOpen = rung?.send === name.send && (rung.state === 'sending' || rung.state === 'accepted');
-        Object.assign(news, { ladder: before, kind: isOpen ? rung.kind : undefined });
-        return before && isOpen ? withRung(before, rungAfter(rung, resultOf(rung.kind), time)) : undefined;
-      });
-    } finally {
-      // A commit that has thrown may have been applied, and then a repeated report is no news.
-      if (news.ladder && news.kind)
-        await this.record(name, news.ladder, news.kind, resultOf(news.kind), time);
-    }
+    const openRung = (ladder: LadderRecord): Rung | undefined => {
+      const rung = rungOf(ladder, name.methodId);
+      return rung?.send === name.send && ['sending', 'accepted'].includes(rung.state) ? rung : undefined;
+    };
+    const ladder = await this.read(name);
+    const sent = ladder && openRung(ladder);
+    if (!ladder || !sent) return;
+    const result = resultOf(sent.kind);
+    // Once the ladder has the result, a repeated report is no news, so the timeline comes first.
+    await this.record(name, ladder, sent.kind, result, time, sent.time);
+    await this.update(name, (before) => {
+      const rung = before && openRung(before);
+      return before && rung && withRung(before, rungAfter(rung, result, time));
+    });
   }
 
   /** Never throws, because a timeline that can't be written must hold back no method. */
@@ -104,9 +105,10 @@ export class LadderRows {
     method: ContactKind,
     result: DeliveryResult,
     time: Time,
+    sendTime = time,
   ): Promise<void> {
     const { pageId, recipient, attempt, stage, step } = ladder;
-    const delivery = { attempt, stage, step, time, accountId, recipient, method, result };
+    const delivery = { attempt, stage, step, time, sendTime, accountId, recipient, method, result };
     const write = async (): Promise<void> => this.sourceOf(ladder).record(pageId, delivery);
     try {
       await write();

@@ -28,6 +28,7 @@ export type OpenPage = {
 
 export type ContactDelivery = AttemptLabel & {
   readonly time: Time;
+  readonly sendTime: Time;
   readonly accountId: string;
   readonly recipient: number;
   readonly method: ContactKind;

@@ -53,7 +53,9 @@ export class RungSender {
     if (sender.signal.aborted && result !== 'accepted') return false;
     // A repeated call that has to wait says nothing new about whether the person was reached.
     const isPostponed = rung.reference !== '' && (result === 'limited' || result === 'queued');
-    const updating = rows.update(name, (before) => {
+    // Once the ladder has the result, nothing repeats this send, so the timeline comes first.
+    await rows.record(name, claimed, kind, result, rung.time);
+    const ladder = await rows.update(name, (before) => {
       const current = before && rungOf(before, id);
       if (!before || current?.send !== rung.send) return undefined;
       const next =
@@ -65,14 +67,8 @@ export class RungSender {
       });
       return { ...after, isCounted: before.isCounted || result === 'accepted' };
     });
-    const ladder = await updating.catch(async (error: unknown) => {
-      // The commit may have been applied, and then nothing repeats this send.
-      await rows.record(name, claimed, kind, result, rung.time);
-      throw error;
-    });
-    if (ladder) await rows.record(name, ladder, kind, result, rung.time);
     // Another node has closed the ladder meanwhile, without knowing of this send.
-    else if (reference !== undefined) await providers.cancel(kind, reference, sender.signal);
+    if (!ladder && reference !== undefined) await providers.cancel(kind, reference, sender.signal);
     return result === 'accepted';
   }
 

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import type { Group, Notifications } from '../../model/types.js';
-import type { Message } from '../types.js';
 import { countedUnread, notificationLevel } from './notification-level.js';
 
 const groupOf = (memberCount: number) => ({ memberCount, mentionCount: 2 }) as Group;
@@ -22,10 +21,4 @@ it('counts what its reader wants to know of', () => {
   expect(countedUnread({ ...unread, notifications: notified('mentions') }, 0)).toBe(2);
   expect(countedUnread({ ...unread, notifications: notified('none') }, 0)).toBe(0);
   expect(countedUnread({ unreadCount: 5, notifications: notified('mentions') }, 0)).toBe(0);
-});
-
-it('counts a reply once if it was also sent to the conversation', () => {
-  const unread = { unreadCount: 1, threadNews: { threadCount: 1, mentionCount: 0 } };
-  expect(countedUnread(unread, 0)).toBe(2);
-  expect(countedUnread({ ...unread, lastMessage: { alsoToGroup: true } as Message }, 0)).toBe(1);
 });

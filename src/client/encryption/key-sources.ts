@@ -55,6 +55,7 @@ export class KeySources {
   /** Tries one source after the other, until no key is missing. Returns the device's state. */
   async find(conversationId: string, missing: Missing, { withHistory = true } = {}): Promise<OwnState> {
     const own = await this.identity.refresh();
+    await this.identity.register(own);
     const fromBackup = async (keyIds: readonly string[]): Promise<void> =>
       this.readBackup(conversationId, keyIds);
     const sources = [
@@ -78,6 +79,7 @@ export class KeySources {
   async findAll(conversationId: string): Promise<void> {
     await this.readInbox();
     const own = await this.identity.refresh();
+    await this.identity.register(own);
     await this.readDehydrated(own);
     await this.readReplaced(own);
     await this.readHistory(own);
@@ -128,6 +130,8 @@ export class KeySources {
 
   /** Moves the dehydrated device's keys into the backup. Returns what `readDehydrated` does. */
   async emptyDehydrated(own: OwnState): Promise<string | undefined> {
+    // If this fails, the reset must still save the keys. It makes senders replace them anyway.
+    await this.identity.register(own).catch((error: unknown) => this.report(error));
     const lastItemId = await this.readDehydrated(own);
     // A retired identity's backup key may be stolen. The keys go into the next identity's backup instead.
     if (own.state === 'ready') await this.backUp();

@@ -72,7 +72,6 @@ export class OwnIdentity {
       await this.adopt(secrets);
       server = await device.call(rpc.getEncryption, {});
     }
-    if (state === 'replaced' && secrets?.backupKeys[server.identityId]) await this.register(record, server);
     return { state, server };
   }
 
@@ -252,19 +251,14 @@ export class OwnIdentity {
   }
 
   /**
-   * After a restore has undone a reset, this device can still get keys from the backup. Senders replace their keys when it
-   * signs out only if the server knows of it (G18).
+   * Call this before reading the backup or the dehydrated device. After a restore has undone a reset, an unapproved device
+   * can open both. Senders replace their keys when it signs out only if the server knows of it (G18).
    */
-  private async register(record: DeviceRecord, { devices }: api.GetEncryptionResponse): Promise<void> {
-    const { deviceId, keys, fallbackKey } = record;
-    if (devices.some((one) => one.device?.deviceId === deviceId)) return;
-    await this.device
-      .call(rpc.putDevice, { device: { deviceId, keys, fallbackKey } })
-      .catch((error: unknown) => {
-        // It must remain possible to reset the keys again.
-        if (!hasReason(error, 'ENCRYPTION_DEVICES_TOO_MANY')) throw error;
-        this.device.host.onError(error);
-      });
+  async register({ state, server }: OwnState): Promise<void> {
+    if (state !== 'replaced' || !(await this.device.record())?.secrets?.backupKeys[server.identityId]) return;
+    const { deviceId, keys, fallbackKey } = await this.begin(server);
+    if (server.devices.some(({ device }) => device?.deviceId === deviceId)) return;
+    await this.device.call(rpc.putDevice, { device: { deviceId, keys, fallbackKey } });
   }
 
   private async isIntact(secrets: Secrets, server: api.GetEncryptionResponse): Promise<boolean> {

@@ -23,7 +23,7 @@ export type AccountKeys = {
   readonly devices: readonly DeviceRow[];
   /** The other ones. Nobody sees them, and the next change of the person's keys deletes them. */
   readonly ended: readonly DeviceRow[];
-  /** Including all earlier ones. */
+  /** How many devices the person has ever had. */
   readonly deviceCount: number;
 };
 

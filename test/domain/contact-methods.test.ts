@@ -132,6 +132,24 @@ it('shows a call and its result in the timeline although the store fails just af
   expect(paged()).toBe('voice');
 });
 
+it('tries the next method although writes to the timeline hang', async () => {
+  const { chat, store, add, send, settle, paged, token } = await world();
+  await add('voice');
+  await add('sms', 300);
+  await send('@cat fire');
+  await settle();
+  const commit = store.commit.bind(store);
+  let resume = (): void => undefined;
+  const resumed = new Promise<void>((resolve) => (resume = resolve));
+  vi.spyOn(store, 'commit').mockImplementation(async (request) => {
+    if (request.writes.some((one) => 'key' in one && tables.timelineEntry.has(one.key))) await resumed;
+    return commit(request);
+  });
+  const reported = chat.pagingCallbacks.stateChanged(token(), { status: 'unanswered' });
+  await expect.poll(paged).toContain('sms').finally(resume);
+  await reported;
+});
+
 it('starts a delayed method at once, and goes on to the next step when the call is not answered', async () => {
   const { chat, outside, add, addPhone, setPolicy, send, settle, paged, token, timeline } = await world();
   await add('voice', 120);

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { within } from '../../chat/concurrency/within.js';
 import type { ChatContext } from '../../chat/context/chat-context.js';
 import type { Time } from '../../chat/context/types.js';
 import { readRow } from '../../chat/store-access/read-rows.js';
@@ -18,6 +19,8 @@ import type { LadderRecord, Rung } from './tables.js';
 
 /** Milliseconds between the tries to write to a timeline. */
 const retryDelays = [100, 1_000, 5_000, 30_000] as const;
+/** Milliseconds for which a slow timeline can delay the next method. */
+const maxWait = 1_000;
 /** About three hours. */
 const maxRetries = 360;
 
@@ -79,7 +82,7 @@ export class LadderRows {
     await this.settle(name, (kind) => this.sender.laterResultOf(kind, state));
   }
 
-  /** Stores the final result of a send. Only the first one counts. */
+  /** Stores the final result of a send. Only the first one changes the ladder. */
   async settle(name: SendName, resultOf: (kind: ContactKind) => DeliveryResult): Promise<void> {
     const time = this.context.now();
     const openRung = (ladder: LadderRecord): Rung | undefined => {
@@ -110,12 +113,11 @@ export class LadderRows {
     const { pageId, recipient, attempt, stage, step } = ladder;
     const delivery = { attempt, stage, step, time, sendTime, accountId, recipient, method, result };
     const write = async (): Promise<void> => this.sourceOf(ladder).record(pageId, delivery);
-    try {
-      await write();
-    } catch (err) {
+    const written = write().catch((err: unknown) => {
       this.context.logger.warn({ err }, 'could not record the result of a contact method; will retry');
       void outsideRequest(async () => this.repeat(write));
-    }
+    });
+    await within(maxWait, written);
   }
 
   /** Never throws. */

@@ -5,6 +5,7 @@ import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
+import { within } from '../../chat/concurrency/within.js';
 import type { Contacts } from '../../features/operator-contacts/operator-contacts.js';
 import { Job } from '../../platform/jobs/job.js';
 import { errorMessage } from '../../platform/text/error-message.js';
@@ -263,11 +264,4 @@ export class DirectAlerts {
     }
     this.isRecorded = true;
   }
-}
-
-/** Waits for the work, but no longer than this. The timer keeps the process alive meanwhile. */
-async function within(milliseconds: number, work: Promise<void>): Promise<void> {
-  const done = new AbortController();
-  await Promise.race([work, sleep(milliseconds, undefined, { signal: done.signal })]).catch(() => undefined);
-  done.abort();
 }

@@ -78,10 +78,10 @@ it("keeps an urgent message's banner through a reload while no server responds, 
   const content = { type: { case: 'urgent' as const, value: {} } };
   const request = { target, text: 'Fire', clientMessageId: 'u', content };
   const { message } = await connect(first.address).messages.sendMessage(request, ann);
-  const isKept = `new Promise((resolve) => (indexedDB.open('holdfast-kept').onsuccess = ({ target }) =>
+  const countCached = `new Promise((resolve) => (indexedDB.open('holdfast-kept').onsuccess = ({ target }) =>
     (target.result.transaction('holder').objectStore('holder').count('pending-urgent').onsuccess =
       (event) => resolve(event.target.result))))`;
-  await expect.poll(async () => page.evaluate(isKept)).toBe(1);
+  await expect.poll(async () => page.evaluate(countCached)).toBe(1);
   await page.evaluate('navigator.serviceWorker.ready.then(() => true)');
   ben.nodesFail = true;
   await first.stop();
@@ -92,7 +92,7 @@ it("keeps an urgent message's banner through a reload while no server responds, 
   const { conversationId, seq } = message ?? expect.fail();
   await connect(second.address).urgent.cancelUrgent({ conversationId, seq }, ann);
   await banner.waitFor({ state: 'detached' });
-  await expect.poll(async () => page.evaluate(isKept)).toBe(0);
+  await expect.poll(async () => page.evaluate(countCached)).toBe(0);
 });
 
 itLong(

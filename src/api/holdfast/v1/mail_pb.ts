@@ -31,7 +31,8 @@ export type MailSettings = Message<"holdfast.v1.MailSettings"> & {
   address: string;
 
   /**
-   * Emails include the start of each message. Otherwise, they only name the senders.
+   * Emails include the start of each message. Otherwise, they only name the senders. Holdfast's own pages always
+   * say what is wrong.
    *
    * @generated from field: bool with_text = 3;
    */

@@ -10,7 +10,7 @@ import type { Message } from '../../../../src/client/types.js';
 import { urgentOf } from '../../model/messages/use-urgent.js';
 import { withNotifications } from '../../notifications/notifications.js';
 import type { OpenSession } from '../../session/app.js';
-import { keepPending, keptPending } from './kept-pending.js';
+import { cachePending, cachedPending } from './cached-pending.js';
 
 export type PendingItem = {
   readonly tag: string;
@@ -79,8 +79,8 @@ export class PendingList {
       const { content } = event.message;
       if (content?.type === 'urgent' && content.state !== 'open') this.end(urgentTag(event.message));
     });
-    const stopWaiting = this.model.subscribe(() => void this.useKept());
-    void this.useKept();
+    const stopWaiting = this.model.subscribe(() => void this.showCached());
+    void this.showCached();
     const otherTabs = (this.otherTabs = new BroadcastChannel('holdfast/urgent'));
     otherTabs.onmessage = ({ data }: MessageEvent<string>) => this.silence(data);
     return () => {
@@ -124,15 +124,15 @@ export class PendingList {
     const pending = await UrgentClient.of(this.client).listPending({ signal });
     this.source = 'server';
     replace(pending.map((one) => ({ ...one, tag: urgentTag(one.message) })));
-    this.keep();
+    this.cache();
     return pending;
   }
 
   /** Shows the last known list if no server can be reached. It's silent, because it may be out of date. */
-  private async useKept(): Promise<void> {
+  private async showCached(): Promise<void> {
     if (this.source !== 'none' || this.model.getSnapshot().connection.state !== 'reconnecting') return;
     this.source = 'device';
-    const messages = await keptPending(this.accountId);
+    const messages = await cachedPending(this.accountId);
     if (this.hasServerList()) return;
     this.listed.messages = messages.map((message) => ({ tag: urgentTag(message), message, mayRing: false }));
     this.view.changed();
@@ -142,9 +142,9 @@ export class PendingList {
     return this.source === 'server';
   }
 
-  private keep(): void {
+  private cache(): void {
     if (!this.hasServerList()) return;
-    keepPending(
+    cachePending(
       this.accountId,
       this.getSnapshot().flatMap(({ message }) => message ?? []),
     );
@@ -188,6 +188,6 @@ export class PendingList {
   private end(tag: string): void {
     this.ended.add(tag);
     this.silence(tag);
-    this.keep();
+    this.cache();
   }
 }

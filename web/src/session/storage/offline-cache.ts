@@ -18,7 +18,7 @@ interface KeptSchema extends DBSchema {
   texts: { key: string; value: SealedText };
   /**
    * One with the key `holder`, the pictures of `files/pictures/thumbnail-cache.ts`, the texts of `DatabaseCopy`, and
-   * the list of `kept-pending.ts`. They are in this store because all versions of the page empty it at logout, and none reads it as a whole.
+   * the list of `cached-pending.ts`. They are in this store because all versions of the page empty it at logout, and none reads it as a whole.
    */
   holder: { key: string; value: Holder & { readonly picture?: SealedText; readonly text?: SealedText } };
 }

@@ -3,20 +3,20 @@ import type { Message } from '../../../../src/client/types.js';
 import { OfflineCache } from '../../session/storage/offline-cache.js';
 import { seal, unseal } from '../../session/storage/sealed-text.js';
 
-type Kept = { readonly time: number; readonly messages: readonly Message[] };
+type Cached = { readonly time: number; readonly messages: readonly Message[] };
 
 const key = 'pending-urgent';
-/** In milliseconds. Older messages have probably been answered on another device. */
+/** In milliseconds. Older messages have probably been acknowledged on another device. */
 const maxAge = 24 * 3_600_000;
 const database = new OfflineCache();
 let writing = Promise.resolve();
 
 /** Does nothing if the browser can't store the messages, or the account has signed out. */
-export function keepPending(accountId: string, messages: readonly Message[]): void {
+export function cachePending(accountId: string, messages: readonly Message[]): void {
   if (!isSecureContext) return;
-  const kept: Kept = { time: Date.now(), messages };
+  const cached: Cached = { time: Date.now(), messages };
   const write = async (): Promise<void> => {
-    const text = messages.length > 0 ? await seal(JSON.stringify(kept)) : undefined;
+    const text = messages.length > 0 ? await seal(JSON.stringify(cached)) : undefined;
     await database.change(async (transaction) => {
       const store = transaction.objectStore('holder');
       const holder = await store.get('holder');
@@ -28,11 +28,11 @@ export function keepPending(accountId: string, messages: readonly Message[]): vo
 }
 
 /** Never throws. */
-export async function keptPending(accountId: string): Promise<readonly Message[]> {
+export async function cachedPending(accountId: string): Promise<readonly Message[]> {
   try {
     const found = await database.change(async (transaction) => transaction.objectStore('holder').get(key));
     if (!found?.text || found.accountId !== accountId) return [];
-    const { time, messages } = JSON.parse(await unseal(found.text)) as Kept;
+    const { time, messages } = JSON.parse(await unseal(found.text)) as Cached;
     return Date.now() - time < maxAge ? messages : [];
   } catch {
     return [];

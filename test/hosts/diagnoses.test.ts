@@ -290,7 +290,8 @@ describeOnBed('on separate machines', () => {
 
   it('a damaged log', async () => {
     const { beta } = site();
-    flipBits(beta.folder, 'log', { int: (from, to) => Math.floor((from + to) / 2) });
+    // In the content of the last applied entry, where only its checksum shows the damage.
+    flipBits(beta.folder, 'log', { int: (_, to) => to - 1 });
     const cause = /ERROR +server +beta is out of service because its Raft log is damaged/;
     await expectFirst(beta, cause);
     await beta.launch();

@@ -28,12 +28,13 @@ export type FileCheck =
 export async function checkMemberFiles(
   dataFolder: string,
   depth: CheckDepth = 'thorough',
+  logDepth = depth,
 ): Promise<FileCheck> {
   const applied = await checkDatabase(dataFolder, depth).catch((error: unknown) =>
     damageOf('database', error),
   );
   const from = depth === 'quick' && typeof applied === 'number' ? applied : 0;
-  const log = await checkLog(dataFolder, from, depth).catch((error: unknown) => damageOf('log', error));
+  const log = await checkLog(dataFolder, from, logDepth).catch((error: unknown) => damageOf('log', error));
   if (!log) return { damage: { kind: 'missing', detail: 'the Raft log is missing' } };
   if ('kind' in log) return { damage: log };
   if (log.problem !== undefined) return { damage: { kind: 'log', detail: log.problem } };

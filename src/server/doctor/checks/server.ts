@@ -132,8 +132,9 @@ function summaryOf(
 async function storedDamage({ folder, config }: CheckContext): Promise<Finding[]> {
   if (!config.cluster) return [];
   const hasMember = (await NodeFolder.readRecord(folder))?.memberId !== undefined;
+  // A start leaves the log's checksums to etcd, so they are checked here. A large database would take too long.
   const check = async () =>
-    hasMember ? (await checkMemberFiles(join(folder, etcdFolder), 'quick')).damage : undefined;
+    hasMember ? (await checkMemberFiles(join(folder, etcdFolder), 'quick', 'thorough')).damage : undefined;
   const damage = await readDamage(folder)
     .then(async (stored) => stored ?? check())
     .catch(() => undefined);

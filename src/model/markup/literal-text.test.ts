@@ -41,6 +41,11 @@ it('a link keeps its label and its address', () => {
   fc.assert(property, { numRuns: 200 });
 });
 
+it.each([']C:\\d[]*', 'disk C:[90%]]'])('a link shows no added backslash in the label %j', (label) => {
+  const nodes = parseMarkup(withEscapes(labelledLink(literal(label), 'https://a.example/')));
+  expect([nodes.map(({ kind }) => kind), shownText(nodes)]).toEqual([['labelled'], label]);
+});
+
 it.each(['a', '`a`', ' a ', 'a ` b `` c'])('code keeps %j', (code) => {
   expect(shownText(parseMarkup(codeSpan(code)))).toBe(code);
 });

@@ -1,6 +1,7 @@
 import { safeHref } from './link-targets.js';
 import { linksIn } from './links.js';
 import { literal, restored, withEscapes } from './literal-text.js';
+import { shownText } from './markup-node.js';
 import { nodesOfLine } from './parse-markup.js';
 
 // Writes the signs of docs/user/formatting.md, for texts that other programs have made. Arguments and results can have
@@ -57,6 +58,8 @@ export function labelledLink(label: string, address: string): string {
 }
 
 const brackets = new RegExp(String.raw`[[\]${literal('[]')}]`, 'g');
+/** A backslash escapes nothing within a Windows path, but a character reference works there. */
+const bracketForms = [(sign: string) => `\\${sign}`, (sign: string) => `&#${sign.charCodeAt(0)};`];
 
 function linkOf(label: string, address: string): string | undefined {
   const encoded = restored(address).replace(/[\s<>\\|`]/g, percentEncoded);
@@ -64,12 +67,16 @@ function linkOf(label: string, address: string): string | undefined {
   const target = /[()]/.test(encoded.replace(/\([^()]*\)/g, '')) ? encoded.replace(/[()]/g, '\\$&') : encoded;
   const line = label.replace(/\s+/g, ' ');
   if (/^[\p{L}\p{N}][\p{L}\p{N} .,:-]*$/u.test(line)) return `[${line}](${target})`;
-  const escaped = outside(line, anyCode, (words) => words.replace(brackets, (one) => `\\${restored(one)}`));
-  return (line.includes('](') ? [line] : [line, escaped])
+  const escaped = bracketForms.map((formOf) =>
+    outside(line, anyCode, (words) => words.replace(brackets, (one) => formOf(restored(one)))),
+  );
+  const backslashes = (text: string): number => text.split('\\').length;
+  return (line.includes('](') ? [line] : [line, ...escaped])
     .map((words) => `[${words}](${target})`)
     .find((link) => {
       const nodes = nodesOfLine(withEscapes(link));
-      return nodes.length === 1 && nodes[0]?.kind === 'labelled';
+      const isLink = nodes.length === 1 && nodes[0]?.kind === 'labelled';
+      return isLink && backslashes(shownText(nodes)) <= backslashes(restored(line));
     });
 }
 

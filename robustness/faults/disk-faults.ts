@@ -4,6 +4,8 @@ import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually } from '../../harness/deadline.js';
 import * as disk from '../../harness/disk-faults.js';
+import { readWitnessRecord } from '../../src/server/repair/witness-record.js';
+import { checkLog } from '../../src/storage/etcd-files/log-check.js';
 import type { NodeProcess } from '../cluster/node-process.js';
 import type { Random } from '../random.js';
 import type { DamageKind, Fault, FaultParts } from './fault.js';
@@ -30,7 +32,9 @@ export function damage(parts: FaultParts, number: number, kind: DamageKind): Fau
     async begin() {
       await repair.begin();
       if (kind !== 'old-copy') await node.kill();
-      const done = kind === 'old-copy' ? await rollBack(node, random) : damageFiles(node, kind, random);
+      const others = parts.cluster.others(number);
+      const done =
+        kind === 'old-copy' ? await rollBack(node, others, random) : damageFiles(node, kind, random);
       repair.needed = done.needsRepair;
       node.damages += 1;
       await node.launch();
@@ -161,7 +165,7 @@ function damageFiles(
 }
 
 /** Copies the folder of the stopped or the running node, lets the node go on, kills it and restores the copy. */
-async function rollBack(node: NodeProcess, random: Random): Promise<Damage> {
+async function rollBack(node: NodeProcess, others: readonly NodeProcess[], random: Random): Promise<Damage> {
   const isLive = random.chance(0.5);
   const copy = join(dirname(node.logPath), isLive ? 'snapshot-while-running' : 'copy-while-stopped');
   try {
@@ -171,12 +175,23 @@ async function rollBack(node: NodeProcess, random: Random): Promise<Damage> {
     if (isLive) node.resume();
     else await node.start();
     await writesReach(node);
-    await sleep(random.int(2_000, 6_000));
+    await witnessesPass(copy, node, others);
+    await sleep(random.int(0, 3_000));
     await node.kill();
     return { evidence: disk.putBackCopy(node.dataFolder, copy), needsRepair: true };
   } finally {
     rmSync(copy, { recursive: true, force: true });
   }
+}
+
+/** G15 doesn't cover a copy that is newer than all that the other nodes have heard from the node. */
+async function witnessesPass(copy: string, node: NodeProcess, others: readonly NodeProcess[]): Promise<void> {
+  const endIndex = (await checkLog(join(copy, 'etcd'), 0))?.endIndex ?? 0;
+  const haveSeenMore = async () => {
+    const records = await Promise.all(others.map(async ({ dataFolder }) => readWitnessRecord(dataFolder)));
+    return 2 * records.filter(({ seen }) => (seen[node.id]?.index ?? 0) > endIndex).length >= others.length;
+  };
+  await eventually(`half of the others have seen ${node.id} get past its copy`, haveSeenMore, timeout, 200);
 }
 
 async function writesReach(node: NodeProcess): Promise<void> {

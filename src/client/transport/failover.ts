@@ -113,7 +113,9 @@ export class Failover {
   /** See `ChatClient.pinGeneration`. */
   pinGeneration(): Failover {
     const { parts, options, rewinds, encryption } = this;
-    return new Failover(parts, { ...options, generation: rewinds.knownGeneration, encryption });
+    // A transport of its own would be a connection that nothing closes.
+    const shared = { ...parts, createTransport: (server: string) => this.on(server).transport };
+    return new Failover(shared, { ...options, generation: rewinds.knownGeneration, encryption });
   }
 
   /** Whether the message numbers of this client's requests come from before a rewind. */

@@ -44,14 +44,15 @@ type Factory = {
   deleteDatabase(name: string): Request<unknown>;
 };
 
-const factory = Reflect.get(globalThis, 'indexedDB') as unknown as Factory;
-closeOnDeletion(factory);
+const prepared = new WeakSet<Factory>();
 
-/** All databases whose names begin with the prefix. */
+/** All databases whose names begin with the prefix. Throws if there are none, which must not replace a saved copy. */
 export async function dumpDatabases(prefix: string): Promise<string> {
+  const names = await namesWith(prefix);
+  if (names.length === 0) throw new Error('the global IndexedDB was replaced while the keys were in use');
   const dumps: Dump[] = [];
-  for (const name of await namesWith(prefix)) {
-    const database = await resultOf(factory.open(name));
+  for (const name of names) {
+    const database = await resultOf(factory().open(name));
     const stores = await Promise.all(
       [...database.objectStoreNames].map(async (one) => dumpStore(database, one)),
     );
@@ -63,10 +64,10 @@ export async function dumpDatabases(prefix: string): Promise<string> {
 
 /** Replaces those databases, which the library no longer uses. Undefined leaves none. */
 export async function loadDatabases(prefix: string, saved: string | undefined): Promise<void> {
-  for (const name of await namesWith(prefix)) await resultOf(factory.deleteDatabase(name));
+  for (const name of await namesWith(prefix)) await resultOf(factory().deleteDatabase(name));
   const dumps = saved === undefined ? [] : (deserialize(Buffer.from(saved, 'base64')) as readonly Dump[]);
   for (const { suffix, version, stores } of dumps) {
-    const request = factory.open(prefix + suffix, version);
+    const request = factory().open(prefix + suffix, version);
     request.addEventListener('upgradeneeded', () => {
       for (const { name, keyPath, autoIncrement, indexes, keys, values } of stores) {
         const store = request.result.createObjectStore(name, { keyPath, autoIncrement });
@@ -76,6 +77,14 @@ export async function loadDatabases(prefix: string, saved: string | undefined): 
     });
     (await resultOf(request)).close();
   }
+}
+
+/** The one that the library would use now. Another copy of fake-indexeddb in the same program replaces it when it loads. */
+function factory(): Factory {
+  const current = Reflect.get(globalThis, 'indexedDB') as unknown as Factory;
+  if (!prepared.has(current)) closeOnDeletion(current);
+  prepared.add(current);
+  return current;
 }
 
 async function dumpStore(database: Database, name: string): Promise<Dump['stores'][number]> {
@@ -89,7 +98,7 @@ async function dumpStore(database: Database, name: string): Promise<Dump['stores
 }
 
 async function namesWith(prefix: string): Promise<readonly string[]> {
-  return (await factory.databases()).map(({ name }) => name).filter((name) => name.startsWith(prefix));
+  return (await factory().databases()).map(({ name }) => name).filter((name) => name.startsWith(prefix));
 }
 
 async function resultOf<T>(request: Request<T>): Promise<T> {

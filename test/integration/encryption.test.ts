@@ -142,6 +142,14 @@ describe('messages', () => {
     );
   });
 
+  it("don't each open a connection", async () => {
+    const { address } = await startServer({ limits: { address_connections: 10 } });
+    const { ann, ben, id } = await team(undefined, address);
+    const texts = Array.from({ length: 12 }, (_, i) => `message ${i}`);
+    for (const text of texts) await ann.say(id, text);
+    expect(await ben.read(id)).toEqual(texts);
+  });
+
   itLong('from several processes of one device are all readable', async () => {
     const { ann, ben, id } = await team();
     const processes = [ann, await ann.again(), await ann.again()];
@@ -217,6 +225,18 @@ describe('devices', () => {
     await restarted.say(id, 'after');
     expect(await restarted.read(id)).toEqual(['before', 'meanwhile', 'after']);
     expect(await ann.read(id)).toEqual(['before', 'meanwhile', 'after']);
+  });
+
+  it('keep their keys if the program replaces the global IndexedDB', async () => {
+    const { ann, ben, id } = await team();
+    await ann.say(id, 'before');
+    Reflect.set(globalThis, 'indexedDB', Reflect.construct(Reflect.get(globalThis, 'IDBFactory'), []));
+    await expect(ann.say(id, 'refused')).rejects.toThrow('IndexedDB was replaced');
+    await ann.say(id, 'after');
+    const restarted = await ann.again();
+    await restarted.say(id, 'after a restart');
+    expect(statesOf(await restarted.messages(id))).toEqual(['confirmed', 'confirmed', 'confirmed']);
+    expect(await (await ben.again()).read(id)).toEqual(['before', 'after', 'after a restart']);
   });
 
   it('that are stolen lead to new keys, which others must accept', async () => {

@@ -54,8 +54,7 @@ export class KeySources {
 
   /** Tries one source after the other, until no key is missing. Returns the device's state. */
   async find(conversationId: string, missing: Missing, { withHistory = true } = {}): Promise<OwnState> {
-    const own = await this.identity.refresh();
-    await this.identity.register(own);
+    const own = await this.registered();
     const fromBackup = async (keyIds: readonly string[]): Promise<void> =>
       this.readBackup(conversationId, keyIds);
     const sources = [
@@ -78,8 +77,7 @@ export class KeySources {
   /** Gets every key of a conversation that the user has anywhere. */
   async findAll(conversationId: string): Promise<void> {
     await this.readInbox();
-    const own = await this.identity.refresh();
-    await this.identity.register(own);
+    const own = await this.registered();
     await this.readDehydrated(own);
     await this.readReplaced(own);
     await this.readHistory(own);
@@ -167,6 +165,13 @@ export class KeySources {
       roomOf(conversationId),
       settings,
     );
+  }
+
+  /** The device's state, once it may read the backup and the dehydrated device. */
+  private async registered(): Promise<OwnState> {
+    const own = await this.identity.refresh();
+    await this.identity.register(own);
+    return own;
   }
 
   private async backUp(): Promise<void> {

@@ -35,7 +35,7 @@ export class EncryptingDevice {
     const encryption = await Encryption.of(client);
     onTestFinished(async () => {
       await encryption.close();
-      expect(errors).toEqual([]);
+      expect(errors, errors.map(String).join()).toEqual([]);
     });
     return new EncryptingDevice(saved, stateFolder, client, encryption, connect, errors);
   }

@@ -19,9 +19,12 @@ export class FailureList implements Reporter {
     this.add('outside the tests', unhandled);
   }
 
-  private add(where: string, [failure]: readonly Failure[]): void {
-    if (!failure) return;
-    const line = /\S+\.test\.ts:\d+/.exec(failure.stack ?? '')?.[0] ?? '';
-    appendFileSync(this.path, `FAILED ${where}\n  ${failure.message.slice(0, 400)} ${line}\n`);
+  /** A later failure, such as one of the cleanup, can be the one that names the cause. */
+  private add(where: string, failures: readonly Failure[]): void {
+    const lines = failures.slice(0, 3).map(({ message, stack = '' }) => {
+      const place = /\S+\.test\.ts:\d+/.exec(stack)?.[0] ?? '';
+      return `  ${message.slice(0, 400)} ${place}\n`;
+    });
+    if (lines.length > 0) appendFileSync(this.path, `FAILED ${where}\n${lines.join('')}`);
   }
 }

@@ -4,6 +4,7 @@ import { Http2SessionManager, createConnectTransport, createGrpcTransport } from
 import { once } from 'node:events';
 import { connect as connectHttp2 } from 'node:http2';
 import { connect as connectTcp } from 'node:net';
+import { pino } from 'pino';
 import { expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { noLimits } from '../../harness/no-limits.js';
@@ -243,7 +244,11 @@ it('limits open subscriptions of a session and of the server', async () => {
 });
 
 it('closes connections that are too many, and takes others when some have ended', async () => {
-  const { address, webAddress } = await startServer({ limits: { ...noLimits, address_connections: 3 } });
+  const warnings: string[] = [];
+  const { address, webAddress } = await startServer(
+    { limits: { ...noLimits, address_connections: 3 } },
+    pino({ level: 'warn' }, { write: (line) => warnings.push(line) }),
+  );
   const ports = [new URL(`http://${address}`).port, new URL(webAddress).port].map(Number);
   const open = async (port: number) => {
     const socket = connectTcp(port, '127.0.0.1');
@@ -258,11 +263,18 @@ it('closes connections that are too many, and takes others when some have ended'
     refused.on('error', () => undefined);
     await once(refused.resume(), 'close');
   }
+  expect(warnings.filter((line) => line.includes('limits.address_connections'))).toEqual([
+    expect.stringContaining('"address":"127.0.0.1"'),
+  ]);
   held[0]?.destroy();
-  await eventually(
-    'there is room again',
-    async () => (await fetch(`${webAddress}/healthz`).catch(() => undefined))?.ok ?? false,
-  );
+  let metrics = '';
+  await eventually('there is room again', async () => {
+    const response = await fetch(`${webAddress}/metrics`).catch(() => undefined);
+    metrics = (await response?.text()) ?? '';
+    return response?.ok ?? false;
+  });
+  const [, count] = /^holdfast_refusals_total\{reason="CONNECTIONS_TOO_MANY"\} (\d+)/m.exec(metrics) ?? [];
+  expect(Number(count)).toBeGreaterThanOrEqual(2);
 });
 
 it('refuses headers that are too long on both ports, and goes on', async () => {

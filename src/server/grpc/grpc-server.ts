@@ -172,7 +172,9 @@ export class GrpcServer {
     this.port = new TcpPort(
       psk ? createServer({ noDelay: true }, (socket) => psk.accept(socket)) : own,
       // The connections of a proxy belong to many clients.
-      (address) => base.limits.connection(addresses.isProxy(address) ? undefined : networkOf(address)),
+      (address) =>
+        base.limits.connection(addresses.isProxy(address) ? undefined : networkOf(address)) ??
+        log.refuseConnection(address),
     );
   }
 

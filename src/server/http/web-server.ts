@@ -125,9 +125,12 @@ export class WebServer {
       if (request.url?.startsWith(socketPath)) void acceptSocketMode({ base, log, address }, request, head);
       else acceptWebSocket(this.exchanges, request, head, address);
     });
-    this.port = new TcpPort(this.server, (address) =>
-      // The connections of a proxy belong to many clients.
-      base.limits.connection(addresses.isProxy(address) ? undefined : networkOf(address)),
+    this.port = new TcpPort(
+      this.server,
+      (address) =>
+        // The connections of a proxy belong to many clients.
+        base.limits.connection(addresses.isProxy(address) ? undefined : networkOf(address)) ??
+        log.refuseConnection(address),
     );
   }
 

@@ -12,7 +12,7 @@ export const limitReasons: readonly string[] = [
   ...['SUBSCRIPTIONS_TOO_MANY', 'ACCOUNTS_TOO_MANY', 'ADDITIONS_TOO_MANY', 'REPORTS_TOO_MANY'],
   ...['SEND_QUEUE_FULL', 'PASSWORD_QUEUE_FULL', 'UPLOADS_TOO_MANY', 'UPLOAD_SLOW', 'FILE_SPACE_USED'],
   ...['MAIL_CODES_TOO_MANY', 'CONTACT_CODES_TOO_MANY', 'BOT_TOO_FAST', 'VOICE_RINGS_TOO_MANY'],
-  'RESET_REQUESTS_TOO_MANY',
+  ...['RESET_REQUESTS_TOO_MANY', 'CONNECTIONS_TOO_MANY'],
 ];
 
 /** Applies the rules to samples of this node's metrics, as Prometheus would. */

@@ -4,7 +4,7 @@ import { ChatError, isRefusal } from '../../chat/errors/chat-error.js';
 import type { Rules } from './policy.js';
 import { Refusal } from './refusal.js';
 
-/** Milliseconds between warnings that the store fails calls. */
+/** Milliseconds between two warnings of the same kind. */
 const warnInterval = 60_000;
 
 /**
@@ -39,6 +39,7 @@ const watchedReasons = [
   'BOT_TOO_FAST',
   'VOICE_RINGS_TOO_MANY',
   'RESET_REQUESTS_TOO_MANY',
+  'CONNECTIONS_TOO_MANY',
 ];
 
 /** Clients know only the general reason, so a hold changes just the message. */
@@ -145,8 +146,8 @@ export class RequestLog {
     registers: [this.registry],
   });
 
-  /** Time of the last warning, from `performance.now`. */
-  private warned = -Infinity;
+  /** The times of the last warnings, from `performance.now`. */
+  private readonly warned = { calls: -Infinity, connections: -Infinity };
 
   constructor(
     private readonly logger: Logger,
@@ -196,9 +197,22 @@ export class RequestLog {
       this.logger.error({ err: error, method }, 'a call failed');
       return;
     }
+    this.logger[this.levelOf('calls')]({ err: error, method, reason }, 'requests are being rejected');
+  }
+
+  /** The client gets no response, so only the node can say why. */
+  refuseConnection(address: string): undefined {
+    this.refusals.inc({ reason: 'CONNECTIONS_TOO_MANY' });
+    const message =
+      'connections are being closed because of limits.address_connections or limits.connections';
+    this.logger[this.levelOf('connections')]({ address }, message);
+    return undefined;
+  }
+
+  private levelOf(kind: keyof RequestLog['warned']): 'warn' | 'debug' {
     const now = performance.now();
-    const due = now - this.warned >= warnInterval;
-    if (due) this.warned = now;
-    this.logger[due ? 'warn' : 'debug']({ err: error, method, reason }, 'requests are being rejected');
+    if (now - this.warned[kind] < warnInterval) return 'debug';
+    this.warned[kind] = now;
+    return 'warn';
   }
 }

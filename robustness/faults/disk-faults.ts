@@ -175,23 +175,24 @@ async function rollBack(node: NodeProcess, others: readonly NodeProcess[], rando
     if (isLive) node.resume();
     else await node.start();
     await writesReach(node);
-    await witnessesPass(copy, node, others);
     await sleep(random.int(0, 3_000));
     await node.kill();
-    return { evidence: disk.putBackCopy(node.dataFolder, copy), needsRepair: true };
+    const isKnown = !isLive || (await isWitnessed(copy, node, others));
+    return { evidence: disk.putBackCopy(node.dataFolder, copy), ...(isKnown && { needsRepair: true }) };
   } finally {
     rmSync(copy, { recursive: true, force: true });
   }
 }
 
-/** G15 doesn't cover a copy that is newer than all that the other nodes have heard from the node. */
-async function witnessesPass(copy: string, node: NodeProcess, others: readonly NodeProcess[]): Promise<void> {
+/** A copy that is newer than all that the others have heard from the node may catch up without a repair. */
+async function isWitnessed(
+  copy: string,
+  node: NodeProcess,
+  others: readonly NodeProcess[],
+): Promise<boolean> {
   const endIndex = (await checkLog(join(copy, 'etcd'), 0))?.endIndex ?? 0;
-  const haveSeenMore = async () => {
-    const records = await Promise.all(others.map(async ({ dataFolder }) => readWitnessRecord(dataFolder)));
-    return 2 * records.filter(({ seen }) => (seen[node.id]?.index ?? 0) > endIndex).length >= others.length;
-  };
-  await eventually(`half of the others have seen ${node.id} get past its copy`, haveSeenMore, timeout, 200);
+  const records = await Promise.all(others.map(async ({ dataFolder }) => readWitnessRecord(dataFolder)));
+  return 2 * records.filter(({ seen }) => (seen[node.id]?.index ?? 0) > endIndex).length >= others.length;
 }
 
 async function writesReach(node: NodeProcess): Promise<void> {

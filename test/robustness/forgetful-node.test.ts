@@ -1,8 +1,10 @@
 // G15 without a healthy majority: c is off while a and b acknowledge messages, and then b forgets them.
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { putBackCopy, takeCopy } from '../../harness/disk-faults.js';
+import { processTree } from '../../harness/process-tree.js';
 import { connect } from '../testkit/client/api-client.js';
 import { joinSurely } from '../testkit/client/patient-client.js';
 import { logged, longTexts, sendTexts, zeroLogAt } from '../testkit/cluster/damage.js';
@@ -78,6 +80,35 @@ itLong('nor does an old copy of a folder, if a node that runs has seen a later s
   await Promise.all([a.kill(), b.kill()]);
   putBackCopy(b.folder, copy);
   await expectRefusal('its data folder is an old copy');
+});
+
+it('a copy that is newer than any witness knows leaves the election to the others', async () => {
+  const { a, b, c, ann, texts } = trio();
+  await b.awaitVote();
+  await c.stop();
+  const record = join(a.folder, 'witness.json');
+  const known = readFileSync(record);
+  const copy = join(await temporaryFolder(), 'copy');
+  b.pause();
+  takeCopy(b.folder, copy);
+  b.resume();
+  await send(a, ['unwitnessed']);
+  await Promise.all([a.kill(), b.kill()]);
+  writeFileSync(record, known);
+  putBackCopy(b.folder, copy);
+
+  // The only member with the message is slow to vote.
+  await a.launch();
+  await eventually('a responds', async () => (await a.run('status')).status === 0);
+  const slow = processTree(a.pid).filter((pid) => pid !== a.pid);
+  for (const pid of slow) process.kill(pid, 'SIGSTOP');
+  await c.launch();
+  await eventually('c responds', async () => (await c.run('status')).status === 0);
+  await b.launch();
+  await eventually('b has decided', () => /to elect a leader|is running/.test(b.log + b.output));
+  a.resume();
+  await Promise.all([a, b, c].map(async (node) => node.printed(/Ctrl-C/)));
+  for (const node of [a, b, c]) expect(await textsAt(node, ann)).toEqual(texts);
 });
 
 itLong(

@@ -346,7 +346,7 @@ export class Engine {
     if (this.folder.hasData) {
       const { folder, peers: client, end } = this;
       await awaitSafeStart({ folder, configured: peers, client, logger, signal: end.signal, ...formation });
-      await guard?.consult();
+      await guard?.consult(end.signal);
     }
     const member = new Member({
       compactions: this.compactions,

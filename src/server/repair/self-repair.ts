@@ -115,10 +115,10 @@ export class SelfRepair implements DataGuard {
     return mustJoin ? this.rejoin(signal) : undefined;
   }
 
-  async consult(): Promise<void> {
+  async consult(signal: AbortSignal): Promise<void> {
     const { checked } = this;
     if (checked && !checked.damage)
-      await this.dependencies.witnesses.consult(checked.log, checked.appliedIndex);
+      await this.dependencies.witnesses.consult(checked.log, checked.appliedIndex, signal);
   }
 
   async inspect(exit: MemberExit, isFirstStart: boolean): Promise<EngineError | undefined> {

@@ -27,6 +27,8 @@ const testimonySchema = z.object({
   progress: progressSchema,
   /** The end of the node's log at its start. */
   startIndex: z.number(),
+  /** The term of that entry. Only while the node has not decided to start its member. */
+  waitingTerm: z.number().optional(),
   standing: z.number(),
   /** Of its committed entries. */
   spans: z.array(spanSchema).max(1_000),
@@ -36,6 +38,9 @@ const testimonySchema = z.object({
 
 /** What one node tells another about both of them. */
 export type Testimony = z.infer<typeof testimonySchema>;
+
+/** `unsupported`: the node runs 0.4.0 or older. */
+export type Reply = Testimony | 'late' | 'unsupported' | undefined;
 
 export function parseTestimony(text: string): Testimony | undefined {
   try {

@@ -23,8 +23,9 @@ import { clipSpans, mergeSpans, spansConflict } from '../../storage/etcd-files/t
 import type { TermSpan } from '../../storage/etcd-files/term-spans.js';
 import type { NodeAddress, NodeClient } from '../peers/node-client.js';
 import type { SecretPair } from '../peers/node-secrets.js';
+import { StartOrder } from './start-order.js';
 import { compareHistories, isRewound, isRolledBack, parseTestimony, standings } from './testimony.js';
-import type { Testimony } from './testimony.js';
+import type { Reply, Testimony } from './testimony.js';
 import { readWitnessRecord, writeWitnessRecord } from './witness-record.js';
 import type { Contacts, WitnessRecord } from './witness-record.js';
 
@@ -36,9 +37,6 @@ const restingInterval = 30_000;
 const timeout = 2_000;
 /** How often a starting node asks one that is late. */
 const attempts = 3;
-
-/** `unsupported`: the node runs 0.4.0 or older. */
-type Reply = Testimony | 'late' | 'unsupported' | undefined;
 
 export type WitnessesDependencies = {
   readonly nodeFolder: string;
@@ -52,7 +50,7 @@ export type WitnessesDependencies = {
   readonly contacts: () => Contacts | undefined;
   /** Resolves when the member has stopped. */
   readonly condemn: (damage: Damage) => Promise<unknown>;
-  readonly logger: Pick<Logger, 'debug' | 'warn'>;
+  readonly logger: Pick<Logger, 'debug' | 'info' | 'warn'>;
   readonly jobObserver: JobObserver | undefined;
 };
 
@@ -65,6 +63,8 @@ export class Witnesses {
   private record: WitnessRecord = { spans: [], seen: {} };
   /** Undefined while this node has no data that it trusts. `spans` includes entries that may not be committed. */
   private atStart: { readonly index: number; readonly spans: readonly TermSpan[] } | undefined;
+  /** Until the member may start. */
+  private order: StartOrder | undefined;
   private isCondemned = false;
   private hasJoined = false;
   /** The applied index at the last reading of the log. */
@@ -95,14 +95,30 @@ export class Witnesses {
     return this.record;
   }
 
-  /** Counts a start on this log, and asks the others. Call it only once no other copy of the folder is known to run. */
-  async consult(log: LogSummary, appliedIndex: number): Promise<void> {
+  /**
+   * Counts a start on this log, asks the others, and waits for the member's turn. Call it only once no other copy of the
+   * folder is known to run.
+   */
+  async consult(log: LogSummary, appliedIndex: number, signal?: AbortSignal): Promise<void> {
     const committed = Math.max(log.commitIndex, appliedIndex);
     this.begin(log.memberId, appliedIndex, clipSpans(log.spans, committed));
     // A start that is not on disk must not become known: the next one would look like a rollback.
     await this.save();
     this.atStart = { index: log.endIndex, spans: log.spans };
-    await Promise.all([...this.dependencies.addresses()].map(async (node) => this.insist(node)));
+    const nodes = [...this.dependencies.addresses()];
+    const runs = new Map(nodes.map(({ nodeId }) => [nodeId, this.dependencies.memberRuns(nodeId)]));
+    this.order = new StartOrder({
+      memberRan: (nodeId) => runs.get(nodeId),
+      nodeId: nodes[0]?.sender ?? '',
+      voters: (this.record.contacts?.members ?? []).flatMap(({ name, learner }) => (learner ? [] : name)),
+      log: { term: log.spans.at(-1)?.term ?? 0, index: log.endIndex },
+      ask: async (ids) =>
+        Promise.all(nodes.filter(({ nodeId }) => ids.has(nodeId)).map(async (node) => this.exchange(node))),
+      logger: this.dependencies.logger,
+    });
+    await Promise.all(nodes.map(async (node) => this.insist(node, runs.get(node.nodeId))));
+    await this.order.awaitTurn(() => this.isCondemned || signal?.aborted === true);
+    this.order = undefined;
   }
 
   start(): void {
@@ -152,6 +168,7 @@ export class Witnesses {
     // A thief must not stop a working node, so it asks the member itself, at the member's address.
     if (this.dependencies.member()?.hasLeader && !(await isProven())) this.exchanged = -Infinity;
     else {
+      this.order?.hear(nodeId, other);
       await this.judge(nodeId, other);
       this.callers.add(nodeId);
     }
@@ -234,8 +251,8 @@ export class Witnesses {
         : this.hasJoined
           ? 'joined'
           : 'starting';
-    const startIndex = this.atStart.index;
-    return { progress: { ...own }, startIndex, standing: standings[standing], spans, seen: seen[nodeId] };
+    const start = { startIndex: this.atStart.index, waitingTerm: this.order?.term };
+    return { progress: { ...own }, ...start, standing: standings[standing], spans, seen: seen[nodeId] };
   }
 
   /** An exchange informs both sides. So while all is well, a node leaves it to those with a lower id, as long as they ask. */
@@ -248,8 +265,7 @@ export class Witnesses {
   }
 
   /** A member that runs could elect a leader with this one, so its node gets more than one chance to respond. */
-  private async insist(node: NodeAddress): Promise<void> {
-    const runs = this.dependencies.memberRuns(node.nodeId);
+  private async insist(node: NodeAddress, runs: Promise<boolean> | undefined): Promise<void> {
     let reply = await this.exchange(node);
     for (let attempt = 1; attempt < attempts && reply === 'late' && (await runs); attempt += 1)
       reply = await this.exchange(node);
@@ -265,7 +281,7 @@ export class Witnesses {
    * A node that refuses the current secrets may run on an old copy, so it gets the testimony under each earlier secret. A
    * removed machine knows those too, so the request has no process token, and the response is ignored.
    */
-  private async tellOldCopy(node: NodeAddress, runs: Promise<boolean>): Promise<void> {
+  private async tellOldCopy(node: NodeAddress, runs: Promise<boolean> | undefined): Promise<void> {
     const { secrets = [], retired = [] } = this.record.contacts ?? {};
     // Managed nodes recognize each other by their keys.
     const earlier = node.key === undefined ? [...secrets.slice(1), ...retired] : [];
@@ -277,6 +293,7 @@ export class Witnesses {
 
   private async exchange(node: NodeAddress): Promise<Reply> {
     const other = await this.ask(node);
+    this.order?.hear(node.nodeId, other);
     if (typeof other === 'object') await this.judge(node.nodeId, other);
     return other;
   }

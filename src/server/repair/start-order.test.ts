@@ -1,0 +1,73 @@
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { StartOrder } from './start-order.js';
+import { standings } from './testimony.js';
+import type { Reply, Testimony } from './testimony.js';
+
+type Nodes = Record<string, Reply>;
+
+const waits = (waitingTerm: number, startIndex: number) =>
+  ({ standing: standings.starting, waitingTerm, startIndex }) as Testimony;
+const runs = { standing: standings.joined } as Testimony;
+const follows = { standing: standings.follows } as Testimony;
+const leads = { standing: standings.leads } as Testimony;
+
+/** The voters are a to e. `rounds` are the replies, beginning with the first exchanges. The last ones repeat. */
+function starting(nodeId: string, ...rounds: Nodes[]) {
+  const [first = {}] = rounds;
+  const { waitingTerm: term = 0, startIndex: index } = first[nodeId] as Testimony;
+  const logger = { info: vi.fn(), warn: vi.fn() };
+  const hear = (isAsked: (id: string) => boolean) => {
+    const replies = Object.entries((rounds.length > 1 ? rounds.shift() : rounds[0]) ?? {});
+    for (const [id, reply] of replies) if (id !== nodeId && isAsked(id)) order.hear(id, reply);
+  };
+  const order = new StartOrder({
+    ...{ nodeId, voters: ['a', 'b', 'c', 'd', 'e'], log: { term, index }, logger },
+    memberRan: async (id) => Promise.resolve(id in first && first[id] === undefined),
+    ask: async (ids) => Promise.resolve(hear((id) => ids.has(id))),
+  });
+  hear(() => true);
+  return { order, logger };
+}
+
+async function mustWait(nodeId: string, ...rounds: Nodes[]): Promise<boolean> {
+  const { order, logger } = starting(nodeId, ...rounds);
+  await order.awaitTurn(() => logger.info.mock.calls.length > 0);
+  return logger.info.mock.calls.length > 0;
+}
+
+it.each<[string, Nodes, string]>([
+  [
+    'the newest logs',
+    { a: waits(2, 90), b: waits(3, 7), c: waits(3, 8), d: waits(3, 9), e: waits(3, 6) },
+    'bcd',
+  ],
+  ['a majority of equal logs', { a: waits(1, 5), b: waits(1, 5), c: waits(1, 5), d: waits(1, 5) }, 'abc'],
+  ['the newest log that completes a majority', { a: runs, b: runs, c: waits(1, 5), d: waits(1, 6) }, 'd'],
+  ['nobody beside a majority', { a: runs, b: runs, c: runs, d: waits(9, 9) }, ''],
+  ['nobody for a leader that may be dead', { a: follows, b: follows, c: follows, d: waits(1, 1) }, ''],
+  ['all once there is a leader', { a: runs, b: runs, c: leads, d: waits(1, 1), e: waits(1, 2) }, 'de'],
+  ['a majority without learners', { a: runs, learner: runs, c: waits(1, 5), d: waits(1, 6) }, 'cd'],
+  ['nobody beside members whose nodes refuse', { a: runs, b: undefined, c: undefined, d: waits(1, 1) }, ''],
+  ['all beside an older version', { a: runs, b: runs, c: runs, d: waits(1, 1), e: 'unsupported' }, 'd'],
+])('starts %s', async (_, nodes, expected) => {
+  let started = '';
+  for (const [id, reply] of Object.entries(nodes))
+    if (typeof reply === 'object' && reply.waitingTerm && !(await mustWait(id, nodes))) started += id;
+  expect(started).toBe(expected);
+});
+
+it('decides on the newest replies, and keeps that of a node that is only late', async () => {
+  const first = { a: runs, b: runs, c: waits(1, 1), d: waits(1, 2) };
+  expect(await mustWait('d', first, { ...first, c: runs })).toBe(true);
+  expect(await mustWait('c', first, { ...first, a: undefined })).toBe(false);
+  expect(await mustWait('c', first, { ...first, a: 'late' })).toBe(true);
+});
+
+it('joins the election with a warning if the others cannot finish it', async () => {
+  vi.useFakeTimers({ toFake: ['performance'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const { order, logger } = starting('d', { a: runs, b: runs, c: runs, d: waits(1, 1) });
+  logger.info.mockImplementation(() => vi.advanceTimersByTime(11_000));
+  await order.awaitTurn(() => false);
+  expect(logger.warn).toHaveBeenCalledOnce();
+});

@@ -104,6 +104,31 @@ it('has a call and its result in the timeline before its node can die with them,
   expect(rows.flatMap(({ record }) => (record.method === 'voice' ? record.count : []))).toEqual([1, 1]);
 });
 
+it('counts a result once if two nodes hear of it at the same time', async () => {
+  const { chat, store, clock, add, send, token, timeline, startNode } = await world();
+  await add('voice');
+  const sent = await send('@cat fire');
+  await expect.poll(async () => timeline(sent)).toContain('send: cat voice accepted');
+  const other = await startNode(() => false);
+  const commit = store.commit.bind(store);
+  const held: (() => void)[] = [];
+  vi.spyOn(store, 'commit').mockImplementation(async (request) => {
+    if (held.length < 2 && request.writes.some((one) => 'key' in one && tables.timelineEntry.has(one.key)))
+      await new Promise<void>((resume) => held.push(resume));
+    return commit(request);
+  });
+  const reports = [];
+  for (const node of [chat, other]) {
+    clock.now += 5;
+    reports.push(node.pagingCallbacks.stateChanged(token(), { status: 'unanswered' }));
+    await expect.poll(() => held.length).toBe(reports.length);
+  }
+  for (const resume of held) resume();
+  await Promise.all(reports);
+  const rows = await readRows(store, tables.timelineEntry.range(sent.conversationId, sent.seq));
+  expect(rows.flatMap(({ record }) => (record.result === 'noAnswer' ? record.count : []))).toEqual([1]);
+});
+
 it('shows a call and its result in the timeline although the store fails just after each', async () => {
   const { chat, store, providers, add, send, paged, token, timeline } = await world();
   await add('voice');

@@ -81,9 +81,15 @@ export class DeliveryLog {
       if (isKnown) return [];
       return { ...first, count: first.count + 1, lastAttempt: one.attempt, lastTime: one.time };
     });
+    // Two nodes can hear of one result at once. Both rewrite the row of its send, so that only one adds a row.
+    const added = records.find(({ count, method }) => count === 1 && method && isContactKind(method));
+    const sendRow =
+      added &&
+      stored.find(({ record }) => record.recipient === added.recipient && record.method === added.method);
     for (let at = 0; at < records.length; at += rowsPerCommit) {
       const { ok } = await tryTransact(this.store, (tx) => {
         tx.check(guard, guarding);
+        if (sendRow) tx.replace(sendRow, sendRow.record);
         for (const record of records.slice(at, at + rowsPerCommit))
           tx.put(table.at(...prefix, ...timelinePosition(record)), record);
         tx.useReserve();

@@ -64,6 +64,7 @@ import { CutOffMonitor } from './public-url/cut-off-monitor.js';
 import { joinRoutes } from './routes/join-routes.js';
 import { nodeRoutes, operatorRoutes, routes } from './routes/routes.js';
 import type { Addresses, Diagnostics, ServerContext } from './rpc/request-context.js';
+import { admitConnections } from './rpc/admit-connections.js';
 import { RequestLog } from './rpc/request-log.js';
 import { requireValidUtf8 } from './rpc/strict-utf8.js';
 import { ScheduledBackups } from './scheduled-backups/scheduled-backups.js';
@@ -355,7 +356,8 @@ export class HoldfastServer implements ServerContext {
     if (this.acme) this.acme.announce(own, (trusted) => this.announcer.announce(trusted));
     else this.announcer.announce(own);
     await this.serveZone();
-    await this.acme?.listen(address, this.limits);
+    const clients = new ClientAddresses(config.trustedProxies);
+    await this.acme?.listen(address, admitConnections(this.limits, clients, this.log));
     await this.cutOffMonitor.start(address);
     await this.listenToOperators();
   }

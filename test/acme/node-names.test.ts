@@ -7,7 +7,6 @@ import { eventually } from '../../harness/deadline.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { Acme } from '../../src/server/acme/acme.js';
 import { readConfig } from '../../src/server/config/config.js';
-import { RequestLimits } from '../../src/server/limits/request-limits.js';
 import { addAcmeMetrics } from '../../src/server/metrics/acme-metrics.js';
 import { JobMetrics } from '../../src/server/metrics/job-metrics.js';
 import { TcpPort } from '../../src/server/network/tcp-port.js';
@@ -35,7 +34,7 @@ it('a node announces its own name only while that has a certificate, and a priva
     const logger = pino({ level: 'silent' });
     const acme = await Acme.open({ config, settings, own: undefined, logger, observer: new JobMetrics() });
     onTestFinished(async () => acme.close());
-    await acme.listen(host, new RequestLimits(config.limits, Date.now));
+    await acme.listen(host, () => () => undefined);
     const announced: string[] = [];
     acme.announce({ server: '', web: `https://${id}.test` }, ({ web }) => announced.push(web));
     const registry = new Registry();

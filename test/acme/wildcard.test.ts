@@ -9,7 +9,6 @@ import { certifyKey, makeAuthority } from '../../src/cluster/certs/certificate-m
 import { Acme } from '../../src/server/acme/acme.js';
 import { readConfig } from '../../src/server/config/config.js';
 import { NameServer } from '../../src/server/dns/name-server.js';
-import { RequestLimits } from '../../src/server/limits/request-limits.js';
 import { certificateConditions } from '../../src/server/metrics/certificate-conditions.js';
 import { JobMetrics } from '../../src/server/metrics/job-metrics.js';
 import { TcpPort } from '../../src/server/network/tcp-port.js';
@@ -52,7 +51,7 @@ async function setUp() {
     });
     world.acme = acme;
     onTestFinished(async () => acme.close());
-    await acme.listen('127.0.0.1', new RequestLimits(config.limits, Date.now));
+    await acme.listen('127.0.0.1', () => () => undefined);
     const port = new TcpPort(
       createTlsServer(acme.certificates, (socket) => socket.on('error', () => undefined)),
     );

@@ -10,9 +10,7 @@ import type { Store } from '../../storage/kv/store.js';
 import type { AcmeConfig } from '../config/acme-config.js';
 import type { Config } from '../config/config.js';
 import { nodeName } from '../dns/zone.js';
-import { ClientAddresses, networkOf } from '../limits/client-address.js';
-import type { RequestLimits } from '../limits/request-limits.js';
-import type { TcpPort } from '../network/tcp-port.js';
+import type { Admit, TcpPort } from '../network/tcp-port.js';
 import { readAuthorities } from '../network/tls-files.js';
 import type { ServerCertificates } from '../network/tls-server.js';
 import type { OwnAddresses } from '../peers/node-directory.js';
@@ -118,15 +116,14 @@ export class Acme {
   }
 
   /** Opens the port for challenges. If that fails, it logs why and keeps trying. */
-  async listen(address: string, limits: RequestLimits): Promise<void> {
+  async listen(address: string, admit: Admit): Promise<void> {
     const { config, settings, logger } = this.options;
-    const clients = new ClientAddresses(config.trustedProxies);
     const open = async () => {
       if (this.port) return;
       const port = createChallengeServer({
         url: config.url ?? '',
         keyAuthorization: async (token) => this.store.keyAuthorization(token),
-        admit: (client) => limits.connection(clients.isProxy(client) ? undefined : networkOf(client)),
+        admit,
         elapsed,
       });
       await port.listen(address, settings.httpPort);

@@ -4,6 +4,7 @@ import { RateLimit } from '../../chat/concurrency/rate-limit.js';
 import { errorMessage } from '../../platform/text/error-message.js';
 import { networkOf } from '../limits/client-address.js';
 import { TcpPort } from '../network/tcp-port.js';
+import type { Admit } from '../network/tcp-port.js';
 
 const challengePath = /^\/\.well-known\/acme-challenge\/([\w-]{1,256})$/;
 /** Milliseconds that a connection may last. */
@@ -17,7 +18,7 @@ export type ChallengeServerOptions = {
   /** Undefined for an unknown token. Throws while the store is unavailable. */
   readonly keyAuthorization: (token: string) => Promise<string | undefined>;
   /** As for TcpPort. */
-  readonly admit: (address: string) => (() => void) | undefined;
+  readonly admit: Admit;
   readonly elapsed: () => number;
 };
 

@@ -22,7 +22,7 @@ import type * as reflectionLibrary from '@grpc/reflection';
 import type * as healthLibrary from 'grpc-health-check';
 import { encodeBinary } from '../../platform/protobuf/binary.js';
 import { Exchanges } from '../exchange/exchanges.js';
-import { ClientAddresses, networkOf } from '../limits/client-address.js';
+import { ClientAddresses } from '../limits/client-address.js';
 import { baseWindow, setHighWaterMark } from '../limits/receive-windows.js';
 import { exceedsMaxTimer } from '../limits/timeout-header.js';
 import { TcpPort } from '../network/tcp-port.js';
@@ -32,6 +32,7 @@ import { createMutualTlsServer, peerKeyOf } from '../peers/mutual-tls.js';
 import type { PeerAccess } from '../peers/peer-access.js';
 import { peerHeaders } from '../peers/peer-headers.js';
 import { PskAcceptor } from '../peers/psk-acceptor.js';
+import { admitConnections } from '../rpc/admit-connections.js';
 import { correctDate } from '../rpc/correct-date.js';
 import { maxRequestBytes, parseBinary } from '../rpc/parse-request.js';
 import { RequestContext } from '../rpc/request-context.js';
@@ -171,10 +172,7 @@ export class GrpcServer {
     this.psk = psk;
     this.port = new TcpPort(
       psk ? createServer({ noDelay: true }, (socket) => psk.accept(socket)) : own,
-      // The connections of a proxy belong to many clients.
-      (address) =>
-        base.limits.connection(addresses.isProxy(address) ? undefined : networkOf(address)) ??
-        log.refuseConnection(address),
+      admitConnections(base.limits, addresses, log),
     );
   }
 

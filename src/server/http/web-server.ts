@@ -19,11 +19,12 @@ import { withReadBarrier } from '../../storage/kv/read-barrier.js';
 import { screenRequest } from '../auth/screen-request.js';
 import { ownOrigin } from '../auth/service-origin.js';
 import { Exchanges } from '../exchange/exchanges.js';
-import { ClientAddresses, networkOf } from '../limits/client-address.js';
+import { ClientAddresses } from '../limits/client-address.js';
 import type { MemoryHold, Connection } from '../limits/request-memory.js';
 import { TcpPort } from '../network/tcp-port.js';
 import { createHttpsServer } from '../network/tls-server.js';
 import type { ServerCertificates } from '../network/tls-server.js';
+import { admitConnections } from '../rpc/admit-connections.js';
 import { correctDate } from '../rpc/correct-date.js';
 import { binaryOptions, maxRequestBytes } from '../rpc/parse-request.js';
 import { Refusal } from '../rpc/refusal.js';
@@ -125,13 +126,7 @@ export class WebServer {
       if (request.url?.startsWith(socketPath)) void acceptSocketMode({ base, log, address }, request, head);
       else acceptWebSocket(this.exchanges, request, head, address);
     });
-    this.port = new TcpPort(
-      this.server,
-      (address) =>
-        // The connections of a proxy belong to many clients.
-        base.limits.connection(addresses.isProxy(address) ? undefined : networkOf(address)) ??
-        log.refuseConnection(address),
-    );
+    this.port = new TcpPort(this.server, admitConnections(base.limits, addresses, log));
   }
 
   /** Returns the port, which matters if it was 0. */

@@ -1,19 +1,11 @@
 import type { Registry } from 'prom-client';
 import { nodeName } from '../health/conditions.js';
 import type { Condition } from '../health/conditions.js';
+import { limitReasons } from '../limits/limit-reasons.js';
 import { rateRules } from './rate-rules.js';
 import type { Counts, Levels } from './rate-rules.js';
 
 const longestWindow = Math.max(...rateRules.map(({ window = 0 }) => window));
-
-/** The reasons for which a request is refused because of a limit. */
-export const limitReasons: readonly string[] = [
-  ...['CALLS_TOO_MANY', 'SENDS_TOO_MANY', 'SEARCHES_TOO_MANY', 'STREAMS_TOO_MANY', 'EXCHANGES_TOO_MANY'],
-  ...['SUBSCRIPTIONS_TOO_MANY', 'ACCOUNTS_TOO_MANY', 'ADDITIONS_TOO_MANY', 'REPORTS_TOO_MANY'],
-  ...['SEND_QUEUE_FULL', 'PASSWORD_QUEUE_FULL', 'UPLOADS_TOO_MANY', 'UPLOAD_SLOW', 'FILE_SPACE_USED'],
-  ...['MAIL_CODES_TOO_MANY', 'CONTACT_CODES_TOO_MANY', 'BOT_TOO_FAST', 'VOICE_RINGS_TOO_MANY'],
-  ...['RESET_REQUESTS_TOO_MANY', 'CONNECTIONS_TOO_MANY'],
-];
 
 /** Applies the rules to samples of this node's metrics, as Prometheus would. */
 export class RateConditions {

@@ -2,6 +2,9 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import type { AddressInfo, Server, Socket } from 'node:net';
 
+/** Returns the function to call at the end of a connection from this address, or undefined to refuse it. */
+export type Admit = (address: string) => (() => void) | undefined;
+
 /** A server's port and its connections, which can be closed from here. */
 export class TcpPort {
   /** Each connection with the function to call at its end. */
@@ -9,10 +12,9 @@ export class TcpPort {
   /** While paused: where the port listened, and what listens in its place. */
   private paused: { readonly at: AddressInfo; readonly listeners: readonly Server[] } | undefined;
 
-  /** `admit`: returns the function to call at the end of a connection from this address, or undefined to refuse it. */
   constructor(
     private readonly server: Server,
-    admit: (address: string) => (() => void) | undefined = () => () => undefined,
+    admit: Admit = () => () => undefined,
   ) {
     const { connections } = this;
     // One function for all connections, to save memory.

@@ -1,6 +1,7 @@
 import type { Logger } from 'pino';
 import { Counter, Gauge, Histogram, Registry } from 'prom-client';
 import { ChatError, isRefusal } from '../../chat/errors/chat-error.js';
+import { limitReasons } from '../limits/limit-reasons.js';
 import type { Rules } from './policy.js';
 import { Refusal } from './refusal.js';
 
@@ -12,34 +13,8 @@ const warnInterval = 60_000;
  * because Prometheus sees no increase when a new counter starts at 1.
  */
 const watchedReasons = [
-  'INTERNAL',
-  'LOGIN_DELAYED',
-  'LOGINS_TOO_MANY',
-  'CODES_PAUSED',
-  'CALLS_TOO_MANY',
-  'SENDS_TOO_MANY',
-  'SEARCHES_TOO_MANY',
-  'STREAMS_TOO_MANY',
-  'EXCHANGES_TOO_MANY',
-  'SUBSCRIPTIONS_TOO_MANY',
-  'ACCOUNTS_TOO_MANY',
-  'ADDITIONS_TOO_MANY',
-  'SERVER_OVERLOADED',
-  'SEND_QUEUE_FULL',
-  'PASSWORD_QUEUE_FULL',
-  'REPORTS_TOO_MANY',
-  'SUBSCRIBER_SLOW',
-  'UPLOADS_TOO_MANY',
-  'UPLOAD_SLOW',
-  'FILE_SPACE_USED',
-  'FILES_FULL',
-  'FILES_UNAVAILABLE',
-  'MAIL_CODES_TOO_MANY',
-  'CONTACT_CODES_TOO_MANY',
-  'BOT_TOO_FAST',
-  'VOICE_RINGS_TOO_MANY',
-  'RESET_REQUESTS_TOO_MANY',
-  'CONNECTIONS_TOO_MANY',
+  ...['INTERNAL', 'LOGIN_DELAYED', 'LOGINS_TOO_MANY', 'CODES_PAUSED', 'SERVER_OVERLOADED', 'SUBSCRIBER_SLOW'],
+  ...['FILES_FULL', 'FILES_UNAVAILABLE', ...limitReasons],
 ];
 
 /** Clients know only the general reason, so a hold changes just the message. */

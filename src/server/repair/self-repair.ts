@@ -103,6 +103,7 @@ export class SelfRepair implements DataGuard {
     const { folder } = engine;
     this.record = await readRepairRecord(folder.path);
     const { contacts, own } = await witnesses.load();
+    witnesses.isPreparing = folder.hasData;
     if (contacts && contacts.clusterId === folder.record.clusterId) adopt(clusterOf(contacts));
     await this.takeRequest();
     const { damage: stored, run, accepted } = this.record;
@@ -112,7 +113,9 @@ export class SelfRepair implements DataGuard {
     const damage = this.record.damage ? undefined : await this.findDamage(own);
     if (damage) await this.noteDamage(damage);
     const mustJoin = this.record.damage ?? (this.record.rejoining && !folder.hasData);
-    return mustJoin ? this.rejoin(signal) : undefined;
+    if (!mustJoin) return undefined;
+    witnesses.isPreparing = false;
+    return this.rejoin(signal);
   }
 
   async consult(signal: AbortSignal): Promise<void> {

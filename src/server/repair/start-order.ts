@@ -6,74 +6,86 @@ import type { Logger } from 'pino';
 import { standings } from './testimony.js';
 import type { Reply, Testimony } from './testimony.js';
 
-/** Milliseconds between two questions, and after which the others seem unable to elect a leader by themselves. */
-const pause = 100;
-const patience = 10_000;
+/** Milliseconds between requests. */
+const pause = 200;
+/** Milliseconds to wait for the other nodes to elect a leader. */
+const timeout = 10_000;
 
 export type StartOrderDependencies = {
   readonly nodeId: string;
   readonly voters: readonly string[];
-  /** Whether the node's member has responded on its Raft port, at this node's start. */
-  readonly memberRan: (nodeId: string) => Promise<boolean> | undefined;
   /** Where this node's log ends. */
   readonly log: { readonly term: number; readonly index: number };
   /** Exchanges testimonies with these nodes. The replies arrive through `hear`. */
-  readonly ask: (nodeIds: ReadonlySet<string>) => Promise<unknown>;
+  readonly ask: (nodeIds: readonly string[]) => Promise<unknown>;
+  /** Whether the node's member responds on its Raft port. */
+  readonly memberRuns: (nodeId: string) => Promise<boolean>;
   readonly logger: Pick<Logger, 'info' | 'warn'>;
 };
 
 /** Holds back a starting member while the others can elect a leader without it. */
 export class StartOrder {
-  private readonly heard = new Map<string, Testimony>();
-  /** The nodes that don't testify although their members run. They may be stalled, or refuse an old copy's secrets. */
-  private readonly mute = new Set<string>();
+  /** `unknown`: the node is still checking its files, or its member runs although the node doesn't testify. */
+  private readonly others = new Map<string, Testimony | 'unknown'>();
   /** A node on 0.4.0 or older cannot say that it leads. */
   private hasOlderNode = false;
 
   constructor(private readonly dependencies: StartOrderDependencies) {}
 
-  get term(): number {
-    return this.dependencies.log.term;
-  }
-
   hear(nodeId: string, reply: Reply): void {
     if (reply === 'unsupported') this.hasOlderNode = true;
-    else if (reply === undefined) this.heard.delete(nodeId);
-    else if (reply !== 'late') this.heard.set(nodeId, reply);
+    else if (reply === undefined) this.others.delete(nodeId);
+    else if (reply !== 'late') this.others.set(nodeId, reply === 'preparing' ? 'unknown' : reply);
   }
 
-  /** Call this after the first exchange with each node. */
-  async awaitTurn(isOver: () => boolean): Promise<void> {
-    const { voters, memberRan, ask, logger } = this.dependencies;
-    for (const voter of voters)
-      if (!this.isSettled && !this.heard.has(voter) && (await memberRan(voter))) this.mute.add(voter);
-    const deadline = performance.now() + patience;
+  /** Call this after the first exchange with each node. `ran`: the results of `memberRuns` during those exchanges. */
+  async awaitTurn(ran: ReadonlyMap<string, Promise<boolean>>, isOver: () => boolean): Promise<void> {
+    const { ask, memberRuns, logger } = this.dependencies;
+    const deadline = performance.now() + timeout;
+    for (const [nodeId, runs] of ran) await this.countIfRunning(nodeId, async () => runs);
     // A silent node makes the first exchanges take seconds, so the decision always rests on newer ones.
     for (let round = 0; !this.isSettled && !isOver(); round += 1) {
-      await ask(new Set(this.heard.keys()));
+      const nodeIds = [...this.others.keys()];
+      await ask(nodeIds);
+      await Promise.all(nodeIds.map(async (nodeId) => this.countIfRunning(nodeId, memberRuns)));
       if (!this.mustWait) return;
       if (round === 0) logger.info({}, 'waiting for the other nodes to elect a leader');
       if (performance.now() > deadline)
-        return logger.warn({}, 'no other node reports that it leads, so this node stops waiting');
+        return logger.warn(
+          {},
+          `no leader was found within ${timeout / 1_000} seconds, so this node is starting anyway. If this happens again, check the connections between the nodes.`,
+        );
       await sleep(pause);
     }
   }
 
+  private async countIfRunning(nodeId: string, runs: (nodeId: string) => Promise<boolean>): Promise<void> {
+    const isMissing = (): boolean => !this.isSettled && !this.others.has(nodeId);
+    if (isMissing() && (await runs(nodeId)) && isMissing()) this.others.set(nodeId, 'unknown');
+  }
+
   private get isSettled(): boolean {
-    return this.hasOlderNode || [...this.heard.values()].some(({ standing }) => standing === standings.leads);
+    const others = [...this.others.values()];
+    return this.hasOlderNode || others.some((one) => one !== 'unknown' && one.standing === standings.leads);
   }
 
   private get mustWait(): boolean {
-    const { voters } = this.dependencies;
-    return !this.isSettled && 2 * voters.filter((voter) => this.goesFirst(voter)).length > voters.length;
+    const { nodeId, voters } = this.dependencies;
+    const leads = [...this.others].map(([id, other]) => ({ id, other, lead: this.leadOf(other) }));
+    // The vote of the newest log can only help.
+    if (this.isSettled || leads.every(({ lead }) => lead < 0)) return false;
+    const first = leads.filter(
+      ({ id, other, lead }) =>
+        voters.includes(id) &&
+        (other === 'unknown' || !other.isWaiting || lead > 0 || (lead === 0 && id < nodeId)),
+    );
+    return 2 * first.length > voters.length;
   }
 
-  private goesFirst(voter: string): boolean {
-    const { nodeId, log } = this.dependencies;
-    const other = this.heard.get(voter);
-    if (!other) return this.mute.has(voter);
-    if (other.waitingTerm === undefined) return true;
-    const lead = other.waitingTerm - log.term || other.startIndex - log.index;
-    return lead === 0 ? voter < nodeId : lead > 0;
+  /** Positive if the other node's log may be newer than this one's, and negative if it is older. */
+  private leadOf(other: Testimony | 'unknown'): number {
+    const { log } = this.dependencies;
+    if (other === 'unknown' || other.standing !== standings.starting) return 1;
+    return (other.startTerm ?? Infinity) - log.term || other.startIndex - log.index;
   }
 }

@@ -27,8 +27,9 @@ const testimonySchema = z.object({
   progress: progressSchema,
   /** The end of the node's log at its start. */
   startIndex: z.number(),
-  /** The term of that entry. Only while the node has not decided to start its member. */
-  waitingTerm: z.number().optional(),
+  startTerm: z.number().optional(),
+  /** The node has not decided yet to start its member. */
+  isWaiting: z.boolean().optional(),
   standing: z.number(),
   /** Of its committed entries. */
   spans: z.array(spanSchema).max(1_000),
@@ -39,8 +40,8 @@ const testimonySchema = z.object({
 /** What one node tells another about both of them. */
 export type Testimony = z.infer<typeof testimonySchema>;
 
-/** `unsupported`: the node runs 0.4.0 or older. */
-export type Reply = Testimony | 'late' | 'unsupported' | undefined;
+/** `preparing`: the node is still checking its files. `unsupported`: it runs 0.4.0 or older. */
+export type Reply = Testimony | 'preparing' | 'late' | 'unsupported' | undefined;
 
 export function parseTestimony(text: string): Testimony | undefined {
   try {

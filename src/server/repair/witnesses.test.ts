@@ -72,6 +72,32 @@ it('a starting node reaches an old copy with a retired secret, but neither trust
   await witnesses.close();
 });
 
+it('a starting node says where its log ends, and waits for a node that is still checking its files', async () => {
+  const nodeFolder = await temporaryFolder();
+  const members = ['a', 'b', 'c'].map((name) => ({
+    ...{ id: name, name, address: '', learner: false, started: true, tls: true },
+  }));
+  const contacts = { clusterId: 'c', members, records: {}, secrets: [] };
+  await writeWitnessRecord(nodeFolder, { spans: [], seen: {}, contacts });
+  const told: unknown[] = [];
+  const askNamed: NodeClient['askNamed'] = async () => {
+    told.push(JSON.parse(witnesses.testify('b')));
+    return Promise.resolve(encodeBinary(WitnessResponseSchema, { preparing: told.length <= 4 }));
+  };
+  const witnesses = new Witnesses({
+    ...{ nodeFolder, condemn: vi.fn(), logger: pino({ level: 'silent' }), calls: { askNamed } },
+    ...{ contacts: () => undefined, member: () => undefined, jobObserver: undefined },
+    addresses: () => ['b', 'c'].map((nodeId) => ({ nodeId, sender: 'a' }) as NodeAddress),
+    memberRuns: () => Promise.resolve(false),
+  });
+  await witnesses.load();
+  const spans = [{ term: 3, first: 1, last: 7 }];
+  await witnesses.consult({ problem: undefined, memberId: 'a', commitIndex: 5, endIndex: 7, spans }, 5);
+  expect(told).toMatchObject(Array(6).fill({ startTerm: 3, startIndex: 7, isWaiting: true }));
+  expect(JSON.parse(witnesses.testify('b'))).toMatchObject({ isWaiting: false });
+  await witnesses.close();
+});
+
 it('leaves an exchange to a node with a lower id, for as long as that one asks', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   onTestFinished(() => void vi.useRealTimers());

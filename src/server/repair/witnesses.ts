@@ -60,6 +60,8 @@ export class Witnesses {
   lateWitness: string | undefined;
   /** False if the record was missing or damaged at the start, which looks the same to the others as an old copy. */
   hadRecord = true;
+  /** Whether the node expects to call `consult`. */
+  isPreparing = false;
   private record: WitnessRecord = { spans: [], seen: {} };
   /** Undefined while this node has no data that it trusts. `spans` includes entries that may not be committed. */
   private atStart: { readonly index: number; readonly spans: readonly TermSpan[] } | undefined;
@@ -105,19 +107,23 @@ export class Witnesses {
     // A start that is not on disk must not become known: the next one would look like a rollback.
     await this.save();
     this.atStart = { index: log.endIndex, spans: log.spans };
-    const nodes = [...this.dependencies.addresses()];
-    const runs = new Map(nodes.map(({ nodeId }) => [nodeId, this.dependencies.memberRuns(nodeId)]));
+    this.isPreparing = false;
+    const { addresses, memberRuns, logger } = this.dependencies;
+    const nodes = [...addresses()];
+    const runs = new Map(nodes.map(({ nodeId }) => [nodeId, memberRuns(nodeId)]));
     this.order = new StartOrder({
-      memberRan: (nodeId) => runs.get(nodeId),
       nodeId: nodes[0]?.sender ?? '',
       voters: (this.record.contacts?.members ?? []).flatMap(({ name, learner }) => (learner ? [] : name)),
       log: { term: log.spans.at(-1)?.term ?? 0, index: log.endIndex },
       ask: async (ids) =>
-        Promise.all(nodes.filter(({ nodeId }) => ids.has(nodeId)).map(async (node) => this.exchange(node))),
-      logger: this.dependencies.logger,
+        Promise.all(
+          nodes.filter(({ nodeId }) => ids.includes(nodeId)).map(async (node) => this.exchange(node)),
+        ),
+      memberRuns,
+      logger,
     });
     await Promise.all(nodes.map(async (node) => this.insist(node, runs.get(node.nodeId))));
-    await this.order.awaitTurn(() => this.isCondemned || signal?.aborted === true);
+    await this.order.awaitTurn(runs, () => this.isCondemned || signal?.aborted === true);
     this.order = undefined;
   }
 
@@ -203,6 +209,7 @@ export class Witnesses {
       this.begin(member.memberId, 0, []);
       await this.save();
       this.atStart = { index: 0, spans: [] };
+      this.isPreparing = false;
     }
     if (!this.atStart) return;
     const contacts = this.dependencies.contacts() ?? this.record.contacts;
@@ -251,7 +258,8 @@ export class Witnesses {
         : this.hasJoined
           ? 'joined'
           : 'starting';
-    const start = { startIndex: this.atStart.index, waitingTerm: this.order?.term };
+    const { index: startIndex, spans: startSpans } = this.atStart;
+    const start = { startIndex, startTerm: startSpans.at(-1)?.term, isWaiting: this.order !== undefined };
     return { progress: { ...own }, ...start, standing: standings[standing], spans, seen: seen[nodeId] };
   }
 
@@ -305,7 +313,8 @@ export class Witnesses {
     try {
       const { calls } = this.dependencies;
       const response = await calls.askNamed(NodeService.method.witness, node, request, timeout);
-      return parseTestimony(decodeBinary(WitnessResponseSchema, response).testimony);
+      const { testimony, preparing } = decodeBinary(WitnessResponseSchema, response);
+      return preparing ? 'preparing' : parseTestimony(testimony);
     } catch (error) {
       const { code } = error as Partial<ServiceError>;
       if (code === status.UNIMPLEMENTED) return 'unsupported';

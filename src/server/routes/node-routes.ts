@@ -121,9 +121,11 @@ export const coreNodeRoutes: readonly Route[] = [
   }),
 
   unary(method.witness, 'read', nodeOrOldCopy, async (call, { testimony }, caller) => {
-    if (caller === 'listener') return { testimony: call.cluster.witnesses?.testify(call.sender) ?? '' };
+    const { witnesses } = call.cluster;
+    if (witnesses?.isPreparing) return { preparing: true };
+    if (caller === 'listener') return { testimony: witnesses?.testify(call.sender) ?? '' };
     const isProven = async () => (await call.cluster.peerAccess?.mayUseData(call)) === true;
-    return { testimony: (await call.cluster.witnesses?.respond(call.sender, testimony, isProven)) ?? '' };
+    return { testimony: (await witnesses?.respond(call.sender, testimony, isProven)) ?? '' };
   }),
 ];
 

@@ -70,7 +70,7 @@ export interface Cluster {
   /** Undefined for a single server. */
   readonly ownCopy?: Pick<OwnCopy, 'logEnd'>;
   /** Undefined for a single server. */
-  readonly witnesses?: Pick<Witnesses, 'respond' | 'testify'>;
+  readonly witnesses?: Pick<Witnesses, 'respond' | 'testify' | 'isPreparing'>;
   /** Undefined unless this is a managed node. */
   readonly pki?: Pick<NodePki, 'rotate' | 'progress' | 'reissue' | 'audit'> | undefined;
   /** Undefined unless this is a managed node. */

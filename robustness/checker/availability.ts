@@ -14,6 +14,8 @@ const writes: ReadonlySet<OperationName> = new Set(['send', 'markRead', 'deleteM
 const patience = 1_000;
 /** Number of failed calls without a success that prove a problem. */
 const enough = 5;
+/** Milliseconds within which a client's calls belong to one burst. */
+const burst = 50;
 
 /** The calls to the nodes in a period, and their results. */
 class Demand {
@@ -85,7 +87,10 @@ export function checkAvailability(history: History, size: number, findings: Find
       if (calls.length >= enough && served.length === 0) {
         const what = `node${node + 1} has served none of ${calls.length} calls while ${meanwhile}`;
         findings.add({ promise: 'G2', kind: 'unavailable', what, at: begin });
-      } else if (writesInVain.length >= enough && !served.some(({ request }) => writes.has(request.op))) {
+      } else if (
+        attemptsIn(writesInVain) >= enough &&
+        !served.some(({ request }) => writes.has(request.op))
+      ) {
         const what = `node${node + 1} has taken no write while ${meanwhile}`;
         findings.add({ promise: 'G2', kind: 'no-write', what, at: begin });
       } else {
@@ -98,6 +103,17 @@ export function checkAvailability(history: History, size: number, findings: Find
     }
   }
   return judged;
+}
+
+/** The timeouts of one burst count once, because a single slow moment explains all of them. */
+function attemptsIn(failed: readonly Call[]): number {
+  const counted: Call[] = [];
+  for (const call of failed) {
+    const isSameBurst = ({ client, start }: Call) =>
+      client === call.client && Math.abs(start - call.start) < burst;
+    if (call.outcome !== 'unknown' || !counted.some(isSameBurst)) counted.push(call);
+  }
+  return counted.length;
 }
 
 /** Returns operations that always failed on a node, in enough attempts, while they succeeded on others. */
@@ -113,7 +129,8 @@ function inVainOf(
     const own = calls.filter(({ request }) => request.op === op);
     const tries = own.filter((call) => demand.inVain(call));
     const elsewhere = others.some((call) => call.request.op === op && demand.served(call));
-    if (tries.length >= enough && elsewhere && !own.some((call) => demand.served(call))) found.set(op, tries);
+    if (attemptsIn(tries) >= enough && elsewhere && !own.some((call) => demand.served(call)))
+      found.set(op, tries);
   }
   return found;
 }

@@ -138,10 +138,10 @@ it('judges whether others go on by what is asked of them, too (G2)', () => {
     return findings.all.map(({ kind, what }) => `${kind} ${/node\d/.exec(what)?.[0] ?? ''}`);
   };
   type Answers = { own: Parameters<Story['call']>[4]; others?: Parameters<Story['call']>[4]; tries?: number };
-  const work = ({ own, others = {}, tries = 5 }: Answers, lasts = 0.5) => {
+  const work = ({ own, others = {}, tries = 5 }: Answers, lasts = 0.5, apart = 2_000) => {
     const story = loggedIn().fault('kill', [3, 4], 10_000, 40_000);
     for (let i = 0; i < tries; i += 1) {
-      const at = 20_000 + 2_000 * i;
+      const at = 20_000 + apart * i;
       story.call('ann', at, look, {}, { node: 0 }).call('ann', at, look, {}, { node: 1 });
       story.call('ann', [at, at + lasts], login, {}, { ...own, node: 0 });
       story.call('ann', at, login, {}, { ...others, node: 1 });
@@ -157,6 +157,10 @@ it('judges whether others go on by what is asked of them, too (G2)', () => {
   expect(work({ own: failed, tries: 4 })).toEqual([]);
   expect(work({ own: { outcome: 'refused', reason: 'CREDENTIALS_WRONG' } })).toEqual([]);
   expect(work({ own: failed, others: failed })).toEqual([]);
+  // A burst of timeouts is one attempt, but each refusal counts.
+  expect(work({ own: { outcome: 'unknown' } }, 1_100, 2)).toEqual([]);
+  expect(work({ own: { outcome: 'unknown' } }, 1_100, 100)).toEqual(['in-vain node1']);
+  expect(work({ own: failed }, 0.5, 2)).toEqual(['in-vain node1']);
 });
 
 it('takes a stream for served only once something has come (G2)', () => {

@@ -87,11 +87,27 @@ it('asks a leader again that missed the first exchange', async () => {
   expect(await mustWait('d', first, { ...first, a: leads })).toBe(false);
 });
 
-it('joins the election with a warning if the others cannot finish it', async () => {
+it.each<[string, Nodes[], number]>([
+  ['cannot finish it', [{ c: runs }], 10],
+  ['have started, but cannot finish it', [{ c: starts(1, 9) }], 10],
+  ['never finish checking their files', [{ e: 'preparing' }], 60],
+  ['never finish opening their database', [{ e: starts(1, 9) }], 60],
+  ['freeze while they check their files', [{ e: 'preparing' }, { e: 'late' }], 10],
+  ['take a while to get ready', [{ e: 'preparing' }, { e: 'preparing' }, { e: runs }], 21],
+])('joins the election with a warning if the others %s', async (_, rounds, seconds) => {
   vi.useFakeTimers({ toFake: ['performance'] });
   onTestFinished(() => void vi.useRealTimers());
-  const { awaitTurn, logger } = starting('d', { a: runs, b: runs, c: runs, d: waits(1, 1) });
-  logger.info.mockImplementation(() => vi.advanceTimersByTime(11_000));
-  await awaitTurn(() => false);
-  expect(logger.warn).toHaveBeenCalledOnce();
+  const { awaitTurn, logger } = starting(
+    'd',
+    ...rounds.map((round) => ({ a: runs, b: runs, d: waits(1, 1), ...round })),
+  );
+  // Each round takes 11 seconds.
+  await awaitTurn(() => {
+    vi.advanceTimersByTime(11_000);
+    return false;
+  });
+  expect(logger.warn).toHaveBeenCalledExactlyOnceWith(
+    {},
+    expect.stringContaining(`within ${seconds} seconds`),
+  );
 });

@@ -25,7 +25,7 @@ export const standings = { starting: 0, joined: 1, follows: 2, leads: 3 } as con
 
 const testimonySchema = z.object({
   progress: progressSchema,
-  /** The end of the node's log at its start. */
+  /** The index and the term at the end of the node's log when it started. */
   startIndex: z.number(),
   startTerm: z.number().optional(),
   /** The node has not decided yet to start its member. */

@@ -110,7 +110,7 @@ export class Witnesses {
     this.isPreparing = false;
     const { addresses, memberRuns, logger } = this.dependencies;
     const nodes = [...addresses()];
-    const runs = new Map(nodes.map(({ nodeId }) => [nodeId, memberRuns(nodeId)]));
+    const probes = nodes.map((node) => ({ node, runs: memberRuns(node.nodeId) }));
     this.order = new StartOrder({
       nodeId: nodes[0]?.sender ?? '',
       voters: (this.record.contacts?.members ?? []).flatMap(({ name, learner }) => (learner ? [] : name)),
@@ -122,8 +122,9 @@ export class Witnesses {
       memberRuns,
       logger,
     });
-    await Promise.all(nodes.map(async (node) => this.insist(node, runs.get(node.nodeId))));
-    await this.order.awaitTurn(runs, () => this.isCondemned || signal?.aborted === true);
+    await Promise.all(probes.map(async ({ node, runs }) => this.insist(node, runs)));
+    const ran = new Map(probes.map(({ node, runs }) => [node.nodeId, runs]));
+    await this.order.awaitTurn(ran, () => this.isCondemned || signal?.aborted === true);
     this.order = undefined;
   }
 
@@ -273,7 +274,7 @@ export class Witnesses {
   }
 
   /** A member that runs could elect a leader with this one, so its node gets more than one chance to respond. */
-  private async insist(node: NodeAddress, runs: Promise<boolean> | undefined): Promise<void> {
+  private async insist(node: NodeAddress, runs: Promise<boolean>): Promise<void> {
     let reply = await this.exchange(node);
     for (let attempt = 1; attempt < attempts && reply === 'late' && (await runs); attempt += 1)
       reply = await this.exchange(node);
@@ -289,7 +290,7 @@ export class Witnesses {
    * A node that refuses the current secrets may run on an old copy, so it gets the testimony under each earlier secret. A
    * removed machine knows those too, so the request has no process token, and the response is ignored.
    */
-  private async tellOldCopy(node: NodeAddress, runs: Promise<boolean> | undefined): Promise<void> {
+  private async tellOldCopy(node: NodeAddress, runs: Promise<boolean>): Promise<void> {
     const { secrets = [], retired = [] } = this.record.contacts ?? {};
     // Managed nodes recognize each other by their keys.
     const earlier = node.key === undefined ? [...secrets.slice(1), ...retired] : [];

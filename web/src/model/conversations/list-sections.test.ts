@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ListedConversation } from '../../../../src/client/conversations/conversation-list.js';
+import { countedUnread } from '../../../../src/client/notifications/notification-level.js';
 import { Alphabet } from './alphabet.js';
 import { groupName } from './group-chat.js';
 import { listSections } from './list-sections.js';
@@ -150,7 +151,7 @@ it('never hides a conversation with a call', () => {
     });
 });
 
-it('counts a direct reply once if it was also sent to the conversation', () => {
+it('counts a direct reply in each place where it is unread, like the page title', () => {
   const [threadNews, lastMessage] = [{ threadCount: 1 }, { threadSeq: 1, alsoToGroup: true }];
   const all = listOf(
     { id: 'both', unreadCount: 1, threadNews, lastMessage },
@@ -158,5 +159,6 @@ it('counts a direct reply once if it was also sent to the conversation', () => {
     { id: 'only the conversation is unread', unreadCount: 1, lastMessage },
     { id: 'two messages', unreadCount: 1, threadNews, lastMessage: {} },
   );
-  expect(all.map(badgeCount)).toEqual([1, 1, 1, 2]);
+  expect(all.map(badgeCount)).toEqual([2, 1, 1, 2]);
+  expect(all.map((one) => countedUnread(one, 0))).toEqual(all.map(badgeCount));
 });

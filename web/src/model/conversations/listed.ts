@@ -17,12 +17,10 @@ export function hasUnread({ unreadCount, markedUnread, added, threadNews }: List
 
 /** The number on its badge. A reply to a direct message must be as hard to miss as the message, so its thread counts. */
 export function badgeCount(conversation: ListedConversation): number {
-  const { id, unreadCount, group, threadNews, lastMessage } = conversation;
+  const { id, unreadCount, group, threadNews } = conversation;
   const threads =
     group && !isGroupChat(conversation) && !isEncryptedDirect(id) ? 0 : (threadNews?.threadCount ?? 0);
-  // A reply that was also sent to the conversation is in both counts. The list knows this only of the last message.
-  const isInBoth = unreadCount > 0 && threads > 0 && lastMessage?.alsoToGroup === true;
-  return unreadCount + threads - (isInBoth ? 1 : 0);
+  return unreadCount + threads;
 }
 
 /** Unread mentions, including those in threads. */

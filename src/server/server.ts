@@ -109,6 +109,7 @@ export class HoldfastServer implements ServerContext {
   private delegation: DelegationMonitor | undefined;
   private readonly heartbeat: Heartbeat | undefined;
   private readonly log: RequestLog;
+  private readonly clients: ClientAddresses;
   private operators: OperatorSocket | undefined;
   readonly limits: RequestLimits;
   readonly jobObserver: JobMetrics;
@@ -180,6 +181,7 @@ export class HoldfastServer implements ServerContext {
     addBotMetrics(log.registry, () => this.created?.eventLosses);
     addSignInMetrics(log.registry, this.wiring.providers);
     const addresses = new ClientAddresses(config.trustedProxies);
+    this.clients = addresses;
     const managed = config.cluster?.managed ?? false;
     // With `peers`, the gRPC port doubles as the port between nodes.
     const grpcRoutes = managed ? routes : [...routes, ...nodeRoutes];
@@ -356,8 +358,7 @@ export class HoldfastServer implements ServerContext {
     if (this.acme) this.acme.announce(own, (trusted) => this.announcer.announce(trusted));
     else this.announcer.announce(own);
     await this.serveZone();
-    const clients = new ClientAddresses(config.trustedProxies);
-    await this.acme?.listen(address, admitConnections(this.limits, clients, this.log));
+    await this.acme?.listen(address, admitConnections(this.limits, this.clients, this.log));
     await this.cutOffMonitor.start(address);
     await this.listenToOperators();
   }

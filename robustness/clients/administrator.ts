@@ -63,7 +63,7 @@ export class Administrator {
   private async choose(owner: Login, subject: Login): Promise<void> {
     const { admin, caller, nodes, random, recorder } = this.parts;
     const { username } = this.parts.subject;
-    const way = nodes.next();
+    const way = nodes.mostlyPatient();
     switch (random.weighted(weights)) {
       case 'use':
         if (this.stream?.isOpen !== true)

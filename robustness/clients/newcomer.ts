@@ -76,11 +76,15 @@ export class Newcomer {
   private async create(name: string): Promise<void> {
     const password = this.newPassword();
     // Usernames ignore case.
-    const way = this.random.chance(0.5) ? this.nodes.patient() : this.nodes.next();
-    const ended = await this.caller.createAccount(way, spelled(name, this.random), password);
+    const username = spelled(name, this.random);
+    const ended = await this.caller.createAccount(this.nodes.mostlyPatient(), username, password);
     this.judge(ended);
     if (ended.outcome !== 'refused') this.passwords.set(name, password);
-    if (ended.outcome === 'ok' && this.random.chance(0.7)) await this.logIn(name);
+    if (ended.outcome !== 'ok' || this.random.chance(0.3)) return;
+    await this.logIn(name);
+    // A slow client seldom picks this name again before other names are used.
+    if (this.random.chance(0.5)) await this.changePassword(name);
+    if (this.random.chance(0.3)) await this.delete(name);
   }
 
   private async logIn(name: string): Promise<void> {
@@ -110,7 +114,7 @@ export class Newcomer {
     if (!login || oldPassword === undefined) return this.logIn(name);
     const newPassword = this.newPassword();
     const change = { username: name, oldPassword, newPassword };
-    const ended = await this.caller.changePassword(this.nodes.next(), login, change);
+    const ended = await this.caller.changePassword(this.nodes.mostlyPatient(), login, change);
     if (ended.outcome !== 'refused') this.passwords.set(name, newPassword);
     this.forget(name, ended.reason);
   }
@@ -119,7 +123,7 @@ export class Newcomer {
     const login = this.logins.get(name);
     const password = this.passwords.get(name);
     if (!login || password === undefined) return this.logIn(name);
-    const ended = await this.caller.deleteAccount(this.nodes.next(), login, name, password);
+    const ended = await this.caller.deleteAccount(this.nodes.mostlyPatient(), login, name, password);
     if (ended.outcome === 'refused') return this.forget(name, ended.reason);
     // Tries to use the session of the deleted account, which must be refused.
     await this.caller.listSessions(this.nodes.next(), login);

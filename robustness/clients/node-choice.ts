@@ -37,6 +37,14 @@ export class NodeChoice {
     return { node: this.node, deadline: patient };
   }
 
+  /**
+   * For rare calls that take several steps. On a busy machine they outlast the usual deadline, and a round
+   * needs some of them to succeed.
+   */
+  mostlyPatient(): Way {
+    return this.random.chance(0.7) ? this.patient() : this.next();
+  }
+
   failed(): void {
     if (this.random.chance(0.7)) this.move();
   }

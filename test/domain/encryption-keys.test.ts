@@ -182,6 +182,29 @@ describe('identities and devices', () => {
     });
   });
 
+  it('accept a repeated replacement whose first attempt commits between its reads', async () => {
+    const memory = new MemoryStore();
+    await raiseSchema(memory);
+    let firstAttempt: (() => Promise<unknown>) | undefined;
+    const store = storeOver(memory, {
+      async read(requests, options) {
+        if (requests.some((one) => 'key' in one && encryptionTables.dehydrated.has(one.key))) {
+          const pending = firstAttempt;
+          firstAttempt = undefined;
+          await pending?.();
+        }
+        return memory.read(requests, options);
+      },
+    });
+    const world = await startChat({ store });
+    const keys = world.chat.encryptionKeys;
+    const ann = await joinEncrypted(world, 'ann');
+    const request = identityOf('next', (await keys.own(ann)).identityId);
+    firstAttempt = async () => keys.put(ann, request);
+    await keys.put(ann, request);
+    expect([firstAttempt, (await keys.own(ann)).identityId]).toEqual([undefined, 'next']);
+  });
+
   it('end with their sessions, and the next delivery deletes their rows', async () => {
     const { chat, store, ann, ben, bens, toBen } = await start();
     await toBen(bens.device);

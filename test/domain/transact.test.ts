@@ -1,4 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
+import { ChatError } from '../../src/chat/errors/chat-error.js';
 import { BucketFailure } from '../../src/chat/errors/unreadable-pack.js';
 import { readRow } from '../../src/chat/store-access/read-rows.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
@@ -49,6 +50,30 @@ it('returns and checks the rows of nested queries', async () => {
     [undefined, undefined, 0],
     [undefined, 1, 1],
   ]);
+});
+
+it('refuses only on rows that were current at the same time', async () => {
+  const store = await open();
+  const seen: unknown[] = [];
+  const refusal = transact(store, async (tx) => {
+    const row = await tx.readRow(counter);
+    seen.push(row?.record.count);
+    if (seen.length < 3) await increment(store);
+    throw new ChatError(seen.length < 3 ? 'PASSWORD_MISSING' : 'USERNAME_MISSING');
+  });
+  await expect(refusal).rejects.toMatchObject({ reason: 'USERNAME_MISSING' });
+  expect(seen).toEqual([undefined, 1, 2]);
+});
+
+it('does not run again after an unknown outcome inside its work', async () => {
+  const store = await open();
+  const failure = transact(store, async (tx) => {
+    await tx.readRow(counter);
+    await increment(store);
+    throw new StoreError('UNKNOWN_OUTCOME', 'the response is lost');
+  });
+  await expect(failure).rejects.toMatchObject({ code: 'UNKNOWN_OUTCOME' });
+  expect((await readRow(store, counter))?.record).toEqual({ count: 1 });
 });
 
 it('never repeats a commit of unknown outcome', async () => {

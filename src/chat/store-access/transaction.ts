@@ -13,6 +13,7 @@ import type {
   Write,
 } from '../../storage/kv/store.js';
 import { fitsInCommit } from '../../storage/kv/validate.js';
+import { ChatError } from '../errors/chat-error.js';
 import type { Row, RowRef } from '../tables/table.js';
 import { optimistically } from './optimistic.js';
 import { readAll } from './read-all.js';
@@ -97,6 +98,16 @@ export class Transaction {
     return fitsInCommit({ checks: this.checks, writes: this.writes });
   }
 
+  /** Reads the checked rows again, and returns whether one has changed. */
+  async isOutdated(): Promise<boolean> {
+    const checks = [...this.checks];
+    const results = await readAll(
+      this.store,
+      checks.map(({ key }) => ({ key })),
+    );
+    return checks.some(({ revision }, i) => revision !== (results[i]?.[0]?.revision ?? null));
+  }
+
   /** Without writes, nothing is committed or checked, and the revision is 0. Throws UPGRADE_UNFINISHED. */
   async commit(options?: RequestOptions): Promise<CommitResult> {
     const { store, checks, writes, reserve, schema } = this;
@@ -108,12 +119,19 @@ export class Transaction {
 
 /**
  * Runs `work` and commits what it wrote. If a check fails, `work` runs again, so its other effects must be safe to
- * repeat. A commit of unknown outcome is never repeated. Throws UNKNOWN_OUTCOME, CONTENDED or UPGRADE_UNFINISHED.
+ * repeat. That also holds if it has thrown a ChatError, which may be based on rows that never existed together. A commit
+ * of unknown outcome is never repeated. Throws UNKNOWN_OUTCOME, CONTENDED or UPGRADE_UNFINISHED.
  */
 export async function transact<T>(store: Committer, work: (tx: Transaction) => T | Promise<T>): Promise<T> {
   const { value } = await optimistically(async () => {
     const tx = new Transaction(store);
-    const outcome = { value: await work(tx) };
+    let outcome;
+    try {
+      outcome = { value: await work(tx) };
+    } catch (error) {
+      if (error instanceof ChatError && (await tx.isOutdated())) return undefined;
+      throw error;
+    }
     return (await tx.commit()).ok ? outcome : undefined;
   });
   return value;

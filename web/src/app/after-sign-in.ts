@@ -1,23 +1,42 @@
 import type { Clock } from '../../../src/client/async/clock.js';
 
-/** Milliseconds after which a visitor who has not signed in gets the rest of the page anyway. */
+/** Milliseconds after which a visitor who has no conversations on screen gets the rest of the page anyway. */
 const patience = 10_000;
 
-type Source = {
+type Source<State> = {
   subscribe(listener: () => void): () => void;
-  getSnapshot(): { readonly kind: string };
+  getSnapshot(): State;
 };
 
-/** Resolves when it is time to fetch the page's other files. There are hundreds, and they would slow down signing in. */
-export async function afterSignIn(app: Source, clock: Pick<Clock, 'wait'>): Promise<void> {
+type Model = Source<{ readonly loaded: boolean }>;
+type App = Source<{ readonly kind: string; readonly open?: { readonly model: Model } }>;
+
+/**
+ * Resolves when it is time to fetch the page's other files. There are hundreds, and they would slow down signing in and
+ * loading the list of conversations.
+ */
+export async function afterSignIn(app: App, clock: Pick<Clock, 'wait'>): Promise<void> {
+  const timeout = clock.wait(patience);
+  const model = await first(app, ({ open }) => open?.model, timeout);
+  if (model) await first(model, ({ loaded }) => loaded || undefined, timeout);
+}
+
+/** The first value that `pick` finds in a state. Undefined after the timeout. */
+async function first<State, T>(
+  source: Source<State>,
+  pick: (state: State) => T | undefined,
+  timeout: Promise<void>,
+): Promise<T | undefined> {
   let unsubscribe: (() => void) | undefined;
-  const signedIn = new Promise<void>((resolve) => {
+  const found = new Promise<T>((resolve) => {
     const check = () => {
-      if (app.getSnapshot().kind === 'open') resolve();
+      const value = pick(source.getSnapshot());
+      if (value !== undefined) resolve(value);
     };
-    unsubscribe = app.subscribe(check);
+    unsubscribe = source.subscribe(check);
     check();
   });
-  await Promise.race([signedIn, clock.wait(patience)]);
+  const value = await Promise.race([found, timeout.then(() => undefined)]);
   unsubscribe?.();
+  return value;
 }

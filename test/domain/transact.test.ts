@@ -65,16 +65,19 @@ it('refuses only on rows that were current at the same time', async () => {
   expect(seen).toEqual([undefined, 1, 2]);
 });
 
-it('does not run again after an unknown outcome inside its work', async () => {
-  const store = await open();
-  const failure = transact(store, async (tx) => {
-    await tx.readRow(counter);
-    await increment(store);
-    throw new StoreError('UNKNOWN_OUTCOME', 'the response is lost');
-  });
-  await expect(failure).rejects.toMatchObject({ code: 'UNKNOWN_OUTCOME' });
-  expect((await readRow(store, counter))?.record).toEqual({ count: 1 });
-});
+it.each([new StoreError('UNKNOWN_OUTCOME', 'the response is lost'), new ChatError('OUTCOME_UNKNOWN')])(
+  'does not run again after an unknown outcome inside its work ($name)',
+  async (error) => {
+    const store = await open();
+    const failure = transact(store, async (tx) => {
+      await tx.readRow(counter);
+      await increment(store);
+      throw error;
+    });
+    await expect(failure).rejects.toBe(error);
+    expect((await readRow(store, counter))?.record).toEqual({ count: 1 });
+  },
+);
 
 it('never repeats a commit of unknown outcome', async () => {
   const store = await open();

@@ -129,7 +129,8 @@ export async function transact<T>(store: Committer, work: (tx: Transaction) => T
     try {
       outcome = { value: await work(tx) };
     } catch (error) {
-      if (error instanceof ChatError && (await tx.isOutdated())) return undefined;
+      const isRefusal = error instanceof ChatError && error.reason !== 'OUTCOME_UNKNOWN';
+      if (isRefusal && (await tx.isOutdated())) return undefined;
       throw error;
     }
     return (await tx.commit()).ok ? outcome : undefined;

@@ -63,8 +63,9 @@ export class Administrator {
   private async choose(owner: Login, subject: Login): Promise<void> {
     const { admin, caller, nodes, random, recorder } = this.parts;
     const { username } = this.parts.subject;
-    const way = nodes.mostlyPatient();
-    switch (random.weighted(weights)) {
+    const choice = random.weighted(weights);
+    const way = choice === 'disable' ? nodes.mostlyPatient() : nodes.next();
+    switch (choice) {
       case 'use':
         if (this.stream?.isOpen !== true)
           this.stream = new HeldStream(recorder, admin.name, way.node, subject);

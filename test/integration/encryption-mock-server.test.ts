@@ -33,6 +33,7 @@ let count = 0;
 async function mocked(history?: 'all') {
   const servers = [server().address];
   const rewrites = new Map<string, (response: never) => void>();
+  const unreachable = new Set<string>();
   const requests: { method: string; input: object }[] = [];
   const transports = new GrpcTransports();
   onTestFinished(() => transports.close());
@@ -41,6 +42,7 @@ async function mocked(history?: 'all') {
     return {
       stream: real.stream.bind(real),
       async unary(method, signal, timeout, headers, input, values) {
+        if (unreachable.has(method.name)) throw new ClientError(Code.Internal, 'INTERNAL', 'unreachable');
         requests.push({ method: method.name, input });
         const response = await real.unary(method, signal, timeout, headers, input, values);
         rewrites.get(method.name)?.(response.message as never);
@@ -66,7 +68,7 @@ async function mocked(history?: 'all') {
       method === 'SendToInboxes' ? (input as SendToInboxesRequest).items : [],
     );
   const sent = () => JSON.stringify(requests, (_, value: unknown) => (typeof value === 'bigint' ? 0 : value));
-  return { ann, ben, eve, id, rewrites, requests, inboxItems, sent };
+  return { ann, ben, eve, id, rewrites, unreachable, requests, inboxItems, sent };
 }
 
 async function keysOf({ client, saved }: EncryptingDevice): Promise<PersonKeys> {
@@ -292,6 +294,22 @@ it('says that nobody has the recovery key if the response to its change was lost
   rewrites.clear();
   await ann.encryption.replaceRecoveryKey();
   expect(await ann.encryption.status()).toMatchObject({ lacksRecoveryKey: false });
+});
+
+it.each(['GetKeys', 'PutDevice'])('finishes a reset with the next send, if %s has failed', async (method) => {
+  const { ann, ben, id, rewrites, unreachable, requests } = await mocked();
+  rewrites.set('PutIdentity', () => unreachable.add(method));
+  await ann.encryption.reset();
+  expect(ann.errors.splice(0).map(String)).toEqual([expect.stringContaining('unreachable')]);
+  unreachable.clear();
+  await ben.encryption.confirm(id, (await ben.encryption.members(id))[0]);
+  await ben.say(id, 'in between');
+  await ann.say(id, 'secret two');
+  expect((await ben.messages(id)).at(-1)).toMatchObject({ text: 'secret two', encryption: 'confirmed' });
+  expect(await ann.read(id)).toEqual(['secret one', 'in between', 'secret two']);
+  requests.length = 0;
+  await ann.say(id, 'secret three');
+  expect(requests.map((one) => one.method)).not.toContain('GetEncryption');
 });
 
 describe('a server that adds a device', () => {

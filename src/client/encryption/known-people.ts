@@ -233,6 +233,16 @@ export function masterKeyIn(identity: string): string {
     : '';
 }
 
+/**
+ * The devices with a signature in this identity's name. It isn't verified. Among the user's own devices, servers also show
+ * those that aren't approved, or only by an earlier identity.
+ */
+export function signedDevices(shown: PublicKeys | undefined): PublicKeys['devices'] {
+  const { identity = '', devices = [] } = shown ?? {};
+  const [name] = Object.keys((parseForeign(identity)?.self_signing_key as SignedKey | undefined)?.keys ?? {});
+  return devices.filter(({ keys }) => name !== undefined && keys.includes(JSON.stringify(name)));
+}
+
 /** A malformed name would make the library refuse everybody's keys. */
 function fallbackKeyIn(json: string): object {
   const keys = Object.entries(parseForeign(json) ?? {});

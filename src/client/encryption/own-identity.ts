@@ -9,7 +9,7 @@ import { deleteKeys } from './device-store.js';
 import { newMachine } from './device.js';
 import type { Device, DeviceRecord } from './device.js';
 import { encryptionError, hasReason } from './errors.js';
-import { masterKeyIn, masterKeyOf } from './known-people.js';
+import { masterKeyIn, masterKeyOf, signedDevices } from './known-people.js';
 import type { KnownPeople, KnownPerson } from './known-people.js';
 import { userName, userOf } from './matrix-names.js';
 import { openSecrets, randomKey, sealSecrets, withEarlierKeys } from './secrets.js';
@@ -84,8 +84,10 @@ export class OwnIdentity {
     const isShown =
       shown?.pinned?.key === secrets?.identityId &&
       !shown?.changed &&
-      shown?.pinned?.devices.some((one) => one.deviceId === deviceId && one.fallbackKey === fallbackKey) &&
-      !shown.retired.includes(shown.pinned.key);
+      signedDevices(shown?.pinned).some(
+        (one) => one.deviceId === deviceId && one.fallbackKey === fallbackKey,
+      ) &&
+      !shown?.retired.includes(secrets?.identityId ?? '');
     if (
       secrets &&
       isShown &&
@@ -223,7 +225,7 @@ export class OwnIdentity {
       Object.keys(secrets.backupKeys).filter((id) => id !== identityId),
     );
     const wasApproved =
-      before?.identityId === identityId && own?.pinned?.devices.some((one) => one.deviceId === ownId);
+      before?.identityId === identityId && signedDevices(own?.pinned).some((one) => one.deviceId === ownId);
     const approveTime = serverClock.time();
     await device.update({ secrets, nextSecrets: undefined, ...(!wasApproved && { approveTime }) });
     await people.receive([]);

@@ -79,6 +79,27 @@ async function playRound(
   return { found, held: kindsHeld(history) };
 }
 
+/** Returns the exit status. */
+async function playRounds(options: Options, program: string): Promise<number> {
+  const rounds = Math.ceil(options.minutes / longestRound);
+  const failed: string[] = [];
+  const kinds: ReadonlySet<string>[] = [];
+  const play = async (faults: Options['faults']): Promise<void> => {
+    const seed = (options.seed + kinds.length) % 2 ** 32;
+    const { found, held } = await playRound({ ...options, faults }, seed, options.minutes / rounds, {
+      program,
+    });
+    const chosen = faults === options.faults ? '' : ` --faults ${faults.join()}`;
+    if (found.length > 0) failed.push(`--seed ${seed}${chosen}`);
+    kinds.push(held);
+  };
+  while (kinds.length < rounds) await play(options.faults);
+  // A round has time for only a few kinds, so chance often leaves one out of all rounds.
+  const missing = neverHeld(options.faults, kinds);
+  if (missing.length > 0) await play(options.faults.filter((kind) => missing.includes(kind)));
+  return conclude(failed, neverHeld(options.faults, kinds));
+}
+
 /** People are told of messages while nodes die. Returns the exit status. */
 async function playNotifications(options: Options, program: string): Promise<number> {
   const { seed, nodes, minutes } = options;
@@ -205,16 +226,7 @@ async function main(): Promise<number> {
   if (tried.length > 0) return (await tryMutants(options, tried)) === 0 ? 0 : 1;
   const program = join(root, 'bin', 'holdfast.js');
   if (options.notifications) return playNotifications(options, program);
-  const rounds = Math.ceil(options.minutes / longestRound);
-  const failed: string[] = [];
-  const kinds: ReadonlySet<string>[] = [];
-  for (let i = 0; i < rounds; i += 1) {
-    const seed = (options.seed + i) % 2 ** 32;
-    const { found, held } = await playRound(options, seed, options.minutes / rounds, { program });
-    if (found.length > 0) failed.push(`--seed ${seed}`);
-    kinds.push(held);
-  }
-  return conclude(failed, neverHeld(options.faults, kinds));
+  return playRounds(options, program);
 }
 
 const status = await main();

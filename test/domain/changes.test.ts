@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import type { Caller, Message } from '../../src/chat/context/types.js';
 import { ChatError } from '../../src/chat/errors/chat-error.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
@@ -430,3 +430,27 @@ it('nothing of it is written while a program of before may have the store open',
   ];
   expect(await Promise.all(calls.map(reasonOf))).toEqual(calls.map(() => 'UPGRADE_UNFINISHED'));
 });
+
+it.each(['new', 'marked as unread'])(
+  'counts right if the reader deletes a deleted message meanwhile: %s',
+  async (kind) => {
+    const { chat, store, ann, ben, id } = await startTalk();
+    await say(chat, ann, 'ben', 'still there');
+    await chat.messages.delete(ann, { conversationId: id, seqs: [1], forEveryone: true });
+    if (kind !== 'new') {
+      await chat.conversations.markRead(ben, { conversationId: id, seq: 2 });
+      await chat.conversations.markUnreadFrom(ben, id, 1);
+    }
+    const original = store.read.bind(store);
+    const spy = vi.spyOn(store, 'read').mockImplementation(async (requests, options) => {
+      if (requests.some((one) => 'key' in one && tables.hidden.has(one.key))) {
+        spy.mockRestore();
+        await chat.messages.delete(ben, { conversationId: id, seqs: [1], forEveryone: false });
+      }
+      return original(requests, options);
+    });
+    for (let i = 0; i < 2; i += 1)
+      expect((await chat.conversations.list(ben, page)).items).toMatchObject([{ unreadCount: 1 }]);
+    expect(await store.count(tables.hidden.range(ben.accountId))).toBe(1);
+  },
+);

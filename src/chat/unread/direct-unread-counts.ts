@@ -9,7 +9,7 @@ import { readLog, surelyLogged } from '../message-log/change-log.js';
 import { readMessages } from '../message-log/message-log.js';
 import { closedBetween, isReadable } from '../tables/readable-ranges.js';
 import { tables } from '../tables/tables.js';
-import { withCursorAtMark } from './direct-cursor.js';
+import { countedUpTo, withCursorAtMark } from './direct-cursor.js';
 
 /**
  * A cached result. Valid while the account's entry has this revision and the change log this many entries.
@@ -81,11 +81,8 @@ export class DirectUnreadCounts {
    * Those of these messages that the other person has deleted for everyone, without those that the reader has
    * deleted for itself.
    */
-  private async look(
-    accountId: string,
-    { id, state }: OwnDirect,
-    seqs: readonly number[],
-  ): Promise<readonly number[]> {
+  private async look(accountId: string, own: OwnDirect, seqs: readonly number[]): Promise<readonly number[]> {
+    const { id, state } = own;
     const self = state.info.record.memberIds.indexOf(accountId);
     const found: number[] = [];
     for (let at = 0; at < seqs.length; at += together) {
@@ -93,10 +90,13 @@ export class DirectUnreadCounts {
       const { messages, beside } = await readMessages(
         this.store,
         part.map((from) => ({ id, from })),
-        part.map((seq) => tables.hidden.at(accountId, id, seq)),
+        [tables.entry.at(accountId, id), part.map((seq) => tables.hidden.at(accountId, id, seq))],
       );
+      const [entry, marks] = beside;
       part.forEach((seq, i) => {
-        const record = beside[i] ? undefined : messages[i]?.[0]?.record;
+        const mark = marks[i];
+        const record =
+          mark && mark.revision <= countedUpTo(own, entry) ? undefined : messages[i]?.[0]?.record;
         if (record?.text === null && record.sender !== self) found.push(seq);
       });
       await yieldToEventLoop();

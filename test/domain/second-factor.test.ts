@@ -4,7 +4,9 @@ import { SecondStepNeeded } from '../../src/chat/auth/second-factor/second-step.
 import type { SecondStepResponse } from '../../src/chat/auth/second-factor/second-step.js';
 import type { Caller } from '../../src/chat/context/types.js';
 import { tables } from '../../src/chat/tables/tables.js';
+import { readRow } from '../../src/chat/store-access/read-rows.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
+import { transact } from '../../src/chat/store-access/transaction.js';
 import type { Chat } from '../../src/features/create-chat.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
@@ -389,4 +391,22 @@ it('fetches nothing that the certificate of a passkey names', async () => {
   );
   expect(fetch).not.toHaveBeenCalled();
   expect(reason).toBe('done');
+});
+
+it('counts a wrong code once if the profile changes at the same time', async () => {
+  const { store, ann, attempt } = await world();
+  const original = store.commit.bind(store);
+  const spy = vi.spyOn(store, 'commit').mockImplementation(async (commit, options) => {
+    if (commit.writes.some((one) => 'key' in one && tables.factors.has(one.key))) {
+      spy.mockRestore();
+      await transact(store, async (tx) => {
+        const profile = await tx.readRow(tables.profile.at(ann.accountId));
+        if (profile) tx.put(profile, profile.record);
+      });
+    }
+    return original(commit, options);
+  });
+  expect(await reasonOf(attempt({ code: '000000' }))).toBe('CODE_WRONG');
+  const factors = await readRow(store, tables.factors.at(ann.accountId));
+  expect(factors?.record.wrongCodes).toMatchObject([{ count: 1 }]);
 });

@@ -98,6 +98,12 @@ export class Transaction {
     return fitsInCommit({ checks: this.checks, writes: this.writes });
   }
 
+  /** Throws `refusal` without another run of the work, which has done something that must not be repeated. */
+  refuseFinally(refusal: Error): never {
+    this.checks.length = 0;
+    throw refusal;
+  }
+
   /** Reads the checked rows again, and returns whether one has changed. */
   async isOutdated(): Promise<boolean> {
     const checks = [...this.checks];

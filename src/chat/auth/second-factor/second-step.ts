@@ -126,7 +126,7 @@ export class SecondStep {
         return { ...nothingNew, ...passed };
       }
       // If another login was first, the answer is judged again with the new record.
-      if ((await tryTransact(store, note)).ok) throw refusal;
+      if ((await tryTransact(store, note)).ok) tx.refuseFinally(refusal);
     }
   }
 

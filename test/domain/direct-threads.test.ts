@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { readRange } from '../../src/chat/store-access/read-all.js';
 import { readRows } from '../../src/chat/store-access/read-rows.js';
@@ -227,4 +227,20 @@ it('replies in many threads can be deleted, also by requests that arrive togethe
   await ben.delete(seqs.slice(0, 100));
   await Promise.all([ben.delete(seqs.slice(100, 175)), ben.delete(seqs.slice(175))]);
   expect(await ann.list({ conversationId: id })).toEqual([]);
+});
+
+it.each(['its sender', 'the reader'])('counts right if %s deletes a reply during the count', async (who) => {
+  const { store, ann, ben, root } = await world();
+  const { seq } = await ben.answer(root, 'The left one');
+  await ben.send('Anything else?');
+  const original = store.read.bind(store);
+  const spy = vi.spyOn(store, 'read').mockImplementation(async (requests, options) => {
+    if (requests.some((one) => 'start' in one && tables.hidden.has(one.start))) {
+      spy.mockRestore();
+      await (who === 'its sender' ? ben.delete([seq]) : ann.delete([seq], false));
+    }
+    return original(requests, options);
+  });
+  expect(await ann.conversation()).toMatchObject({ unreadCount: 2, threadCounts: { unreadCount: 1 } });
+  expect(await ann.conversation()).toMatchObject({ unreadCount: 1, threadCounts: { unreadCount: 1 } });
 });

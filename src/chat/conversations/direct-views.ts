@@ -56,7 +56,7 @@ export class DirectViews {
     const threadCounts = await Promise.all(
       page.map(async (own, i) => {
         const reader = this.threads.ofDirect(accountId, own);
-        return reader && directThreadCounts(reader, counts[i] ?? 0);
+        return reader && directThreadCounts(reader, counts[i] ?? { unread: 0 });
       }),
     );
     return page.map((own, i) => {
@@ -65,7 +65,7 @@ export class DirectViews {
       return toConversation(id, state, accountId, {
         headSeq: last,
         readSeq: entry.readSeq,
-        unreadCount: counts[i] ?? 0,
+        unreadCount: counts[i]?.unread ?? 0,
         lastMessage: message && toMessage(id, message.seq, message.record, directMembers(state.info.record)),
         ...(isBlocking(readable) && { blocked: true }),
         ...(threadCounts[i] && { threadCounts: threadCounts[i] }),

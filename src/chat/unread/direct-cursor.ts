@@ -44,7 +44,10 @@ export async function withCursorAtMark(store: Store, accountId: string, own: Own
  * The last revision of the account's own deletions that `own` knows of. `entry` must not be older than the deletions that
  * were read. If it is unchanged, all are known, whatever their revisions: an import may write them after their entry.
  */
-export function countedUpTo(own: OwnDirect, entry: { readonly revision: number } | undefined): number {
+export function countedUpTo(
+  own: Pick<OwnDirect, 'revision'>,
+  entry: { readonly revision: number } | undefined,
+): number {
   return entry?.revision === own.revision ? Infinity : own.revision;
 }
 

@@ -23,6 +23,12 @@ type Counted = {
 
 const nothingCounted: Counted = { revision: 0, deletions: 0, seqs: [] };
 
+export type DirectCount = {
+  readonly unread: number;
+  /** The messages that were not counted because they are deleted for everyone. Undefined for an estimate. */
+  readonly deleted?: readonly number[];
+};
+
 /** Number of messages per read. */
 const together = 250;
 
@@ -37,32 +43,33 @@ export class DirectUnreadCounts {
 
   constructor(private readonly store: Store) {}
 
-  async of(accountId: string, direct: OwnDirect): Promise<number> {
+  async of(accountId: string, direct: OwnDirect): Promise<DirectCount> {
     const own = await withCursorAtMark(this.store, accountId, direct);
     const stored = storedCount(accountId, own);
-    return stored === 0 ? 0 : Math.max(0, stored - (await this.deleted(accountId, own)));
+    const deleted = stored === 0 ? [] : await this.deleted(accountId, own);
+    return { unread: Math.max(0, stored - deleted.length), deleted };
   }
 
   /** An upper bound that reads no message. */
-  estimate(accountId: string, own: OwnDirect): number {
+  estimate(accountId: string, own: OwnDirect): DirectCount {
     const marked = Math.max(0, own.entry.readSeq - countedAfter(own.entry));
-    return isBlocking(own.readable) ? 0 : storedCount(accountId, own) + marked;
+    return { unread: isBlocking(own.readable) ? 0 : storedCount(accountId, own) + marked };
   }
 
   /**
-   * Number of messages after the read cursor that the other person has deleted for everyone, without those
+   * The messages after the read cursor that the other person has deleted for everyone, without those
    * that the reader has deleted for itself.
    */
-  private async deleted(accountId: string, own: OwnDirect): Promise<number> {
+  private async deleted(accountId: string, own: OwnDirect): Promise<readonly number[]> {
     const { id, state, entry, revision, readable } = own;
     const { seq: last, deletions } = state.head.record;
-    if (deletions === 0) return 0;
+    if (deletions === 0) return [];
     const name = `${accountId} ${id}`;
     const known = this.counted.get(name);
     const before = known?.revision === revision && known.deletions <= deletions ? known : nothingCounted;
     // Messages hidden by a block are already subtracted.
-    const count = (all: readonly number[]) => all.filter((seq) => isReadable(readable, seq)).length;
-    if (before.deletions === deletions) return count(before.seqs);
+    const unblocked = (all: readonly number[]) => all.filter((seq) => isReadable(readable, seq));
+    if (before.deletions === deletions) return unblocked(before.seqs);
     const changes = deletions - before.deletions;
     // Read the change log if it is shorter than the list of unread messages. Most entries are reactions.
     const byLog = changes <= surelyLogged && changes < last - entry.readSeq;
@@ -74,7 +81,7 @@ export class DirectUnreadCounts {
     const found = await this.look(accountId, own, wanted);
     const seqs = [...new Set([...(byLog ? before.seqs : []), ...found])];
     this.counted.set(name, { revision, deletions, seqs });
-    return count(seqs);
+    return unblocked(seqs);
   }
 
   /**

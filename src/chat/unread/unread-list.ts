@@ -110,9 +110,9 @@ export class UnreadList {
     const conversations = await Promise.all(
       stored.map(async (own) => withCursorAtMark(store, accountId, own)),
     );
-    const unread = await Promise.all(conversations.map(async (own) => this.counts.of(accountId, own)));
+    const counts = await Promise.all(conversations.map(async (own) => this.counts.of(accountId, own)));
     return conversations
-      .filter((_, i) => (unread[i] ?? 0) > 0)
+      .filter((_, i) => (counts[i]?.unread ?? 0) > 0)
       .map((own) => ({
         id: own.id,
         last: own.state.head.record.seq,

@@ -360,3 +360,21 @@ it('finds the other messages if one is damaged', async () => {
   await store.commit({ checks: [], writes: [{ type: 'put', key, value: Buffer.from('damaged') }] });
   expect(await texts(chat, ann, 'needle')).toEqual(['third needle', 'first needle']);
 });
+
+it('finds a new message even if the index is slow to start', async () => {
+  const index = directIndex();
+  const { chat, join } = await startChat({ search: { index } });
+  const ann = await join('ann');
+  await join('ben');
+  await say(chat, ann, 'ben', 'The kettle');
+  const now = performance.now.bind(performance);
+  vi.spyOn(index, 'find').mockImplementationOnce(async (query, isPatient) => {
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => now() + 2_000);
+    onTestFinished(() => clock.mockRestore());
+    return Promise.resolve(index.database.find(query, isPatient));
+  });
+  expect(await search(chat, ann, 'kettle')).toMatchObject({
+    hits: [{ message: { text: 'The kettle' } }],
+    missingBefore: 0,
+  });
+});

@@ -134,8 +134,9 @@ export class Indexer implements Background {
    * longer than a moment.
    */
   async find(query: IndexQuery): Promise<IndexResponse> {
-    const end = performance.now() + patience;
     let answer = await this.index.find(query, true);
+    // Starts after the first answer, because an idle index has to start its process first.
+    const end = performance.now() + patience;
     while (answer.behind.length > 0) {
       const ids = answer.behind.slice(0, together);
       if (performance.now() > end || (await importUnfinished(this.core.context.store))) {

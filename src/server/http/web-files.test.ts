@@ -28,6 +28,16 @@ it('has what was built, as it was then, and not what the build keeps for itself'
   }
 });
 
+it('hashes the content that it loaded, even if the file changes before the first request', async () => {
+  const folder = await temporaryFolder();
+  await writeFile(join(folder, 'index.html'), 'first');
+  const [early, late] = [await WebFiles.load(folder), await WebFiles.load(folder)];
+  const hash = early.get('/')?.hash;
+  await writeFile(join(folder, 'index.html'), 'second');
+  expect(late.get('/')?.hash).toBe(hash);
+  expect((await WebFiles.load(folder)).get('/')?.hash).not.toBe(hash);
+});
+
 it('is empty when nothing was built', async () => {
   expect((await WebFiles.load(join(await temporaryFolder(), 'nothing'))).get('/')).toBeUndefined();
 });

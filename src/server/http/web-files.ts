@@ -35,7 +35,7 @@ export type WebFile = {
   readonly bytes: Buffer;
   /** Compressed forms by content coding, smallest first. */
   readonly compressed: ReadonlyMap<string, Buffer>;
-  /** Hash of the content. */
+  /** Hash of the content. It is computed on first use, because hashing every file would delay the server's start. */
   readonly hash: string;
   /** Whether its name changes with its content. */
   readonly fingerprinted: boolean;
@@ -86,11 +86,14 @@ function load(path: string, all: ReadonlySet<string>): WebFile {
   for (const [name, ending] of encodings) {
     if (all.has(path + ending)) compressed.set(name, readFileSync(path + ending));
   }
+  let hash: string | undefined;
   return {
     type: contentType(path),
     bytes,
     compressed,
-    hash: createHash('sha256').update(bytes).digest('base64url').slice(0, 16),
+    get hash() {
+      return (hash ??= createHash('sha256').update(bytes).digest('base64url').slice(0, 16));
+    },
     // Vite adds a hash to the names of all files in this folder, and only there.
     fingerprinted: path.includes(`${sep}assets${sep}`),
   };

@@ -19,10 +19,13 @@ const basics = ['build', 'strace', 'script'];
  * step, or go through all methods or all data.
  */
 const lengthy = [
-  ...['cli', 'fuzz', 'releases', 'scheduled-backups', 'terminal', 'transfer'].map((name) => `test/${name}/`),
+  ...['cli', 'fuzz', 'releases', 'round-trips', 'scheduled-backups', 'terminal', 'transfer'].map(
+    (name) => `test/${name}/`,
+  ),
   ...[
     ...['authorisation', 'bot-reach', 'chat-model', 'client-failover', 'limits', 'login-flood'],
-    ...['encryption', 'encryption-mock-server', 'encryption-transfer', 'rewind', 'slack-socket-mode'],
+    ...['encryption', 'encryption-markers', 'encryption-mock-server', 'encryption-transfer'],
+    ...['rewind', 'slack-socket-mode'],
   ].map((name) => `test/integration/${name}.test`),
 ];
 

@@ -5,12 +5,15 @@ import type { TestSpecification } from 'vitest/node';
 /** Seconds that files usually take on two cores: the first pattern that matches. */
 const usual: readonly (readonly [RegExp, number])[] = [
   [
-    /^test\/(robustness\/(killed-nodes|suite)|hosts\/operations-guide|browser\/(calls|urgent|account|encrypted-conversations))\./,
+    /^test\/(robustness\/(killed-nodes|suite)|hosts\/operations-guide|browser\/(calls|urgent|account|administration|encrypted-conversations))\./,
     70,
   ],
-  [/^test\/(integration\/(authorisation|encryption)|cli\/(json|outbox)|transfer\/faults)\./, 50],
+  [
+    /^test\/(integration\/(authorisation|encryption)|cli\/(json|outbox)|releases\/releases|round-trips\/round-trips|transfer\/faults)\./,
+    50,
+  ],
   [/^test\/(robustness|engine|cli|hosts)\//, 30],
-  [/^test\/(browser|integration|kv-etcd|terminal|transfer)\//, 15],
+  [/^test\/(browser|integration|kv-etcd|scheduled-backups|terminal|transfer)\//, 15],
   [/^test\//, 4],
   [/./, 1],
 ];

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { defineConfig } from 'vitest/config';
 import { testFiles } from './scripts/tests/tiers.js';
 import { compiledSources } from './test/testkit/runner/compiled-sources.js';
+import { engineFlags } from './test/testkit/runner/engine-flags.js';
 import { FailureList } from './test/testkit/runner/failure-list.js';
 import { FileOrder } from './test/testkit/runner/file-order.js';
 import { FileTimes } from './test/testkit/runner/file-times.js';
@@ -42,7 +43,7 @@ const common = {
   server: { deps: { external: [/\/dist\/(?!.*\.json$)/] } },
 };
 // Most of what a test allocates dies young, and a larger nursery collects it less often.
-const execArgv = ['--min-semi-space-size=64', '--max-semi-space-size=64'];
+const execArgv = ['--min-semi-space-size=64', '--max-semi-space-size=64', ...engineFlags];
 // Only scripts/test.js knows that dist/ is current.
 const plugins = process.env.HOLDFAST_TEST_COMPILED ? [compiledSources(import.meta.dirname)] : [];
 const projects = [

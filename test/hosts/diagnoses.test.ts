@@ -15,11 +15,11 @@ import { describeOnBed, startBed } from '../testkit/hosts/test-bed.js';
 import { shared } from '../testkit/lifetime.js';
 import { makeCertificate, replaceCertificate } from '../testkit/server/certificates.js';
 import { listen } from '../testkit/server/doctor-context.js';
-import { ServerProcess, cheapPasswords, program } from '../testkit/server/server-process.js';
+import { ServerProcess, cheapFlags, program } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
 const slowly = { interval: 500, timeout: 90_000 };
-const holdfast = [process.execPath, ...cheapPasswords, program];
+const holdfast = [process.execPath, ...cheapFlags, program];
 const env = { PATH: process.env.PATH, HOLDFAST_ETCD_MIRROR: 'off' };
 const [raftPort, peerPort] = [9_888, 9_889];
 const dir = '/var/lib/holdfast';

@@ -11,7 +11,7 @@ import { TestCluster, TestNode } from '../testkit/cluster/test-cluster.js';
 import { metricOf, statusOn } from '../testkit/hosts/operator-view.js';
 import { describeOnBed } from '../testkit/hosts/test-bed.js';
 import { lifetime } from '../testkit/lifetime.js';
-import { cheapPasswords, program } from '../testkit/server/server-process.js';
+import { cheapFlags, program } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
 const slowly = { interval: 1_000, timeout: 120_000 };
@@ -28,7 +28,7 @@ async function clusterIn(sites: readonly string[]) {
     size: sites.length,
     folder: await temporaryFolder(),
     program,
-    flags: cheapPasswords,
+    flags: cheapFlags,
     delay: 10,
   };
   const placed = await placeOnHosts(

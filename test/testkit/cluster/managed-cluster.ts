@@ -4,7 +4,7 @@ import { eventually } from '../../../harness/deadline.js';
 import { freePorts } from '../../../harness/free-port.js';
 import { Program } from '../../../harness/program.js';
 import { lifetime } from '../lifetime.js';
-import { cheapPasswords, program } from '../server/server-process.js';
+import { cheapFlags, program } from '../server/server-process.js';
 import { temporaryFolder } from '../temporary-folder.js';
 
 export type Result = { readonly status: number | string; readonly stdout: string; readonly stderr: string };
@@ -27,7 +27,7 @@ export class ManagedNode extends Program {
     const configPath = join(dir, 'config.json');
     super({
       name: id,
-      command: [process.execPath, ...cheapPasswords, program, 'serve', configPath],
+      command: [process.execPath, ...cheapFlags, program, 'serve', configPath],
       env,
       patience: timeout,
     });

@@ -14,7 +14,7 @@ import type { ApiClient } from '../client/api-client.js';
 import { untilAvailable } from '../client/until-available.js';
 import { lifetime } from '../lifetime.js';
 import type { Lifetime } from '../lifetime.js';
-import { cheapPasswords, program } from '../server/server-process.js';
+import { cheapFlags, program } from '../server/server-process.js';
 import { temporaryFolder } from '../temporary-folder.js';
 
 /** Milliseconds. A node asks all others for each status: looking all the time would slow them down. */
@@ -57,7 +57,7 @@ export class TestCluster<Links extends Network = PeerNetwork> extends Cluster<Te
   ): Promise<TestCluster> {
     const ends = lifetime();
     const folder = await temporaryFolder();
-    const setup = { size, folder, program, flags: cheapPasswords, config: settings, direct, env };
+    const setup = { size, folder, program, flags: cheapFlags, config: settings, direct, env };
     const cluster = new TestCluster(...(await placeNodes(setup, (node) => new TestNode(node, ends))));
     ends(() => cluster.close());
     await cluster.start();
@@ -72,7 +72,7 @@ export class TestCluster<Links extends Network = PeerNetwork> extends Cluster<Te
   ): Promise<TestCluster<BedNetwork>> {
     const ends = lifetime();
     const folder = await temporaryFolder();
-    const setup = { size, folder, program, flags: cheapPasswords, config: settings, ...options };
+    const setup = { size, folder, program, flags: cheapFlags, config: settings, ...options };
     const cluster = new TestCluster(...(await placeOnHosts(setup, (node) => new TestNode(node, ends))));
     ends(() => cluster.close());
     return cluster;

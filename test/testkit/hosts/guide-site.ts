@@ -7,7 +7,7 @@ import { connect } from '../client/api-client.js';
 import type { ApiClient } from '../client/api-client.js';
 import { findNginx, nginxConfiguration } from '../external/nginx.js';
 import { makeCertificate, readCertificate } from '../server/certificates.js';
-import { cheapPasswords, program } from '../server/server-process.js';
+import { cheapFlags, program } from '../server/server-process.js';
 import { guideBlock } from './operations-guide.js';
 import { startBed } from './test-bed.js';
 
@@ -127,7 +127,7 @@ export class GuideSite {
 }
 
 async function install(host: Host): Promise<void> {
-  const command = [process.execPath, ...cheapPasswords, program].map((word) => `'${word}'`).join(' ');
+  const command = [process.execPath, ...cheapFlags, program].map((word) => `'${word}'`).join(' ');
   await host.writeFile('/etc/bin/holdfast', `#!/bin/sh\nexec ${command} "$@"\n`);
   await chmod(host.path('/etc/bin/holdfast'), 0o755);
   // A host has one user id only.

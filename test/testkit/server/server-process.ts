@@ -3,10 +3,15 @@ import { freePorts } from '../../../harness/free-port.js';
 import { Server } from '../../../harness/server.js';
 import type { ServerSetup } from '../../../harness/server.js';
 import { lifetime } from '../lifetime.js';
+import { engineFlags } from '../runner/engine-flags.js';
 
 export const program = fileURLToPath(new URL('../../../bin/holdfast.js', import.meta.url));
-/** Options of Node.js for a program whose hashes of passwords are not the subject. */
-export const cheapPasswords = ['--import', fileURLToPath(new URL('cheap-passwords.js', import.meta.url))];
+/** Options of Node.js that save processor time, for a program whose password hashes are not the subject. */
+export const cheapFlags = [
+  ...engineFlags,
+  '--import',
+  fileURLToPath(new URL('cheap-passwords.js', import.meta.url)),
+];
 
 export type ServerProcessOptions = Pick<ServerSetup, 'config' | 'wrapper' | 'nodeId' | 'env'> & {
   /** Hashes passwords as the product does, which takes long. */
@@ -32,7 +37,7 @@ export class ServerProcess extends Server {
   /** Without waiting for it to run. */
   static async launch(folder: string, options: ServerProcessOptions): Promise<ServerProcess> {
     const { costlyPasswords = false, ...setup } = options;
-    const flags = costlyPasswords ? [] : cheapPasswords;
+    const flags = costlyPasswords ? [] : cheapFlags;
     const server = new ServerProcess({ program, folder, flags, ...setup });
     lifetime()(() => server.end());
     await server.launch();

@@ -35,6 +35,9 @@ export async function connect(options: ConnectOptions): Promise<Connection> {
   const client = anonymous.as(token);
   await client.status();
   const stop = new AbortController();
+  // Every running call listens to this signal, and Node.js 20 reports more than ten listeners as a leak. Browsers have no `process`.
+  const runtime: { readonly process?: Partial<NodeJS.Process> } = globalThis;
+  runtime.process?.getBuiltinModule?.('node:events').setMaxListeners(0, stop.signal);
   const rules = { signal: stop.signal };
   const files = client.extend((failover) => new FileClient(failover, fetchTransfer));
   const targetOf = async (to: string | Place) => {

@@ -1,5 +1,5 @@
 import { buffer } from 'node:stream/consumers';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { InteractionClient } from '../../src/client/rpc/interaction-client.js';
 import { ClientError, connect } from '../../src/library/client.js';
@@ -37,6 +37,16 @@ it('stores a message once if its response is lost, or its id is used again', asy
   proxy.cut();
   await sent;
   expect(await texts()).toEqual(['a', 'b']);
+});
+
+it('makes many calls at once without a warning of a memory leak', async () => {
+  const { token, target, texts } = await libraryGroup([server().address], 'burst');
+  const bot = await open(token);
+  const warn = vi.spyOn(process, 'emitWarning');
+  onTestFinished(() => warn.mockRestore());
+  await Promise.all(Array.from({ length: 12 }, async (_, i) => bot.send(target, String(i))));
+  expect(await texts()).toHaveLength(12);
+  expect(warn).not.toHaveBeenCalled();
 });
 
 it('resumes right after each cursor, and leaves out notices', async () => {

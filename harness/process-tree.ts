@@ -85,3 +85,12 @@ export function stateOf(pid: number): string {
     return '';
   }
 }
+
+/** The name of a process's program. Empty if the process has ended. */
+export function nameOf(pid: number): string {
+  try {
+    return readFileSync(`/proc/${pid}/comm`, 'utf8').trim();
+  } catch {
+    return '';
+  }
+}

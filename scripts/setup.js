@@ -214,7 +214,7 @@ export function setUpSuite(folder) {
       rmSync(join(root, outcome), { recursive: true, force: true });
       translate(folder);
       // The test bed starts these as programs, so the compiler does not find them.
-      for (const file of ['harness/bed/router.py', 'harness/bed/gateway.js'])
+      for (const file of ['harness/bed/router.py', 'harness/bed/faulty-disk.py', 'harness/bed/gateway.js'])
         cpSync(join(root, file), join(root, outcome, file));
     },
   );

@@ -6,7 +6,7 @@ import { Host } from './host.js';
 import type { HostOptions } from './host.js';
 import { whyNoBed } from './requirements.js';
 import { Router } from './router.js';
-import type { BlockMode } from './router.js';
+import type { BlockMode, LinkLimit } from './router.js';
 
 /**
  * Separate machines on this one, in a network with no way out (docs/development/test-bed.md). Changes of links are in force when
@@ -97,6 +97,18 @@ export class Bed {
       ...link,
       cuts: cuts.filter((_, index) => index !== cuts.indexOf(port)),
     }));
+  }
+
+  /** Limits the packet size or the bandwidth in one direction. Returns a function that lifts this limit. */
+  async limit(from: Host, to: Host, limit: LinkLimit): Promise<() => Promise<void>> {
+    const own = { ...limit };
+    const change = async (...added: LinkLimit[]): Promise<void> =>
+      this.router.change(from.address, to.address, ({ limits = [], ...link }) => ({
+        ...link,
+        limits: [...limits.filter((other) => other !== own), ...added],
+      }));
+    await change(own);
+    return async () => change();
   }
 
   /** Drops all packets from and to these hosts, whose programs keep running. Returns a function that undoes it. */

@@ -4,6 +4,7 @@ import type { ClusterNode, NodeSetup } from '../cluster-node.js';
 import type { ClusterSetup } from '../cluster.js';
 import { BedNetwork } from './bed-network.js';
 import { Bed } from './bed.js';
+import { faultyDisk } from './faulty-disk.js';
 import type { Host } from './host.js';
 
 export type HostsSetup = Omit<ClusterSetup, 'direct'> & {
@@ -16,6 +17,8 @@ export type HostsSetup = Omit<ClusterSetup, 'direct'> & {
    * bed's client then have no effect. Default: false.
    */
   readonly proxied?: boolean;
+  /** Allows the disk faults of `partialFaults`. Needs Linux 5.19. Default: false. */
+  readonly faultyDisks?: boolean;
 };
 
 /** The same on every host. */
@@ -28,6 +31,7 @@ export async function placeOnHosts<Node extends ClusterNode>(
     delay = 0,
     realClock = false,
     proxied = false,
+    faultyDisks = false,
     folder,
     config,
     wrapper = [],
@@ -66,7 +70,7 @@ export async function placeOnHosts<Node extends ClusterNode>(
       makeNode({
         ...common,
         ...place,
-        wrapper: [...place.host.wrapper, ...wrapper],
+        wrapper: [...place.host.wrapper, ...(faultyDisks ? faultyDisk(place.host) : []), ...wrapper],
         config: { server_data: place.host.path('data'), ...all, port, web_port: webPort },
       }),
     );

@@ -14,6 +14,7 @@ import functools
 import heapq
 import itertools
 import json
+import math
 import os
 import select
 import shutil
@@ -29,6 +30,8 @@ SOL_PACKET, PACKET_VNET_HDR, ETH_P_IP = 263, 15, 0x0800
 # A packet begins with a virtio header and an Ethernet header.
 IP_OFFSET = 10 + 14
 RST, ACK = 0x04, 0x10
+# A throttled link drops the packets that would wait longer.
+BACKLOG_SECONDS = 2
 
 
 def write(path, text):
@@ -122,9 +125,10 @@ def pair_of(addresses):
 
 class Router:
     def __init__(self):
-        # Both by "SOURCE to DESTINATION".
+        # All three by "SOURCE to DESTINATION".
         self.links = {}
         self.counts = collections.Counter()
+        self.busy_until = {}
         self.queue = []
         self.buffer = memoryview(bytearray(1 << 17))
         self.sequence = itertools.count()
@@ -176,10 +180,23 @@ class Router:
             pair = pair_of(packet[IP_OFFSET + 12 : IP_OFFSET + 20])
             link = self.links.get(pair, {"delay": 0, "cuts": []})
             is_cut = link["cuts"] and any(port == "all" or port in ports_of(packet) for port in link["cuts"])
-            if is_cut or link["delay"]:
+            wait = self.wait_for(pair, size - IP_OFFSET, link["limits"]) if link.get("limits") else 0
+            is_cut = is_cut or wait is None
+            if is_cut or wait or link["delay"]:
                 self.counts[pair] += 1
             if not is_cut and (packet := filtered(packet, link.get("blocked", {}))):
-                heapq.heappush(self.queue, (time.monotonic() + link["delay"] / 1000, next(self.sequence), packet))
+                due = time.monotonic() + wait + link["delay"] / 1000
+                heapq.heappush(self.queue, (due, next(self.sequence), packet))
+
+    def wait_for(self, pair, size, limits):
+        """Seconds that a packet needs to pass a link with limits. None if the link drops the packet."""
+        now = time.monotonic()
+        rate = min(limit.get("bytesPerSecond", math.inf) for limit in limits)
+        wait = max(0, self.busy_until.get(pair, 0) - now) + size / rate
+        if wait > BACKLOG_SECONDS or any(size > limit.get("maxPacketBytes", size) for limit in limits):
+            return None
+        self.busy_until[pair] = now + wait
+        return wait
 
     def handle(self, request):
         links = request.get("links", self.links)

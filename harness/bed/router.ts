@@ -8,10 +8,14 @@ import { LineProcess } from './line-process.js';
  */
 export type BlockMode = 'drop' | 'reject' | 'close';
 
+/** Sizes include the IP header. Larger packets vanish without an ICMP message. */
+export type LinkLimit = { readonly maxPacketBytes?: number; readonly bytesPerSecond?: number };
+
 /** One direction between two hosts. `delay`: milliseconds. `cuts`: a port for each cut that is in force. */
 export type Link = {
   readonly delay: number;
   readonly cuts: readonly (number | 'all')[];
+  readonly limits?: readonly LinkLimit[];
   /** By destination port. */
   readonly blocked?: Readonly<Record<number, BlockMode | undefined>>;
 };
@@ -69,7 +73,7 @@ export class Router {
     const pair = `${from} to ${to}`;
     const link = change(this.links.get(pair) ?? { delay: 0, cuts: [] });
     const isOpen = link.cuts.length === 0 && !Object.values(link.blocked ?? {}).some(Boolean);
-    if (link.delay === 0 && isOpen) this.links.delete(pair);
+    if (link.delay === 0 && isOpen && !link.limits?.length) this.links.delete(pair);
     else this.links.set(pair, link);
     // Simultaneous changes take effect together, with one request.
     this.nextChange ??= Promise.resolve().then(async () => {

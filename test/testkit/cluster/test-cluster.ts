@@ -68,7 +68,7 @@ export class TestCluster<Links extends Network = PeerNetwork> extends Cluster<Te
   static async onHosts(
     size: number,
     settings: object = {},
-    options: Partial<Pick<HostsSetup, 'delay' | 'proxied' | 'program' | 'env'>> = {},
+    options: Partial<Pick<HostsSetup, 'delay' | 'proxied' | 'faultyDisks' | 'program' | 'env'>> = {},
   ): Promise<TestCluster<BedNetwork>> {
     const ends = lifetime();
     const folder = await temporaryFolder();

@@ -8,6 +8,9 @@ export type FigureOptions = {
   readonly messages?: number;
   readonly inFlight?: number;
   readonly minutes?: number;
+  /** For `partial-failures` and `step-downs`: the cases to run, and a folder for the nodes' logs. */
+  readonly cases?: readonly string[];
+  readonly logs?: string;
   /** Prints a finished row at once, and keeps it even if the figure fails later. Don't also return it. */
   readonly report: (row: Row) => void;
 };
@@ -20,4 +23,17 @@ export interface Figure {
   readonly onlyWhenNamed?: boolean;
   /** Stops everything that it has started. Only the testbed's servers continue. */
   measure(testbed: Testbed, options: FigureOptions): Promise<readonly Row[]>;
+}
+
+/** The cases that `--cases` names, in full or by a part between slashes. Throws for an unknown name. */
+export function chooseCases<Case extends { readonly name: string }>(
+  all: readonly Case[],
+  names: readonly string[] | undefined,
+): readonly Case[] {
+  if (!names) return all;
+  return names.flatMap((wanted) => {
+    const found = all.filter(({ name }) => `/${name}/`.includes(`/${wanted}/`));
+    if (found.length > 0) return found;
+    throw new Error(`--cases: ${wanted} is none of ${all.map(({ name }) => name).join(', ')}`);
+  });
 }

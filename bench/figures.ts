@@ -37,6 +37,7 @@ import { packScale } from './figures/pack-scale.js';
 import { packs } from './figures/packs.js';
 import { page } from './figures/page.js';
 import { pageRelease } from './figures/page-release.js';
+import { partialFailures } from './figures/partial-failures.js';
 import { presence } from './figures/presence.js';
 import { push } from './figures/push.js';
 import { search } from './figures/search.js';
@@ -45,6 +46,7 @@ import { sendCost } from './figures/send-cost.js';
 import { sends } from './figures/sends.js';
 import { sizing } from './figures/sizing.js';
 import { startUp } from './figures/start-up.js';
+import { stepDowns } from './figures/step-downs.js';
 import { subscriberCost } from './figures/subscriber-cost.js';
 import { subscriberMemory } from './figures/subscriber-memory.js';
 import { threads } from './figures/threads.js';
@@ -100,4 +102,6 @@ export const figures: readonly Figure[] = [
   backups,
   clusterBackups,
   elections,
+  partialFailures,
+  stepDowns,
 ];

@@ -25,6 +25,9 @@ const usage = `npm run bench -- [options]
   --messages N     long-run: messages at full load (default: a million, or less with --scale)
   --in-flight N    long-run: sends that each sender keeps in flight at full load (default 8)
   --minutes N      long-run: ends the full load after this time, even if messages are left
+                   step-downs: the duration of each case (default 10)
+  --cases A,B      partial-failures, step-downs: runs these cases only
+  --logs DIR       partial-failures, step-downs: saves the nodes' logs there
   --out DIR        where report.txt, results.json and the plots go (default bench/results/TIME)
   --json FILE      writes the JSON there too`;
 
@@ -44,6 +47,8 @@ function readOptions() {
     messages: { type: 'string' },
     'in-flight': { type: 'string' },
     minutes: { type: 'string' },
+    cases: { type: 'string' },
+    logs: { type: 'string' },
     out: { type: 'string' },
     json: { type: 'string' },
     help: { type: 'boolean' },
@@ -97,7 +102,7 @@ function write(folder: string, name: string, text: string): void {
   writeFileSync(path, text);
 }
 
-const { list, only, rounds, scale, hosts, delay, out, json, help, ...load } = readOptions();
+const { list, only, rounds, scale, hosts, delay, cases, logs, out, json, help, ...load } = readOptions();
 if (help) {
   process.stdout.write(`${usage}\n`);
   process.exit(0);
@@ -118,6 +123,8 @@ const options = {
   ...(load.messages !== undefined && { messages: wholeNumber('messages', load.messages) }),
   ...(load['in-flight'] !== undefined && { inFlight: wholeNumber('in-flight', load['in-flight']) }),
   ...(load.minutes !== undefined && { minutes: wholeNumber('minutes', load.minutes) }),
+  ...(cases !== undefined && { cases: cases.split(',') }),
+  ...(logs && { logs }),
   ...(onHosts && { hosts: { delay: Number(delay ?? 0) } }),
 };
 const machine = describeMachine();

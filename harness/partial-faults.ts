@@ -32,6 +32,8 @@ export const partialFaults = {
 
 export type PartialFaultName = keyof typeof partialFaults;
 export const partialFaultNames = Object.keys(partialFaults) as PartialFaultName[];
+/** G19 allows more time to recover from a disk that is only slow. */
+export const slowDiskFaults: readonly PartialFaultName[] = ['slow-syncs', 'slow-reads'];
 
 /** `path`: within the node's data folder. */
 export function onDisk(rule: Omit<DiskRule, 'path'>, path = ''): PartialFault {

@@ -96,6 +96,14 @@ export class PushDevice {
     return this.pushed.map(({ payload }) => payload.text);
   }
 
+  /** When this urgent message first rang, as in `Pushed`. A push without a token only silences the device. */
+  rangAt(conversationId: string, seq: number): number | undefined {
+    return this.pushed.find(
+      ({ payload: { urgent } }) =>
+        urgent?.seq === seq && urgent.conversationId === conversationId && urgent.token !== '',
+    )?.time;
+  }
+
   take(headers: IncomingHttpHeaders, body: Buffer, origin: string): void {
     if (this.checksTokens) checkToken(headers.authorization ?? '', origin);
     const payload = JSON.parse(this.decrypt(body)) as PushPayload;

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { placeOnHosts } from '../../harness/bed/place-on-hosts.js';
+import type { HostsSetup } from '../../harness/bed/place-on-hosts.js';
 import { ClusterNode } from '../../harness/cluster-node.js';
 import type { NodeSetup } from '../../harness/cluster-node.js';
 import { Cluster, placeNodes } from '../../harness/cluster.js';
@@ -12,7 +13,10 @@ import { stopProgram } from './node-program.js';
 import { measured } from './server.js';
 
 /** A host of the test bed for each node. `delay`: milliseconds in each direction between any two. `sites`: one for each node. */
-export type Hosts = { readonly delay: number; readonly sites?: readonly string[] };
+export type Hosts = { readonly delay: number; readonly sites?: readonly string[] } & Pick<
+  HostsSetup,
+  'faultyDisks' | 'env' | 'onLog'
+>;
 
 /** Real nodes on this machine, connected directly or on hosts. */
 export class MeasuredCluster extends Cluster<ClusterNode, Network> {

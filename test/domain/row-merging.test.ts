@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import type { ChatOptions } from '../../src/features/create-chat.js';
 import { changesSince, logWrites, readLog } from '../../src/chat/message-log/change-log.js';
@@ -6,6 +6,7 @@ import { tables } from '../../src/chat/tables/tables.js';
 import { positionMerges } from '../../src/chat/row-merging/position-merges.js';
 import { readRow } from '../../src/chat/store-access/read-rows.js';
 import { rangeOf } from '../../src/storage/kv/key-codec.js';
+import type { ReadOptions, Snapshot } from '../../src/storage/kv/store.js';
 import { bodyOf, exportText } from '../testkit/data/transfer.js';
 import { MemoryContents, newGroup, packing, sendMany } from '../testkit/domain/packs.js';
 import { startChat, Subscriber } from '../testkit/domain/test-chat.js';
@@ -91,6 +92,29 @@ it('counts the news of packed threads without any pack file', async () => {
     threadCount: 7,
     mentionCount: 1,
   });
+});
+
+it('packs and merges only rows that it has asked to have confirmed', async () => {
+  const { store, chat, id, ann, ben } = await start(7, packing(new MemoryContents()));
+  await readThreads(ann, ben);
+  await sendMany(chat, [ann.caller], id, 300);
+  const read = store.read.bind(store);
+  const names = ({ results }: Snapshot) =>
+    results.flat().map(({ key }) => Buffer.from(key).toString('latin1'));
+  const stored = async () => names(await read([rangeOf([])]));
+  const confirmed: string[] = [];
+  vi.spyOn(store, 'read').mockImplementation(async (requests, options?: ReadOptions) => {
+    const snapshot = await read(requests);
+    if (options?.confirm) confirmed.push(...names(snapshot));
+    return snapshot;
+  });
+  const before = await stored();
+  await chat.packer.survey();
+  await chat.rowMerger.round();
+  const after = await stored();
+  const replaced = before.filter((name) => !after.includes(name));
+  expect(replaced.length).toBeGreaterThan(300);
+  expect(replaced.filter((name) => !confirmed.includes(name))).toEqual([]);
 });
 
 it('keeps a position that moves during its merge', async () => {

@@ -15,6 +15,7 @@ import { TestCluster } from '../testkit/cluster/test-cluster.js';
 import type { TestNode } from '../testkit/cluster/test-cluster.js';
 import { shared } from '../testkit/lifetime.js';
 import { itLong } from '../testkit/runner/how-often.js';
+import { flipInFile } from '../testkit/store/flip-in-file.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
 const three = shared(async () => {
@@ -63,6 +64,25 @@ it('a node finds a changed value in its database before it serves, and repairs i
   });
   // The configuration of the others stays right throughout.
   for (const { log } of three().cluster.nodes) expect(log).not.toContain('Update \\"peers\\"');
+});
+
+it('a running node sends clients away from a flipped bit, and repairs itself', async () => {
+  const { cluster, ann, texts } = three();
+  const node = cluster.node(2);
+  await cluster.healthy(ann);
+  const before = await memberIdOf(node);
+  flipInFile(databaseOf(node), 'as it was written');
+  const request = { target: { case: 'username' as const, value: 'ann' }, afterSeq: 0n };
+  await expect(node.client.messages.listMessages(request, ann)).rejects.toThrow('[unavailable]');
+  expect(await textsAt(cluster.node(1), ann)).toEqual(texts);
+  await logged(node, 'its database is damaged (a record does not match its checksum)');
+  await eventually(
+    'it has a new member',
+    async () => ((await memberIdOf(node)) ?? before) !== before,
+    90_000,
+  );
+  await cluster.healthy(ann);
+  await expectWhole(node);
 });
 
 itLong(

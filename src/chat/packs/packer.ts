@@ -1,10 +1,11 @@
 import { Job } from '../../platform/jobs/job.js';
 import type { JobResult } from '../../platform/jobs/job.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
-import type { ChangeBatch } from '../../storage/kv/store.js';
+import type { ChangeBatch, Store } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { confirmedTime } from '../context/confirmed-time.js';
 import { isOfOneConversation } from '../errors/unreadable-pack.js';
+import { withConfirmedReads } from '../store-access/confirmed-reads.js';
 import { hasSchema } from '../store-access/schema.js';
 import { conversationIds } from '../store-access/conversation-ids.js';
 import { readRow } from '../store-access/read-rows.js';
@@ -31,6 +32,8 @@ const busyPoll = 3_000;
  * conversations every hour, and in between at those that grow. It remembers nothing that the store does not have.
  */
 export class Packer {
+  /** For all rows that may end up in a pack. */
+  private readonly confirmed: Store;
   private readonly writer: PackWriter;
   private readonly rule: PackingRule;
   private readonly pace: PackingThrottle;
@@ -54,7 +57,14 @@ export class Packer {
     private readonly files: Pick<PackFiles, 'whole' | 'bytes' | 'blockBytes'>,
     private readonly options: PackingOptions = {},
   ) {
-    this.writer = new PackWriter({ ...context, contents, files, rest: async () => this.rest() });
+    this.confirmed = withConfirmedReads(context.store);
+    this.writer = new PackWriter({
+      ...context,
+      store: this.confirmed,
+      contents,
+      files,
+      rest: async () => this.rest(),
+    });
     this.pace = new PackingThrottle(options.gentleness ?? 9, context.alone);
     this.rule = new PackingRule(context.store, context.now, options.keep ?? 2_000, options.inBucket ?? false);
     const { interval = hour, poll = Math.min(interval, 20_000) } = options;
@@ -105,7 +115,7 @@ export class Packer {
         const packed = packs.at(-1)?.last ?? 0;
         found.messages += packed;
         for (const pack of packs) found.bytes += sizeOf(pack);
-        if (await (await this.packerOf(id, packed)).isDue()) this.pending.add(id);
+        if (await (await this.packerOf(store, id, packed)).isDue()) this.pending.add(id);
         for (const row of loose) if (this.isOver(row.value)) await this.writer.discard(row);
       });
       await this.rest();
@@ -156,14 +166,14 @@ export class Packer {
     const { store } = this.context;
     const count = await store.count(packTables.pack.range(id));
     const pack = count > 0 ? await readRow(store, packTables.pack.at(id, count - 1)) : undefined;
-    const packer = await this.packerOf(id, pack?.record.last ?? 0);
+    const packer = await this.packerOf(this.confirmed, id, pack?.record.last ?? 0);
     return !(await packer.isDue()) || packer.run();
   }
 
-  private async packerOf(id: string, packed: number): Promise<ConversationPacker> {
+  private async packerOf(store: Store, id: string, packed: number): Promise<ConversationPacker> {
     const upTo = await this.plan(id, packed);
     const dependencies = {
-      store: this.context.store,
+      store,
       files: this.files,
       write: async (number: number, side: SideUpdate | undefined) => this.write(id, number, upTo, side),
       rest: async () => this.rest(),

@@ -2,9 +2,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Job } from '../../platform/jobs/job.js';
 import type { JobResult } from '../../platform/jobs/job.js';
 import { backOffDelay } from '../../platform/retry/back-off.js';
+import { DamagedValue } from '../../storage/kv/damaged-value.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Commit } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
+import { withConfirmedReads } from '../store-access/confirmed-reads.js';
 import { conversationIds } from '../store-access/conversation-ids.js';
 import type { PackingOptions } from '../packs/packing-options.js';
 import { packTables } from '../packs/pack-tables.js';
@@ -84,7 +86,8 @@ export class RowMerger {
         await this.apply(commits);
       } catch (error) {
         // A damaged row must not hold up the other partitions.
-        if (!(error instanceof StoreError && error.code === 'CORRUPT')) throw error;
+        if (!(error instanceof StoreError && (error.code === 'CORRUPT' || error instanceof DamagedValue)))
+          throw error;
         damage ??= error;
       }
       if (!this.mayWork()) return 'skipped';
@@ -94,7 +97,8 @@ export class RowMerger {
 
   private async *partitions(): AsyncGenerator<AsyncIterable<Commit>> {
     const { store } = this.context;
-    for await (const id of conversationIds(store)) yield changeMerges(store, id);
+    const confirmed = withConfirmedReads(store);
+    for await (const id of conversationIds(store)) yield changeMerges(confirmed, id);
     for await (const accounts of readRowPages(store, tables.account.range(), accountsPerRead)) {
       const ids = accounts.map(({ record }) => record.id);
       const rows = await read(
@@ -102,11 +106,11 @@ export class RowMerger {
         ids.map((id) => tables.position.range(id).first(minPositions)),
       );
       for (const [i, id] of ids.entries())
-        if (rows[i]?.length === minPositions) yield positionMerges(store, id);
+        if (rows[i]?.length === minPositions) yield positionMerges(confirmed, id);
     }
     if (!(await hasSchema(store, packTables.uploads.sinceSchema))) return;
     const age = (await this.options.isShort?.()) ? urgentUploadAge : uploadAge;
-    yield uploadMerges(store, { usedBefore: this.context.now() - age, prepare: this.prepareUploads });
+    yield uploadMerges(confirmed, { usedBefore: this.context.now() - age, prepare: this.prepareUploads });
   }
 
   private async apply(commits: AsyncIterable<Commit>): Promise<void> {

@@ -19,6 +19,8 @@ export const damageSchema = z.object({
 /** Why a node's member must not run on its data. */
 export type Damage = z.infer<typeof damageSchema>;
 
+export const damagedRecord: Damage = { kind: 'database', detail: 'a record does not match its checksum' };
+
 const recordSchema = z.object({
   /** The verdict, until the data has been set aside. */
   damage: damageSchema.optional(),

@@ -318,6 +318,7 @@ export class ClusterBackend implements Backend, Cluster {
     this.health.start();
     this.member = await this.engine.whenServing();
     this.store = await this.openStore();
+    this.rowCopies.start(this.store);
     await this.ownCopy.close();
     if (this.engine.folder.hasData)
       this.verified = retryStore(this.end.signal, async () => this.engine.verifyData());
@@ -358,6 +359,10 @@ export class ClusterBackend implements Backend, Cluster {
 
   get witnesses(): ClusterRepair['witnesses'] {
     return this.repair.witnesses;
+  }
+
+  get rowCopies(): ClusterRepair['rowCopies'] {
+    return this.repair.rowCopies;
   }
 
   get raftHost(): string {
@@ -554,6 +559,8 @@ export class ClusterBackend implements Backend, Cluster {
       leaderNode,
       now: this.clock.now,
       feedHistory: serverHistory,
+      onDamage: this.rowCopies.damaged.note,
+      confirm: this.rowCopies.confirm,
     };
     return retryStore(this.end.signal, () => EtcdStore.open(options));
   }

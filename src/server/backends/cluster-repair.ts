@@ -4,6 +4,7 @@ import type { Engine } from '../../cluster/etcd-supervisor/engine.js';
 import type { MemberStatus } from '../../cluster/etcd-supervisor/member-status.js';
 import type { ClusterMember } from '../../cluster/etcd-supervisor/membership.js';
 import type { Peers } from '../../cluster/etcd-supervisor/peers.js';
+import { damagedRecord } from '../../cluster/repair/repair-record.js';
 import { RepairStore } from '../../cluster/repair/repair-store.js';
 import type { JobObserver } from '../../platform/jobs/job.js';
 import type { ClusterConfig } from '../config/config.js';
@@ -12,6 +13,7 @@ import type { Leadership } from '../leadership/leadership.js';
 import type { PeerMonitor } from '../peers/peer-monitor.js';
 import { damageConditions, isUnderRepair } from '../repair/repair-conditions.js';
 import { RepairCoordinator } from '../repair/repair-coordinator.js';
+import { RowCopies } from '../repair/row-copies.js';
 import { SelfRepair } from '../repair/self-repair.js';
 import type { Contacts } from '../repair/witness-record.js';
 import { Witnesses } from '../repair/witnesses.js';
@@ -38,6 +40,7 @@ export type ClusterRepairDependencies = {
 export class ClusterRepair {
   readonly guard: SelfRepair;
   readonly witnesses: Witnesses;
+  readonly rowCopies: RowCopies;
   private readonly coordinator: RepairCoordinator;
 
   constructor(private readonly dependencies: ClusterRepairDependencies) {
@@ -56,6 +59,13 @@ export class ClusterRepair {
     this.guard = new SelfRepair({
       ...{ ...common, engine, adopt, fail, configured: settings.peers, witnesses: this.witnesses },
       onChange: () => dependencies.conditions.log(),
+    });
+    this.rowCopies = new RowCopies({
+      nodeId: settings.nodeId,
+      calls: trust.nodeClient,
+      voters: () => dependencies.members().flatMap(({ name, learner }) => (learner ? [] : [name])),
+      addressOf: (id) => peers.addresses.get(id),
+      repair: async () => this.guard.condemn(damagedRecord),
     });
     const repairs = new RepairStore(engine.client);
     const current = engine.sharedStatus.cache(async () => repairs.current());
@@ -80,6 +90,7 @@ export class ClusterRepair {
   /** Starts the member once its data can be trusted. Throws like `Engine.start`. */
   async startEngine(): Promise<void> {
     this.dependencies.conditions.watch(() => this.guard.conditions);
+    this.dependencies.conditions.watch(() => this.rowCopies.damaged.conditions);
     this.coordinator.start();
     await this.dependencies.engine.start(this.guard);
     this.guard.start();
@@ -101,7 +112,7 @@ export class ClusterRepair {
 
   async close(): Promise<void> {
     this.coordinator.close();
-    await Promise.all([this.guard.close(), this.witnesses.close()]);
+    await Promise.all([this.guard.close(), this.witnesses.close(), this.rowCopies.close()]);
   }
 
   private get others(): [string, string][] {

@@ -40,6 +40,7 @@ import type { OwnAddresses } from '../peers/node-directory.js';
 import { StartError } from '../process/start-error.js';
 import { build, version } from '../process/version.js';
 import { announcedAddresses } from '../public-url/announced-addresses.js';
+import { DamagedRows } from '../repair/damaged-rows.js';
 import type { Addresses } from '../rpc/request-context.js';
 import type { Cluster, ClusterStatus, NodeStatus } from '../status/cluster.js';
 import type { Backend } from './backend.js';
@@ -57,16 +58,16 @@ const spaceInterval = 10_000;
 
 const nodeId = 'standalone';
 
-const upgradePostponed: Condition = {
+const upgradePostponed = (schema: number): Condition => ({
   id: 'UPGRADE_POSTPONED',
   severity: 'warning',
   nodeId,
   message:
     'The data could not be upgraded at the last start. ' +
-    'Features that need the new schema are turned off, and anyone with a copy of the data folder could use it to sign in.',
+    `Features that need the new schema are turned off${schema < tables.signingKey.sinceSchema ? ', and anyone with a copy of the data folder could use it to sign in' : ''}.`,
   remedy:
     'Fix the cause shown in the log, such as a full disk or an unreachable bucket, and restart the server.',
-};
+});
 
 /** A single server with the embedded store. */
 export class StandaloneBackend implements Backend, Cluster {
@@ -94,6 +95,7 @@ export class StandaloneBackend implements Backend, Cluster {
     private readonly store: LmdbStore,
     private readonly logger: Pick<Logger, 'info' | 'warn' | 'error'>,
     readonly clock: ServiceClock,
+    private readonly damaged: DamagedRows,
   ) {
     this.conditions = new Conditions(logger, () => nodeConditions({ ...this.ownStatus, ...this.space }));
     this.spaceJob = new Job({
@@ -129,10 +131,12 @@ export class StandaloneBackend implements Backend, Cluster {
     const { serverData: folder } = config;
     const onFault = faultLog(folder, logger);
     const stored = (await readStoredTime(folder)) ?? (await lastWrite(folder));
+    const damaged = new DamagedRows(nodeId);
     const store = await LmdbStore.open({
       folder,
       accept: requireKnownSchema,
       onFault,
+      onDamage: damaged.note,
       observe,
       feedHistory: serverHistory,
     }).catch((error: unknown) => {
@@ -159,6 +163,7 @@ export class StandaloneBackend implements Backend, Cluster {
         store,
         logger,
         new ServiceClock(machineClock(), true, stored),
+        damaged,
       );
       await backend.hold.check();
       return backend;
@@ -170,11 +175,13 @@ export class StandaloneBackend implements Backend, Cluster {
 
   async start(): Promise<Store> {
     this.conditions.watch(() => this.erasure.conditions);
+    this.conditions.watch(() => this.damaged.conditions);
+    this.damaged.start(this.store);
     this.erasure.start();
     this.spaceJob.start();
     const { hold } = this;
     this.conditions.watch(() =>
-      hold.schema < newestSchema && !hold.current ? [upgradePostponed] : hold.conditions,
+      hold.schema < newestSchema && !hold.current ? [upgradePostponed(hold.schema)] : hold.conditions,
     );
     hold.start();
     return Promise.resolve(this.store);
@@ -273,6 +280,7 @@ export class StandaloneBackend implements Backend, Cluster {
   async close(): Promise<void> {
     await this.conditions.close();
     await this.spaceJob.close();
+    await this.damaged.close();
     await this.erasure.close();
     await this.hold.close();
     await this.store.close();

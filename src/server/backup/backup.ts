@@ -15,6 +15,8 @@ export { exitStatusOf };
 /** Writes a backup of a server's data at one moment, whether or not the server runs. */
 export async function backUpData(
   options: TransferOptions & {
+    /** Also copies records that don't match their checksums. */
+    readonly salvage?: boolean;
     readonly write: (text: string) => Promise<void>;
     /** Called with the approximate progress, from 0 to 1. */
     readonly onProgress: (part: number) => void;

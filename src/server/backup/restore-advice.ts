@@ -21,7 +21,7 @@ export function restoreAdvice({ serverData, backup }: Config, { isReadable }: Da
       ? ` ${join(serverData, snapshotsFolder)} has these daily snapshots: ${snapshots.join(', ')}.`
       : '';
   const salvage = isReadable
-    ? ` If you would rather keep the latest data, including the damaged records, run "${programName()} backup" first and restore that backup.`
+    ? ` If you would rather keep the latest data, including the damaged records, run "${programName()} backup --salvage" first and restore that backup.`
     : '';
   return `${steps}${newest}.${daily}${salvage} See "Damaged database" in docs/admin/storage.md.`;
 }

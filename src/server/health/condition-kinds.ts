@@ -26,11 +26,12 @@ const needsStore = [
 /** In the order of the list: causes first. The conditions from counters have no delay, because their rules have one. */
 export const conditionKinds: Readonly<Record<string, ConditionKind>> = {
   DISK_FAILING: {},
-  NODE_DAMAGED: { hides: ['NODE_DOWN', 'DATA_DIFFERS'] },
+  NODE_DAMAGED: { hides: ['NODE_DOWN', 'DATA_DIFFERS', 'RECORD_DAMAGED'] },
   REPAIR_BLOCKED: {},
   DATA_DIFFERS: { delay: 0, hides: ['NODE_DOWN'], alerts: ['HoldfastNodeDiverged'] },
   DATA_DISPUTED: {},
   DATA_CONFLICT: {},
+  RECORD_DAMAGED: { delay: 10 * second },
   CA_OUTDATED: {},
   CERTIFICATE_EXPIRED: { delay: 0, hides: ['CERTIFICATE_EXPIRING'], alerts: ['HoldfastCertificateExpired'] },
   DISK_FULL: { hides: ['DISK_LOW', 'FILES_REFUSED', 'COPIES_MISSING'] },

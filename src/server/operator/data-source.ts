@@ -41,6 +41,8 @@ export type DataSourceOptions = {
   readonly signal: AbortSignal;
   /** A stopped copy of a node's folder, which is read instead of the node. */
   readonly folder?: string | undefined;
+  /** Also reads records that don't match their checksums. */
+  readonly salvage?: boolean | undefined;
   readonly onWarning?: ((warning: string) => void) | undefined;
   /** Called before the data is used, if it may be behind. */
   readonly onBehind?: ((behind: Behind) => void) | undefined;
@@ -52,14 +54,14 @@ export type DataSourceOptions = {
  */
 export async function withDataSource<T>(
   config: Config,
-  { signal, folder, onWarning, onBehind }: DataSourceOptions,
+  { signal, folder, salvage = false, onWarning, onBehind }: DataSourceOptions,
   use: (source: DataSource) => Promise<T>,
 ): Promise<T> {
   await checkLayout(config, onWarning);
   const opened =
     folder === undefined
-      ? ((await openCurrent(config, signal)) ?? (await openSurvivor(config, signal)))
-      : await (await loadSurvivor()).Survivor.open(config, { signal, folder });
+      ? ((await openCurrent(config, signal, salvage)) ?? (await openSurvivor(config, signal, salvage)))
+      : await (await loadSurvivor()).Survivor.open(config, { signal, folder, salvage });
   try {
     if (!('position' in opened))
       return await withBlobs(config, opened, async (contents) =>
@@ -99,21 +101,29 @@ function explainMissingPack(cause: unknown): never {
 }
 
 /** Undefined without a majority. */
-async function openCurrent(config: Config, signal: AbortSignal): Promise<Moment | undefined> {
-  if (!config.cluster) return openMoment(config);
+async function openCurrent(
+  config: Config,
+  signal: AbortSignal,
+  salvage: boolean,
+): Promise<Moment | undefined> {
+  if (!config.cluster) return openMoment(config, { salvage });
   if (!(await hasLeader(config.serverData, config.cluster.nodeId, signal))) return undefined;
-  return openMoment(config).catch((error: unknown) => {
+  return openMoment(config, { salvage }).catch((error: unknown) => {
     if (error instanceof StartError && error.cause instanceof StoreError) return undefined;
     throw error;
   });
 }
 
 /** Returns the current data after all if the majority is back. */
-async function openSurvivor(config: Config, signal: AbortSignal): Promise<Survivor | Moment> {
+async function openSurvivor(
+  config: Config,
+  signal: AbortSignal,
+  salvage: boolean,
+): Promise<Survivor | Moment> {
   const { MemberWritesError } = await loadSurvivor();
   const { openBestSurvivor } = await import('../survivor/best-survivor.js');
-  return openBestSurvivor(config, signal).catch(async (error: unknown) => {
-    if (error instanceof MemberWritesError) return openMoment(config);
+  return openBestSurvivor(config, signal, salvage).catch(async (error: unknown) => {
+    if (error instanceof MemberWritesError) return openMoment(config, { salvage });
     throw error;
   });
 }

@@ -5,6 +5,7 @@ import { EtcdMoment } from '../../storage/etcd/etcd-moment.js';
 import type { Moment } from '../../storage/kv/moment.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Store } from '../../storage/kv/store.js';
+import type { VerifyOptions } from '../../storage/kv/value-checksum.js';
 import { LmdbMoment } from '../../storage/lmdb/lmdb-moment.js';
 import { LmdbStore } from '../../storage/lmdb/lmdb-store.js';
 import type { Config } from '../config/config.js';
@@ -32,12 +33,14 @@ export async function openStore(config: Config): Promise<Store> {
  * Opens the data as it is at one moment. A single server may run or not; a cluster's node has to run. Throws
  * StartError.
  */
-export async function openMoment(config: Config): Promise<Moment> {
+export async function openMoment(config: Config, options: VerifyOptions = {}): Promise<Moment> {
   const { cluster, serverData } = config;
   try {
     await checkDataLayout(config);
     return await requireKnown(
-      cluster ? await openNodeMoment(serverData, cluster.nodeId) : await LmdbMoment.open(serverData),
+      cluster
+        ? await openNodeMoment(serverData, cluster.nodeId, options)
+        : await LmdbMoment.open(serverData, options),
     );
   } catch (cause) {
     throw asStartError(cause);
@@ -63,10 +66,10 @@ async function requireKnown<T extends Moment>(opened: T): Promise<T> {
   }
 }
 
-async function openNodeMoment(serverData: string, nodeId: string): Promise<Moment> {
+async function openNodeMoment(serverData: string, nodeId: string, options: VerifyOptions): Promise<Moment> {
   const node = await openLocalEtcd(serverData, nodeId);
   try {
-    const moment = withNarrowReads(await EtcdMoment.open({ client: node.client }));
+    const moment = withNarrowReads(await EtcdMoment.open({ ...options, client: node.client }));
     return {
       read: (requests) => moment.read(requests),
       count: (range) => moment.count(range),

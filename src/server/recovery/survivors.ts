@@ -180,7 +180,7 @@ export class Survivors {
   }
 
   private async openOwn(): Promise<Survivor | UnsalvageableError> {
-    return Survivor.open(this.config).catch((error: unknown) => {
+    return Survivor.open(this.config, { salvage: this.options.salvage }).catch((error: unknown) => {
       if (error instanceof UnsalvageableError) return error;
       throw error;
     });
@@ -242,7 +242,8 @@ export class Survivors {
   private async addFolder(place: string, nodeId: string): Promise<void> {
     // Chunks are checked by their hashes, so even a folder with a damaged database can give some.
     this.disks.push(DiskBlobs.forReading(join(place, filesFolder)));
-    const survivor = await Survivor.open(this.config, { folder: place }).catch((error: unknown) => {
+    const { salvage } = this.options;
+    const survivor = await Survivor.open(this.config, { folder: place, salvage }).catch((error: unknown) => {
       if (!(error instanceof StartError) || error instanceof MemberWritesError) throw error;
       const damage = error instanceof UnsalvageableError ? error.damage : undefined;
       this.copies.push({ nodeId, place, state: 'damaged', damage });

@@ -117,3 +117,16 @@ export function dataDisputed(nodeId: string, others: readonly string[]): Conditi
     remedy: `Start all nodes, then restart ${[nodeId, ...others].join(', ')} one at a time. A node that disagrees with the majority will repair itself.`,
   };
 }
+
+export function recordDamaged(nodeId: string, isSingleServer: boolean): Condition {
+  const advice = isSingleServer
+    ? 'Check the disk, then restore a backup'
+    : 'Check its disk, and start any nodes that are down. It repairs itself once a majority of the nodes has intact data';
+  return {
+    id: 'RECORD_DAMAGED',
+    severity: 'critical',
+    nodeId,
+    message: `A record on ${isSingleServer ? 'this server' : nodeId} does not match its checksum. Requests and backups that need the record fail there.`,
+    remedy: `${advice} (docs/admin/damaged-data.md#damaged-records).`,
+  };
+}

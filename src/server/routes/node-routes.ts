@@ -87,6 +87,11 @@ export const coreNodeRoutes: readonly Route[] = [
     return new ForwardingHandler(forwardingTarget, commitSecret, answer);
   }),
 
+  unary(method.checkRows, 'read', runningNode, async ({ cluster }, request) => {
+    if (!cluster.rowCopies) throw new ChatError('STORE_UNAVAILABLE');
+    return cluster.rowCopies.respond(request);
+  }),
+
   unary(method.takePiece, 'long', runningNode, async (call, request) => {
     const taking = localChunks(call).take(decodeChunk(request.piece), request.holder);
     await taking.catch((error: unknown) => {

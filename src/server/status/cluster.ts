@@ -12,6 +12,7 @@ import type { Hold } from '../peers/node-directory.js';
 import type { PeerAccess } from '../peers/peer-access.js';
 import type { NodeIdentity } from '../peers/peer-headers.js';
 import type { NodePki } from '../pki/node-pki.js';
+import type { RowCopies } from '../repair/row-copies.js';
 import type { Witnesses } from '../repair/witnesses.js';
 import type { OwnCopy } from '../survivor/own-copy.js';
 import type { ClusterSecrets } from './cluster-secrets.js';
@@ -71,6 +72,8 @@ export interface Cluster {
   readonly ownCopy?: Pick<OwnCopy, 'logEnd'>;
   /** Undefined for a single server. */
   readonly witnesses?: Pick<Witnesses, 'respond' | 'testify' | 'isPreparing'>;
+  /** Undefined for a single server. */
+  readonly rowCopies?: Pick<RowCopies, 'respond'>;
   /** Undefined unless this is a managed node. */
   readonly pki?: Pick<NodePki, 'rotate' | 'progress' | 'reissue' | 'audit'> | undefined;
   /** Undefined unless this is a managed node. */

@@ -7,8 +7,12 @@ import { nodeFoldersIn, ownFolder, readMemberRecord } from './node-folders.js';
 import { Survivor, incarnationOf } from './survivor.js';
 
 /** The configured node's data. If that is damaged, an intact folder beside it that is at least as new. Throws StartError. */
-export async function openBestSurvivor(config: Config, signal: AbortSignal): Promise<Survivor> {
-  const own = await Survivor.open(config, { signal }).catch((error: unknown) => {
+export async function openBestSurvivor(
+  config: Config,
+  signal: AbortSignal,
+  salvage = false,
+): Promise<Survivor> {
+  const own = await Survivor.open(config, { signal, salvage }).catch((error: unknown) => {
     if (error instanceof UnsalvageableError) return error;
     throw error;
   });

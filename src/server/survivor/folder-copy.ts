@@ -4,7 +4,7 @@ import { readRow } from '../../chat/store-access/read-rows.js';
 import { tables } from '../../chat/tables/tables.js';
 import { etcdFolder } from '../../cluster/etcd-supervisor/member-flags.js';
 import type { FolderRecord } from '../../cluster/etcd-supervisor/node-folder.js';
-import { readDamage, setAsideName } from '../../cluster/repair/repair-record.js';
+import { damagedRecord, readDamage, setAsideName } from '../../cluster/repair/repair-record.js';
 import type { Damage } from '../../cluster/repair/repair-record.js';
 import { checkMemberFiles } from '../../storage/etcd-files/file-check.js';
 import { MemberCopy } from '../../storage/etcd-files/member-copy.js';
@@ -16,6 +16,12 @@ import { StartError } from '../process/start-error.js';
 export type Salvaged = Damage & { readonly basis: Salvage['basis']; readonly loss: string };
 
 export type FolderCopy = { readonly copy: MemberCopy; readonly salvaged?: Salvaged };
+
+export type FolderCopyOptions = {
+  readonly signal?: AbortSignal | undefined;
+  /** Also reads records that don't match their checksums. Default: reading one throws DamagedValue. */
+  readonly salvage?: boolean | undefined;
+};
 
 /** Nothing consistent is left in a folder. */
 export class UnsalvageableError extends StartError {
@@ -50,7 +56,7 @@ const doubts: Partial<Readonly<Record<Damage['kind'], string>>> = {
 export async function readFolderCopy(
   folder: string,
   record: FolderRecord,
-  signal: AbortSignal | undefined,
+  { signal, salvage = false }: FolderCopyOptions,
 ): Promise<FolderCopy> {
   const dataFolder = join(folder, etcdFolder);
   const verdict: Damage | undefined =
@@ -59,7 +65,10 @@ export async function readFolderCopy(
   let damage = verdict ?? (await checkFiles(dataFolder));
   if (!damage) {
     try {
-      return { copy: await MemberCopy.open(dataFolder, signal) };
+      const copy = await MemberCopy.open(dataFolder, signal);
+      if (!(await copy.hasDamagedValue())) return { copy };
+      await copy.close();
+      damage = damagedRecord;
     } catch (error) {
       if (!isDamage(error)) throw error;
       const found = (await checkMemberFiles(dataFolder)).damage;
@@ -70,6 +79,7 @@ export async function readFolderCopy(
   const result = await salvageMember(dataFolder, { suspectsValues, signal });
   if (!result) throw new UnsalvageableError(folder, damage);
   const { copy, basis } = result;
+  copy.salvage = salvage;
   // The state from before the first start is consistent, but saves nothing.
   if (!(await readRow(copy, tables.incarnation.at()))) {
     await copy.close();
@@ -77,7 +87,7 @@ export async function readFolderCopy(
   }
   const values =
     suspectsValues && basis !== 'log'
-      ? 'Some values may be wrong, because the database has no checksums.'
+      ? `Some values may be wrong, because ${salvage ? '--salvage ignores checksums' : 'older records have no checksums'}.`
       : '';
   const loss = [saved[basis], values, doubts[damage.kind]].filter(Boolean).join(' ');
   return { copy, salvaged: { ...damage, basis, loss } };

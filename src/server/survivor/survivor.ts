@@ -27,7 +27,7 @@ import { NodeClient } from '../peers/node-client.js';
 import { StartError } from '../process/start-error.js';
 import type { CopyPosition } from './copy-position.js';
 import { readFolderCopy } from './folder-copy.js';
-import type { FolderCopy, Salvaged } from './folder-copy.js';
+import type { FolderCopy, FolderCopyOptions, Salvaged } from './folder-copy.js';
 import { newestRecordTime } from './newest-record-time.js';
 import { ownFolder, readMemberRecord } from './node-folders.js';
 import { storedCluster } from './stored-cluster.js';
@@ -48,8 +48,7 @@ export type OtherMember = Omit<SurveyedMember, 'state'> & {
   readonly damage?: Damage;
 };
 
-export type SurvivorOptions = {
-  readonly signal?: AbortSignal | undefined;
+export type SurvivorOptions = FolderCopyOptions & {
   /** The folder of any node of the cluster. Default: that of the configured node. */
   readonly folder?: string | undefined;
 };
@@ -87,7 +86,7 @@ export class Survivor {
     const record = await readFolderRecord(folder);
     let copy: MemberCopy | undefined;
     try {
-      const opened = await openCopy(folder, record, signal);
+      const opened = await openCopy(folder, record, options);
       ({ copy } = opened);
       await requireKnownSchema(copy);
       const { table, revision, log } = copy;
@@ -164,10 +163,10 @@ async function readFolderRecord(folder: string): Promise<FolderRecord> {
 async function openCopy(
   folder: string,
   record: FolderRecord,
-  signal: AbortSignal | undefined,
+  { signal, salvage }: FolderCopyOptions,
 ): Promise<FolderCopy> {
   return retry(
-    async () => readFolderCopy(folder, record, signal),
+    async () => readFolderCopy(folder, record, { signal, salvage }),
     async (cause, failures) => {
       if (!(cause instanceof StoreError) || cause.code !== 'UNAVAILABLE') throw cause;
       if (failures + 1 === attempts)

@@ -4,6 +4,8 @@ import { rejectedKeys } from './previous-config.js';
 it('accepts what the previous release knows, including keys that the operator names', () => {
   const config = {
     peers: { a: 'a:1' },
+    heartbeat_url: 'x',
+    paging: { ntfy: { url: 'x' } },
     limits: { calls: false },
     backup: { folder: '/b', recipients: ['age1'], keep: { daily: 1 } },
     sign_in: { providers: [{ id: 'a', groups: { ops: { role: 'owner' } } }] },
@@ -12,10 +14,10 @@ it('accepts what the previous release knows, including keys that the operator na
 });
 
 it('names newer keys at any depth, once each', () => {
-  const config = { heartbeat_url: 'x', mail: { new: 1 }, sign_in: { providers: [{ new: 1 }, { new: 2 }] } };
-  expect(rejectedKeys(config)).toEqual(['heartbeat_url', 'mail.new', 'sign_in.providers.new']);
+  const config = { new_url: 'x', mail: { new: 1 }, sign_in: { providers: [{ new: 1 }, { new: 2 }] } };
+  expect(rejectedKeys(config)).toEqual(['new_url', 'mail.new', 'sign_in.providers.new']);
 });
 
-it.each([false, {}])('names a known key with the newer value %j', (backup) => {
-  expect(rejectedKeys({ backup })).toEqual(['backup']);
+it.each([false, {}])('accepts a section with the value %j', (backup) => {
+  expect(rejectedKeys({ backup })).toEqual([]);
 });

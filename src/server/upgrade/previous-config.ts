@@ -1,5 +1,5 @@
 /** The last release with an older schema. */
-export const previousVersion = '0.4.0';
+export const previousVersion = '0.5.0';
 
 const bucket = `endpoint bucket region prefix path_style access_key access_key_file secret_key secret_key_file
   session_token session_token_file web_identity`;
@@ -10,7 +10,9 @@ const tls = 'cert key ca';
 const sections: Readonly<Record<string, string>> = {
   '': `url refuse_when_cut_off host port web_port server_data node distributed_mode peers site peer_port raft_host
     etcd_program store_quota_bytes retention server_addresses web_addresses acme tls raft_tls insecure limits files backup
-    packing search await_restore push bots calls link_previews mail sign_in trusted_proxies`,
+    packing search await_restore push bots calls link_previews mail sign_in trusted_proxies dns paging alert_webhook
+    alert_webhook_file heartbeat_url heartbeat_url_file`,
+  dns: 'port listen addresses resolver',
   node: 'id address',
   retention: 'max_age_days max_messages',
   acme: 'directory email ca http_port',
@@ -33,6 +35,10 @@ const sections: Readonly<Record<string, string>> = {
   mail: 'host port tls user password password_file oauth2 digests_per_minute from after_hours page',
   'mail.oauth2':
     'token_url client_id client_secret client_secret_file refresh_token refresh_token_file scope',
+  paging: 'ntfy pushover twilio callbacks callback_url',
+  'paging.ntfy': 'url token token_file user password password_file',
+  'paging.pushover': 'token token_file url',
+  'paging.twilio': 'account_sid auth_token auth_token_file from sms voice url',
   sign_in: 'providers passwords ldap',
   'sign_in.providers': `id name issuer client_id client_secret client_secret_file scopes parameters username_claim
     groups_claim missing_groups groups admit new_accounts exclusive suspend`,
@@ -50,9 +56,8 @@ function rejectedIn(value: unknown, path: string): string[] {
   const known = sections[path]?.split(/\s+/);
   if (!known) return [];
   if (Array.isArray(value)) return value.flatMap((entry) => rejectedIn(entry, path));
-  // The previous release has no short form of a section, such as `"backup": false`, and only encrypted backups.
-  if (typeof value !== 'object' || value === null || (path === 'backup' && !('recipients' in value)))
-    return [path];
+  // The short form of a section, such as `"backup": false`.
+  if (typeof value !== 'object' || value === null) return [];
   return Object.entries(value).flatMap(([key, inner]) => {
     const own = path === '' ? key : `${path}.${key}`;
     return known.includes(key) ? rejectedIn(inner, own) : [own];

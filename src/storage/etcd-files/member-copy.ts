@@ -1,10 +1,12 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { dataPrefix } from '../etcd/etcd-store.js';
 import { Keyspace } from '../etcd/keyspace.js';
+import { keyAfter } from '../kv/key-codec.js';
 import { limits } from '../kv/limits.js';
 import type { Moment } from '../kv/moment.js';
 import type { Entry, KeyRange, ReadRequest, Snapshot } from '../kv/store.js';
 import { validateRange, validateRead } from '../kv/validate.js';
+import { isDamaged, verifySnapshot } from '../kv/value-checksum.js';
 import { LogReplay } from './log-replay.js';
 import { readMemberFiles } from './member-files.js';
 import type { MemberFiles } from './member-files.js';
@@ -18,6 +20,9 @@ const keyspace = new Keyspace(dataPrefix);
  * open, it does not depend on the member's folder.
  */
 export class MemberCopy implements Moment {
+  /** As in `VerifyOptions`. */
+  salvage = false;
+
   private constructor(
     /** All of etcd's keys, also those outside the store. */
     readonly table: ScratchTable,
@@ -52,7 +57,19 @@ export class MemberCopy implements Moment {
     validateRead(requests);
     // SQLite blocks, and a long row of reads must not keep signals waiting.
     await nextTurn();
-    return { revision: this.revision, results: requests.map((request) => this.entries(request)) };
+    const results = requests.map((request) => this.entries(request));
+    return verifySnapshot(requests, { revision: this.revision, results }, { salvage: this.salvage });
+  }
+
+  /** Whether any value differs from its checksum. */
+  async hasDamagedValue(): Promise<boolean> {
+    for (let from: Uint8Array = keyspace.all.key; ; await nextTurn()) {
+      const page = this.table.range({ ...keyspace.all, key: from }, { limit: limits.readEntries });
+      if (page.some(({ key, value }) => isDamaged(keyspace.fromEtcd(key), value))) return true;
+      const last = page.at(-1);
+      if (!last) return false;
+      from = keyAfter(last.key);
+    }
   }
 
   async count(range: KeyRange): Promise<number> {

@@ -3,9 +3,17 @@ import type { EtcdClient } from '../../cluster/etcd-client/etcd-client.js';
 import { EtcdError } from '../../cluster/etcd-client/etcd-error.js';
 import type { WatchResponse } from '../../cluster/etcd-client/watch-response.js';
 import { ChangeRing } from '../kv/change-ring.js';
+import type { DamageListener } from '../kv/damaged-value.js';
 import { compareKeys } from '../kv/key-codec.js';
 import { StoreError } from '../kv/store-error.js';
 import type { Change, ChangeBatch, Revision } from '../kv/store.js';
+import {
+  allowsChecksums,
+  isDamaged,
+  isSchemaRow,
+  schemaRowKey,
+  withoutChecksum,
+} from '../kv/value-checksum.js';
 import { budgets } from './budgets.js';
 import type { Keyspace } from './keyspace.js';
 import type { LeaderWatch } from './leader-watch.js';
@@ -21,6 +29,7 @@ export type EtcdFeedDependencies = {
   readonly history: number | undefined;
   /** Called with the number of bytes in the keys and values of new changes. */
   readonly onWritten: (bytes: number) => void;
+  readonly onDamage: DamageListener | undefined;
 };
 
 /**
@@ -28,6 +37,8 @@ export type EtcdFeedDependencies = {
  * after the last revision. A reader that needs older changes gets its own watch until it reaches the ring.
  */
 export class EtcdFeed {
+  /** By the schema, as far as the feed has come. */
+  allowsChecksums = false;
   private ring: ChangeRing | undefined;
   private readonly stopping = new AbortController();
   private running: Promise<void> | undefined;
@@ -101,11 +112,12 @@ export class EtcdFeed {
         for await (const response of this.watch(ring ? ring.revision + 1 : undefined, signal)) {
           leader.observe(response.header.raftTerm);
           if (response.created) {
+            if (!this.ring) await this.readSchema();
             this.ring ??= new ChangeRing(response.header.revision, capacity, history);
             onBegun();
             continue;
           }
-          for (const batch of this.batchesOf(response)) this.ring?.push(batch);
+          this.take(response);
           onWritten(bytesOf(response));
         }
       } catch (cause) {
@@ -116,13 +128,33 @@ export class EtcdFeed {
     }
   }
 
+  private take(response: WatchResponse): void {
+    const { batches, isIntact } = this.batchesOf(response);
+    for (const batch of batches) {
+      const schema = batch.changes.find(({ key }) => isSchemaRow(key));
+      if (schema?.type === 'put') this.allowsChecksums = allowsChecksums(schema.value);
+      // Readers that have missed changes read the store, which refuses only the damaged row.
+      if (isIntact) this.ring?.push(batch);
+      else this.ring?.restart(batch.revision);
+    }
+  }
+
+  /** Returns the member's current revision. */
+  private async readSchema(): Promise<Revision> {
+    const { client, keyspace } = this.parts;
+    const request = { key: keyspace.toEtcd(schemaRowKey), serializable: true };
+    const { header, kvs } = await client.range(request, {
+      deadline: budgets.read,
+      signal: this.stopping.signal,
+    });
+    this.allowsChecksums = allowsChecksums(kvs[0]?.value);
+    return Number(header?.revision ?? 0n);
+  }
+
   /** Continues with the current revision, because the missing changes are no longer available. */
   private async skip(): Promise<void> {
     try {
-      const { client, keyspace } = this.parts;
-      const request = { ...keyspace.all, countOnly: true, serializable: true };
-      const { header } = await client.range(request, { deadline: budgets.read });
-      this.ring?.restart(Number(header?.revision ?? 0n));
+      this.ring?.restart(await this.readSchema());
     } catch {
       // The next watch fails in the same way and tries again.
     }
@@ -147,14 +179,16 @@ export class EtcdFeed {
       while (!stopped()) {
         try {
           for await (const response of this.watch(seen + 1, stop.signal)) {
-            for (const batch of this.batchesOf(response)) {
+            const { batches, isIntact } = this.batchesOf(response);
+            if (!isIntact) throw new StoreError('COMPACTED', `a change after revision ${seen} is damaged`);
+            for (const batch of batches) {
               yield batch;
               seen = batch.revision;
               if (seen >= ring.since) return;
             }
           }
         } catch (cause) {
-          const error = readError(cause);
+          const error = cause instanceof StoreError ? cause : readError(cause);
           if (error.code !== 'UNAVAILABLE') throw error;
         }
         await delay(budgets.feedPause, undefined, { signal: stop.signal }).catch(() => undefined);
@@ -172,17 +206,24 @@ export class EtcdFeed {
   }
 
   /** etcd sends all changes of a revision in one response, unless a request permits fragments. */
-  private batchesOf({ events }: WatchResponse): ChangeBatch[] {
+  private batchesOf({ events }: WatchResponse): { batches: ChangeBatch[]; isIntact: boolean } {
+    let isIntact = true;
     const batches: { readonly revision: Revision; readonly changes: Change[] }[] = [];
     for (const { deleted, key: etcdKey, value, revision } of events) {
       const key = this.parts.keyspace.fromEtcd(etcdKey);
-      const change: Change = deleted ? { type: 'delete', key } : { type: 'put', key, value };
+      if (!deleted && isDamaged(key, value)) {
+        isIntact = false;
+        this.parts.onDamage?.({ key });
+      }
+      const change: Change = deleted
+        ? { type: 'delete', key }
+        : { type: 'put', key, value: withoutChecksum(value) };
       const last = batches.at(-1);
       if (last?.revision === revision) last.changes.push(change);
       else batches.push({ revision, changes: [change] });
     }
     for (const { changes } of batches) changes.sort((a, b) => compareKeys(a.key, b.key));
-    return batches;
+    return { batches, isIntact };
   }
 }
 

@@ -5,6 +5,8 @@ import { limits } from '../kv/limits.js';
 import type { Moment } from '../kv/moment.js';
 import type { KeyRange, ReadRequest, Snapshot } from '../kv/store.js';
 import { validateRange, validateRead } from '../kv/validate.js';
+import { verifySnapshot } from '../kv/value-checksum.js';
+import type { VerifyOptions } from '../kv/value-checksum.js';
 import { budgets } from './budgets.js';
 import { dataPrefix } from './etcd-store.js';
 import { Keyspace } from './keyspace.js';
@@ -12,7 +14,7 @@ import { NarrowPages } from './narrow-pages.js';
 import type { CountedPage } from './narrow-pages.js';
 import { readError } from './store-errors.js';
 
-export type EtcdMomentOptions = {
+export type EtcdMomentOptions = VerifyOptions & {
   /** Not closed by the moment. */
   readonly client: EtcdClient;
   /** As in EtcdStoreOptions. */
@@ -32,17 +34,18 @@ export class EtcdMoment implements Moment {
     private readonly client: EtcdClient,
     private readonly hold: HistoryHold,
     prefix: string,
+    private readonly options: VerifyOptions,
   ) {
     this.keyspace = new Keyspace(prefix);
   }
 
   /** Throws StoreError. */
-  static async open({ client, prefix = dataPrefix }: EtcdMomentOptions): Promise<EtcdMoment> {
+  static async open({ client, prefix = dataPrefix, ...options }: EtcdMomentOptions): Promise<EtcdMoment> {
     try {
       const hold =
         (await HistoryHold.take(client).catch(whileFull)) ??
         HistoryHold.later(client, await currentRevision(client));
-      return new EtcdMoment(client, hold, prefix);
+      return new EtcdMoment(client, hold, prefix, options);
     } catch (cause) {
       throw readError(cause);
     }
@@ -51,6 +54,10 @@ export class EtcdMoment implements Moment {
   /** Does not support `reverse`. */
   async read(requests: readonly ReadRequest[]): Promise<Snapshot> {
     validateRead(requests);
+    return verifySnapshot(requests, await this.readStored(requests), this.options);
+  }
+
+  private async readStored(requests: readonly ReadRequest[]): Promise<Snapshot> {
     const revision = Number(this.hold.revision);
     const entriesOf = async (some: readonly ReadRequest[]) =>
       (await this.fetch(some)).map(({ entries }) => entries);

@@ -6,6 +6,8 @@ import {
 } from '../../cluster/etcd-client/api/etcdserverpb/rpc_pb.js';
 import type { RangeRequestSchema, RangeResponse } from '../../cluster/etcd-client/api/etcdserverpb/rpc_pb.js';
 import type { EtcdRequestOptions, EtcdClient } from '../../cluster/etcd-client/etcd-client.js';
+import { DamagedValue } from '../kv/damaged-value.js';
+import type { DamageListener } from '../kv/damaged-value.js';
 import { limits } from '../kv/limits.js';
 import { StoreError } from '../kv/store-error.js';
 import type {
@@ -21,6 +23,7 @@ import type {
   Store,
 } from '../kv/store.js';
 import { validateCommit, validateRange, validateRead } from '../kv/validate.js';
+import { hasChecksum, isSchemaRow, toStored, verifySnapshot } from '../kv/value-checksum.js';
 import { BatchedReads } from './batched-reads.js';
 import { budgets } from './budgets.js';
 import { EtcdFeed } from './etcd-feed.js';
@@ -32,6 +35,8 @@ import { GroupCommit } from './group-commit.js';
 import type { BatchReport } from './group-commit.js';
 import { Keyspace } from './keyspace.js';
 import { LeaderWatch } from './leader-watch.js';
+import { readDigest } from './read-digest.js';
+import type { ConfirmRead } from './read-digest.js';
 import { Space } from './space.js';
 import { readError } from './store-errors.js';
 
@@ -59,6 +64,10 @@ export type EtcdStoreOptions = {
   readonly observe?: (report: BatchReport) => void;
   /** Dates each batch in the Raft log. Default: batches have no time. */
   readonly now?: () => number;
+  /** Default: reading a damaged value throws CORRUPT. */
+  readonly onDamage?: DamageListener;
+  /** For reads with `confirm`. Default: there is no other node to ask. */
+  readonly confirm?: ConfirmRead;
 };
 
 /** The store that all nodes of a cluster share. Uses this node's etcd member. */
@@ -71,13 +80,17 @@ export class EtcdStore implements Store {
   private readonly leader: LeaderWatch;
   private readonly space: Space;
   private readonly group: GroupCommit;
+  /** Checksums are added last, so they count toward no limit, and a forwarded commit has none. */
+  private readonly local: Pick<GroupCommit, 'submit'> = {
+    submit: (commit, expires) => this.group.submit(this.withChecksums(commit), expires),
+  };
   private readonly forwarding: Forwarding | undefined;
   private readonly supervisor: ForwardSupervisor;
   private readonly feed: EtcdFeed;
   private readonly keyspace: Keyspace;
   private readonly client: EtcdClient;
 
-  private constructor(options: EtcdStoreOptions) {
+  private constructor(private readonly options: EtcdStoreOptions) {
     const { client } = options;
     this.client = client;
     this.keyspace = new Keyspace(options.prefix ?? dataPrefix);
@@ -93,13 +106,14 @@ export class EtcdStore implements Store {
     });
     const { leaderNode } = options;
     this.supervisor = new ForwardSupervisor(this.leader);
-    this.forwarding = leaderNode && new Forwarding(leaderNode, this.group, this.supervisor);
+    this.forwarding = leaderNode && new Forwarding(leaderNode, this.local, this.supervisor);
     this.feed = new EtcdFeed({
       client,
       keyspace: this.keyspace,
       leader: this.leader,
       capacity: options.feedBytes ?? 32 * 1_024 * 1_024,
       history: options.feedHistory,
+      onDamage: options.onDamage,
       onWritten: options.onWritten ?? (() => undefined),
     });
   }
@@ -134,7 +148,7 @@ export class EtcdStore implements Store {
   async read(requests: readonly ReadRequest[], options: ReadOptions = {}): Promise<Snapshot> {
     this.requireServing(options);
     validateRead(requests);
-    return this.track(
+    const stored = await this.track(
       this.atLeast(options, (near) =>
         // Whoever may give up needs a call of its own.
         options.signal
@@ -142,6 +156,31 @@ export class EtcdStore implements Store {
           : (near ? this.gatheredNear : this.gathered).submit(requests),
       ),
     );
+    // Only now, so that a damaged value fails no other read of the same transaction.
+    const snapshot = verifySnapshot(requests, stored, this.options);
+    if (options.confirm && lacksChecksums(stored)) await this.confirm(requests, snapshot);
+    return snapshot;
+  }
+
+  /** The digest of a read at a revision, or with 0 at the newest, for another node. Throws like `read`, and COMPACTED. */
+  async digest(requests: readonly ReadRequest[], revision: Revision): Promise<Uint8Array> {
+    this.requireServing({});
+    validateRead(requests);
+    const reading = this.attempt({}, false, async (call) => this.readOnce(requests, call, false, revision));
+    return readDigest(verifySnapshot(requests, await this.track(reading), this.options));
+  }
+
+  private async confirm(requests: readonly ReadRequest[], snapshot: Snapshot): Promise<void> {
+    if ((await this.options.confirm?.(requests, snapshot.revision, readDigest(snapshot))) === false)
+      throw new DamagedValue('UNAVAILABLE', 'no other node has confirmed records that have no checksum');
+  }
+
+  private withChecksums(commit: Commit): Commit {
+    const { allowsChecksums } = this.feed;
+    const writes = commit.writes.map((write) =>
+      write.type === 'put' ? { ...write, value: toStored(write.key, write.value, allowsChecksums) } : write,
+    );
+    return { ...commit, writes };
   }
 
   /** Reads from this node's member alone (`near`) if it has applied `atLeast`, or does so soon. Otherwise asks a quorum. */
@@ -170,10 +209,12 @@ export class EtcdStore implements Store {
     requests: readonly ReadRequest[],
     call: EtcdRequestOptions,
     near: boolean,
+    revision: Revision = 0,
   ): Promise<Snapshot> {
     // An empty transaction would be answered by this member alone. Add a range, so that the majority confirms
     // the revision.
     const ranges = requests.length > 0 ? requests.map((request) => this.encode(request)) : [this.nothing()];
+    if (revision > 0) for (const range of ranges) range.revision = BigInt(revision);
     const success = ranges.map((range) => ({
       request: { case: 'requestRange' as const, value: near ? { ...range, serializable: true } : range },
     }));
@@ -199,7 +240,7 @@ export class EtcdStore implements Store {
   }
 
   commit(commit: Commit, options: RequestOptions = {}): Promise<CommitResult> {
-    return this.commitWith((one) => (this.forwarding ?? this.group).submit(one), commit, options);
+    return this.commitWith((one) => (this.forwarding ?? this.local).submit(one), commit, options);
   }
 
   /**
@@ -211,7 +252,7 @@ export class EtcdStore implements Store {
     // The members' database files differ in size. The other node has already checked that its own is not
     // full.
     const permitted = { ...commit, reserve: true };
-    return this.commitWith((one) => this.group.submit(one, latest), permitted, {});
+    return this.commitWith((one) => this.local.submit(one, latest), permitted, {});
   }
 
   /** Runs another request to the leader's node under the limits of a forwarded commit. */
@@ -331,6 +372,10 @@ export class EtcdStore implements Store {
       revision: Number(modRevision),
     }));
   }
+}
+
+function lacksChecksums({ results }: Snapshot): boolean {
+  return results.flat().some(({ key, value }) => !hasChecksum(value) && !isSchemaRow(key));
 }
 
 function closed(): StoreError {

@@ -131,8 +131,8 @@ export class BarrierStore implements Store {
     const scope = currentScope();
     if (!scope) return this.readStore(requests, options);
     while (this.needsBarrier(scope, options)) {
-      // A read that can be aborted neither waits for others nor makes them wait.
-      if (options?.signal) return this.readStore(requests, options);
+      // A read that can be aborted or needs a second node neither waits for others nor makes them wait.
+      if (options?.signal || options?.confirm) return this.readStore(requests, options);
       if (!scope.pending) return this.takeBarrier(scope, requests);
       await scope.pending.catch((error: unknown) => {
         // One attempt after the other would delay the refusal (G9). Other errors concern only that read.

@@ -87,6 +87,11 @@ export type ReadOptions = RequestOptions & {
    * if a later commit checks the values that were read. Default: every commit acknowledged before the call.
    */
   readonly atLeast?: Revision;
+  /**
+   * Returns values without a checksum only if a second node has the same, and throws `UNAVAILABLE` otherwise. A store
+   * without other nodes ignores this. Default: false.
+   */
+  readonly confirm?: boolean;
 };
 
 /**

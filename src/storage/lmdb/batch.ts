@@ -50,9 +50,14 @@ export function revisionOf(stored: Buffer): Revision {
 /**
  * Decides commits in order. Each one sees the effects of those before it, and a commit whose checks fail has
  * no effect. This function writes nothing. Stored values can't change during it, because only this process
- * writes.
+ * writes. `encode`: returns the stored form of a value.
  */
-export function decideBatch(view: StoredView, last: Revision, commits: readonly Commit[]): BatchOutcome {
+export function decideBatch(
+  view: StoredView,
+  last: Revision,
+  commits: readonly Commit[],
+  encode: (key: Key, value: Uint8Array) => Uint8Array = (_, value) => value,
+): BatchOutcome {
   const overlay = new Overlay(view);
   const results: CommitResult[] = [];
   const batches: ChangeBatch[] = [];
@@ -70,7 +75,7 @@ export function decideBatch(view: StoredView, last: Revision, commits: readonly 
     for (const write of writes) {
       if (write.type === 'put') {
         const { key, value, erase } = write;
-        overlay.put(asBuffer(key), withRevision(revision, value), erase);
+        overlay.put(asBuffer(key), withRevision(revision, encode(key, value)), erase);
         changes.set(nameOf(key), { type: 'put', key, value });
       } else if (write.type === 'delete') remove(write.key);
       else for (const key of overlay.keys(write)) remove(key);

@@ -14,6 +14,8 @@ const suspiciousGentleness = 10;
 
 export type DamageWatchEvents = {
   readonly onDamage: (damage: DamagedDatabase) => void;
+  /** Only this key's value is damaged. */
+  readonly onDamagedValue: (key: Buffer) => void;
   /** Called once for a series of checks that could not be made. */
   readonly onError: (error: unknown) => void;
 };
@@ -99,8 +101,10 @@ export class DamageWatch {
     this.isSuspected = false;
     const reader = this.root.useReadTransaction();
     try {
+      const first = await checkFile(this.path, signal);
+      for (const key of first.damagedKeys ?? []) this.events.onDamagedValue(key);
       // Once is no proof: a commit may be writing a meta page while it is read.
-      if ((await checkFile(this.path, signal)).damage === undefined) return undefined;
+      if (first.damage === undefined) return undefined;
       const { damage, sum } = await checkFile(this.path, signal);
       return damage === undefined ? undefined : new DamagedDatabase(this.path, damage, sum !== undefined);
     } finally {

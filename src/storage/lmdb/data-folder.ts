@@ -13,6 +13,7 @@ import type { FolderKind } from '../../platform/folder/marked-folder.js';
 import { StoreError } from '../kv/store-error.js';
 import { DamagedDatabase } from './damaged-database.js';
 import { checkFile, emptySum, findDamage } from './file-check.js';
+import type { FileReport } from './file-check.js';
 import { orDamaged } from './lmdb-errors.js';
 
 /** If fewer bytes than this are free, a failed write counts as caused by a full disk. */
@@ -36,6 +37,8 @@ const kind: FolderKind<Content> = {
 export class DataFolder {
   /** The checksum of the entries when the folder was opened. Undefined on machines that cannot check it. */
   sum: number | undefined;
+  /** As in `FileReport`, when the folder was opened. */
+  damagedKeys: readonly Buffer[] = [];
 
   private constructor(private readonly folder: MarkedFolder<Content>) {}
 
@@ -70,9 +73,9 @@ export class DataFolder {
   }
 
   /** Checks the database of a stopped server as its start would, and changes nothing. Throws FolderError. */
-  static async check(path: string): Promise<void> {
+  static async check(path: string): Promise<FileReport> {
     const content = (await isEmpty(path)) ? undefined : await MarkedFolder.look(path, kind);
-    if (content?.data) await requireWhole(databaseIn(path));
+    return content?.data ? requireWhole(databaseIn(path)) : {};
   }
 
   private async prepare(): Promise<void> {
@@ -80,7 +83,10 @@ export class DataFolder {
     if (!folder.content) await folder.write({ data: false });
     // An interrupted first start leaves a database without data.
     if (folder.content?.data === false) await rm(database, { force: true });
-    this.sum = (await exists(database)) || folder.content?.data ? await requireWhole(database) : emptySum;
+    const report =
+      (await exists(database)) || folder.content?.data ? await requireWhole(database) : undefined;
+    this.sum = report ? report.sum : emptySum;
+    this.damagedKeys = report?.damagedKeys ?? [];
   }
 
   /** Records durably that the database exists. Also syncs its directory entry. */
@@ -124,12 +130,13 @@ export function databaseIn(folder: string): string {
   return join(folder, 'data.mdb');
 }
 
-/** Returns the checksum of the entries. Throws DamagedDatabase. */
-async function requireWhole(database: string): Promise<number | undefined> {
+/** Throws DamagedDatabase. */
+async function requireWhole(database: string): Promise<FileReport> {
   if (!(await exists(database))) throw new DamagedDatabase(database, missing);
-  const { damage, sum } = await orDamaged(database, () => checkFile(database));
+  const report = await orDamaged(database, () => checkFile(database));
+  const { damage, sum } = report;
   if (damage !== undefined) throw new DamagedDatabase(database, damage, sum !== undefined);
-  return sum;
+  return report;
 }
 
 /** Without this, a damaged marker would advise choosing another folder, although the data may be intact. */

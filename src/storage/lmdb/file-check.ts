@@ -1,7 +1,8 @@
 import { open } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import { endianness } from 'node:os';
-import { decodeChecksum, hashBytes, viewOf } from './checksum.js';
+import { isDamaged } from '../kv/value-checksum.js';
+import { decodeChecksum, hashBytes, revisionBytes, summedBytes, viewOf } from './checksum.js';
 import { Damage, PageWalk, integerKeys, nodeFlags, read64, readTree, treeBytes } from './page-walk.js';
 import type { Layout, Span, Tree } from './page-walk.js';
 
@@ -15,6 +16,7 @@ const formatVersion = 2;
 const formatFlags = 0x207e;
 /** LMDB crashes if it cannot map the size that a meta page names. */
 const maxMapBytes = 2 ** 44;
+const maxDamagedKeys = 64;
 const layoutKnown = ['x64', 'arm64'].includes(process.arch) && endianness() === 'LE';
 
 /** The `sum` of a database that is yet to be created. */
@@ -27,6 +29,8 @@ export type FileReport = {
   readonly damage?: string;
   /** The checksum of the entries as they are. Undefined if they cannot all be read, or the machine's layout is unknown. */
   readonly sum?: number;
+  /** The first keys whose values differ from their own checksums. The rest of the database can be used. */
+  readonly damagedKeys?: readonly Buffer[];
 };
 
 /** Describes damage that keeps the entries from being read. Another process may be writing the file. */
@@ -70,6 +74,7 @@ async function checkTrees(walk: PageWalk, { main, free }: Meta): Promise<FileRep
       tables.set(nameOf(key), readTree(view, start));
   });
   const facts = new Map<string, Buffer>();
+  const damagedKeys: Buffer[] = [];
   let [sum, newest] = [0, 0];
   for (const [name, tree] of tables) {
     if (tree.flags !== 0) throw new Damage('one of its tables is malformed');
@@ -78,7 +83,11 @@ async function checkTrees(walk: PageWalk, { main, free }: Meta): Promise<FileRep
       if (name === 'meta') facts.set(nameOf(key), copyOf(value));
       if (name !== 'data') return;
       const { view, start, end } = value;
-      sum = (sum + hashBytes(hashBytes(0, key.view, key.start, key.end), view, start, end)) | 0;
+      const stored = bytesOf(value).subarray(revisionBytes);
+      const summedEnd = Math.min(end, start + summedBytes(stored));
+      sum = (sum + hashBytes(hashBytes(0, key.view, key.start, key.end), view, start, summedEnd)) | 0;
+      if (damagedKeys.length < maxDamagedKeys && isDamaged(bytesOf(key), stored))
+        damagedKeys.push(copyOf(key));
       if (end - start >= 8)
         newest = Math.max(newest, view.getUint32(start) * 2 ** 32 + view.getUint32(start + 4));
     });
@@ -96,7 +105,8 @@ async function checkTrees(walk: PageWalk, { main, free }: Meta): Promise<FileRep
   const isOutdated = !checksum || checksum.revision < revision;
   const isRight =
     newest <= revision && (isOutdated || (checksum.revision === revision && checksum.sum === sum));
-  return isRight ? { sum } : { sum, damage: 'its records do not match their checksum' };
+  if (!isRight) return { sum, damage: 'its records do not match their checksum' };
+  return damagedKeys.length > 0 ? { sum, damagedKeys } : { sum };
 }
 
 /** A count, then page numbers. Zero is a gap, and a negative number is the length of the run that follows. */
@@ -183,8 +193,12 @@ async function withFile<T>(path: string, use: (file: FileHandle) => Promise<T>):
   }
 }
 
-function copyOf({ view, start, end }: Span): Buffer {
-  return Buffer.from(new Uint8Array(view.buffer, view.byteOffset + start, end - start));
+function bytesOf({ view, start, end }: Span): Uint8Array {
+  return new Uint8Array(view.buffer, view.byteOffset + start, end - start);
+}
+
+function copyOf(span: Span): Buffer {
+  return Buffer.from(bytesOf(span));
 }
 
 /** lmdb ends the names of tables with a zero. */

@@ -107,6 +107,7 @@ export async function writeBatch(
   outcome: BatchOutcome,
   stored: (key: Buffer) => Buffer | undefined,
   sum: number | undefined,
+  hasValueChecksums: boolean,
 ): Promise<void> {
   const { writes, revision, erases } = outcome;
   let change = 0;
@@ -122,7 +123,7 @@ export async function writeBatch(
       }
       void meta.put(revisionKey, encodeRevision(revision));
       if (sum !== undefined)
-        void meta.put(checksumKey, encodeChecksum({ revision, sum: (sum + change) | 0 }));
+        void meta.put(checksumKey, encodeChecksum({ revision, sum: (sum + change) | 0 }, hasValueChecksums));
       if (erases) void meta.put(deletedKey, Buffer.of(1));
     } catch (error) {
       // lmdb would commit the writes before the error. Undo them in the same transaction.
@@ -197,7 +198,7 @@ export class DatabaseCopy {
   async complete(): Promise<void> {
     const { from, to } = this;
     from.root.resetReadTxn();
-    const checksum = readChecksum(from);
+    const checksum = from.meta.getBinary(checksumKey);
     to.root.transactionSync(() => {
       for (const key of this.changed.values()) {
         const value = from.data.getBinary(key);
@@ -205,7 +206,7 @@ export class DatabaseCopy {
         else to.data.removeSync(key);
       }
       to.meta.putSync(revisionKey, encodeRevision(readRevision(from)));
-      if (checksum) to.meta.putSync(checksumKey, encodeChecksum(checksum));
+      if (checksum) to.meta.putSync(checksumKey, checksum);
       if (this.erases) to.meta.putSync(deletedKey, Buffer.of(1));
     });
     await to.root.flushed;

@@ -6,6 +6,8 @@ import { giveToOwner } from '../../platform/folder/give-to-owner.js';
 import type { Moment } from '../kv/moment.js';
 import type { KeyRange, ReadRequest, Revision, Snapshot } from '../kv/store.js';
 import { validateRange, validateRead } from '../kv/validate.js';
+import { verifySnapshot } from '../kv/value-checksum.js';
+import type { VerifyOptions } from '../kv/value-checksum.js';
 import { DataFolder } from './data-folder.js';
 import { orDamaged, toStoreError } from './lmdb-errors.js';
 import { openToRead, readRevision } from './lmdb-files.js';
@@ -26,15 +28,16 @@ export class LmdbMoment implements Moment {
     private readonly snapshot: Transaction,
     private readonly revision: Revision,
     private readonly lock: FolderLock | undefined,
+    private readonly options: VerifyOptions | undefined,
   ) {}
 
   /** Throws FolderError. Does not change the folder. */
-  static async open(folder: string): Promise<LmdbMoment> {
+  static async open(folder: string, options?: VerifyOptions): Promise<LmdbMoment> {
     const database = await DataFolder.find(folder);
     const lock = await lockToRead(folder);
     try {
       const files = await whileWritesPause(folder, async () => openDatabase(database));
-      return await LmdbMoment.of(files, database, lock);
+      return await LmdbMoment.of(files, database, lock, options);
     } catch (error) {
       await lock.release();
       throw error;
@@ -47,10 +50,15 @@ export class LmdbMoment implements Moment {
   }
 
   /** `lock`: released by `close`. */
-  private static async of(files: Databases, database: string, lock?: FolderLock): Promise<LmdbMoment> {
+  private static async of(
+    files: Databases,
+    database: string,
+    lock?: FolderLock,
+    options?: VerifyOptions,
+  ): Promise<LmdbMoment> {
     await giveToOwner(dirname(database));
     const snapshot = files.root.useReadTransaction();
-    return new LmdbMoment(files, snapshot, readRevision(files, snapshot), lock);
+    return new LmdbMoment(files, snapshot, readRevision(files, snapshot), lock, options);
   }
 
   // oxlint-disable-next-line typescript/require-await -- the port is asynchronous, LMDB is not
@@ -59,7 +67,7 @@ export class LmdbMoment implements Moment {
     const { data } = this.files;
     try {
       const results = requests.map((request) => readFrom(data, request, this.snapshot));
-      return { revision: this.revision, results };
+      return verifySnapshot(requests, { revision: this.revision, results }, this.options);
     } catch (cause) {
       throw toStoreError(cause, 'UNAVAILABLE');
     }

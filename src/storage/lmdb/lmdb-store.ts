@@ -2,6 +2,8 @@ import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { giveToOwner } from '../../platform/folder/give-to-owner.js';
 import { ChangeRing } from '../kv/change-ring.js';
+import { DamagedValue } from '../kv/damaged-value.js';
+import type { DamageListener } from '../kv/damaged-value.js';
 import { StoreError } from '../kv/store-error.js';
 import type {
   RequestOptions,
@@ -15,6 +17,7 @@ import type {
   Store,
 } from '../kv/store.js';
 import { validateCommit, validateRange, validateRead } from '../kv/validate.js';
+import { allowsChecksums, schemaRowKey, toStored, verifySnapshot } from '../kv/value-checksum.js';
 import { decideBatch } from './batch.js';
 import { CommitQueue } from './commit-queue.js';
 import type { Pending } from './commit-queue.js';
@@ -46,6 +49,8 @@ export type LmdbStoreOptions = {
   readonly accept?: (stored: Pick<Store, 'read'>) => Promise<void>;
   /** Called when commits fail because the disk is full or faulty. */
   readonly onFault?: (error: StoreError) => void;
+  /** Also hears of the damaged values that `watchForDamage` finds. */
+  readonly onDamage?: DamageListener;
   /** Number of bytes of changes kept in memory for `changes`. Default: 32 MiB. */
   readonly feedBytes?: number;
   /** The same for changes that all readers have had. Default: `feedBytes`. */
@@ -104,10 +109,11 @@ export class LmdbStore implements Store {
     private readonly folder: DataFolder,
     private files: LmdbFiles,
     private readonly onFault: (error: StoreError) => void,
-    { feedBytes = 32 * 1_024 * 1_024, feedHistory }: LmdbStoreOptions,
+    private readonly options: LmdbStoreOptions,
     private readonly observe: NonNullable<LmdbStoreOptions['observe']>,
     watchInterval: number,
   ) {
+    const { feedBytes = 32 * 1_024 * 1_024, feedHistory } = options;
     this.durable = new DurableView(files, folder.sum);
     if (files.erasureWaits) this.deleted = -Infinity;
     this.ring = new ChangeRing(this.durable.revision, feedBytes, feedHistory);
@@ -171,12 +177,10 @@ export class LmdbStore implements Store {
     validateRead(requests);
     try {
       const { durable } = this;
-      return {
-        revision: durable.revision,
-        results: requests.map((request) => durable.answer(request)),
-      };
+      const results = requests.map((request) => durable.answer(request));
+      return verifySnapshot(requests, { revision: durable.revision, results }, this.options);
     } catch (cause) {
-      this.damageWatch?.suspect();
+      if (!(cause instanceof DamagedValue)) this.damageWatch?.suspect();
       throw toStoreError(cause, 'UNAVAILABLE');
     }
   }
@@ -222,10 +226,13 @@ export class LmdbStore implements Store {
     await this.flushing;
   }
 
-  /** From now on, checks the file regularly. Damage ends the store, with a DamagedDatabase as the cause of `failure`. */
+  /** From now on, checks the file regularly. Damage beyond single values ends the store, with a DamagedDatabase as the cause of `failure`. */
   async watchForDamage(onError: DamageWatchEvents['onError']): Promise<void> {
+    const onDamagedValue = (key: Buffer) => void this.options.onDamage?.({ key });
+    this.folder.damagedKeys.forEach(onDamagedValue);
     this.damageWatch ??= new DamageWatch(this.folder.database, this.files.root, {
       onDamage: (cause) => this.fail(new StoreError('CORRUPT', cause.finding, { cause })),
+      onDamagedValue,
       onError,
     });
     await this.damageWatch.start();
@@ -397,14 +404,17 @@ export class LmdbStore implements Store {
       try {
         if (!this.durable.current) this.recover();
         const commits = pending.map(({ commit }) => commit);
-        const outcome = decideBatch(this.durable, this.durable.revision, commits);
+        const checksums = allowsChecksums(this.durable.answer({ key: schemaRowKey })[0]?.value);
+        const outcome = decideBatch(this.durable, this.durable.revision, commits, (key, value) =>
+          toStored(key, value, checksums),
+        );
         if (outcome.batches.length > 0) {
           written = true;
           this.durable.current = false;
           const began = performance.now();
           this.copy?.note(outcome);
           if (outcome.erases) this.deleted ??= began;
-          await writeBatch(this.files, outcome, (key) => this.durable.get(key), this.durable.sum);
+          await writeBatch(this.files, outcome, (key) => this.durable.get(key), this.durable.sum, checksums);
           this.durable.renew();
           this.observe({ commits: pending.length, milliseconds: performance.now() - began });
           this.fault = undefined;

@@ -7,6 +7,7 @@ import type { CliSession } from '../../session/session.js';
 
 type BackupOptions = SourceOptions & {
   readonly recipient?: readonly string[];
+  readonly salvage?: boolean;
   readonly now?: boolean;
   readonly list?: boolean;
   readonly verify?: boolean;
@@ -35,6 +36,13 @@ export function addBackupCommands(program: Command): void {
     )
     .addOption(
       new Option('--now', 'back up to the configured folder or bucket now, instead of to a file').conflicts([
+        'list',
+        'verify',
+      ]),
+    )
+    .addOption(
+      new Option('--salvage', 'also copy damaged records, whose values may be wrong').conflicts([
+        'now',
         'list',
         'verify',
       ]),
@@ -150,6 +158,7 @@ async function runBackup(
       file,
       { configPath, nodeId },
       recipient,
+      options.salvage === true,
     );
   }
   const flag = list ? '--list' : '--verify';

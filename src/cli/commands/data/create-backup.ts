@@ -25,6 +25,7 @@ export async function createBackup(
   path: string,
   server: Server,
   recipients: readonly string[],
+  salvage: boolean,
 ): Promise<void> {
   const problem = recipients.map((one) => recipientProblem(one)).find(Boolean);
   if (problem !== undefined) throw new CliError(exitStatus.usage, `The recipient ${problem}`);
@@ -39,6 +40,7 @@ export async function createBackup(
       'To back up to a bucket, set "backup" in the configuration and use --now.',
     );
   const { output } = session;
+  if (salvage) output.note('Warning: --salvage ignores checksums, so the backup may contain wrong values.');
   const target = await openTarget(path, { replacesPart: true });
   let behind: Behind | undefined;
   const { header, trailer, missing } = await runOnFile(
@@ -51,6 +53,7 @@ export async function createBackup(
         ...server,
         env: process.env,
         signal,
+        salvage,
         write: (text) => writer.write(text),
         onWarning: (warning) => output.note(`Warning: ${withPeriod(warning)}`),
         onBehind: (found) => {

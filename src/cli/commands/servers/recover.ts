@@ -23,7 +23,10 @@ export function addRecoverCommand(program: Command): void {
       'the data folder of another surviving node, or a copy of it; can be repeated',
       (value: string, previous: readonly string[] | undefined) => [...(previous ?? []), value],
     )
-    .option('--salvage', 'use a damaged data folder if it is newer than the undamaged ones')
+    .option(
+      '--salvage',
+      'use a damaged data folder if it is newer than the undamaged ones, and keep damaged records',
+    )
     .option('--no-sessions', 'sign everyone out, and end all bot tokens')
     .option(
       '--allow-second-cluster',

@@ -4,6 +4,7 @@ import { tables } from '../../../chat/tables/tables.js';
 import { dataPrefix } from '../../../storage/etcd/etcd-store.js';
 import { Keyspace } from '../../../storage/etcd/keyspace.js';
 import { limits } from '../../../storage/kv/limits.js';
+import { fromStored } from '../../../storage/kv/value-checksum.js';
 import { readBackupNote } from '../../backup/backup-note.js';
 import type { Config } from '../../config/config.js';
 import { openLocalEtcd } from '../../operator/local-etcd.js';
@@ -69,7 +70,12 @@ async function readNode(serverData: string, nodeId: string, deadline: number): P
       client.range({ key: keyspace.toEtcd(tables.dailySnapshots.key()), ...local }, { deadline }),
       directory.refresh(),
     ]);
-    return { ...decode(backup.kvs, subscriptions.kvs, schedule.kvs, snapshots.kvs), nodes: directory.all };
+    const values = ({ kvs }: typeof backup): Values =>
+      kvs.map(({ key, value }) => ({ value: fromStored(keyspace.fromEtcd(key), value) }));
+    return {
+      ...decode(values(backup), values(subscriptions), values(schedule), values(snapshots)),
+      nodes: directory.all,
+    };
   } finally {
     await close();
   }

@@ -16,7 +16,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file holdfast/internal/v1/node.proto.
  */
 export const file_holdfast_internal_v1_node: GenFile = /*@__PURE__*/
-  fileDesc("Ch9ob2xkZmFzdC9pbnRlcm5hbC92MS9ub2RlLnByb3RvEhRob2xkZmFzdC5pbnRlcm5hbC52MSJDCg5HZXROb2RlUmVxdWVzdBINCgVwcm9iZRgBIAEoCBIPCgdsb2dfZW5kGAIgASgIEhEKCXJlYWRpbmVzcxgDIAEoCCKMAgoPR2V0Tm9kZVJlc3BvbnNlEh8KBG5vZGUYASABKAsyES5ob2xkZmFzdC52MS5Ob2RlEioKBWNsb2NrGAIgASgLMhsuaG9sZGZhc3QuaW50ZXJuYWwudjEuQ2xvY2sSNgoIc2V0dGluZ3MYAyABKAsyJC5ob2xkZmFzdC5pbnRlcm5hbC52MS5TZXR0aW5nRGlnZXN0cxItCgdsb2dfZW5kGAQgASgLMhwuaG9sZGZhc3QuaW50ZXJuYWwudjEuTG9nRW5kEhEKCWFubm91bmNlZBgFIAMoCRIyCglyZWFkaW5lc3MYBiABKA4yHy5ob2xkZmFzdC5pbnRlcm5hbC52MS5SZWFkaW5lc3MiFQoTQXNrUmVhZGluZXNzUmVxdWVzdCJKChRBc2tSZWFkaW5lc3NSZXNwb25zZRIyCglyZWFkaW5lc3MYASABKA4yHy5ob2xkZmFzdC5pbnRlcm5hbC52MS5SZWFkaW5lc3MiVwoGTG9nRW5kEgwKBHRlcm0YASABKAQSDQoFaW5kZXgYAiABKAQSHAoPbGFzdF93cml0ZV90aW1lGAMgASgBSACIAQFCEgoQX2xhc3Rfd3JpdGVfdGltZSKUAQoOU2V0dGluZ0RpZ2VzdHMSDgoGa2V5X2lkGAEgASgJEkIKB2RpZ2VzdHMYAiADKAsyMS5ob2xkZmFzdC5pbnRlcm5hbC52MS5TZXR0aW5nRGlnZXN0cy5EaWdlc3RzRW50cnkaLgoMRGlnZXN0c0VudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEiWQoFQ2xvY2sSEQoJd2FsbF90aW1lGAEgASgBEhkKDHNlcnZpY2VfdGltZRgCIAEoAUgAiAEBEhEKCWNvbmZpcm1lZBgDIAEoCEIPCg1fc2VydmljZV90aW1lIo8BChBTaGFyZUxpdmVSZXF1ZXN0Ei4KB3ByZXNlbnQYASADKAsyHS5ob2xkZmFzdC5pbnRlcm5hbC52MS5QcmVzZW50EiMKBnR5cGluZxgCIAMoCzITLmhvbGRmYXN0LnYxLlR5cGluZxImCgVjYWxscxgDIAMoCzIXLmhvbGRmYXN0LnYxLkNhbGxTaWduYWwiSAoHUHJlc2VudBISCgphY2NvdW50X2lkGAEgASgJEhIKCmFjdGl2ZV9mb3IYAiABKA0SFQoNY29ubmVjdGVkX2ZvchgDIAEoDSITChFTaGFyZUxpdmVSZXNwb25zZSKjAQoNQ29tbWl0UmVxdWVzdBINCgVub25jZRgBIAEoDBINCgVwcm9vZhgCIAEoDBI2Cgdjb21taXRzGAMgAygLMiUuaG9sZGZhc3QuaW50ZXJuYWwudjEuRm9yd2FyZGVkQ29tbWl0EjwKCm9wZXJhdGlvbnMYBCADKAsyKC5ob2xkZmFzdC5pbnRlcm5hbC52MS5Gb3J3YXJkZWRPcGVyYXRpb24igAEKEkZvcndhcmRlZE9wZXJhdGlvbhIOCgZudW1iZXIYASABKA0SDwoHZXhwaXJlcxgCIAEoARIXCg9jb252ZXJzYXRpb25faWQYAyABKAkSDQoFZXBvY2gYBCABKA0SDgoGdW5zdXJlGAUgASgIEhEKCW9wZXJhdGlvbhgGIAEoCSLVAQoQT3BlcmF0aW9uT3V0Y29tZRIOCgZudW1iZXIYASABKA0SNQoGc3RhdHVzGAIgASgOMiUuaG9sZGZhc3QuaW50ZXJuYWwudjEuT3BlcmF0aW9uU3RhdHVzEg0KBWVwb2NoGAMgASgNEhAKCHJldmlzaW9uGAQgASgDEg4KBnJlc3VsdBgFIAEoCRIOCgZyZWFzb24YBiABKAkSDwoHbWVzc2FnZRgHIAEoCRIYCgtyZXRyeV9kZWxheRgIIAEoDUgAiAEBQg4KDF9yZXRyeV9kZWxheSKSAQoPRm9yd2FyZGVkQ29tbWl0Eg4KBm51bWJlchgBIAEoDRIPCgdleHBpcmVzGAIgASgBEi4KBmNoZWNrcxgDIAMoCzIeLmhvbGRmYXN0LmludGVybmFsLnYxLktleUNoZWNrEi4KBndyaXRlcxgEIAMoCzIeLmhvbGRmYXN0LmludGVybmFsLnYxLktleVdyaXRlIikKCEtleUNoZWNrEgsKA2tleRgBIAEoDBIQCghyZXZpc2lvbhgCIAEoAyJQCghLZXlXcml0ZRILCgNrZXkYASABKAwSDwoFdmFsdWUYAiABKAxIABINCgNlbmQYAyABKAxIABINCgVlcmFzZRgEIAEoCEIICgZjaGFuZ2Ui5QEKDkNvbW1pdFJlc3BvbnNlEg0KBW5vbmNlGAEgASgMEg0KBXByb29mGAIgASgMEjUKCG91dGNvbWVzGAMgAygLMiMuaG9sZGZhc3QuaW50ZXJuYWwudjEuQ29tbWl0T3V0Y29tZRIPCgdsZWF2aW5nGAQgASgIEg0KBWNsb2NrGAUgASgBEhoKEm9wZXJhdGlvbnNfdmVyc2lvbhgGIAEoDRJCChJvcGVyYXRpb25fb3V0Y29tZXMYByADKAsyJi5ob2xkZmFzdC5pbnRlcm5hbC52MS5PcGVyYXRpb25PdXRjb21lImoKDUNvbW1pdE91dGNvbWUSDgoGbnVtYmVyGAEgASgNEhAKCHJldmlzaW9uGAIgASgDEg0KBWVycm9yGAMgASgJEg8KB21lc3NhZ2UYBCABKAkSFwoPZmFpbGVkX3JldmlzaW9uGAUgASgDIjMKBVBpZWNlEgwKBG5hbWUYASABKAkSDAoEc2l6ZRgCIAEoDRIOCgZoYXNoZXMYAyABKAwiTgoQVGFrZVBpZWNlUmVxdWVzdBIqCgVwaWVjZRgBIAEoCzIbLmhvbGRmYXN0LmludGVybmFsLnYxLlBpZWNlEg4KBmhvbGRlchgCIAEoCSITChFUYWtlUGllY2VSZXNwb25zZSJYChBSZWFkUGllY2VSZXF1ZXN0EioKBXBpZWNlGAEgASgLMhsuaG9sZGZhc3QuaW50ZXJuYWwudjEuUGllY2USDAoEZnJvbRgCIAEoDRIKCgJ0bxgDIAEoDSIhChFSZWFkUGllY2VSZXNwb25zZRIMCgRkYXRhGAEgASgMIiQKE1JlbW92ZVBpZWNlc1JlcXVlc3QSDQoFbmFtZXMYASADKAkiFgoUUmVtb3ZlUGllY2VzUmVzcG9uc2UiIwoSU2VhcmNoSW5kZXhSZXF1ZXN0Eg0KBXF1ZXJ5GAEgASgJIiUKE1NlYXJjaEluZGV4UmVzcG9uc2USDgoGYW5zd2VyGAEgASgJIhUKE0dldENhbmRpZGFjeVJlcXVlc3QigwEKFEdldENhbmRpZGFjeVJlc3BvbnNlEhAKCGVsaWdpYmxlGAEgASgIEhUKDWFwcGxpZWRfaW5kZXgYAiABKAQSDwoHdmVyc2lvbhgDIAEoCRIxCglsYXN0X21vdmUYBCABKAsyHi5ob2xkZmFzdC5pbnRlcm5hbC52MS5MYXN0TW92ZSInCghMYXN0TW92ZRILCgNhZ2UYASABKAESDgoGc3RyZWFrGAIgASgNIjgKFFByb2JlUmFmdFBvcnRSZXF1ZXN0Eg8KB25vZGVfaWQYASABKAkSDwoHdGltZW91dBgCIAEoDSI9ChVQcm9iZVJhZnRQb3J0UmVzcG9uc2USFgoJcmVhY2hhYmxlGAEgASgISACIAQFCDAoKX3JlYWNoYWJsZSIjCg5XaXRuZXNzUmVxdWVzdBIRCgl0ZXN0aW1vbnkYASABKAkiNwoPV2l0bmVzc1Jlc3BvbnNlEhEKCXRlc3RpbW9ueRgBIAEoCRIRCglwcmVwYXJpbmcYAiABKAgqaQoJUmVhZGluZXNzEhkKFVJFQURJTkVTU19VTlNQRUNJRklFRBAAEhMKD1JFQURJTkVTU19SRUFEWRABEhUKEVJFQURJTkVTU19XQUlUSU5HEAISFQoRUkVBRElORVNTX0xFQVZJTkcQAyqoAQoPT3BlcmF0aW9uU3RhdHVzEiAKHE9QRVJBVElPTl9TVEFUVVNfVU5TUEVDSUZJRUQQABIZChVPUEVSQVRJT05fU1RBVFVTX0RPTkUQARIcChhPUEVSQVRJT05fU1RBVFVTX1JFRlVTRUQQAhIbChdPUEVSQVRJT05fU1RBVFVTX0ZFTkNFRBADEh0KGU9QRVJBVElPTl9TVEFUVVNfREVDTElORUQQBDK5CAoLTm9kZVNlcnZpY2USVgoHR2V0Tm9kZRIkLmhvbGRmYXN0LmludGVybmFsLnYxLkdldE5vZGVSZXF1ZXN0GiUuaG9sZGZhc3QuaW50ZXJuYWwudjEuR2V0Tm9kZVJlc3BvbnNlElwKCVNoYXJlTGl2ZRImLmhvbGRmYXN0LmludGVybmFsLnYxLlNoYXJlTGl2ZVJlcXVlc3QaJy5ob2xkZmFzdC5pbnRlcm5hbC52MS5TaGFyZUxpdmVSZXNwb25zZRJXCgZDb21taXQSIy5ob2xkZmFzdC5pbnRlcm5hbC52MS5Db21taXRSZXF1ZXN0GiQuaG9sZGZhc3QuaW50ZXJuYWwudjEuQ29tbWl0UmVzcG9uc2UoATABElwKCVRha2VQaWVjZRImLmhvbGRmYXN0LmludGVybmFsLnYxLlRha2VQaWVjZVJlcXVlc3QaJy5ob2xkZmFzdC5pbnRlcm5hbC52MS5UYWtlUGllY2VSZXNwb25zZRJeCglSZWFkUGllY2USJi5ob2xkZmFzdC5pbnRlcm5hbC52MS5SZWFkUGllY2VSZXF1ZXN0GicuaG9sZGZhc3QuaW50ZXJuYWwudjEuUmVhZFBpZWNlUmVzcG9uc2UwARJlCgxSZW1vdmVQaWVjZXMSKS5ob2xkZmFzdC5pbnRlcm5hbC52MS5SZW1vdmVQaWVjZXNSZXF1ZXN0GiouaG9sZGZhc3QuaW50ZXJuYWwudjEuUmVtb3ZlUGllY2VzUmVzcG9uc2USYgoLU2VhcmNoSW5kZXgSKC5ob2xkZmFzdC5pbnRlcm5hbC52MS5TZWFyY2hJbmRleFJlcXVlc3QaKS5ob2xkZmFzdC5pbnRlcm5hbC52MS5TZWFyY2hJbmRleFJlc3BvbnNlEmUKDEdldENhbmRpZGFjeRIpLmhvbGRmYXN0LmludGVybmFsLnYxLkdldENhbmRpZGFjeVJlcXVlc3QaKi5ob2xkZmFzdC5pbnRlcm5hbC52MS5HZXRDYW5kaWRhY3lSZXNwb25zZRJoCg1Qcm9iZVJhZnRQb3J0EiouaG9sZGZhc3QuaW50ZXJuYWwudjEuUHJvYmVSYWZ0UG9ydFJlcXVlc3QaKy5ob2xkZmFzdC5pbnRlcm5hbC52MS5Qcm9iZVJhZnRQb3J0UmVzcG9uc2USVgoHV2l0bmVzcxIkLmhvbGRmYXN0LmludGVybmFsLnYxLldpdG5lc3NSZXF1ZXN0GiUuaG9sZGZhc3QuaW50ZXJuYWwudjEuV2l0bmVzc1Jlc3BvbnNlEmkKDEFza1JlYWRpbmVzcxIpLmhvbGRmYXN0LmludGVybmFsLnYxLkFza1JlYWRpbmVzc1JlcXVlc3QaKi5ob2xkZmFzdC5pbnRlcm5hbC52MS5Bc2tSZWFkaW5lc3NSZXNwb25zZSgBMAFiBnByb3RvMw", [file_holdfast_v1_cluster, file_holdfast_v1_message]);
+  fileDesc("Ch9ob2xkZmFzdC9pbnRlcm5hbC92MS9ub2RlLnByb3RvEhRob2xkZmFzdC5pbnRlcm5hbC52MSJDCg5HZXROb2RlUmVxdWVzdBINCgVwcm9iZRgBIAEoCBIPCgdsb2dfZW5kGAIgASgIEhEKCXJlYWRpbmVzcxgDIAEoCCKMAgoPR2V0Tm9kZVJlc3BvbnNlEh8KBG5vZGUYASABKAsyES5ob2xkZmFzdC52MS5Ob2RlEioKBWNsb2NrGAIgASgLMhsuaG9sZGZhc3QuaW50ZXJuYWwudjEuQ2xvY2sSNgoIc2V0dGluZ3MYAyABKAsyJC5ob2xkZmFzdC5pbnRlcm5hbC52MS5TZXR0aW5nRGlnZXN0cxItCgdsb2dfZW5kGAQgASgLMhwuaG9sZGZhc3QuaW50ZXJuYWwudjEuTG9nRW5kEhEKCWFubm91bmNlZBgFIAMoCRIyCglyZWFkaW5lc3MYBiABKA4yHy5ob2xkZmFzdC5pbnRlcm5hbC52MS5SZWFkaW5lc3MiFQoTQXNrUmVhZGluZXNzUmVxdWVzdCJKChRBc2tSZWFkaW5lc3NSZXNwb25zZRIyCglyZWFkaW5lc3MYASABKA4yHy5ob2xkZmFzdC5pbnRlcm5hbC52MS5SZWFkaW5lc3MiVwoGTG9nRW5kEgwKBHRlcm0YASABKAQSDQoFaW5kZXgYAiABKAQSHAoPbGFzdF93cml0ZV90aW1lGAMgASgBSACIAQFCEgoQX2xhc3Rfd3JpdGVfdGltZSKUAQoOU2V0dGluZ0RpZ2VzdHMSDgoGa2V5X2lkGAEgASgJEkIKB2RpZ2VzdHMYAiADKAsyMS5ob2xkZmFzdC5pbnRlcm5hbC52MS5TZXR0aW5nRGlnZXN0cy5EaWdlc3RzRW50cnkaLgoMRGlnZXN0c0VudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEiWQoFQ2xvY2sSEQoJd2FsbF90aW1lGAEgASgBEhkKDHNlcnZpY2VfdGltZRgCIAEoAUgAiAEBEhEKCWNvbmZpcm1lZBgDIAEoCEIPCg1fc2VydmljZV90aW1lIo8BChBTaGFyZUxpdmVSZXF1ZXN0Ei4KB3ByZXNlbnQYASADKAsyHS5ob2xkZmFzdC5pbnRlcm5hbC52MS5QcmVzZW50EiMKBnR5cGluZxgCIAMoCzITLmhvbGRmYXN0LnYxLlR5cGluZxImCgVjYWxscxgDIAMoCzIXLmhvbGRmYXN0LnYxLkNhbGxTaWduYWwiSAoHUHJlc2VudBISCgphY2NvdW50X2lkGAEgASgJEhIKCmFjdGl2ZV9mb3IYAiABKA0SFQoNY29ubmVjdGVkX2ZvchgDIAEoDSITChFTaGFyZUxpdmVSZXNwb25zZSKjAQoNQ29tbWl0UmVxdWVzdBINCgVub25jZRgBIAEoDBINCgVwcm9vZhgCIAEoDBI2Cgdjb21taXRzGAMgAygLMiUuaG9sZGZhc3QuaW50ZXJuYWwudjEuRm9yd2FyZGVkQ29tbWl0EjwKCm9wZXJhdGlvbnMYBCADKAsyKC5ob2xkZmFzdC5pbnRlcm5hbC52MS5Gb3J3YXJkZWRPcGVyYXRpb24igAEKEkZvcndhcmRlZE9wZXJhdGlvbhIOCgZudW1iZXIYASABKA0SDwoHZXhwaXJlcxgCIAEoARIXCg9jb252ZXJzYXRpb25faWQYAyABKAkSDQoFZXBvY2gYBCABKA0SDgoGdW5zdXJlGAUgASgIEhEKCW9wZXJhdGlvbhgGIAEoCSLVAQoQT3BlcmF0aW9uT3V0Y29tZRIOCgZudW1iZXIYASABKA0SNQoGc3RhdHVzGAIgASgOMiUuaG9sZGZhc3QuaW50ZXJuYWwudjEuT3BlcmF0aW9uU3RhdHVzEg0KBWVwb2NoGAMgASgNEhAKCHJldmlzaW9uGAQgASgDEg4KBnJlc3VsdBgFIAEoCRIOCgZyZWFzb24YBiABKAkSDwoHbWVzc2FnZRgHIAEoCRIYCgtyZXRyeV9kZWxheRgIIAEoDUgAiAEBQg4KDF9yZXRyeV9kZWxheSKSAQoPRm9yd2FyZGVkQ29tbWl0Eg4KBm51bWJlchgBIAEoDRIPCgdleHBpcmVzGAIgASgBEi4KBmNoZWNrcxgDIAMoCzIeLmhvbGRmYXN0LmludGVybmFsLnYxLktleUNoZWNrEi4KBndyaXRlcxgEIAMoCzIeLmhvbGRmYXN0LmludGVybmFsLnYxLktleVdyaXRlIikKCEtleUNoZWNrEgsKA2tleRgBIAEoDBIQCghyZXZpc2lvbhgCIAEoAyJQCghLZXlXcml0ZRILCgNrZXkYASABKAwSDwoFdmFsdWUYAiABKAxIABINCgNlbmQYAyABKAxIABINCgVlcmFzZRgEIAEoCEIICgZjaGFuZ2Ui5QEKDkNvbW1pdFJlc3BvbnNlEg0KBW5vbmNlGAEgASgMEg0KBXByb29mGAIgASgMEjUKCG91dGNvbWVzGAMgAygLMiMuaG9sZGZhc3QuaW50ZXJuYWwudjEuQ29tbWl0T3V0Y29tZRIPCgdsZWF2aW5nGAQgASgIEg0KBWNsb2NrGAUgASgBEhoKEm9wZXJhdGlvbnNfdmVyc2lvbhgGIAEoDRJCChJvcGVyYXRpb25fb3V0Y29tZXMYByADKAsyJi5ob2xkZmFzdC5pbnRlcm5hbC52MS5PcGVyYXRpb25PdXRjb21lImoKDUNvbW1pdE91dGNvbWUSDgoGbnVtYmVyGAEgASgNEhAKCHJldmlzaW9uGAIgASgDEg0KBWVycm9yGAMgASgJEg8KB21lc3NhZ2UYBCABKAkSFwoPZmFpbGVkX3JldmlzaW9uGAUgASgDIjMKBVBpZWNlEgwKBG5hbWUYASABKAkSDAoEc2l6ZRgCIAEoDRIOCgZoYXNoZXMYAyABKAwiTgoQVGFrZVBpZWNlUmVxdWVzdBIqCgVwaWVjZRgBIAEoCzIbLmhvbGRmYXN0LmludGVybmFsLnYxLlBpZWNlEg4KBmhvbGRlchgCIAEoCSITChFUYWtlUGllY2VSZXNwb25zZSJYChBSZWFkUGllY2VSZXF1ZXN0EioKBXBpZWNlGAEgASgLMhsuaG9sZGZhc3QuaW50ZXJuYWwudjEuUGllY2USDAoEZnJvbRgCIAEoDRIKCgJ0bxgDIAEoDSIhChFSZWFkUGllY2VSZXNwb25zZRIMCgRkYXRhGAEgASgMIiQKE1JlbW92ZVBpZWNlc1JlcXVlc3QSDQoFbmFtZXMYASADKAkiFgoUUmVtb3ZlUGllY2VzUmVzcG9uc2UiUgoQQ2hlY2tSb3dzUmVxdWVzdBIsCgVyZWFkcxgBIAMoCzIdLmhvbGRmYXN0LmludGVybmFsLnYxLlJvd1JlYWQSEAoIcmV2aXNpb24YAiABKAMiQwoHUm93UmVhZBILCgNrZXkYASABKAwSCwoDZW5kGAIgASgMEg0KBWxpbWl0GAMgASgNEg8KB3JldmVyc2UYBCABKAgiNwoRQ2hlY2tSb3dzUmVzcG9uc2USDgoGZGlnZXN0GAEgASgMEhIKCmhhc19kYW1hZ2UYAiABKAgiIwoSU2VhcmNoSW5kZXhSZXF1ZXN0Eg0KBXF1ZXJ5GAEgASgJIiUKE1NlYXJjaEluZGV4UmVzcG9uc2USDgoGYW5zd2VyGAEgASgJIhUKE0dldENhbmRpZGFjeVJlcXVlc3QigwEKFEdldENhbmRpZGFjeVJlc3BvbnNlEhAKCGVsaWdpYmxlGAEgASgIEhUKDWFwcGxpZWRfaW5kZXgYAiABKAQSDwoHdmVyc2lvbhgDIAEoCRIxCglsYXN0X21vdmUYBCABKAsyHi5ob2xkZmFzdC5pbnRlcm5hbC52MS5MYXN0TW92ZSInCghMYXN0TW92ZRILCgNhZ2UYASABKAESDgoGc3RyZWFrGAIgASgNIjgKFFByb2JlUmFmdFBvcnRSZXF1ZXN0Eg8KB25vZGVfaWQYASABKAkSDwoHdGltZW91dBgCIAEoDSI9ChVQcm9iZVJhZnRQb3J0UmVzcG9uc2USFgoJcmVhY2hhYmxlGAEgASgISACIAQFCDAoKX3JlYWNoYWJsZSIjCg5XaXRuZXNzUmVxdWVzdBIRCgl0ZXN0aW1vbnkYASABKAkiNwoPV2l0bmVzc1Jlc3BvbnNlEhEKCXRlc3RpbW9ueRgBIAEoCRIRCglwcmVwYXJpbmcYAiABKAgqaQoJUmVhZGluZXNzEhkKFVJFQURJTkVTU19VTlNQRUNJRklFRBAAEhMKD1JFQURJTkVTU19SRUFEWRABEhUKEVJFQURJTkVTU19XQUlUSU5HEAISFQoRUkVBRElORVNTX0xFQVZJTkcQAyqoAQoPT3BlcmF0aW9uU3RhdHVzEiAKHE9QRVJBVElPTl9TVEFUVVNfVU5TUEVDSUZJRUQQABIZChVPUEVSQVRJT05fU1RBVFVTX0RPTkUQARIcChhPUEVSQVRJT05fU1RBVFVTX1JFRlVTRUQQAhIbChdPUEVSQVRJT05fU1RBVFVTX0ZFTkNFRBADEh0KGU9QRVJBVElPTl9TVEFUVVNfREVDTElORUQQBDKXCQoLTm9kZVNlcnZpY2USVgoHR2V0Tm9kZRIkLmhvbGRmYXN0LmludGVybmFsLnYxLkdldE5vZGVSZXF1ZXN0GiUuaG9sZGZhc3QuaW50ZXJuYWwudjEuR2V0Tm9kZVJlc3BvbnNlElwKCVNoYXJlTGl2ZRImLmhvbGRmYXN0LmludGVybmFsLnYxLlNoYXJlTGl2ZVJlcXVlc3QaJy5ob2xkZmFzdC5pbnRlcm5hbC52MS5TaGFyZUxpdmVSZXNwb25zZRJXCgZDb21taXQSIy5ob2xkZmFzdC5pbnRlcm5hbC52MS5Db21taXRSZXF1ZXN0GiQuaG9sZGZhc3QuaW50ZXJuYWwudjEuQ29tbWl0UmVzcG9uc2UoATABElwKCVRha2VQaWVjZRImLmhvbGRmYXN0LmludGVybmFsLnYxLlRha2VQaWVjZVJlcXVlc3QaJy5ob2xkZmFzdC5pbnRlcm5hbC52MS5UYWtlUGllY2VSZXNwb25zZRJeCglSZWFkUGllY2USJi5ob2xkZmFzdC5pbnRlcm5hbC52MS5SZWFkUGllY2VSZXF1ZXN0GicuaG9sZGZhc3QuaW50ZXJuYWwudjEuUmVhZFBpZWNlUmVzcG9uc2UwARJlCgxSZW1vdmVQaWVjZXMSKS5ob2xkZmFzdC5pbnRlcm5hbC52MS5SZW1vdmVQaWVjZXNSZXF1ZXN0GiouaG9sZGZhc3QuaW50ZXJuYWwudjEuUmVtb3ZlUGllY2VzUmVzcG9uc2USXAoJQ2hlY2tSb3dzEiYuaG9sZGZhc3QuaW50ZXJuYWwudjEuQ2hlY2tSb3dzUmVxdWVzdBonLmhvbGRmYXN0LmludGVybmFsLnYxLkNoZWNrUm93c1Jlc3BvbnNlEmIKC1NlYXJjaEluZGV4EiguaG9sZGZhc3QuaW50ZXJuYWwudjEuU2VhcmNoSW5kZXhSZXF1ZXN0GikuaG9sZGZhc3QuaW50ZXJuYWwudjEuU2VhcmNoSW5kZXhSZXNwb25zZRJlCgxHZXRDYW5kaWRhY3kSKS5ob2xkZmFzdC5pbnRlcm5hbC52MS5HZXRDYW5kaWRhY3lSZXF1ZXN0GiouaG9sZGZhc3QuaW50ZXJuYWwudjEuR2V0Q2FuZGlkYWN5UmVzcG9uc2USaAoNUHJvYmVSYWZ0UG9ydBIqLmhvbGRmYXN0LmludGVybmFsLnYxLlByb2JlUmFmdFBvcnRSZXF1ZXN0GisuaG9sZGZhc3QuaW50ZXJuYWwudjEuUHJvYmVSYWZ0UG9ydFJlc3BvbnNlElYKB1dpdG5lc3MSJC5ob2xkZmFzdC5pbnRlcm5hbC52MS5XaXRuZXNzUmVxdWVzdBolLmhvbGRmYXN0LmludGVybmFsLnYxLldpdG5lc3NSZXNwb25zZRJpCgxBc2tSZWFkaW5lc3MSKS5ob2xkZmFzdC5pbnRlcm5hbC52MS5Bc2tSZWFkaW5lc3NSZXF1ZXN0GiouaG9sZGZhc3QuaW50ZXJuYWwudjEuQXNrUmVhZGluZXNzUmVzcG9uc2UoATABYgZwcm90bzM", [file_holdfast_v1_cluster, file_holdfast_v1_message]);
 
 /**
  * @generated from message holdfast.internal.v1.GetNodeRequest
@@ -799,6 +799,94 @@ export const RemovePiecesResponseSchema: GenMessage<RemovePiecesResponse> = /*@_
   messageDesc(file_holdfast_internal_v1_node, 24);
 
 /**
+ * @generated from message holdfast.internal.v1.CheckRowsRequest
+ */
+export type CheckRowsRequest = Message<"holdfast.internal.v1.CheckRowsRequest"> & {
+  /**
+   * @generated from field: repeated holdfast.internal.v1.RowRead reads = 1;
+   */
+  reads: RowRead[];
+
+  /**
+   * 0: the newest.
+   *
+   * @generated from field: int64 revision = 2;
+   */
+  revision: bigint;
+};
+
+/**
+ * Describes the message holdfast.internal.v1.CheckRowsRequest.
+ * Use `create(CheckRowsRequestSchema)` to create a new message.
+ */
+export const CheckRowsRequestSchema: GenMessage<CheckRowsRequest> = /*@__PURE__*/
+  messageDesc(file_holdfast_internal_v1_node, 25);
+
+/**
+ * @generated from message holdfast.internal.v1.RowRead
+ */
+export type RowRead = Message<"holdfast.internal.v1.RowRead"> & {
+  /**
+   * The key, or the start of the range.
+   *
+   * @generated from field: bytes key = 1;
+   */
+  key: Uint8Array;
+
+  /**
+   * Empty for a single key.
+   *
+   * @generated from field: bytes end = 2;
+   */
+  end: Uint8Array;
+
+  /**
+   * 0: the most that a read allows.
+   *
+   * @generated from field: uint32 limit = 3;
+   */
+  limit: number;
+
+  /**
+   * @generated from field: bool reverse = 4;
+   */
+  reverse: boolean;
+};
+
+/**
+ * Describes the message holdfast.internal.v1.RowRead.
+ * Use `create(RowReadSchema)` to create a new message.
+ */
+export const RowReadSchema: GenMessage<RowRead> = /*@__PURE__*/
+  messageDesc(file_holdfast_internal_v1_node, 26);
+
+/**
+ * @generated from message holdfast.internal.v1.CheckRowsResponse
+ */
+export type CheckRowsResponse = Message<"holdfast.internal.v1.CheckRowsResponse"> & {
+  /**
+   * Of the rows (src/storage/etcd/read-digest.ts). Empty if one does not match its checksum.
+   *
+   * @generated from field: bytes digest = 1;
+   */
+  digest: Uint8Array;
+
+  /**
+   * The node knows of a damaged row, among these or elsewhere.
+   *
+   * @generated from field: bool has_damage = 2;
+   */
+  hasDamage: boolean;
+};
+
+/**
+ * Describes the message holdfast.internal.v1.CheckRowsResponse.
+ * Use `create(CheckRowsResponseSchema)` to create a new message.
+ */
+export const CheckRowsResponseSchema: GenMessage<CheckRowsResponse> = /*@__PURE__*/
+  messageDesc(file_holdfast_internal_v1_node, 27);
+
+/**
  * @generated from message holdfast.internal.v1.SearchIndexRequest
  */
 export type SearchIndexRequest = Message<"holdfast.internal.v1.SearchIndexRequest"> & {
@@ -815,7 +903,7 @@ export type SearchIndexRequest = Message<"holdfast.internal.v1.SearchIndexReques
  * Use `create(SearchIndexRequestSchema)` to create a new message.
  */
 export const SearchIndexRequestSchema: GenMessage<SearchIndexRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 25);
+  messageDesc(file_holdfast_internal_v1_node, 28);
 
 /**
  * @generated from message holdfast.internal.v1.SearchIndexResponse
@@ -834,7 +922,7 @@ export type SearchIndexResponse = Message<"holdfast.internal.v1.SearchIndexRespo
  * Use `create(SearchIndexResponseSchema)` to create a new message.
  */
 export const SearchIndexResponseSchema: GenMessage<SearchIndexResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 26);
+  messageDesc(file_holdfast_internal_v1_node, 29);
 
 /**
  * @generated from message holdfast.internal.v1.GetCandidacyRequest
@@ -847,7 +935,7 @@ export type GetCandidacyRequest = Message<"holdfast.internal.v1.GetCandidacyRequ
  * Use `create(GetCandidacyRequestSchema)` to create a new message.
  */
 export const GetCandidacyRequestSchema: GenMessage<GetCandidacyRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 27);
+  messageDesc(file_holdfast_internal_v1_node, 30);
 
 /**
  * @generated from message holdfast.internal.v1.GetCandidacyResponse
@@ -887,7 +975,7 @@ export type GetCandidacyResponse = Message<"holdfast.internal.v1.GetCandidacyRes
  * Use `create(GetCandidacyResponseSchema)` to create a new message.
  */
 export const GetCandidacyResponseSchema: GenMessage<GetCandidacyResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 28);
+  messageDesc(file_holdfast_internal_v1_node, 31);
 
 /**
  * The last attempt to move leadership nearer to the majority.
@@ -915,7 +1003,7 @@ export type LastMove = Message<"holdfast.internal.v1.LastMove"> & {
  * Use `create(LastMoveSchema)` to create a new message.
  */
 export const LastMoveSchema: GenMessage<LastMove> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 29);
+  messageDesc(file_holdfast_internal_v1_node, 32);
 
 /**
  * @generated from message holdfast.internal.v1.ProbeRaftPortRequest
@@ -939,7 +1027,7 @@ export type ProbeRaftPortRequest = Message<"holdfast.internal.v1.ProbeRaftPortRe
  * Use `create(ProbeRaftPortRequestSchema)` to create a new message.
  */
 export const ProbeRaftPortRequestSchema: GenMessage<ProbeRaftPortRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 30);
+  messageDesc(file_holdfast_internal_v1_node, 33);
 
 /**
  * @generated from message holdfast.internal.v1.ProbeRaftPortResponse
@@ -958,7 +1046,7 @@ export type ProbeRaftPortResponse = Message<"holdfast.internal.v1.ProbeRaftPortR
  * Use `create(ProbeRaftPortResponseSchema)` to create a new message.
  */
 export const ProbeRaftPortResponseSchema: GenMessage<ProbeRaftPortResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 31);
+  messageDesc(file_holdfast_internal_v1_node, 34);
 
 /**
  * @generated from message holdfast.internal.v1.WitnessRequest
@@ -977,7 +1065,7 @@ export type WitnessRequest = Message<"holdfast.internal.v1.WitnessRequest"> & {
  * Use `create(WitnessRequestSchema)` to create a new message.
  */
 export const WitnessRequestSchema: GenMessage<WitnessRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 32);
+  messageDesc(file_holdfast_internal_v1_node, 35);
 
 /**
  * @generated from message holdfast.internal.v1.WitnessResponse
@@ -1003,7 +1091,7 @@ export type WitnessResponse = Message<"holdfast.internal.v1.WitnessResponse"> & 
  * Use `create(WitnessResponseSchema)` to create a new message.
  */
 export const WitnessResponseSchema: GenMessage<WitnessResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 33);
+  messageDesc(file_holdfast_internal_v1_node, 36);
 
 /**
  * Whether DNS may send visitors to a node.
@@ -1151,6 +1239,16 @@ export const NodeService: GenService<{
     methodKind: "unary";
     input: typeof RemovePiecesRequestSchema;
     output: typeof RemovePiecesResponseSchema;
+  },
+  /**
+   * Reads rows from this node's own database, and says whether they are intact. Nodes up to 0.5.0 lack it.
+   *
+   * @generated from rpc holdfast.internal.v1.NodeService.CheckRows
+   */
+  checkRows: {
+    methodKind: "unary";
+    input: typeof CheckRowsRequestSchema;
+    output: typeof CheckRowsResponseSchema;
   },
   /**
    * Searches this node's index, for a node that is still building its own.

@@ -7,6 +7,8 @@ import { root } from '../root.js';
 export const release = { version: '0.3.0', commit: 'a65c49e' } as const;
 /** Its nodes start without a check for damaged data. */
 export const lastRelease = { version: '0.4.0', commit: 'da4c602c' } as const;
+/** Its stored values have no checksums. */
+export const releaseWithoutChecksums = { version: '0.5.0', commit: '04a9a92' } as const;
 
 type Release = { readonly version: string; readonly commit: string };
 

@@ -83,6 +83,14 @@ groups:
           severity: warning
         annotations:
           summary: 'The other nodes cannot reach the Raft port of {{ $labels.instance }}. Check its firewall.'
+      - alert: HoldfastNodeUnfit
+        expr: >-
+          holdfast_node_unfit > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.instance }} is only partly working. Run "holdfast status" to see why.'
       - alert: HoldfastClockWrong
         expr: >-
           holdfast_clock_offset_seconds != 0

@@ -281,6 +281,8 @@ export type ClusterNode = {
   readonly checkingCopies?: boolean;
   /** When its planned maintenance ends, in milliseconds since 1970. Missing if there is none. */
   readonly maintenanceEndTime?: number;
+  /** It is slow or only partly working, so other nodes take over its work. It may still be `healthy`. */
+  readonly unfit?: boolean;
   /** Where it stands, if that is configured. */
   readonly site?: string | undefined;
   /** To the nodes that it reaches: the minimum of the last minute. */

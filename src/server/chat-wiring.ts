@@ -190,7 +190,7 @@ export class ChatWiring {
     if (config.tls || this.parts.addresses().webServers.some((page) => page.startsWith('https:')))
       push?.checkContact();
     return createChat(context, {
-      isMyTurn: () => this.parts.backend.leads,
+      isMyTurn: () => this.parts.backend.runsJobs,
       health: {
         nodeId: config.cluster?.nodeId ?? 'standalone',
         conditions: this.parts.backend.cluster.conditions,
@@ -229,7 +229,6 @@ export class ChatWiring {
       },
       directory: directory && { directory },
       isReady: () => this.parts.backend.ready && this.parts.gate()?.state !== 'partial',
-      standsIn: () => this.parts.backend.standsIn === true,
       outages: { electorate: this.parts.backend.electorate },
       calls: config.calls,
       links:
@@ -262,7 +261,7 @@ export class ChatWiring {
       ...this.parts.config.packing,
       packerStore: this.parts.gate()?.forPacker(),
       inBucket: this.parts.config.files.s3 !== undefined,
-      isMyTurn: () => backend.leads,
+      isMyTurn: () => backend.runsJobs,
       isShort: async () => {
         const { space } = await backend.cluster.node();
         return space === SpaceLevel.LOW || space === SpaceLevel.FULL;

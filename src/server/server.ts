@@ -81,6 +81,8 @@ const readyInterval = 250;
  * learns neither of messages nor of ended sessions, so its subscribers should go elsewhere.
  */
 const recheckDelay = 5_000;
+/** Milliseconds after which an unfit node ends its streams again. It refuses none, because a client may know no other node. */
+const dismissInterval = 30_000;
 
 export type ServerOptions = {
   readonly config: Config;
@@ -128,6 +130,8 @@ export class HoldfastServer implements ServerContext {
   listening: OwnAddresses = { server: '', web: '' };
   private readonly showing: Job;
   private rechecking: NodeJS.Timeout | undefined;
+  /** By `performance.now`. */
+  private lastDismissal = -Infinity;
   private starting: Promise<void> | undefined;
   /** The server is about to stop, and still serves. */
   private leaving = false;
@@ -493,6 +497,10 @@ export class HoldfastServer implements ServerContext {
   private showReady(): void {
     const ready = this.backend.ready && !this.stopping && this.gate?.state !== 'partial';
     this.cluster.readiness = this.leaving ? 'leaving' : ready ? 'ready' : 'waiting';
+    if (this.backend.sendsClientsAway && performance.now() - this.lastDismissal >= dismissInterval) {
+      this.lastDismissal = performance.now();
+      this.serving?.delivery.dismiss();
+    }
     if (this.web.ready === ready) return;
     this.web.ready = ready;
     this.grpc.serving = ready;
@@ -607,7 +615,7 @@ function createHeartbeat(
   if (url === undefined) return undefined;
   const heartbeat = new Heartbeat({
     ...{ url, nodeId: cluster?.nodeId, cluster: backend.cluster, observer },
-    isMyTurn: () => backend.leads || backend.standsIn === true,
+    isMyTurn: () => backend.runsJobs,
     areWritesFailing: () => metrics.areWritesFailing,
     elapsed: () => performance.now(),
   });

@@ -118,6 +118,11 @@ export class Subscriptions implements SubscriptionRegistry {
     for (const subscription of this.open.keys()) subscription.sendHeartbeat();
   }
 
+  /** Ends every stream with an error that makes its client resume on another node. */
+  dismiss(): void {
+    for (const subscription of this.open.keys()) subscription.end(new ChatError('STORE_UNAVAILABLE'));
+  }
+
   private requireOpen(): void {
     if (this.closed) throw new ChatError('SHUTTING_DOWN');
   }

@@ -43,6 +43,7 @@ function nodeJson(node: ClusterNode) {
     unindexed_messages: node.unindexedMessages ?? 0,
     space: node.space ?? null,
     diverged: node.diverged ?? false,
+    unfit: node.unfit ?? false,
     fault: node.fault ?? null,
     clock_state: node.clockState ?? null,
     clock_offset_ms: node.clockOffsetMs ?? 0,

@@ -4,6 +4,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { JobObserver } from '../../platform/jobs/job.js';
 import { errorMessage } from '../../platform/text/error-message.js';
 import { EtcdClient } from '../etcd-client/etcd-client.js';
+import { readSyncTotals } from '../etcd-client/sync-totals.js';
+import type { SyncTotals } from '../etcd-client/sync-totals.js';
 import { AddressBook } from '../names/address-book.js';
 import { NameFallback } from '../names/name-fallback.js';
 import { addressLost, awaitSafeStart, checkAddresses } from './address-check.js';
@@ -324,6 +326,16 @@ export class Engine {
   /** Kills the member's process, and starts another one. */
   restartMember(reason: string): void {
     this.member?.restart(this.flagsOf(planToResume(this.knownPeers)), reason);
+  }
+
+  /** Freezes the member's process until the returned function is called. */
+  suspendMember(): () => void {
+    return this.member?.suspend() ?? (() => undefined);
+  }
+
+  /** Throws if the member does not respond within `deadline` milliseconds. */
+  async syncTotals(deadline: number): Promise<SyncTotals> {
+    return readSyncTotals(this.socket.file, deadline);
   }
 
   /** Stops the member, which first hands over leadership if it leads, and releases the folder. Idempotent. */

@@ -6,11 +6,12 @@ import type { PeerClient } from './peer-client.js';
 /**
  * If this member is the leader, hands leadership over to another member that is up, so that the cluster
  * continues without an election. Tries for up to `deadline` milliseconds. Returns whether this member is no
- * longer the leader. `to`: the successor's node id. Default: the first voter that answers.
+ * longer the leader. `to`: the successor's node id. Default: the first voter that answers. Without `peers`, the
+ * successor's Raft port is not probed first.
  */
 export async function handOver(
   client: EtcdClient,
-  peers: PeerClient,
+  peers: Pick<PeerClient, 'answers'> | undefined,
   deadline: number,
   signal?: AbortSignal,
   to?: string,
@@ -26,7 +27,7 @@ export async function handOver(
     );
     const wanted = others.filter(({ name }) => to === undefined || name === to);
     const up = wanted.map(async ({ ID, peerURLs }) => {
-      if (!(await peers.answers(addressOf(peerURLs), { ...call(), deadline: deadline / 2 })))
+      if (peers && !(await peers.answers(addressOf(peerURLs), { ...call(), deadline: deadline / 2 })))
         throw new Error();
       return ID;
     });

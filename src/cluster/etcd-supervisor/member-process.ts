@@ -108,6 +108,12 @@ export class MemberProcess {
     return ended;
   }
 
+  /** Stops all threads until the returned function is called. */
+  suspend(): () => void {
+    this.child.kill('SIGSTOP');
+    return () => void this.child.kill('SIGCONT');
+  }
+
   kill(): void {
     this.child.kill('SIGKILL');
   }

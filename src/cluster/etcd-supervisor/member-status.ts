@@ -78,6 +78,8 @@ function toHex(id: bigint): string {
 const statusDeadline = 2_000;
 /** The age of a status that is good enough for a regular check. The node reads one twice a second. */
 const recentAge = 400;
+/** Within this time, jobs count as running together, and share a request for the status. */
+export const sameMoment = 20;
 /** After this time, a cached read is repeated although the member has applied nothing. */
 const maxCacheAge = 30_000;
 

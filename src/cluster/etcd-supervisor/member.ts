@@ -140,6 +140,11 @@ export class Member {
     this.process?.kill();
   }
 
+  /** As in `MemberProcess`. Undefined before the first start. */
+  suspend(): (() => void) | undefined {
+    return this.process?.suspend();
+  }
+
   private async stop(): Promise<void> {
     const { name } = this.current;
     if (name !== 'stopped') this.enter({ name: 'stopping' });

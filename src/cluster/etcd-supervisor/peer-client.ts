@@ -1,7 +1,9 @@
+import { once } from 'node:events';
 import { request as httpRequest } from 'node:http';
 import type { IncomingMessage } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import { readFile } from 'node:fs/promises';
+import { connect } from 'node:net';
 import type { LookupFunction } from 'node:net';
 import { createSecureContext } from 'node:tls';
 import { z } from 'zod';
@@ -168,6 +170,21 @@ export class PeerClient {
   /** Whether a member answers at this address. */
   async answers(address: string, options: PeerRequestOptions): Promise<boolean> {
     return (await this.get(address, '/version', options))?.body.includes('etcdserver') ?? false;
+  }
+
+  /** Whether the port accepts a connection. Unlike a TLS handshake, that also works on a link that loses large packets. */
+  async listens(address: string, deadline: number): Promise<boolean> {
+    const target = parseAddress(address);
+    if (!target) return false;
+    const socket = connect({ ...target, lookup: this.transport.lookup });
+    try {
+      await once(socket, 'connect', { signal: timeoutSignal(deadline) });
+      return true;
+    } catch {
+      return false;
+    } finally {
+      socket.destroy();
+    }
   }
 
   /** The version of the etcd program at this address, and the version that its cluster has agreed on. */

@@ -18,9 +18,13 @@ export class SocketAddress {
     return new SocketAddress(await ShortPath.open(folder, socketName));
   }
 
-  /** `unix:` and a path, valid in this process until `close`. */
+  /** Valid in this process until `close`. */
+  get file(): string {
+    return join(this.path.folder, socketName);
+  }
+
   get target(): string {
-    return `unix:${join(this.path.folder, socketName)}`;
+    return `unix:${this.file}`;
   }
 
   async close(): Promise<void> {

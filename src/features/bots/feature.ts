@@ -66,7 +66,7 @@ export const botsFeature = defineFeature({
     const presses = new ButtonPresses(parts, timers, ephemeral);
     const sender = new HookSender({ ...parts, ephemeral, presses });
     const hookJob = hooks && new HookJob(parts, sender, new BotSweep(parts, timers), hooks.interval);
-    const stormJob = new StormJob({ ...parts, isMyTurn: parts.isPagingTurn });
+    const stormJob = new StormJob(parts);
     return {
       services: {
         bots,

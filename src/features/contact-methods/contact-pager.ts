@@ -45,7 +45,7 @@ type Watched = {
   pollTime: number;
 };
 
-type Dependencies = RungSenderDependencies & { readonly isPagingTurn: () => boolean };
+type Dependencies = RungSenderDependencies & { readonly isMyTurn: () => boolean };
 
 /** Pages people by their contact methods (G14). */
 export class ContactPager {
@@ -58,10 +58,10 @@ export class ContactPager {
   private changes: Change[] | undefined;
 
   constructor(private readonly dependencies: Dependencies) {
-    const { context, isPagingTurn } = dependencies;
+    const { context, isMyTurn } = dependencies;
     this.ladders = new Ladders(dependencies, new RungSender(dependencies, (name) => this.countOthers(name)));
     this.job = new SingletonJob(
-      { context, isMyTurn: isPagingTurn },
+      { context, isMyTurn },
       {
         name: 'contact_methods',
         interval: 500,

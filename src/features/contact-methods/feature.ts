@@ -37,7 +37,7 @@ export const contactMethodsFeature = defineFeature({
   exportLines: [contactsField, pagingField],
   create(parts, { paging: providers = noProviders }: ContactMethodsFeatureOptions) {
     const { context, notices } = parts;
-    const health = new ProviderHealth({ context, providers, isMyTurn: parts.isPagingTurn });
+    const health = new ProviderHealth({ context, providers, isMyTurn: parts.isMyTurn });
     const sender = new ContactSender({ context, providers, health, notices });
     const dependencies = {
       ...parts,

@@ -37,9 +37,7 @@ export const escalationFeature = defineFeature({
         escalationPolicies: new EscalationPolicies(parts),
         reachability: new Reachability(parts),
       },
-      jobs: [
-        new EscalationJob({ ...parts, escalations, reopenings, channels, isMyTurn: parts.isPagingTurn }),
-      ],
+      jobs: [new EscalationJob({ ...parts, escalations, reopenings, channels })],
     };
   },
 });

@@ -29,7 +29,7 @@ export const monitorsFeature = defineFeature({
   exportLines: [monitorLines],
   create(given, { isReady = () => true }: MonitorsFeatureOptions) {
     const shared = { rights: new ChannelRights(given), sender: new HeartbeatSender(given) };
-    const parts = { ...given, ...shared, isMyTurn: given.isPagingTurn };
+    const parts = { ...given, ...shared };
     const uptime = new Uptime(parts.context.now, isReady, parts.context.jobObserver?.rest);
     const alerts = new HeartbeatAlerts(parts);
     const heartbeats = new HeartbeatJob({ ...parts, uptime, alerts });

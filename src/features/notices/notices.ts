@@ -23,7 +23,7 @@ import { NoticeViews } from './notice-views.js';
 import { noticeMethods, noticeTables } from './tables.js';
 
 type NoticesDependencies = Pick<Core, 'views' | 'blockCache'> &
-  NoticeSenderDependencies & { readonly isPagingTurn: () => boolean };
+  NoticeSenderDependencies & { readonly isMyTurn: () => boolean };
 
 /** Tells people of problems that they are responsible for: by push, by email, and in their clients until they dismiss it. */
 export class Notices {
@@ -40,14 +40,14 @@ export class Notices {
   };
 
   constructor(dependencies: NoticesDependencies) {
-    const { context, isPagingTurn } = dependencies;
+    const { context, isMyTurn } = dependencies;
     this.context = context;
     this.rows = new NoticeRows(context);
     this.views = new NoticeViews(dependencies);
     this.sender = new NoticeSender(dependencies, this.views);
     this.outcomes = new NoticeOutcomes(context);
     const { rows, sender, outcomes } = this;
-    this.job = new NoticeJob({ context, rows, sender, outcomes, isMyTurn: isPagingTurn });
+    this.job = new NoticeJob({ context, rows, sender, outcomes, isMyTurn });
   }
 
   /** Call it while the features are created. */

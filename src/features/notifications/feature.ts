@@ -27,8 +27,6 @@ import { SecurityNotices } from './security-notices.js';
 type NotificationsFeatureOptions = MailerOptions & {
   /** Default: no notifications are sent to devices. */
   readonly push?: PushServices | undefined;
-  /** Whether this node escalates urgent messages in place of a leader that hangs. */
-  readonly standsIn?: () => boolean;
 };
 
 export const notificationsFeature = defineFeature({
@@ -51,8 +49,6 @@ export const notificationsFeature = defineFeature({
         mailServers: new MailServerStore(parts, mailer),
         quiet: new QuietStore(context),
         pager: new Pager({ ...parts, devicePush, pushServices, mailer }),
-        /** Whether this node pages people: as the leader's node, or in its place. */
-        isPagingTurn: (): boolean => isMyTurn() || options.standsIn?.() === true,
         pushServices,
         mailer,
         securityNotices,

@@ -22,7 +22,7 @@ type Dependencies = WebhookDependencies &
   Pick<Core, 'handles' | 'members' | 'writers'> & {
     readonly devicePush: DevicePush;
     readonly mailer: Mailer;
-    readonly isPagingTurn: () => boolean;
+    readonly isMyTurn: () => boolean;
   };
 
 /** The private channel in which Holdfast tells owners and admins about its own problems (docs/admin/monitoring.md). */
@@ -44,7 +44,7 @@ export class SystemAlerts {
     this.job =
       health &&
       new AlertJob(
-        { context: parts.context, isMyTurn: parts.isPagingTurn, channel, posts, reachesAnyone },
+        { context: parts.context, isMyTurn: parts.isMyTurn, channel, posts, reachesAnyone },
         health,
       );
   }

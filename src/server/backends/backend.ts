@@ -16,10 +16,12 @@ export interface Backend {
   readonly cluster: Cluster;
   /** Whether reads and writes reach the store now. */
   readonly ready: boolean;
-  /** Whether this server does the work that only one node of a cluster may do. */
+  /** Whether this server is alone, or its etcd member leads. */
   readonly leads: boolean;
-  /** Whether this node does the urgent work of a leader's node that hangs while its etcd member leads. */
-  readonly standsIn?: boolean;
+  /** Whether this server runs the jobs that one node runs for all. Two nodes can both think so. */
+  readonly runsJobs: boolean;
+  /** Whether this node is unfit while another one is fit. It is not `ready` then, but still serves. */
+  readonly sendsClientsAway?: boolean;
   /** Whether this node posts system alerts, because the leader runs a version without them. */
   readonly standsInForOlder?: boolean;
   /** No other server can write to the store, now or later. */

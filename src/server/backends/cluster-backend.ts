@@ -7,7 +7,7 @@ import type { IndexResponse, IndexQuery } from '../../features/search/search-ind
 import type { Electorate } from '../../features/single-sign-on/break-glass/outage-votes.js';
 import type { ExecuteForwarded, RemoteWriter } from '../../chat/writer/forwarding/remote-writer.js';
 import { Engine } from '../../cluster/etcd-supervisor/engine.js';
-import { positionOf } from '../../cluster/etcd-supervisor/member-status.js';
+import { positionOf, sameMoment } from '../../cluster/etcd-supervisor/member-status.js';
 import type { CachedRead, MemberStatus } from '../../cluster/etcd-supervisor/member-status.js';
 import type { ClusterMember } from '../../cluster/etcd-supervisor/membership.js';
 import { Job } from '../../platform/jobs/job.js';
@@ -35,6 +35,7 @@ import type { LeaderAddress } from '../forwarding/leader-link.js';
 import { WriterLinks } from '../forwarding/writer-links.js';
 import type { Conditions } from '../health/conditions.js';
 import { nameConditions } from '../health/name-conditions.js';
+import { isInGoodOrder, runsJobs } from '../leadership/job-runner.js';
 import { Leadership } from '../leadership/leadership.js';
 import { clusterRequestTimeout } from '../limits/request-deadline.js';
 import type { StoreMetrics } from '../metrics/store-metrics.js';
@@ -65,8 +66,8 @@ import { createJoining } from './cluster-joining.js';
 
 /** Milliseconds between checks of the member. */
 const watchInterval = 500;
-/** Milliseconds within which jobs count as running together, and share a request for the member's status. */
-const sameMoment = 20;
+/** Milliseconds after an election until the probes show the new leader's node as it is. */
+const newLeaderTime = 3_000;
 /** Milliseconds without a status after which the store tests the member too. */
 const slowStatus = 200;
 /** Milliseconds between reads of the members, the directory and the disk's free space. */
@@ -84,6 +85,7 @@ export class ClusterBackend implements Backend, Cluster {
   private member: MemberStatus | undefined;
   /** State at the last check. Another node may be the leader by now. */
   leads = false;
+  runsJobs = false;
   readonly alone = false;
   readonly failure: Promise<Error>;
   verified: Promise<void> = Promise.resolve();
@@ -116,6 +118,8 @@ export class ClusterBackend implements Backend, Cluster {
   private announced = false;
   /** The last known leader and its term. */
   private leader: string | undefined;
+  /** By `performance.now`. */
+  private leaderSince = 0;
   leaderChanges = 0;
   missing: Backend['missing'];
   onPeerBack = (): void => undefined;
@@ -179,6 +183,7 @@ export class ClusterBackend implements Backend, Cluster {
       members: () => this.members,
       member: () => this.member,
       isServing: () => this.serving,
+      isStoreWaiting: () => this.store?.isWaiting === true,
     });
     this.joining = createJoining({
       ...{
@@ -200,7 +205,7 @@ export class ClusterBackend implements Backend, Cluster {
       nodeId: settings.nodeId,
       toLeader: this.leaderLink,
       toStandby: new LeaderLink(this.nodeClient),
-      peers: () => this.peers.statuses.values(),
+      peers: () => [...this.peers.statuses.values()].filter(isInGoodOrder),
       addressOf: (nodeId) => this.forwardingAddress(nodeId),
     });
     const { nodeId } = settings;
@@ -227,7 +232,7 @@ export class ClusterBackend implements Backend, Cluster {
       ...{ nodeId, conditions: this.conditions },
       nodeFolder: join(config.serverData, nodeId),
       otherNodes: () => this.otherNodes,
-      leads: () => this.leads,
+      leads: () => this.runsJobs,
     });
     this.ownCopy = new OwnCopy({
       logger,
@@ -263,6 +268,7 @@ export class ClusterBackend implements Backend, Cluster {
       missing: () => this.missing,
       unindexedMessages: () => this.unindexedMessages,
       reaches: (member) => this.reaches(member),
+      isFit: () => this.leadership.isFit,
     });
     this.failure = new Promise((resolve) => {
       this.fail = resolve;
@@ -313,6 +319,7 @@ export class ClusterBackend implements Backend, Cluster {
     this.conditions.watch(() => nameConditions(this.settings.nodeId, this.engine.names.fallingBack));
     await this.repair.startEngine();
     this.conditions.watch(() => this.erasure.conditions);
+    this.conditions.watch(() => this.leadership.conditions);
     this.erasure.start();
     this.ownCopy.start();
     this.health.start();
@@ -371,11 +378,11 @@ export class ClusterBackend implements Backend, Cluster {
 
   /** A node whose Raft port is blocked serves, but others do it faster. */
   get ready(): boolean {
-    return this.serving && this.isVerified && !this.leadership.isRaftPortBlocked;
+    return this.serving && this.isVerified && !this.leadership.isRaftPortBlocked && !this.sendsClientsAway;
   }
 
-  get standsIn(): boolean {
-    return this.writerLinks.standsIn(this.members.filter(({ learner }) => !learner).length);
+  get sendsClientsAway(): boolean {
+    return !this.leadership.isFit && [...this.peers.statuses.values()].some(isInGoodOrder);
   }
 
   get standsInForOlder(): boolean {
@@ -548,6 +555,7 @@ export class ClusterBackend implements Backend, Cluster {
     const onWritten = (bytes: number) => {
       if (bytes > 0) this.rest?.interrupt();
       this.engine.maintenance.noteWritten(bytes);
+      this.leadership.noteWritten(bytes);
     };
     const { observe } = this;
     const leaderNode = this.leaderLink;
@@ -584,6 +592,7 @@ export class ClusterBackend implements Backend, Cluster {
     this.reaching = !this.statusJob.closed && this.reaches(member) && !isCorrupt(member);
     this.leads = this.reaching && member?.leads === true;
     this.noteLeader(member);
+    this.runsJobs = this.reaching && member?.learner === false && this.isJobRunner(member);
     if (isUnchanged && this.isWell) this.rest?.noteCalm();
     else this.rest?.interrupt();
     const isReview = performance.now() >= this.nextReview;
@@ -598,6 +607,18 @@ export class ClusterBackend implements Backend, Cluster {
     // Also runs once all other nodes have announced themselves, so that a new cluster is complete at once.
     const due = isReview || (waited && this.acquainted);
     if (this.leads && due) await this.schema.raise();
+  }
+
+  private isJobRunner({ leads, leaderId }: MemberStatus): boolean {
+    const { nodeId } = this.settings;
+    return runsJobs({
+      nodeId,
+      isFit: this.leadership.isFit,
+      leaderId: leads ? nodeId : (this.members.find(({ id }) => id === leaderId)?.name ?? ''),
+      isLeaderNew: performance.now() - this.leaderSince < newLeaderTime,
+      peers: [...this.peers.statuses.values()],
+      voters: this.members.filter(({ learner }) => !learner).length,
+    });
   }
 
   private get isWell(): boolean {
@@ -632,7 +653,9 @@ export class ClusterBackend implements Backend, Cluster {
   private noteLeader(member: MemberStatus | undefined): void {
     if (member?.leaderId === undefined) return;
     const leader = `${member.leaderId} ${member.term}`;
-    if (this.leader !== undefined && this.leader !== leader) this.leaderChanges += 1;
+    if (this.leader === leader) return;
+    if (this.leader !== undefined) this.leaderChanges += 1;
+    this.leaderSince = performance.now();
     this.leader = leader;
   }
 

@@ -73,6 +73,7 @@ const upgradePostponed = (schema: number): Condition => ({
 export class StandaloneBackend implements Backend, Cluster {
   readonly cluster = this;
   readonly leads = true;
+  readonly runsJobs = true;
   readonly alone = true;
   readonly quotaBytes = 0;
   readonly requestTimeout = undefined;

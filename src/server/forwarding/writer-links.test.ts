@@ -9,7 +9,6 @@ const ids = ['e', 'd', 'c', 'b', 'a'];
 function cluster() {
   const silent = new Set<string>();
   const cutOff = new Set<string>();
-  const unprobed = new Set<string>();
   function link() {
     let to: string | undefined;
     return {
@@ -28,8 +27,7 @@ function cluster() {
   }
   const health = (id: string) => (cutOff.has(id) ? NodeHealth.NO_QUORUM : NodeHealth.HEALTHY);
   const nodes = ids.map((nodeId) => {
-    const peers = () =>
-      ids.filter((id) => id !== nodeId && !unprobed.has(id)).map((id) => ({ id, health: health(id) }));
+    const peers = () => ids.filter((id) => id !== nodeId).map((id) => ({ id, health: health(id) }));
     const addressOf = (id: string) => ({ nodeId: id }) as LeaderAddress;
     return {
       nodeId,
@@ -41,8 +39,7 @@ function cluster() {
       links.follow(leader === nodeId ? undefined : leader);
       return links.writer(undefined as never) ?? nodeId;
     });
-  const standIns = () => nodes.filter(({ links }) => links.standsIn(ids.length)).map(({ nodeId }) => nodeId);
-  return { silent, cutOff, unprobed, round, standIns };
+  return { silent, cutOff, round };
 }
 
 it("agrees on one standby while the leader's node is silent, and returns to the leader's node", () => {
@@ -52,16 +49,6 @@ it("agrees on one standby while the leader's node is silent, and returns to the 
   expect(round('a')).toEqual(['b', 'b', 'b', 'b', 'a']);
   silent.clear();
   expect(round('a')).toEqual(['a', 'a', 'a', 'a', 'a']);
-});
-
-it("lets one node stand in while the leader's node answers no probes, and none if nobody does", () => {
-  const { unprobed, round, standIns } = cluster();
-  round('a');
-  expect(standIns()).toEqual([]);
-  unprobed.add('a').add('e');
-  expect(standIns()).toEqual(['b']);
-  for (const id of ids) unprobed.add(id);
-  expect(standIns()).toEqual([]);
 });
 
 it('gives the stream to a new leader a round to open', () => {

@@ -10,7 +10,7 @@ export type WriterLinksDependencies = {
   readonly nodeId: string;
   readonly toLeader: Link;
   readonly toStandby: Link;
-  /** The other nodes that have responded to their last probe. */
+  /** The other nodes that have responded to their last probe, and are not unfit. */
   readonly peers: () => Iterable<Pick<Node, 'id' | 'health'>>;
   /** Undefined if nothing may be forwarded to that node. */
   readonly addressOf: (nodeId: string) => LeaderAddress | undefined;
@@ -55,33 +55,18 @@ export class WriterLinks {
     toStandby.follow(isSilent || toLeader.isLate ? this.standby() : undefined);
   }
 
-  /**
-   * Whether this node is the standby of a leader's node that answers no probes. An idle stream would not show that. It
-   * must reach most of the `size` nodes, or all would stand in while only Raft connects them.
-   */
-  standsIn(size: number): boolean {
-    const peers = [...this.dependencies.peers()];
-    if (this.leaderId === undefined || peers.some(({ id }) => id === this.leaderId)) return false;
-    return peers.length + 1 > size / 2 && this.standbyId() === undefined;
-  }
-
   close(): void {
     this.dependencies.toLeader.close();
     this.dependencies.toStandby.close();
   }
 
-  private standby(): LeaderAddress | undefined {
-    const id = this.standbyId();
-    return id === undefined ? undefined : this.dependencies.addressOf(id);
-  }
-
   /** Undefined if it is this node. */
-  private standbyId(): string | undefined {
-    const { nodeId, peers } = this.dependencies;
+  private standby(): LeaderAddress | undefined {
+    const { nodeId, peers, addressOf } = this.dependencies;
     const [lowest] = [...peers()]
       .filter(({ id, health }) => health === NodeHealth.HEALTHY && id !== this.leaderId && id < nodeId)
       .map(({ id }) => id)
       .sort();
-    return lowest;
+    return lowest === undefined ? undefined : addressOf(lowest);
   }
 }

@@ -26,7 +26,7 @@ const needsStore = [
 /** In the order of the list: causes first. The conditions from counters have no delay, because their rules have one. */
 export const conditionKinds: Readonly<Record<string, ConditionKind>> = {
   DISK_FAILING: {},
-  NODE_DAMAGED: { hides: ['NODE_DOWN', 'DATA_DIFFERS', 'RECORD_DAMAGED'] },
+  NODE_DAMAGED: { hides: ['NODE_DOWN', 'NODE_UNFIT', 'DATA_DIFFERS', 'RECORD_DAMAGED'] },
   REPAIR_BLOCKED: {},
   DATA_DIFFERS: { delay: 0, hides: ['NODE_DOWN'], alerts: ['HoldfastNodeDiverged'] },
   DATA_DISPUTED: {},
@@ -44,6 +44,11 @@ export const conditionKinds: Readonly<Record<string, ConditionKind>> = {
     alerts: ['HoldfastNoMajority'],
   },
   NODE_REPAIRING: { delay: 5 * minute, hides: ['NODE_DOWN', 'COPIES_MISSING'] },
+  NODE_UNFIT: {
+    delay: 20 * second,
+    hides: ['NODE_DOWN', 'CPU_BUSY', 'NAME_SERVER_UNREACHABLE', ...needsStore],
+    alerts: ['HoldfastNodeUnfit'],
+  },
   NODE_DOWN: {
     grace: 5 * second,
     hides: [...needsStore, 'NAME_SERVER_UNREACHABLE'],

@@ -4,6 +4,7 @@ import { PlacementPolicy } from './placement-policy.js';
 import type { LastMove } from './placement-policy.js';
 import { byQuorumTime, quorumTime, without } from './topology.js';
 import type { Topology } from './topology.js';
+import type { Vitals } from './vitals.js';
 
 /** Raft entries that a successor may lack. The leader accepts no writes while the successor catches up. */
 const maxBacklog = 100;
@@ -14,9 +15,16 @@ export type Candidacy = {
   readonly appliedIndex: bigint;
   readonly version: string;
   readonly lastMove?: LastMove | undefined;
+  readonly vitals: Vitals;
+  readonly fit: boolean;
+  readonly leads: boolean;
+  readonly leaderId: string;
 };
 
-type TransferReason = 'distance' | 'blocked' | 'shutdown';
+/** By node id. Undefined: the node has not responded. */
+export type Candidacies = ReadonlyMap<string, Candidacy | undefined>;
+
+type TransferReason = 'distance' | 'blocked' | 'shutdown' | 'unfit' | 'operator';
 export type TransferCounts = Record<TransferReason, { moved: number; failed: number }>;
 
 type Member = Pick<MemberStatus, 'leads' | 'term' | 'appliedIndex'>;
@@ -28,7 +36,7 @@ export type LeaderPlacementDependencies = {
   /** Undefined if the node does not respond, or runs 0.3.0 or older. */
   readonly candidacyOf: (nodeId: string) => Promise<Candidacy | undefined>;
   /** Returns whether this node no longer leads. `to`: undefined for any voter. */
-  readonly transfer: (to: string | undefined) => Promise<boolean>;
+  readonly transfer: (to: string | undefined, reason: TransferReason) => Promise<boolean>;
   /** Monotonic. */
   readonly now: () => number;
   readonly logger: Pick<Logger, 'info' | 'warn'>;
@@ -40,6 +48,8 @@ export class LeaderPlacement {
     distance: { moved: 0, failed: 0 },
     blocked: { moved: 0, failed: 0 },
     shutdown: { moved: 0, failed: 0 },
+    unfit: { moved: 0, failed: 0 },
+    operator: { moved: 0, failed: 0 },
   };
   private readonly policy = new PlacementPolicy();
 
@@ -78,21 +88,21 @@ export class LeaderPlacement {
     else if (to !== undefined) await this.transfer(to, reason, 'this node is stopping');
   }
 
-  /** Nearest first. Also learns of the attempts of earlier leaders. */
-  private async eligible(others: Topology, member: Member): Promise<string[]> {
-    const { candidacyOf, version, now } = this.dependencies;
-    const checks = byQuorumTime(others).map(async (id) => {
-      const candidacy = await candidacyOf(id);
+  /** The nodes that can lead now, nearest first. Also learns of the attempts of earlier leaders. */
+  successors(candidacies: Candidacies, appliedIndex: number): string[] {
+    const { nodeId, topology, version, now } = this.dependencies;
+    return byQuorumTime(without(topology(), nodeId)).filter((id) => {
+      const candidacy = candidacies.get(id);
       if (candidacy?.lastMove) this.policy.adopt(candidacy.lastMove, now());
-      if (!candidacy?.eligible || candidacy.appliedIndex < member.appliedIndex - maxBacklog) return [];
-      return candidacy.version.localeCompare(version, 'en', { numeric: true }) < 0 ? [] : [id];
+      if (!candidacy?.eligible || candidacy.appliedIndex < appliedIndex - maxBacklog) return false;
+      return candidacy.version.localeCompare(version, 'en', { numeric: true }) >= 0;
     });
-    return (await Promise.all(checks)).flat();
   }
 
-  private async transfer(to: string | undefined, reason: TransferReason, why: string): Promise<void> {
+  /** Returns whether this node no longer leads. `why`: a clause for the log. */
+  async transfer(to: string | undefined, reason: TransferReason, why: string): Promise<boolean> {
     const { transfer, logger } = this.dependencies;
-    const moved = await transfer(to);
+    const moved = await transfer(to, reason);
     this.transfers[reason][moved ? 'moved' : 'failed'] += 1;
     const successor = to ?? 'another node';
     if (moved) logger.info({ to, reason }, `leadership has moved to ${successor}: ${why}`);
@@ -101,5 +111,13 @@ export class LeaderPlacement {
         { to, reason },
         `could not transfer leadership to ${successor} (reason for the transfer: ${why})`,
       );
+    return moved;
+  }
+
+  private async eligible({ healthy }: Topology, member: Member): Promise<string[]> {
+    const asked = [...healthy.keys()].map(
+      async (id) => [id, await this.dependencies.candidacyOf(id)] as const,
+    );
+    return this.successors(new Map(await Promise.all(asked)), member.appliedIndex);
   }
 }

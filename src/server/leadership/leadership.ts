@@ -11,9 +11,11 @@ import type { ClusterMember } from '../../cluster/etcd-supervisor/membership.js'
 import { Job } from '../../platform/jobs/job.js';
 import type { JobObserver } from '../../platform/jobs/job.js';
 import { decodeBinary, encodeBinary } from '../../platform/protobuf/binary.js';
+import type { Condition } from '../health/conditions.js';
 import type { NodeClient } from '../peers/node-client.js';
 import type { PeerMonitor } from '../peers/peer-monitor.js';
 import { version } from '../process/version.js';
+import { FitnessMonitor } from './fitness-monitor.js';
 import { LeaderPlacement } from './leader-placement.js';
 import type { Candidacy, TransferCounts } from './leader-placement.js';
 import { RaftPortGuard, checkRaftPort } from './raft-port-guard.js';
@@ -23,11 +25,19 @@ import type { Topology } from './topology.js';
 /** Milliseconds between steps. */
 const intervals = { guard: 400, placement: 1_000 };
 /** Milliseconds. `prompt`: for a healthy member. On long links, see `promptTime`. */
-const timeouts = { prompt: 400, candidacy: 1_000, transfer: 2_000, diagnosis: 2_000, longestProbe: 10_000 };
+const timeouts = {
+  prompt: 400,
+  candidacy: 1_000,
+  comparison: 1_500,
+  stepDown: 25_000,
+  transfer: 2_000,
+  diagnosis: 2_000,
+  longestProbe: 10_000,
+};
 
 export type LeadershipDependencies = {
   readonly nodeId: string;
-  readonly engine: Pick<Engine, 'client' | 'peers' | 'listen' | 'maintenance' | 'restartMember'>;
+  readonly engine: Engine;
   readonly peers: Pick<PeerMonitor, 'addresses' | 'statuses' | 'roundTrips'>;
   readonly calls: Pick<NodeClient, 'ask'>;
   readonly members: () => readonly ClusterMember[];
@@ -35,13 +45,19 @@ export type LeadershipDependencies = {
   readonly member: () => MemberStatus | undefined;
   /** False while the node starts, stops, defragments or reaches no majority. */
   readonly isServing: () => boolean;
+  /** Whether one of the store's requests is overdue. */
+  readonly isStoreWaiting: () => boolean;
   readonly logger: Pick<Logger, 'info' | 'warn'>;
   readonly jobObserver?: JobObserver | undefined;
 };
 
-/** Connects `LeaderPlacement` and `RaftPortGuard` to the member and to the other nodes. */
+/** See `StayAsideResponse` in node.proto. */
+type StepDownResult = { readonly wasLeader: boolean; readonly leaderId: string };
+
+/** Connects `LeaderPlacement`, `FitnessMonitor` and `RaftPortGuard` to the member and to the other nodes. */
 export class Leadership {
   private readonly placement: LeaderPlacement;
+  private readonly monitor: FitnessMonitor;
   private readonly guard: RaftPortGuard;
   private readonly placementJob: Job;
   private readonly guardJob: Job;
@@ -54,7 +70,25 @@ export class Leadership {
       ...{ nodeId, version, now, logger },
       topology: () => this.topology,
       candidacyOf: async (id) => this.request(id, NodeService.method.getCandidacy, {}, timeouts.candidacy),
-      transfer: async (to) => handOver(engine.client, engine.peers, timeouts.transfer, undefined, to),
+      // An unfit node may be unable to open a connection for a probe.
+      transfer: async (to, reason) =>
+        handOver(
+          engine.client,
+          reason === 'unfit' ? undefined : engine.peers,
+          timeouts.transfer,
+          undefined,
+          to,
+        ),
+    });
+    this.monitor = new FitnessMonitor({
+      ...dependencies,
+      placement: this.placement,
+      otherVoters: () => this.otherVoters,
+      healthyNodes: () => this.topology.healthy.size,
+      candidacyOf: async (id) => this.request(id, NodeService.method.getCandidacy, {}, timeouts.comparison),
+      leadsNow: async () => (await this.memberNow())?.leads,
+      roundTrip: () => this.longestRoundTrip,
+      onDoubt: () => this.placementJob.wake(),
     });
     this.guard = new RaftPortGuard({
       ...{ now, logger },
@@ -73,7 +107,10 @@ export class Leadership {
       interval: intervals.placement,
       rest: jobObserver?.rest,
       isBusy: () => member()?.leads === true,
-      run: async (lag) => this.placement.step(member(), lag),
+      run: async (lag) => {
+        await this.monitor.step();
+        if (!this.monitor.fitness.asideReason) await this.placement.step(member(), lag);
+      },
     });
     this.guardJob = new Job({
       name: 'raft_port_guard',
@@ -94,7 +131,21 @@ export class Leadership {
     return this.guard.blocked && this.otherVoters.length > 0;
   }
 
+  get isFit(): boolean {
+    return this.monitor.fitness.finding === undefined;
+  }
+
+  get conditions(): Condition[] {
+    return this.monitor.fitness.conditions(this.dependencies.nodeId);
+  }
+
+  /** Call this for the writes of all nodes. */
+  noteWritten(bytes: number): void {
+    this.monitor.checks.noteWritten(bytes);
+  }
+
   start(): void {
+    this.monitor.start();
     this.placementJob.start();
     this.guardJob.start();
   }
@@ -106,7 +157,7 @@ export class Leadership {
 
   /** Withdraws, and waits for the running steps. Idempotent. */
   async close(): Promise<void> {
-    await Promise.all([this.placementJob.close(), this.guardJob.close()]);
+    await Promise.all([this.monitor.close(), this.placementJob.close(), this.guardJob.close()]);
   }
 
   /** Call this before the member stops. */
@@ -114,14 +165,32 @@ export class Leadership {
     if (this.topology.healthy.size > 1) await this.placement.resign(await this.memberNow(), 'shutdown');
   }
 
-  /** For the leader's node. */
+  /** Keeps any node from leading for a while. Undefined if that node does not respond. */
+  async stepDown(nodeId: string, seconds: number): Promise<StepDownResult | undefined> {
+    const { monitor, dependencies } = this;
+    if (nodeId !== dependencies.nodeId)
+      return this.request(nodeId, NodeService.method.stayAside, { seconds }, timeouts.stepDown);
+    const wasLeader = (await monitor.checks.readMember().catch(() => monitor.checks.member))?.leads === true;
+    await monitor.stepDown(seconds * 1_000);
+    // The member's status comes from after the election only once a read has succeeded.
+    await this.reachesQuorum();
+    const leaderId = (await monitor.checks.readMember().catch(() => undefined))?.leaderId;
+    return { wasLeader, leaderId: dependencies.members().find(({ id }) => id === leaderId)?.name ?? '' };
+  }
+
+  /** For the leader's node, and for a node that doubts its own fitness. */
   async candidacy(): Promise<Candidacy> {
     const { engine, isServing } = this.dependencies;
     const member = await this.memberNow();
     const isFull = engine.maintenance.space?.level === 'full';
-    const isAvailable = isServing() && !this.placementJob.closed;
+    const { fitness, checks } = this.monitor;
+    const fit = member?.learner === false && this.isFit && !this.placementJob.closed && !this.guard.blocked;
     return {
-      eligible: member?.learner === false && isAvailable && !isFull && !this.guard.blocked,
+      eligible: fit && isServing() && !isFull && !fitness.asideReason,
+      fit,
+      leads: member?.leads === true,
+      leaderId: member?.leaderId ?? '',
+      vitals: checks.window.reported,
       appliedIndex: BigInt(member?.appliedIndex ?? 0),
       version,
       lastMove: this.placement.lastMove,
@@ -178,8 +247,11 @@ export class Leadership {
 
   /** A probe with TLS takes three round trips. */
   private get promptTime(): number {
-    const times = this.dependencies.peers.roundTrips.map(({ milliseconds }) => milliseconds);
-    return Math.max(timeouts.prompt, Math.ceil(5 * Math.max(0, ...times)));
+    return Math.max(timeouts.prompt, Math.ceil(5 * this.longestRoundTrip));
+  }
+
+  private get longestRoundTrip(): number {
+    return Math.max(0, ...this.dependencies.peers.roundTrips.map(({ milliseconds }) => milliseconds));
   }
 
   private async memberNow(): Promise<MemberStatus | undefined> {

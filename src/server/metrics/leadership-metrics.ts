@@ -5,7 +5,7 @@ import type { Leadership } from '../leadership/leadership.js';
 /** `leadership`: undefined for a single server. */
 export function addLeadershipMetrics(
   registry: Registry,
-  leadership: Pick<Leadership, 'transfers' | 'isRaftPortBlocked'> | undefined,
+  leadership: Pick<Leadership, 'transfers' | 'isRaftPortBlocked' | 'isFit'> | undefined,
 ): void {
   new Counter({
     name: 'holdfast_leader_transfers_total',
@@ -17,6 +17,14 @@ export function addLeadershipMetrics(
       if (!leadership) return;
       for (const [reason, counts] of Object.entries(leadership.transfers))
         for (const [outcome, count] of Object.entries(counts)) this.inc({ reason, outcome }, count);
+    },
+  });
+  new Gauge({
+    name: 'holdfast_node_unfit',
+    help: '1 if this node is only partly working, or is much slower than the other nodes',
+    registers: [registry],
+    collect() {
+      this.set(leadership?.isFit === false ? 1 : 0);
     },
   });
   new Gauge({

@@ -120,6 +120,10 @@ export const coreNodeRoutes: readonly Route[] = [
     return (await call.cluster.leadership?.candidacy()) ?? {};
   }),
 
+  unary(method.stayAside, 'long', runningNode, async ({ cluster: { leadership, identity } }, { seconds }) => {
+    return (identity && (await leadership?.stepDown(identity.nodeId, seconds))) ?? {};
+  }),
+
   unary(method.probeRaftPort, 'long', clusterNode, async (call, request) => {
     const reachable = await call.cluster.leadership?.probeRaftPort(request.nodeId, request.timeout);
     return reachable === undefined ? {} : { reachable };

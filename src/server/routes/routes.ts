@@ -8,6 +8,7 @@ import { features } from '../../features/features.js';
 import { groupRoutes } from './group-routes.js';
 import { joinTokenRoutes } from './join-token-routes.js';
 import { keywordRoutes } from './keyword-routes.js';
+import { leadershipRoutes } from './leadership-routes.js';
 import { messageChangeRoutes } from './message-change-routes.js';
 import { messageRoutes } from './message-routes.js';
 import { coreNodeRoutes } from './node-routes.js';
@@ -31,6 +32,7 @@ const coreRoutes: readonly Route[] = [
   ...groupRoutes,
   ...joinTokenRoutes,
   ...keywordRoutes,
+  ...leadershipRoutes,
   ...messageChangeRoutes,
   ...messageRoutes,
   ...coreNodeRoutes,

@@ -1,6 +1,12 @@
 import { statfs } from 'node:fs/promises';
 import { join } from 'node:path';
-import { NodeFault, NodeHealth, NodeRole, SpaceLevel } from '../../api/holdfast/v1/cluster_pb.js';
+import {
+  NodeFault,
+  NodeFitness,
+  NodeHealth,
+  NodeRole,
+  SpaceLevel,
+} from '../../api/holdfast/v1/cluster_pb.js';
 import { nothingMissing } from '../../chat/blob-replication/blob-reconciler.js';
 import type { MissingBlobs } from '../../chat/blob-replication/blob-reconciler.js';
 import type { Engine } from '../../cluster/etcd-supervisor/engine.js';
@@ -40,6 +46,7 @@ export type NodeStatusDependencies = {
   readonly unindexedMessages: () => number;
   /** Whether requests reach a majority through a member in this state. */
   readonly reaches: (member: MemberStatus) => boolean;
+  readonly isFit: () => boolean;
 };
 
 /** Builds the status that a node of a cluster reports about itself. */
@@ -95,6 +102,7 @@ export class NodeStatusReporter {
     const base = {
       id: nodeId,
       site: settings.sites?.get(nodeId) ?? '',
+      fitness: this.dependencies.isFit() ? NodeFitness.FIT : NodeFitness.UNFIT,
       roundTrips: peers.roundTrips,
       conditions: this.dependencies.conditions.own.map(encodeCondition),
       differingSettings: this.comparison.differences(peers.statuses.keys()),

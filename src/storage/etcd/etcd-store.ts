@@ -136,6 +136,11 @@ export class EtcdStore implements Store {
     return !this.leader.lost;
   }
 
+  /** Whether a call is overdue, or calls are refused because earlier ones were. */
+  get isWaiting(): boolean {
+    return this.leader.isWaiting || this.leader.lost;
+  }
+
   /** Sends a read after a period of silence, to notice a member that does not answer. Call this regularly. */
   askIfSilent(silence: number = budgets.silence): void {
     if (this.asking || this.closing || this.leader.silence < silence) return;

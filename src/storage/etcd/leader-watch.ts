@@ -65,6 +65,12 @@ export class LeaderWatch {
     return performance.now() - this.lastAnswer;
   }
 
+  /** Whether a running call has taken longer than `budgets.slow`. */
+  get isWaiting(): boolean {
+    const [oldest] = this.calls;
+    return oldest !== undefined && performance.now() - oldest.since >= budgets.slow;
+  }
+
   /** Call this with the term of every answer. */
   observe(term: bigint | undefined): void {
     if (term !== undefined && term > this.term) this.term = term;
@@ -115,8 +121,7 @@ export class LeaderWatch {
       this.unanswered = true;
       this.giveUp('etcd is not responding');
     }
-    const slow = oldest && now - oldest.since >= budgets.slow;
-    if (!this.looking && (slow || this.doubtful)) void this.look(now);
+    if (!this.looking && (this.isWaiting || this.doubtful)) void this.look(now);
   }
 
   private get doubtful(): boolean {

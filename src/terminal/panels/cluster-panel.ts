@@ -62,7 +62,7 @@ export class ClusterPanel implements Panel {
     rows.push(row(''));
     const isWide = columns >= 70;
     if (isWide) rows.push(row(cut(headOf(), columns), { underline: true }));
-    const stateColumns = status.nodes.some(({ health: state }) => state === 'no-quorum') ? 12 : 5;
+    const stateColumns = status.nodes.some((node) => node.health === 'no-quorum' || node.unfit) ? 12 : 5;
     const from = Math.min(this.at, Math.max(0, status.nodes.length - (height - rows.length)));
     const nodes = status.nodes
       .slice(from)
@@ -106,8 +106,8 @@ function rowOf(
     isWide,
   }: { readonly columns: number; readonly stateColumns: number; readonly isWide: boolean },
 ): Row {
-  const state = node.fault ? faultNames[node.fault] : health[node.health];
-  const tone = node.health === 'healthy' ? ('good' as const) : ('bad' as const);
+  const state = node.fault ? faultNames[node.fault] : node.unfit ? 'degraded' : health[node.health];
+  const tone = node.health === 'healthy' && !node.unfit ? ('good' as const) : ('bad' as const);
   const id = printable(node.id);
   const role = node.role ?? '–';
   const space = node.space === undefined || node.space === 'ok' ? '' : ` (${node.space})`;

@@ -86,7 +86,7 @@ type NodeMarkProps = {
 function NodeMark({ node, place, here, severity }: NodeMarkProps) {
   const { x, y } = place;
   const down = node.health === 'unreachable';
-  const look = down ? styles.down : node.health === 'no-quorum' ? styles.cutOff : styles.up;
+  const look = down ? styles.down : node.health === 'no-quorum' || node.unfit ? styles.cutOff : styles.up;
   const leads = node.role === 'leader' && node.health === 'healthy';
   return (
     <g
@@ -124,8 +124,9 @@ function Mark({ x, y, leads, hasProblem }: MarkProps) {
 }
 
 /** The state of a node in a word or two. */
-export function wordFor({ health, role, fault, conditions = [] }: ClusterNode): string {
+export function wordFor({ health, role, fault, unfit, conditions = [] }: ClusterNode): string {
   if (conditions.some(({ id }) => id === 'NODE_DAMAGED')) return t('cluster.states.damaged');
+  if (unfit && !fault) return t('cluster.states.unfit');
   const state = fault ?? (health === 'healthy' ? role : health);
   return t(`cluster.states.${state ?? 'follower'}`);
 }

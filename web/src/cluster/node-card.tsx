@@ -23,7 +23,13 @@ export function NodeCard({ node, status }: { readonly node: ClusterNode; readonl
   const fault = faultText(node);
   const origin = manualOrigin(useSession().session.client);
   return (
-    <li className={classes(styles.card, !up && styles.down, health === 'no-quorum' && styles.cutOff)}>
+    <li
+      className={classes(
+        styles.card,
+        !up && styles.down,
+        (health === 'no-quorum' || node.unfit) && styles.cutOff,
+      )}
+    >
       <div className={styles.head}>
         <h3 className={styles.name}>{id}</h3>
         <span className={styles.word}>{wordFor(node)}</span>

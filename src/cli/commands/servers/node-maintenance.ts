@@ -1,19 +1,18 @@
-import { ConnectError, createClient } from '@connectrpc/connect';
 import type { Client } from '@connectrpc/connect';
 import { Option } from 'commander';
 import type { Command } from 'commander';
 import { MaintenanceService } from '../../../api/holdfast/internal/v1/maintenance_pb.js';
 import type { MaintenanceWindow } from '../../../api/holdfast/internal/v1/maintenance_pb.js';
-import { ClientError } from '../../../client/client-error.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { duration } from '../../arguments/duration.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { iso } from '../../json/iso-time.js';
 import { localTime } from '../../output/lines.js';
 import type { Output } from '../../output/output.js';
-import { openSocket, withServerOptions } from '../../session/admin-session.js';
+import { withServerOptions } from '../../session/admin-session.js';
 import type { ServerOptions } from '../../session/admin-session.js';
 import { act, examples } from '../../session/command.js';
+import { withOperatorService } from '../../session/operator-service.js';
 
 type MaintenanceClient = Client<typeof MaintenanceService>;
 type MaintenanceOptions = ServerOptions & { readonly for?: number; readonly end?: boolean };
@@ -36,26 +35,13 @@ export function addMaintenanceCommand(node: Command): void {
       ),
     )
     .action(
-      act<MaintenanceOptions>(async ({ options: { as, server = [] }, output }, [nodeId = ''], options) => {
-        if (as !== undefined || server.length > 0)
-          throw new CliError(
-            exitStatus.usage,
-            "Run this command on a server's machine, without --as and --server.",
-          );
+      act<MaintenanceOptions>(async ({ options: global, output }, [nodeId = ''], options) => {
         const milliseconds = options.end ? 0 : options.for;
         if (milliseconds === undefined && nodeId !== '')
           throw new CliError(exitStatus.usage, 'Add a duration, such as --for 30m, or add --end.');
-        const { transport, close } = await openSocket(options);
-        const client = createClient(MaintenanceService, transport);
-        try {
-          await (milliseconds === undefined
-            ? list(client, output)
-            : set(client, output, nodeId, milliseconds));
-        } catch (error) {
-          throw error instanceof ConnectError ? ClientError.from(error) : error;
-        } finally {
-          await close();
-        }
+        await withOperatorService(MaintenanceService, { ...options, ...global }, async (client) =>
+          milliseconds === undefined ? list(client, output) : set(client, output, nodeId, milliseconds),
+        );
       }),
     );
 }

@@ -20,6 +20,7 @@ import { askYesOrNo, canAsk } from '../../session/confirmation.js';
 import { addDnsCommand } from './node-dns.js';
 import { addLostMessages } from './node-lost-messages.js';
 import { addMaintenanceCommand } from './node-maintenance.js';
+import { addStepDownCommand } from './node-step-down.js';
 import { addTokenCommand } from './node-token.js';
 import { removalAdvice, shrinkWarning } from './removal-advice.js';
 import { addRotateAuthority } from './rotate-authority.js';
@@ -170,6 +171,7 @@ export function addNodeCommands(program: Command): void {
   addRotateAuthority(node);
   addLostMessages(node);
   addMaintenanceCommand(node);
+  addStepDownCommand(node);
 
   command('list', "list the cluster's nodes", 'list').action(
     through(async (membership) => {

@@ -37,7 +37,8 @@ function healthOf(node: ClusterNode): string {
   if (repairState !== undefined) return repairState;
   if (node.diverged) return 'data differs';
   if (node.fault === 'disk-failing') return terminalOr(faultNames[node.fault], 'disk fails');
-  return node.fault ? faultNames[node.fault] : health[node.health];
+  if (node.fault) return faultNames[node.fault];
+  return node.unfit ? 'degraded' : health[node.health];
 }
 
 function row(node: ClusterNode, status: ClusterStatus): readonly string[] {

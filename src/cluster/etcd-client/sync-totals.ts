@@ -1,0 +1,28 @@
+import { once } from 'node:events';
+import { get } from 'node:http';
+import type { IncomingMessage } from 'node:http';
+import { text } from 'node:stream/consumers';
+
+type Total = { readonly count: number; readonly milliseconds: number };
+
+/** How often the member's process has synced its log and committed its database, and for how long. */
+export type SyncTotals = { readonly log: Total; readonly database: Total };
+
+/** Reads etcd's metrics, which its gRPC API lacks. `deadline`: in milliseconds. Throws if the member does not respond. */
+export async function readSyncTotals(socketPath: string, deadline: number): Promise<SyncTotals> {
+  const request = get({ socketPath, path: '/metrics', agent: false, signal: AbortSignal.timeout(deadline) });
+  // An error after the headers also fails the read of the body.
+  request.on('error', () => undefined);
+  const [response] = (await once(request, 'response')) as [IncomingMessage];
+  const metrics = await text(response);
+  const valueOf = (name: string): number => {
+    const [, value] = new RegExp(`\\n${name} (\\S+)`).exec(metrics) ?? [];
+    if (value === undefined) throw new Error(`etcd does not report ${name}`);
+    return Number(value);
+  };
+  const totalOf = (name: string): Total => ({
+    count: valueOf(`etcd_disk_${name}_duration_seconds_count`),
+    milliseconds: 1_000 * valueOf(`etcd_disk_${name}_duration_seconds_sum`),
+  });
+  return { log: totalOf('wal_fsync'), database: totalOf('backend_commit') };
+}

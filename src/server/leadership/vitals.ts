@@ -1,0 +1,121 @@
+// A node times a few kinds of work once a second, and compares its times with those of the other nodes
+// (docs/development/design/cluster.md#a-node-that-half-works). Only a node that is much slower than a majority is to blame.
+
+/** Causes first: slow work of one kind can slow down all later kinds. */
+export const checks = ['sync', 'files', 'process', 'member', 'read', 'commit'] as const;
+export type Check = (typeof checks)[number];
+
+/** Milliseconds for each kind of work that was measured. Infinity: the work fails. */
+export type Vitals = Readonly<Partial<Record<Check, number>>>;
+
+/** `floor`: shorter times do no harm. `factor`: times the others' time. `rounds`: two thirds of these must be slow. */
+type Rule = { readonly floor: number; readonly factor: number; readonly rounds: number };
+
+const rules: Readonly<Record<Check, Rule>> = {
+  sync: { floor: 50, factor: 5, rounds: 12 },
+  files: { floor: 200, factor: 5, rounds: 6 },
+  process: { floor: 50, factor: 5, rounds: 6 },
+  member: { floor: 40, factor: 5, rounds: 6 },
+  read: { floor: 500, factor: 5, rounds: 6 },
+  // A commit waits for several syncs and round trips.
+  commit: { floor: 700, factor: 10, rounds: 6 },
+};
+/** Work that takes this many milliseconds has stalled, and fewer rounds prove it. */
+const stall = { time: 900, rounds: 3 };
+const keptRounds = 12;
+const reportedRounds = 5;
+/** Milliseconds that a leader assumes for the other nodes if none responds. */
+const assumedTime = 150;
+
+/** `time`: this node's. `others`: theirs, or undefined if none responds. Both in milliseconds. */
+export type Finding = { readonly check: Check; readonly time: number; readonly others: number | undefined };
+
+export function hasSlowWork(vitals: Vitals): boolean {
+  return checks.some((check) => (vitals[check] ?? 0) >= rules[check].floor);
+}
+
+/** A node's last measurements. */
+export class VitalsWindow {
+  private rounds: readonly { readonly measured: Vitals; readonly unexplained: Vitals }[] = [];
+
+  /** `unexplained`: the part of each time that is not due to the node's own load. */
+  add(measured: Vitals, unexplained: Vitals): void {
+    this.rounds = [...this.rounds, { measured, unexplained }].slice(-keptRounds);
+  }
+
+  get isInDoubt(): boolean {
+    return this.rounds.slice(-2).some(({ unexplained }) => hasSlowWork(unexplained));
+  }
+
+  /** What counts against this node: the times that have lasted. */
+  get lasting(): Vitals {
+    return mapChecks((check) => {
+      const [shortest = 0] = this.sorted('unexplained', check, stall.rounds);
+      const { rounds } = rules[check];
+      const usual = this.sorted('unexplained', check, rounds)[rounds / 3] ?? 0;
+      return Math.max(usual, shortest >= stall.time ? shortest : 0);
+    });
+  }
+
+  /** What other nodes compare themselves with. It errs on the slow side, so that a common slowdown blames no one. */
+  get reported(): Vitals {
+    return mapChecks((check) => {
+      const high = this.sorted('measured', check, reportedRounds).at(-2) ?? 0;
+      return Math.max(high, this.rounds.at(-1)?.measured[check] ?? 0);
+    });
+  }
+
+  private sorted(kind: 'measured' | 'unexplained', check: Check, count: number): number[] {
+    const times = Array.from({ length: count }, (_, i) => this.rounds.at(-1 - i)?.[kind][check] ?? 0);
+    return times.sort((a, b) => a - b || 0);
+  }
+}
+
+export function mapChecks(timeOf: (check: Check) => number): Vitals {
+  return Object.fromEntries(checks.map((check) => [check, timeOf(check)]));
+}
+
+export type Comparison = {
+  readonly own: Pick<VitalsWindow, 'lasting' | 'reported'>;
+  readonly leads: boolean;
+  /** The other voters that have just responded. `vitals` is empty for a node that runs 0.5.0 or older. */
+  readonly others: readonly { readonly vitals: Vitals; readonly leads: boolean }[];
+  /** Including this node, and those that are down. */
+  readonly voters: number;
+  /** Milliseconds to the most distant node, without load. */
+  readonly roundTrip: number;
+};
+
+/** Returns the first kind of work that this node alone is bad at. */
+export function compareVitals(comparison: Comparison): Finding | undefined {
+  const { own, leads } = comparison;
+  const { lasting, reported } = own;
+  for (const check of checks) {
+    const time = lasting[check] ?? 0;
+    const { floor, factor } = rules[check];
+    const others = timeOfOthers(check, comparison);
+    // A leader with bad links may hear from no node, while Raft's small heartbeats keep it in the lead.
+    const unheard = check === 'commit' && leads ? assumedTime : Infinity;
+    const distance = check === 'read' || check === 'commit' ? comparison.roundTrip : 0;
+    // If this node's own disk or processor explains a slow commit, the earlier checks decide.
+    const local = check === 'commit' ? slowestUpTo('member', reported) : 0;
+    if (time >= Math.max(floor, factor * Math.max(others ?? unheard, distance, local)))
+      return { check, time, others };
+  }
+  return undefined;
+}
+
+/** The time that a majority keeps without this node, or else all that respond. */
+function timeOfOthers(check: Check, { leads, others, voters }: Comparison): number | undefined {
+  // Everyone's reads and commits wait for the leader, so they can't excuse it.
+  const last = check === 'commit' && leads ? 'member' : check;
+  const times = others.map(({ vitals }) => slowestUpTo(last, vitals)).sort((a, b) => a - b || 0);
+  const time = times[Math.floor(voters / 2)] ?? times.at(-1);
+  const leader = others.find((one) => one.leads);
+  const waitsForLeader = leader && (check === 'read' || check === 'commit');
+  return waitsForLeader ? Math.max(time ?? 0, slowestUpTo(last, leader.vitals)) : time;
+}
+
+function slowestUpTo(last: Check, vitals: Vitals): number {
+  return Math.max(...checks.slice(0, checks.indexOf(last) + 1).map((check) => vitals[check] ?? Infinity));
+}

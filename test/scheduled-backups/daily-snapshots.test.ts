@@ -43,7 +43,12 @@ it('a new server keeps private snapshots that bring it back from a damaged datab
 
   await server.stop();
   const database = join(data, 'data.mdb');
-  await writeFile(database, (await readFile(database, 'latin1')).replaceAll('hello', 'hellm'), 'latin1');
+  // A changed key stops the server. A changed value would cost only its record.
+  await writeFile(
+    database,
+    (await readFile(database, 'latin1')).replaceAll('incarnation', 'incarnatiom'),
+    'latin1',
+  );
   const { err } = await shell.start(['serve', configPath]);
   for (const part of ['restore OTHER_FOLDER/daily-snapshots CONFIG.json', snapshot])
     expect(err).toContain(part);

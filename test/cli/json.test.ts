@@ -487,6 +487,10 @@ it('every command prints one object a line with --json, and nothing else', async
   walked.add('node dns');
   await walk('node list', own, ['members']);
   await walk('node maintenance', ['--config', ...own], ['nodes']);
+  // Needs a second node; test/hosts/partial-failures.test.ts has the object.
+  const only = await shell.run(['--json', 'node', 'step-down', '--config', ...own]);
+  expect([only.status, objects(only.err)]).toMatchObject([1, [{ error: 'REFUSED' }]]);
+  walked.add('node step-down');
   // Needs a stopped node; node-move.test.ts has the object.
   const running = await shell.run(['--json', 'node', 'move', ...own, 'node1', 'localhost:1']);
   expect([running.status, objects(running.err)]).toMatchObject([1, [{ error: 'REFUSED' }]]);

@@ -1,5 +1,6 @@
 import { backOffDelay } from '../../platform/retry/back-off.js';
 import type { Condition } from '../health/conditions.js';
+import { checks } from './vitals.js';
 import type { Check, Finding } from './vitals.js';
 
 /** Milliseconds of service without a finding until a node is fit again. */
@@ -24,7 +25,7 @@ const subjects: Readonly<Record<Check, { readonly work: string; readonly remedy:
 
 /** Whether a node is fit to serve and to lead. All times are milliseconds of a monotonic clock. */
 export class Fitness {
-  /** The finding that has made the node unfit. Undefined while it is fit. */
+  /** Undefined while the node is fit. Only a finding that is closer to the cause replaces it. */
   finding: (Finding & { readonly errorCode?: string | undefined }) | undefined;
   private lastTrouble = -Infinity;
   private relapses = 0;
@@ -43,10 +44,10 @@ export class Fitness {
   /** Call this after each comparison. A node that is out of service can't show that it has recovered. */
   note(finding: Fitness['finding'], isServing: boolean): void {
     const now = this.now();
-    if (finding && !this.finding) {
-      this.finding = finding;
+    if (finding && !this.finding)
       this.relapses = now - this.lastTrouble < probation.reset ? this.relapses + 1 : 0;
-    }
+    if (finding && (!this.finding || checks.indexOf(finding.check) < checks.indexOf(this.finding.check)))
+      this.finding = finding;
     if (!this.finding) return;
     if (finding || !isServing) this.lastTrouble = now;
     if (now - this.lastTrouble < recovery) return;

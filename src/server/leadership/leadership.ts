@@ -128,7 +128,11 @@ export class Leadership {
   }
 
   get isRaftPortBlocked(): boolean {
-    return this.guard.blocked && this.otherVoters.length > 0;
+    return this.guard.blocked && this.hasOtherVoters;
+  }
+
+  get hasOtherVoters(): boolean {
+    return this.otherVoters.length > 0;
   }
 
   get isFit(): boolean {

@@ -8,7 +8,8 @@ const maxSeconds = 24 * 3_600;
 export const leadershipRoutes: readonly Route[] = [
   unary(LeadershipService.method.stepDown, 'long', operatorOnly, async ({ cluster }, request) => {
     const { leadership, identity } = cluster;
-    if (!leadership || !identity) return { refusal: 'This is a single server, so no other node can lead.' };
+    if (!leadership?.hasOtherVoters || !identity)
+      return { refusal: 'There is no other node that could lead.' };
     if (request.seconds > maxSeconds) return { refusal: 'A node can step down for up to 24 hours.' };
     const nodeId = request.nodeId || identity.nodeId;
     if (!cluster.isMember?.(nodeId))

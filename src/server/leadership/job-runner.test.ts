@@ -1,0 +1,51 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { NodeFitness, NodeHealth, NodeRole } from '../../api/holdfast/v1/cluster_pb.js';
+import { runsJobs } from './job-runner.js';
+
+const ids = ['a', 'b', 'c', 'd', 'e'];
+const faults = ['unfit', 'silent', 'cut off', 'learner'] as const;
+type States = Record<string, (typeof faults)[number] | 'older'>;
+
+/** Among the nodes that apply the rule. c leads. */
+function runners(states: States, { isLeaderNew = false, probesWork = true } = {}) {
+  const statusOf = (id: string) => ({
+    id,
+    health: states[id] === 'cut off' ? NodeHealth.NO_QUORUM : NodeHealth.HEALTHY,
+    role: states[id] === 'learner' ? NodeRole.LEARNER : NodeRole.FOLLOWER,
+    fitness: NodeFitness[states[id] === 'older' ? 'UNSPECIFIED' : states[id] === 'unfit' ? 'UNFIT' : 'FIT'],
+  });
+  return ids
+    .filter((id) => (states[id] ?? 'unfit') === 'unfit')
+    .filter((nodeId) => {
+      const peers = ids.filter((id) => probesWork && id !== nodeId && states[id] !== 'silent').map(statusOf);
+      return runsJobs({ nodeId, isFit: !states[nodeId], leaderId: 'c', isLeaderNew, peers, voters: 5 });
+    });
+}
+
+it('gives the jobs to exactly one fit node, whatever happens to any two (G19)', () => {
+  const states = fc.dictionary(fc.constantFrom(...ids), fc.constantFrom(...faults), { maxKeys: 2 });
+  fc.assert(
+    fc.property(states, (broken) => {
+      expect(runners(broken)).toEqual([['c', ...ids].find((id) => !broken[id])]);
+    }),
+  );
+});
+
+it('takes the jobs from an unfit leader even with two nodes dead', () => {
+  expect(runners({ a: 'silent', b: 'silent', c: 'unfit' })).toEqual(['d']);
+});
+
+it('leaves them to the leader if no node is better, or only Raft connects the nodes', () => {
+  expect(runners(Object.fromEntries(ids.map((id) => [id, 'unfit' as const])))).toEqual(['c']);
+  expect(runners({}, { probesWork: false })).toEqual(['c']);
+});
+
+it('does not judge a new leader by a probe from before its election', () => {
+  expect(runners({ c: 'cut off' }, { isLeaderNew: true })).toEqual([]);
+});
+
+it('counts on an older node only while that node leads', () => {
+  expect(runners({ c: 'older' })).toEqual([]);
+  expect(runners({ a: 'older', c: 'unfit' })).toEqual(['b']);
+});

@@ -1,0 +1,147 @@
+import { randomBytes } from 'node:crypto';
+import { expect, it, onTestFinished } from 'vitest';
+import { eventually } from '../../harness/deadline.js';
+import { partialFaults } from '../../harness/partial-faults.js';
+import type { PartialFaultName } from '../../harness/partial-faults.js';
+import { nameOf, processTree } from '../../harness/process-tree.js';
+import { PushClient } from '../../src/client/rpc/push-client.js';
+import { clientOf, signUp } from '../testkit/client/chat-user.js';
+import { untilAvailable } from '../testkit/client/until-available.js';
+import { TestCluster } from '../testkit/cluster/test-cluster.js';
+import type { TestNode } from '../testkit/cluster/test-cluster.js';
+import { PushService } from '../testkit/external/push-service.js';
+import { metricOf, operate, statusOn } from '../testkit/hosts/operator-view.js';
+import { describeOnBed } from '../testkit/hosts/test-bed.js';
+
+const timeout = 90_000;
+const slowly = { interval: 250, timeout };
+
+/** Ann is the owner and has a phone. Ben pages her. */
+async function team(size: number) {
+  const settings = { push: { allowed_addresses: ['127.0.0.1'] } };
+  const cluster = await TestCluster.onHosts(size, settings, { delay: 10, faultyDisks: true });
+  const service = await PushService.start();
+  for (const { host } of cluster.nodes) await host.reach(service.server);
+  await cluster.start();
+  const hasSchema = () => cluster.nodes.some(({ log }) => log.includes('newer schema now'));
+  await eventually('there can be owners', hasSchema, timeout);
+  const servers = cluster.nodes.map(({ address }) => address);
+  const [ann, ben] = [await signUp(servers, 'ann'), await signUp(servers, 'ben')];
+  await operate(cluster.node(0), 'admin', 'role', 'ann', 'owner');
+  const phone = service.device();
+  const { endpoint, key, secret, withText } = phone.subscription;
+  const subscription = { endpoint, p256dh: new Uint8Array(key), auth: new Uint8Array(secret), withText };
+  await PushClient.of(clientOf(servers, timeout).as(ann.token)).subscribe(subscription);
+  const caller = { headers: { authorization: `Bearer ${ben.token}` } };
+  await cluster.healthy(caller);
+  const leaderFor = async (node?: TestNode) => cluster.node(await cluster.leader(caller, node));
+  const leader = await leaderFor();
+  const others = cluster.others(leader.number) as [TestNode, TestNode, ...TestNode[]];
+
+  async function page({ client }: TestNode) {
+    const text = randomBytes(1_500).toString('hex');
+    const request = {
+      target: { case: 'username', value: 'ann' },
+      text,
+      clientMessageId: text.slice(0, 16),
+      content: { type: { case: 'urgent', value: {} } },
+    } as const;
+    const { message } = await untilAvailable(() => client.messages.sendMessage(request, caller));
+    const hasRung = () => phone.rangAt(message?.conversationId ?? '', Number(message?.seq)) !== undefined;
+    await eventually('the phone rings', hasRung, timeout);
+  }
+
+  async function breakLeader(fault: PartialFaultName) {
+    const heal = await partialFaults[fault](cluster, leader.number);
+    let healing: Promise<number> | undefined;
+    const healOnce = async () => void (await (healing ??= heal()));
+    onTestFinished(healOnce);
+    return healOnce;
+  }
+
+  const replaced = async () =>
+    eventually('another node leads', async () => (await leaderFor(others[0])) !== leader, timeout, 250);
+  return { cluster, caller, phone, leader, others, leaderFor, page, breakLeader, replaced };
+}
+
+const readiness = async ({ webAddress }: TestNode) => (await fetch(`${webAddress}/readyz`)).status;
+const etcdOf = ({ pid }: TestNode) => processTree(pid).filter((one) => nameOf(one) === 'etcd');
+
+describeOnBed('a leader that only partly works (G19)', () => {
+  it('steps aside while its database hangs, and still votes when two nodes die right afterward', async () => {
+    const { phone, leader, others, leaderFor, page, breakLeader, replaced } = await team(5);
+    await breakLeader('hung-database');
+    await Promise.all([page(others[0]), replaced()]);
+    const successor = await leaderFor(others[0]);
+    const [second, ...survivors] = others.filter((node) => node !== successor);
+    await Promise.all([successor.kill(), second?.kill()]);
+    for (const node of survivors) await page(node);
+    expect(leader.log).toContain('suspending etcd');
+    await expect.poll(() => phone.texts.join(), slowly).toContain(`${leader.id} is only partly working`);
+  }, 300_000);
+
+  it('keeps its slow etcd running while two nodes are dead, and sends its clients elsewhere until it recovers', async () => {
+    const { caller, leader, others, page, breakLeader } = await team(5);
+    await Promise.all(others.slice(2).map(async (node) => node.kill()));
+    const before = etcdOf(leader);
+    const heal = await breakLeader('slow-syncs');
+    await page(others[0]);
+    await expect.poll(() => leader.log, slowly).toContain('Writing to its disk took at least');
+    await expect.poll(async () => readiness(leader), slowly).toBe(503);
+    await page(others[1]);
+    await heal();
+    await expect.poll(async () => readiness(leader), slowly).toBe(200);
+    const { conditions } = await leader.client.cluster.getStatus({}, caller);
+    expect(conditions.map(({ id }) => id)).not.toContain('NODE_UNFIT');
+    expect([etcdOf(leader), before.length]).toEqual([before, 1]);
+    expect(leader.log).not.toContain('suspending etcd');
+  }, 300_000);
+
+  it('steps aside while its large packets vanish', async () => {
+    const { leader, others, page, breakLeader, replaced } = await team(3);
+    await breakLeader('mtu-hole');
+    // A large write through the leader jams only the streams of entries, so heartbeats go on.
+    void page(leader).catch(() => undefined);
+    await replaced();
+    await page(others[0]);
+    expect(leader.log).toContain('suspending etcd');
+  }, 300_000);
+
+  it('hands over and ends its streams when it runs out of descriptors', async () => {
+    const { caller, leader, others, page, breakLeader, replaced } = await team(3);
+    const events = leader.client.messages.subscribe({}, caller)[Symbol.asyncIterator]();
+    await events.next();
+    await breakLeader('no-descriptors');
+    const follow = async () => {
+      while (!(await events.next()).done);
+    };
+    await Promise.all([expect(follow()).rejects.toThrow('[unavailable]'), page(others[0]), replaced()]);
+    const status = await statusOn(others[0]);
+    expect(status).toMatch(new RegExp(`${leader.id}\\s+follower\\s+degraded`));
+    expect(status).toContain('It cannot open any more files or connections (EMFILE)');
+  }, 300_000);
+});
+
+describeOnBed('holdfast node step-down', () => {
+  it('moves leadership from any machine, and never leaves the cluster without a leader', async () => {
+    const { leader, others, leaderFor, page } = await team(3);
+    const [second, third] = others;
+    const stepDown = async (...args: string[]) => operate(second, 'node', 'step-down', ...args);
+    await expect(stepDown('nobody')).rejects.toThrow('There is no node named nobody');
+    await expect(stepDown('--for', '2d')).rejects.toThrow('up to 24 hours');
+    expect(await stepDown()).toContain(`${second.id} wasn't the leader. The leader is ${leader.id}.`);
+    expect(JSON.parse(await stepDown(leader.id, '--json'))).toEqual({
+      node_id: leader.id,
+      was_leader: true,
+      leader_id: third.id,
+      end_time: expect.stringMatching(/Z$/) as string,
+    });
+    expect(await metricOf(leader, 'holdfast_leader_transfers_total{reason="operator",outcome="moved"}')).toBe(
+      1,
+    );
+    await expect(stepDown(third.id)).rejects.toThrow('no other node could take over');
+    await page(leader);
+    await stepDown('--end');
+    await expect.poll(async () => (await leaderFor()).id, slowly).toBe(second.id);
+  }, 300_000);
+});

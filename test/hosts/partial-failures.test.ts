@@ -98,13 +98,12 @@ describeOnBed('a leader that only partly works (G19)', () => {
   }, 300_000);
 
   it('steps aside while its large packets vanish', async () => {
-    const { leader, others, page, breakLeader, replaced } = await team(3);
+    const { leader, others, leaderFor, page, breakLeader, replaced } = await team(3);
     await breakLeader('mtu-hole');
-    // A large write through the leader jams only the streams of entries, so heartbeats go on.
     void page(leader).catch(() => undefined);
     await replaced();
-    await page(others[0]);
-    expect(leader.log).toContain('suspending etcd');
+    for (const node of others) await page(node);
+    expect(others).toContain(await leaderFor(others[1]));
   }, 300_000);
 
   it('hands over and ends its streams when it runs out of descriptors', async () => {

@@ -1,4 +1,4 @@
-import { readdir } from 'node:fs/promises';
+import { access, constants, readFile, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { FolderError } from '../../platform/folder/folder-error.js';
@@ -187,6 +187,11 @@ export class NodeFolder {
   async markDiverged(): Promise<void> {
     this.known = { ...this.known, diverged: true };
     await this.folder.write(this.known);
+  }
+
+  /** Throws the system's error unless a file can be opened and read, and the folder is writable. */
+  async verify(): Promise<void> {
+    await Promise.all([readFile(join(this.path, markerName)), access(this.path, constants.W_OK)]);
   }
 
   async close(): Promise<void> {

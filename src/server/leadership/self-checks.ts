@@ -1,11 +1,8 @@
-import { access, constants, readFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import type { SyncTotals } from '../../cluster/etcd-client/sync-totals.js';
 import { deleteKey } from '../../cluster/etcd-client/txn-operations.js';
 import type { Engine } from '../../cluster/etcd-supervisor/engine.js';
 import { sameMoment } from '../../cluster/etcd-supervisor/member-status.js';
 import type { MemberStatus } from '../../cluster/etcd-supervisor/member-status.js';
-import { markerName } from '../../platform/folder/marked-folder.js';
 import { TimedWork } from './timed-work.js';
 import { VitalsWindow, mapChecks } from './vitals.js';
 import type { Vitals } from './vitals.js';
@@ -56,9 +53,7 @@ export class SelfChecks {
     const timed = (work: () => Promise<unknown>): TimedWork => new TimedWork(work, () => performance.now());
     this.work = {
       // Files and sockets share one limit, so this also shows whether the node can accept a connection.
-      files: timed(async () =>
-        Promise.all([readFile(join(folder.path, markerName)), access(folder.path, constants.W_OK)]),
-      ),
+      files: timed(async () => folder.verify()),
       member: timed(async () => this.readMember(sameMoment)),
       read: timed(async () => client.range({ key: Buffer.of(0) }, { deadline })),
       commit: timed(async () => client.txn(trialCommit, { deadline })),

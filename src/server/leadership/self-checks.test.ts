@@ -1,0 +1,95 @@
+import { afterEach, expect, it, vi } from 'vitest';
+import { SelfChecks } from './self-checks.js';
+
+afterEach(() => {
+  vi.restoreAllMocks();
+});
+
+/** A leader of three nodes. `load`: its share of a processor and of its event loop. */
+async function leader() {
+  const world = {
+    now: 0,
+    load: 0,
+    used: 0,
+    lag: 0,
+    syncs: 0,
+    syncTime: 1,
+    healthy: 3,
+    waiting: false,
+    bytes: 0,
+    jammed: false,
+  };
+  vi.spyOn(performance, 'now').mockImplementation(() => world.now);
+  vi.spyOn(process, 'cpuUsage').mockImplementation(() => ({ user: 1_000 * world.used, system: 0 }));
+  vi.spyOn(performance, 'eventLoopUtilization').mockImplementation(() => ({ active: world.used }) as never);
+  const log = { count: 0, milliseconds: 0 };
+  const txn = vi.fn(({ success }: { success: { request: { value: { key: Buffer } } }[] }) =>
+    world.jammed && success.some(({ request }) => request.value.key.length > 1_500)
+      ? Promise.reject(new Error('timed out'))
+      : Promise.resolve(),
+  );
+  const engine = {
+    folder: { verify: () => Promise.resolve() },
+    state: { name: 'running' },
+    maintenance: { defragmenting: false },
+    client: { txn, range: () => Promise.resolve() },
+    sharedStatus: {
+      read: () => Promise.resolve({ leads: true, hasLeader: true, alarms: [], appliedIndex: 1 }),
+    },
+    syncTotals: () => Promise.resolve({ log: { ...log }, database: { count: 0, milliseconds: 0 } }),
+  };
+  const checks = new SelfChecks({
+    engine: engine as never,
+    isServing: () => true,
+    isResting: () => false,
+    isStoreWaiting: () => world.waiting,
+    healthyNodes: () => world.healthy,
+  });
+  const run = async (rounds: number, changes: Partial<typeof world> = {}) => {
+    Object.assign(world, changes);
+    for (let round = 0; round < rounds; round += 1) {
+      world.now += 1_000;
+      world.used += 1_000 * world.load;
+      log.count += world.syncs;
+      log.milliseconds += world.syncs * world.syncTime;
+      checks.noteWritten(world.bytes);
+      checks.round(world.lag, false);
+      await new Promise(setImmediate);
+    }
+    return checks.window.lasting;
+  };
+  await run(3);
+  return { run, txn };
+}
+
+it('writes nothing while nothing happens', async () => {
+  const { run, txn } = await leader();
+  await run(30);
+  expect(txn).not.toHaveBeenCalled();
+});
+
+it.each([{ waiting: true }, { healthy: 2 }, { syncs: 3 }])(
+  'finds out that large commits are stuck after this hint (G19): %j',
+  async (hint) => {
+    const { run } = await leader();
+    expect((await run(8, { ...hint, jammed: true })).commit).toBeGreaterThanOrEqual(2_000);
+  },
+);
+
+it('does not count slow commits while much data is being committed', async () => {
+  const { run } = await leader();
+  expect((await run(8, { waiting: true, jammed: true, bytes: 1e6 })).commit).toBe(0);
+});
+
+it('tells a starved process from a busy one', async () => {
+  const { run } = await leader();
+  expect((await run(6, { lag: 300, load: 0.9 })).process).toBe(0);
+  expect((await run(6, { load: 0.03 })).process).toBe(300);
+});
+
+it('judges the disk by its recent syncs, also under load', async () => {
+  const { run } = await leader();
+  await run(30, { syncs: 100, load: 0.9 });
+  expect((await run(12, { syncs: 2, syncTime: 500 })).sync).toBe(500);
+  expect((await run(6, { syncTime: 2 })).sync).toBe(2);
+});

@@ -2,7 +2,16 @@
 // Damage to the log always reaches an entry that the database has applied: the loss of later entries alone looks like a
 // torn write, which G15 leaves to the witnesses.
 import { execFileSync } from 'node:child_process';
-import { closeSync, openSync, readSync, readdirSync, rmSync, truncateSync, writeSync } from 'node:fs';
+import {
+  closeSync,
+  openSync,
+  readFileSync,
+  readSync,
+  readdirSync,
+  rmSync,
+  truncateSync,
+  writeSync,
+} from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { crc32c } from '../src/storage/etcd-files/wal-records.js';
 import { readDatabaseLayout } from './disk/database-layout.js';
@@ -41,6 +50,17 @@ export function flipBits(folder: string, target: Target, random: Choices, count 
     return `bit ${bit} at ${offset}`;
   });
   return `flipped ${flips.join(', ')} of ${relative(folder, path)}`;
+}
+
+/** Flips a bit in each copy of a text in the database, and returns their number. The node may also be just paused. */
+export function flipText(folder: string, text: string): number {
+  const file = readFileSync(databaseOf(folder));
+  let copies = 0;
+  for (let at = file.indexOf(text); at >= 0; at = file.indexOf(text, at + 1)) {
+    writeAt(databaseOf(folder), at, Buffer.of(file.readUInt8(at) ^ 8));
+    copies += 1;
+  }
+  return copies;
 }
 
 /** Zeroes an aligned block of 4 KiB. */

@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto';
 import { parseArgs } from 'node:util';
-import { clockKinds, damageKinds, faultKinds } from './faults/fault.js';
+import { clockKinds, damageKinds, faultKinds, partialKinds } from './faults/fault.js';
 import type { FaultKind } from './faults/fault.js';
 import { transports } from './history/transport-record.js';
 import type { Transport } from './history/transport-record.js';
@@ -28,7 +28,7 @@ export type Options = {
   readonly check: string | undefined;
 };
 
-export const usage = `npm run robustness -- [--minutes 2] [--seed N] [--nodes 5] [--notifications] [--faults ${faultKinds.join(',')}]
+export const usage = `npm run robustness -- [--minutes 2] [--seed N] [--nodes 5] [--notifications] [--faults partial,${faultKinds.join(',')}]
   [--transports ${transports.join(',')}] [--hosts] [--delay MS] [--mutant NAME|all] [--folder PATH] [--keep] [--check PATH]`;
 
 /** Shorter runs have no time for the long faults. They include one only if `--faults` names it. */
@@ -65,10 +65,11 @@ export function readOptions(args: readonly string[]): Options {
   const isPossible = (kind: FaultKind) =>
     needsRepair(kind)
       ? nodes >= 3
-      : ![...clockKinds, 'block-raft'].includes(kind) || (onHosts ? nodes >= 3 : kind === 'clock');
+      : ![...clockKinds, ...partialKinds, 'block-raft'].includes(kind) ||
+        (onHosts ? nodes >= 3 : kind === 'clock');
   const hasTime = minutes >= minutesForLongFaults || values.check !== undefined;
   const faults =
-    readList('faults', values.faults, faultKinds) ??
+    readList('faults', values.faults?.replace(/\bpartial\b/, partialKinds.join()), faultKinds) ??
     faultKinds.filter((kind) => isPossible(kind) && (hasTime || !longFaults.includes(kind)));
   const impossible = faults.find((kind) => !isPossible(kind));
   if (impossible)

@@ -65,9 +65,9 @@ export function checkAvailability(history: History, size: number, findings: Find
   const all = faultsOf(history);
   let judged = 0;
   for (const { from, to } of heldFaults(history)) {
-    const begin = from + settling;
-    if (to - begin < lasting) continue;
     const others = all.filter((fault) => fault.from < to && fault.to > from);
+    const begin = from + Math.max(settling, ...others.map(({ recovery }) => recovery));
+    if (to - begin < lasting) continue;
     const gone = new Set(others.filter(({ stops }) => stops).flatMap(({ nodes }) => nodes));
     // These faults stop nodes or the store at times that are not recorded.
     const unclear = others.some(

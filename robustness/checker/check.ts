@@ -21,6 +21,7 @@ import { checkLastCalls } from './last-calls.js';
 import { checkLists } from './lists.js';
 import { checkMessages } from './messages.js';
 import { checkPages } from './pages.js';
+import { checkPartialFailures } from './partial-failures.js';
 import { checkRefusals } from './refusals.js';
 import { checkRepairs } from './repairs.js';
 import { checkScheduled } from './scheduled.js';
@@ -77,5 +78,6 @@ export function checkPromises(history: History, nodes: number, findings: Finding
   checkScheduled(history, findings);
   checkEscalations(history, findings);
   checkSilentPages(history, findings);
+  checkPartialFailures(history, nodes, findings);
   checkAdministration(history, nodes, findings);
 }

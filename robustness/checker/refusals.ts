@@ -10,7 +10,13 @@ const slack = 1_000;
 const noticing = 1_000;
 
 type Span = { readonly from: number; readonly to: number };
-type Fault = Span & { readonly kind: string; readonly nodes: readonly number[]; readonly stops: boolean };
+/** `recovery`: as in `FaultRecord`, or 0. */
+type Fault = Span & {
+  readonly kind: string;
+  readonly nodes: readonly number[];
+  readonly stops: boolean;
+  readonly recovery: number;
+};
 
 /** Returns all faults with their complete time, from before they began until everything worked again. */
 export function faultsOf(history: History): Fault[] {
@@ -20,16 +26,17 @@ export function faultsOf(history: History): Fault[] {
     const [begin] = records;
     if (!begin) return [];
     const end = records.find(({ phase }) => phase === 'end')?.at ?? Infinity;
-    return [{ from: begin.at, to: end, kind: begin.kind, nodes: begin.nodes, stops: begin.stops }];
+    const { at, kind, nodes, stops, recovery = 0 } = begin;
+    return [{ from: at, to: end, kind, nodes, stops, recovery }];
   });
 }
 
 /** Returns the time in which each fault was in force, from `held` to `heal`. */
 export function heldFaults(history: History): Fault[] {
   const held = history.faults.filter(({ phase }) => phase === 'held');
-  return held.map(({ id, at, kind, nodes, stops }) => {
+  return held.map(({ id, at, kind, nodes, stops, recovery = 0 }) => {
     const heal = history.faults.find((record) => record.id === id && record.phase === 'heal');
-    return { from: at, to: heal?.at ?? Infinity, kind, nodes, stops };
+    return { from: at, to: heal?.at ?? Infinity, kind, nodes, stops, recovery };
   });
 }
 

@@ -110,7 +110,7 @@ export class Story {
     nodes: readonly number[],
     held: number,
     heal: number,
-    { repair, end = heal + 1 }: { repair?: Repair; end?: number } = {},
+    { repair, recovery, end = heal + 1 }: { repair?: Repair; recovery?: number; end?: number } = {},
   ): this {
     this.count += 1;
     const fault = {
@@ -119,6 +119,7 @@ export class Story {
       kind,
       nodes,
       stops: true,
+      recovery,
       evidence: 'seen',
       ...(repair && { repair }),
     };

@@ -19,6 +19,7 @@ export type Violation = {
     | 'G15'
     | 'G16'
     | 'G18'
+    | 'G19'
     | 'run';
   /** A short name for this kind of violation. */
   readonly kind: string;

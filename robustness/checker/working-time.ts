@@ -1,7 +1,7 @@
 import type { History } from '../history/history.js';
 import type { OperationName } from '../history/record.js';
 import { clockTolerance } from './clocks.js';
-import { faultsOf } from './refusals.js';
+import { faultsOf, heldFaults } from './refusals.js';
 
 /** Milliseconds after a minority of wrong clocks until the nodes agree on the time again. */
 const clockSettling = 30_000;
@@ -14,6 +14,9 @@ const sends: ReadonlySet<OperationName> = new Set(['send', 'sendToGroup', 'post'
 /** The starts of the seconds in which most successful sends were quick. Only these count towards a delay. */
 export function workingSeconds(history: History): number[] {
   const unclear = faultsOf(history).filter(({ kind }) => unclearFaults.has(kind));
+  // G19 allows this time to move the jobs away from a half-broken node.
+  for (const fault of heldFaults(history))
+    if (fault.recovery > 0) unclear.push({ ...fault, to: fault.from + fault.recovery });
   const balances = new Map<number, number>();
   for (const { request, start, end } of history.calls.filter(({ outcome }) => outcome === 'ok')) {
     if (!sends.has(request.op) || unclear.some(({ from, to }) => from <= start && start <= to)) continue;

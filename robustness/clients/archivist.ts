@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { eventually } from '../../harness/deadline.js';
 import type { Random } from '../random.js';
 import type { Caller, Login, Way } from './caller.js';
 
@@ -10,6 +11,9 @@ const nearEnd = 30;
 export const keptMessages = 8;
 /** Milliseconds between two deletions in a race with the packer, which looks for work every second. */
 const racePause = 150;
+
+/** A message whose text occurs nowhere else. `read` reads it through a node. */
+export type PlantedMessage = { readonly text: string; readonly read: (node: number) => Promise<unknown> };
 
 /**
  * Writes one long conversation, so that its pack is written again and again. Meanwhile deletes messages that are packed or
@@ -44,6 +48,30 @@ export class Archivist {
       // A round that has failed does not stop this, and its program has to end all the same.
       await sleep(this.random.int(0, 2 * pause), undefined, { ref: false });
     }
+  }
+
+  /** Sends a message that will soon be packed, and is never deleted. */
+  async plant(): Promise<PlantedMessage> {
+    const { caller, login, to } = this;
+    this.count += 1;
+    const request = {
+      to,
+      text: `1000 euros for order ${this.count}.`,
+      clientMessageId: `planted-${this.count}`,
+    };
+    const way = (node: number): Way => ({ node, deadline: 9_000 });
+    let seq = 0;
+    const send = async (): Promise<boolean> => {
+      const { reply } = await caller.send(way(this.random.int(0, this.nodes)), login, request);
+      seq = Number(reply?.message?.seq ?? 0);
+      return seq > 0;
+    };
+    await eventually('a message is confirmed', send, 60_000, pause);
+    return {
+      text: request.text,
+      read: async (node) =>
+        caller.listMessages(way(node), login, { to, size: 1, after: seq - 1 }, caller.firstPage()),
+    };
   }
 
   private async send(way: Way): Promise<void> {

@@ -113,7 +113,7 @@ export function powerCut(parts: FaultParts): Fault {
 }
 
 /** Recognizes a repair by the new id of a node's member. */
-class RepairWatch {
+export class RepairWatch {
   needed: boolean | undefined;
   done = false;
   private before = '';

@@ -1,5 +1,7 @@
 import type { Cluster } from '../../harness/cluster.js';
 import type { Network } from '../../harness/network.js';
+import { partialFaultNames } from '../../harness/partial-faults.js';
+import type { PlantedMessage } from '../clients/archivist.js';
 import type { NodeProcess } from '../cluster/node-process.js';
 import type { Repair } from '../history/record.js';
 import type { Random } from '../random.js';
@@ -7,6 +9,8 @@ import type { Random } from '../random.js';
 /** Faults that damage one node's folder. */
 export const damageKinds = ['flip', 'zero', 'lost-tail', 'lost-file', 'old-copy'] as const;
 export const diskKinds = [...damageKinds, 'stale-majority', 'power-cut'] as const;
+/** Faults that leave a node half working. */
+export const partialKinds = [...partialFaultNames, 'live-flip'] as const;
 
 /** All kinds of faults, as in the option `--faults`. */
 export const faultKinds = [
@@ -32,13 +36,19 @@ export const faultKinds = [
   'defragment',
   'quota',
   ...diskKinds,
+  ...partialKinds,
 ] as const;
 
 export type FaultKind = (typeof faultKinds)[number];
 export type DamageKind = (typeof damageKinds)[number];
 export type DiskKind = (typeof diskKinds)[number];
+export type PartialKind = (typeof partialKinds)[number];
 /** `writer` is no fault by itself: it aims others at the leader's node. */
-export type PlainKind = Exclude<FaultKind, 'writer' | DiskKind>;
+export type PlainKind = Exclude<FaultKind, 'writer' | DiskKind | PartialKind>;
+
+export function isPartial(kind: FaultKind): kind is PartialKind {
+  return (partialKinds as readonly FaultKind[]).includes(kind);
+}
 
 export const clockKinds: readonly FaultKind[] = ['clock', 'clock-start', 'clock-leader'];
 
@@ -49,6 +59,8 @@ export interface Fault {
   readonly nodes: readonly number[];
   /** Whether the fault prevents these nodes from serving. */
   readonly stops: boolean;
+  /** As in `FaultRecord`. */
+  readonly recovery?: number;
   /** Only for faults of disks. */
   readonly repair?: Repair;
   /** Resolves when the fault is in force, with a text that proves it. */
@@ -64,6 +76,7 @@ export type FaultParts = {
   readonly allHealthy: () => Promise<void>;
   /** `fill` resolves when the store is full, `empty` when it has space again. */
   readonly filler: Filler;
+  readonly plantMessage: () => Promise<PlantedMessage>;
 };
 
 export interface Filler {

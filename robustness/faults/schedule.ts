@@ -3,10 +3,11 @@ import type { FaultRecord } from '../history/record.js';
 import type { Random } from '../random.js';
 import { clockJump, clockLeader, clockStart } from './clock-faults.js';
 import { damage, powerCut, staleMajority } from './disk-faults.js';
-import { clockKinds, damageKinds, diskKinds } from './fault.js';
-import type { DiskKind, Fault, FaultKind, FaultParts, PlainKind } from './fault.js';
+import { clockKinds, damageKinds, diskKinds, isPartial } from './fault.js';
+import type { DiskKind, Fault, FaultKind, FaultParts, PartialKind, PlainKind } from './fault.js';
 import { blockRaft, cut, hold, slow } from './network-faults.js';
 import { clock, crash, halt, kill, pause, replace, restart, rollingRestart } from './node-faults.js';
+import { partialFault } from './partial-faults.js';
 import { compact, defragment, findLeader, quota } from './store-faults.js';
 import { handover, unansweredOperations, writerKinds } from './writer-faults.js';
 
@@ -42,6 +43,9 @@ const duringRepair: readonly PlainKind[] = [
   'handover',
 ];
 
+/** Milliseconds for which a partial fault stays after the cluster must have recovered. */
+const afterRecovery = 20_000;
+
 export type ScheduleOptions = {
   readonly kinds: readonly FaultKind[];
   /** Whether the nodes are on the test bed. */
@@ -59,6 +63,7 @@ export class Schedule {
   private readonly due: PlainKind[];
   private readonly dueOfWriter: PlainKind[] = [];
   private readonly dueOfDisks: DiskKind[] = [];
+  private readonly duePartial: PartialKind[] = [];
   private readonly plainKinds: readonly PlainKind[];
 
   constructor(
@@ -67,7 +72,9 @@ export class Schedule {
     private readonly random: Random,
     private readonly options: ScheduleOptions,
   ) {
-    this.plainKinds = options.kinds.filter((kind): kind is PlainKind => kind !== 'writer' && !isOfDisk(kind));
+    this.plainKinds = options.kinds.filter(
+      (kind): kind is PlainKind => kind !== 'writer' && !isOfDisk(kind) && !isPartial(kind),
+    );
     this.due = random.pickSome(this.plainKinds, this.plainKinds.length);
   }
 
@@ -78,6 +85,7 @@ export class Schedule {
     if (kinds.some(isOfDisk)) turns.push(async () => this.strikeDisks());
     if (this.plainKinds.length > 0)
       turns.push(async () => Promise.all((await this.next()).map(async (fault) => this.strike(fault))));
+    if (kinds.some(isPartial)) turns.push(async () => this.strikePartly());
     for (let turn = 0; now() < until; turn += 1) {
       await sleep(this.random.int(1_000, 3_000));
       await turns[turn % turns.length]?.();
@@ -95,6 +103,28 @@ export class Schedule {
     const met = (await unansweredOperations(parts, writer)) - before;
     if (!Number.isNaN(met))
       this.options.tell(`  the writer has left ${met} forwarded operations without a result`);
+  }
+
+  /** Half breaks one or two nodes. */
+  private async strikePartly(): Promise<void> {
+    const { parts, random, duePartial } = this;
+    const { nodes } = parts.cluster;
+    const kinds = this.options.kinds.filter(isPartial);
+    const leader = (await findLeader(nodes)) ?? 0;
+    const count = nodes.length >= 5 && random.chance(0.4) ? 2 : 1;
+    const numbers = random.pickSome(parts.cluster.others(leader), count).map(({ number }) => number);
+    if (random.chance(0.6)) numbers[0] = leader;
+    this.options.tell(`node${leader + 1} leads`);
+    const faults = numbers.map((number) => {
+      if (duePartial.length === 0) duePartial.push(...random.pickSome(kinds, kinds.length));
+      return partialFault(parts, number, duePartial.pop() ?? 'live-flip');
+    });
+    // A flip comes first, because it needs a working cluster to send its message.
+    faults.sort((a, b) => Number(b.kind === 'live-flip') - Number(a.kind === 'live-flip'));
+    const heals = [];
+    for (const fault of faults) heals.push(await this.begin(fault));
+    const held = Math.max(...faults.map(({ recovery = 0 }) => recovery)) + afterRecovery;
+    await Promise.all(heals.map(async (heal) => heal(held)));
   }
 
   /** Damages one or two nodes, and disturbs their repair with up to two other faults. */
@@ -224,10 +254,18 @@ export class Schedule {
   }
 
   /** Resolves when the fault is in force, to a function that holds it for a while and heals it. */
-  private async begin(fault: Fault, ofWriter = false): Promise<() => Promise<void>> {
+  private async begin(fault: Fault, ofWriter = false): Promise<(milliseconds?: number) => Promise<void>> {
     this.count += 1;
-    const { kind, nodes, stops } = fault;
-    const record = { type: 'fault' as const, id: `fault-${this.count}`, kind, nodes, stops, ofWriter };
+    const { kind, nodes, stops, recovery } = fault;
+    const record = {
+      type: 'fault' as const,
+      id: `fault-${this.count}`,
+      kind,
+      nodes,
+      stops,
+      recovery,
+      ofWriter,
+    };
     await sleep(this.random.int(0, 800));
     // Some faults end before clients or nodes run into timeouts.
     const held = this.random.chance(0.4) ? this.random.int(800, 5_000) : this.random.int(5_000, 12_000);
@@ -240,7 +278,8 @@ export class Schedule {
         ...(evidence !== undefined && { evidence }),
         ...(repair && { repair }),
       });
-      if (repair && evidence !== undefined) this.options.tell(`  ${evidence}`);
+      if ((repair || (recovery && phase === 'end')) && evidence !== undefined)
+        this.options.tell(`  ${evidence}`);
     };
     add('begin');
     try {
@@ -251,8 +290,8 @@ export class Schedule {
       add('end', `it could not be done: ${String(error)}`);
       return () => Promise.resolve();
     }
-    return async () => {
-      await sleep(held);
+    return async (milliseconds = held) => {
+      await sleep(milliseconds);
       add('heal');
       add('end', await fault.heal());
     };

@@ -1,8 +1,12 @@
-/** Records about urgent messages whose first recipients cannot be reached. `page`: a name that is sent only once. */
+/** Records about whether urgent messages reach anyone. `page`: a name that is sent only once. */
 export type PageRequest =
+  /** Its first recipients cannot be reached. */
   | { readonly op: 'page'; readonly page: string; readonly channel: string }
   /** By the workspace's owner, who dismisses nothing. */
-  | { readonly op: 'lookAtNotices' };
+  | { readonly op: 'lookAtNotices' }
+  /** To a person whose phone works. */
+  | { readonly op: 'pagePhone'; readonly page: string }
+  | { readonly op: 'lookAtPhone' };
 
 /** What the suite's push service has seen. Times are those of `moment`. */
 export type SeenPushes = {
@@ -17,6 +21,8 @@ export type SeenPushes = {
 export type PageResult = {
   /** Number of pages that reached nobody according to the notices, by channel. */
   readonly unreached?: Readonly<Record<string, number>>;
+  /** When the phone first rang, by the page's name. */
+  readonly rang?: Readonly<Record<string, number>>;
   /** Only in the last look. */
   readonly seenPushes?: SeenPushes;
 };

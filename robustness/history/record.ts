@@ -64,6 +64,8 @@ export type FaultRecord = {
   readonly nodes: readonly number[];
   /** Whether the fault prevents these nodes from serving. */
   readonly stops: boolean;
+  /** Only for partial faults: milliseconds within which the other nodes must work again. */
+  readonly recovery?: number | undefined;
   /** Whether the fault was drawn as the kind `writer`. Default: false. */
   readonly ofWriter?: boolean;
   readonly at: number;

@@ -178,12 +178,8 @@ export class FallingThrough {
     const origin = moment() - performance.now();
     const pages: Counts = {};
     for (const { page, channel, seq } of this.sent) {
-      // A push without a token silences a device.
-      const first = reachable.pushed.find(
-        ({ payload: { urgent } }) =>
-          urgent?.seq === seq && urgent.conversationId === this.ids.get(channel) && urgent.token !== '',
-      );
-      if (first) pages[page] = origin + first.time;
+      const time = reachable.rangAt(this.ids.get(channel) ?? '', seq);
+      if (time !== undefined) pages[page] = origin + time;
     }
     const notice = owner.pushed.find(({ payload }) => payload.notice?.kind === unreachedKind);
     return {

@@ -46,6 +46,7 @@ export async function preparePacking(caller: Caller, connections: Connections, r
       stop.abort();
       await running;
     },
+    plant: async () => archivist.plant(),
     /** Reads the conversation through every node. */
     read: readAll,
     /** The number of all packed messages. */

@@ -16,6 +16,7 @@ import { Connections } from '../clients/connections.js';
 import { Planner } from '../clients/planner.js';
 import { Recorder } from '../clients/recorder.js';
 import { NodeProcess } from '../cluster/node-process.js';
+import { isPartial } from '../faults/fault.js';
 import type { FaultKind } from '../faults/fault.js';
 import { StoreFiller } from '../faults/fill.js';
 import { Schedule } from '../faults/schedule.js';
@@ -36,6 +37,7 @@ import { Health } from './health.js';
 import { followEverything } from './last-followers.js';
 import { eagerPacking, preparePacking } from './packing.js';
 import { createPeople, logInAll } from './people.js';
+import { Ringing, ringingPeople } from './ringing.js';
 import { Searching } from './searching.js';
 import { Threading } from './threading.js';
 
@@ -131,6 +133,7 @@ export class Round {
       tell,
     } = this.options;
     const random = new Random(seed);
+    const hasPartial = faults.some(isPartial);
     const config = {
       // All accounts are created from one address, which would soon reach these limits.
       limits: { account_creations: false, group_additions: false },
@@ -144,7 +147,9 @@ export class Round {
     const setup = { size: nodes, folder, program, config };
     const makeNode = (node: NodeSetup) => new NodeProcess(node);
     this.cluster = hosts
-      ? new Cluster(...(await placeOnHosts({ ...setup, ...hosts, proxied: true }, makeNode)))
+      ? new Cluster(
+          ...(await placeOnHosts({ ...setup, ...hosts, proxied: true, faultyDisks: hasPartial }, makeNode)),
+        )
       : new Cluster(...(await placeNodes(setup, makeNode)));
     if (hosts) this.history.add({ type: 'note', note: 'true time', trueTime: Date.now() });
     await this.pushService.open();
@@ -180,6 +185,10 @@ export class Round {
       enrol('l', 1),
       enrol('b', 1),
     ]);
+    const ringing = hasPartial
+      ? new Ringing(recorder, await enrol('r', ringingPeople), this.pushService.device())
+      : undefined;
+    if (ringing) this.workloads.push(ringing);
     const [watcher] = logins.values();
     if (!watcher || !planning || !busyOwner) throw new Error('there is nobody');
     const health = new Health(connections, watcher.token);
@@ -203,6 +212,7 @@ export class Round {
       random: random.fork('faults'),
       allHealthy: async () => health.all(),
       filler,
+      plantMessage: packing.plant,
     };
     const keeper = this.keepFiles(recorder, keepers, random.fork('files'));
     const searching = await Searching.start(recorder, groupCaller, searchers, random.fork('texts'));
@@ -228,7 +238,7 @@ export class Round {
       servers: addresses.map(({ address }) => address),
       accounts: await createPeople(caller, 'x', encryptingPeople),
     });
-    await Promise.all([busy.start(), escalating.start(duration), pages.start(duration)]);
+    await Promise.all([busy.start(), escalating.start(duration), pages.start(duration), ringing?.start()]);
     // Last, because their load would slow down the preparations of the others.
     await this.clients.all((index) => ({
       order: 'start',
@@ -284,6 +294,7 @@ export class Round {
       packing.read(),
       escalating.lookAtEverything(),
       pages.lookAtEverything(),
+      ringing?.lookAtEverything(),
     ]);
     const [, unsearchable, missed, ...trouble] = await Promise.all([
       reading,

@@ -43,6 +43,7 @@ SYS_SECCOMP = (317, 277)[MACHINE]
 SET_MODE_FILTER, SPEC_ALLOW, NEW_LISTENER, WAIT_KILLABLE_RECV = 1, 4, 8, 32
 BPF_LOAD, BPF_JEQ, BPF_RET, RET_ALLOW, RET_USER_NOTIF = 0x20, 0x15, 0x06, 0x7FFF0000, 0x7FC00000
 NOTIF_RECV, NOTIF_SEND, FLAG_CONTINUE = 0xC0502100, 0xC0182101, 1
+NOTIF_SET_FLAGS, SYNC_WAKE_UP = 0x40082104, 1
 AT_FDCWD = -100
 
 
@@ -92,6 +93,9 @@ def rules_for(pid, number, args):
 
 
 def supervise(listener):
+    # From Linux 6.6, the caller can hand its core straight to the supervisor.
+    with contextlib.suppress(OSError):
+        fcntl.ioctl(listener, NOTIF_SET_FLAGS, SYNC_WAKE_UP)
     poll = select.poll()
     poll.register(listener, select.POLLIN)
     waiting = {}

@@ -238,8 +238,9 @@ export class Round {
       servers: addresses.map(({ address }) => address),
       accounts: await createPeople(caller, 'x', encryptingPeople),
     });
-    await Promise.all([busy.start(), escalating.start(duration), pages.start(duration), ringing?.start()]);
+    await Promise.all([busy.start(), escalating.start(duration), pages.start(duration)]);
     // Last, because their load would slow down the preparations of the others.
+    await ringing?.start();
     await this.clients.all((index) => ({
       order: 'start',
       history: this.paths[index + 1] ?? '',

@@ -996,6 +996,7 @@ async function createWorld(): Promise<World> {
       forwardingTarget: {
         commit: () => Promise.reject(new Error('nobody has proven anything')),
       },
+      rowCopies: { respond: () => Promise.resolve({ digest: new Uint8Array(), hasDamage: false }) },
       localChunks: {
         take: () => Promise.resolve(),
         removeHere: () => Promise.resolve(),

@@ -1,4 +1,4 @@
-import { access, constants, readFile, readdir } from 'node:fs/promises';
+import { readFile, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { FolderError } from '../../platform/folder/folder-error.js';
@@ -189,9 +189,12 @@ export class NodeFolder {
     await this.folder.write(this.known);
   }
 
-  /** Throws the system's error unless a file can be opened and read, and the folder is writable. */
+  /** Throws the system's error unless a file can be opened for writing, and read. */
   async verify(): Promise<void> {
-    await Promise.all([readFile(join(this.path, markerName)), access(this.path, constants.W_OK)]);
+    await readFile(join(this.path, markerName), { flag: 'r+' }).catch((error: unknown) => {
+      // The marker is only ever replaced, so it need not be writable itself.
+      if ((error as NodeJS.ErrnoException).code !== 'EACCES') throw error;
+    });
   }
 
   async close(): Promise<void> {

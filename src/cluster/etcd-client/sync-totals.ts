@@ -3,10 +3,8 @@ import { get } from 'node:http';
 import type { IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 
-type Total = { readonly count: number; readonly milliseconds: number };
-
-/** How often the member's process has synced its log and committed its database, and for how long. */
-export type SyncTotals = { readonly log: Total; readonly database: Total };
+/** How often the member's process has synced its log, and for how long. */
+export type SyncTotals = { readonly count: number; readonly milliseconds: number };
 
 /** Reads etcd's metrics, which its gRPC API lacks. `deadline`: in milliseconds. Throws if the member does not respond. */
 export async function readSyncTotals(socketPath: string, deadline: number): Promise<SyncTotals> {
@@ -20,9 +18,8 @@ export async function readSyncTotals(socketPath: string, deadline: number): Prom
     if (value === undefined) throw new Error(`etcd does not report ${name}`);
     return Number(value);
   };
-  const totalOf = (name: string): Total => ({
-    count: valueOf(`etcd_disk_${name}_duration_seconds_count`),
-    milliseconds: 1_000 * valueOf(`etcd_disk_${name}_duration_seconds_sum`),
-  });
-  return { log: totalOf('wal_fsync'), database: totalOf('backend_commit') };
+  return {
+    count: valueOf('etcd_disk_wal_fsync_duration_seconds_count'),
+    milliseconds: 1_000 * valueOf('etcd_disk_wal_fsync_duration_seconds_sum'),
+  };
 }

@@ -232,7 +232,7 @@ export class ClusterBackend implements Backend, Cluster {
       ...{ nodeId, conditions: this.conditions },
       nodeFolder: join(config.serverData, nodeId),
       otherNodes: () => this.otherNodes,
-      leads: () => this.runsJobs,
+      isMyTurn: () => this.runsJobs,
     });
     this.ownCopy = new OwnCopy({
       logger,
@@ -613,7 +613,7 @@ export class ClusterBackend implements Backend, Cluster {
     const { nodeId } = this.settings;
     return runsJobs({
       nodeId,
-      isFit: this.leadership.isFit,
+      isFit: this.leadership.isFit && !this.rowCopies.damaged.hasAny,
       leaderId: leads ? nodeId : (this.members.find(({ id }) => id === leaderId)?.name ?? ''),
       isLeaderNew: performance.now() - this.leaderSince < newLeaderTime,
       peers: [...this.peers.statuses.values()],

@@ -29,7 +29,7 @@ export type ClusterBlobsDependencies = {
   /** Aborts when the node stops. */
   readonly signal: AbortSignal;
   readonly otherNodes: () => OtherNodes;
-  readonly leads: () => boolean;
+  readonly isMyTurn: () => boolean;
 };
 
 /** Opens the blob store of a node: the disks of all nodes, and the bucket if one is configured. */
@@ -68,7 +68,7 @@ export class ClusterBlobs {
     const incarnation = await retryStore(signal, () => readIncarnation({ store, random }));
     const { nodeId, conditions } = this.dependencies;
     const health = { nodeId, conditions };
-    const bucket = await openBucket({ s3, folder, disk, nodes, incarnation, leads, logger, health });
+    const bucket = await openBucket({ s3, folder, disk, nodes, incarnation, isMyTurn, logger, health });
     this.localChunks = {
       ...this.localChunks,
       readHere: (chunk, from, to) => bucket.readForOthers(chunk, from, to),

@@ -206,10 +206,10 @@ export class StandaloneBackend implements Backend, Cluster {
     const { openBucket } = await import('../blobs/open-bucket.js');
     const random = (count: number) => randomBytes(count);
     const incarnation = await readIncarnation({ store: this.store, random });
-    const leads = () => this.leads;
+    const isMyTurn = () => true;
     const { logger, conditions } = this;
     const health = { nodeId, conditions };
-    return openBucket({ s3: files.s3, folder, disk, nodes: disk, incarnation, leads, logger, health });
+    return openBucket({ s3: files.s3, folder, disk, nodes: disk, incarnation, isMyTurn, logger, health });
   }
 
   announce(own: OwnAddresses): void {

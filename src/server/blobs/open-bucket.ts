@@ -24,7 +24,7 @@ export type BucketDependencies = {
   /** Identifies the data to which the files belong. */
   readonly incarnation: string;
   /** Whether this is the node that deletes from the bucket what nothing refers to. */
-  readonly leads: () => boolean;
+  readonly isMyTurn: () => boolean;
   readonly logger: Pick<ChatLogger, 'info' | 'warn'>;
   /** Where a bucket that keeps failing is reported. */
   readonly health?: { readonly nodeId: string; readonly conditions: Pick<Conditions, 'watch'> };
@@ -32,7 +32,7 @@ export type BucketDependencies = {
 
 /** Opens the bucket of the configuration. Does not wait for the bucket, because messages do not need it. */
 export async function openBucket(parts: BucketDependencies): Promise<ToBucket | FromBucket> {
-  const { s3, folder, disk, nodes, incarnation, leads, logger, health } = parts;
+  const { s3, folder, disk, nodes, incarnation, isMyTurn, logger, health } = parts;
   const spool = new Spool(join(folder, sendingFolder), fileReserve);
   await spool.open();
   const log = new BucketLog(s3, logger);
@@ -46,7 +46,7 @@ export async function openBucket(parts: BucketDependencies): Promise<ToBucket | 
     ? "moving files from the bucket to the nodes' disks"
     : 'files are stored in a bucket';
   logger.info({ bucket: s3.bucket }, where);
-  const places = { disk, nodes, bucket, isMyTurn: leads };
+  const places = { disk, nodes, bucket, isMyTurn };
   return s3.retire ? new FromBucket(places) : new ToBucket(places);
 }
 

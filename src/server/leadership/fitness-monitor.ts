@@ -110,10 +110,14 @@ export class FitnessMonitor {
     const isFollowed = others.some(({ leaderId }) => leaderId === member?.memberId);
     const isReplaced = others.some((one) => one.leads);
     const leads = member !== undefined && (member.leads || isFollowed) && !isReplaced && asked.length > 0;
-    const finding = compareVitals({ own, leads, others, voters: asked.length + 1, roundTrip: roundTrip() });
+    const slow = compareVitals({ own, leads, others, voters: asked.length + 1, roundTrip: roundTrip() });
+    const hasBadLinks = leads && slow?.check === 'commit';
+    const isDispensable = await this.aside.isDispensable(candidacies, hasBadLinks);
+    // If commits need every running node, any of their links can be the bad one.
+    const finding = hasBadLinks && !isDispensable ? undefined : slow;
     // Slow work without anyone to compare with is no recovery.
     fitness.note(finding && { ...finding, errorCode }, isServing() && (others.length > 0 || !own.isInDoubt));
-    if (leads) await this.aside.step(member.appliedIndex, candidacies, finding?.check === 'commit');
+    if (leads) await this.aside.step(member.appliedIndex, candidacies, isDispensable);
   }
 
   private async forceElection(): Promise<boolean> {

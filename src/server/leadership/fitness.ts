@@ -10,7 +10,7 @@ const probation = { first: 60_000, longest: 32 * 60_000, reset: 60 * 60_000 };
 
 const subjects: Readonly<Record<Check, { readonly work: string; readonly remedy: string }>> = {
   sync: { work: 'Writing to its disk', remedy: 'Check its disk for errors, throttling and other load.' },
-  files: { work: 'Reading a small file', remedy: 'Check its disk and its CPU load.' },
+  files: { work: 'Opening a small file', remedy: 'Check its disk and its CPU load.' },
   process: {
     work: 'Waiting for a CPU',
     remedy: 'Check its CPU limit, its load, and whether it is swapping.',

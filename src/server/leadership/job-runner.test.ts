@@ -4,21 +4,25 @@ import { NodeFitness, NodeHealth, NodeRole } from '../../api/holdfast/v1/cluster
 import { runsJobs } from './job-runner.js';
 
 const ids = ['a', 'b', 'c', 'd', 'e'];
-const faults = ['unfit', 'silent', 'cut off', 'learner'] as const;
-type States = Record<string, (typeof faults)[number] | 'older'>;
+const faults = ['unfit', 'silent', 'cut off', 'learner', 'damaged'] as const;
+type States = Record<string, (typeof faults)[number] | 'older' | 'blind'>;
 
 /** Among the nodes that apply the rule. c leads. */
 function runners(states: States, { isLeaderNew = false, probesWork = true } = {}) {
+  const reachedBy = (nodeId: string) =>
+    ids.filter((id) => probesWork && states[nodeId] !== 'blind' && id !== nodeId && states[id] !== 'silent');
   const statusOf = (id: string) => ({
     id,
+    roundTrips: reachedBy(id).map((nodeId) => ({ nodeId })),
+    conditions: states[id] === 'damaged' ? [{ id: 'RECORD_DAMAGED' }] : [],
     health: states[id] === 'cut off' ? NodeHealth.NO_QUORUM : NodeHealth.HEALTHY,
     role: states[id] === 'learner' ? NodeRole.LEARNER : NodeRole.FOLLOWER,
     fitness: NodeFitness[states[id] === 'older' ? 'UNSPECIFIED' : states[id] === 'unfit' ? 'UNFIT' : 'FIT'],
   });
   return ids
-    .filter((id) => (states[id] ?? 'unfit') === 'unfit')
+    .filter((id) => [undefined, 'unfit', 'damaged', 'blind'].includes(states[id]))
     .filter((nodeId) => {
-      const peers = ids.filter((id) => probesWork && id !== nodeId && states[id] !== 'silent').map(statusOf);
+      const peers = reachedBy(nodeId).map(statusOf);
       return runsJobs({ nodeId, isFit: !states[nodeId], leaderId: 'c', isLeaderNew, peers, voters: 5 });
     });
 }
@@ -48,4 +52,8 @@ it('does not judge a new leader by a probe from before its election', () => {
 it('counts on an older node only while that node leads', () => {
   expect(runners({ c: 'older' })).toEqual([]);
   expect(runners({ a: 'older', c: 'unfit' })).toEqual(['b']);
+});
+
+it('does not wait for a node that responds but reaches no one', () => {
+  expect(runners({ a: 'blind', c: 'silent' })).toEqual(['b']);
 });

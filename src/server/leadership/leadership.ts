@@ -69,7 +69,7 @@ export class Leadership {
     this.placement = new LeaderPlacement({
       ...{ nodeId, version, now, logger },
       topology: () => this.topology,
-      candidacyOf: async (id) => this.request(id, NodeService.method.getCandidacy, {}, timeouts.candidacy),
+      candidacyOf: async (id) => this.candidacyOf(id, timeouts.candidacy),
       // An unfit node may be unable to open a connection for a probe.
       transfer: async (to, reason) =>
         handOver(
@@ -85,7 +85,7 @@ export class Leadership {
       placement: this.placement,
       otherVoters: () => this.otherVoters,
       healthyNodes: () => this.topology.healthy.size,
-      candidacyOf: async (id) => this.request(id, NodeService.method.getCandidacy, {}, timeouts.comparison),
+      candidacyOf: async (id) => this.candidacyOf(id, timeouts.comparison),
       leadsNow: async () => (await this.memberNow())?.leads,
       roundTrip: () => this.longestRoundTrip,
       onDoubt: () => this.placementJob.wake(),
@@ -174,12 +174,9 @@ export class Leadership {
     const { monitor, dependencies } = this;
     if (nodeId !== dependencies.nodeId)
       return this.request(nodeId, NodeService.method.stayAside, { seconds }, timeouts.stepDown);
-    const wasLeader = (await monitor.checks.readMember().catch(() => monitor.checks.member))?.leads === true;
+    const wasLeader = (await this.findLeader()) === nodeId;
     await monitor.stepDown(seconds * 1_000);
-    // The member's status comes from after the election only once a read has succeeded.
-    await this.reachesQuorum();
-    const leaderId = (await monitor.checks.readMember().catch(() => undefined))?.leaderId;
-    return { wasLeader, leaderId: dependencies.members().find(({ id }) => id === leaderId)?.name ?? '' };
+    return { wasLeader, leaderId: await this.findLeader() };
   }
 
   /** For the leader's node, and for a node that doubts its own fitness. */
@@ -231,6 +228,22 @@ export class Leadership {
       return response?.reachable === undefined ? [] : [{ nodeId: name, reachable: response.reachable }];
     });
     return (await Promise.all(probes)).flat();
+  }
+
+  /** Asks the other nodes if this node's member hangs. Empty if none knows. */
+  private async findLeader(): Promise<string> {
+    // After a read, the member has heard of any election.
+    await this.reachesQuorum();
+    let leaderId = (await this.monitor.checks.readMember().catch(() => undefined))?.leaderId;
+    if (leaderId === undefined) {
+      const asked = this.otherVoters.map(async ({ name }) => this.candidacyOf(name, timeouts.candidacy));
+      leaderId = (await Promise.all(asked)).find((one) => one?.leaderId)?.leaderId;
+    }
+    return this.dependencies.members().find(({ id }) => id === leaderId)?.name ?? '';
+  }
+
+  private async candidacyOf(nodeId: string, timeout: number): Promise<Candidacy | undefined> {
+    return this.request(nodeId, NodeService.method.getCandidacy, {}, timeout);
   }
 
   private get otherVoters(): ClusterMember[] {

@@ -36,7 +36,7 @@ async function leader() {
     sharedStatus: {
       read: () => Promise.resolve({ leads: true, hasLeader: true, alarms: [], appliedIndex: 1 }),
     },
-    syncTotals: () => Promise.resolve({ log: { ...log }, database: { count: 0, milliseconds: 0 } }),
+    syncTotals: () => Promise.resolve({ ...log }),
   };
   const checks = new SelfChecks({
     engine: engine as never,

@@ -39,9 +39,9 @@ export class SelfChecks {
   /** The last status of the member's current process. It stays while that process hangs. */
   member: MemberStatus | undefined;
   private readonly work: Readonly<Record<'files' | 'member' | 'read' | 'commit' | 'totals', TimedWork>>;
-  private totals: SyncTotals | undefined;
-  /** Milliseconds: the means of the most recent syncs. */
-  private readonly syncs = { log: 0, database: 0 };
+  private totals: SyncTotals = { count: 0, milliseconds: 0 };
+  /** Milliseconds: the mean of the most recent syncs. */
+  private syncTime = 0;
   private syncsSinceTrial = 0;
   private rounds = 0;
   private written = 0;
@@ -82,8 +82,7 @@ export class SelfChecks {
     const { engine, isServing, isResting } = this.dependencies;
     const { files, member, read, commit, totals } = this.work;
     const measured = {
-      // etcd syncs its database twice for each commit.
-      sync: Math.max(this.syncs.log, this.syncs.database / 2),
+      sync: this.syncTime,
       files: this.fileError === undefined ? files.time : Infinity,
       process: lag,
       member: member.time,
@@ -97,7 +96,7 @@ export class SelfChecks {
     if (!isRunning) this.member = undefined;
     const isVoting =
       this.member?.hasLeader === true && !this.member.learner && this.member.alarms.length === 0;
-    if (!isVoting) Object.assign(this.syncs, { log: 0, database: 0 });
+    if (!isVoting) this.syncTime = 0;
     const isInDoubt = isUnfit || this.window.isInDoubt;
     const wanted = [
       [member, isRunning],
@@ -149,12 +148,10 @@ export class SelfChecks {
     const before = this.totals;
     const totals = await this.dependencies.engine.syncTotals(deadline);
     this.totals = totals;
-    for (const file of ['log', 'database'] as const) {
-      const count = totals[file].count - (before?.[file].count ?? 0);
-      if (count <= 0) continue;
-      this.syncs[file] = (totals[file].milliseconds - (before?.[file].milliseconds ?? 0)) / count;
-      if (file === 'log') this.syncsSinceTrial += count;
-    }
+    const count = totals.count - before.count;
+    if (count <= 0) return;
+    this.syncTime = (totals.milliseconds - before.milliseconds) / count;
+    this.syncsSinceTrial += count;
   }
 }
 

@@ -41,7 +41,7 @@ function leader(peers: Peer[], handsOver = false) {
     forceElection: () => act('suspend', false),
   });
   const step = async (hasBadLinks = false) => {
-    await aside.step(1, others, hasBadLinks);
+    await aside.step(1, others, await aside.isDispensable(others, hasBadLinks));
     return actions.splice(0);
   };
   return { clock, fitness, step };

@@ -38,11 +38,8 @@ export class StepAside {
     this.attempt = { at: -Infinity, count: 0 };
   }
 
-  /**
-   * Call this while the member leads. `others`: what every other voter has just responded. `hasBadLinks`: commits are held
-   * up on their way, so a voter that has not responded may still be fit.
-   */
-  async step(appliedIndex: number, others: Candidacies, hasBadLinks: boolean): Promise<void> {
+  /** Call this while the member leads. `others`: what every other voter has just responded. */
+  async step(appliedIndex: number, others: Candidacies, isDispensable: boolean): Promise<void> {
     const { fitness, placement, forceElection, now, logger } = this.dependencies;
     const why = fitness.asideReason;
     const waited = now() - this.attempt.at;
@@ -51,15 +48,18 @@ export class StepAside {
     const [to] = placement.successors(others, appliedIndex);
     const hasMoved = to !== undefined && (await placement.transfer(to, reason, explanations[why]));
     const isPressing = why === 'unfit' || (why === 'operator' && to !== undefined);
-    if (!hasMoved && isPressing && (await this.isDispensable(others, hasBadLinks))) {
+    if (!hasMoved && isPressing && isDispensable) {
       logger.warn({ reason }, `suspending etcd so that the other nodes elect a leader: ${explanations[why]}`);
       placement.transfers[reason][(await forceElection()) ? 'moved' : 'failed'] += 1;
     } else if (to === undefined) return;
     this.attempt = { at: now(), count: waited < retries.reset ? this.attempt.count + 1 : 1 };
   }
 
-  /** Whether the others are a fit majority without this node. */
-  private async isDispensable(others: Candidacies, hasBadLinks: boolean): Promise<boolean> {
+  /**
+   * Whether the others are a fit majority without this node. `hasBadLinks`: commits are held up on their way, so a voter
+   * that has not responded may still be fit.
+   */
+  async isDispensable(others: Candidacies, hasBadLinks: boolean): Promise<boolean> {
     const { isListening } = this.dependencies;
     const votes = await Promise.all(
       [...others].map(async ([id, other]) =>

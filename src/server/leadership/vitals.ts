@@ -1,5 +1,5 @@
 // A node times a few kinds of work once a second, and compares its times with those of the other nodes
-// (docs/development/design/cluster.md#a-node-that-half-works). Only a node that is much slower than a majority is to blame.
+// (docs/development/design/cluster.md#a-node-that-only-partly-works). Only a node that is much slower than a majority is to blame.
 
 /** Causes first: slow work of one kind can slow down all later kinds. */
 export const checks = ['sync', 'files', 'process', 'member', 'read', 'commit'] as const;

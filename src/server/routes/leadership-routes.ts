@@ -23,6 +23,10 @@ export const leadershipRoutes: readonly Route[] = [
       return {
         refusal: `${nodeId} is still the leader, because no other node could take over. It will step down as soon as one can. Run "holdfast status" to check the other nodes.`,
       };
+    if (result.wasLeader && result.leaderId === '')
+      return {
+        refusal: `${nodeId} tried to step down, but no new leader is known yet. Run "holdfast status" to check.`,
+      };
     return { nodeId, wasLeader: result.wasLeader, leaderId: result.leaderId };
   }),
 ];

@@ -1123,7 +1123,7 @@ it('needs no token exactly where the API reference says so', () => {
 
 it("serves nobody the methods for operators and for joining on the clients' ports", async () => {
   const { transports, authorization } = await createWorld();
-  expect(unserved()).toHaveLength(9);
+  expect(unserved()).toHaveLength(10);
   for (const method of unserved().flatMap(({ methods }) => methods))
     for (const transport of [transports.grpc, transports.web])
       for (const who of callers)

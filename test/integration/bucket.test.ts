@@ -36,7 +36,7 @@ async function open(
   { incarnation = 'one', logger = new TestLog() } = {},
 ): Promise<BlobStore> {
   const folder = await temporaryFolder();
-  return openBucket({ s3, folder, disk, nodes: disk, incarnation, leads: () => true, logger });
+  return openBucket({ s3, folder, disk, nodes: disk, incarnation, isMyTurn: () => true, logger });
 }
 
 it('moves the files of a running service to a bucket and back', async () => {

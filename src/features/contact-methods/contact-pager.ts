@@ -1,4 +1,4 @@
-// An attempt of a page stores a ladder for each of its people, and sends their first methods. From then on the leader
+// An attempt of a page stores a ladder for each of its people, and sends their first methods. From then on one node
 // follows the stored ladders: it sends later methods, polls the providers, and cancels everything when the page ends.
 import type { Time } from '../../chat/context/types.js';
 import { read, readRows } from '../../chat/store-access/read-rows.js';

@@ -29,7 +29,7 @@ type EscalationJobDependencies = Pick<Core, 'context' | 'isMyTurn'> & {
   readonly channels: UrgentChannels;
 };
 
-/** Keeps G14 and G16. The leader loads the open escalations, follows their changes, and starts a task for all that is due. */
+/** Keeps G14 and G16. One node loads the open escalations, follows their changes, and starts a task for all that is due. */
 export class EscalationJob {
   readonly ignoresMessages = true;
   private readonly job: SingletonJob;
@@ -66,7 +66,7 @@ export class EscalationJob {
     this.delivery = new AttemptDelivery(parts, this.tasks, this.silencer);
   }
 
-  /** A leader has loaded its escalations when this resolves, unless the store fails: then the job tries again. */
+  /** The node whose turn it is has loaded the escalations when this resolves, unless the store fails: then the job tries again. */
   async start(): Promise<void> {
     if (this.parts.isMyTurn())
       await withReadBarrier(async () => this.load()).catch(() => (this.changes = undefined));

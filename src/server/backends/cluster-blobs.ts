@@ -49,7 +49,7 @@ export class ClusterBlobs {
   }
 
   async open(turns: BlockScheduler, store: Store | undefined): Promise<BlobStore> {
-    const { nodeFolder, s3, nodeClient, logger, signal, otherNodes, leads } = this.dependencies;
+    const { nodeFolder, s3, nodeClient, logger, signal, otherNodes, isMyTurn } = this.dependencies;
     const folder = join(nodeFolder, filesFolder);
     const disk = await DiskBlobs.open(folder, { reserve: fileReserve, turns });
     const nodes = new ReplicatedBlobs(disk, new ChunkClient(nodeClient), otherNodes, logger);

@@ -5,7 +5,7 @@ const neverPlanned: ReadonlySet<string> = new Set([
   ...['NO_MAJORITY', 'REPAIR_BLOCKED'],
   ...['NODE_DAMAGED', 'NODE_REPAIRED', 'NODE_ROLLED_BACK', 'DISK_FAILING', 'FILES_DAMAGED'],
   ...['DATA_CONFLICT', 'DATA_DIFFERS', 'DATA_DISPUTED', 'RECORD_DAMAGED'],
-  // The leader reports these for the whole workspace.
+  // One node reports these for the whole workspace.
   ...['PAGE_UNNOTICED', 'STEP_UNOWNED'],
 ]);
 

@@ -110,7 +110,14 @@ export class FitnessMonitor {
     const isFollowed = others.some(({ leaderId }) => leaderId === member?.memberId);
     const isReplaced = others.some((one) => one.leads);
     const leads = member !== undefined && (member.leads || isFollowed) && !isReplaced && asked.length > 0;
-    const slow = compareVitals({ own, leads, others, voters: asked.length + 1, roundTrip: roundTrip() });
+    const slow = compareVitals({
+      own,
+      leads,
+      isUnfit: fitness.finding !== undefined,
+      others,
+      voters: asked.length + 1,
+      roundTrip: roundTrip(),
+    });
     const hasBadLinks = leads && slow?.check === 'commit';
     const isDispensable = await this.aside.isDispensable(candidacies, hasBadLinks);
     // If commits need every running node, any of their links can be the bad one.

@@ -1,6 +1,6 @@
 import { backOffDelay } from '../../platform/retry/back-off.js';
 import type { Condition } from '../health/conditions.js';
-import { checks } from './vitals.js';
+import { checks, needsLeader } from './vitals.js';
 import type { Check, Finding } from './vitals.js';
 
 /** Milliseconds of service without a finding until a node is fit again. */
@@ -39,6 +39,11 @@ export class Fitness {
     if (this.finding) return 'unfit';
     if (this.now() < this.requestEnd) return 'operator';
     return this.now() < this.probationEnd ? 'probation' : undefined;
+  }
+
+  /** Whether the node would work under another leader. A leader must not stay because of the harm that it does itself. */
+  get isSound(): boolean {
+    return !this.finding || needsLeader(this.finding.check);
   }
 
   /** Call this after each comparison. A node that is out of service can't show that it has recovered. */

@@ -185,7 +185,8 @@ export class Leadership {
     const member = await this.memberNow();
     const isFull = engine.maintenance.space?.level === 'full';
     const { fitness, checks } = this.monitor;
-    const fit = member?.learner === false && this.isFit && !this.placementJob.closed && !this.guard.blocked;
+    const fit =
+      member?.learner === false && fitness.isSound && !this.placementJob.closed && !this.guard.blocked;
     return {
       eligible: fit && isServing() && !isFull && !fitness.asideReason,
       fit,

@@ -13,9 +13,17 @@ function windowOf(rounds: Vitals[]) {
 }
 
 /** If this node does not lead, the first of the others does. */
-function blame(rounds: Vitals[], others = times<Vitals>(4, {}), { leads = true, roundTrip = 1 } = {}) {
-  const peers = others.map((one, i) => ({ vitals: { ...quick, ...one }, leads: !leads && i === 0 }));
-  return compareVitals({ own: windowOf(rounds), others: peers, voters: 5, leads, roundTrip })?.check;
+function blame(
+  rounds: Vitals[],
+  others = times<Vitals>(4, {}),
+  { leads = true, roundTrip = 1, isUnfit = false } = {},
+) {
+  const peers = others.map((one, i) => ({
+    vitals: { ...quick, ...one },
+    fit: true,
+    leads: !leads && i === 0,
+  }));
+  return compareVitals({ own: windowOf(rounds), others: peers, voters: 5, leads, isUnfit, roundTrip })?.check;
 }
 
 describe('a node is to blame (G19)', () => {
@@ -43,6 +51,13 @@ describe('a node is to blame (G19)', () => {
     const stalled = { read: 3_000, commit: 3_000 };
     expect(blame(times(3, stalled), times(4, stalled))).toBe('commit');
     expect(blame(times(3, stalled), [])).toBe('commit');
+  });
+
+  it('until it is well below the limit again', () => {
+    const verdicts = [false, true].map((isUnfit) =>
+      blame(times(6, { member: 120 }), times(4, { member: 30 }), { isUnfit }),
+    );
+    expect(verdicts).toEqual([undefined, 'member']);
   });
 
   it('if it cannot open files, whatever the others can', () => {
@@ -92,10 +107,27 @@ describe('a node is not to blame', () => {
     expect(blame(times(12, { process: 900, commit: 6_000 }), [])).toBeUndefined();
   });
 
+  it('beside a single quick node, or beside unfit nodes that have no work', () => {
+    const rounds = times(12, { files: 2_000 });
+    expect(blame(rounds, [{}])).toBeUndefined();
+    const others = [true, true, false, false].map((fit) => ({ vitals: quick, fit, leads: false }));
+    expect(
+      compareVitals({ own: windowOf(rounds), others, voters: 5, leads: true, isUnfit: false, roundTrip: 1 }),
+    ).toBeUndefined();
+  });
+
+  it("for slow reads while the leader's commits are stuck", () => {
+    expect(
+      blame(times(3, { read: 2_000 }), [{ commit: 1_000 }, {}, {}, {}], { leads: false }),
+    ).toBeUndefined();
+  });
+
   it('beside older nodes, which report no times', () => {
     const own = windowOf(times(12, { commit: 9_000 }));
-    const others = times(2, { vitals: {}, leads: false });
-    expect(compareVitals({ own, others, voters: 3, leads: true, roundTrip: 1 })).toBeUndefined();
+    const others = times(2, { vitals: {}, fit: false, leads: false });
+    expect(
+      compareVitals({ own, others, voters: 3, leads: true, isUnfit: false, roundTrip: 1 }),
+    ).toBeUndefined();
   });
 });
 

@@ -24,11 +24,16 @@ const rules: Readonly<Record<Check, Rule>> = {
 const stall = { time: 900, rounds: 3 };
 const keptRounds = 12;
 const reportedRounds = 5;
-/** Milliseconds that a leader assumes for the other nodes if none responds. */
+/** Milliseconds that a leader assumes for the other nodes if too few respond. */
 const assumedTime = 150;
 
-/** `time`: this node's. `others`: theirs, or undefined if none responds. Both in milliseconds. */
+/** `time`: this node's. `others`: theirs, or undefined if too few respond. Both in milliseconds. */
 export type Finding = { readonly check: Check; readonly time: number; readonly others: number | undefined };
+
+/** Whether a bad leader can make this work slow on a healthy node. */
+export function needsLeader(check: Check): boolean {
+  return check === 'read' || check === 'commit';
+}
 
 export function hasSlowWork(vitals: Vitals): boolean {
   return checks.some((check) => (vitals[check] ?? 0) >= rules[check].floor);
@@ -78,8 +83,9 @@ export function mapChecks(timeOf: (check: Check) => number): Vitals {
 export type Comparison = {
   readonly own: Pick<VitalsWindow, 'lasting' | 'reported'>;
   readonly leads: boolean;
+  readonly isUnfit: boolean;
   /** The other voters that have just responded. `vitals` is empty for a node that runs 0.5.0 or older. */
-  readonly others: readonly { readonly vitals: Vitals; readonly leads: boolean }[];
+  readonly others: readonly { readonly vitals: Vitals; readonly leads: boolean; readonly fit: boolean }[];
   /** Including this node, and those that are down. */
   readonly voters: number;
   /** Milliseconds to the most distant node, without load. */
@@ -88,15 +94,17 @@ export type Comparison = {
 
 /** Returns the first kind of work that this node alone is bad at. */
 export function compareVitals(comparison: Comparison): Finding | undefined {
-  const { own, leads } = comparison;
+  const { own, leads, isUnfit } = comparison;
   const { lasting, reported } = own;
   for (const check of checks) {
     const time = lasting[check] ?? 0;
-    const { floor, factor } = rules[check];
+    const { floor } = rules[check];
+    // Otherwise a node near the limit would come and go.
+    const factor = rules[check].factor / (isUnfit ? 2 : 1);
     const others = timeOfOthers(check, comparison);
     // A leader with bad links may hear from no node, while Raft's small heartbeats keep it in the lead.
     const unheard = check === 'commit' && leads ? assumedTime : Infinity;
-    const distance = check === 'read' || check === 'commit' ? comparison.roundTrip : 0;
+    const distance = needsLeader(check) ? comparison.roundTrip : 0;
     // If this node's own disk or processor explains a slow commit, the earlier checks decide.
     const local = check === 'commit' ? slowestUpTo('member', reported) : 0;
     if (time >= Math.max(floor, factor * Math.max(others ?? unheard, distance, local)))
@@ -105,15 +113,18 @@ export function compareVitals(comparison: Comparison): Finding | undefined {
   return undefined;
 }
 
-/** The time that a majority keeps without this node, or else all that respond. */
+/** The time that a majority keeps without this node, or else with it. Undefined if too few respond for either. */
 function timeOfOthers(check: Check, { leads, others, voters }: Comparison): number | undefined {
   // Everyone's reads and commits wait for the leader, so they can't excuse it.
   const last = check === 'commit' && leads ? 'member' : check;
-  const times = others.map(({ vitals }) => slowestUpTo(last, vitals)).sort((a, b) => a - b || 0);
-  const time = times[Math.floor(voters / 2)] ?? times.at(-1);
-  const leader = others.find((one) => one.leads);
-  const waitsForLeader = leader && (check === 'read' || check === 'commit');
-  return waitsForLeader ? Math.max(time ?? 0, slowestUpTo(last, leader.vitals)) : time;
+  // An unfit node may be quick only because it has no work.
+  const times = others
+    .map(({ vitals, fit }) => (fit ? slowestUpTo(last, vitals) : Infinity))
+    .sort((a, b) => a - b || 0);
+  const half = Math.floor(voters / 2);
+  const time = times[half] ?? times[half - 1];
+  if (time === undefined || leads || !needsLeader(check)) return time;
+  return Math.max(time, slowestUpTo('commit', others.find((one) => one.leads)?.vitals ?? {}));
 }
 
 function slowestUpTo(last: Check, vitals: Vitals): number {

@@ -1,4 +1,4 @@
-import { DamagedValue } from '../../storage/kv/damaged-value.js';
+import { isBadData } from '../../storage/kv/damaged-value.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 
 /** No copy of a pack's file can be read now. */
@@ -13,8 +13,7 @@ export class BucketFailure extends UnreadablePack {
 
 /** Whether the error comes from the data of one conversation, so that work on the others can go on. */
 export function isOfOneConversation(error: unknown): boolean {
-  if (error instanceof UnreadablePack || error instanceof DamagedValue) return true;
-  return error instanceof StoreError && error.code === 'CORRUPT';
+  return error instanceof UnreadablePack || isBadData(error);
 }
 
 /** Undefined if the read needs a pack that cannot be read now. */

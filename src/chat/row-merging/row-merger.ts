@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Job } from '../../platform/jobs/job.js';
 import type { JobResult } from '../../platform/jobs/job.js';
 import { backOffDelay } from '../../platform/retry/back-off.js';
-import { DamagedValue } from '../../storage/kv/damaged-value.js';
+import { isBadData } from '../../storage/kv/damaged-value.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Commit } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
@@ -86,8 +86,7 @@ export class RowMerger {
         await this.apply(commits);
       } catch (error) {
         // A damaged row must not hold up the other partitions.
-        if (!(error instanceof StoreError && (error.code === 'CORRUPT' || error instanceof DamagedValue)))
-          throw error;
+        if (!isBadData(error)) throw error;
         damage ??= error;
       }
       if (!this.mayWork()) return 'skipped';

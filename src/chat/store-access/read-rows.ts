@@ -1,5 +1,8 @@
+import { DamagedValue } from '../../storage/kv/damaged-value.js';
+import { compareKeys, keyAfter } from '../../storage/kv/key-codec.js';
 import type { KeyPart } from '../../storage/kv/key-codec.js';
 import type {
+  Entry,
   KeyRange,
   ReadOptions,
   ReadRange,
@@ -93,6 +96,27 @@ export async function readRows<K extends KeyPart[], T>(
   range: RowRange<K, T>,
 ): Promise<readonly Row<K, T>[]> {
   return (await readRange(store, whole(range))).map((entry) => range.table.row(entry));
+}
+
+/** Like `readRows` without the damaged rows, which the store reports. For jobs in which one row must not stop all pages. */
+export async function readIntactRows<K extends KeyPart[], T>(
+  store: Reader,
+  range: RowRange<K, T>,
+): Promise<readonly Row<K, T>[]> {
+  const readAround = async ({ start, end }: KeyRange): Promise<readonly Entry[]> => {
+    try {
+      return compareKeys(start, end) < 0 ? await readRange(store, { start, end }) : [];
+    } catch (error) {
+      const key = error instanceof DamagedValue ? error.key : undefined;
+      // A damaged key can lie outside the range that has returned it.
+      if (!key || compareKeys(key, start) < 0 || compareKeys(key, end) >= 0) throw error;
+      return [
+        ...(await readAround({ start, end: key })),
+        ...(await readAround({ start: keyAfter(key), end })),
+      ];
+    }
+  };
+  return (await readAround(whole(range))).map((entry) => range.table.row(entry));
 }
 
 /** Yields all rows of a range, `size` at a time. Each page is from one snapshot, and the last may be empty. */

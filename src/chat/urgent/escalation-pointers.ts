@@ -1,6 +1,6 @@
 // A commit touches one partition, so a pointer is written before each urgent send and dropped long after the last.
 import type { Store } from '../../storage/kv/store.js';
-import { readRows } from '../store-access/read-rows.js';
+import { readIntactRows } from '../store-access/read-rows.js';
 import { transact } from '../store-access/transaction.js';
 import { tables } from '../tables/tables.js';
 
@@ -14,5 +14,5 @@ export async function writePointer(store: Store, id: string): Promise<void> {
 
 /** The conversations that may have open escalations. */
 export async function readPointers(store: Store): Promise<readonly string[]> {
-  return (await readRows(store, tables.escalationPointer.range())).map(({ parts: [id] }) => id);
+  return (await readIntactRows(store, tables.escalationPointer.range())).map(({ parts: [id] }) => id);
 }

@@ -1,7 +1,7 @@
 // An attempt of a page stores a ladder for each of its people, and sends their first methods. From then on one node
 // follows the stored ladders: it sends later methods, polls the providers, and cancels everything when the page ends.
 import type { Time } from '../../chat/context/types.js';
-import { read, readRows } from '../../chat/store-access/read-rows.js';
+import { read, readIntactRows, readRows } from '../../chat/store-access/read-rows.js';
 import { SingletonJob } from '../../chat/tasks/singleton-job.js';
 import type { AttemptLabel, ContactKind } from '../../model/content/urgent-timeline.js';
 import { withReadBarrier } from '../../storage/kv/read-barrier.js';
@@ -148,7 +148,7 @@ export class ContactPager {
     const { context, rows } = this.dependencies;
     if (!this.changes) {
       this.changes = [];
-      const stored = await readRows(context.store, contactTables.ladder.range());
+      const stored = await readIntactRows(context.store, contactTables.ladder.range());
       this.watched.clear();
       for (const { parts, record } of stored) this.watch(parts, record);
     }

@@ -4,7 +4,7 @@ import { confirmedTime } from '../../chat/context/confirmed-time.js';
 import { isGroupId } from '../../chat/context/ids.js';
 import type { Time } from '../../chat/context/types.js';
 import { urgentIn } from '../../chat/message-log/message-content.js';
-import { read, readRow, readRows } from '../../chat/store-access/read-rows.js';
+import { read, readRow, readIntactRows, readRows } from '../../chat/store-access/read-rows.js';
 import { hasSchema } from '../../chat/store-access/schema.js';
 import { tryTransact } from '../../chat/store-access/transaction.js';
 import { isReadable } from '../../chat/tables/readable-ranges.js';
@@ -55,7 +55,7 @@ export class Escalations {
     const { store } = this.parts.context;
     // Reopened messages can exceed the limit of open ones, and of one read.
     const ids = await readPointers(store);
-    const rows = await Promise.all(ids.map(async (id) => readRows(store, tables.escalation.range(id))));
+    const rows = await Promise.all(ids.map(async (id) => readIntactRows(store, tables.escalation.range(id))));
     return rows
       .flat()
       .map(({ parts: [conversationId, seq], record }) => toOpen({ conversationId, seq }, record));

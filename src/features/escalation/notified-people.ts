@@ -1,4 +1,4 @@
-import { readRows } from '../../chat/store-access/read-rows.js';
+import { readIntactRows, readRows } from '../../chat/store-access/read-rows.js';
 import { transact } from '../../chat/store-access/transaction.js';
 import type { Transaction } from '../../chat/store-access/transaction.js';
 import type { RefOf } from '../../chat/tables/table.js';
@@ -13,7 +13,7 @@ export class NotifiedPeople {
   constructor(private readonly store: Store) {}
 
   async targets(): Promise<readonly UrgentTarget[]> {
-    const rows = await readRows(this.store, escalationTables.notified.range());
+    const rows = await readIntactRows(this.store, escalationTables.notified.range());
     return rows.map(({ parts: [conversationId, seq] }) => ({ conversationId, seq }));
   }
 

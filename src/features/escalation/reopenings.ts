@@ -2,7 +2,7 @@ import type { Core } from '../../chat/chat-host.js';
 import type { Wake } from '../../chat/commits/messages/message-operations.js';
 import type { Time } from '../../chat/context/types.js';
 import { urgentIn } from '../../chat/message-log/message-content.js';
-import { readRow, readRows } from '../../chat/store-access/read-rows.js';
+import { readRow, readIntactRows } from '../../chat/store-access/read-rows.js';
 import { tables } from '../../chat/tables/tables.js';
 import { readPointers } from '../../chat/urgent/escalation-pointers.js';
 import { isOutdatedReopening } from '../../chat/urgent/is-outdated.js';
@@ -38,7 +38,7 @@ export class Reopenings {
   async list(): Promise<readonly PlannedReopening[]> {
     const { store } = this.parts.context;
     const ids = await readPointers(store);
-    const rows = await Promise.all(ids.map(async (id) => readRows(store, tables.reopening.range(id))));
+    const rows = await Promise.all(ids.map(async (id) => readIntactRows(store, tables.reopening.range(id))));
     return rows
       .flat()
       .map(({ parts: [conversationId, seq], record }) => ({ conversationId, seq, ...record }));

@@ -1,6 +1,7 @@
 import { FingerprintSet } from '../../chat/store-access/fingerprint-set.js';
 import { BlobError } from '../../storage/blobs/blob-store.js';
 import { limits } from '../../storage/kv/limits.js';
+import { isBadData } from '../../storage/kv/damaged-value.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { ChatContext } from '../../chat/context/chat-context.js';
 import { read, readRowPages } from '../../chat/store-access/read-rows.js';
@@ -28,8 +29,7 @@ export class FileUses {
       return messages.length > 0;
     } catch (err) {
       // A missing pack must hold up neither the other conversations nor retention, which runs afterwards.
-      if (!(err instanceof StoreError && (err.code === 'CORRUPT' || err.cause instanceof BlobError)))
-        throw err;
+      if (!((err instanceof StoreError && err.cause instanceof BlobError) || isBadData(err))) throw err;
       logger.warn(
         { err, conversationId },
         "keeping all of a conversation's files because its messages cannot be read",

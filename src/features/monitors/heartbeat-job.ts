@@ -2,7 +2,7 @@ import type { Core } from '../../chat/chat-host.js';
 import { Semaphore } from '../../chat/concurrency/semaphore.js';
 import type { Time } from '../../chat/context/types.js';
 import { importUnfinished } from '../../chat/store-access/import-state.js';
-import { read, readRow, readRows } from '../../chat/store-access/read-rows.js';
+import { read, readRow, readIntactRows } from '../../chat/store-access/read-rows.js';
 import { readRewind } from '../../chat/store-access/rewind.js';
 import { transact } from '../../chat/store-access/transaction.js';
 import type { RowOf } from '../../chat/tables/table.js';
@@ -109,7 +109,7 @@ export class HeartbeatJob implements Background {
     const known = new Map<string, Known>();
     this.known = known;
     this.loadTime = -Infinity;
-    const rows = await readRows(store, heartbeat.range());
+    const rows = await readIntactRows(store, heartbeat.range());
     // The feed may have brought a newer one meanwhile.
     for (const row of rows) if (!known.has(row.parts[0])) known.set(row.parts[0], { row });
     const all = [...known.values()];

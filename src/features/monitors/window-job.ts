@@ -3,7 +3,7 @@ import { Semaphore } from '../../chat/concurrency/semaphore.js';
 import { confirmedTime } from '../../chat/context/confirmed-time.js';
 import type { Time } from '../../chat/context/types.js';
 import { importUnfinished } from '../../chat/store-access/import-state.js';
-import { readRow, readRows } from '../../chat/store-access/read-rows.js';
+import { readRow, readIntactRows } from '../../chat/store-access/read-rows.js';
 import { deleteIfUnchanged } from '../../chat/store-access/transaction.js';
 import type { RowOf } from '../../chat/tables/table.js';
 import { tables } from '../../chat/tables/tables.js';
@@ -92,8 +92,8 @@ export class WindowJob implements Background {
     const { context } = this.parts;
     const { store, prioritize = async (work) => work() } = context;
     // In this order: an alert's window is older than its row.
-    const alerts = await readRows(store, held.range());
-    const rows = await readRows(store, window.range());
+    const alerts = await readIntactRows(store, held.range());
+    const rows = await readIntactRows(store, window.range());
     const now = context.now();
     if (alerts.length + rows.length > 0 && (await importUnfinished(store))) return now;
     const byChannel = new Map<string, WindowRow[]>();

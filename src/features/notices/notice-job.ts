@@ -1,6 +1,6 @@
 import type { Core } from '../../chat/chat-host.js';
 import { importUnfinished } from '../../chat/store-access/import-state.js';
-import { readRows } from '../../chat/store-access/read-rows.js';
+import { readIntactRows } from '../../chat/store-access/read-rows.js';
 import { deleteIfUnchanged } from '../../chat/store-access/transaction.js';
 import type { RowOf } from '../../chat/tables/table.js';
 import { SingletonJob } from '../../chat/tasks/singleton-job.js';
@@ -89,7 +89,7 @@ export class NoticeJob {
 
   private async startTasks(): Promise<void> {
     const { store, logger } = this.dependencies.context;
-    const all = await readRows(store, noticeTables.pointer.range());
+    const all = await readIntactRows(store, noticeTables.pointer.range());
     // Sessions are restored last, so an earlier attempt would find no device.
     if (all.length === 0 || (await importUnfinished(store))) return;
     for (const pointer of all) {

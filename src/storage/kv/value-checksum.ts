@@ -67,7 +67,7 @@ export function verifySnapshot(
   const verify = (request: ReadRequest, entry: Entry): Entry => {
     const { key, value } = entry;
     if (!salvage && isDamaged(key, value))
-      throw new DamagedValue(onDamage?.(request) ? 'UNAVAILABLE' : 'CORRUPT');
+      throw Object.assign(new DamagedValue(onDamage?.(request) ? 'UNAVAILABLE' : 'CORRUPT'), { key });
     return { key, value: withoutChecksum(value), revision: entry.revision };
   };
   return {

@@ -1,6 +1,6 @@
 import type { Core } from '../../../chat/chat-host.js';
 import { importUnfinished } from '../../../chat/store-access/import-state.js';
-import { readRows } from '../../../chat/store-access/read-rows.js';
+import { readIntactRows } from '../../../chat/store-access/read-rows.js';
 import { SingletonJob } from '../../../chat/tasks/singleton-job.js';
 import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
 import type { ChangeBatch } from '../../../storage/kv/store.js';
@@ -50,7 +50,7 @@ export class StormJob {
   /** Advances each storm once, even if another one fails. Returns false if all are idle. */
   async advance(): Promise<boolean> {
     const { store, prioritize = async (work) => work() } = this.parts.context;
-    const storms = await readRows(store, webhookTables.storm.range());
+    const storms = await readIntactRows(store, webhookTables.storm.range());
     if (storms.length > 0 && (await importUnfinished(store))) return true;
     const steps = storms.map(async (storm) => prioritize(async () => this.pages.advance(storm)));
     await Promise.allSettled(steps);

@@ -76,7 +76,7 @@ describeOnBed('a leader that only partly works (G19)', () => {
     const [second, ...survivors] = others.filter((node) => node !== successor);
     await Promise.all([successor.kill(), second?.kill()]);
     for (const node of survivors) await page(node);
-    expect(leader.log).toContain('suspending etcd');
+    expect(leader.log).toContain('to call an election');
     await expect.poll(() => phone.texts.join(), slowly).toContain(`${leader.id} is only partly working`);
   }, 300_000);
 
@@ -94,7 +94,7 @@ describeOnBed('a leader that only partly works (G19)', () => {
     const { conditions } = await leader.client.cluster.getStatus({}, caller);
     expect(conditions.map(({ id }) => id)).not.toContain('NODE_UNFIT');
     expect([etcdOf(leader), before.length]).toEqual([before, 1]);
-    expect(leader.log).not.toContain('suspending etcd');
+    for (const { log } of [leader, ...others]) expect(log).not.toMatch(/call(ing)? an election/);
   }, 300_000);
 
   it('steps aside while its large packets vanish', async () => {
@@ -104,6 +104,17 @@ describeOnBed('a leader that only partly works (G19)', () => {
     await replaced();
     for (const node of others) await page(node);
     expect(others).toContain(await leaderFor(others[1]));
+  }, 300_000);
+
+  it('is replaced without its help while its node hangs and its etcd is slow', async () => {
+    const { leader, others, page, breakLeader, replaced } = await team(3);
+    const { pid } = leader;
+    process.kill(pid, 'SIGSTOP');
+    onTestFinished(() => void process.kill(pid, 'SIGCONT'));
+    await breakLeader('slow-reads');
+    await Promise.all([page(others[0]), replaced()]);
+    await page(others[1]);
+    expect(others.map(({ log }) => log).join()).toContain('calling an election');
   }, 300_000);
 
   it('hands over and ends its streams when it runs out of descriptors', async () => {

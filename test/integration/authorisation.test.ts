@@ -898,6 +898,7 @@ const rules: Record<string, Rule> = {
   'holdfast.internal.v1.NodeService.GetNode': { may: nodes },
   'holdfast.internal.v1.NodeService.AskReadiness': { may: nodes },
   'holdfast.internal.v1.NodeService.GetCandidacy': { may: nodes },
+  'holdfast.internal.v1.NodeService.Campaign': { may: nodes },
   'holdfast.internal.v1.NodeService.StayAside': { may: nodes },
   'holdfast.internal.v1.NodeService.ProbeRaftPort': { may: nodes },
   'holdfast.internal.v1.NodeService.Witness': { may: nodes },

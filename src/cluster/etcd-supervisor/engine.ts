@@ -328,11 +328,6 @@ export class Engine {
     this.member?.restart(this.flagsOf(planToResume(this.knownPeers)), reason);
   }
 
-  /** Freezes the member's process until the returned function is called. */
-  suspendMember(): () => void {
-    return this.member?.suspend() ?? (() => undefined);
-  }
-
   /** Throws if the member does not respond within `deadline` milliseconds. */
   async syncTotals(deadline: number): Promise<SyncTotals> {
     return readSyncTotals(this.socket.file, deadline);

@@ -108,12 +108,6 @@ export class MemberProcess {
     return ended;
   }
 
-  /** Stops all threads until the returned function is called. */
-  suspend(): () => void {
-    this.child.kill('SIGSTOP');
-    return () => void this.child.kill('SIGCONT');
-  }
-
   kill(): void {
     this.child.kill('SIGKILL');
   }

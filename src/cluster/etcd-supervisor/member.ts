@@ -140,11 +140,6 @@ export class Member {
     this.process?.kill();
   }
 
-  /** As in `MemberProcess`. Undefined before the first start. */
-  suspend(): (() => void) | undefined {
-    return this.process?.suspend();
-  }
-
   private async stop(): Promise<void> {
     const { name } = this.current;
     if (name !== 'stopped') this.enter({ name: 'stopping' });

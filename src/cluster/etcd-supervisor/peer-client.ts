@@ -6,9 +6,11 @@ import { readFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import type { LookupFunction } from 'node:net';
 import { createSecureContext } from 'node:tls';
+import { BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
 import { z } from 'zod';
 import { timeoutSignal } from '../../platform/jobs/timeout-signal.js';
 import { damageSchema } from '../repair/repair-record.js';
+import type { MemberStatus } from './member-status.js';
 import { parseAddress } from './peers.js';
 import type { Address, Peers } from './peers.js';
 
@@ -124,6 +126,11 @@ const hashSchema = z.object({ hash: z.number().default(0), compact_revision: z.n
 export type PeerHash = { readonly hash: number; readonly compactRevision: number };
 const formingSchema = z.object({ nodeId: z.string(), peers: z.record(z.string(), z.string()) });
 
+/** `MsgTimeoutNow` in raft.proto of etcd-io/raft. */
+const timeoutNow = 14;
+
+type Post = { readonly body: Uint8Array; readonly headers: Readonly<Record<string, string>> };
+
 const bodyLimit = 1_048_576;
 
 type Answer = { readonly body: string; readonly clusterId: string; readonly date: string };
@@ -144,7 +151,7 @@ export class PeerClient {
   constructor(private readonly transport: PeerTransport) {}
 
   async cluster(address: string, options: PeerRequestOptions): Promise<ClusterView | undefined> {
-    const answer = await this.get(address, '/members', options);
+    const answer = await this.send(address, '/members', options);
     if (!answer) return undefined;
     // The ids are too large for JSON.parse to keep them exact.
     const parsed = parse(memberSchema, answer.body.replaceAll(/"id":(\d+)/g, '"id":"$1"'));
@@ -162,14 +169,14 @@ export class PeerClient {
 
   /** What the clock of the member's machine shows. */
   async clock(address: string, options: PeerRequestOptions): Promise<PeerClock | undefined> {
-    const answer = await this.get(address, '/members', options);
+    const answer = await this.send(address, '/members', options);
     const time = Date.parse(answer?.date ?? '');
     return answer && !Number.isNaN(time) ? { clusterId: answer.clusterId, time } : undefined;
   }
 
   /** Whether a member answers at this address. */
   async answers(address: string, options: PeerRequestOptions): Promise<boolean> {
-    return (await this.get(address, '/version', options))?.body.includes('etcdserver') ?? false;
+    return (await this.send(address, '/version', options))?.body.includes('etcdserver') ?? false;
   }
 
   /** Whether the port accepts a connection. Unlike a TLS handshake, that also works on a link that loses large packets. */
@@ -189,19 +196,33 @@ export class PeerClient {
 
   /** The version of the etcd program at this address, and the version that its cluster has agreed on. */
   async versions(address: string, options: PeerRequestOptions): Promise<PeerVersions | undefined> {
-    const answer = await this.get(address, '/version', options);
+    const answer = await this.send(address, '/version', options);
     return answer && parse(versionsSchema, answer.body);
   }
 
   /** A hash of the member's data at a revision that was not compacted yet. */
   async hash(address: string, revision: bigint, options: PeerRequestOptions): Promise<PeerHash | undefined> {
-    const answer = await this.get(address, '/members/hashkv', options, `{"revision":${revision}}`);
+    const answer = await this.send(address, '/members/hashkv', options, `{"revision":${revision}}`);
     const parsed = answer && parse(hashSchema, answer.body);
     return parsed && { hash: parsed.hash, compactRevision: parsed.compact_revision };
   }
 
+  /**
+   * Makes a follower stand for election now, with the Raft message that ends every handover. etcd's API offers that only
+   * on the leader. The member ignores the message once `term` has ended. Returns whether it has received it.
+   */
+  async campaign(address: string, member: MemberStatus, options: PeerRequestOptions): Promise<boolean> {
+    const { memberId, leaderId = memberId, term, clusterId, version } = member;
+    const message = new BinaryWriter();
+    // The first four fields of a message: type, to, from and term.
+    for (const [i, value] of [timeoutNow, BigInt(`0x${memberId}`), BigInt(`0x${leaderId}`), term].entries())
+      message.tag(i + 1, WireType.Varint).uint64(value);
+    const headers = { 'x-etcd-cluster-id': clusterId, 'x-server-version': version };
+    return (await this.send(address, '/raft', options, { body: message.finish(), headers })) !== undefined;
+  }
+
   async forming(address: string, options: PeerRequestOptions): Promise<FormingNode | undefined> {
-    const answer = await this.get(address, formingPath, options);
+    const answer = await this.send(address, formingPath, options);
     return answer && parse(formingSchema, answer.body);
   }
 
@@ -210,15 +231,15 @@ export class PeerClient {
     options: PeerRequestOptions,
     notice?: RepairNotice,
   ): Promise<DamagedNode | undefined> {
-    const answer = await this.get(address, damagedPath, options, notice && JSON.stringify(notice));
+    const answer = await this.send(address, damagedPath, options, notice && JSON.stringify(notice));
     return answer && parse(damagedSchema, answer.body);
   }
 
-  private async get(
+  private async send(
     address: string,
     path: string,
     { deadline, signal, anyHost = false }: PeerRequestOptions,
-    body?: string,
+    body?: string | Post,
   ): Promise<Answer | undefined> {
     const target = parseAddress(address);
     if (!target) return undefined;
@@ -232,18 +253,23 @@ export class PeerClient {
 
 type Question = Address & {
   readonly path: string;
-  readonly body: string | undefined;
+  readonly body: string | Post | undefined;
   readonly lookup: LookupFunction | undefined;
   readonly signal: AbortSignal;
 };
 
 async function ask(
-  { body: sent = '', ...question }: Question,
+  { body: given = '', ...question }: Question,
   tls: PeerCertificates | undefined,
   anyHost: boolean,
 ): Promise<Answer | undefined> {
-  const headers = sent === '' ? {} : { 'content-length': Buffer.byteLength(sent) };
-  const options = { ...question, headers, agent: false as const };
+  const {
+    body: sent,
+    method,
+    headers: own,
+  } = typeof given === 'string' ? { body: given, method: 'GET', headers: {} } : { ...given, method: 'POST' };
+  const headers = sent === '' ? own : { ...own, 'content-length': Buffer.byteLength(sent) };
+  const options = { ...question, method, headers, agent: false as const };
   return new Promise((resolve) => {
     const none = () => resolve(undefined);
     const take = (response: IncomingMessage) => {
@@ -255,7 +281,8 @@ async function ask(
         body += chunk;
         if (body.length > bodyLimit) response.destroy();
       });
-      response.on('end', () => resolve(response.statusCode === 200 ? { body, clusterId, date } : undefined));
+      const isOk = response.statusCode === 200 || response.statusCode === 204;
+      response.on('end', () => resolve(isOk ? { body, clusterId, date } : undefined));
       response.on('close', none);
       response.on('error', none);
     };

@@ -4,25 +4,25 @@ import type { ClusterMember } from '../../cluster/etcd-supervisor/membership.js'
 import { Job } from '../../platform/jobs/job.js';
 import type { JobObserver } from '../../platform/jobs/job.js';
 import { Fitness } from './fitness.js';
-import type { Candidacy, LeaderPlacement } from './leader-placement.js';
+import type { Candidacies, Candidacy, LeaderPlacement } from './leader-placement.js';
 import { SelfChecks } from './self-checks.js';
 import type { SelfChecksDependencies } from './self-checks.js';
 import { StepAside } from './step-aside.js';
+import { Takeover } from './takeover.js';
 import { compareVitals } from './vitals.js';
 
 /** All in milliseconds. */
 const roundInterval = 1_000;
 const connectTimeout = 2_000;
-/** `longest` is enough for two elections. */
-const suspension = { longest: 4_000, poll: 200 };
 
 export type FitnessMonitorDependencies = Omit<SelfChecksDependencies, 'isResting'> & {
-  readonly engine: Pick<Engine, 'peers' | 'suspendMember'>;
+  readonly engine: Pick<Engine, 'peers'>;
   readonly placement: LeaderPlacement;
   readonly otherVoters: () => readonly ClusterMember[];
   readonly candidacyOf: (nodeId: string) => Promise<Candidacy | undefined>;
-  /** Undefined if the member does not respond promptly. */
-  readonly leadsNow: () => Promise<boolean | undefined>;
+  /** `leaderId`: this node's member. */
+  readonly askToCampaign: (nodeId: string, leaderId: string) => Promise<boolean>;
+  readonly campaign: (term: number) => Promise<unknown>;
   /** Milliseconds to the most distant node. */
   readonly roundTrip: () => number;
   /** Called after each round that calls for a `step`. */
@@ -37,10 +37,21 @@ export class FitnessMonitor {
   readonly checks: SelfChecks;
   private readonly aside: StepAside;
   private readonly job: Job;
+  private readonly takeoverJob: Job;
   private stepping: Promise<void> | undefined;
 
   constructor(private readonly dependencies: FitnessMonitorDependencies) {
-    const { engine, placement, otherVoters, onDoubt, logger, jobObserver } = dependencies;
+    const {
+      engine,
+      placement,
+      otherVoters,
+      candidacyOf,
+      askToCampaign,
+      campaign,
+      onDoubt,
+      logger,
+      jobObserver,
+    } = dependencies;
     const now = (): number => performance.now();
     const rest = jobObserver?.rest;
     this.fitness = new Fitness(now);
@@ -52,7 +63,26 @@ export class FitnessMonitor {
       logger,
       isListening: async (id) =>
         engine.peers.listens(otherVoters().find(({ name }) => name === id)?.address ?? '', connectTimeout),
-      forceElection: async () => this.forceElection(),
+      askToCampaign: async (id) => askToCampaign(id, this.checks.member?.memberId ?? ''),
+    });
+    const takeover = new Takeover({
+      campaign,
+      now,
+      logger,
+      askLeader: async () =>
+        candidacyOf(otherVoters().find(({ id }) => id === this.checks.member?.leaderId)?.name ?? ''),
+      askAll: async () => this.askAll(),
+      ownVitals: () => this.checks.window.reported,
+    });
+    this.takeoverJob = new Job({
+      name: 'leader_takeover',
+      observer: jobObserver,
+      interval: Infinity,
+      run: async () => {
+        const { member, isHeldUp } = this.checks;
+        const follows = member?.hasLeader && !member.leads && !member.learner;
+        return follows && this.fitness.isSound ? takeover.step(member.term, isHeldUp) : 'skipped';
+      },
     });
     this.job = new Job({
       name: 'self_checks',
@@ -61,6 +91,7 @@ export class FitnessMonitor {
       rest,
       run: (lag) => {
         this.checks.round(lag, this.fitness.finding !== undefined);
+        this.takeoverJob.wake();
         if (!this.isTroubled) return;
         rest?.interrupt();
         onDoubt();
@@ -70,11 +101,11 @@ export class FitnessMonitor {
 
   start(): void {
     this.job.start();
+    this.takeoverJob.start();
   }
 
   async close(): Promise<void> {
-    await this.job.close();
-    await this.stepping;
+    await Promise.all([this.job.close(), this.takeoverJob.close(), this.stepping]);
   }
 
   /** Call this every second. It costs nothing while all is well. */
@@ -87,7 +118,7 @@ export class FitnessMonitor {
   async stepDown(duration: number): Promise<void> {
     await this.stepping;
     this.fitness.keepAside(duration);
-    this.aside.hurry();
+    this.aside.attempts.forget();
     await this.step();
   }
 
@@ -98,24 +129,23 @@ export class FitnessMonitor {
   }
 
   private async judge(): Promise<void> {
-    const { otherVoters, candidacyOf, roundTrip, isServing } = this.dependencies;
+    const { roundTrip, isServing } = this.dependencies;
     const { checks, fitness } = this;
     if (!this.isTroubled) return;
-    const asked = otherVoters().map(async ({ name }) => [name, await candidacyOf(name)] as const);
-    const candidacies = new Map(await Promise.all(asked));
+    const candidacies = await this.askAll();
     if (this.job.closed) return;
     const others = [...candidacies.values()].filter((one) => one !== undefined);
     const { member, window: own, fileError: errorCode } = checks;
     // A member that hangs does not report that it has won or lost the lead.
     const isFollowed = others.some(({ leaderId }) => leaderId === member?.memberId);
     const isReplaced = others.some((one) => one.leads);
-    const leads = member !== undefined && (member.leads || isFollowed) && !isReplaced && asked.length > 0;
+    const leads = member !== undefined && (member.leads || isFollowed) && !isReplaced && candidacies.size > 0;
     const slow = compareVitals({
       own,
       leads,
       isUnfit: fitness.finding !== undefined,
       others,
-      voters: asked.length + 1,
+      voters: candidacies.size + 1,
       roundTrip: roundTrip(),
     });
     const hasBadLinks = leads && slow?.check === 'commit';
@@ -127,24 +157,9 @@ export class FitnessMonitor {
     if (leads) await this.aside.step(member.appliedIndex, candidacies, isDispensable);
   }
 
-  private async forceElection(): Promise<boolean> {
-    const { engine, otherVoters, candidacyOf, leadsNow } = this.dependencies;
-    const { job } = this;
-    // A handover can succeed after its timeout.
-    if ((await leadsNow()) === false) return true;
-    if (job.closed) return false;
-    let isOver = false;
-    const awaitLead = async ({ name }: ClusterMember): Promise<boolean> => {
-      do await job.sleep(suspension.poll);
-      while (!isOver && !job.closed && !(await candidacyOf(name))?.leads);
-      return !job.closed;
-    };
-    const resume = engine.suspendMember();
-    const isElected = await Promise.race([job.sleep(suspension.longest), ...otherVoters().map(awaitLead)]);
-    isOver = true;
-    resume();
-    if (isElected === true) return true;
-    await job.sleep(roundInterval);
-    return (await leadsNow()) === false;
+  private async askAll(): Promise<Candidacies> {
+    const { otherVoters, candidacyOf } = this.dependencies;
+    const asked = otherVoters().map(async ({ name }) => [name, await candidacyOf(name)] as const);
+    return new Map(await Promise.all(asked));
   }
 }

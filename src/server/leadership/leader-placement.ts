@@ -16,7 +16,8 @@ export type Candidacy = {
   readonly version: string;
   readonly lastMove?: LastMove | undefined;
   readonly vitals: Vitals;
-  readonly fit: boolean;
+  readonly sound: boolean;
+  readonly unfit: boolean;
   readonly leads: boolean;
   readonly leaderId: string;
 };

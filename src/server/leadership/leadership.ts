@@ -28,7 +28,6 @@ const intervals = { guard: 400, placement: 1_000 };
 const timeouts = {
   prompt: 400,
   candidacy: 1_000,
-  comparison: 1_500,
   stepDown: 25_000,
   transfer: 2_000,
   diagnosis: 2_000,
@@ -69,7 +68,7 @@ export class Leadership {
     this.placement = new LeaderPlacement({
       ...{ nodeId, version, now, logger },
       topology: () => this.topology,
-      candidacyOf: async (id) => this.candidacyOf(id, timeouts.candidacy),
+      candidacyOf: async (id) => this.candidacyOf(id),
       // An unfit node may be unable to open a connection for a probe.
       transfer: async (to, reason) =>
         handOver(
@@ -85,8 +84,11 @@ export class Leadership {
       placement: this.placement,
       otherVoters: () => this.otherVoters,
       healthyNodes: () => this.topology.healthy.size,
-      candidacyOf: async (id) => this.candidacyOf(id, timeouts.comparison),
-      leadsNow: async () => (await this.memberNow())?.leads,
+      candidacyOf: async (id) => this.candidacyOf(id),
+      askToCampaign: async (id, leaderId) =>
+        (await this.request(id, NodeService.method.campaign, { leaderId }, timeouts.transfer))?.replaced ===
+        true,
+      campaign: async (term) => this.campaign((status) => status.term === term),
       roundTrip: () => this.longestRoundTrip,
       onDoubt: () => this.placementJob.wake(),
     });
@@ -179,17 +181,31 @@ export class Leadership {
     return { wasLeader, leaderId: await this.findLeader() };
   }
 
+  /** Stands for election if the unwanted leader still leads. Returns whether that leader is gone. */
+  async campaign(isUnwanted: (member: MemberStatus) => boolean): Promise<boolean> {
+    const { engine, logger } = this.dependencies;
+    const before = await this.memberNow();
+    if (!before || this.placementJob.closed) return false;
+    if (!isUnwanted(before)) return true;
+    const options = { deadline: timeouts.candidacy, anyHost: true };
+    if (!(await engine.peers.campaign(ownAddress(engine.listen), before, options)))
+      logger.warn({}, 'could not call an election, because etcd did not accept the request');
+    await this.reachesQuorum();
+    return !isUnwanted((await this.memberNow()) ?? before);
+  }
+
   /** For the leader's node, and for a node that doubts its own fitness. */
   async candidacy(): Promise<Candidacy> {
     const { engine, isServing } = this.dependencies;
     const member = await this.memberNow();
     const isFull = engine.maintenance.space?.level === 'full';
     const { fitness, checks } = this.monitor;
-    const fit =
+    const sound =
       member?.learner === false && fitness.isSound && !this.placementJob.closed && !this.guard.blocked;
     return {
-      eligible: fit && isServing() && !isFull && !fitness.asideReason,
-      fit,
+      eligible: sound && isServing() && !isFull && !fitness.asideReason,
+      sound,
+      unfit: !this.isFit,
       leads: member?.leads === true,
       leaderId: member?.leaderId ?? '',
       vitals: checks.window.reported,
@@ -237,14 +253,14 @@ export class Leadership {
     await this.reachesQuorum();
     let leaderId = (await this.monitor.checks.readMember().catch(() => undefined))?.leaderId;
     if (leaderId === undefined) {
-      const asked = this.otherVoters.map(async ({ name }) => this.candidacyOf(name, timeouts.candidacy));
+      const asked = this.otherVoters.map(async ({ name }) => this.candidacyOf(name));
       leaderId = (await Promise.all(asked)).find((one) => one?.leaderId)?.leaderId;
     }
     return this.dependencies.members().find(({ id }) => id === leaderId)?.name ?? '';
   }
 
-  private async candidacyOf(nodeId: string, timeout: number): Promise<Candidacy | undefined> {
-    return this.request(nodeId, NodeService.method.getCandidacy, {}, timeout);
+  private async candidacyOf(nodeId: string): Promise<Candidacy | undefined> {
+    return this.request(nodeId, NodeService.method.getCandidacy, {}, timeouts.candidacy);
   }
 
   private get otherVoters(): ClusterMember[] {

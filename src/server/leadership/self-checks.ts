@@ -9,6 +9,8 @@ import type { Vitals } from './vitals.js';
 
 /** Milliseconds for one request to the member. */
 const deadline = 3_000;
+/** Milliseconds for a read, from which a follower checks on the leader's node. */
+const slowRead = 100;
 /** Rounds between reads of the member's sync times while nothing seems wrong. */
 const syncRounds = 3;
 /** A leader makes a trial commit once its log was synced this often, so that trials are a small part of all writes. */
@@ -38,6 +40,8 @@ export class SelfChecks {
   readonly window = new VitalsWindow();
   /** The last status of the member's current process. It stays while that process hangs. */
   member: MemberStatus | undefined;
+  /** Whether requests that need the leader were slow in the last round. */
+  isHeldUp = false;
   private readonly work: Readonly<Record<'files' | 'member' | 'read' | 'commit' | 'totals', TimedWork>>;
   private totals: SyncTotals = { count: 0, milliseconds: 0 };
   /** Milliseconds: the mean of the most recent syncs. */
@@ -79,7 +83,7 @@ export class SelfChecks {
 
   /** Collects the last round's times, and begins the next round. `lag`: milliseconds by which this call is late. */
   round(lag: number, isUnfit: boolean): void {
-    const { engine, isServing, isResting } = this.dependencies;
+    const { engine, isServing, isResting, isStoreWaiting } = this.dependencies;
     const { files, member, read, commit, totals } = this.work;
     const measured = {
       sync: this.syncTime,
@@ -90,6 +94,7 @@ export class SelfChecks {
       commit: commit.time,
     };
     this.window.add(measured, this.unexplained(measured));
+    this.isHeldUp = isStoreWaiting() || measured.read >= slowRead;
     this.rounds += 1;
     files.begin();
     const isRunning = engine.state.name === 'running' && !engine.maintenance.defragmenting;

@@ -11,13 +11,13 @@ function leader(peers: Peer[], handsOver = false) {
   const actions: string[] = [];
   const act = (action: string, result: boolean) => Promise.resolve(actions.push(action) > 0 && result);
   const common = { now: () => clock.now, logger: { info: vi.fn(), warn: vi.fn() } };
-  const usual = { appliedIndex: 1n, version: '1', vitals: {}, leads: false, leaderId: '' };
+  const usual = { appliedIndex: 1n, version: '1', vitals: {}, leads: false, leaderId: '', unfit: false };
   const others = new Map(
     peers.map((peer, i) => [
       String(i),
       peer === 'dead' || peer === 'unheard'
         ? undefined
-        : { ...usual, eligible: peer === 'ready', fit: peer !== 'unfit' },
+        : { ...usual, eligible: peer === 'ready', sound: peer !== 'unfit' },
     ]),
   );
   const placement = new LeaderPlacement({
@@ -38,7 +38,7 @@ function leader(peers: Peer[], handsOver = false) {
     fitness,
     placement,
     isListening: (id) => Promise.resolve(peers[Number(id)] !== 'dead'),
-    forceElection: () => act('suspend', false),
+    askToCampaign: () => act('election', false),
   });
   const step = async (hasBadLinks = false) => {
     await aside.step(1, others, await aside.isDispensable(others, hasBadLinks));
@@ -47,11 +47,11 @@ function leader(peers: Peer[], handsOver = false) {
   return { clock, fitness, step };
 }
 
-it('hands over to a fit node, and suspends its member only if that fails (G19)', async () => {
+it('hands over to a fit node, and asks for an election only if that fails (G19)', async () => {
   const peers: Peer[] = ['unfit', 'ready', 'ready', 'ready'];
   expect(await leader(peers, true).step()).toEqual(['to 1']);
-  expect(await leader(peers).step()).toEqual(['to 1', 'suspend']);
-  expect(await leader(['stalled', 'stalled']).step()).toEqual(['suspend']);
+  expect(await leader(peers).step()).toEqual(['to 1', 'election']);
+  expect(await leader(['stalled', 'stalled']).step()).toEqual(['election']);
 });
 
 it.each<Peer[]>([
@@ -61,13 +61,13 @@ it.each<Peer[]>([
   ['ready', 'ready', 'dead'],
   ['ready', 'dead'],
   ['ready'],
-])('never suspends a member whose vote is needed (G19): %s %s %s %s', async (...peers) => {
-  expect(await leader(peers).step(true)).not.toContain('suspend');
+])('asks for no election that would need its own vote (G19): %s %s %s %s', async (...peers) => {
+  expect(await leader(peers).step(true)).not.toContain('election');
 });
 
 it('counts an open Raft port as a vote only if its links are the problem', async () => {
-  const { step } = leader(['unheard', 'unheard']);
-  expect([await step(false), await step(true)]).toEqual([[], ['suspend']]);
+  const { step } = leader(['stalled', 'unheard']);
+  expect([await step(false), await step(true)]).toEqual([[], ['election']]);
 });
 
 it('only hands over while it is on probation, and leads again afterward', async () => {

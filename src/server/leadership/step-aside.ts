@@ -1,21 +1,18 @@
 // A leader that should not lead hands over. That needs a successor with the whole log and a member that responds, which
-// the fault itself may rule out. The leader then suspends its member until the others have elected a new leader. Unlike a
-// restart, that needs nothing from a broken disk, so the member's vote is back at once.
+// the fault itself may rule out. The leader then asks another node to call an election. Its own member keeps running
+// and voting throughout.
 import type { Logger } from 'pino';
-import { backOffDelay } from '../../platform/retry/back-off.js';
+import { Attempts } from './attempts.js';
 import type { Fitness } from './fitness.js';
 import type { Candidacies, LeaderPlacement } from './leader-placement.js';
-
-/** Milliseconds between attempts, because each pauses writing. They start again after `reset` without one. */
-const retries = { first: 2_000, longest: 60_000, reset: 120_000 };
 
 export type StepAsideDependencies = {
   readonly fitness: Pick<Fitness, 'asideReason'>;
   readonly placement: Pick<LeaderPlacement, 'successors' | 'transfer' | 'transfers'>;
   /** Whether a voter's Raft port accepts a connection, which takes only small packets. */
   readonly isListening: (nodeId: string) => Promise<boolean>;
-  /** Suspends the member until another node leads, or for a few seconds. Returns whether the member has lost the lead. */
-  readonly forceElection: () => Promise<boolean>;
+  /** Asks a node to stand for election. Returns whether this node's member has lost the lead. */
+  readonly askToCampaign: (nodeId: string) => Promise<boolean>;
   /** Monotonic. */
   readonly now: () => number;
   readonly logger: Pick<Logger, 'warn'>;
@@ -29,30 +26,28 @@ const explanations = {
 
 /** Takes the lead from a node that is unfit, has just recovered, or was told to step down. */
 export class StepAside {
-  private attempt = { at: -Infinity, count: 0 };
+  readonly attempts: Attempts;
 
-  constructor(private readonly dependencies: StepAsideDependencies) {}
-
-  /** Lets the next step try at once. */
-  hurry(): void {
-    this.attempt = { at: -Infinity, count: 0 };
+  constructor(private readonly dependencies: StepAsideDependencies) {
+    this.attempts = new Attempts(dependencies.now);
   }
 
   /** Call this while the member leads. `others`: what every other voter has just responded. */
   async step(appliedIndex: number, others: Candidacies, isDispensable: boolean): Promise<void> {
-    const { fitness, placement, forceElection, now, logger } = this.dependencies;
+    const { fitness, placement, askToCampaign, logger } = this.dependencies;
     const why = fitness.asideReason;
-    const waited = now() - this.attempt.at;
-    if (why === undefined || waited < backOffDelay(this.attempt.count - 1, retries)) return;
+    if (why === undefined || !this.attempts.isDue) return;
     const reason = why === 'operator' ? why : 'unfit';
     const [to] = placement.successors(others, appliedIndex);
     const hasMoved = to !== undefined && (await placement.transfer(to, reason, explanations[why]));
-    const isPressing = why === 'unfit' || (why === 'operator' && to !== undefined);
-    if (!hasMoved && isPressing && isDispensable) {
-      logger.warn({ reason }, `suspending etcd so that the other nodes elect a leader: ${explanations[why]}`);
-      placement.transfers[reason][(await forceElection()) ? 'moved' : 'failed'] += 1;
+    // A leader that stalls everyone has no eligible successor.
+    const [sound] = [...others].find(([, other]) => other?.sound) ?? [];
+    const candidate = to ?? (why === 'unfit' ? sound : undefined);
+    if (!hasMoved && candidate !== undefined && why !== 'probation' && isDispensable) {
+      logger.warn({ to: candidate, reason }, `asking ${candidate} to call an election: ${explanations[why]}`);
+      placement.transfers[reason][(await askToCampaign(candidate)) ? 'moved' : 'failed'] += 1;
     } else if (to === undefined) return;
-    this.attempt = { at: now(), count: waited < retries.reset ? this.attempt.count + 1 : 1 };
+    this.attempts.note();
   }
 
   /**
@@ -63,7 +58,7 @@ export class StepAside {
     const { isListening } = this.dependencies;
     const votes = await Promise.all(
       [...others].map(async ([id, other]) =>
-        other ? other.fit || other.eligible : hasBadLinks && isListening(id),
+        other ? other.sound || other.eligible : hasBadLinks && isListening(id),
       ),
     );
     return votes.filter(Boolean).length > (others.size + 1) / 2;

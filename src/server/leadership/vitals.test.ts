@@ -20,7 +20,7 @@ function blame(
 ) {
   const peers = others.map((one, i) => ({
     vitals: { ...quick, ...one },
-    fit: true,
+    sound: true,
     leads: !leads && i === 0,
   }));
   return compareVitals({ own: windowOf(rounds), others: peers, voters: 5, leads, isUnfit, roundTrip })?.check;
@@ -110,7 +110,7 @@ describe('a node is not to blame', () => {
   it('beside a single quick node, or beside unfit nodes that have no work', () => {
     const rounds = times(12, { files: 2_000 });
     expect(blame(rounds, [{}])).toBeUndefined();
-    const others = [true, true, false, false].map((fit) => ({ vitals: quick, fit, leads: false }));
+    const others = [true, true, false, false].map((sound) => ({ vitals: quick, sound, leads: false }));
     expect(
       compareVitals({ own: windowOf(rounds), others, voters: 5, leads: true, isUnfit: false, roundTrip: 1 }),
     ).toBeUndefined();
@@ -124,7 +124,7 @@ describe('a node is not to blame', () => {
 
   it('beside older nodes, which report no times', () => {
     const own = windowOf(times(12, { commit: 9_000 }));
-    const others = times(2, { vitals: {}, fit: false, leads: false });
+    const others = times(2, { vitals: {}, sound: false, leads: false });
     expect(
       compareVitals({ own, others, voters: 3, leads: true, isUnfit: false, roundTrip: 1 }),
     ).toBeUndefined();

@@ -85,7 +85,7 @@ export type Comparison = {
   readonly leads: boolean;
   readonly isUnfit: boolean;
   /** The other voters that have just responded. `vitals` is empty for a node that runs 0.5.0 or older. */
-  readonly others: readonly { readonly vitals: Vitals; readonly leads: boolean; readonly fit: boolean }[];
+  readonly others: readonly { readonly vitals: Vitals; readonly leads: boolean; readonly sound: boolean }[];
   /** Including this node, and those that are down. */
   readonly voters: number;
   /** Milliseconds to the most distant node, without load. */
@@ -119,7 +119,7 @@ function timeOfOthers(check: Check, { leads, others, voters }: Comparison): numb
   const last = check === 'commit' && leads ? 'member' : check;
   // An unfit node may be quick only because it has no work.
   const times = others
-    .map(({ vitals, fit }) => (fit ? slowestUpTo(last, vitals) : Infinity))
+    .map(({ vitals, sound }) => (sound ? slowestUpTo(last, vitals) : Infinity))
     .sort((a, b) => a - b || 0);
   const half = Math.floor(voters / 2);
   const time = times[half] ?? times[half - 1];
@@ -127,6 +127,7 @@ function timeOfOthers(check: Check, { leads, others, voters }: Comparison): numb
   return Math.max(time, slowestUpTo('commit', others.find((one) => one.leads)?.vitals ?? {}));
 }
 
-function slowestUpTo(last: Check, vitals: Vitals): number {
+/** Infinity for a node that reports no times. */
+export function slowestUpTo(last: Check, vitals: Vitals): number {
   return Math.max(...checks.slice(0, checks.indexOf(last) + 1).map((check) => vitals[check] ?? Infinity));
 }

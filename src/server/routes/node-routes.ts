@@ -120,6 +120,10 @@ export const coreNodeRoutes: readonly Route[] = [
     return (await call.cluster.leadership?.candidacy()) ?? {};
   }),
 
+  unary(method.campaign, 'long', runningNode, async ({ cluster }, { leaderId }) => ({
+    replaced: (await cluster.leadership?.campaign((member) => member.leaderId === leaderId)) ?? false,
+  })),
+
   unary(method.stayAside, 'long', runningNode, async ({ cluster: { leadership, identity } }, { seconds }) => {
     return (identity && (await leadership?.stepDown(identity.nodeId, seconds))) ?? {};
   }),

@@ -1,5 +1,8 @@
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { readRows } from '../../src/chat/store-access/read-rows.js';
+import { tables } from '../../src/chat/tables/tables.js';
+import { readPointers } from '../../src/chat/urgent/escalation-pointers.js';
 import { put, text, write } from '../../src/storage/kv/contract/fixture.js';
 import { limits } from '../../src/storage/kv/limits.js';
 import { checkFile } from '../../src/storage/lmdb/file-check.js';
@@ -52,4 +55,17 @@ it.each([
     '1000 euros',
   ]);
   expect(Object.keys(await checkFile(path))).toEqual(['sum']);
+});
+
+it('finds the open pages of the other conversations if some rows are damaged (G19)', async () => {
+  const { store, path, onDamage } = await open(8);
+  const { escalationPointer } = tables;
+  for (const id of ['a', 'b', 'c', 'd']) {
+    const value = Buffer.from('ac'.includes(id) ? 'doomed' : 'intact');
+    await write(store, { type: 'put', key: escalationPointer.at(id).key, value });
+  }
+  flipInFile(path, 'doomed');
+  expect(await readPointers(store)).toEqual(['b', 'd']);
+  expect(onDamage).toHaveBeenCalled();
+  await expect(readRows(store, escalationPointer.range())).rejects.toMatchObject({ code: 'CORRUPT' });
 });

@@ -56,7 +56,7 @@ async function leader() {
       checks.round(world.lag, false);
       await new Promise(setImmediate);
     }
-    return checks.window.lasting;
+    return checks.window.lasting(true);
   };
   await run(3);
   return { run, txn };

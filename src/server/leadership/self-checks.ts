@@ -1,3 +1,4 @@
+import { performance } from 'node:perf_hooks';
 import type { SyncTotals } from '../../cluster/etcd-client/sync-totals.js';
 import { deleteKey } from '../../cluster/etcd-client/txn-operations.js';
 import type { Engine } from '../../cluster/etcd-supervisor/engine.js';

@@ -118,7 +118,7 @@ describe('a node is not to blame', () => {
 
   it("for slow reads while the leader's commits are stuck", () => {
     expect(
-      blame(times(3, { read: 2_000 }), [{ commit: 1_000 }, {}, {}, {}], { leads: false }),
+      blame(times(12, { read: 2_000 }), [{ commit: 1_000 }, {}, {}, {}], { leads: false }),
     ).toBeUndefined();
   });
 

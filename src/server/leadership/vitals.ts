@@ -16,7 +16,7 @@ const rules: Readonly<Record<Check, Rule>> = {
   files: { floor: 200, factor: 5, rounds: 6 },
   process: { floor: 50, factor: 5, rounds: 6 },
   member: { floor: 40, factor: 5, rounds: 6 },
-  read: { floor: 500, factor: 5, rounds: 6 },
+  read: { floor: 500, factor: 5, rounds: 12 },
   // A commit waits for several syncs and round trips.
   commit: { floor: 700, factor: 10, rounds: 6 },
 };
@@ -53,12 +53,14 @@ export class VitalsWindow {
   }
 
   /** What counts against this node: the times that have lasted. */
-  get lasting(): Vitals {
+  lasting(leads: boolean): Vitals {
     return mapChecks((check) => {
       const [shortest = 0] = this.sorted('unexplained', check, stall.rounds);
       const { rounds } = rules[check];
       const usual = this.sorted('unexplained', check, rounds)[rounds / 3] ?? 0;
-      return Math.max(usual, shortest >= stall.time ? shortest : 0);
+      // A follower's stall may be the leader's fault, and ends its service anyway.
+      const hasStalled = shortest >= stall.time && (leads || !needsLeader(check));
+      return Math.max(usual, hasStalled ? shortest : 0);
     });
   }
 
@@ -95,7 +97,7 @@ export type Comparison = {
 /** Returns the first kind of work that this node alone is bad at. */
 export function compareVitals(comparison: Comparison): Finding | undefined {
   const { own, leads, isUnfit } = comparison;
-  const { lasting, reported } = own;
+  const lasting = own.lasting(leads);
   for (const check of checks) {
     const time = lasting[check] ?? 0;
     const { floor } = rules[check];
@@ -106,7 +108,7 @@ export function compareVitals(comparison: Comparison): Finding | undefined {
     const unheard = check === 'commit' && leads ? assumedTime : Infinity;
     const distance = needsLeader(check) ? comparison.roundTrip : 0;
     // If this node's own disk or processor explains a slow commit, the earlier checks decide.
-    const local = check === 'commit' ? slowestUpTo('member', reported) : 0;
+    const local = check === 'commit' ? slowestUpTo('member', own.reported) : 0;
     if (time >= Math.max(floor, factor * Math.max(others ?? unheard, distance, local)))
       return { check, time, others };
   }

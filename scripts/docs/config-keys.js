@@ -12,7 +12,7 @@ export const configKeys = {
       'data folder, created if it is missing. In a cluster, each node uses a subfolder named after its node ID',
     url: ["the workspace's [public URL](public-url.md), without a path", "each node's own address"],
     refuse_when_cut_off: [
-      'whether a [node that cannot reach a majority](public-url.md#a-node-that-is-cut-off) closes its web port',
+      'whether a [node that cannot reach a majority](public-url.md#a-node-that-is-cut-off), or only partly works, closes its web port',
       'depends on the DNS records of `url`',
     ],
     dns: ['`true`, or [settings](configuration.md#dns): the nodes answer DNS for the host of `url`', 'off'],

@@ -140,14 +140,16 @@ export class FitnessMonitor {
     const isFollowed = others.some(({ leaderId }) => leaderId === member?.memberId);
     const isReplaced = others.some((one) => one.leads);
     const leads = member !== undefined && (member.leads || isFollowed) && !isReplaced && candidacies.size > 0;
-    const slow = compareVitals({
+    const comparison = {
       own,
       leads,
       isUnfit: fitness.finding !== undefined,
       others,
       voters: candidacies.size + 1,
       roundTrip: roundTrip(),
-    });
+    };
+    own.learn(comparison);
+    const slow = compareVitals(comparison);
     const hasBadLinks = leads && slow?.check === 'commit';
     const isDispensable = await this.aside.isDispensable(candidacies, hasBadLinks);
     // If commits need every running node, any of their links can be the bad one.

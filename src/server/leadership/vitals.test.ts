@@ -136,3 +136,16 @@ it('reports a slowdown from its first round, also if load explains it', () => {
   window.add({ process: 400 }, {});
   expect([window.reported.process, window.isInDoubt]).toEqual([400, false]);
 });
+
+it('has no doubts for a while once it knows that all disks are slow', () => {
+  const slow = { ...quick, sync: 200, commit: 900 };
+  const own = windowOf([slow]);
+  const doubtsBeside = (vitals: Vitals) => {
+    const others = times(2, { vitals, sound: true, leads: false });
+    own.learn({ own, others, voters: 3, leads: true, isUnfit: false, roundTrip: 1 });
+    return own.isInDoubt;
+  };
+  expect([doubtsBeside(quick), doubtsBeside(slow)]).toEqual([true, false]);
+  for (const round of times(20, slow)) own.add(round, round);
+  expect(own.isInDoubt).toBe(true);
+});

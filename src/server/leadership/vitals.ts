@@ -24,6 +24,8 @@ const rules: Readonly<Record<Check, Rule>> = {
 const stall = { time: 900, rounds: 3 };
 const keptRounds = 12;
 const reportedRounds = 5;
+/** Rounds for which a node relies on the other nodes' sync time. */
+const trustedRounds = 20;
 /** Milliseconds that a leader assumes for the other nodes if too few respond. */
 const assumedTime = 150;
 
@@ -35,21 +37,30 @@ export function needsLeader(check: Check): boolean {
   return check === 'read' || check === 'commit';
 }
 
-export function hasSlowWork(vitals: Vitals): boolean {
-  return checks.some((check) => (vitals[check] ?? 0) >= rules[check].floor);
-}
-
 /** A node's last measurements. */
 export class VitalsWindow {
   private rounds: readonly { readonly measured: Vitals; readonly unexplained: Vitals }[] = [];
+  private othersSync = { time: 0, age: 0 };
 
   /** `unexplained`: the part of each time that is not due to the node's own load. */
   add(measured: Vitals, unexplained: Vitals): void {
     this.rounds = [...this.rounds, { measured, unexplained }].slice(-keptRounds);
+    this.othersSync.age += 1;
+  }
+
+  /** Doubts cause trial commits, so nodes with equally slow disks would otherwise keep each other busy forever. */
+  learn(comparison: Comparison): void {
+    const time = timeOfOthers('sync', comparison) ?? Infinity;
+    this.othersSync = { time: time === Infinity ? 0 : time, age: 0 };
   }
 
   get isInDoubt(): boolean {
-    return this.rounds.slice(-2).some(({ unexplained }) => hasSlowWork(unexplained));
+    const { time, age } = this.othersSync;
+    const commonSync = age < trustedRounds ? Math.min(time, this.rounds.at(-1)?.measured.sync ?? 0) : 0;
+    return checks.some((check) => {
+      const { floor, factor } = rules[check];
+      return (this.sorted('unexplained', check, 2).at(-1) ?? 0) >= Math.max(floor, factor * commonSync);
+    });
   }
 
   /** What counts against this node: the times that have lasted. */

@@ -54,7 +54,9 @@ async function team(size: number) {
   async function breakLeader(fault: PartialFaultName) {
     const heal = await partialFaults[fault](cluster, leader.number);
     let healing: Promise<number> | undefined;
-    const healOnce = async () => void (await (healing ??= heal()));
+    const healOnce = async () => {
+      await (healing ??= heal());
+    };
     onTestFinished(healOnce);
     return healOnce;
   }

@@ -41,6 +41,7 @@ const operatorServices = [
   'Backup',
   'Certificate',
   'JoinToken',
+  'Leadership',
   'Maintenance',
   'Secret',
   'Support',

@@ -79,13 +79,15 @@ def rules_for(pid, number, args):
         for name in (name for name in os.listdir() if name.endswith(".json")):
             operation, form = BY_NUMBER[number]
             path = path_of(pid, form, args)
+            also_reads = operation == "open" and args[2] & os.O_ACCMODE == os.O_RDWR
             if operation == "open":
                 operation = "write" if args[2] & (os.O_ACCMODE | os.O_CREAT) else "read"
             elif operation == "create" and not os.path.exists(path):
                 operation = "write"
             with open(name) as file:
                 rule = json.load(file)
-            if operation in rule["operations"] and f"{path}/".startswith(f"{rule['path']}/"):
+            is_named = operation in rule["operations"] or (also_reads and "read" in rule["operations"])
+            if is_named and f"{path}/".startswith(f"{rule['path']}/"):
                 found[name] = rule
                 with open(f"{name}.hits", "a") as hits:
                     hits.write(".")

@@ -259,6 +259,7 @@ export type MessageArguments = {
   'cluster.picture': { summary: string };
   'cluster.allUp': { count: number };
   'cluster.down': { count: number; names: string };
+  'cluster.degraded': { count: number; names: string };
   'cluster.out': { count: number; names: string };
   'cluster.mayFail': { isWhole: boolean; count: number };
   'cluster.and': { names: string; last: string };

@@ -33,6 +33,9 @@ it('says how the cluster is', () => {
   expect(summaryOf(status([{}, down, full, {}, {}], 0))).toBe(
     `${secondIsDown} ${t('cluster.out', { names: 'node3', count: 1 })} ${t('cluster.noneMayFail')}`,
   );
+  expect(summaryOf(status([{}, { unfit: true }, {}], 1, 1))).toBe(
+    `${t('cluster.degraded', { names: 'node2', count: 1 })} ${t('cluster.mayFail', { count: 1, isWhole: true })}`,
+  );
   expect(summaryOf(status([{ health: 'no-quorum' }, down, down], 0, 1))).toBe(t('cluster.noMajority'));
   expect(summaryOf(status([{ role: 'standalone' }], 0, 0))).toBe(t('cluster.single'));
 });

@@ -8,11 +8,18 @@ export function summaryOf(status: ClusterStatus): string {
   const down = idsOf(nodes, 'unreachable');
   const out = idsOf(nodes, 'no-quorum');
   if (out.includes(nodeId) && faultsToleratedNow === 0) return t('cluster.noMajority');
+  const degraded = idsOf(
+    nodes.filter(({ unfit }) => unfit),
+    'healthy',
+  );
   const isWhole = down.length + out.length === 0;
   return [
-    ...(isWhole ? [t('cluster.allUp', { count: nodes.length })] : []),
+    ...(isWhole && degraded.length === 0 ? [t('cluster.allUp', { count: nodes.length })] : []),
     ...(down.length > 0 ? [t('cluster.down', { names: listOf(down), count: down.length })] : []),
     ...(out.length > 0 ? [t('cluster.out', { names: listOf(out), count: out.length })] : []),
+    ...(degraded.length > 0
+      ? [t('cluster.degraded', { names: listOf(degraded), count: degraded.length })]
+      : []),
     faultsToleratedNow === 0
       ? t('cluster.noneMayFail')
       : t('cluster.mayFail', { count: faultsToleratedNow, isWhole }),

@@ -129,7 +129,12 @@ const formingSchema = z.object({ nodeId: z.string(), peers: z.record(z.string(),
 /** `MsgTimeoutNow` in raft.proto of etcd-io/raft. */
 const timeoutNow = 14;
 
-type Post = { readonly body: Uint8Array; readonly headers: Readonly<Record<string, string>> };
+/** `method`: default GET, which etcd also expects for some requests with a body. */
+type Content = {
+  readonly method?: 'POST';
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly body?: string | Uint8Array;
+};
 
 const bodyLimit = 1_048_576;
 
@@ -202,7 +207,7 @@ export class PeerClient {
 
   /** A hash of the member's data at a revision that was not compacted yet. */
   async hash(address: string, revision: bigint, options: PeerRequestOptions): Promise<PeerHash | undefined> {
-    const answer = await this.send(address, '/members/hashkv', options, `{"revision":${revision}}`);
+    const answer = await this.send(address, '/members/hashkv', options, { body: `{"revision":${revision}}` });
     const parsed = answer && parse(hashSchema, answer.body);
     return parsed && { hash: parsed.hash, compactRevision: parsed.compact_revision };
   }
@@ -218,7 +223,8 @@ export class PeerClient {
     for (const [i, value] of [timeoutNow, BigInt(`0x${memberId}`), BigInt(`0x${leaderId}`), term].entries())
       message.tag(i + 1, WireType.Varint).uint64(value);
     const headers = { 'x-etcd-cluster-id': clusterId, 'x-server-version': version };
-    return (await this.send(address, '/raft', options, { body: message.finish(), headers })) !== undefined;
+    const content: Content = { method: 'POST', headers, body: message.finish() };
+    return (await this.send(address, '/raft', options, content)) !== undefined;
   }
 
   async forming(address: string, options: PeerRequestOptions): Promise<FormingNode | undefined> {
@@ -231,7 +237,7 @@ export class PeerClient {
     options: PeerRequestOptions,
     notice?: RepairNotice,
   ): Promise<DamagedNode | undefined> {
-    const answer = await this.send(address, damagedPath, options, notice && JSON.stringify(notice));
+    const answer = await this.send(address, damagedPath, options, notice && { body: JSON.stringify(notice) });
     return answer && parse(damagedSchema, answer.body);
   }
 
@@ -239,37 +245,32 @@ export class PeerClient {
     address: string,
     path: string,
     { deadline, signal, anyHost = false }: PeerRequestOptions,
-    body?: string | Post,
+    content: Content = {},
   ): Promise<Answer | undefined> {
     const target = parseAddress(address);
     if (!target) return undefined;
     const { lookup } = this.transport;
-    const question = { ...target, path, body, lookup, signal: timeoutSignal(deadline, signal) };
+    const question = { ...target, ...content, path, lookup, signal: timeoutSignal(deadline, signal) };
     const tls = await this.transport.tls?.();
     const answer = await ask(question, tls, anyHost);
     return answer || !tls || !this.transport.plainToo?.() ? answer : ask(question, undefined, anyHost);
   }
 }
 
-type Question = Address & {
-  readonly path: string;
-  readonly body: string | Post | undefined;
-  readonly lookup: LookupFunction | undefined;
-  readonly signal: AbortSignal;
-};
+type Question = Address &
+  Content & {
+    readonly path: string;
+    readonly lookup: LookupFunction | undefined;
+    readonly signal: AbortSignal;
+  };
 
 async function ask(
-  { body: given = '', ...question }: Question,
+  { body: sent = '', headers: own = {}, ...question }: Question,
   tls: PeerCertificates | undefined,
   anyHost: boolean,
 ): Promise<Answer | undefined> {
-  const {
-    body: sent,
-    method,
-    headers: own,
-  } = typeof given === 'string' ? { body: given, method: 'GET', headers: {} } : { ...given, method: 'POST' };
   const headers = sent === '' ? own : { ...own, 'content-length': Buffer.byteLength(sent) };
-  const options = { ...question, method, headers, agent: false as const };
+  const options = { ...question, headers, agent: false as const };
   return new Promise((resolve) => {
     const none = () => resolve(undefined);
     const take = (response: IncomingMessage) => {

@@ -1,6 +1,6 @@
-import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
-import type { Node } from '../../api/holdfast/v1/cluster_pb.js';
 import type { RemoteWriter } from '../../chat/writer/forwarding/remote-writer.js';
+import { isInGoodOrder } from '../leadership/job-runner.js';
+import type { Peer } from '../leadership/job-runner.js';
 import type { Supervise } from './forwarding-writer.js';
 import type { LeaderAddress, LeaderLink } from './leader-link.js';
 
@@ -10,8 +10,8 @@ export type WriterLinksDependencies = {
   readonly nodeId: string;
   readonly toLeader: Link;
   readonly toStandby: Link;
-  /** The other nodes that have responded to their last probe, and are not unfit. */
-  readonly peers: () => Iterable<Pick<Node, 'id' | 'health'>>;
+  /** The other nodes that have responded to their last probe. */
+  readonly peers: () => Iterable<Peer>;
   /** Undefined if nothing may be forwarded to that node. */
   readonly addressOf: (nodeId: string) => LeaderAddress | undefined;
 };
@@ -64,7 +64,7 @@ export class WriterLinks {
   private standby(): LeaderAddress | undefined {
     const { nodeId, peers, addressOf } = this.dependencies;
     const [lowest] = [...peers()]
-      .filter(({ id, health }) => health === NodeHealth.HEALTHY && id !== this.leaderId && id < nodeId)
+      .filter((peer) => isInGoodOrder(peer) && peer.id !== this.leaderId && peer.id < nodeId)
       .map(({ id }) => id)
       .sort();
     return lowest === undefined ? undefined : addressOf(lowest);

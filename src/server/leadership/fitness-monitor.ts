@@ -4,6 +4,7 @@ import type { ClusterMember } from '../../cluster/etcd-supervisor/membership.js'
 import { Job } from '../../platform/jobs/job.js';
 import type { JobObserver } from '../../platform/jobs/job.js';
 import { Fitness } from './fitness.js';
+import { askCandidacies } from './leader-placement.js';
 import type { Candidacies, Candidacy, LeaderPlacement } from './leader-placement.js';
 import { SelfChecks } from './self-checks.js';
 import type { SelfChecksDependencies } from './self-checks.js';
@@ -23,8 +24,6 @@ export type FitnessMonitorDependencies = Omit<SelfChecksDependencies, 'isResting
   /** `leaderId`: this node's member. */
   readonly askToCampaign: (nodeId: string, leaderId: string) => Promise<boolean>;
   readonly campaign: (term: number) => Promise<unknown>;
-  /** Milliseconds to the most distant node. */
-  readonly roundTrip: () => number;
   /** Called after each round that calls for a `step`. */
   readonly onDoubt: () => void;
   readonly logger: Pick<Logger, 'warn'>;
@@ -73,6 +72,7 @@ export class FitnessMonitor {
         candidacyOf(otherVoters().find(({ id }) => id === this.checks.member?.leaderId)?.name ?? ''),
       askAll: async () => this.askAll(),
       ownVitals: () => this.checks.window.reported,
+      ownIndex: async () => (await this.checks.readMember().catch(() => undefined))?.appliedIndex ?? 0,
     });
     this.takeoverJob = new Job({
       name: 'leader_takeover',
@@ -122,6 +122,13 @@ export class FitnessMonitor {
     await this.step();
   }
 
+  /** Asks every other voter. */
+  async askAll(): Promise<Candidacies> {
+    const { otherVoters, candidacyOf } = this.dependencies;
+    const nodeIds = otherVoters().map(({ name }) => name);
+    return askCandidacies(nodeIds, candidacyOf);
+  }
+
   private get isTroubled(): boolean {
     const { checks, fitness } = this;
     const shouldYield = fitness.asideReason !== undefined && checks.member?.leads === true;
@@ -157,11 +164,5 @@ export class FitnessMonitor {
     // Slow work without anyone to compare with is no recovery.
     fitness.note(finding && { ...finding, errorCode }, isServing() && (others.length > 0 || !own.isInDoubt));
     if (leads) await this.aside.step(member.appliedIndex, candidacies, isDispensable);
-  }
-
-  private async askAll(): Promise<Candidacies> {
-    const { otherVoters, candidacyOf } = this.dependencies;
-    const asked = otherVoters().map(async ({ name }) => [name, await candidacyOf(name)] as const);
-    return new Map(await Promise.all(asked));
   }
 }

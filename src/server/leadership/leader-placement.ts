@@ -25,6 +25,13 @@ export type Candidacy = {
 /** By node id. Undefined: the node has not responded. */
 export type Candidacies = ReadonlyMap<string, Candidacy | undefined>;
 
+export async function askCandidacies(
+  nodeIds: readonly string[],
+  candidacyOf: LeaderPlacementDependencies['candidacyOf'],
+): Promise<Candidacies> {
+  return new Map(await Promise.all(nodeIds.map(async (id) => [id, await candidacyOf(id)] as const)));
+}
+
 type TransferReason = 'distance' | 'blocked' | 'shutdown' | 'unfit' | 'operator';
 export type TransferCounts = Record<TransferReason, { moved: number; failed: number }>;
 
@@ -116,9 +123,7 @@ export class LeaderPlacement {
   }
 
   private async eligible({ healthy }: Topology, member: Member): Promise<string[]> {
-    const asked = [...healthy.keys()].map(
-      async (id) => [id, await this.dependencies.candidacyOf(id)] as const,
-    );
-    return this.successors(new Map(await Promise.all(asked)), member.appliedIndex);
+    const candidacies = await askCandidacies([...healthy.keys()], this.dependencies.candidacyOf);
+    return this.successors(candidacies, member.appliedIndex);
   }
 }

@@ -181,17 +181,18 @@ export class Leadership {
     return { wasLeader, leaderId: await this.findLeader() };
   }
 
-  /** Stands for election if the unwanted leader still leads. Returns whether that leader is gone. */
+  /** Stands for election if the unwanted leader still leads. Returns whether another node leads now. */
   async campaign(isUnwanted: (member: MemberStatus) => boolean): Promise<boolean> {
     const { engine, logger } = this.dependencies;
     const before = await this.memberNow();
     if (!before || this.placementJob.closed) return false;
-    if (!isUnwanted(before)) return true;
+    if (!isUnwanted(before)) return before.hasLeader;
     const options = { deadline: timeouts.candidacy, anyHost: true };
     if (!(await engine.peers.campaign(ownAddress(engine.listen), before, options)))
       logger.warn({}, 'could not call an election, because etcd did not accept the request');
     await this.reachesQuorum();
-    return !isUnwanted((await this.memberNow()) ?? before);
+    const after = await this.memberNow();
+    return after?.hasLeader === true && after.leaderId !== before.leaderId;
   }
 
   /** For the leader's node, and for a node that doubts its own fitness. */
@@ -252,10 +253,7 @@ export class Leadership {
     // After a read, the member has heard of any election.
     await this.reachesQuorum();
     let leaderId = (await this.monitor.checks.readMember().catch(() => undefined))?.leaderId;
-    if (leaderId === undefined) {
-      const asked = this.otherVoters.map(async ({ name }) => this.candidacyOf(name));
-      leaderId = (await Promise.all(asked)).find((one) => one?.leaderId)?.leaderId;
-    }
+    leaderId ??= [...(await this.monitor.askAll()).values()].find((one) => one?.leaderId)?.leaderId;
     return this.dependencies.members().find(({ id }) => id === leaderId)?.name ?? '';
   }
 

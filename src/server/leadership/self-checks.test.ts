@@ -41,6 +41,7 @@ async function leader() {
   const checks = new SelfChecks({
     engine: engine as never,
     isServing: () => true,
+    roundTrip: () => 1,
     isResting: () => false,
     isStoreWaiting: () => world.waiting,
     healthyNodes: () => world.healthy,
@@ -59,7 +60,7 @@ async function leader() {
     return checks.window.lasting(true);
   };
   await run(3);
-  return { run, txn };
+  return { run, txn, checks };
 }
 
 it('writes nothing while nothing happens', async () => {
@@ -92,4 +93,12 @@ it('judges the disk by its recent syncs, also under load', async () => {
   await run(30, { syncs: 100, load: 0.9 });
   expect((await run(12, { syncs: 2, syncTime: 500 })).sync).toBe(500);
   expect((await run(6, { syncTime: 2 })).sync).toBe(2);
+});
+
+it('is not held up by a leader that commits much data', async () => {
+  const { run, checks } = await leader();
+  await run(1, { waiting: true });
+  expect(checks.isHeldUp).toBe(true);
+  await run(1, { bytes: 1e6 });
+  expect(checks.isHeldUp).toBe(false);
 });

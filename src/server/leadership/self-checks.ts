@@ -10,8 +10,8 @@ import type { Vitals } from './vitals.js';
 
 /** Milliseconds for one request to the member. */
 const deadline = 3_000;
-/** Milliseconds for a read, from which a follower checks on the leader's node. */
-const slowRead = 100;
+/** A follower checks on the leader's node if a read takes this many milliseconds, and this many round trips. */
+const slowRead = { time: 100, roundTrips: 3 };
 /** Rounds between reads of the member's sync times while nothing seems wrong. */
 const syncRounds = 3;
 /** A leader makes a trial commit once its log was synced this often, so that trials are a small part of all writes. */
@@ -33,6 +33,8 @@ export type SelfChecksDependencies = {
   /** Whether one of the store's requests is overdue. */
   readonly isStoreWaiting: () => boolean;
   readonly healthyNodes: () => number;
+  /** Milliseconds to the most distant node. */
+  readonly roundTrip: () => number;
   readonly isResting: () => boolean;
 };
 
@@ -41,7 +43,7 @@ export class SelfChecks {
   readonly window = new VitalsWindow();
   /** The last status of the member's current process. It stays while that process hangs. */
   member: MemberStatus | undefined;
-  /** Whether requests that need the leader were slow in the last round. */
+  /** Whether requests that need the leader were slow in the last round, and neither distance nor load explains it. */
   isHeldUp = false;
   private readonly work: Readonly<Record<'files' | 'member' | 'read' | 'commit' | 'totals', TimedWork>>;
   private totals: SyncTotals = { count: 0, milliseconds: 0 };
@@ -84,7 +86,7 @@ export class SelfChecks {
 
   /** Collects the last round's times, and begins the next round. `lag`: milliseconds by which this call is late. */
   round(lag: number, isUnfit: boolean): void {
-    const { engine, isServing, isResting, isStoreWaiting } = this.dependencies;
+    const { engine, isServing, isResting, isStoreWaiting, roundTrip } = this.dependencies;
     const { files, member, read, commit, totals } = this.work;
     const measured = {
       sync: this.syncTime,
@@ -94,8 +96,11 @@ export class SelfChecks {
       read: read.time,
       commit: commit.time,
     };
-    this.window.add(measured, this.unexplained(measured));
-    this.isHeldUp = isStoreWaiting() || measured.read >= slowRead;
+    const isFlowing = this.written >= flow * (performance.now() - this.last.time);
+    this.written = 0;
+    this.window.add(measured, this.unexplained(measured, isFlowing));
+    const isReadSlow = measured.read >= Math.max(slowRead.time, slowRead.roundTrips * roundTrip());
+    this.isHeldUp = !isFlowing && (isStoreWaiting() || isReadSlow);
     this.rounds += 1;
     files.begin();
     const isRunning = engine.state.name === 'running' && !engine.maintenance.defragmenting;
@@ -117,15 +122,13 @@ export class SelfChecks {
     }
   }
 
-  private unexplained(measured: Vitals): Vitals {
-    const { last, written, member } = this;
+  private unexplained(measured: Vitals, isFlowing: boolean): Vitals {
+    const { last, member } = this;
     this.last = { ...usageNow(), applied: member?.appliedIndex ?? 0 };
-    this.written = 0;
     const elapsed = this.last.time - last.time;
     const isBusy =
       this.last.processor - last.processor >= busy.processor * elapsed &&
       this.last.loop - last.loop >= busy.loop * elapsed;
-    const isFlowing = written >= flow * elapsed;
     const advances = this.last.applied > last.applied;
     // A follower that is cut off or catching up is out of service anyway.
     const isOut = !member?.leads && !this.dependencies.isServing();

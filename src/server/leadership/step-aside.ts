@@ -40,8 +40,11 @@ export class StepAside {
     const reason = why === 'operator' ? why : 'unfit';
     const [to] = placement.successors(others, appliedIndex);
     const hasMoved = to !== undefined && (await placement.transfer(to, reason, explanations[why]));
-    // A leader that stalls everyone has no eligible successor.
-    const [sound] = [...others].find(([, other]) => other?.sound) ?? [];
+    // A leader that stalls everyone has no eligible successor. The longest log is the one that can win.
+    const indexOf = (id: string): number => Number(others.get(id)?.appliedIndex);
+    const [sound] = [...others.keys()]
+      .filter((id) => others.get(id)?.sound)
+      .sort((a, b) => indexOf(b) - indexOf(a));
     const candidate = to ?? (why === 'unfit' ? sound : undefined);
     if (!hasMoved && candidate !== undefined && why !== 'probation' && isDispensable) {
       logger.warn({ to: candidate, reason }, `asking ${candidate} to call an election: ${explanations[why]}`);

@@ -3,7 +3,7 @@ import type { Candidacy } from './leader-placement.js';
 import { Takeover } from './takeover.js';
 import { mapChecks } from './vitals.js';
 
-const quick = { sound: true, vitals: mapChecks(() => 2) } as Candidacy;
+const quick = { sound: true, appliedIndex: 7n, vitals: mapChecks(() => 2) } as Candidacy;
 const loaded = { ...quick, vitals: mapChecks(() => 600) };
 const leader = { ...quick, leads: true };
 
@@ -18,6 +18,7 @@ async function campaigns(
     askLeader: () => Promise.resolve(others[0]),
     askAll: () => Promise.resolve(new Map(others.map((one, i) => [String(i), one]))),
     ownVitals: () => own.vitals,
+    ownIndex: () => Promise.resolve(Number(own.appliedIndex)),
     campaign: () => Promise.resolve(steps.push(step)),
     now: () => 1_000 * step,
     logger: { warn: vi.fn() },
@@ -41,4 +42,10 @@ it('calls no election without a quick majority (G19)', async () => {
   expect(await campaigns([undefined, quick, undefined, undefined])).toEqual([]);
   expect(await campaigns([undefined, loaded])).toEqual([]);
   expect(await campaigns([undefined, quick], { own: loaded })).toEqual([]);
+});
+
+it('calls no election that it would lose because the others are ahead', async () => {
+  const ahead = { ...quick, appliedIndex: 8n };
+  expect(await campaigns([undefined, ahead, ahead, quick])).toEqual([]);
+  expect(await campaigns([undefined, ahead, quick, quick])).toEqual([2]);
 });

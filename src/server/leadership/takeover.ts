@@ -16,6 +16,8 @@ export type TakeoverDependencies = {
   readonly askLeader: () => Promise<Candidacy | undefined>;
   readonly askAll: () => Promise<Candidacies>;
   readonly ownVitals: () => Vitals;
+  /** The last Raft entry that this node's member has applied. 0 if the member does not respond. */
+  readonly ownIndex: () => Promise<number>;
   /** Does nothing if the term has ended, so only the first of several followers disturbs the cluster. */
   readonly campaign: (term: number) => Promise<unknown>;
   /** Monotonic. */
@@ -35,7 +37,7 @@ export class Takeover {
 
   /** Call this every second. `isHeldUp`: this node's requests that need the leader are slow. */
   async step(term: number, isHeldUp: boolean): Promise<void> {
-    const { askLeader, askAll, ownVitals, campaign, logger } = this.dependencies;
+    const { askLeader, askAll, ownVitals, ownIndex, campaign, logger } = this.dependencies;
     if (term !== this.term) this.strikes = 0;
     this.term = term;
     if (!isHeldUp) {
@@ -48,7 +50,11 @@ export class Takeover {
     const others = [...(await askAll()).values()];
     if (others.some((one) => one?.leads && !one.unfit)) return;
     const isQuick = (vitals: Vitals): boolean => slowestUpTo('member', vitals) < overloaded;
-    const supporters = others.filter((one) => one?.sound && !one.leads && isQuick(one.vitals));
+    // A node that is ahead would refuse its vote. It also shows that the fault may be this node's link to the leader.
+    const index = await ownIndex();
+    const supporters = others.filter(
+      (one) => one?.sound && !one.leads && one.appliedIndex <= index && isQuick(one.vitals),
+    );
     if (!isQuick(ownVitals()) || supporters.length + 1 <= (others.length + 1) / 2) return;
     const state = leader ? 'is only partly working' : 'is not responding';
     logger.warn({ term }, `calling an election: requests are slow, and the leader ${state}`);

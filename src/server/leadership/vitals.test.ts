@@ -53,6 +53,11 @@ describe('a node is to blame (G19)', () => {
     expect(blame(times(3, stalled), [])).toBe('commit');
   });
 
+  it('although the others have harmless peaks', () => {
+    const { reported } = windowOf([{}, { member: 45 }, {}, {}, { member: 40 }]);
+    expect(blame(times(6, { member: 120 }), times(4, reported))).toBe('member');
+  });
+
   it('until it is well below the limit again', () => {
     const verdicts = [false, true].map((isUnfit) =>
       blame(times(6, { member: 120 }), times(4, { member: 30 }), { isUnfit }),

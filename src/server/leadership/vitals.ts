@@ -24,6 +24,8 @@ const rules: Readonly<Record<Check, Rule>> = {
 const stall = { time: 900, rounds: 3 };
 const keptRounds = 12;
 const reportedRounds = 5;
+/** Milliseconds. Shorter peaks are ordinary, and no sign of a common slowdown. */
+const jitter = 50;
 /** Rounds for which a node relies on the other nodes' sync time. */
 const trustedRounds = 20;
 /** Milliseconds that a leader assumes for the other nodes if too few respond. */
@@ -78,8 +80,9 @@ export class VitalsWindow {
   /** What other nodes compare themselves with. It errs on the slow side, so that a common slowdown blames no one. */
   get reported(): Vitals {
     return mapChecks((check) => {
-      const high = this.sorted('measured', check, reportedRounds).at(-2) ?? 0;
-      return Math.max(high, this.rounds.at(-1)?.measured[check] ?? 0);
+      const times = this.sorted('measured', check, reportedRounds);
+      const peak = Math.max(times.at(-2) ?? 0, this.rounds.at(-1)?.measured[check] ?? 0);
+      return peak >= jitter ? peak : (times[Math.floor(reportedRounds / 2)] ?? 0);
     });
   }
 

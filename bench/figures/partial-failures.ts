@@ -8,6 +8,7 @@ import type { Pushed } from '../../harness/push-service.js';
 import { chooseCases } from '../figure.js';
 import type { Figure } from '../figure.js';
 import { EtcdMembers } from '../floors/etcd-members.js';
+import { usageOf } from '../load/usage.js';
 import { durations, firstRecovered } from '../report/recovery.js';
 import type { Probe } from '../report/recovery.js';
 import { Row, limits } from '../report/row.js';
@@ -37,7 +38,7 @@ const allCases: readonly Case[] = [
 ];
 
 /** Milliseconds. A fault lasts at least `shortest`, because its harm may begin late. */
-const times = { warmUp: 2_000, control: 5_000, shortest: 15_000, longest: 105_000 };
+const times = { warmUp: 6_000, control: 5_000, shortest: 15_000, longest: 105_000 };
 
 export const partialFailures: Figure = {
   id: 'partial-failures',
@@ -81,6 +82,12 @@ async function measureCase(cluster: MeasuredCluster, { name, faults, onLeader }:
   try {
     const ownerPhone = await team.start();
     await eventually('a page rings without a fault', () => team.pages.some(({ end }) => end < Infinity));
+    // All nodes start their search index at the same moment. On shared cores, that stall would pass for the fault's.
+    await eventually(
+      'the search indexes run',
+      () => cluster.nodes.every(({ pid }) => usageOf(pid).resident.index > 0),
+      60_000,
+    );
     await sleep(times.warmUp + times.control);
     if ((await leaderOf(cluster)) !== leader) throw new Error('the leader changed before the fault');
     const [begin, date] = [performance.now(), new Date()];

@@ -18,7 +18,7 @@ import { measured } from './server.js';
 import { turn } from './turn.js';
 
 /** Each may send 30 pages an hour. */
-const senders = Array.from({ length: 10 }, (_, i) => `sender${i}`);
+const senders = Array.from({ length: 12 }, (_, i) => `sender${i}`);
 /** Milliseconds. */
 const [sendInterval, pageInterval, attemptTimeout, retryPause] = [200, 500, 3_000, 250];
 

@@ -9,6 +9,7 @@ import type { Clock } from '../async/clock.js';
 import { Listeners } from '../async/listeners.js';
 import { ClientError } from '../client-error.js';
 import { decrypted } from '../codec/decode-encrypted.js';
+import { hasPlainText } from './plain-text.js';
 import { isNumberedWrite } from './refuse-numbered-writes.js';
 
 type Options = { readonly signal?: AbortSignal | undefined; readonly patience?: number | undefined };
@@ -45,10 +46,6 @@ export type EncryptionLoader = {
 /** The methods that the layer carries out in an encrypted conversation. */
 const layered =
   /^((Send|Edit)Message|ListVersions|AddMembers|PreviewUrgent|SearchMessages|GetFile|ListFiles)$/;
-/** In all other requests, these fields would carry what somebody has written. */
-const textFields = ['text', 'title', 'query', 'reason', 'url'];
-/** A channel's name and description aren't encrypted, and neither are the names of its members. */
-const withPlainTexts = /^(UpdateGroup|ListMembers)$/;
 /** Milliseconds after which pending messages are loaded again, if no server could be reached for their keys. */
 const retryDelay = 3_000;
 
@@ -88,22 +85,21 @@ export class EncryptionGate {
     }: Options & { readonly isRewound?: boolean | undefined; readonly schema: DescMessage },
     send: () => Promise<T>,
   ): Promise<T> {
-    const id = conversationIn(fields);
-    const isInside = isEncrypted(id);
+    const id = encryptedIdIn(schema, fields);
+    const isInside = id !== undefined;
     if (isInside && layered.test(method)) {
       if (isRewound && isNumberedWrite(method, fields)) throw ClientError.messageRewound();
       return (await (await this.layer()).request(method, fields, options)) as T;
     }
-    // Callers may pass a whole message as a target. Only the request's own fields are sent.
-    const isSent = (name: string): boolean => name in schema.field && Boolean(Reflect.get(fields, name));
-    if (isInside && !withPlainTexts.test(method) && textFields.some(isSent))
+    // A forward to an unencrypted conversation could carry the decrypted text.
+    const { forwardConversationId } = fields as { readonly forwardConversationId?: string };
+    if (isInside ? hasPlainText(method, schema, fields) : isEncrypted(forwardConversationId))
       throw refusal('ENCRYPTION_EXCLUDES', "This isn't available in end-to-end encrypted conversations.");
     const response = await send();
     if (this.names) await this.names.note(response, id);
     const messages = messagesIn(response);
     // A server could pass off a plain message as one of this conversation.
-    if (isInside && id !== undefined && /^(List|Get)/.test(method))
-      for (const one of messages) one.conversationId = id;
+    if (isInside && /^(List|Get)/.test(method)) for (const one of messages) one.conversationId = id;
     await this.decrypt(messages, options);
     return response;
   }
@@ -175,13 +171,17 @@ export class EncryptionGate {
   }
 }
 
-function conversationIn(fields: object): string | undefined {
-  const { conversationId, target, place } = fields as {
-    readonly conversationId?: string;
-    readonly target?: { readonly case?: string; readonly value?: string };
-    readonly place?: { readonly conversationId?: string };
-  };
-  return target?.case === 'conversationId' ? target.value : (conversationId ?? place?.conversationId);
+/** The encrypted conversation that a request names: directly, in a oneof, or in a field such as `place`. */
+function encryptedIdIn(schema: DescMessage, fields: object): string | undefined {
+  for (const { localName } of schema.members) {
+    const value = Reflect.get(fields, localName) as
+      | { readonly case?: string; readonly value?: unknown; readonly conversationId?: unknown }
+      | undefined;
+    const nested = value?.case === 'conversationId' ? value.value : value?.conversationId;
+    const id: unknown = localName === 'conversationId' ? value : nested;
+    if (typeof id === 'string' && isEncrypted(id)) return id;
+  }
+  return undefined;
 }
 
 /** The chat messages anywhere in a response. */

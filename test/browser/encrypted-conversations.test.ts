@@ -1,14 +1,18 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import type { BrowserContext, Page } from 'playwright-core';
 import sharp from 'sharp';
 import { expect, it } from 'vitest';
 import { grpcFiles } from '../../src/client/files/grpc-file-transfer.js';
 import { TestBrowser, phone } from '../testkit/browser/browser.js';
 import { chooseFromMenu } from '../testkit/browser/message-menu.js';
-import { chipOf, pickPeople } from '../testkit/browser/pick-people.js';
+import { pickPeople } from '../testkit/browser/pick-people.js';
 import { named, pattern, t } from '../testkit/browser/texts.js';
+import { CommandLine } from '../testkit/cli/command-line.js';
 import { signUp } from '../testkit/client/chat-user.js';
 import { EncryptingDevice } from '../testkit/client/encrypting-device.js';
 import { startServer } from '../testkit/server/running-server.js';
+import { temporaryFolder } from '../testkit/temporary-folder.js';
 
 const browser = TestBrowser.use();
 
@@ -46,21 +50,19 @@ it('a team works in encrypted conversations, and the browser sends none of their
   const field = page.locator('#compose');
   await ann.signUp(webAddress, 'ann');
 
-  // Creating a channel leads through the setup, and names the person who has no keys.
+  // Creating a channel names the person who has no keys, and leads through the setup.
   await go(page, 'new');
   await page.getByRole('textbox', named('groups.title')).fill('Breach');
   await page.getByRole('checkbox', named('encrypted.option')).check();
   const picker = page.getByLabel(t('groups.addPeople')).and(page.locator('input'));
   await pickPeople(picker, 'ben', 'cleo');
+  await press(page, named('encrypted.missing.skip'));
   expect(sent()).not.toMatch(/encryption-chunk|\.wasm/);
   await press(page, named('common.create'));
   await press(page, named('keys.createKey'));
   const recoveryKey = await page.getByRole('group', named('keys.recoveryKey')).textContent();
   await page.getByRole('checkbox', named('keys.saved')).check();
   await press(page, named('common.done'));
-  await page.getByRole('alert').filter({ hasText: 'cleo' }).waitFor();
-  await chipOf(picker, 'cleo').click();
-  await press(page, named('common.create'));
   await field.waitFor();
   const id = /ge2ee-[\w-]+/.exec(page.url())?.[0] ?? '';
 
@@ -130,6 +132,21 @@ it('a team works in encrypted conversations, and the browser sends none of their
   await page.locator('#find').fill('zebra answer');
   await page.getByText(t('encrypted.searchHeld')).waitFor();
   await page.locator('#find').fill('');
+  // The palette sends only the text that the user asks it to send.
+  await page.keyboard.press('ControlOrMeta+k');
+  const palette = page.getByRole('combobox', named('palette.title'));
+  const serverRow = page.getByRole('option', { name: pattern('palette.searchServer') });
+  for (const word of ['giraffe', 'okapi']) {
+    await palette.fill('zebra palette');
+    await page.getByText(t('palette.held')).waitFor();
+    await palette.fill(word);
+    await serverRow.filter({ hasText: word }).waitFor();
+    expect(sent()).not.toContain(word);
+    await palette.press('Enter');
+    await expect.poll(sent).toContain(word);
+    await page.getByRole('option', { name: pattern('palette.searchFor'), selected: true }).waitFor();
+  }
+  await palette.press('Escape');
 
   // Ben's new keys hold a message back, where older pages don't look for it.
   const newBen = await ben.signInElsewhere();
@@ -181,4 +198,125 @@ it('a team works in encrypted conversations, and the browser sends none of their
   await mobile.page.getByRole('dialog').getByRole('button', named('keys.unlock')).click();
   await stored(mobile.page, 'zebra edited').locator('img[src^="blob:"]').first().waitFor();
   await mobile.page.locator('#compose').waitFor();
+});
+
+it('asks for missing keys, warns about changed and disabled people, and reopens closed databases', async () => {
+  const home = await temporaryFolder();
+  const config = { server_data: join(home, 'data') };
+  await writeFile(join(home, 'config.json'), JSON.stringify(config));
+  const { address, webAddress } = await startServer(config);
+  const ben = await EncryptingDevice.setUp([address], 'ben');
+  const cleo = await EncryptingDevice.open(await signUp([address], 'cleo'));
+  const ann = await browser.person();
+  const { page } = ann;
+  await ann.context.addInitScript(`{
+    window.askedToPersist = false;
+    if (isSecureContext) StorageManager.prototype.persist = async () => {
+      window.askedToPersist = true;
+      throw new Error('refused');
+    };
+    window.openDatabases = new Set();
+    const { transaction } = IDBDatabase.prototype;
+    IDBDatabase.prototype.transaction = function (...values) {
+      openDatabases.add(this);
+      return transaction.apply(this, values);
+    };
+  }`);
+  const askedToPersist = async () => page.evaluate('askedToPersist');
+  const dialog = page.getByRole('dialog');
+  const field = page.locator('#compose');
+  const write = async (text: string) => {
+    await field.fill(text);
+    await field.press('Enter');
+  };
+  await ann.signUp(webAddress, 'ann');
+
+  // Asking again after a reload sends no second message.
+  const missing = page.getByRole('status').filter({ hasText: t('encrypted.missing.title') });
+  const ask = async (label: string) => {
+    await page.getByRole('checkbox', named('encrypted.option')).check();
+    await pickPeople(page.getByLabel(label, { exact: true }).and(page.locator('input')), 'ben', 'cleo');
+    await missing.getByRole('listitem').filter({ hasText: 'cleo' }).waitFor();
+    await press(page, named('encrypted.missing.ask'));
+    await missing.getByText(t('encrypted.missing.asked'), { exact: true }).waitFor();
+  };
+  await go(page, 'compose');
+  await ask(t('newMessage.to'));
+  await go(page, 'new');
+  await page.reload();
+  await page.getByRole('textbox', named('groups.title')).fill('Breach');
+  await ask(t('groups.addPeople'));
+  const { items } = await cleo.client.listMessages({ target: { username: 'ann' }, afterSeq: 0 });
+  expect(items.map(({ text }) => text)).toEqual([
+    `${t('encrypted.missing.message')}\n${new URL('/#/settings/encryption', page.url()).href}`,
+  ]);
+  await cleo.encryption.setUp();
+  await page.evaluate(`dispatchEvent(new Event('focus'))`);
+  await missing.waitFor({ state: 'detached' });
+
+  expect(await askedToPersist()).toBe(false);
+  await press(page, named('common.create'));
+  await press(page, named('keys.createKey'));
+  await page.getByRole('checkbox', named('keys.saved')).check();
+  await press(page, named('common.done'));
+  await field.waitFor();
+  const id = /ge2ee-[\w-]+/.exec(page.url())?.[0] ?? '';
+  await expect.poll(askedToPersist).toBe(true);
+  await page.reload();
+  await expect.poll(askedToPersist).toBe(true);
+
+  // Browsers can close IndexedDB connections at any time.
+  await ben.say(id, 'before closing');
+  await stored(page, 'before closing').waitFor();
+  await page.evaluate(`for (const database of [...openDatabases]) {
+    database.close();
+    database.dispatchEvent(new Event('close'));
+  }`);
+  await ben.say(id, 'after closing');
+  await stored(page, 'after closing').waitFor();
+  await write('still here');
+  await stored(page, 'still here').waitFor();
+  expect(await page.getByText(t('encrypted.states.invalid')).count()).toBe(0);
+  expect(await ben.read(id)).toContain('still here');
+
+  // A verified person's new keys stop both an existing conversation and a new one.
+  const markVerified = async () => {
+    await press(page, named('keys.markVerified'));
+    await dialog.waitFor({ state: 'detached' });
+  };
+  await go(page, `conversation/${id}/details`);
+  const members = page.getByRole('region', named('encrypted.mark')).getByRole('listitem');
+  await members.filter({ hasText: 'ben' }).getByRole('button', named('encrypted.verify')).click();
+  await markVerified();
+  await (await ben.signInElsewhere()).encryption.reset();
+  await page.reload();
+  const warning = page.getByRole('alert').filter({ hasText: pattern('keys.verifiedChanged') });
+  await warning.getByText(t('encrypted.paused')).waitFor();
+  await go(page, 'with/ben/details');
+  await press(page, named('encrypted.startDirect'));
+  await warning.getByRole('button', named('encrypted.verify')).click();
+  await dialog.getByText(pattern('keys.verifiedChanged')).waitFor();
+  await markVerified();
+  await warning.waitFor({ state: 'detached' });
+  await press(page, named('encrypted.startDirect'));
+  await page.getByPlaceholder(pattern('encrypted.placeholder')).waitFor();
+
+  await new CommandLine(home, address).run([
+    'admin',
+    'disable',
+    'cleo',
+    '--config',
+    join(home, 'config.json'),
+  ]);
+  await go(page, `conversation/${id}`);
+  const disabled = page.getByRole('alert').filter({ hasText: pattern('encrypted.decisions.disabled') });
+  await disabled.waitFor();
+  expect(await disabled.getByRole('button').allTextContents()).toEqual([
+    t('encrypted.exclude'),
+    t('encrypted.remove'),
+  ]);
+  await disabled.getByRole('button', named('encrypted.exclude')).click();
+  await disabled.waitFor({ state: 'detached' });
+  await write('without cleo');
+  await stored(page, 'without cleo').waitFor();
 });

@@ -27,6 +27,8 @@ export type EncryptionOverview = {
 };
 
 const rpc = EncryptionService.method;
+/** The most people in one GetKeys request. */
+const maxPeople = 100;
 
 /** The requests about encryption that need no keys, and so load none of the rest of this folder. */
 export class EncryptionClient extends ServiceClient {
@@ -38,6 +40,17 @@ export class EncryptionClient extends ServiceClient {
   async overview(options: RequestOptions = {}): Promise<EncryptionOverview> {
     const reply = await unless(isUnknownMethod, this.repeat(rpc.getEncryption, {}, options));
     return reply ? decodeOverview(reply) : { isAllowed: false, isSetUp: false, devices: [] };
+  }
+
+  /** The usernames of the people who haven't set up encryption. Throws ACCOUNT_NOT_FOUND for an unknown username. */
+  async withoutKeys(usernames: readonly string[], options: RequestOptions = {}): Promise<readonly string[]> {
+    const missing = new Set<string>();
+    for (let at = 0; at < usernames.length; at += maxPeople) {
+      const request = { usernames: usernames.slice(at, at + maxPeople) };
+      const { people } = await this.repeat(rpc.getKeys, request, options);
+      for (const { username, identity } of people) if (identity === '') missing.add(username.toLowerCase());
+    }
+    return usernames.filter((username) => missing.has(username.toLowerCase()));
   }
 
   /** For admins. Existing encrypted conversations keep working either way. */

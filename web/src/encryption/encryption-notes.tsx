@@ -42,6 +42,11 @@ export function EncryptionNotes() {
     if (isLast !== undefined) noteLastDevice(isLast);
   }, [isLast]);
   useEffect(() => {
+    // Otherwise, a browser that is short of space may delete the keys. It can refuse, or lack the API.
+    const persist = async () => navigator.storage.persist();
+    if (hasKeys) persist().catch(() => undefined);
+  }, [hasKeys]);
+  useEffect(() => {
     const timer = request && setInterval(() => list?.refresh(), requestInterval);
     return () => clearInterval(timer);
   }, [list, request]);

@@ -1,11 +1,11 @@
 import type { SubmitEvent } from 'react';
 import { useState } from 'react';
 import { maxTitle, maxTopic } from '../../../src/client/rules/limits.js';
+import { MissingKeys } from '../encryption/conversation/missing-keys.js';
 import { useEncryptedStart } from '../encryption/conversation/use-encrypted-start.js';
 import { PeoplePicker } from '../people/people-picker.js';
 import { usePeople, useSession } from '../session/session-context.js';
 import { Button } from '../ui/controls/button.js';
-import { Notice } from '../ui/feedback/notice.js';
 import { PageHeader } from '../connection/page-header.js';
 import { go } from '../navigation/route.js';
 import { TextField } from '../ui/controls/text-field.js';
@@ -32,7 +32,7 @@ export function NewGroupPage({ username, isPublic = false }: NewGroupPageProps) 
   const { draft, change, forget } = useGroupForm(username, isPublic);
   const { chosen, title, topic = '', join, handle, preview = true, clientGroupId } = draft;
   const { encrypted = false, history = 'sinceJoining' } = draft;
-  const { busy, problem, run, isAllowed, start, dialog } = useEncryptedStart();
+  const { busy, problem, notice, run, isAllowed, start, dialog } = useEncryptedStart();
   const members = chosen.length === 0 ? [] : [saved.username, ...chosen];
   const suggested = suggestedTitle(members.map((name) => people.plainName(name)));
   const shownTitle = title.trim() === '' ? suggested : title.trim();
@@ -138,7 +138,10 @@ export function NewGroupPage({ username, isPublic = false }: NewGroupPageProps) 
         </div>
         <div className={styles.foot}>
           <div className={styles.actions}>
-            {problem !== '' && <Notice look="bad">{problem}</Notice>}
+            {encrypted && !isOpen && (
+              <MissingKeys chosen={chosen} onChosen={(next) => change({ chosen: next })} />
+            )}
+            {notice}
             <Button type="submit" look="main" busy={busy} disabled={needsTitle && title.trim() === ''}>
               {t('common.create')}
             </Button>

@@ -1,13 +1,13 @@
 import type { SubmitEvent } from 'react';
 import { useState } from 'react';
 import { PageHeader } from '../connection/page-header.js';
+import { MissingKeys } from '../encryption/conversation/missing-keys.js';
 import { useEncryptedStart } from '../encryption/conversation/use-encrypted-start.js';
 import { t } from '../i18n/translate.js';
 import { go } from '../navigation/route.js';
 import { PeoplePicker } from '../people/people-picker.js';
 import { usePeople, useSession } from '../session/session-context.js';
 import { Button } from '../ui/controls/button.js';
-import { Notice } from '../ui/feedback/notice.js';
 import { EncryptionChoice } from './encryption-choice.js';
 import styles from './group-form.module.css';
 import { suggestedTitle } from './suggestions.js';
@@ -19,7 +19,7 @@ export function NewMessagePage() {
   const people = usePeople();
   const [chosen, setChosen] = useState<readonly string[]>([]);
   const [isEncrypted, setEncrypted] = useState(false);
-  const { busy, problem, run, isAllowed, start, dialog } = useEncryptedStart();
+  const { busy, notice, run, isAllowed, start, dialog } = useEncryptedStart();
 
   const open = async (event: SubmitEvent) => {
     event.preventDefault();
@@ -63,7 +63,8 @@ export function NewMessagePage() {
         </div>
         <div className={styles.foot}>
           <div className={styles.actions}>
-            {problem !== '' && <Notice look="bad">{problem}</Notice>}
+            {isEncrypted && <MissingKeys chosen={chosen} onChosen={setChosen} />}
+            {notice}
             <Button type="submit" look="main" busy={busy} disabled={chosen.length === 0}>
               {t('newMessage.open')}
             </Button>

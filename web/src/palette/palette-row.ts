@@ -4,7 +4,7 @@ import type { Route } from '../navigation/route.js';
 /** What choosing a row does. */
 export type PaletteAction =
   | { readonly route: Route }
-  | { readonly run: () => void }
+  | { readonly run: () => void; readonly staysOpen?: boolean }
   /** The dialog stays after the palette has closed. */
   | { readonly dialog: (onClose: () => void) => ReactElement | Promise<ReactElement | undefined> };
 

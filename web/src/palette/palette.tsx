@@ -77,6 +77,12 @@ function OpenPalette({ visited, perform, onShortcuts }: OpenPaletteProps) {
     else if (route === undefined && opener instanceof HTMLElement) opener.focus({ preventScroll: true });
     if (action) perform(action);
   };
+  const choose = (action: PaletteAction) => {
+    if ('run' in action && action.staysOpen) {
+      setTyped({ text, entered: false });
+      action.run();
+    } else close(action);
+  };
   useLeaving(closePalette);
   useBackToClose(true, close);
   useEffect(() => {
@@ -143,7 +149,7 @@ function OpenPalette({ visited, perform, onShortcuts }: OpenPaletteProps) {
             text={text.trim()}
             {...{ field, entered, visited, onShortcuts }}
             onActive={setActiveId}
-            onChosen={close}
+            onChosen={choose}
           />
         </LazyBoundary>
       </div>

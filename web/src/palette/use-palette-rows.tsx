@@ -27,7 +27,7 @@ import type { Command } from './use-commands.js';
 type PaletteRows = {
   /** The best first. */
   readonly found: readonly PaletteRow[];
-  /** Searches messages for the text. */
+  /** Searches messages for the text, or lets the server see the text. */
   readonly last?: PaletteRow;
   /** The first row can be selected: the server is unlikely to bring a better one. */
   readonly isSure: boolean;
@@ -57,12 +57,16 @@ export function usePaletteRows(
   const isOffline = useTrouble() !== undefined;
   const isCommand = /^[>＞]/.test(text);
   const isName = text !== '' && !isCommand && text.length <= longestName;
-  const places = usePlaceSearch(isName ? text : undefined);
+  // Beside an encrypted conversation, the server gets only the exact text that the user has chosen to send.
+  const [isPrivate] = useState('id' in route && isEncrypted(route.id));
+  const [released, setReleased] = useState<string>();
+  const isHeld = isPrivate && released !== text;
+  const places = usePlaceSearch(isName ? text : undefined, isHeld);
   const [overdue, setOverdue] = useState<string>();
   useEffect(() => {
     const timer = setTimeout(() => setOverdue(text), timeout);
     return () => clearTimeout(timer);
-  }, [text]);
+  }, [text, isHeld]);
 
   if (text === '') {
     const now = serverClock.time();
@@ -94,6 +98,19 @@ export function usePaletteRows(
     ...(/^[@＠#＃]/.test(text) ? [] : commandsCalled(commands, text)),
   ];
   const found = ranked(matches);
+  if (isHeld) {
+    const run = () => {
+      setReleased(text);
+      setOverdue(undefined);
+    };
+    const last = {
+      key: 'server',
+      icon: <SearchIcon size={16} />,
+      label: t('palette.searchServer', { text: isolated(text) }),
+      action: { run, staysOpen: true },
+    };
+    return { found, last, isSure: true, note: t('palette.held') };
+  }
   const best = found[0]?.score ?? 0;
   const isSettled = !isName || places.answered || isOffline || overdue === text;
   const note = isOffline ? t('palette.offline') : places.answered ? places.people.problem : '';

@@ -3,6 +3,8 @@ import { isBot } from '../../../../src/client/display-text/people-text.js';
 import { nearest } from '../../../../src/client/lookup/nearest-names.js';
 import { InteractionClient } from '../../../../src/client/rpc/interaction-client.js';
 import { isEncrypted } from '../../../../src/model/content/encryption.js';
+import { changedPerson } from '../../encryption/conversation/use-admission.js';
+import { VerifyDialog } from '../../encryption/verify-dialog.js';
 import { t } from '../../i18n/translate.js';
 import { changeProblem, readingProblem } from '../../ui/feedback/error-text.js';
 import { isolated } from '../../ui/text/bidi-isolate.js';
@@ -28,6 +30,9 @@ export async function handleCommand(command: TypedCommand, occasion: Occasion): 
   try {
     return await ('emoji' in command ? reactToLast(command.emoji, occasion) : handleSlash(command, occasion));
   } catch (error) {
+    const changed = changedPerson(error);
+    if (changed)
+      return { dialog: ({ close }) => <VerifyDialog username={changed.username} onClose={close} /> };
     if (error instanceof ClientError) return { problem: changeProblem(error) };
     throw error;
   }

@@ -1,13 +1,13 @@
 import { useCallback, useState } from 'react';
 import type { Conversation, Group } from '../../../../src/client/types.js';
 import { isEncrypted } from '../../../../src/model/content/encryption.js';
+import { MissingKeys } from '../../encryption/conversation/missing-keys.js';
+import { useAdmission } from '../../encryption/conversation/use-admission.js';
 import { PeoplePicker } from '../../people/people-picker.js';
 import { useSession } from '../../session/session-context.js';
 import { Button } from '../../ui/controls/button.js';
 import { t } from '../../i18n/translate.js';
 import check from '../../ui/styles/check.module.css';
-import { Notice } from '../../ui/feedback/notice.js';
-import { useAction } from '../../ui/feedback/use-action.js';
 import { useLoaded } from '../../ui/feedback/use-loaded.js';
 import styles from '../../ui/styles/details.module.css';
 
@@ -25,7 +25,7 @@ export function AddPeople({ conversation, group, onDone }: AddPeopleProps) {
   const { groups } = useSession().session.client;
   const [chosen, setChosen] = useState<readonly string[]>([]);
   const [allHistory, setAllHistory] = useState(false);
-  const { busy, problem, run } = useAction();
+  const { busy, notice, dialog, run } = useAdmission();
   const { id } = conversation;
   const load = useCallback(
     async (signal: AbortSignal) => {
@@ -52,7 +52,8 @@ export function AddPeople({ conversation, group, onDone }: AddPeopleProps) {
         />
       )}
       <div className={styles.foot}>
-        {problem !== '' && <Notice look="bad">{problem}</Notice>}
+        {isEncrypted(id) && <MissingKeys chosen={chosen} onChosen={setChosen} />}
+        {notice}
         {group.history === 'sinceJoining' && !isEncrypted(id) && (
           <label className={check.check}>
             <input type="checkbox" checked={allHistory} onChange={() => setAllHistory(!allHistory)} />
@@ -63,6 +64,7 @@ export function AddPeople({ conversation, group, onDone }: AddPeopleProps) {
           {chosen.length < 2 ? t('details.add') : t('details.addCount', { count: chosen.length })}
         </Button>
       </div>
+      {dialog}
     </div>
   );
 }

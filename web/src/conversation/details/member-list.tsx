@@ -5,6 +5,7 @@ import { memberActions } from '../../../../src/client/rules/member-actions.js';
 import type { MemberAction } from '../../../../src/client/rules/member-actions.js';
 import type { Group, Member } from '../../../../src/client/types.js';
 import { textOfPattern } from '../../../../src/client/input/wildcard.js';
+import { useAdmission } from '../../encryption/conversation/use-admission.js';
 import type { Named } from '../../people/name-search.js';
 import { useMoreNearEnd, useNameSearch } from '../../people/use-name-search.js';
 import { BlockDialog } from '../../people/block-dialog.js';
@@ -17,7 +18,6 @@ import type { MenuItem } from '../../ui/menus/menu.js';
 import { Notice } from '../../ui/feedback/notice.js';
 import { go } from '../../navigation/route.js';
 import { forNames } from '../../ui/input/typing.js';
-import { useAction } from '../../ui/feedback/use-action.js';
 import { useVirtualList } from '../../ui/layout/use-virtual-list.js';
 import { t } from '../../i18n/translate.js';
 import styles from '../../ui/styles/details.module.css';
@@ -47,7 +47,7 @@ export function MemberList({ conversationId, group, changes }: MemberListProps) 
   const [removing, setRemoving] = useState<string>();
   const [blocking, setBlocking] = useState<string>();
   const [muting, setMuting] = useState<string>();
-  const { problem, run } = useAction();
+  const { notice, dialog, run } = useAdmission();
   const [done, setDone] = useState(0);
   const members = useMemo<Named<Member>>(
     () => ({
@@ -138,7 +138,8 @@ export function MemberList({ conversationId, group, changes }: MemberListProps) 
           onChange={(event) => setQuery(event.target.value)}
         />
       )}
-      {problem !== '' && <Notice look="bad">{problem}</Notice>}
+      {notice}
+      {dialog}
       <ul ref={list} className={listStyles.rows} style={{ height }} aria-label={t('details.members')}>
         {rows.map((at) => {
           const member = shown[at];

@@ -5,7 +5,9 @@ import { asDirect } from '../../../../src/client/rules/conversation-names.js';
 import type { Conversation } from '../../../../src/client/types.js';
 import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { EncryptionDetails } from '../../encryption/conversation/lazy.js';
+import { MissingKeys } from '../../encryption/conversation/missing-keys.js';
 import { useEncryptedStart } from '../../encryption/conversation/use-encrypted-start.js';
+import { useEncryptionOverview } from '../../encryption/use-encryption.js';
 import { BlockIcon, EncryptedIcon, PeopleIcon } from '../../ui/icons/icons.js';
 import { BlockDialog } from '../../people/block-dialog.js';
 import { useSession } from '../../session/session-context.js';
@@ -34,6 +36,8 @@ export function PersonOverview({ conversation, onChanged }: PersonOverviewProps)
   const { id, title, headSeq, blocked = false } = asDirect(conversation, saved.username);
   const isPlain = !isEncrypted(id);
   const encrypted = useEncryptedStart();
+  // People who don't use encryption would see a note about keys beside nearly everyone.
+  const isSetUp = useEncryptionOverview()?.isSetUp === true;
   const mayEncrypt =
     encrypted.isAllowed && title !== saved.username && title !== '' && !isBot(title) && !blocked;
   const [blocking, setBlocking] = useState(false);
@@ -62,7 +66,8 @@ export function PersonOverview({ conversation, onChanged }: PersonOverviewProps)
               {t('encrypted.startDirect')}
             </Button>
           )}
-          {encrypted.problem !== '' && <Notice look="bad">{encrypted.problem}</Notice>}
+          {mayEncrypt && isSetUp && <MissingKeys chosen={[title]} />}
+          {encrypted.notice}
         </div>
       ) : (
         <div className={styles.encryption}>

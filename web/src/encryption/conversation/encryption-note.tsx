@@ -8,7 +8,14 @@ import styles from './conversation.module.css';
 type EncryptionNoteProps = { readonly state: Exclude<EncryptionState, 'confirmed'> };
 
 /** States that can mean that somebody has tampered with the conversation. */
-const alarming: readonly EncryptionState[] = ['unconfirmed', 'untrusted', 'outdated', 'replayed', 'invalid'];
+const alarming: readonly EncryptionState[] = [
+  'unconfirmed',
+  'untrusted',
+  'diverged',
+  'outdated',
+  'replayed',
+  'invalid',
+];
 
 /** Says why a message can't be read, or how far it can be trusted. */
 export function EncryptionNote({ state }: EncryptionNoteProps) {

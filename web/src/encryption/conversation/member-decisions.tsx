@@ -87,23 +87,28 @@ function Decision({ conversation: { id, group }, member, onDecided }: DecisionPr
         await onDecided();
       }
     });
-  const kind = isRetired
-    ? 'retired'
-    : standing === 'changed' || standing === 'withoutKeys'
+  const kind =
+    standing === 'disabled'
       ? standing
-      : 'unannounced';
+      : isRetired
+        ? 'retired'
+        : standing === 'changed' || standing === 'withoutKeys'
+          ? standing
+          : 'unannounced';
+  const wasVerified = kind === 'changed' && member.wasVerified;
   const mayConfirm = kind === 'changed' || kind === 'unannounced';
   const isChannel = group !== undefined && !isEncryptedDirect(id);
   return (
     <div className={styles.decision} role="alert">
       <p>
-        <strong>{t('encrypted.paused')}</strong> {t(`encrypted.decisions.${kind}`, { name })}{' '}
+        <strong>{t('encrypted.paused')}</strong>{' '}
+        {wasVerified ? t('keys.verifiedChanged', { name }) : t(`encrypted.decisions.${kind}`, { name })}{' '}
         {mayConfirm && isChannel && group.history === 'all' && t('encrypted.sharesHistory')}
       </p>
       {problem !== '' && <p className={styles.bad}>{problem}</p>}
       <div className={styles.choices}>
         {kind === 'changed' && (
-          <Button disabled={busy} onClick={() => setVerifying(true)}>
+          <Button look={wasVerified ? 'main' : 'quiet'} disabled={busy} onClick={() => setVerifying(true)}>
             {t('encrypted.verify')}
           </Button>
         )}

@@ -1,31 +1,28 @@
 import { useState } from 'react';
-import type { ReactNode } from 'react';
 import type { Encryption } from '../../../../src/client/encryption/encryption.js';
 import type { Conversation } from '../../../../src/client/types.js';
 import { go } from '../../navigation/route.js';
 import { useSession } from '../../session/session-context.js';
-import { useAction } from '../../ui/feedback/use-action.js';
-import type { Action } from '../../ui/feedback/use-action.js';
 import { asClientError } from '../encryption-failure.js';
 import { KeysDialog } from '../keys-dialog.js';
 import { encryptionOf } from '../session-keys.js';
 import { ownStatus, useEncryptionOverview } from '../use-encryption.js';
+import { useAdmission } from './use-admission.js';
+import type { Admission } from './use-admission.js';
 
 type Create = (encryption: Encryption) => Promise<Conversation>;
 
-type EncryptedStart = Action & {
+type EncryptedStart = Admission & {
   /** Whether the workspace allows new encrypted conversations. */
   readonly isAllowed: boolean;
   /** Creates a conversation and opens it. A device without keys gets them first, in `dialog`. */
   readonly start: (create: Create) => void;
-  /** Render it outside of any form, which would receive the dialog's submit events. */
-  readonly dialog: ReactNode;
 };
 
-/** `useAction` for a screen that can also start an encrypted conversation. Loads the library only in `start`. */
+/** `useAdmission` for a screen that can also start an encrypted conversation. Loads the library only in `start`. */
 export function useEncryptedStart(): EncryptedStart {
   const { client } = useSession().session;
-  const action = useAction();
+  const action = useAdmission();
   const [waiting, setWaiting] = useState<{ readonly create: Create }>();
   const attempt = async (create: Create) => {
     try {
@@ -41,8 +38,10 @@ export function useEncryptedStart(): EncryptedStart {
     ...action,
     isAllowed: useEncryptionOverview()?.isAllowed === true,
     start,
-    dialog: waiting && (
+    dialog: waiting ? (
       <KeysDialog onClose={() => setWaiting(undefined)} onReady={() => start(waiting.create)} />
+    ) : (
+      action.dialog
     ),
   };
 }

@@ -25,7 +25,7 @@ export function VerifyScreen(props: VerifyDialogProps) {
   );
 }
 
-function SafetyNumber({ username, onClose }: VerifyDialogProps) {
+function SafetyNumber({ username, onClose, onAccepted }: VerifyDialogProps) {
   const { client } = useSession().session;
   const name = isolated(usePeople().plainName(username));
   // Loaded once, so that the user confirms exactly the keys whose number is shown.
@@ -44,13 +44,18 @@ function SafetyNumber({ username, onClose }: VerifyDialogProps) {
     if (!(await run(async (encryption) => encryption[how](shown)))) return;
     showToast({ text: how === 'verify' ? t('keys.verified', { name }) : t('keys.accepted') });
     onClose();
+    onAccepted?.();
   };
   return (
     <Dialog title={t('keys.verifyTitle', { name })} onClose={onClose}>
       {!person && unloaded === '' && <PaneLoading />}
       {person && (
         <>
-          {person.hasChanged && <Notice look="warn">{t('keys.changed', { name })}</Notice>}
+          {person.hasChanged && (
+            <Notice look={person.wasVerified ? 'bad' : 'warn'}>
+              {t(person.wasVerified ? 'keys.verifiedChanged' : 'keys.changed', { name })}
+            </Notice>
+          )}
           {person.isVerified && <Notice look="good">{t('keys.verified', { name })}</Notice>}
           <p>{t('keys.verifyLead', { name, username: person.username })}</p>
           <GroupedCode code={person.safetyNumber} label={t('keys.safetyNumber')} />

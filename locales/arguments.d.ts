@@ -65,6 +65,7 @@ export type MessageArguments = {
   'ENCRYPTION_INBOX_FULL': { hasSubject: boolean; subject: string };
   'ENCRYPTION_CONFIRMATION_NEEDED': { hasSubject: boolean; subject: string };
   'ENCRYPTION_IDENTITY_CHANGED': { hasSubject: boolean; subject: string };
+  'ENCRYPTION_ACCOUNT_DISABLED': { hasSubject: boolean; subject: string };
   'ENCRYPTION_MISMATCH': { hasSubject: boolean; subject: string };
   'MEMBER_BANNED': { hasSubject: boolean; subject: string };
   'GROUPS_TOO_MANY': { hasSubject: boolean; subject: string };
@@ -549,6 +550,7 @@ export type MessageArguments = {
   'quiet.reset': { name: string };
   'folders.deleteQuestion': { name: string };
   'palette.searchFor': { text: string };
+  'palette.searchServer': { text: string };
   'palette.goTo': { name: string };
   'palette.theme': { name: string };
   'palette.layout': { name: string };
@@ -730,6 +732,7 @@ export type MessageArguments = {
   'encrypted.decisions.changed': { name: string };
   'encrypted.decisions.unannounced': { name: string };
   'encrypted.decisions.withoutKeys': { name: string };
+  'encrypted.decisions.disabled': { name: string };
   'encrypted.decisions.retired': { name: string };
   'encrypted.heldBack': { count: number };
   'keys.keptUntil': { day: string; until: string };
@@ -738,6 +741,7 @@ export type MessageArguments = {
   'keys.verifyTitle': { name: string };
   'keys.verifyLead': { name: string; username: string };
   'keys.verified': { name: string };
+  'keys.verifiedChanged': { name: string };
   'keys.changed': { name: string };
   'push.page-unreached': { count: number };
   'push.page-stalled': { count: number };

@@ -15,19 +15,28 @@ const standings: Readonly<Record<EncryptedMember['standing'], string>> = {
   unannounced: 'listed by the server, but no member added them',
   changed: 'their keys have changed',
   withoutKeys: 'has no encryption keys',
+  disabled: "their account is disabled, so they can't read new messages",
   removed: "left or was removed, and can't read your messages",
 };
 
-export function standingText({ standing, isVerified, isRetired, needsDecision }: EncryptedMember): string {
+export function standingText(member: EncryptedMember): string {
+  const { standing, isVerified, wasVerified, isRetired, needsDecision } = member;
   const notes = [standings[standing]];
   if (standing === 'trusted') notes.push(isVerified ? 'verified' : 'not verified');
   else if (standing !== 'removed')
     notes.push(needsDecision ? 'needs your decision' : 'you send without them');
+  if (wasVerified) notes.push('you had verified them, so check with them outside Holdfast');
   if (isRetired) notes.push('these are old keys that may be stolen');
   return notes.join('; ');
 }
 
+/** Whether there are keys to confirm or verify. */
+export function hasKeys({ standing }: EncryptedMember): boolean {
+  return standing !== 'withoutKeys' && standing !== 'disabled';
+}
+
 export const encryptionAdvice = {
+  wasVerified: 'You had verified their previous keys. Someone may have taken over their account.',
   recoveryKey:
     "Save this recovery key in a safe place, such as a password manager. It won't be shown again. If you lose it and all your devices, no one can recover your encrypted messages.",
   unseenKey: 'The recovery key that you saved may not open all of your messages. Create a new one now.',

@@ -7,6 +7,8 @@ const messageStates: Readonly<Record<EncryptionState, string>> = {
   unconfirmed:
     "sender not confirmed: its key didn't come from one of their approved devices, so it may be forged",
   untrusted: 'sender not trusted: their keys have changed, or no member added them',
+  diverged:
+    'member lists differ: the server showed its sender other members, so compare them outside Holdfast',
   outdated: 'outdated: this device has seen a later edit',
   locked: "can't decrypt: this device doesn't have your encryption keys",
   pending: 'decrypting…',

@@ -15,9 +15,10 @@ import { EncryptionService } from '../../api/holdfast/v1/encryption_pb.js';
 import type { RequestOptions } from '../transport/failover.js';
 import type { Device } from './device.js';
 import { encryptionError, hasReason } from './errors.js';
-import type { KeySources } from './key-sources.js';
-import { itemsOf } from './known-people.js';
+import type { InboxEvent, KeySources } from './key-sources.js';
+import { encryptedItem, itemsOf } from './known-people.js';
 import type { KnownPeople } from './known-people.js';
+import { shownKeys } from './known-person.js';
 import { parseObject, userName, userOf } from './matrix-names.js';
 import type { OwnIdentity } from './own-identity.js';
 import type { Secrets } from './secrets.js';
@@ -91,8 +92,7 @@ export class Approval {
           await other()
         )?.encryptToDeviceEvent(secretsType, secrets, CollectStrategy.onlyTrustedDevices());
         if (json === undefined) throw encryptionError('APPROVAL_CANCELED');
-        const content = JSON.stringify({ type: 'm.room.encrypted', content: parseObject(json) });
-        await this.sendItems([{ accountId, inbox: deviceId, content }]);
+        await this.sendItems([encryptedItem(accountId, deviceId, json)]);
       });
     });
   }
@@ -105,11 +105,13 @@ export class Approval {
     if (state === 'new') throw encryptionError('ENCRYPTION_NOT_SET_UP');
     if (state === 'ready') return false;
     const { deviceId, keys, fallbackKey } = await this.identity.begin(server);
+    // Requests of earlier attempts must not pass for new ones.
+    if (requestsApproval) await this.sources.readInbox();
     await device.call(rpc.putDevice, { device: { deviceId, keys, fallbackKey }, requestsApproval }, options);
     if (!requestsApproval) return false;
     // The comparison covers the master key, so the library needs the one that the other device has.
     const own = (await people.fetch([accountId]))[accountId];
-    await people.accept(accountId, (own?.changed ?? own?.pinned)?.key ?? '', []);
+    await people.acceptOwn(shownKeys(own)?.key ?? '', []);
     await people.teach([accountId]);
     return true;
   }
@@ -200,7 +202,7 @@ export class Approval {
       await clock.wait(timeouts.poll, options.signal)
     ) {
       const found = await device.run(options, async () => {
-        await this.sources.readInbox();
+        await this.sources.readInbox(onOwnClock);
         await this.send(await (await device.reader()).outgoingRequests());
         if (request?.isCancelled()) throw encryptionError('APPROVAL_CANCELED');
         return outcome();
@@ -239,4 +241,10 @@ export class Approval {
       throw hasReason(error, 'ENCRYPTION_OUTDATED') ? encryptionError('APPROVAL_CANCELED') : error;
     });
   }
+}
+
+/** The library silently ignores a request that is dated five minutes ahead or ten behind. This one has only just arrived. */
+function onOwnClock(event: InboxEvent): InboxEvent {
+  if (event.type !== 'm.key.verification.request') return event;
+  return { ...event, content: { ...(event.content as object), timestamp: Date.now() } };
 }

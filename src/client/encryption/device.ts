@@ -6,7 +6,7 @@ import type { RequestFields } from '../codec/encode-request.js';
 import { unary } from '../rpc/service-client.js';
 import type { Failover, RequestOptions, RequestRules } from '../transport/failover.js';
 import type { EncryptionHost } from './device-store.js';
-import { userOf } from './matrix-names.js';
+import { roomOf, userOf } from './matrix-names.js';
 import type { Secrets } from './secrets.js';
 
 /** This device's own record. It lasts as long as the session. */
@@ -25,6 +25,8 @@ export type DeviceRecord = {
   readonly unshownSecrets?: string | undefined;
   /** All of this device's message keys have to be backed up again. */
   readonly owesBackup?: true | undefined;
+  /** One of these is the servers' mark, unless the device was rolled back (rollback.ts). */
+  readonly marks?: readonly string[] | undefined;
   /** The version of each person's keys that the library has. */
   readonly versions: Readonly<Record<string, string>>;
   /** The last item of the dehydrated device that this device has read. */
@@ -71,8 +73,13 @@ export class Device {
       this.hold(options, async () => {
         this.options = options;
         try {
-          if (this.olm && (await this.host.store.get('stamp')) !== this.stamp) this.closeMachine();
+          const isStale = this.olm && (await this.host.store.get('stamp')) !== this.stamp;
+          if (isStale || (await this.isDisconnected())) this.closeMachine();
           return await work();
+        } catch (cause) {
+          if (cause instanceof ClientError || !(await this.isDisconnected())) throw cause;
+          const message = 'The storage for encryption keys was closed. Try again.';
+          throw new ClientError(Code.Unavailable, 'CONTENDED', message, { cause });
         } finally {
           await this.save().finally(() => (this.hasChanged = false));
         }
@@ -148,7 +155,7 @@ export class Device {
     return olm;
   }
 
-  /** Call this before anything that the library has encrypted leaves the device, so that no key is ever used twice. */
+  /** Resolves once the library's state is on the disk. */
   async save(): Promise<void> {
     if (!this.hasChanged || !this.olm) return;
     try {
@@ -157,6 +164,37 @@ export class Device {
       this.closeMachine();
       throw error;
     }
+  }
+
+  /** Browsers close database connections by themselves, not always with an event. The library doesn't reopen its own. */
+  async isDisconnected(): Promise<boolean> {
+    try {
+      await this.olm?.getRoomSettings(roomOf('probe'));
+      return false;
+    } catch {
+      return true;
+    }
+  }
+
+  /** Discards the library's state. Other devices accept no new keys under the old ID, so this becomes a new device. */
+  async renew(change: Partial<DeviceRecord> = {}): Promise<void> {
+    this.closeMachine();
+    await this.update({
+      deviceId: this.failover.parts.random.id(),
+      versions: {},
+      signingKey: undefined,
+      keys: undefined,
+      fallbackKey: undefined,
+      dehydratedItemId: undefined,
+      replacedIds: undefined,
+      ...change,
+    });
+  }
+
+  /** For work in the background. A problem that passes by itself isn't reported. */
+  report(error: unknown): void {
+    if (this.options.signal?.aborted) return;
+    if (!(error instanceof ClientError) || error.final) this.host.onError(error);
   }
 
   closeMachine(): void {
@@ -200,16 +238,9 @@ export class Device {
       await this.update({ signingKey: ownKey });
       return olm;
     }
-    // The database is lost. Other devices accept no new keys under the old ID, so this becomes a new device.
+    // The database is lost.
     olm.close();
-    const lost = {
-      signingKey: undefined,
-      keys: undefined,
-      fallbackKey: undefined,
-      dehydratedItemId: undefined,
-      replacedIds: undefined,
-    };
-    await this.update({ ...lost, deviceId: this.failover.parts.random.id(), versions: {} });
+    await this.renew();
     return this.openMachine();
   }
 }

@@ -20,6 +20,7 @@ import { encryptionError, untilCurrent } from './errors.js';
 import { KeySharing } from './key-sharing.js';
 import { KeySources } from './key-sources.js';
 import { KnownPeople } from './known-people.js';
+import { shownKeys } from './known-person.js';
 import { layeredRequest } from './layered-requests.js';
 import type { Dependencies } from './layered-requests.js';
 import { userName, userOf } from './matrix-names.js';
@@ -46,14 +47,18 @@ export type PersonIdentity = {
   readonly key: string;
   /** Twelve groups of five digits, separated by spaces. Both people see the same. */
   readonly safetyNumber: string;
-  /** It isn't the identity that this device knew. */
+  /** It isn't the identity that the user's devices knew. */
   readonly hasChanged: boolean;
   /** The user has compared the safety number, on any device. */
   readonly isVerified: boolean;
+  /** The user had verified this person, whose keys have changed since. */
+  readonly wasVerified: boolean;
   readonly deviceCount: number;
 };
 
-export type EncryptedMember = ListedMember & Pick<PersonIdentity, 'isVerified' | 'deviceCount'>;
+type Details = Pick<PersonIdentity, 'isVerified' | 'wasVerified' | 'deviceCount'>;
+
+export type EncryptedMember = ListedMember & Details;
 
 const rpc = EncryptionService.method;
 
@@ -241,7 +246,7 @@ export class Encryption implements EncryptionLayer {
       const { identityId } = await this.identity.requireReady();
       const [accountId = ''] = await people.fetchNamed([username]);
       const known = (await people.all())[accountId];
-      const key = (known?.changed ?? known?.pinned)?.key;
+      const key = shownKeys(known)?.key;
       if (!known || !key) throw encryptionError('ENCRYPTION_KEYS_MISSING', username);
       await people.teach([device.accountId, accountId]);
       return {
@@ -251,7 +256,7 @@ export class Encryption implements EncryptionLayer {
     });
   }
 
-  /** Accepts a changed identity in all conversations, without comparing the safety number. */
+  /** Accepts a changed identity in all conversations and on all of the user's devices, without comparing the safety number. */
   async accept(
     { accountId, key }: Pick<PersonIdentity, 'accountId' | 'key'>,
     options: RequestOptions = {},
@@ -267,7 +272,7 @@ export class Encryption implements EncryptionLayer {
     const { device, people } = this;
     await this.changeKeys(options, async () => {
       const { keyProof } = await this.identity.requireReady();
-      await people.accept(accountId, key);
+      await people.accept(accountId, key, { verified: true });
       await people.teach([accountId]);
       const identity = await (await device.writer()).getIdentity(userOf(accountId));
       const { body = '{}' } = (await identity?.verify()) ?? {};
@@ -321,11 +326,12 @@ export class Encryption implements EncryptionLayer {
     return decodeConversation(created);
   }
 
-  private async detailsOf(accountId: string): Promise<Pick<PersonIdentity, 'isVerified' | 'deviceCount'>> {
-    const { changed, pinned } = (await this.people.all())[accountId] ?? {};
+  private async detailsOf(accountId: string): Promise<Details> {
+    const { changed, pinned, verified = false } = (await this.people.all())[accountId] ?? {};
     const identity = await (await this.device.reader()).getIdentity(userOf(accountId));
     return {
       isVerified: !changed && identity instanceof OtherUserIdentity && identity.isVerified(),
+      wasVerified: verified && changed !== undefined,
       // One of them is the dehydrated device.
       deviceCount: Math.max(0, ((changed ?? pinned)?.devices.length ?? 0) - 1),
     };

@@ -9,10 +9,12 @@ const sentences = {
     "This device doesn't have your encryption keys. Approve it from another device, or enter your recovery key.",
   ENCRYPTION_KEYS_MISSING:
     "This person hasn't set up encryption yet. Ask them to set it up, and then try again.",
+  ENCRYPTION_ACCOUNT_DISABLED:
+    "This person's account is disabled, so they can't be added. Continue without them, or ask an admin to enable it.",
   ENCRYPTION_CONFIRMATION_NEEDED:
-    "Nothing was sent, because this person's encryption keys changed or no member added them. Review the conversation's members first.",
+    "Nothing was sent, because this person's encryption keys changed, their account is disabled, or no member added them. Review the conversation's members first.",
   ENCRYPTION_IDENTITY_CHANGED:
-    "This person's encryption keys have changed. Check with them that they made this change, and then accept their new keys.",
+    "This person's encryption keys have changed. Check with them outside Holdfast that they made this change, and then accept their new keys.",
   ENCRYPTION_IDENTITY_RETIRED:
     'These keys were replaced earlier, and a restored backup has brought them back. Reset your encryption to get new keys.',
   ENCRYPTION_EXCLUDES: "This isn't available in end-to-end encrypted conversations.",
@@ -24,7 +26,8 @@ const sentences = {
   RECOVERY_KEY_REPLACED:
     'That recovery key is from before a reset. This device can read your earlier messages now. To keep them and get new keys, reset encryption on this device.',
   APPROVAL_CANCELED: 'The approval was canceled, or the emoji did not match. No keys were shared.',
-  APPROVAL_TIMED_OUT: "The other device didn't respond in time. Start again on the new device.",
+  APPROVAL_TIMED_OUT:
+    "The other device didn't respond in time. Check the date and time on both devices, and start again on the new device.",
 };
 
 export type EncryptionReason = keyof typeof sentences;
@@ -33,6 +36,17 @@ export type EncryptionReason = keyof typeof sentences;
 export function encryptionError(reason: EncryptionReason, about = ''): ClientError {
   const message = about === '' ? sentences[reason] : `${about}: ${sentences[reason]}`;
   return new ClientError(Code.FailedPrecondition, reason, message);
+}
+
+/** ENCRYPTION_IDENTITY_CHANGED. It has `wasVerified` if the user had verified the person. */
+export function identityChanged(person?: {
+  readonly username: string;
+  readonly verified?: boolean;
+}): ClientError {
+  if (!person?.verified) return encryptionError('ENCRYPTION_IDENTITY_CHANGED', person?.username);
+  const message = `${person.username}: You had verified this person, but their encryption keys have changed. Someone may have taken over their account. Check with them outside Holdfast, and verify them again.`;
+  const error = new ClientError(Code.FailedPrecondition, 'ENCRYPTION_IDENTITY_CHANGED', message);
+  return Object.assign(error, { wasVerified: true });
 }
 
 /** Like a server's ENCRYPTION_OUTDATED. */

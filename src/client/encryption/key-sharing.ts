@@ -6,9 +6,11 @@ import { historyType } from './key-sources.js';
 import type { KeySources } from './key-sources.js';
 import { itemsOf } from './known-people.js';
 import type { KnownPeople } from './known-people.js';
+import { shownKeys } from './known-person.js';
 import { roomName, roomOf, userOf } from './matrix-names.js';
 import type { MemberView, Members } from './members.js';
 import type { OwnIdentity } from './own-identity.js';
+import { releaseCiphertext } from './rollback.js';
 import { currentMembership } from './roster.js';
 
 /** The recipients that may have this device's current sending key for a conversation. */
@@ -58,7 +60,9 @@ export class KeySharing {
     const keys = requests.filter(({ event_type: kind }) => kind === 'm.room.encrypted');
     await people.send(conversationId, keys.flatMap(itemsOf));
     for (const { id, type: kind } of requests) await olm.markRequestAsSent(id, kind, '{}');
-    return olm.encryptRoomEvent(roomOf(conversationId), type, JSON.stringify(content));
+    const ciphertext = await olm.encryptRoomEvent(roomOf(conversationId), type, JSON.stringify(content));
+    await releaseCiphertext(device);
+    return ciphertext;
   }
 
   /**
@@ -115,7 +119,7 @@ export class KeySharing {
     });
     // Devices and members can come and go between two sends, and get the key from a backup or with the history.
     const formerDevices = [device, ...members].map(({ accountId: id }) => {
-      return `${id} ${(known[id]?.changed ?? known[id]?.pinned)?.formerDevices ?? 0}`;
+      return `${id} ${shownKeys(known[id])?.formerDevices ?? 0}`;
     });
     const turnover = [
       `${members.length} members, ${roster.ended.length} ended`,

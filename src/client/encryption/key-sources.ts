@@ -6,6 +6,7 @@ import {
   DecryptionSettings,
   DeviceId,
   TrustRequirement,
+  UTDToDeviceEvent,
 } from '@matrix-org/matrix-sdk-crypto-wasm';
 import type { DecryptedRoomEvent, ProcessedToDeviceEvent } from '@matrix-org/matrix-sdk-crypto-wasm';
 import { base64nopad } from '@scure/base';
@@ -36,6 +37,8 @@ type SharedKey = {
   readonly session_id?: unknown;
   readonly session_key?: unknown;
 };
+
+export type InboxEvent = { readonly type: string; readonly content: unknown; readonly sender: string };
 
 /** Returns the IDs of the keys that are still missing. */
 export type Missing = () => Promise<readonly string[]>;
@@ -117,19 +120,14 @@ export class KeySources {
       await this.backUp();
       await device.update({ owesBackup: undefined });
     } catch (error) {
-      if (!hasReason(error, 'ENCRYPTION_DEVICE_UNAPPROVED')) this.report(error);
+      if (!hasReason(error, 'ENCRYPTION_DEVICE_UNAPPROVED')) this.device.report(error);
     }
-  }
-
-  /** For work in the background. A problem that passes by itself isn't reported. */
-  report(error: unknown): void {
-    if (!(error instanceof ClientError) || error.final) this.device.host.onError(error);
   }
 
   /** Moves the dehydrated device's keys into the backup. Returns what `readDehydrated` does. */
   async emptyDehydrated(own: OwnState): Promise<string | undefined> {
     // If this fails, the reset must still save the keys. It makes senders replace them anyway.
-    await this.identity.register(own).catch((error: unknown) => this.report(error));
+    await this.identity.register(own).catch((error: unknown) => this.device.report(error));
     const lastItemId = await this.readDehydrated(own);
     // A retired identity's backup key may be stolen. The keys go into the next identity's backup instead.
     if (own.state === 'ready') await this.backUp();
@@ -141,15 +139,21 @@ export class KeySources {
     return this.listeners.add(listener);
   }
 
-  async readInbox(): Promise<void> {
+  async readInbox(adjust = (event: InboxEvent): InboxEvent => event): Promise<void> {
     const { device } = this;
     await device.reader();
     const { deviceId: inbox } = await device.existingRecord();
     for await (const items of this.pages(inbox)) {
       await this.meetSenders(items);
-      for (const event of await this.people.receive(items.flatMap(eventOf))) this.listeners.call(event);
+      const events = await this.people.receive(items.flatMap(eventOf).map(adjust));
+      for (const event of events) this.listeners.call(event);
       await device.save();
       await device.call(rpc.deleteInboxItems, { inbox, itemIds: items.map(({ id }) => id) });
+      if (events.some((event) => event instanceof UTDToDeviceEvent))
+        await this.people.repairSessions(items).catch((error: unknown) => {
+          // The next key that this device sends uses the new session too.
+          if (!(error instanceof ClientError)) throw error;
+        });
     }
   }
 
@@ -303,7 +307,7 @@ export class KeySources {
         });
       } catch (error) {
         // Reading must work in a full store too. The items stay until a later attempt succeeds.
-        this.report(error);
+        this.device.report(error);
       }
     }
   }
@@ -371,7 +375,7 @@ function isConversationId(id: string): boolean {
 }
 
 /** The library would also act on other events, such as requests for secrets. */
-function eventOf({ senderId, content: json }: api.InboxItem): readonly object[] {
+function eventOf({ senderId, content: json }: api.InboxItem): readonly InboxEvent[] {
   const { type, content } = parseForeign(json) ?? {};
   const isWanted = typeof type === 'string' && /^m\.(room\.encrypted$|key\.verification\.)/.test(type);
   return isWanted ? [{ type, content, sender: userName(senderId) }] : [];

@@ -8,41 +8,27 @@ import type {
 } from '@matrix-org/matrix-sdk-crypto-wasm';
 import { EncryptionService } from '../../api/holdfast/v1/encryption_pb.js';
 import type * as api from '../../api/holdfast/v1/encryption_pb.js';
-import { serverClock } from '../transport/server-clock.js';
 import type { Device } from './device.js';
-import { encryptionError, outdated } from './errors.js';
+import { encryptionError, identityChanged, outdated } from './errors.js';
+import { judged, pinning, shownKeys, withSeen } from './known-person.js';
+import type { KnownPeopleRecord, KnownPerson, PublicKeys } from './known-person.js';
 import { idIn, parseForeign, userName, userOf } from './matrix-names.js';
-
-/** A person's public keys, as a server has shown them. */
-export type PublicKeys = Pick<api.PersonKeys, 'version' | 'identity' | 'signature' | 'formerDevices'> & {
-  /** The public master key. '': the person hasn't set up encryption. */
-  readonly key: string;
-  readonly devices: readonly Pick<api.DeviceKeys, 'deviceId' | 'keys' | 'fallbackKey'>[];
-};
-
-export type KnownPerson = {
-  /** In lower case, as first seen. */
-  readonly username: string;
-  /** The identity that this device saw first, or that the user has accepted since. */
-  readonly pinned?: PublicKeys | undefined;
-  /** What servers show instead. */
-  readonly changed?: PublicKeys | undefined;
-  /** When this identity took the place of another pinned one, whose devices the library may still credit. */
-  readonly replaceTime?: number | undefined;
-  /** Master keys that the person has replaced, perhaps because a device was stolen. */
-  readonly retired: readonly string[];
-};
-
-export type KnownPeopleRecord = Readonly<Record<string, KnownPerson | undefined>>;
-
-type SignedKey = { readonly keys?: object; readonly signatures?: Readonly<Record<string, object>> };
+import { releaseCiphertext } from './rollback.js';
+import { SharedTrust } from './shared-trust.js';
+import type { SignedKey } from './signatures.js';
+import { accepting, believedKeys, believing, merged } from './trust.js';
+import type { Trust } from './trust.js';
 
 const rpc = EncryptionService.method;
 /** Only fallback keys are published: a restore would hand out one-time keys twice. This count stops the library making more. */
 const keyCounts = { signed_curve25519: 50 };
 
 export class KnownPeople {
-  constructor(private readonly device: Device) {}
+  private readonly trust: SharedTrust;
+
+  constructor(private readonly device: Device) {
+    this.trust = new SharedTrust(device);
+  }
 
   async all(): Promise<KnownPeopleRecord> {
     return (await this.device.get<KnownPeopleRecord>('people')) ?? {};
@@ -55,6 +41,7 @@ export class KnownPeople {
 
   /** Returns their account IDs, without the user's own. */
   async fetchNamed(usernames: readonly string[]): Promise<readonly string[]> {
+    if (usernames.length === 0) return [];
     const wanted = new Set(usernames.map((name) => name.toLowerCase()));
     const { people } = await this.device.call(rpc.getKeys, { usernames });
     const known = await this.learn(people);
@@ -63,38 +50,61 @@ export class KnownPeople {
     return people.map(({ accountId }) => accountId);
   }
 
-  /** Pins each identity at first sight. */
+  /** Pins each identity that none of the user's devices has seen before. */
   async learn(shown: readonly api.PersonKeys[]): Promise<KnownPeopleRecord> {
     const people = { ...(await this.all()) };
-    for (const { accountId, username: name, version, identity, signature, devices, formerDevices } of shown) {
-      if (!/^[\w-]{22}$/.test(accountId)) throw encryptionError('ENCRYPTION_MISMATCH');
-      const known = people[accountId] ?? { username: name.toLowerCase(), retired: [] };
-      if ((known.changed ?? known.pinned)?.version === version) continue;
-      const own = devices.map(({ deviceId, keys, fallbackKey }) => ({ deviceId, keys, fallbackKey }));
-      const keys = { version, identity, signature, formerDevices, devices: own, key: masterKeyIn(identity) };
-      const isNameTaken = Object.values(people).some(
-        (other) => other?.pinned && other.username === known.username,
-      );
-      const fits = known.pinned ? known.pinned.key === keys.key : keys.key !== '' && !isNameTaken;
-      people[accountId] = fits ? { ...known, pinned: keys, changed: undefined } : { ...known, changed: keys };
+    for (const one of shown) {
+      if (!/^[\w-]{22}$/.test(one.accountId)) throw encryptionError('ENCRYPTION_MISMATCH');
+      const known = people[one.accountId] ?? { username: one.username.toLowerCase(), retired: [] };
+      if (shownKeys(known)?.version !== one.version)
+        people[one.accountId] = { ...known, changed: publicKeysOf(one) };
     }
-    await this.device.set('people', people);
-    return people;
+    const isSettled = shown.every(({ accountId }) => !people[accountId]?.changed);
+    return isSettled && !(await this.trust.isDue()) ? people : this.reconcile(undefined, people);
   }
 
-  /** Pins the identity that the user was shown. `retiring`: the master key that must not be trusted again. */
-  async accept(accountId: string, key: string, retiring?: readonly string[]): Promise<void> {
-    const people = await this.all();
-    const known = people[accountId];
-    const pinned = known?.changed ?? known?.pinned;
-    if (!known || key === '' || pinned?.key !== key)
-      throw encryptionError('ENCRYPTION_IDENTITY_CHANGED', known?.username);
-    const all = new Set([...known.retired, ...(retiring ?? (known.pinned ? [known.pinned.key] : []))]);
-    if (!retiring) all.delete(key);
-    const isSame = (known.pinned?.key ?? key) === key;
-    const replaceTime = isSame ? known.replaceTime : serverClock.time();
-    const person = { username: known.username, pinned, replaceTime, retired: [...all] };
-    await this.device.set('people', { ...people, [accountId]: person });
+  /** If a roster states a key that the account has never seen, the user has to decide, in all conversations. */
+  async noteStated(stated: ReadonlyMap<string, string>): Promise<KnownPeopleRecord> {
+    const trust = await this.trust.stored();
+    const rivals = [...stated].flatMap<Trust>(([id, key]) => {
+      const person = trust[id];
+      const isRival = person && believedKeys(person).length > 0 && !(key in person.keys);
+      return isRival ? { [id]: believing(person.username, key) } : [];
+    });
+    return rivals.length > 0 ? this.reconcile(() => merged(...rivals)) : this.all();
+  }
+
+  /** Trusts the identity that the user was shown, and retires all others. */
+  async accept(accountId: string, key: string, { verified = false } = {}): Promise<void> {
+    const { username } = (await this.showing(accountId, key)).person;
+    await this.reconcile((trust) => ({
+      [accountId]: { ...accepting(trust[accountId] ?? believing(username, key), key), verified },
+    }));
+  }
+
+  /** Pins the user's own identity. `retiring`: master keys that must not be trusted again. */
+  async acceptOwn(key: string, retiring: readonly string[]): Promise<void> {
+    const { accountId } = this.device;
+    const { person, shown } = await this.showing(accountId, key);
+    const own = pinning({ ...person, retired: [...new Set([...person.retired, ...retiring])] }, shown);
+    await this.device.set('people', { ...(await this.all()), [accountId]: own });
+  }
+
+  /** Exchanges trust with the user's other devices, and judges everyone by the result. `change`: returns what to add. */
+  async reconcile(change?: (trust: Trust) => Trust, given?: KnownPeopleRecord): Promise<KnownPeopleRecord> {
+    const { device } = this;
+    const { [device.accountId]: own, ...others } = given ?? (await this.all());
+    const { secrets } = (await device.record()) ?? {};
+    const trust = await this.trust.update((shared) => {
+      const seen = withSeen(shared, others, secrets, own?.username);
+      return merged(seen, change?.(seen) ?? {});
+    });
+    const shown = shownKeys(own);
+    const isOwn = own && shown?.key && (own.pinned ?? shown).key === shown.key;
+    const people = { [device.accountId]: isOwn ? pinning(own, shown) : own };
+    for (const [id, person] of Object.entries(others)) people[id] = person && judged(person, trust[id]);
+    await device.set('people', people);
+    return people;
   }
 
   /** Gives the library the pinned keys of these people, if they are new to it. */
@@ -136,11 +146,11 @@ export class KnownPeople {
     return processed;
   }
 
-  /** Starts encrypted sessions with the devices of these people that this device has none with. */
-  async connect(accountIds: readonly string[]): Promise<void> {
+  /** Starts encrypted sessions with the devices of these people that this device has none with. Returns their IDs. */
+  async connect(accountIds: readonly string[]): Promise<readonly string[]> {
     const olm = await this.device.writer();
     const claim = await olm.getMissingSessions(accountIds.map(userOf));
-    if (!claim) return;
+    if (!claim) return [];
     const people = await this.all();
     const wanted = (JSON.parse(claim.body) as { one_time_keys: Record<string, object> }).one_time_keys;
     const keys = Object.entries(wanted).map(([user, devices]) => {
@@ -152,15 +162,39 @@ export class KnownPeople {
     });
     const response = { one_time_keys: Object.fromEntries(keys), failures: {} };
     await olm.markRequestAsSent(claim.id, claim.type, JSON.stringify(response));
+    return keys.flatMap(([, devices]) => Object.keys(devices));
+  }
+
+  /** At most once an hour, the library replaces a session that it can't decrypt. An empty event makes the sender use the new one. */
+  async repairSessions(received: readonly api.InboxItem[]): Promise<void> {
+    const conversations = new Map(received.map((item) => [item.senderId, item.conversationId]));
+    const connected = await this.connect([...conversations.keys()]);
+    const olm = await this.device.writer();
+    for (const [accountId, conversationId] of conversations) {
+      for (const other of (await olm.getUserDevices(userOf(accountId))).devices()) {
+        const inbox = other.deviceId.toString();
+        if (other.isDehydrated || !connected.includes(inbox)) continue;
+        const json = await other.encryptToDeviceEvent('m.dummy', {}).catch(() => undefined);
+        if (json !== undefined) await this.send(conversationId, [encryptedItem(accountId, inbox, json)]);
+      }
+    }
   }
 
   /** Sends what the library has encrypted. Throws ENCRYPTION_OUTDATED if a recipient is gone. */
   async send(conversationId: string, items: readonly Omit<api.OutgoingItem, '$typeName'>[]): Promise<void> {
-    if (items.length > 0) await this.device.save();
+    if (items.length > 0) await releaseCiphertext(this.device);
     for (const batch of batchesOf(items)) {
       const reply = await this.device.call(rpc.sendToInboxes, { conversationId, items: batch });
       if (reply.outdated) throw outdated();
     }
+  }
+
+  /** Throws unless the servers still show this master key. */
+  private async showing(accountId: string, key: string): Promise<{ person: KnownPerson; shown: PublicKeys }> {
+    const person = (await this.all())[accountId];
+    const shown = shownKeys(person);
+    if (!person || key === '' || shown?.key !== key) throw identityChanged(person);
+    return { person, shown };
   }
 
   private async keepOwnKeys(olm: OlmMachine, { id, type, body }: KeysUploadRequest): Promise<void> {
@@ -205,6 +239,21 @@ export class KnownPeople {
     }
     return JSON.stringify({ ...reply, failures: {} });
   }
+}
+
+function publicKeysOf(shown: api.PersonKeys): PublicKeys {
+  const { version, identity, signature, formerDevices, disabled } = shown;
+  const devices = shown.devices.map(({ deviceId, keys, fallbackKey }) => ({ deviceId, keys, fallbackKey }));
+  return { version, identity, signature, formerDevices, disabled, devices, key: masterKeyIn(identity) };
+}
+
+/** `json`: an event that the library has encrypted for one device. */
+export function encryptedItem(
+  accountId: string,
+  inbox: string,
+  json: string,
+): Omit<api.OutgoingItem, '$typeName'> {
+  return { accountId, inbox, content: `{"type":"m.room.encrypted","content":${json}}` };
 }
 
 /** The items for the inboxes of a request of the library. */

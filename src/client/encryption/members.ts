@@ -6,53 +6,19 @@ import type { GroupSettings } from '../types.js';
 import type { Device } from './device.js';
 import { encryptionError, outdated, untilCurrent } from './errors.js';
 import { masterKeyOf } from './known-people.js';
-import type { KnownPeople, KnownPeopleRecord, KnownPerson } from './known-people.js';
-import { userName, userOf } from './matrix-names.js';
+import type { KnownPeople } from './known-people.js';
+import { decidedKey, shownKeys, trustedKey, verdictOn } from './known-person.js';
+import type { KnownPeopleRecord } from './known-person.js';
+import { userOf } from './matrix-names.js';
+import { exclusionOf, keyChanges, listed } from './member-view.js';
+import type { Change, ListedMember, MemberView } from './member-view.js';
 import type { OwnIdentity } from './own-identity.js';
-import {
-  currentMembership,
-  emptyRoster,
-  signedText,
-  unstatedEnds,
-  withEntries,
-  withMembers,
-} from './roster.js';
-import type { Roster, RosterEntry, Statement } from './roster.js';
+import { currentMembership, emptyRoster, unstatedEnds, withEntries, withMembers } from './roster.js';
+import type { Reader, Roster, RosterEntry, Statement } from './roster.js';
 import { sha256 } from './secrets.js';
+import { sign } from './signatures.js';
 
-export type Standing =
-  /** A member has added this person, whose keys are the expected ones. Only such people get keys. */
-  | 'trusted'
-  /** The server lists this person, but no member has added them. */
-  | 'unannounced'
-  /** Their identity isn't the one that this device or the roster knows. */
-  | 'changed'
-  /** They have no keys that anything could be encrypted for. */
-  | 'withoutKeys'
-  /** The server lists this person although they left or were removed, as it can after a restore. */
-  | 'removed';
-
-/** Somebody whom the server lists as a member. */
-export type ListedMember = {
-  readonly accountId: string;
-  readonly username: string;
-  readonly standing: Standing;
-  /** The master key that the server shows. Pass it back to confirm exactly this identity. */
-  readonly key: string;
-  /** The person had replaced this key before, so it may be stolen. */
-  readonly isRetired: boolean;
-  /** Nothing is sent until the user confirms or excludes this person. */
-  readonly needsDecision: boolean;
-};
-
-export type MemberView = {
-  readonly conversationId: string;
-  readonly roster: Roster;
-  readonly people: KnownPeopleRecord;
-  /** Without the user. */
-  readonly members: readonly ListedMember[];
-  readonly membersVersion: bigint;
-};
+export type { ListedMember, MemberView, Standing } from './member-view.js';
 
 export type NewChannel = Partial<
   Pick<GroupSettings, 'topic' | 'handle' | 'history' | 'posting' | 'adding'>
@@ -60,8 +26,6 @@ export type NewChannel = Partial<
   readonly title: string;
   readonly usernames?: readonly string[];
 };
-
-type Change = Pick<Statement, 'admit' | 'informed'>;
 
 const rpc = EncryptionService.method;
 /** Milliseconds for requests that change many people's data. */
@@ -83,30 +47,28 @@ export class Members {
   async read(conversationId: string): Promise<MemberView> {
     const { device } = this;
     const known = await this.people.all();
-    const ownKey = (await device.record())?.secrets?.identityId;
     let roster = await this.storedRoster(conversationId);
-    const reader = {
-      conversationId,
-      isOwn: (id: string, key: string) => id === device.accountId && key === ownKey,
-      isRetired: (id: string, key: string) => known[id]?.retired.includes(key) ?? false,
-    };
     const knownVersions = Object.keys(roster.memberships).flatMap(
-      (id) => (currentMembership(roster, id) && (known[id]?.changed ?? known[id]?.pinned)?.version) ?? [],
+      (id) => (currentMembership(roster, id) && shownKeys(known[id])?.version) ?? [],
     );
     for (let entries: readonly RosterEntry[] = []; ;) {
       const from = roster.length + entries.length;
       const reply = await device.call(rpc.getRoster, { conversationId, from, knownVersions });
       const generation = Number(reply.generation);
-      if (from > 0 && (generation !== roster.generation || reply.length < from)) {
+      const listedIds = [...new Set(reply.members.map(({ accountId }) => accountId))];
+      const seen = await this.people.learn(reply.members);
+      const decisions = listedIds.flatMap((id) => decidedKey(seen[id]) ?? []).join();
+      const isRewound = generation !== roster.generation || reply.length < from;
+      const mayRestart = decisions !== roster.decisions && !currentMembership(roster, device.accountId);
+      if (from > 0 && (isRewound || mayRestart)) {
         [roster, entries] = [{ ...emptyRoster, accepted: roster.accepted, ended: roster.ended }, []];
         continue;
       }
-      [roster, entries] = [{ ...roster, generation }, [...entries, ...reply.entries]];
+      [roster, entries] = [{ ...roster, generation, decisions }, [...entries, ...reply.entries]];
       if (reply.entries.length > 0 && from + reply.entries.length < reply.length) continue;
-      roster = await withEntries(roster, entries, reader);
-      const listedIds = [...new Set(reply.members.map(({ accountId }) => accountId))];
-      const people = await this.people.learn(reply.members);
-      roster = withMembers(roster, listedIds);
+      const reader = await this.readerOf(conversationId, seen);
+      roster = withMembers(await withEntries(roster, entries, reader), listedIds);
+      const people = await this.people.noteStated(statedKeys(roster));
       await device.set(`roster-${conversationId}`, roster);
       const excluded = await this.exclusions(conversationId);
       const members = listedIds
@@ -120,15 +82,10 @@ export class Members {
   async settle(conversationId: string): Promise<MemberView> {
     return untilCurrent(async () => {
       const view = await this.read(conversationId);
-      const { roster, people, members } = view;
-      const { identityId } = await this.identity.requireReady(people[this.device.accountId]);
-      const admit = members.flatMap(({ accountId }) => {
-        const { pinned, retired = [] } = people[accountId] ?? {};
-        const stated = currentMembership(roster, accountId)?.key ?? '';
-        return pinned && retired.includes(stated) ? { accountId, key: pinned.key } : [];
-      });
-      if (admit.length === 0 && unstatedEnds(roster).length === 0) return view;
-      await this.append(view, identityId, { admit });
+      const { identityId } = await this.identity.requireReady(view.people[this.device.accountId]);
+      const change = keyChanges(view, this.device.accountId);
+      if (!change && unstatedEnds(view.roster).length === 0) return view;
+      await this.append(view, identityId, change ?? {});
       throw outdated();
     });
   }
@@ -137,11 +94,11 @@ export class Members {
     const { device } = this;
     const { usernames = [], history = 'sinceJoining' } = request;
     const { identityId } = await this.identity.requireReady();
-    const others = await this.newcomers(usernames);
+    const others = await this.people.fetchNamed(usernames);
     const entry = await this.sign(identityId, {
       previous: emptyRoster.head,
       sharesHistory: !isDirect && history === 'all',
-      admit: [{ accountId: device.accountId, key: identityId }, ...others],
+      admit: [device.accountId, ...others],
     });
     const { conversation: created } = await device.call(
       rpc.createEncryptedConversation,
@@ -153,7 +110,7 @@ export class Members {
     // A direct conversation that exists already must be one of exactly these two people.
     if (created && isDirect && isEncryptedDirect(created.id)) {
       const { memberships } = (await this.read(created.id)).roster;
-      if ([device.accountId, others[0]?.accountId].every((id) => memberships[id ?? ''])) return created;
+      if ([device.accountId, others[0]].every((id) => memberships[id ?? ''])) return created;
     }
     throw encryptionError('ENCRYPTION_MISMATCH');
   }
@@ -167,14 +124,12 @@ export class Members {
       const trustedIds = view.members.flatMap(({ accountId, standing }) =>
         standing === 'trusted' ? accountId : [],
       );
-      const admit = (await this.newcomers(usernames)).filter(
-        ({ accountId }) => !trustedIds.includes(accountId),
-      );
+      const admit = (await this.people.fetchNamed(usernames)).filter((id) => !trustedIds.includes(id));
       if (admit.length > 0) await this.append(view, identityId, { admit }, usernames);
     });
   }
 
-  /** Accepts a listed member with this master key, and says so to the other members. */
+  /** Accepts a listed member with this master key. The other members learn of it by the next `settle`. */
   async confirm(
     conversationId: string,
     { accountId, key }: Pick<ListedMember, 'accountId' | 'key'>,
@@ -185,9 +140,12 @@ export class Members {
       if (!view.members.some((one) => one.accountId === accountId)) return;
       if (isEncryptedDirect(conversationId) && !view.roster.memberships[accountId])
         throw encryptionError('ENCRYPTION_EXCLUDES');
+      const person = view.people[accountId];
+      if (verdictOn(person) === 'disabled')
+        throw encryptionError('ENCRYPTION_ACCOUNT_DISABLED', person?.username);
       await this.people.accept(accountId, key);
-      if (currentMembership(view.roster, accountId)?.key !== key)
-        await this.append(view, identityId, { admit: [{ accountId, key }] });
+      if (!currentMembership(view.roster, accountId))
+        await this.append(view, identityId, { admit: [accountId] });
     });
   }
 
@@ -215,8 +173,8 @@ export class Members {
     const entry = await this.sign(identityId, {
       conversationId,
       previous: roster.head,
-      end: unstatedEnds(roster),
       ...change,
+      end: [...unstatedEnds(roster), ...(change.end ?? [])],
     });
     const rules = { ...this.device.requestOptions, ...(usernames.length > 0 && { deadline: longDeadline }) };
     await this.device.call(
@@ -233,34 +191,40 @@ export class Members {
     return (await olm.getUserDevices(userOf(accountId))).devices().some((one) => one.isCrossSignedByOwner());
   }
 
-  private async newcomers(usernames: readonly string[]): Promise<{ accountId: string; key: string }[]> {
-    const accountIds = usernames.length > 0 ? await this.people.fetchNamed(usernames) : [];
-    const people = await this.people.all();
-    return accountIds.map((accountId) => {
-      const { username, pinned, changed } = people[accountId] ?? {};
-      if (changed?.key) throw encryptionError('ENCRYPTION_IDENTITY_CHANGED', username);
-      if (changed || !pinned) throw encryptionError('ENCRYPTION_KEYS_MISSING', username);
-      return { accountId, key: pinned.key };
-    });
+  private async readerOf(conversationId: string, people: KnownPeopleRecord): Promise<Reader> {
+    const { accountId } = this.device;
+    const ownKey = (await this.device.record())?.secrets?.identityId;
+    return {
+      accountId,
+      conversationId,
+      isOwn: (id, key) => id === accountId && key === ownKey,
+      isRetired(id, key) {
+        const { retired = [], changed } = people[id] ?? {};
+        // A thief's statement can be read before the user has accepted the reset.
+        return retired.includes(key) || (changed?.key ?? key) !== key;
+      },
+      isDecided: (id, key) => decidedKey(people[id]) === key,
+    };
   }
 
+  /** Throws unless everyone whom the statement admits is trusted. */
   private async sign(
     signerKey: string,
-    content: Omit<Statement, 'nonce' | 'signerId' | 'signerKey'>,
+    { admit, ...content }: Change & Pick<Statement, 'previous' | 'conversationId' | 'sharesHistory'>,
   ): Promise<RosterEntry> {
-    const signerId = this.device.accountId;
-    const statement = JSON.stringify({
+    const { device } = this;
+    const people = await this.people.all();
+    const statement: Statement = {
       ...content,
-      nonce: this.device.failover.parts.random.id(),
-      signerId,
+      admit: admit?.map((accountId) => ({
+        accountId,
+        key: accountId === device.accountId ? signerKey : trustedKey(people[accountId]),
+      })),
+      nonce: device.failover.parts.random.id(),
+      signerId: device.accountId,
       signerKey,
-    });
-    const all = (await (await this.device.reader()).sign(signedText(statement))).asJSON();
-    const signature = (JSON.parse(all) as Record<string, Record<string, string>>)[userName(signerId)]?.[
-      `ed25519:${signerKey}`
-    ];
-    if (signature === undefined) throw encryptionError('ENCRYPTION_DEVICE_UNAPPROVED');
-    return { statement, signature };
+    };
+    return sign(device, signerKey, 'roster', JSON.stringify(statement));
   }
 
   private async exclusions(conversationId: string): Promise<Readonly<Record<string, string>>> {
@@ -268,40 +232,10 @@ export class Members {
   }
 }
 
-export function standingOf(
-  conversationId: string,
-  accountId: string,
-  { pinned, changed, retired = [] }: Partial<KnownPerson>,
-  roster: Roster,
-): Standing {
-  const membership = currentMembership(roster, accountId);
-  // Somebody who may have been added again must not be left out silently.
-  const hasLeft = roster.memberships[accountId] !== undefined && !roster.claimed?.includes(accountId);
-  if (!membership && (hasLeft || isEncryptedDirect(conversationId))) return 'removed';
-  const shown = changed ?? pinned;
-  if (!shown?.key || shown.devices.length === 0) return 'withoutKeys';
-  if (!membership) return 'unannounced';
-  // Any other key in the roster may be newer than the one that this device knows.
-  return !changed && [shown.key, ...retired].includes(membership.key) ? 'trusted' : 'changed';
-}
-
-function listed(
-  conversationId: string,
-  accountId: string,
-  person: KnownPerson | undefined,
-  roster: Roster,
-  excluded: Readonly<Record<string, string>>,
-): ListedMember {
-  const { username = '', retired = [], pinned, changed } = person ?? {};
-  const standing = standingOf(conversationId, accountId, person ?? {}, roster);
-  const key = (changed ?? pinned)?.key ?? '';
-  const isDecided =
-    standing === 'trusted' ||
-    standing === 'removed' ||
-    excluded[accountId] === exclusionOf({ standing, key });
-  return { accountId, username, standing, key, isRetired: retired.includes(key), needsDecision: !isDecided };
-}
-
-function exclusionOf({ standing, key }: Pick<ListedMember, 'standing' | 'key'>): string {
-  return `${standing} ${key}`;
+/** The current members' keys, by account ID. */
+function statedKeys(roster: Roster): Map<string, string> {
+  const current = Object.keys(roster.memberships).map(
+    (id) => [id, currentMembership(roster, id)?.key ?? ''] as const,
+  );
+  return new Map(current.filter(([, key]) => key !== ''));
 }

@@ -10,18 +10,20 @@ import type * as api from '../../api/holdfast/v1/conversation_pb.js';
 import { MessageService } from '../../api/holdfast/v1/message_pb.js';
 import type { EncryptionState } from '../../model/content/encryption.js';
 import { ClientError } from '../client-error.js';
+import { unless } from '../rpc/older-servers.js';
 import type { RequestOptions } from '../transport/failover.js';
 import { serverClock } from '../transport/server-clock.js';
 import type { Device } from './device.js';
 import { encryptionError, hasReason } from './errors.js';
 import { keyIdsIn } from './key-sources.js';
 import type { KeySources } from './key-sources.js';
-import type { KnownPeople, KnownPerson } from './known-people.js';
+import type { KnownPeople } from './known-people.js';
+import type { KnownPerson } from './known-person.js';
 import { userOf } from './matrix-names.js';
-import { standingOf } from './members.js';
 import type { Members } from './members.js';
 import { payloadOf } from './payload.js';
 import type { Payload } from './payload.js';
+import { currentMembership, hasHead } from './roster.js';
 import type { Roster } from './roster.js';
 import { SeenMessages } from './seen-messages.js';
 
@@ -194,10 +196,11 @@ export class MessageReader {
         if (own.state !== 'ready')
           for (const one of having('missingKey')) results.set(one, { state: 'locked' });
         // The dehydrated device keeps the keys until this succeeds.
-        await this.sources.tidy(own).catch((error: unknown) => this.sources.report(error));
+        await this.sources.tidy(own).catch((error: unknown) => this.device.report(error));
       }
       await this.judgeSenders(id, results);
     }
+    await this.compareRosters(id, results);
     if (!isHistory) await this.dropRepeats(id, results);
     return results;
   }
@@ -215,7 +218,10 @@ export class MessageReader {
       return { state, payload, deviceKey: decrypted.senderCurve25519Key };
     } catch (error) {
       if (!(error instanceof MegolmDecryptionError)) throw error;
-      return { state: lackingKey.includes(error.code) ? 'missingKey' : 'invalid' };
+      if (lackingKey.includes(error.code)) return { state: 'missingKey' };
+      // The library reports a failure of its storage like a damaged message.
+      if (await this.device.isDisconnected()) throw error;
+      return { state: 'invalid' };
     }
   }
 
@@ -226,14 +232,32 @@ export class MessageReader {
 
   private async learnSenders(id: string, messages: readonly api.Message[]): Promise<void> {
     const senderIds = [...new Set(messages.map(({ senderId }) => senderId))];
-    // Somebody who has just been removed can still get the messages from before.
-    await this.members.read(id).catch((error: unknown) => {
-      if (!hasReason(error, 'CONVERSATION_NOT_FOUND')) throw error;
-    });
+    await this.currentRoster(id);
     const known = await this.people.all();
     const unknown = senderIds.filter((one) => !known[one]);
     if (unknown.length > 0) await this.people.fetch(unknown.slice(0, 100));
     await this.people.teach(senderIds);
+  }
+
+  /** Undefined for somebody who has just been removed, and can still get the messages from before. */
+  private async currentRoster(id: string): Promise<Roster | undefined> {
+    const isGone = (error: unknown): boolean => hasReason(error, 'CONVERSATION_NOT_FOUND');
+    return (await unless(isGone, this.members.read(id)))?.roster;
+  }
+
+  /** A message is stored after the roster that it names, so servers can always show that one. */
+  private async compareRosters(id: string, results: Results): Promise<void> {
+    const differing = (roster: Roster): [api.Message, Opened][] =>
+      [...results].filter(
+        ([, { state, payload }]) =>
+          (state === 'confirmed' || state === 'historical') &&
+          payload?.roster &&
+          !hasHead(roster, payload.roster),
+      );
+    if (differing(await this.members.storedRoster(id)).length === 0) return;
+    const current = await this.currentRoster(id);
+    for (const [message, opened] of current ? differing(current) : [])
+      results.set(message, { ...opened, state: 'diverged' });
   }
 
   /** The library knows whose device sent a message, but not whether that person belongs here. */
@@ -250,7 +274,7 @@ export class MessageReader {
       const isSigned = devices.get(opened.deviceKey ?? '');
       const isOwn = senderId === this.device.accountId;
       const stated = isOwn ? person?.pinned?.key : roster.memberships[senderId]?.key;
-      const hasChanged = !isOwn && standingOf(id, senderId, person ?? {}, roster) === 'changed';
+      const hasChanged = !isOwn && currentMembership(roster, senderId) && person?.changed?.key;
       // People see the name, which is empty for a deleted account.
       if (person && sender !== '' && sender.toLowerCase() !== person.username)
         results.set(message, { state: 'invalid' });
@@ -306,6 +330,7 @@ function isCredited(
   isSigned: boolean | undefined,
 ): boolean {
   if (!person?.pinned || ![person.pinned.key, ...person.retired].includes(statedKey)) return false;
+  if (person.changed?.key === person.pinned.key || person.retired.includes(person.pinned.key)) return false;
   return isSigned === true || person.replaceTime === undefined;
 }
 

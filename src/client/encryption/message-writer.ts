@@ -20,7 +20,7 @@ import type { MessageReader } from './message-reader.js';
 import { messageType } from './payload.js';
 import type { Payload } from './payload.js';
 
-type Draft = Omit<Payload, 'senderId' | 'generation'>;
+type Draft = Omit<Payload, 'senderId' | 'generation' | 'roster'>;
 
 const rpc = MessageService.method;
 
@@ -136,9 +136,9 @@ export class MessageWriter {
           'ENCRYPTION_CONFIRMATION_NEEDED',
           undecided.map(({ username }) => username).join(', '),
         );
-      const { generation } = view.roster;
+      const { generation, length, head } = view.roster;
       const mentions = await this.mentionsAmong(names, view, options);
-      const payload: Payload = { ...draft, senderId: device.accountId, generation };
+      const payload: Payload = { ...draft, senderId: device.accountId, generation, roster: { length, head } };
       const ciphertext = await sharing.encrypt(view, messageType, payload);
       if (ciphertext.length > encryptionLimits.ciphertextBytes) {
         const message = 'This message is too long to encrypt. Split it into shorter messages.';

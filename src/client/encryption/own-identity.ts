@@ -10,8 +10,11 @@ import { newMachine } from './device.js';
 import type { Device, DeviceRecord } from './device.js';
 import { encryptionError, hasReason } from './errors.js';
 import { masterKeyIn, masterKeyOf, signedDevices } from './known-people.js';
-import type { KnownPeople, KnownPerson } from './known-people.js';
+import type { KnownPeople } from './known-people.js';
+import { shownKeys } from './known-person.js';
+import type { KnownPerson } from './known-person.js';
 import { userName, userOf } from './matrix-names.js';
+import { renewIfRolledBack } from './rollback.js';
 import { openSecrets, randomKey, sealSecrets, withEarlierKeys } from './secrets.js';
 import type { Secrets } from './secrets.js';
 
@@ -64,6 +67,7 @@ export class OwnIdentity {
     }
     if (!record) return { state: stateOf(undefined, server, []), server };
     await this.followSessions(record, server);
+    await renewIfRolledBack(device, server.mark);
     const isNext = record.nextSecrets?.identityId === server.identityId;
     const secrets = isNext ? record.nextSecrets : record.secrets;
     const own = (await this.people.all())[device.accountId];
@@ -108,6 +112,8 @@ export class OwnIdentity {
   async create({ server }: OwnState, lastItemId?: string): Promise<string> {
     const { device } = this;
     const earlier = (await this.begin(server)).secrets;
+    // The new identity takes over whom the user's other devices trust.
+    if (earlier) await this.people.reconcile();
     // A machine of its own leaves this device as it is if the upload fails.
     const scratch = await newMachine(device.accountId, 'setup');
     try {
@@ -189,7 +195,7 @@ export class OwnIdentity {
     if (!(await device.record())) {
       device.closeMachine();
       const record: DeviceRecord = {
-        ...{ sessionId: server.sessionId, deviceId: parts.random.id(), versions: {} },
+        ...{ sessionId: server.sessionId, deviceId: parts.random.id(), versions: {}, marks: [server.mark] },
         ...{ generation: rewinds.generation, sessionIds: sessionIdsIn(server) },
       };
       await device.set('device', record);
@@ -206,7 +212,7 @@ export class OwnIdentity {
     const { secrets: before, deviceId: ownId } = await device.existingRecord();
     const secrets = withEarlierKeys(given, before);
     const own = (await people.fetch([accountId]))[accountId];
-    if ((own?.changed ?? own?.pinned)?.key !== identityId) throw encryptionError('ENCRYPTION_MISMATCH');
+    if (shownKeys(own)?.key !== identityId) throw encryptionError('ENCRYPTION_MISMATCH');
     if (own?.retired.includes(identityId)) {
       // They still open the backup, and a reset passes that on.
       await device.update({ secrets });
@@ -219,8 +225,7 @@ export class OwnIdentity {
       await device.save();
       await device.update({ versions: {}, dehydratedItemId: undefined, owesBackup: true });
     }
-    await people.accept(
-      accountId,
+    await people.acceptOwn(
       identityId,
       Object.keys(secrets.backupKeys).filter((id) => id !== identityId),
     );

@@ -9,7 +9,7 @@ import { encryptionReasons } from './reasons.js';
 import { encryptionTables } from './tables.js';
 import type { DehydratedRecord, DeviceKeys, IdentityRecord } from './tables.js';
 
-const { identity, dehydrated, device, deviceCount, signature } = encryptionTables;
+const { identity, dehydrated, device, deviceCount, signature, change } = encryptionTables;
 
 export type DeviceRow = RowOf<typeof device>;
 
@@ -17,6 +17,7 @@ export type DeviceRow = RowOf<typeof device>;
 export type AccountKeys = {
   readonly accountId: string;
   readonly username: string;
+  readonly isDisabled: boolean;
   readonly identity: IdentityRecord | undefined;
   readonly dehydrated: DehydratedRecord | undefined;
   /** The devices whose sessions last. */
@@ -35,6 +36,7 @@ export type PersonKeys = Pick<AccountKeys, 'accountId' | 'username'> & {
   readonly signature: string;
   /** How many devices have signed out or expired. */
   readonly formerDevices: number;
+  readonly disabled?: boolean;
 };
 
 type Reading = Pick<ChatContext, 'store' | 'now'>;
@@ -67,6 +69,7 @@ export async function readAccountKeys(
     return {
       accountId: profile.parts[0],
       username: profile.record.username,
+      isDisabled: profile.record.state === 'disabled',
       identity: own?.record,
       dehydrated: spare?.record,
       devices,
@@ -86,10 +89,10 @@ export async function readPersonKeys(
   accountIds: readonly string[],
 ): Promise<PersonKeys[]> {
   const all = await readAccountKeys(context, accountIds);
-  const signatures = await read(
-    context.store,
+  const [signatures, changed] = await read(context.store, [
     all.map(({ accountId }) => signature.at(readerId, accountId)),
-  );
+    change.at(readerId),
+  ]);
   return all.map((keys, i) => {
     const { accountId, username } = keys;
     const rows = accountId === readerId ? keys.devices : approvedDevices(keys);
@@ -100,8 +103,12 @@ export async function readPersonKeys(
       devices: records.map(publicKeysOf),
       signature: signatures[i]?.record.signature ?? '',
       formerDevices: keys.deviceCount - keys.devices.length,
+      // Without devices, clients of 0.5.0 also stop sharing keys.
+      ...(keys.isDisabled && { disabled: true, devices: [] }),
     };
-    return { ...shown, username, version: hashOf(JSON.stringify(shown)).slice(0, 22) };
+    // This tells the reader's devices that another one has changed whom they trust.
+    const revision = accountId === readerId ? String(changed?.revision) : '';
+    return { ...shown, username, version: hashOf(JSON.stringify(shown) + revision).slice(0, 22) };
   });
 }
 

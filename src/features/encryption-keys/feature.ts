@@ -3,6 +3,7 @@ import { adminFeature } from '../admin/feature.js';
 import { defineFeature } from '../define-feature.js';
 import { notificationsFeature } from '../notifications/feature.js';
 import { keysInAccountFile } from './account-file.js';
+import { DeviceMemory } from './device-memory.js';
 import { encryptionLines } from './export-lines.js';
 import { Identities } from './identities.js';
 import { Inboxes } from './inboxes.js';
@@ -21,6 +22,7 @@ export const encryptionKeysFeature = defineFeature({
   create: (parts) => ({
     services: {
       encryptionKeys: new Identities(parts),
+      deviceMemory: new DeviceMemory(parts),
       inboxes: new Inboxes(parts),
       keyBackup: new KeyBackup(parts),
       rosters: new Rosters(parts),

@@ -32,12 +32,14 @@ const {
   dehydrated,
   replaced,
   device,
+  deviceMark,
   deviceCount,
   deviceInbox,
   deviceItem,
   accountInbox,
   accountItem,
   signature,
+  trust,
   change,
 } = encryptionTables;
 
@@ -61,6 +63,7 @@ export type OwnKeys = {
   }[];
   readonly dehydrated: DehydratedRecord | undefined;
   readonly dehydratedIsDue: boolean;
+  readonly mark: string;
   /** Oldest first. */
   readonly replaced: readonly (Omit<ReplacedRecord, 'proofHash'> & { readonly identityId: string })[];
 };
@@ -87,12 +90,12 @@ type Dependencies = Pick<Core, 'context' | 'members' | 'service'> & {
 export class Identities {
   constructor(private readonly core: Dependencies) {}
 
-  async own({ accountId }: Caller): Promise<OwnKeys> {
+  async own({ accountId, sessionId }: Caller): Promise<OwnKeys> {
     const { store, now } = this.core.context;
-    const [keys, allowed, [kept]] = await Promise.all([
+    const [keys, allowed, [kept, marked]] = await Promise.all([
       this.keysOf(accountId),
       this.core.setup.allowsEncryption(),
-      read(store, [replaced.range(accountId)]),
+      read(store, [replaced.range(accountId), deviceMark.at(accountId, sessionId)]),
     ]);
     const spare = keys.dehydrated;
     const inbox = spare && (await readRow(store, accountInbox.at(accountId, spare.deviceId)));
@@ -111,6 +114,7 @@ export class Identities {
       })),
       dehydrated: spare,
       dehydratedIsDue: bytes > replacement.bytes || (count > replacement.items && isOld),
+      mark: marked?.record.mark ?? '',
       replaced: kept
         .filter(({ record }) => record.expireTime > now())
         .map(({ parts: [, identityId], record }) => {
@@ -153,7 +157,10 @@ export class Identities {
       if (current && previous && current.proofHash !== proofHash) {
         makeRoom(tx, kept, proofHash);
         keptUntil = await this.keep(tx, accountId, current, previous);
-      } else if (previous) deleteAccountInbox(tx, accountId, previous.deviceId);
+      } else if (previous) {
+        deleteAccountInbox(tx, accountId, previous.deviceId);
+        tx.delete(trust.range(accountId, request.previousIdentityId));
+      }
       tx.put(identity.at(accountId), { id, keys, secrets, proofHash: hashOf(keyProof) }, { erase: true });
       tx.delete(signature.range(accountId));
       tx.put(change.at(accountId), {});
@@ -359,6 +366,7 @@ function makeRoom(tx: Transaction, kept: readonly ReplacedRow[], proofHash: stri
 export function deleteEnded(tx: Transaction, ended: readonly DeviceRow[]): void {
   for (const row of ended.slice(0, endedAtOnce)) {
     tx.delete(row);
+    tx.delete(deviceMark.at(...row.parts));
     deleteInbox(tx, row);
   }
 }

@@ -29,6 +29,10 @@ export const encryptionReasons = defineReasons({
     'FAILED_PRECONDITION',
     "Your key backup is full, so new keys aren't backed up. To make room, delete an encrypted channel that you no longer need.",
   ],
+  ENCRYPTION_CONTACTS_TOO_MANY: [
+    'FAILED_PRECONDITION',
+    'You have too many encrypted contacts to share all their keys between your devices. Verify new contacts on each device.',
+  ],
   ENCRYPTION_RESETS_TOO_MANY: [
     'FAILED_PRECONDITION',
     'Your encryption was reset 10 times in 30 days without your keys. Enter a recovery key first, or try again in a few days.',

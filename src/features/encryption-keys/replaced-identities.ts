@@ -7,7 +7,7 @@ import type { Transaction } from '../../chat/store-access/transaction.js';
 import type { RowOf } from '../../chat/tables/table.js';
 import { encryptionTables } from './tables.js';
 
-const { replaced, accountInbox, accountItem, accountShare } = encryptionTables;
+const { replaced, accountInbox, accountItem, accountShare, trust } = encryptionTables;
 
 export type ReplacedRow = RowOf<typeof replaced>;
 
@@ -26,6 +26,7 @@ export async function keptIdentities(
 export function deleteReplaced(tx: Transaction, row: ReplacedRow): void {
   tx.check(row, row);
   tx.delete(row);
+  tx.delete(trust.range(...row.parts));
   deleteAccountInbox(tx, row.parts[0], row.record.deviceId);
 }
 

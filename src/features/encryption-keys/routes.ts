@@ -9,6 +9,7 @@ import type { Routes } from '../../server/rpc/route.js';
 import type { SetupStore } from '../admin/setup-store.js';
 import { publicKeysOf } from './account-keys.js';
 import type { PersonKeys } from './account-keys.js';
+import type { DeviceMemory } from './device-memory.js';
 import type { Identities } from './identities.js';
 import type { Inboxes } from './inboxes.js';
 import type { KeyBackup } from './key-backup.js';
@@ -24,6 +25,7 @@ const sending = { ...member, priority: 'send' } as const;
 
 export const encryptionRoutes: Routes<{
   readonly encryptionKeys: Identities;
+  readonly deviceMemory: DeviceMemory;
   readonly inboxes: Inboxes;
   readonly keyBackup: KeyBackup;
   readonly rosters: Rosters;
@@ -88,6 +90,23 @@ export const encryptionRoutes: Routes<{
     call.limits.send(caller, 0);
     await call.chat.encryptionKeys.putSignature(caller, request);
     return {};
+  }),
+
+  unary(method.getTrust, 'read', sending, async (call, { identityId }, caller) => {
+    const get = async () => call.chat.deviceMemory.trust(caller, identityId);
+    return { parts: await call.limits.page(caller.accountId, get) };
+  }),
+
+  unary(method.putTrust, 'change', sending, async (call, request, caller) => {
+    call.limits.send(caller, 0);
+    await call.chat.deviceMemory.putTrust(caller, request);
+    return {};
+  }),
+
+  // Counting it as a send would halve the rate of encrypted messages.
+  unary(method.advanceDevice, 'change', sending, async (call, { previous, next }, caller) => {
+    const advance = async () => call.chat.deviceMemory.advance(caller, previous, next);
+    return { mark: await call.limits.page(caller.accountId, advance) };
   }),
 
   // Inboxes have size limits of their own. Counting their bytes would delay the message that the keys are for.

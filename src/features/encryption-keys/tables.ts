@@ -104,6 +104,13 @@ export const encryptionTables = {
     sinceSchema,
     backup: false,
   }),
+  /** See `AdvanceDevice` in encryption.proto. */
+  deviceMark: defineTable({
+    key: keyIn.user<[sessionId: string]>('ek'),
+    record: defineRecord<{ readonly mark: string }>('mark of a device', 1, { mark: text }),
+    sinceSchema: 8,
+    backup: false,
+  }),
   /** How many devices the person has ever had, approved or not. */
   deviceCount: defineTable({
     key: keyIn.user('ev'),
@@ -157,6 +164,13 @@ export const encryptionTables = {
     key: keyIn.user<[otherId: string]>('es'),
     record: defineRecord<{ readonly signature: string }>('signature of an identity', 1, { signature: text }),
     sinceSchema,
+  }),
+  /** A copy of what the person's devices know. They upload it again after an import. */
+  trust: defineTable({
+    key: keyIn.user<[identityId: string, part: number]>('et'),
+    record: defineRecord<RosterEntry>('trusted keys', 1, { statement: text, signature: text }),
+    sinceSchema: 8,
+    export: false,
   }),
   /** Written to tell the person's devices of a change. */
   change: defineTable({

@@ -39,6 +39,8 @@ export const encryptionLimits = {
   fileBytes: 100_000_000,
   /** Of one identity's key backup. That is about 200,000 keys, and each device starts one a week in each conversation. */
   backupBytes: 200_000_000,
+  /** A person's list of trusted keys has this many parts, which hold about 3,000 people together. */
+  trustParts: 16,
   /** For how long an identity is kept after a reset without its keys, and how many are kept at once. */
   replacedDays: 30,
   replacedIdentities: 10,
@@ -57,6 +59,8 @@ export type ReadableState =
   | 'unconfirmed'
   /** No member has added the sender, their device isn't approved, or the user hasn't accepted their new identity yet. */
   | 'untrusted'
+  /** Its sender was shown another signed member list than this device. */
+  | 'diverged'
   /** This device has seen a later edit than the one that the server shows. */
   | 'outdated';
 
@@ -80,6 +84,6 @@ export type EncryptionState = ReadableState | UnreadableState;
 export function isUnreadable(state: EncryptionState | undefined): state is UnreadableState {
   return (
     state !== undefined &&
-    !['confirmed', 'historical', 'unconfirmed', 'untrusted', 'outdated'].includes(state)
+    !['confirmed', 'historical', 'unconfirmed', 'untrusted', 'diverged', 'outdated'].includes(state)
   );
 }

@@ -14,7 +14,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file holdfast/v1/encryption.proto.
  */
 export const file_holdfast_v1_encryption: GenFile = /*@__PURE__*/
-  fileDesc("Chxob2xkZmFzdC92MS9lbmNyeXB0aW9uLnByb3RvEgtob2xkZmFzdC52MSJDCgpEZXZpY2VLZXlzEhEKCWRldmljZV9pZBgBIAEoCRIMCgRrZXlzGAIgASgJEhQKDGZhbGxiYWNrX2tleRgDIAEoCSJJChBEZWh5ZHJhdGVkRGV2aWNlEicKBmRldmljZRgBIAEoCzIXLmhvbGRmYXN0LnYxLkRldmljZUtleXMSDAoEZGF0YRgCIAEoCSKqAQoKUGVyc29uS2V5cxISCgphY2NvdW50X2lkGAEgASgJEhAKCHVzZXJuYW1lGAIgASgJEg8KB3ZlcnNpb24YAyABKAkSEAoIaWRlbnRpdHkYBCABKAkSKAoHZGV2aWNlcxgFIAMoCzIXLmhvbGRmYXN0LnYxLkRldmljZUtleXMSEQoJc2lnbmF0dXJlGAYgASgJEhYKDmZvcm1lcl9kZXZpY2VzGAcgASgNIhYKFEdldEVuY3J5cHRpb25SZXF1ZXN0IooCChVHZXRFbmNyeXB0aW9uUmVzcG9uc2USDwoHYWxsb3dlZBgBIAEoCBISCgpzZXNzaW9uX2lkGAIgASgJEhMKC2lkZW50aXR5X2lkGAMgASgJEg8KB3NlY3JldHMYBCABKAkSJwoHZGV2aWNlcxgFIAMoCzIWLmhvbGRmYXN0LnYxLk93bkRldmljZRIxCgpkZWh5ZHJhdGVkGAYgASgLMh0uaG9sZGZhc3QudjEuRGVoeWRyYXRlZERldmljZRIZChFkZWh5ZHJhdGVkX2lzX2R1ZRgHIAEoCBIvCghyZXBsYWNlZBgIIAMoCzIdLmhvbGRmYXN0LnYxLlJlcGxhY2VkSWRlbnRpdHki1QEKEFJlcGxhY2VkSWRlbnRpdHkSEwoLaWRlbnRpdHlfaWQYASABKAkSDwoHc2VjcmV0cxgCIAEoCRIRCglkZXZpY2VfaWQYAyABKAkSDAoEZGF0YRgEIAEoCRIXCg9oaXN0b3J5X2l0ZW1faWQYBSABKAkSMAoMcmVwbGFjZV90aW1lGAYgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBIvCgtleHBpcmVfdGltZRgHIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXAijAEKCU93bkRldmljZRISCgpzZXNzaW9uX2lkGAEgASgJEicKBmRldmljZRgCIAEoCzIXLmhvbGRmYXN0LnYxLkRldmljZUtleXMSEAoIYXBwcm92ZWQYAyABKAgSMAoMcmVxdWVzdF90aW1lGAQgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcCItChpTZXRFbmNyeXB0aW9uUG9saWN5UmVxdWVzdBIPCgdhbGxvd2VkGAEgASgIIh0KG1NldEVuY3J5cHRpb25Qb2xpY3lSZXNwb25zZSL4AQoSUHV0SWRlbnRpdHlSZXF1ZXN0EhMKC2lkZW50aXR5X2lkGAEgASgJEhwKFHByZXZpb3VzX2lkZW50aXR5X2lkGAIgASgJEhAKCGlkZW50aXR5GAMgASgJEg8KB3NlY3JldHMYBCABKAkSEQoJa2V5X3Byb29mGAUgASgJEjEKCmRlaHlkcmF0ZWQYBiABKAsyHS5ob2xkZmFzdC52MS5EZWh5ZHJhdGVkRGV2aWNlEhkKDGxhc3RfaXRlbV9pZBgHIAEoCUgAiAEBEhoKEnByZXZpb3VzX2tleV9wcm9vZhgIIAEoCUIPCg1fbGFzdF9pdGVtX2lkIhUKE1B1dElkZW50aXR5UmVzcG9uc2UiNwoRUHV0U2VjcmV0c1JlcXVlc3QSEQoJa2V5X3Byb29mGAEgASgJEg8KB3NlY3JldHMYAiABKAkiFAoSUHV0U2VjcmV0c1Jlc3BvbnNlImkKEFB1dERldmljZVJlcXVlc3QSJwoGZGV2aWNlGAEgASgLMhcuaG9sZGZhc3QudjEuRGV2aWNlS2V5cxIRCglrZXlfcHJvb2YYAiABKAkSGQoRcmVxdWVzdHNfYXBwcm92YWwYAyABKAgiEwoRUHV0RGV2aWNlUmVzcG9uc2UilAEKGlB1dERlaHlkcmF0ZWREZXZpY2VSZXF1ZXN0EhEKCWtleV9wcm9vZhgBIAEoCRIxCgpkZWh5ZHJhdGVkGAIgASgLMh0uaG9sZGZhc3QudjEuRGVoeWRyYXRlZERldmljZRIaChJwcmV2aW91c19kZXZpY2VfaWQYAyABKAkSFAoMbGFzdF9pdGVtX2lkGAQgASgJIh0KG1B1dERlaHlkcmF0ZWREZXZpY2VSZXNwb25zZSI4Cg5HZXRLZXlzUmVxdWVzdBITCgthY2NvdW50X2lkcxgBIAMoCRIRCgl1c2VybmFtZXMYAiADKAkiOgoPR2V0S2V5c1Jlc3BvbnNlEicKBnBlb3BsZRgBIAMoCzIXLmhvbGRmYXN0LnYxLlBlcnNvbktleXMiTwoTUHV0U2lnbmF0dXJlUmVxdWVzdBIRCglrZXlfcHJvb2YYASABKAkSEgoKYWNjb3VudF9pZBgCIAEoCRIRCglzaWduYXR1cmUYAyABKAkiFgoUUHV0U2lnbmF0dXJlUmVzcG9uc2UiWQoUU2VuZFRvSW5ib3hlc1JlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEigKBWl0ZW1zGAIgAygLMhkuaG9sZGZhc3QudjEuT3V0Z29pbmdJdGVtIkIKDE91dGdvaW5nSXRlbRISCgphY2NvdW50X2lkGAEgASgJEg0KBWluYm94GAIgASgJEg8KB2NvbnRlbnQYAyABKAkiKQoVU2VuZFRvSW5ib3hlc1Jlc3BvbnNlEhAKCG91dGRhdGVkGAEgASgIIjgKEExpc3RJbmJveFJlcXVlc3QSDQoFaW5ib3gYASABKAkSFQoNYWZ0ZXJfaXRlbV9pZBgCIAEoCSJIChFMaXN0SW5ib3hSZXNwb25zZRIlCgVpdGVtcxgBIAMoCzIWLmhvbGRmYXN0LnYxLkluYm94SXRlbRIMCgRtb3JlGAIgASgIIlQKCUluYm94SXRlbRIKCgJpZBgBIAEoCRIRCglzZW5kZXJfaWQYAiABKAkSFwoPY29udmVyc2F0aW9uX2lkGAMgASgJEg8KB2NvbnRlbnQYBCABKAkiTQoXRGVsZXRlSW5ib3hJdGVtc1JlcXVlc3QSDQoFaW5ib3gYASABKAkSEAoIaXRlbV9pZHMYAiADKAkSEQoJa2V5X3Byb29mGAMgASgJIhoKGERlbGV0ZUluYm94SXRlbXNSZXNwb25zZSJsCglCYWNrdXBLZXkSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEg4KBmtleV9pZBgCIAEoCRITCgtmaXJzdF9pbmRleBgDIAEoDRIMCgRkYXRhGAQgASgJEhMKC2lkZW50aXR5X2lkGAUgASgJIk8KFFB1dEJhY2t1cEtleXNSZXF1ZXN0EhEKCWtleV9wcm9vZhgBIAEoCRIkCgRrZXlzGAIgAygLMhYuaG9sZGZhc3QudjEuQmFja3VwS2V5IhcKFVB1dEJhY2t1cEtleXNSZXNwb25zZSJVChVMaXN0QmFja3VwS2V5c1JlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEg8KB2tleV9pZHMYAiADKAkSEgoKcGFnZV90b2tlbhgDIAEoCSJXChZMaXN0QmFja3VwS2V5c1Jlc3BvbnNlEiQKBGtleXMYASADKAsyFi5ob2xkZmFzdC52MS5CYWNrdXBLZXkSFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJIjMKC1Jvc3RlckVudHJ5EhEKCXN0YXRlbWVudBgBIAEoCRIRCglzaWduYXR1cmUYAiABKAkipwIKIkNyZWF0ZUVuY3J5cHRlZENvbnZlcnNhdGlvblJlcXVlc3QSJwoFZW50cnkYASABKAsyGC5ob2xkZmFzdC52MS5Sb3N0ZXJFbnRyeRIRCgl1c2VybmFtZXMYAiADKAkSDgoGZGlyZWN0GAMgASgIEg0KBXRpdGxlGAQgASgJEg0KBXRvcGljGAUgASgJEg4KBmhhbmRsZRgGIAEoCRIqCgdoaXN0b3J5GAcgASgOMhkuaG9sZGZhc3QudjEuR3JvdXBIaXN0b3J5Ei0KB3Bvc3RpbmcYCCABKA4yHC5ob2xkZmFzdC52MS5Hcm91cFBlcm1pc3Npb24SLAoGYWRkaW5nGAkgASgOMhwuaG9sZGZhc3QudjEuR3JvdXBQZXJtaXNzaW9uIlYKI0NyZWF0ZUVuY3J5cHRlZENvbnZlcnNhdGlvblJlc3BvbnNlEi8KDGNvbnZlcnNhdGlvbhgBIAEoCzIZLmhvbGRmYXN0LnYxLkNvbnZlcnNhdGlvbiJRChBHZXRSb3N0ZXJSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRIMCgRmcm9tGAIgASgNEhYKDmtub3duX3ZlcnNpb25zGAMgAygJIqUBChFHZXRSb3N0ZXJSZXNwb25zZRIpCgdlbnRyaWVzGAEgAygLMhguaG9sZGZhc3QudjEuUm9zdGVyRW50cnkSDgoGbGVuZ3RoGAIgASgNEigKB21lbWJlcnMYAyADKAsyFy5ob2xkZmFzdC52MS5QZXJzb25LZXlzEhcKD21lbWJlcnNfdmVyc2lvbhgEIAEoBBISCgpnZW5lcmF0aW9uGAUgASgEIpcBChVBcHBlbmRUb1Jvc3RlclJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEicKBWVudHJ5GAIgASgLMhguaG9sZGZhc3QudjEuUm9zdGVyRW50cnkSEAoIcG9zaXRpb24YAyABKA0SFwoPbWVtYmVyc192ZXJzaW9uGAQgASgEEhEKCXVzZXJuYW1lcxgFIAMoCSIYChZBcHBlbmRUb1Jvc3RlclJlc3BvbnNlMqkLChFFbmNyeXB0aW9uU2VydmljZRJWCg1HZXRFbmNyeXB0aW9uEiEuaG9sZGZhc3QudjEuR2V0RW5jcnlwdGlvblJlcXVlc3QaIi5ob2xkZmFzdC52MS5HZXRFbmNyeXB0aW9uUmVzcG9uc2USaAoTU2V0RW5jcnlwdGlvblBvbGljeRInLmhvbGRmYXN0LnYxLlNldEVuY3J5cHRpb25Qb2xpY3lSZXF1ZXN0GiguaG9sZGZhc3QudjEuU2V0RW5jcnlwdGlvblBvbGljeVJlc3BvbnNlElAKC1B1dElkZW50aXR5Eh8uaG9sZGZhc3QudjEuUHV0SWRlbnRpdHlSZXF1ZXN0GiAuaG9sZGZhc3QudjEuUHV0SWRlbnRpdHlSZXNwb25zZRJNCgpQdXRTZWNyZXRzEh4uaG9sZGZhc3QudjEuUHV0U2VjcmV0c1JlcXVlc3QaHy5ob2xkZmFzdC52MS5QdXRTZWNyZXRzUmVzcG9uc2USSgoJUHV0RGV2aWNlEh0uaG9sZGZhc3QudjEuUHV0RGV2aWNlUmVxdWVzdBoeLmhvbGRmYXN0LnYxLlB1dERldmljZVJlc3BvbnNlEmgKE1B1dERlaHlkcmF0ZWREZXZpY2USJy5ob2xkZmFzdC52MS5QdXREZWh5ZHJhdGVkRGV2aWNlUmVxdWVzdBooLmhvbGRmYXN0LnYxLlB1dERlaHlkcmF0ZWREZXZpY2VSZXNwb25zZRJECgdHZXRLZXlzEhsuaG9sZGZhc3QudjEuR2V0S2V5c1JlcXVlc3QaHC5ob2xkZmFzdC52MS5HZXRLZXlzUmVzcG9uc2USUwoMUHV0U2lnbmF0dXJlEiAuaG9sZGZhc3QudjEuUHV0U2lnbmF0dXJlUmVxdWVzdBohLmhvbGRmYXN0LnYxLlB1dFNpZ25hdHVyZVJlc3BvbnNlElYKDVNlbmRUb0luYm94ZXMSIS5ob2xkZmFzdC52MS5TZW5kVG9JbmJveGVzUmVxdWVzdBoiLmhvbGRmYXN0LnYxLlNlbmRUb0luYm94ZXNSZXNwb25zZRJKCglMaXN0SW5ib3gSHS5ob2xkZmFzdC52MS5MaXN0SW5ib3hSZXF1ZXN0Gh4uaG9sZGZhc3QudjEuTGlzdEluYm94UmVzcG9uc2USXwoQRGVsZXRlSW5ib3hJdGVtcxIkLmhvbGRmYXN0LnYxLkRlbGV0ZUluYm94SXRlbXNSZXF1ZXN0GiUuaG9sZGZhc3QudjEuRGVsZXRlSW5ib3hJdGVtc1Jlc3BvbnNlElYKDVB1dEJhY2t1cEtleXMSIS5ob2xkZmFzdC52MS5QdXRCYWNrdXBLZXlzUmVxdWVzdBoiLmhvbGRmYXN0LnYxLlB1dEJhY2t1cEtleXNSZXNwb25zZRJZCg5MaXN0QmFja3VwS2V5cxIiLmhvbGRmYXN0LnYxLkxpc3RCYWNrdXBLZXlzUmVxdWVzdBojLmhvbGRmYXN0LnYxLkxpc3RCYWNrdXBLZXlzUmVzcG9uc2USgAEKG0NyZWF0ZUVuY3J5cHRlZENvbnZlcnNhdGlvbhIvLmhvbGRmYXN0LnYxLkNyZWF0ZUVuY3J5cHRlZENvbnZlcnNhdGlvblJlcXVlc3QaMC5ob2xkZmFzdC52MS5DcmVhdGVFbmNyeXB0ZWRDb252ZXJzYXRpb25SZXNwb25zZRJKCglHZXRSb3N0ZXISHS5ob2xkZmFzdC52MS5HZXRSb3N0ZXJSZXF1ZXN0Gh4uaG9sZGZhc3QudjEuR2V0Um9zdGVyUmVzcG9uc2USWQoOQXBwZW5kVG9Sb3N0ZXISIi5ob2xkZmFzdC52MS5BcHBlbmRUb1Jvc3RlclJlcXVlc3QaIy5ob2xkZmFzdC52MS5BcHBlbmRUb1Jvc3RlclJlc3BvbnNlYgZwcm90bzM", [file_google_protobuf_timestamp, file_holdfast_v1_conversation]);
+  fileDesc("Chxob2xkZmFzdC92MS9lbmNyeXB0aW9uLnByb3RvEgtob2xkZmFzdC52MSJDCgpEZXZpY2VLZXlzEhEKCWRldmljZV9pZBgBIAEoCRIMCgRrZXlzGAIgASgJEhQKDGZhbGxiYWNrX2tleRgDIAEoCSJJChBEZWh5ZHJhdGVkRGV2aWNlEicKBmRldmljZRgBIAEoCzIXLmhvbGRmYXN0LnYxLkRldmljZUtleXMSDAoEZGF0YRgCIAEoCSK8AQoKUGVyc29uS2V5cxISCgphY2NvdW50X2lkGAEgASgJEhAKCHVzZXJuYW1lGAIgASgJEg8KB3ZlcnNpb24YAyABKAkSEAoIaWRlbnRpdHkYBCABKAkSKAoHZGV2aWNlcxgFIAMoCzIXLmhvbGRmYXN0LnYxLkRldmljZUtleXMSEQoJc2lnbmF0dXJlGAYgASgJEhYKDmZvcm1lcl9kZXZpY2VzGAcgASgNEhAKCGRpc2FibGVkGAggASgIIhYKFEdldEVuY3J5cHRpb25SZXF1ZXN0IpgCChVHZXRFbmNyeXB0aW9uUmVzcG9uc2USDwoHYWxsb3dlZBgBIAEoCBISCgpzZXNzaW9uX2lkGAIgASgJEhMKC2lkZW50aXR5X2lkGAMgASgJEg8KB3NlY3JldHMYBCABKAkSJwoHZGV2aWNlcxgFIAMoCzIWLmhvbGRmYXN0LnYxLk93bkRldmljZRIxCgpkZWh5ZHJhdGVkGAYgASgLMh0uaG9sZGZhc3QudjEuRGVoeWRyYXRlZERldmljZRIZChFkZWh5ZHJhdGVkX2lzX2R1ZRgHIAEoCBIvCghyZXBsYWNlZBgIIAMoCzIdLmhvbGRmYXN0LnYxLlJlcGxhY2VkSWRlbnRpdHkSDAoEbWFyaxgJIAEoCSLVAQoQUmVwbGFjZWRJZGVudGl0eRITCgtpZGVudGl0eV9pZBgBIAEoCRIPCgdzZWNyZXRzGAIgASgJEhEKCWRldmljZV9pZBgDIAEoCRIMCgRkYXRhGAQgASgJEhcKD2hpc3RvcnlfaXRlbV9pZBgFIAEoCRIwCgxyZXBsYWNlX3RpbWUYBiABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEi8KC2V4cGlyZV90aW1lGAcgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcCKMAQoJT3duRGV2aWNlEhIKCnNlc3Npb25faWQYASABKAkSJwoGZGV2aWNlGAIgASgLMhcuaG9sZGZhc3QudjEuRGV2aWNlS2V5cxIQCghhcHByb3ZlZBgDIAEoCBIwCgxyZXF1ZXN0X3RpbWUYBCABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wIi0KGlNldEVuY3J5cHRpb25Qb2xpY3lSZXF1ZXN0Eg8KB2FsbG93ZWQYASABKAgiHQobU2V0RW5jcnlwdGlvblBvbGljeVJlc3BvbnNlIvgBChJQdXRJZGVudGl0eVJlcXVlc3QSEwoLaWRlbnRpdHlfaWQYASABKAkSHAoUcHJldmlvdXNfaWRlbnRpdHlfaWQYAiABKAkSEAoIaWRlbnRpdHkYAyABKAkSDwoHc2VjcmV0cxgEIAEoCRIRCglrZXlfcHJvb2YYBSABKAkSMQoKZGVoeWRyYXRlZBgGIAEoCzIdLmhvbGRmYXN0LnYxLkRlaHlkcmF0ZWREZXZpY2USGQoMbGFzdF9pdGVtX2lkGAcgASgJSACIAQESGgoScHJldmlvdXNfa2V5X3Byb29mGAggASgJQg8KDV9sYXN0X2l0ZW1faWQiFQoTUHV0SWRlbnRpdHlSZXNwb25zZSI3ChFQdXRTZWNyZXRzUmVxdWVzdBIRCglrZXlfcHJvb2YYASABKAkSDwoHc2VjcmV0cxgCIAEoCSIUChJQdXRTZWNyZXRzUmVzcG9uc2UiaQoQUHV0RGV2aWNlUmVxdWVzdBInCgZkZXZpY2UYASABKAsyFy5ob2xkZmFzdC52MS5EZXZpY2VLZXlzEhEKCWtleV9wcm9vZhgCIAEoCRIZChFyZXF1ZXN0c19hcHByb3ZhbBgDIAEoCCITChFQdXREZXZpY2VSZXNwb25zZSKUAQoaUHV0RGVoeWRyYXRlZERldmljZVJlcXVlc3QSEQoJa2V5X3Byb29mGAEgASgJEjEKCmRlaHlkcmF0ZWQYAiABKAsyHS5ob2xkZmFzdC52MS5EZWh5ZHJhdGVkRGV2aWNlEhoKEnByZXZpb3VzX2RldmljZV9pZBgDIAEoCRIUCgxsYXN0X2l0ZW1faWQYBCABKAkiHQobUHV0RGVoeWRyYXRlZERldmljZVJlc3BvbnNlIjgKDkdldEtleXNSZXF1ZXN0EhMKC2FjY291bnRfaWRzGAEgAygJEhEKCXVzZXJuYW1lcxgCIAMoCSI6Cg9HZXRLZXlzUmVzcG9uc2USJwoGcGVvcGxlGAEgAygLMhcuaG9sZGZhc3QudjEuUGVyc29uS2V5cyJPChNQdXRTaWduYXR1cmVSZXF1ZXN0EhEKCWtleV9wcm9vZhgBIAEoCRISCgphY2NvdW50X2lkGAIgASgJEhEKCXNpZ25hdHVyZRgDIAEoCSIWChRQdXRTaWduYXR1cmVSZXNwb25zZSJACglUcnVzdFBhcnQSDQoFaW5kZXgYASABKA0SEQoJc3RhdGVtZW50GAIgASgJEhEKCXNpZ25hdHVyZRgDIAEoCSImCg9HZXRUcnVzdFJlcXVlc3QSEwoLaWRlbnRpdHlfaWQYASABKAkiOQoQR2V0VHJ1c3RSZXNwb25zZRIlCgVwYXJ0cxgBIAMoCzIWLmhvbGRmYXN0LnYxLlRydXN0UGFydCJoCg9QdXRUcnVzdFJlcXVlc3QSEQoJa2V5X3Byb29mGAEgASgJEiUKBXBhcnRzGAIgAygLMhYuaG9sZGZhc3QudjEuVHJ1c3RQYXJ0EhsKE3ByZXZpb3VzX3NpZ25hdHVyZXMYAyADKAkiEgoQUHV0VHJ1c3RSZXNwb25zZSI2ChRBZHZhbmNlRGV2aWNlUmVxdWVzdBIQCghwcmV2aW91cxgBIAMoCRIMCgRuZXh0GAIgASgJIiUKFUFkdmFuY2VEZXZpY2VSZXNwb25zZRIMCgRtYXJrGAEgASgJIlkKFFNlbmRUb0luYm94ZXNSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRIoCgVpdGVtcxgCIAMoCzIZLmhvbGRmYXN0LnYxLk91dGdvaW5nSXRlbSJCCgxPdXRnb2luZ0l0ZW0SEgoKYWNjb3VudF9pZBgBIAEoCRINCgVpbmJveBgCIAEoCRIPCgdjb250ZW50GAMgASgJIikKFVNlbmRUb0luYm94ZXNSZXNwb25zZRIQCghvdXRkYXRlZBgBIAEoCCI4ChBMaXN0SW5ib3hSZXF1ZXN0Eg0KBWluYm94GAEgASgJEhUKDWFmdGVyX2l0ZW1faWQYAiABKAkiSAoRTGlzdEluYm94UmVzcG9uc2USJQoFaXRlbXMYASADKAsyFi5ob2xkZmFzdC52MS5JbmJveEl0ZW0SDAoEbW9yZRgCIAEoCCJUCglJbmJveEl0ZW0SCgoCaWQYASABKAkSEQoJc2VuZGVyX2lkGAIgASgJEhcKD2NvbnZlcnNhdGlvbl9pZBgDIAEoCRIPCgdjb250ZW50GAQgASgJIk0KF0RlbGV0ZUluYm94SXRlbXNSZXF1ZXN0Eg0KBWluYm94GAEgASgJEhAKCGl0ZW1faWRzGAIgAygJEhEKCWtleV9wcm9vZhgDIAEoCSIaChhEZWxldGVJbmJveEl0ZW1zUmVzcG9uc2UibAoJQmFja3VwS2V5EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRIOCgZrZXlfaWQYAiABKAkSEwoLZmlyc3RfaW5kZXgYAyABKA0SDAoEZGF0YRgEIAEoCRITCgtpZGVudGl0eV9pZBgFIAEoCSJPChRQdXRCYWNrdXBLZXlzUmVxdWVzdBIRCglrZXlfcHJvb2YYASABKAkSJAoEa2V5cxgCIAMoCzIWLmhvbGRmYXN0LnYxLkJhY2t1cEtleSIXChVQdXRCYWNrdXBLZXlzUmVzcG9uc2UiVQoVTGlzdEJhY2t1cEtleXNSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRIPCgdrZXlfaWRzGAIgAygJEhIKCnBhZ2VfdG9rZW4YAyABKAkiVwoWTGlzdEJhY2t1cEtleXNSZXNwb25zZRIkCgRrZXlzGAEgAygLMhYuaG9sZGZhc3QudjEuQmFja3VwS2V5EhcKD25leHRfcGFnZV90b2tlbhgCIAEoCSIzCgtSb3N0ZXJFbnRyeRIRCglzdGF0ZW1lbnQYASABKAkSEQoJc2lnbmF0dXJlGAIgASgJIqcCCiJDcmVhdGVFbmNyeXB0ZWRDb252ZXJzYXRpb25SZXF1ZXN0EicKBWVudHJ5GAEgASgLMhguaG9sZGZhc3QudjEuUm9zdGVyRW50cnkSEQoJdXNlcm5hbWVzGAIgAygJEg4KBmRpcmVjdBgDIAEoCBINCgV0aXRsZRgEIAEoCRINCgV0b3BpYxgFIAEoCRIOCgZoYW5kbGUYBiABKAkSKgoHaGlzdG9yeRgHIAEoDjIZLmhvbGRmYXN0LnYxLkdyb3VwSGlzdG9yeRItCgdwb3N0aW5nGAggASgOMhwuaG9sZGZhc3QudjEuR3JvdXBQZXJtaXNzaW9uEiwKBmFkZGluZxgJIAEoDjIcLmhvbGRmYXN0LnYxLkdyb3VwUGVybWlzc2lvbiJWCiNDcmVhdGVFbmNyeXB0ZWRDb252ZXJzYXRpb25SZXNwb25zZRIvCgxjb252ZXJzYXRpb24YASABKAsyGS5ob2xkZmFzdC52MS5Db252ZXJzYXRpb24iUQoQR2V0Um9zdGVyUmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSDAoEZnJvbRgCIAEoDRIWCg5rbm93bl92ZXJzaW9ucxgDIAMoCSKlAQoRR2V0Um9zdGVyUmVzcG9uc2USKQoHZW50cmllcxgBIAMoCzIYLmhvbGRmYXN0LnYxLlJvc3RlckVudHJ5Eg4KBmxlbmd0aBgCIAEoDRIoCgdtZW1iZXJzGAMgAygLMhcuaG9sZGZhc3QudjEuUGVyc29uS2V5cxIXCg9tZW1iZXJzX3ZlcnNpb24YBCABKAQSEgoKZ2VuZXJhdGlvbhgFIAEoBCKXAQoVQXBwZW5kVG9Sb3N0ZXJSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRInCgVlbnRyeRgCIAEoCzIYLmhvbGRmYXN0LnYxLlJvc3RlckVudHJ5EhAKCHBvc2l0aW9uGAMgASgNEhcKD21lbWJlcnNfdmVyc2lvbhgEIAEoBBIRCgl1c2VybmFtZXMYBSADKAkiGAoWQXBwZW5kVG9Sb3N0ZXJSZXNwb25zZTKTDQoRRW5jcnlwdGlvblNlcnZpY2USVgoNR2V0RW5jcnlwdGlvbhIhLmhvbGRmYXN0LnYxLkdldEVuY3J5cHRpb25SZXF1ZXN0GiIuaG9sZGZhc3QudjEuR2V0RW5jcnlwdGlvblJlc3BvbnNlEmgKE1NldEVuY3J5cHRpb25Qb2xpY3kSJy5ob2xkZmFzdC52MS5TZXRFbmNyeXB0aW9uUG9saWN5UmVxdWVzdBooLmhvbGRmYXN0LnYxLlNldEVuY3J5cHRpb25Qb2xpY3lSZXNwb25zZRJQCgtQdXRJZGVudGl0eRIfLmhvbGRmYXN0LnYxLlB1dElkZW50aXR5UmVxdWVzdBogLmhvbGRmYXN0LnYxLlB1dElkZW50aXR5UmVzcG9uc2USTQoKUHV0U2VjcmV0cxIeLmhvbGRmYXN0LnYxLlB1dFNlY3JldHNSZXF1ZXN0Gh8uaG9sZGZhc3QudjEuUHV0U2VjcmV0c1Jlc3BvbnNlEkoKCVB1dERldmljZRIdLmhvbGRmYXN0LnYxLlB1dERldmljZVJlcXVlc3QaHi5ob2xkZmFzdC52MS5QdXREZXZpY2VSZXNwb25zZRJoChNQdXREZWh5ZHJhdGVkRGV2aWNlEicuaG9sZGZhc3QudjEuUHV0RGVoeWRyYXRlZERldmljZVJlcXVlc3QaKC5ob2xkZmFzdC52MS5QdXREZWh5ZHJhdGVkRGV2aWNlUmVzcG9uc2USRAoHR2V0S2V5cxIbLmhvbGRmYXN0LnYxLkdldEtleXNSZXF1ZXN0GhwuaG9sZGZhc3QudjEuR2V0S2V5c1Jlc3BvbnNlElMKDFB1dFNpZ25hdHVyZRIgLmhvbGRmYXN0LnYxLlB1dFNpZ25hdHVyZVJlcXVlc3QaIS5ob2xkZmFzdC52MS5QdXRTaWduYXR1cmVSZXNwb25zZRJHCghHZXRUcnVzdBIcLmhvbGRmYXN0LnYxLkdldFRydXN0UmVxdWVzdBodLmhvbGRmYXN0LnYxLkdldFRydXN0UmVzcG9uc2USRwoIUHV0VHJ1c3QSHC5ob2xkZmFzdC52MS5QdXRUcnVzdFJlcXVlc3QaHS5ob2xkZmFzdC52MS5QdXRUcnVzdFJlc3BvbnNlElYKDUFkdmFuY2VEZXZpY2USIS5ob2xkZmFzdC52MS5BZHZhbmNlRGV2aWNlUmVxdWVzdBoiLmhvbGRmYXN0LnYxLkFkdmFuY2VEZXZpY2VSZXNwb25zZRJWCg1TZW5kVG9JbmJveGVzEiEuaG9sZGZhc3QudjEuU2VuZFRvSW5ib3hlc1JlcXVlc3QaIi5ob2xkZmFzdC52MS5TZW5kVG9JbmJveGVzUmVzcG9uc2USSgoJTGlzdEluYm94Eh0uaG9sZGZhc3QudjEuTGlzdEluYm94UmVxdWVzdBoeLmhvbGRmYXN0LnYxLkxpc3RJbmJveFJlc3BvbnNlEl8KEERlbGV0ZUluYm94SXRlbXMSJC5ob2xkZmFzdC52MS5EZWxldGVJbmJveEl0ZW1zUmVxdWVzdBolLmhvbGRmYXN0LnYxLkRlbGV0ZUluYm94SXRlbXNSZXNwb25zZRJWCg1QdXRCYWNrdXBLZXlzEiEuaG9sZGZhc3QudjEuUHV0QmFja3VwS2V5c1JlcXVlc3QaIi5ob2xkZmFzdC52MS5QdXRCYWNrdXBLZXlzUmVzcG9uc2USWQoOTGlzdEJhY2t1cEtleXMSIi5ob2xkZmFzdC52MS5MaXN0QmFja3VwS2V5c1JlcXVlc3QaIy5ob2xkZmFzdC52MS5MaXN0QmFja3VwS2V5c1Jlc3BvbnNlEoABChtDcmVhdGVFbmNyeXB0ZWRDb252ZXJzYXRpb24SLy5ob2xkZmFzdC52MS5DcmVhdGVFbmNyeXB0ZWRDb252ZXJzYXRpb25SZXF1ZXN0GjAuaG9sZGZhc3QudjEuQ3JlYXRlRW5jcnlwdGVkQ29udmVyc2F0aW9uUmVzcG9uc2USSgoJR2V0Um9zdGVyEh0uaG9sZGZhc3QudjEuR2V0Um9zdGVyUmVxdWVzdBoeLmhvbGRmYXN0LnYxLkdldFJvc3RlclJlc3BvbnNlElkKDkFwcGVuZFRvUm9zdGVyEiIuaG9sZGZhc3QudjEuQXBwZW5kVG9Sb3N0ZXJSZXF1ZXN0GiMuaG9sZGZhc3QudjEuQXBwZW5kVG9Sb3N0ZXJSZXNwb25zZWIGcHJvdG8z", [file_google_protobuf_timestamp, file_holdfast_v1_conversation]);
 
 /**
  * @generated from message holdfast.v1.DeviceKeys
@@ -92,6 +92,7 @@ export type PersonKeys = Message<"holdfast.v1.PersonKeys"> & {
 
   /**
    * Changes whenever one of the following fields does. They are omitted if the request lists this version as known.
+   * The caller's own also changes with PutTrust.
    *
    * @generated from field: string version = 3;
    */
@@ -125,6 +126,13 @@ export type PersonKeys = Message<"holdfast.v1.PersonKeys"> & {
    * @generated from field: uint32 former_devices = 7;
    */
   formerDevices: number;
+
+  /**
+   * The account is disabled. It must get no keys, and `devices` is empty.
+   *
+   * @generated from field: bool disabled = 8;
+   */
+  disabled: boolean;
 };
 
 /**
@@ -202,6 +210,13 @@ export type GetEncryptionResponse = Message<"holdfast.v1.GetEncryptionResponse">
    * @generated from field: repeated holdfast.v1.ReplacedIdentity replaced = 8;
    */
   replaced: ReplacedIdentity[];
+
+  /**
+   * This session's mark from AdvanceDevice, or empty.
+   *
+   * @generated from field: string mark = 9;
+   */
+  mark: string;
 };
 
 /**
@@ -627,6 +642,163 @@ export const PutSignatureResponseSchema: GenMessage<PutSignatureResponse> = /*@_
   messageDesc(file_holdfast_v1_encryption, 20);
 
 /**
+ * @generated from message holdfast.v1.TrustPart
+ */
+export type TrustPart = Message<"holdfast.v1.TrustPart"> & {
+  /**
+   * From 0 to 15.
+   *
+   * @generated from field: uint32 index = 1;
+   */
+  index: number;
+
+  /**
+   * Up to 32 KiB. More fails with ENCRYPTION_CONTACTS_TOO_MANY.
+   *
+   * @generated from field: string statement = 2;
+   */
+  statement: string;
+
+  /**
+   * @generated from field: string signature = 3;
+   */
+  signature: string;
+};
+
+/**
+ * Describes the message holdfast.v1.TrustPart.
+ * Use `create(TrustPartSchema)` to create a new message.
+ */
+export const TrustPartSchema: GenMessage<TrustPart> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_encryption, 21);
+
+/**
+ * @generated from message holdfast.v1.GetTrustRequest
+ */
+export type GetTrustRequest = Message<"holdfast.v1.GetTrustRequest"> & {
+  /**
+   * The caller's current identity, or a ReplacedIdentity.
+   *
+   * @generated from field: string identity_id = 1;
+   */
+  identityId: string;
+};
+
+/**
+ * Describes the message holdfast.v1.GetTrustRequest.
+ * Use `create(GetTrustRequestSchema)` to create a new message.
+ */
+export const GetTrustRequestSchema: GenMessage<GetTrustRequest> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_encryption, 22);
+
+/**
+ * @generated from message holdfast.v1.GetTrustResponse
+ */
+export type GetTrustResponse = Message<"holdfast.v1.GetTrustResponse"> & {
+  /**
+   * @generated from field: repeated holdfast.v1.TrustPart parts = 1;
+   */
+  parts: TrustPart[];
+};
+
+/**
+ * Describes the message holdfast.v1.GetTrustResponse.
+ * Use `create(GetTrustResponseSchema)` to create a new message.
+ */
+export const GetTrustResponseSchema: GenMessage<GetTrustResponse> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_encryption, 23);
+
+/**
+ * @generated from message holdfast.v1.PutTrustRequest
+ */
+export type PutTrustRequest = Message<"holdfast.v1.PutTrustRequest"> & {
+  /**
+   * @generated from field: string key_proof = 1;
+   */
+  keyProof: string;
+
+  /**
+   * In the order of their indexes.
+   *
+   * @generated from field: repeated holdfast.v1.TrustPart parts = 2;
+   */
+  parts: TrustPart[];
+
+  /**
+   * The signatures from GetTrust. If a part that would be replaced has another one, the request fails with
+   * ENCRYPTION_OUTDATED.
+   *
+   * @generated from field: repeated string previous_signatures = 3;
+   */
+  previousSignatures: string[];
+};
+
+/**
+ * Describes the message holdfast.v1.PutTrustRequest.
+ * Use `create(PutTrustRequestSchema)` to create a new message.
+ */
+export const PutTrustRequestSchema: GenMessage<PutTrustRequest> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_encryption, 24);
+
+/**
+ * @generated from message holdfast.v1.PutTrustResponse
+ */
+export type PutTrustResponse = Message<"holdfast.v1.PutTrustResponse"> & {
+};
+
+/**
+ * Describes the message holdfast.v1.PutTrustResponse.
+ * Use `create(PutTrustResponseSchema)` to create a new message.
+ */
+export const PutTrustResponseSchema: GenMessage<PutTrustResponse> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_encryption, 25);
+
+/**
+ * @generated from message holdfast.v1.AdvanceDeviceRequest
+ */
+export type AdvanceDeviceRequest = Message<"holdfast.v1.AdvanceDeviceRequest"> & {
+  /**
+   * The device's last mark, and later ones whose responses were lost. Up to 100. Any other stored mark stays.
+   *
+   * @generated from field: repeated string previous = 1;
+   */
+  previous: string[];
+
+  /**
+   * Random. 1 to 64 characters, like a device ID.
+   *
+   * @generated from field: string next = 2;
+   */
+  next: string;
+};
+
+/**
+ * Describes the message holdfast.v1.AdvanceDeviceRequest.
+ * Use `create(AdvanceDeviceRequestSchema)` to create a new message.
+ */
+export const AdvanceDeviceRequestSchema: GenMessage<AdvanceDeviceRequest> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_encryption, 26);
+
+/**
+ * @generated from message holdfast.v1.AdvanceDeviceResponse
+ */
+export type AdvanceDeviceResponse = Message<"holdfast.v1.AdvanceDeviceResponse"> & {
+  /**
+   * The stored mark. If it isn't `next`, the device must discard what it has encrypted, and replace its keys.
+   *
+   * @generated from field: string mark = 1;
+   */
+  mark: string;
+};
+
+/**
+ * Describes the message holdfast.v1.AdvanceDeviceResponse.
+ * Use `create(AdvanceDeviceResponseSchema)` to create a new message.
+ */
+export const AdvanceDeviceResponseSchema: GenMessage<AdvanceDeviceResponse> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_encryption, 27);
+
+/**
  * @generated from message holdfast.v1.SendToInboxesRequest
  */
 export type SendToInboxesRequest = Message<"holdfast.v1.SendToInboxesRequest"> & {
@@ -650,7 +822,7 @@ export type SendToInboxesRequest = Message<"holdfast.v1.SendToInboxesRequest"> &
  * Use `create(SendToInboxesRequestSchema)` to create a new message.
  */
 export const SendToInboxesRequestSchema: GenMessage<SendToInboxesRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 21);
+  messageDesc(file_holdfast_v1_encryption, 28);
 
 /**
  * @generated from message holdfast.v1.OutgoingItem
@@ -681,7 +853,7 @@ export type OutgoingItem = Message<"holdfast.v1.OutgoingItem"> & {
  * Use `create(OutgoingItemSchema)` to create a new message.
  */
 export const OutgoingItemSchema: GenMessage<OutgoingItem> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 22);
+  messageDesc(file_holdfast_v1_encryption, 29);
 
 /**
  * @generated from message holdfast.v1.SendToInboxesResponse
@@ -700,7 +872,7 @@ export type SendToInboxesResponse = Message<"holdfast.v1.SendToInboxesResponse">
  * Use `create(SendToInboxesResponseSchema)` to create a new message.
  */
 export const SendToInboxesResponseSchema: GenMessage<SendToInboxesResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 23);
+  messageDesc(file_holdfast_v1_encryption, 30);
 
 /**
  * @generated from message holdfast.v1.ListInboxRequest
@@ -726,7 +898,7 @@ export type ListInboxRequest = Message<"holdfast.v1.ListInboxRequest"> & {
  * Use `create(ListInboxRequestSchema)` to create a new message.
  */
 export const ListInboxRequestSchema: GenMessage<ListInboxRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 24);
+  messageDesc(file_holdfast_v1_encryption, 31);
 
 /**
  * @generated from message holdfast.v1.ListInboxResponse
@@ -750,7 +922,7 @@ export type ListInboxResponse = Message<"holdfast.v1.ListInboxResponse"> & {
  * Use `create(ListInboxResponseSchema)` to create a new message.
  */
 export const ListInboxResponseSchema: GenMessage<ListInboxResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 25);
+  messageDesc(file_holdfast_v1_encryption, 32);
 
 /**
  * @generated from message holdfast.v1.InboxItem
@@ -782,7 +954,7 @@ export type InboxItem = Message<"holdfast.v1.InboxItem"> & {
  * Use `create(InboxItemSchema)` to create a new message.
  */
 export const InboxItemSchema: GenMessage<InboxItem> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 26);
+  messageDesc(file_holdfast_v1_encryption, 33);
 
 /**
  * @generated from message holdfast.v1.DeleteInboxItemsRequest
@@ -813,7 +985,7 @@ export type DeleteInboxItemsRequest = Message<"holdfast.v1.DeleteInboxItemsReque
  * Use `create(DeleteInboxItemsRequestSchema)` to create a new message.
  */
 export const DeleteInboxItemsRequestSchema: GenMessage<DeleteInboxItemsRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 27);
+  messageDesc(file_holdfast_v1_encryption, 34);
 
 /**
  * @generated from message holdfast.v1.DeleteInboxItemsResponse
@@ -826,7 +998,7 @@ export type DeleteInboxItemsResponse = Message<"holdfast.v1.DeleteInboxItemsResp
  * Use `create(DeleteInboxItemsResponseSchema)` to create a new message.
  */
 export const DeleteInboxItemsResponseSchema: GenMessage<DeleteInboxItemsResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 28);
+  messageDesc(file_holdfast_v1_encryption, 35);
 
 /**
  * @generated from message holdfast.v1.BackupKey
@@ -871,7 +1043,7 @@ export type BackupKey = Message<"holdfast.v1.BackupKey"> & {
  * Use `create(BackupKeySchema)` to create a new message.
  */
 export const BackupKeySchema: GenMessage<BackupKey> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 29);
+  messageDesc(file_holdfast_v1_encryption, 36);
 
 /**
  * @generated from message holdfast.v1.PutBackupKeysRequest
@@ -895,7 +1067,7 @@ export type PutBackupKeysRequest = Message<"holdfast.v1.PutBackupKeysRequest"> &
  * Use `create(PutBackupKeysRequestSchema)` to create a new message.
  */
 export const PutBackupKeysRequestSchema: GenMessage<PutBackupKeysRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 30);
+  messageDesc(file_holdfast_v1_encryption, 37);
 
 /**
  * @generated from message holdfast.v1.PutBackupKeysResponse
@@ -908,7 +1080,7 @@ export type PutBackupKeysResponse = Message<"holdfast.v1.PutBackupKeysResponse">
  * Use `create(PutBackupKeysResponseSchema)` to create a new message.
  */
 export const PutBackupKeysResponseSchema: GenMessage<PutBackupKeysResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 31);
+  messageDesc(file_holdfast_v1_encryption, 38);
 
 /**
  * @generated from message holdfast.v1.ListBackupKeysRequest
@@ -937,7 +1109,7 @@ export type ListBackupKeysRequest = Message<"holdfast.v1.ListBackupKeysRequest">
  * Use `create(ListBackupKeysRequestSchema)` to create a new message.
  */
 export const ListBackupKeysRequestSchema: GenMessage<ListBackupKeysRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 32);
+  messageDesc(file_holdfast_v1_encryption, 39);
 
 /**
  * @generated from message holdfast.v1.ListBackupKeysResponse
@@ -961,7 +1133,7 @@ export type ListBackupKeysResponse = Message<"holdfast.v1.ListBackupKeysResponse
  * Use `create(ListBackupKeysResponseSchema)` to create a new message.
  */
 export const ListBackupKeysResponseSchema: GenMessage<ListBackupKeysResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 33);
+  messageDesc(file_holdfast_v1_encryption, 40);
 
 /**
  * A member's signed statement about who belongs in a conversation.
@@ -987,7 +1159,7 @@ export type RosterEntry = Message<"holdfast.v1.RosterEntry"> & {
  * Use `create(RosterEntrySchema)` to create a new message.
  */
 export const RosterEntrySchema: GenMessage<RosterEntry> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 34);
+  messageDesc(file_holdfast_v1_encryption, 41);
 
 /**
  * @generated from message holdfast.v1.CreateEncryptedConversationRequest
@@ -1053,7 +1225,7 @@ export type CreateEncryptedConversationRequest = Message<"holdfast.v1.CreateEncr
  * Use `create(CreateEncryptedConversationRequestSchema)` to create a new message.
  */
 export const CreateEncryptedConversationRequestSchema: GenMessage<CreateEncryptedConversationRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 35);
+  messageDesc(file_holdfast_v1_encryption, 42);
 
 /**
  * @generated from message holdfast.v1.CreateEncryptedConversationResponse
@@ -1070,7 +1242,7 @@ export type CreateEncryptedConversationResponse = Message<"holdfast.v1.CreateEnc
  * Use `create(CreateEncryptedConversationResponseSchema)` to create a new message.
  */
 export const CreateEncryptedConversationResponseSchema: GenMessage<CreateEncryptedConversationResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 36);
+  messageDesc(file_holdfast_v1_encryption, 43);
 
 /**
  * @generated from message holdfast.v1.GetRosterRequest
@@ -1101,7 +1273,7 @@ export type GetRosterRequest = Message<"holdfast.v1.GetRosterRequest"> & {
  * Use `create(GetRosterRequestSchema)` to create a new message.
  */
 export const GetRosterRequestSchema: GenMessage<GetRosterRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 37);
+  messageDesc(file_holdfast_v1_encryption, 44);
 
 /**
  * @generated from message holdfast.v1.GetRosterResponse
@@ -1144,7 +1316,7 @@ export type GetRosterResponse = Message<"holdfast.v1.GetRosterResponse"> & {
  * Use `create(GetRosterResponseSchema)` to create a new message.
  */
 export const GetRosterResponseSchema: GenMessage<GetRosterResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 38);
+  messageDesc(file_holdfast_v1_encryption, 45);
 
 /**
  * @generated from message holdfast.v1.AppendToRosterRequest
@@ -1185,7 +1357,7 @@ export type AppendToRosterRequest = Message<"holdfast.v1.AppendToRosterRequest">
  * Use `create(AppendToRosterRequestSchema)` to create a new message.
  */
 export const AppendToRosterRequestSchema: GenMessage<AppendToRosterRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 39);
+  messageDesc(file_holdfast_v1_encryption, 46);
 
 /**
  * @generated from message holdfast.v1.AppendToRosterResponse
@@ -1198,7 +1370,7 @@ export type AppendToRosterResponse = Message<"holdfast.v1.AppendToRosterResponse
  * Use `create(AppendToRosterResponseSchema)` to create a new message.
  */
 export const AppendToRosterResponseSchema: GenMessage<AppendToRosterResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_encryption, 40);
+  messageDesc(file_holdfast_v1_encryption, 47);
 
 /**
  * Stores and forwards the keys of end-to-end encrypted conversations (docs/api/encryption.md). Keys, secrets and roster
@@ -1288,6 +1460,37 @@ export const EncryptionService: GenService<{
     methodKind: "unary";
     input: typeof PutSignatureRequestSchema;
     output: typeof PutSignatureResponseSchema;
+  },
+  /**
+   * Returns the caller's signed list of trusted keys, which the caller's devices share.
+   *
+   * @generated from rpc holdfast.v1.EncryptionService.GetTrust
+   */
+  getTrust: {
+    methodKind: "unary";
+    input: typeof GetTrustRequestSchema;
+    output: typeof GetTrustResponseSchema;
+  },
+  /**
+   * Replaces parts of that list for the caller's current identity.
+   *
+   * @generated from rpc holdfast.v1.EncryptionService.PutTrust
+   */
+  putTrust: {
+    methodKind: "unary";
+    input: typeof PutTrustRequestSchema;
+    output: typeof PutTrustResponseSchema;
+  },
+  /**
+   * Replaces the mark of this session's device, by which the device notices that it was restored from an older copy.
+   * Call it after encrypting and before sending. Idempotent.
+   *
+   * @generated from rpc holdfast.v1.EncryptionService.AdvanceDevice
+   */
+  advanceDevice: {
+    methodKind: "unary";
+    input: typeof AdvanceDeviceRequestSchema;
+    output: typeof AdvanceDeviceResponseSchema;
   },
   /**
    * Adds items to the inboxes of the caller's own devices, or of a conversation's members. A retry can add an item twice.

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { EncryptedNames } from '../../../client-node/encrypted-names.js';
-import { encryptionAdvice, standingText } from '../../../client-node/encryption-text.js';
+import { encryptionAdvice, hasKeys, standingText } from '../../../client-node/encryption-text.js';
 import { printable } from '../../../client/display-text/printable.js';
 import type { EncryptedMember, PersonIdentity } from '../../../client/encryption/encryption.js';
 import { isSameName } from '../../../client/rules/conversation-names.js';
@@ -36,6 +36,7 @@ export function addTrustCommands(parent: Command): void {
       withKeys<KeyOption>(async ({ session, encryption }, [username = ''], { key }) => {
         const person = await encryption.person(username);
         const name = printable(person.username);
+        if (person.wasVerified) session.output.note(`${name}: ${encryptionAdvice.wasVerified}`);
         if (person.hasChanged || key !== undefined) await confirmKey(session, person, key);
         await encryption.accept(person);
         session.output.print(
@@ -56,9 +57,10 @@ export function addTrustCommands(parent: Command): void {
     .action(
       withKeys<KeyOption>(async (user, [who = '', username = ''], { key }) => {
         const { id, member } = await findMember(user, who, username);
-        if (member.standing === 'withoutKeys') {
+        if (!hasKeys(member)) {
           const hint = `To send without them: ${user.session.output.commandLine(`encryption exclude ${shellWord(who)} ${username}`)}`;
-          throw new CliError(exitStatus.refused, `${username} has no encryption keys.`, { hint });
+          const problem = member.standing === 'disabled' ? 'is disabled' : 'has no encryption keys';
+          throw new CliError(exitStatus.refused, `${username} ${problem}.`, { hint });
         }
         user.session.output.note(`${printable(member.username)}: ${standingText(member)}`);
         await confirmKey(user.session, member, key);
@@ -122,6 +124,7 @@ async function verify(
   if (safetyNumber === undefined) {
     output.print(person.safetyNumber, personJson(person));
     if (person.hasChanged) output.note(`The keys of ${name} have changed.`);
+    if (person.wasVerified) output.note(encryptionAdvice.wasVerified);
     if (person.isVerified) return output.note(`You've already verified ${name}.`);
     output.note(`Compare this safety number with ${name}, in person or on a call outside Holdfast.`);
     if (!canAsk(session))
@@ -175,10 +178,10 @@ async function printMembers({ session, client, encryption }: EncryptionUser, who
   if (session.options.json) for (const one of members) printMember(session, one);
   else if (members.length === 0) output.note('You are the only member.');
   else output.print(table(members.map((one) => [printable(one.username), standingText(one)])), {});
-  for (const { username, standing } of members.filter(({ needsDecision }) => needsDecision)) {
-    const name = shellWord(printable(username));
+  for (const member of members.filter(({ needsDecision }) => needsDecision)) {
+    const name = shellWord(printable(member.username));
     const line = (verb: string) => output.commandLine(`encryption ${verb} ${shellWord(who)} ${name}`);
-    if (standing !== 'withoutKeys') output.note(`To let ${name} read your messages: ${line('confirm')}`);
+    if (hasKeys(member)) output.note(`To let ${name} read your messages: ${line('confirm')}`);
     output.note(`To send without ${name}: ${line('exclude')}`);
   }
 }
@@ -187,7 +190,12 @@ function printMember({ output }: CliSession, member: EncryptedMember): void {
   const { accountId, username, key, standing, needsDecision, isRetired, isVerified, deviceCount } = member;
   output.print(`${printable(username)}: ${standingText(member)}`, {
     ...{ account_id: accountId, username, key, standing: snakeCase(standing), needs_decision: needsDecision },
-    ...{ retired: isRetired, verified: isVerified, device_count: deviceCount },
+    ...{
+      retired: isRetired,
+      verified: isVerified,
+      was_verified: member.wasVerified,
+      device_count: deviceCount,
+    },
   });
 }
 

@@ -1,4 +1,4 @@
-import { encryptionAdvice, standingText } from '../../../client-node/encryption-text.js';
+import { encryptionAdvice, hasKeys, standingText } from '../../../client-node/encryption-text.js';
 import { encryptionOf } from '../../../client-node/node-encryption.js';
 import type { ChatSession } from '../../../client/chat-session.js';
 import { printable } from '../../../client/display-text/printable.js';
@@ -73,10 +73,9 @@ export class TrustPanels {
       };
       host.show(new ChoicePanel(host, `Verify ${name}`, text, [back, matches]));
     };
-    const hasKeys = standing !== 'withoutKeys';
-    const mayConfirm = hasKeys && standing !== 'trusted';
+    const mayConfirm = hasKeys(member) && standing !== 'trusted';
     const choices = [back];
-    if (hasKeys) choices.push({ key: 'v', label: 'compare safety numbers', run: verify });
+    if (hasKeys(member)) choices.push({ key: 'v', label: 'compare safety numbers', run: verify });
     if (mayConfirm)
       choices.push({
         key: 'c',

@@ -1,5 +1,3 @@
-import { writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import type { BrowserContext, Page } from 'playwright-core';
 import sharp from 'sharp';
 import { expect, it } from 'vitest';
@@ -201,10 +199,7 @@ it('a team works in encrypted conversations, and the browser sends none of their
 });
 
 it('asks for missing keys, warns about changed and disabled people, and reopens closed databases', async () => {
-  const home = await temporaryFolder();
-  const config = { server_data: join(home, 'data') };
-  await writeFile(join(home, 'config.json'), JSON.stringify(config));
-  const { address, webAddress } = await startServer(config);
+  const { address, webAddress, configPath } = await startServer();
   const ben = await EncryptingDevice.setUp([address], 'ben');
   const cleo = await EncryptingDevice.open(await signUp([address], 'cleo'));
   const ann = await browser.person();
@@ -301,12 +296,12 @@ it('asks for missing keys, warns about changed and disabled people, and reopens 
   await press(page, named('encrypted.startDirect'));
   await page.getByPlaceholder(pattern('encrypted.placeholder')).waitFor();
 
-  await new CommandLine(home, address).run([
+  await new CommandLine(await temporaryFolder(), address).run([
     'admin',
     'disable',
     'cleo',
     '--config',
-    join(home, 'config.json'),
+    configPath,
   ]);
   await go(page, `conversation/${id}`);
   const disabled = page.getByRole('alert').filter({ hasText: pattern('encrypted.decisions.disabled') });

@@ -25,6 +25,8 @@ import { storedData } from '../testkit/store/stored-data.js';
 
 const { backupKey } = encryptionTables;
 
+const trustPart = { index: 3, statement: '{}', signature: 'signed' };
+
 /** Of the greatest length, and with characters that JSON escapes. */
 const ciphertextOf = (name: string) => `{${name}`.padEnd(encryptionLimits.ciphertextBytes, '"');
 const linesOf = (text: string) =>
@@ -52,6 +54,8 @@ async function start(options: Parameters<typeof startChat>[0] = {}) {
   );
   await chat.inboxes.send(ann, id, items);
   await chat.encryptionKeys.putSignature(ben, { keyProof, accountId: ann.accountId, signature: 'signed' });
+  await chat.deviceMemory.putTrust(ben, { keyProof, parts: [trustPart], previousSignatures: [] });
+  await chat.deviceMemory.advance(ben, [], 'mark');
   await backUpKey(chat, ben, id);
   const { seq } = await sendEncrypted(chat, ann, id, { ciphertext: ciphertextOf('first') });
   const { membersVersion } = await chat.rosters.get(ann, id, 0);
@@ -72,7 +76,14 @@ async function rowsIn(store: Store) {
   return Object.fromEntries(entries);
 }
 
-const withoutDevices = { device: [], deviceInbox: [], deviceItem: [], deviceCount: [], change: [] };
+const withoutDevices = {
+  device: [],
+  deviceMark: [],
+  deviceInbox: [],
+  deviceItem: [],
+  deviceCount: [],
+  change: [],
+};
 
 describe('an export', () => {
   it('carries all keys but those of devices, and the longest ciphertexts, also as held texts', async () => {
@@ -87,7 +98,13 @@ describe('an export', () => {
 
     const copy = await openStore();
     await importText(copy, text);
-    expect(await rowsIn(copy)).toEqual({ ...rows, ...withoutDevices, accountShare: [], backupUsage: [] });
+    expect(await rowsIn(copy)).toEqual({
+      ...rows,
+      ...withoutDevices,
+      accountShare: [],
+      backupUsage: [],
+      trust: [],
+    });
     expect(bodyOf(await exportText(copy))).toEqual(bodyOf(text));
     const moved = (await startChat({ store: copy })).chat;
     expect(await moved.setup.allowsEncryption()).toBe(true);
@@ -233,4 +250,18 @@ it("another chat's channel is never merged into an encrypted one", async () => {
   expect(await chat.imports.as(operator).get({ place, afterSeq: 0, handles: [] })).toMatchObject({
     headSeq: 0,
   });
+});
+
+it('trusted keys are replaced only by a device that has read them, and within their limits', async () => {
+  const { chat, ben } = await start();
+  const put = async (change: object, previousSignatures = ['signed']) =>
+    chat.deviceMemory.putTrust(ben, { keyProof, parts: [{ ...trustPart, ...change }], previousSignatures });
+  await expect(put({}, [])).rejects.toMatchObject({ reason: 'ENCRYPTION_OUTDATED' });
+  await expect(put({ index: 16 })).rejects.toMatchObject({ reason: 'ENCRYPTION_INVALID' });
+  await expect(put({ statement: 'x'.repeat(32_769) })).rejects.toMatchObject({
+    reason: 'ENCRYPTION_CONTACTS_TOO_MANY',
+  });
+  await put({ signature: 'later' });
+  const { identityId } = await chat.encryptionKeys.own(ben);
+  expect(await chat.deviceMemory.trust(ben, identityId)).toEqual([{ ...trustPart, signature: 'later' }]);
 });

@@ -1,84 +1,28 @@
-// The mock stands between Ann's device and a real server. It records her requests, and changes the responses.
 import { create } from '@bufbuild/protobuf';
 import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { Code } from '@connectrpc/connect';
-import type { Transport } from '@connectrpc/connect';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { GroupHistory } from '../../src/api/holdfast/v1/conversation_pb.js';
 import type { GetConversationResponse, Message } from '../../src/api/holdfast/v1/conversation_pb.js';
-import { EncryptionService, RosterEntrySchema } from '../../src/api/holdfast/v1/encryption_pb.js';
+import { RosterEntrySchema } from '../../src/api/holdfast/v1/encryption_pb.js';
 import type {
   GetKeysResponse,
   GetRosterResponse,
   ListInboxResponse,
   PersonKeys,
-  SendToInboxesRequest,
 } from '../../src/api/holdfast/v1/encryption_pb.js';
 import type { ListMessagesResponse } from '../../src/api/holdfast/v1/message_pb.js';
-import { GrpcTransports } from '../../src/client-node/grpc-transports.js';
-import { ChatClient } from '../../src/client/chat-client.js';
 import { ClientError } from '../../src/client/client-error.js';
 import { PersonalClient } from '../../src/client/rpc/personal-client.js';
-import { unary } from '../../src/client/rpc/service-client.js';
-import { EncryptingDevice } from '../testkit/client/encrypting-device.js';
+import type { EncryptingDevice } from '../testkit/client/encrypting-device.js';
+import { keysOf, mockedTeam, rosterOf } from '../testkit/client/mocked-team.js';
 import { shared } from '../testkit/lifetime.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 const server = shared(async () => startServer());
-const rpc = EncryptionService.method;
 const refusal = (reason: string) => expect.objectContaining({ reason }) as unknown;
-let count = 0;
-
-async function mocked(history?: 'all') {
-  const servers = [server().address];
-  const rewrites = new Map<string, (response: never) => void>();
-  const unreachable = new Set<string>();
-  const requests: { method: string; input: object }[] = [];
-  const transports = new GrpcTransports();
-  onTestFinished(() => transports.close());
-  const createTransport = (address: string): Transport => {
-    const real = transports.create(address);
-    return {
-      stream: real.stream.bind(real),
-      async unary(method, signal, timeout, headers, input, values) {
-        if (unreachable.has(method.name)) throw new ClientError(Code.Internal, 'INTERNAL', 'unreachable');
-        requests.push({ method: method.name, input });
-        const response = await real.unary(method, signal, timeout, headers, input, values);
-        rewrites.get(method.name)?.(response.message as never);
-        return response;
-      },
-    };
-  };
-  const connect = () => ChatClient.create({ servers, createTransport, addresses: 'grpc', exchange: false });
-  count += 1;
-  const ann = await EncryptingDevice.setUp(servers, `ann${count}`, connect);
-  const ben = await EncryptingDevice.setUp(servers, `ben${count}`);
-  const eve = await EncryptingDevice.setUp(servers, `eve${count}`);
-  const usernames = [ben.saved.username];
-  const { id } = await ann.encryption.createChannel({
-    title: 'Breach',
-    usernames,
-    ...(history && { history }),
-  });
-  await ann.say(id, 'secret one');
-  requests.length = 0;
-  const inboxItems = () =>
-    requests.flatMap(({ method, input }) =>
-      method === 'SendToInboxes' ? (input as SendToInboxesRequest).items : [],
-    );
-  const sent = () => JSON.stringify(requests, (_, value: unknown) => (typeof value === 'bigint' ? 0 : value));
-  return { ann, ben, eve, id, rewrites, unreachable, requests, inboxItems, sent };
-}
-
-async function keysOf({ client, saved }: EncryptingDevice): Promise<PersonKeys> {
-  const request = unary(rpc.getKeys, { accountIds: [saved.accountId] });
-  return (await client.extend((failover) => failover.repeat(request))).people[0];
-}
-
-async function rosterOf({ client }: EncryptingDevice, conversationId: string): Promise<GetRosterResponse> {
-  return client.extend((failover) => failover.repeat(unary(rpc.getRoster, { conversationId })));
-}
+const mocked = async (history?: 'all') => mockedTeam(server().address, history);
 
 describe('a server that adds a member', () => {
   it('gets no key and no history until the user confirms', async () => {

@@ -73,6 +73,20 @@ export const encryptionRows: readonly Row[] = [
     [2, 2],
     withKeys((f) => ({ keyProof, accountId: defined(f.accountIds[1]), signature: 'signed' })),
   ),
+  reads(
+    'getTrust',
+    withKeys(() => ({ identityId: 'one' })),
+  ),
+  writes(
+    'putTrust',
+    [2, 2],
+    withKeys(() => ({ keyProof, parts: [entryOf('{}')] })),
+  ),
+  writes(
+    'advanceDevice',
+    [2, 2],
+    withKeys(() => ({ next: 'mark' })),
+  ),
   writes('sendToInboxes', [2, 2], async (f) => ({
     ...(await create(f)),
     items: f.accountIds.flatMap(itemsFor),

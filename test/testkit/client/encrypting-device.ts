@@ -1,3 +1,4 @@
+import { cp, rm } from 'node:fs/promises';
 import { expect, onTestFinished } from 'vitest';
 import { useKeyFolder } from '../../../src/client-node/node-encryption.js';
 import type { ChatClient } from '../../../src/client/chat-client.js';
@@ -71,6 +72,18 @@ export class EncryptingDevice {
     const device = await EncryptingDevice.open(this.saved, this.folder, this.connect);
     device.recoveryKey = this.recoveryKey;
     return device;
+  }
+
+  /** Copies the device's files. Returns a function that puts the copy back, as a restored computer does. */
+  async snapshot(): Promise<() => Promise<void>> {
+    const copy = await temporaryFolder();
+    await cp(this.folder, copy, { recursive: true });
+    return async () => {
+      await this.encryption.close();
+      this.encryption.noteKeys();
+      await rm(this.folder, { recursive: true });
+      await cp(copy, this.folder, { recursive: true });
+    };
   }
 
   async say(conversationId: string, text: string, extras: MessageExtras = {}): Promise<Message> {

@@ -78,6 +78,7 @@ export const breakGlassMethods = [
   ...['AddOverride', 'RemoveOverride', 'SwapShifts'],
   // The secrets that these return are useless without the recovery key.
   ...['GetEncryption', 'PutDevice', 'PutDehydratedDevice', 'GetKeys', 'PutSignature'],
+  ...['GetTrust', 'PutTrust', 'AdvanceDevice'],
   ...['SendToInboxes', 'ListInbox', 'DeleteInboxItems', 'PutBackupKeys', 'ListBackupKeys'],
   ...['CreateEncryptedConversation', 'GetRoster', 'AppendToRoster'],
 ];

@@ -23,5 +23,10 @@ export async function startServer(config: object = {}, logger = pino({ level: 's
   });
   ends(() => server.close());
   await server.start();
-  return { address: server.listening.server, webAddress: server.listening.web, close: () => server.close() };
+  return {
+    address: server.listening.server,
+    webAddress: server.listening.web,
+    configPath: path,
+    close: () => server.close(),
+  };
 }

@@ -205,7 +205,7 @@ export class ClusterBackend implements Backend, Cluster {
       nodeId: settings.nodeId,
       toLeader: this.leaderLink,
       toStandby: new LeaderLink(this.nodeClient),
-      peers: () => this.peers.statuses.values(),
+      peers: () => [...this.peers.statuses.values()].filter(isInGoodOrder).map(({ id }) => id),
       addressOf: (nodeId) => this.forwardingAddress(nodeId),
     });
     const { nodeId } = settings;

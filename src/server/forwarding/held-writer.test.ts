@@ -1,7 +1,6 @@
 // A node's links, streams and router together, on a fake clock. The leader node is `c`, and the standby is `a`.
 import { EventEmitter } from 'node:events';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
 import type { Operation } from '../../chat/writer/forwarding/operation.js';
 import type { Outcome, RemoteWriter } from '../../chat/writer/forwarding/remote-writer.js';
 import { OperationRouter } from '../../chat/writer/operation-router.js';
@@ -35,7 +34,7 @@ class TestNode {
       nodeId,
       toLeader: this.toLeader,
       toStandby: new LeaderLink(calls),
-      peers: () => ids.filter((id) => id !== nodeId).map((id) => ({ id, health: NodeHealth.HEALTHY })),
+      peers: () => ids.filter((id) => id !== nodeId),
       addressOf: (id) => ({ nodeId: id, address: id, commitSecret }) as LeaderAddress,
     });
     const log = {

@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
 import type { LeaderAddress } from './leader-link.js';
 import { WriterLinks } from './writer-links.js';
 
@@ -25,9 +24,8 @@ function cluster() {
       close: () => undefined,
     };
   }
-  const health = (id: string) => (cutOff.has(id) ? NodeHealth.NO_QUORUM : NodeHealth.HEALTHY);
   const nodes = ids.map((nodeId) => {
-    const peers = () => ids.filter((id) => id !== nodeId).map((id) => ({ id, health: health(id) }));
+    const peers = () => ids.filter((id) => id !== nodeId && !cutOff.has(id));
     const addressOf = (id: string) => ({ nodeId: id }) as LeaderAddress;
     return {
       nodeId,

@@ -1,6 +1,4 @@
 import type { RemoteWriter } from '../../chat/writer/forwarding/remote-writer.js';
-import { isInGoodOrder } from '../leadership/job-runner.js';
-import type { Peer } from '../leadership/job-runner.js';
 import type { Supervise } from './forwarding-writer.js';
 import type { LeaderAddress, LeaderLink } from './leader-link.js';
 
@@ -10,8 +8,8 @@ export type WriterLinksDependencies = {
   readonly nodeId: string;
   readonly toLeader: Link;
   readonly toStandby: Link;
-  /** The other nodes that have responded to their last probe. */
-  readonly peers: () => Iterable<Peer>;
+  /** The IDs of the other nodes that are healthy and fit. */
+  readonly peers: () => readonly string[];
   /** Undefined if nothing may be forwarded to that node. */
   readonly addressOf: (nodeId: string) => LeaderAddress | undefined;
 };
@@ -63,9 +61,8 @@ export class WriterLinks {
   /** Undefined if it is this node. */
   private standby(): LeaderAddress | undefined {
     const { nodeId, peers, addressOf } = this.dependencies;
-    const [lowest] = [...peers()]
-      .filter((peer) => isInGoodOrder(peer) && peer.id !== this.leaderId && peer.id < nodeId)
-      .map(({ id }) => id)
+    const [lowest] = peers()
+      .filter((id) => id !== this.leaderId && id < nodeId)
       .sort();
     return lowest === undefined ? undefined : addressOf(lowest);
   }

@@ -1,7 +1,7 @@
 import { NodeFitness, NodeHealth, NodeRole } from '../../api/holdfast/v1/cluster_pb.js';
 import type { Node } from '../../api/holdfast/v1/cluster_pb.js';
 
-export type Peer = Pick<Node, 'id' | 'health' | 'fitness' | 'role'> & {
+type Peer = Pick<Node, 'id' | 'health' | 'fitness' | 'role'> & {
   readonly conditions: readonly { readonly id: string }[];
   readonly roundTrips: readonly { readonly nodeId: string }[];
 };

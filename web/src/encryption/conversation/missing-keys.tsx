@@ -23,6 +23,10 @@ type MissingKeysProps = {
 /** Lists the chosen people who haven't set up encryption, and offers to ask them. Doesn't load the library. */
 export function MissingKeys({ chosen, onChosen }: MissingKeysProps) {
   const missing = useWithoutKeys(chosen);
+  // The notice can cover the field that the user is typing in.
+  useEffect(() => {
+    if (missing.length > 0) document.querySelector('input:focus')?.scrollIntoView({ block: 'center' });
+  }, [missing.length]);
   if (missing.length === 0) return null;
   return (
     <div className={styles.missing} role="status">

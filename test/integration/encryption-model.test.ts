@@ -195,7 +195,7 @@ async function incident(seed: number) {
 
   const left = Array.from({ length: howOften(1, 3) }, () => Object.keys(steps)).flat();
   while (left.length > 0) {
-    const name = random.pick(left.filter((one) => steps[one][0]().length > 0));
+    const name: string = random.pick(left.filter((one) => steps[one][0]().length > 0));
     left.splice(left.indexOf(name), 1);
     const [whom, act] = steps[name];
     const person = random.pick(whom());

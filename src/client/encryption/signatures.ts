@@ -35,7 +35,7 @@ export function isSigned({ statement, signature }: Signed, purpose: Purpose, key
 /** The master key of another person that the user has verified, if `json` from `PutSignature` proves one. */
 export function verifiedKeyIn(json: string, accountId: string, secrets: Secrets): string | undefined {
   const { keys, signatures }: SignedKey = parseForeign(json) ?? {};
-  const [key]: unknown[] = Object.values(keys ?? {});
+  const key: unknown = Object.values(keys ?? {})[0];
   if (typeof key !== 'string') return undefined;
   // The canonical JSON that the library signs.
   const text = JSON.stringify({

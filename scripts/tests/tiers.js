@@ -25,7 +25,7 @@ const lengthy = [
   ...[
     ...['authorisation', 'bot-reach', 'chat-model', 'client-failover', 'limits', 'login-flood'],
     ...['encryption', 'encryption-markers', 'encryption-mock-server', 'encryption-transfer'],
-    ...['encryption-incidents', 'encryption-model'],
+    ...['encryption-incidents', 'encryption-model', 'encryption-takeovers'],
     ...['rewind', 'slack-socket-mode'],
   ].map((name) => `test/integration/${name}.test`),
 ];

@@ -8,6 +8,7 @@ import { CommandLine } from '../testkit/cli/command-line.js';
 import { TerminalPerson } from '../testkit/cli/terminal-person.js';
 import { connect, password, refusalOf, refusalText, withToken } from '../testkit/client/api-client.js';
 import { clientOf, signUp } from '../testkit/client/chat-user.js';
+import { EncryptingDevice } from '../testkit/client/encrypting-device.js';
 import { importJobsOf, longExport } from '../testkit/client/import-jobs.js';
 import { joinSurely, patient } from '../testkit/client/patient-client.js';
 import { repeated } from '../testkit/client/repeated.js';
@@ -219,6 +220,24 @@ itLong(
     expect(countsIn((await closing).message)).toEqual(final.map(({ length }) => length));
   },
 );
+
+it('a new device reads an encrypted message after the leader and the node that took it have died (G18)', async () => {
+  const cluster = five();
+  const caller = await joinSurely(cluster.node(0).client, 'observer');
+  const leader = await cluster.leader(caller);
+  const [taker, ...survivors] = cluster.others(leader);
+  const ida = await EncryptingDevice.setUp([taker.address], 'ida');
+  const ivo = await EncryptingDevice.setUp(
+    survivors.map(({ address }) => address),
+    'ivo',
+  );
+  const laptop = await ivo.signInElsewhere();
+  const { id } = await ida.encryption.openDirect('ivo');
+  await ida.say(id, 'the key has leaked');
+  await Promise.all([taker.kill(), cluster.node(leader).kill()]);
+  await laptop.encryption.recover(ivo.recoveryKey, { patience: 60_000 });
+  expect(await laptop.read(id)).toEqual(['the key has leaked']);
+}, 120_000);
 
 it('a closed phone is told once, although the node that took the message dies with another one', async () => {
   const service = await PushService.start();

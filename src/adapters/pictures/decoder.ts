@@ -139,7 +139,7 @@ class DecoderProcess {
       });
       if (this.ended) this.end('exited');
       // If it can't be sent, the process has ended.
-      else this.child.send({ id, job }, () => undefined);
+      else if (this.child.connected) this.child.send({ id, job }, () => undefined);
     });
     this.waiting.delete(id);
     this.worked += performance.now() - began;

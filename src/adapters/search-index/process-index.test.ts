@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { readFile, readdir, truncate, writeFile } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -99,4 +100,24 @@ it('ends its process when it is idle, and starts another one for the next search
   await expect.poll(() => isRunning(pid)).toBe(false);
   expect(await find(index)).toBe(count);
   expect(index.pid).not.toBe(pid);
+});
+
+it('is unavailable while the node is out of descriptors, and works again afterward (G19)', async () => {
+  const built = new URL('../../../dist/adapters/search-index/process-index.js', import.meta.url);
+  const script = `
+    import { closeSync, openSync } from 'node:fs';
+    import { ProcessIndex } from ${JSON.stringify(built)};
+    const index = new ProcessIndex({ folder: process.argv[1] });
+    index.begin('store', () => {});
+    const held = [];
+    try { for (;;) held.push(openSync('/dev/null')); } catch {}
+    const problem = await index.known('').catch((error) => error.message);
+    for (const descriptor of held) closeSync(descriptor);
+    console.log(problem, await index.known(''));
+    await index.close();`;
+  const command = [process.execPath, '--input-type=module', '-e', script, await temporaryFolder()];
+  const output = execFileSync('sh', ['-c', 'ulimit -n 128; exec "$@"', 'sh', ...command], {
+    timeout: 20_000,
+  });
+  expect(String(output)).toBe('the search index process could not be started []\n');
 });

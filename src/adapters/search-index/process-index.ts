@@ -144,7 +144,7 @@ class IndexProcess {
       this.waiting.set(id, settle);
       if (this.ended) this.end('exited');
       // If it can't be sent, the process has ended.
-      else this.child.send({ id, job }, () => undefined);
+      else if (this.child.connected) this.child.send({ id, job }, () => undefined);
     });
     this.latest = answered;
     const answer = await answered;

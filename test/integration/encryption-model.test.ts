@@ -23,6 +23,8 @@ type Person = {
   may: string[];
 };
 
+type Step = { whom: () => Person[]; act: (person: Person, label: string) => Promise<unknown> };
+
 /** Ann is the admin, and the only one who always stays a member. */
 async function incident(seed: number) {
   const random = new Random(seed);
@@ -109,23 +111,23 @@ async function incident(seed: number) {
   }
 
   const members = () => having('member', people);
-  const steps: Record<
-    string,
-    [whom: () => Person[], act: (person: Person, label: string) => Promise<unknown>]
-  > = {
-    newDevice: [members, async ({ devices, first }) => devices.push(await first.recoverElsewhere())],
-    signOut: [
-      members,
-      async (person) => {
+  const steps: Record<string, Step> = {
+    newDevice: {
+      whom: members,
+      act: async ({ devices, first }) => devices.push(await first.recoverElsewhere()),
+    },
+    signOut: {
+      whom: members,
+      act: async (person) => {
         const device = person.devices.shift();
         await clientOf([address]).as(device.saved.token).logOut();
         end(person, [device]);
         if (person.devices.length === 0) person.devices.push(await person.first.recoverElsewhere());
       },
-    ],
-    rollBack: [
-      members,
-      async ({ devices, first }, label) => {
+    },
+    rollBack: {
+      whom: members,
+      act: async ({ devices, first }, label) => {
         const device = random.pick(devices);
         await send(device, `${label}, before`);
         const restore = await device.snapshot();
@@ -135,10 +137,10 @@ async function incident(seed: number) {
         await restore();
         await send(device, `${label}, restored`);
       },
-    ],
-    takeOver: [
-      () => having('member'),
-      async (person, label) => {
+    },
+    takeOver: {
+      whom: () => having('member'),
+      act: async (person, label) => {
         person.impostor = await person.first.signInElsewhere();
         await person.impostor.encryption.reset();
         person.state = 'takenOver';
@@ -146,10 +148,10 @@ async function incident(seed: number) {
         await send(borrowed, `${label}, from a new device`);
         await borrowed.client.logOut();
       },
-    ],
-    takeBack: [
-      () => having('takenOver'),
-      async (person, label) => {
+    },
+    takeBack: {
+      whom: () => having('takenOver'),
+      act: async (person, label) => {
         const [device] = person.devices;
         await device.client.revokeOtherSessions();
         device.recoveryKey = await device.encryption.reset();
@@ -158,46 +160,46 @@ async function incident(seed: number) {
         admit(person);
         await send(ann.devices[0], `${label}, accepted`);
       },
-    ],
-    disable: [
-      () => having('member'),
-      async (person) => {
+    },
+    disable: {
+      whom: () => having('member'),
+      act: async (person) => {
         await admin.disable(person.name);
         end(person, person.devices.splice(0));
         person.state = 'disabled';
       },
-    ],
-    enable: [
-      () => having('disabled'),
-      async (person) => {
+    },
+    enable: {
+      whom: () => having('disabled'),
+      act: async (person) => {
         await admin.enable(person.name);
         person.devices.push(await person.first.recoverElsewhere());
         person.state = 'member';
       },
-    ],
-    leave: [
-      () => having('member'),
-      async (person) => {
+    },
+    leave: {
+      whom: () => having('member'),
+      act: async (person) => {
         await person.devices[0].client.groups.leave(id);
         Object.assign(person, { state: 'outside', must: [] });
       },
-    ],
-    join: [
-      () => having('outside'),
-      async (person) => {
+    },
+    join: {
+      whom: () => having('outside'),
+      act: async (person) => {
         await random
           .pick(ann.devices)
           .client.groups.addMembers({ conversationId: id, usernames: [person.name] });
         admit(person);
       },
-    ],
+    },
   };
 
   const left = Array.from({ length: howOften(1, 3) }, () => Object.keys(steps)).flat();
   while (left.length > 0) {
-    const name: string = random.pick(left.filter((one) => steps[one][0]().length > 0));
+    const name = random.pick(left.filter((one) => steps[one].whom().length > 0));
     left.splice(left.indexOf(name), 1);
-    const [whom, act] = steps[name];
+    const { whom, act }: Step = steps[name];
     const person = random.pick(whom());
     const label = `${sent.length} ${name} ${person.name}`;
     await act(person, label);

@@ -256,12 +256,15 @@ it('trusted keys are replaced only by a device that has read them, and within th
   const { chat, ben } = await start();
   const put = async (change: object, previousSignatures = ['signed']) =>
     chat.deviceMemory.putTrust(ben, { keyProof, parts: [{ ...trustPart, ...change }], previousSignatures });
-  await expect(put({}, [])).rejects.toMatchObject({ reason: 'ENCRYPTION_OUTDATED' });
+  expect(await put({ signature: 'blind' }, [])).toEqual({ outdated: true });
   await expect(put({ index: 16 })).rejects.toMatchObject({ reason: 'ENCRYPTION_INVALID' });
   await expect(put({ statement: 'x'.repeat(32_769) })).rejects.toMatchObject({
     reason: 'ENCRYPTION_CONTACTS_TOO_MANY',
   });
   await put({ signature: 'later' });
   const { identityId } = await chat.encryptionKeys.own(ben);
-  expect(await chat.deviceMemory.trust(ben, identityId)).toEqual([{ ...trustPart, signature: 'later' }]);
+  expect(await chat.deviceMemory.trust(ben, identityId)).toEqual({
+    parts: [{ ...trustPart, signature: 'later' }],
+    current: true,
+  });
 });

@@ -3,7 +3,7 @@ import type * as api from '../../api/holdfast/v1/encryption_pb.js';
 import { encryptionLimits } from '../../model/content/encryption.js';
 import { isUnsupported, unless } from '../rpc/older-servers.js';
 import type { Device } from './device.js';
-import { hasReason, untilCurrent } from './errors.js';
+import { hasReason, outdated, untilCurrent } from './errors.js';
 import { parseObject } from './matrix-names.js';
 import type { Secrets } from './secrets.js';
 import { isSigned, sign } from './signatures.js';
@@ -60,7 +60,7 @@ export class SharedTrust {
     if (JSON.stringify(trust) !== JSON.stringify(before)) await this.device.set('trust', { trust });
   }
 
-  /** Undefined if this device has no keys, or the servers are too old. */
+  /** Undefined if this device lacks the current keys, or the servers are too old. */
   private async download(secrets: Secrets | undefined): Promise<readonly api.TrustPart[] | undefined> {
     if (!secrets) return undefined;
     const { identityId } = secrets;
@@ -72,7 +72,7 @@ export class SharedTrust {
     await this.add(
       ...(fresh ?? []).map((part) => trustSchema.safeParse(parseObject(part.statement)).data ?? {}),
     );
-    return reply?.parts;
+    return reply?.current ? reply.parts : undefined;
   }
 
   /** Throws ENCRYPTION_OUTDATED if another device has replaced one of the `previous` parts. */
@@ -86,7 +86,8 @@ export class SharedTrust {
         parts.push({ index, ...(await sign(device, identityId, 'trust', statement)) });
     }
     const previousSignatures = previous.map(({ signature }) => signature);
-    if (parts.length > 0) await device.call(rpc.putTrust, { keyProof, parts, previousSignatures });
+    const request = { keyProof, parts, previousSignatures };
+    if (parts.length > 0 && (await device.call(rpc.putTrust, request)).outdated) throw outdated();
     await device.set('trust', { trust, sharedAs } satisfies TrustRecord);
   }
 

@@ -10,7 +10,7 @@ import { encryptionTables } from './tables.js';
 import type { RosterEntry } from './tables.js';
 import { checkBatch, checkName, checkOpaque, maxBytes } from './validation.js';
 
-const { trust, device, deviceMark, change } = encryptionTables;
+const { identity, trust, device, deviceMark, change } = encryptionTables;
 
 type TrustPart = RosterEntry & { readonly index: number };
 
@@ -18,10 +18,14 @@ type TrustPart = RosterEntry & { readonly index: number };
 export class DeviceMemory {
   constructor(private readonly core: Pick<Core, 'context'>) {}
 
-  async trust({ accountId }: Caller, identityId: string): Promise<TrustPart[]> {
+  async trust({ accountId }: Caller, identityId: string): Promise<{ parts: TrustPart[]; current: boolean }> {
     checkName(identityId);
-    const [rows] = await read(this.core.context.store, [trust.range(accountId, identityId)]);
-    return rows.map(({ parts: [, , index], record }) => ({ index, ...record }));
+    const [rows, own] = await read(this.core.context.store, [
+      trust.range(accountId, identityId),
+      identity.at(accountId),
+    ]);
+    const all = rows.map(({ parts: [, , index], record }) => ({ index, ...record }));
+    return { parts: all, current: own?.record.id === identityId };
   }
 
   async putTrust(
@@ -31,7 +35,7 @@ export class DeviceMemory {
       readonly parts: readonly TrustPart[];
       readonly previousSignatures: readonly string[];
     },
-  ): Promise<void> {
+  ): Promise<{ outdated: boolean }> {
     const { keyProof, parts, previousSignatures } = request;
     checkBatch(previousSignatures);
     for (const [i, { index, statement, signature }] of parts.entries()) {
@@ -41,15 +45,16 @@ export class DeviceMemory {
         throw new ChatError(encryptionReasons.ENCRYPTION_CONTACTS_TOO_MANY);
       checkOpaque(signature, maxBytes.key);
     }
-    await transactAs(this.core.context.store, accountId, async (tx) => {
+    return transactAs(this.core.context.store, accountId, async (tx) => {
       const { id } = await requireKeyProof(tx, accountId, keyProof);
       const stored = await tx.read(parts.map(({ index }) => trust.at(accountId, id, index)));
       if (stored.some((row) => row && !previousSignatures.includes(row.record.signature)))
-        throw new ChatError('ENCRYPTION_OUTDATED');
+        return { outdated: true };
       for (const { index, statement, signature } of parts)
         tx.put(trust.at(accountId, id, index), { statement, signature });
       tx.put(change.at(accountId), {});
       tx.useReserve();
+      return { outdated: false };
     });
   }
 

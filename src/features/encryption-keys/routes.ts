@@ -94,13 +94,12 @@ export const encryptionRoutes: Routes<{
 
   unary(method.getTrust, 'read', sending, async (call, { identityId }, caller) => {
     const get = async () => call.chat.deviceMemory.trust(caller, identityId);
-    return { parts: await call.limits.page(caller.accountId, get) };
+    return call.limits.page(caller.accountId, get);
   }),
 
   unary(method.putTrust, 'change', sending, async (call, request, caller) => {
     call.limits.send(caller, 0);
-    await call.chat.deviceMemory.putTrust(caller, request);
-    return {};
+    return call.chat.deviceMemory.putTrust(caller, request);
   }),
 
   // Counting it as a send would halve the rate of encrypted messages.

@@ -116,6 +116,8 @@ describe('a server', () => {
     for (const parts of [older, forged, []]) {
       rewrites.set('GetTrust', (response: GetTrustResponse) => (response.parts = parts));
       await expect(direct(ann, ben)).rejects.toMatchObject(changed);
+      const reported = [...new Set(ann.errors.splice(0).map(String))];
+      expect(reported).toEqual(parts === forged ? [expect.stringContaining('damaged or forged')] : []);
     }
   });
 

@@ -16,7 +16,7 @@ import type { RequestOptions } from '../transport/failover.js';
 import type { Device } from './device.js';
 import { encryptionError, hasReason } from './errors.js';
 import type { InboxEvent, KeySources } from './key-sources.js';
-import { encryptedItem, itemsOf } from './known-people.js';
+import { encryptedItem, itemsOf } from './key-exchange.js';
 import type { KnownPeople } from './known-people.js';
 import { shownKeys } from './known-person.js';
 import { parseObject, userName, userOf } from './matrix-names.js';
@@ -68,7 +68,7 @@ export class Approval {
       const request = await device.run(options, async () => {
         await this.identity.requireReady();
         await people.fetch([accountId]);
-        await people.teach([accountId]);
+        await people.exchange.teach([accountId]);
         const [started, outgoing] = (await other())?.requestVerification([VerificationMethod.SasV1]) ?? [];
         if (!started) throw encryptionError('APPROVAL_CANCELED');
         await this.send([outgoing]);
@@ -87,7 +87,7 @@ export class Approval {
       });
       await device.run(options, async () => {
         const secrets = await this.identity.requireReady();
-        await people.connect([accountId]);
+        await people.exchange.connect([accountId]);
         const json = await (
           await other()
         )?.encryptToDeviceEvent(secretsType, secrets, CollectStrategy.onlyTrustedDevices());
@@ -112,7 +112,7 @@ export class Approval {
     // The comparison covers the master key, so the library needs the one that the other device has.
     const own = (await people.fetch([accountId]))[accountId];
     await people.acceptOwn(shownKeys(own)?.key ?? '', []);
-    await people.teach([accountId]);
+    await people.exchange.teach([accountId]);
     return true;
   }
 
@@ -237,7 +237,7 @@ export class Approval {
   }
 
   private async sendItems(items: ReturnType<typeof itemsOf>): Promise<void> {
-    await this.people.send('', items).catch((error: unknown) => {
+    await this.people.exchange.send('', items).catch((error: unknown) => {
       throw hasReason(error, 'ENCRYPTION_OUTDATED') ? encryptionError('APPROVAL_CANCELED') : error;
     });
   }

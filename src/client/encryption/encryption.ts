@@ -208,7 +208,7 @@ export class Encryption implements EncryptionLayer {
     const { device, sharing } = this.parts;
     return device.run(options, async () => {
       const view = await sharing.settle(conversationId);
-      await this.people.teach([device.accountId, ...view.members.map(({ accountId }) => accountId)]);
+      await this.people.exchange.teach([device.accountId, ...view.members.map(({ accountId }) => accountId)]);
       const members: EncryptedMember[] = [];
       for (const member of view.members)
         members.push({ ...member, ...(await this.detailsOf(member.accountId)) });
@@ -248,7 +248,7 @@ export class Encryption implements EncryptionLayer {
       const known = (await people.all())[accountId];
       const key = shownKeys(known)?.key;
       if (!known || !key) throw encryptionError('ENCRYPTION_KEYS_MISSING', username);
-      await people.teach([device.accountId, accountId]);
+      await people.exchange.teach([device.accountId, accountId]);
       return {
         ...{ accountId, username: known.username, key, hasChanged: known.changed !== undefined },
         ...{ safetyNumber: safetyNumber(identityId, key), ...(await this.detailsOf(accountId)) },
@@ -273,7 +273,7 @@ export class Encryption implements EncryptionLayer {
     await this.changeKeys(options, async () => {
       const { keyProof } = await this.identity.requireReady();
       await people.accept(accountId, key, { verified: true });
-      await people.teach([accountId]);
+      await people.exchange.teach([accountId]);
       const identity = await (await device.writer()).getIdentity(userOf(accountId));
       const { body = '{}' } = (await identity?.verify()) ?? {};
       const signed = (JSON.parse(body) as Record<string, Record<string, object>>)[userName(accountId)]?.[key];
@@ -327,13 +327,14 @@ export class Encryption implements EncryptionLayer {
   }
 
   private async detailsOf(accountId: string): Promise<Details> {
-    const { changed, pinned, verified = false } = (await this.people.all())[accountId] ?? {};
+    const person = (await this.people.all())[accountId];
+    const { changed, verified = false } = person ?? {};
     const identity = await (await this.device.reader()).getIdentity(userOf(accountId));
     return {
       isVerified: !changed && identity instanceof OtherUserIdentity && identity.isVerified(),
       wasVerified: verified && changed !== undefined,
       // One of them is the dehydrated device.
-      deviceCount: Math.max(0, ((changed ?? pinned)?.devices.length ?? 0) - 1),
+      deviceCount: Math.max(0, (shownKeys(person)?.devices.length ?? 0) - 1),
     };
   }
 

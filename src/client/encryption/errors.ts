@@ -49,6 +49,12 @@ export function identityChanged(person?: {
   return Object.assign(error, { wasVerified: true });
 }
 
+export function trustInvalid(): ClientError {
+  const message =
+    "Part of the server's list of keys that you trust is damaged or forged, so this device ignored it. Contact the server operator, and verify people again before you send them secrets.";
+  return new ClientError(Code.FailedPrecondition, 'ENCRYPTION_MISMATCH', message);
+}
+
 /** Like a server's ENCRYPTION_OUTDATED. */
 export function outdated(): ClientError {
   return new ClientError(

@@ -4,10 +4,11 @@ import type { Device } from './device.js';
 import { encryptionError, untilCurrent } from './errors.js';
 import { historyType } from './key-sources.js';
 import type { KeySources } from './key-sources.js';
-import { itemsOf } from './known-people.js';
+import { itemsOf } from './key-exchange.js';
 import type { KnownPeople } from './known-people.js';
 import { shownKeys } from './known-person.js';
 import { roomName, roomOf, userOf } from './matrix-names.js';
+import { trustedIds } from './member-view.js';
 import type { MemberView, Members } from './members.js';
 import type { OwnIdentity } from './own-identity.js';
 import { releaseCiphertext } from './rollback.js';
@@ -39,17 +40,16 @@ export class KeySharing {
   async encrypt(view: MemberView, type: string, content: object): Promise<string> {
     const { device, people } = this;
     const { conversationId } = view;
-    const trusted = view.members.filter(({ standing }) => standing === 'trusted');
-    const accountIds = [device.accountId, ...trusted.map(({ accountId }) => accountId)];
-    await people.teach(accountIds);
+    const accountIds = [device.accountId, ...trustedIds(view.members)];
+    await people.exchange.teach(accountIds);
     const isNew = await this.noteRecipients(view, accountIds);
     // Without this, the library would leave such a person out, and tell nobody.
-    for (const member of isNew ? trusted : []) {
-      if (await this.members.isReachable(member)) continue;
+    for (const member of isNew ? view.members : []) {
+      if (member.standing !== 'trusted' || (await this.members.isReachable(member))) continue;
       await device.host.store.set(`shared-${conversationId}`, undefined);
       throw encryptionError('ENCRYPTION_KEYS_MISSING', member.username);
     }
-    await people.connect(accountIds);
+    await people.exchange.connect(accountIds);
     const olm = await device.writer();
     const requests = await olm.shareRoomKey(
       roomOf(conversationId),
@@ -58,7 +58,7 @@ export class KeySharing {
     );
     // The other requests would only tell unapproved devices that they get no key.
     const keys = requests.filter(({ event_type: kind }) => kind === 'm.room.encrypted');
-    await people.send(conversationId, keys.flatMap(itemsOf));
+    await people.exchange.send(conversationId, keys.flatMap(itemsOf));
     for (const { id, type: kind } of requests) await olm.markRequestAsSent(id, kind, '{}');
     const ciphertext = await olm.encryptRoomEvent(roomOf(conversationId), type, JSON.stringify(content));
     await releaseCiphertext(device);
@@ -75,9 +75,7 @@ export class KeySharing {
       await this.sources.completeBackup();
       const { roster, members, people } = view;
       const lacksHistory = (id: string): boolean => currentMembership(roster, id)?.lacksHistory === true;
-      const informed = members.flatMap(({ accountId, standing }) =>
-        standing === 'trusted' && lacksHistory(accountId) ? accountId : [],
-      );
+      const informed = trustedIds(members).filter(lacksHistory);
       if (informed.length === 0 || lacksHistory(this.device.accountId)) return view;
       await this.sendHistory(view, informed);
       const { identityId } = await this.identity.requireReady(people[this.device.accountId]);
@@ -96,7 +94,7 @@ export class KeySharing {
     const all = JSON.parse(exported) as readonly object[];
     for (let from = 0; from < all.length; from += keysPerItem) {
       const content = await this.encrypt(view, historyType, { keys: all.slice(from, from + keysPerItem) });
-      await this.people.send(
+      await this.people.exchange.sendReleased(
         conversationId,
         accountIds.map((accountId) => ({ accountId, inbox: historyInbox, content })),
       );

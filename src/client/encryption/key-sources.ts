@@ -145,12 +145,12 @@ export class KeySources {
     const { deviceId: inbox } = await device.existingRecord();
     for await (const items of this.pages(inbox)) {
       await this.meetSenders(items);
-      const events = await this.people.receive(items.flatMap(eventOf).map(adjust));
+      const events = await this.people.exchange.receive(items.flatMap(eventOf).map(adjust));
       for (const event of events) this.listeners.call(event);
       await device.save();
       await device.call(rpc.deleteInboxItems, { inbox, itemIds: items.map(({ id }) => id) });
       if (events.some((event) => event instanceof UTDToDeviceEvent))
-        await this.people.repairSessions(items).catch((error: unknown) => {
+        await this.people.exchange.repairSessions(items).catch((error: unknown) => {
           // The next key that this device sends uses the new session too.
           if (!(error instanceof ClientError)) throw error;
         });
@@ -336,7 +336,7 @@ export class KeySources {
   private async meetSenders(items: readonly api.InboxItem[]): Promise<void> {
     const senderIds = [...new Set(items.map(({ senderId }) => senderId))];
     await this.people.fetch(senderIds);
-    await this.people.teach(senderIds);
+    await this.people.exchange.teach(senderIds);
   }
 
   private async *pages(inbox: string, after = ''): AsyncGenerator<readonly api.InboxItem[]> {

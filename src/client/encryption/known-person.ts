@@ -98,8 +98,9 @@ export function withSeen(
 ): Trust {
   const people = Object.entries(others).flatMap(([id, person]) => (person ? { id, ...person } : []));
   // Version 0.5.0 shares only its verifications, and keeps the rest in these records.
-  const older = people.flatMap<Trust>(({ id, username, pinned, changed, retired }) => {
-    const signature = shared[id]?.verified ? '' : ((changed ?? pinned)?.signature ?? '');
+  const older = people.flatMap<Trust>((person) => {
+    const { id, username, pinned, retired } = person;
+    const signature = shared[id]?.verified ? '' : (shownKeys(person)?.signature ?? '');
     const verified = secrets && verifiedKeyIn(signature, id, secrets);
     const keys: Record<string, number> = {};
     for (const key of [pinned?.key, verified]) if (key) keys[key] = 1;

@@ -57,6 +57,10 @@ export function listed(
   return { accountId, username, standing, key, isRetired: retired.includes(key), needsDecision: !isDecided };
 }
 
+export function trustedIds(members: readonly ListedMember[]): string[] {
+  return members.flatMap(({ accountId, standing }) => (standing === 'trusted' ? accountId : []));
+}
+
 export function exclusionOf({ standing, key }: Pick<ListedMember, 'standing' | 'key'>): string {
   return `${standing} ${key}`;
 }
@@ -72,7 +76,7 @@ export function keyChanges({ roster, people, members }: MemberView, ownId: strin
     currentMembership(roster, id) ? standing !== 'trusted' && affected.has(id) : claimed.includes(id);
   if (members.some(isOpen) || rejected.length > maxRejected) return undefined;
   const keyOf = (id: string): string => currentMembership(roster, id)?.key ?? '';
-  const trusted = members.flatMap(({ accountId, standing }) => (standing === 'trusted' ? accountId : []));
+  const trusted = trustedIds(members);
   const renewed = trusted.filter((id) => people[id]?.retired.includes(keyOf(id)));
   // A key that stays in the roster could still sign afterward.
   const vouch = Object.keys(roster.memberships)

@@ -10,7 +10,7 @@ import type { KnownPeople } from './known-people.js';
 import { decidedKey, shownKeys, trustedKey, verdictOn } from './known-person.js';
 import type { KnownPeopleRecord } from './known-person.js';
 import { userOf } from './matrix-names.js';
-import { exclusionOf, keyChanges, listed } from './member-view.js';
+import { exclusionOf, keyChanges, listed, trustedIds } from './member-view.js';
 import type { Change, ListedMember, MemberView } from './member-view.js';
 import type { OwnIdentity } from './own-identity.js';
 import { currentMembership, emptyRoster, unstatedEnds, withEntries, withMembers } from './roster.js';
@@ -121,10 +121,8 @@ export class Members {
       const view = await this.settle(conversationId);
       const { identityId } = await this.identity.requireReady(view.people[this.device.accountId]);
       // Adding somebody whom only the server has listed so far confirms them.
-      const trustedIds = view.members.flatMap(({ accountId, standing }) =>
-        standing === 'trusted' ? accountId : [],
-      );
-      const admit = (await this.people.fetchNamed(usernames)).filter((id) => !trustedIds.includes(id));
+      const trusted = trustedIds(view.members);
+      const admit = (await this.people.fetchNamed(usernames)).filter((id) => !trusted.includes(id));
       if (admit.length > 0) await this.append(view, identityId, { admit }, usernames);
     });
   }

@@ -176,7 +176,7 @@ export class MessageReader {
     const decryptAll = async (some: readonly api.Message[]): Promise<void> => {
       for (const message of some) results.set(message, await this.decrypt(message));
     };
-    await this.people.teach([...new Set(messages.map(({ senderId }) => senderId))]);
+    await this.people.exchange.teach([...new Set(messages.map(({ senderId }) => senderId))]);
     await decryptAll(messages);
     await this.judgeSenders(id, results);
     if (
@@ -236,7 +236,7 @@ export class MessageReader {
     const known = await this.people.all();
     const unknown = senderIds.filter((one) => !known[one]);
     if (unknown.length > 0) await this.people.fetch(unknown.slice(0, 100));
-    await this.people.teach(senderIds);
+    await this.people.exchange.teach(senderIds);
   }
 
   /** Undefined for somebody who has just been removed, and can still get the messages from before. */

@@ -200,7 +200,7 @@ export class OwnIdentity {
       };
       await device.set('device', record);
     }
-    await this.people.receive([]);
+    await this.people.exchange.receive([]);
     return device.existingRecord();
   }
 
@@ -233,8 +233,8 @@ export class OwnIdentity {
       before?.identityId === identityId && signedDevices(own?.pinned).some((one) => one.deviceId === ownId);
     const approveTime = serverClock.time();
     await device.update({ secrets, nextSecrets: undefined, ...(!wasApproved && { approveTime }) });
-    await people.receive([]);
-    await people.teach([accountId]);
+    await people.exchange.receive([]);
+    await people.exchange.teach([accountId]);
     if (masterKeyOf(await olm.getIdentity(userOf(accountId))) !== identityId)
       throw encryptionError('ENCRYPTION_MISMATCH');
     await olm.importCrossSigningKeys(masterKey, selfSigningKey, userSigningKey);
@@ -254,7 +254,7 @@ export class OwnIdentity {
     });
     // The library attaches the signed keys to what it sends, so that others can check them after this device is gone.
     await people.fetch([accountId]);
-    await people.teach([accountId]);
+    await people.exchange.teach([accountId]);
   }
 
   /**

@@ -3,7 +3,7 @@ import type * as api from '../../api/holdfast/v1/encryption_pb.js';
 import { encryptionLimits } from '../../model/content/encryption.js';
 import { isUnsupported, unless } from '../rpc/older-servers.js';
 import type { Device } from './device.js';
-import { hasReason, outdated, untilCurrent } from './errors.js';
+import { hasReason, outdated, trustInvalid, untilCurrent } from './errors.js';
 import { parseObject } from './matrix-names.js';
 import type { Secrets } from './secrets.js';
 import { isSigned, sign } from './signatures.js';
@@ -66,12 +66,12 @@ export class SharedTrust {
     const { identityId } = secrets;
     const reply = await unless(isUnsupported, this.device.call(rpc.getTrust, { identityId }));
     const own = statementsOf(await this.stored());
-    const fresh = reply?.parts.filter(
-      (part) => part.statement !== own[part.index] && isSigned(part, 'trust', identityId),
-    );
-    await this.add(
-      ...(fresh ?? []).map((part) => trustSchema.safeParse(parseObject(part.statement)).data ?? {}),
-    );
+    const fresh = (reply?.parts ?? []).filter((part) => part.statement !== own[part.index]);
+    const valid = fresh
+      .filter((part) => isSigned(part, 'trust', identityId))
+      .flatMap((part) => trustSchema.safeParse(parseObject(part.statement)).data ?? []);
+    if (valid.length < fresh.length) this.device.report(trustInvalid());
+    if (valid.length > 0) await this.add(...valid);
     return reply?.current ? reply.parts : undefined;
   }
 

@@ -25,6 +25,7 @@ export class FlagChanger {
     private readonly create: (way: Way) => Promise<Flag | undefined>,
     nodeCount: number,
     private readonly random: Random,
+    private readonly slowdown: number,
   ) {
     this.nodes = new NodeChoice(random, nodeCount);
   }
@@ -42,7 +43,7 @@ export class FlagChanger {
 
   private async change(flag: Flag, signal: AbortSignal): Promise<void> {
     const { nodes, random } = this;
-    for (let on = true; !signal.aborted; await sleep(2 * pause * random.next())) {
+    for (let on = true; !signal.aborted; await sleep(2 * pause * this.slowdown * random.next())) {
       if (random.chance(0.3)) nodes.move();
       const [way, begin] = [nodes.patient(), performance.now()];
       const elsewhere = {

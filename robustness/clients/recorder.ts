@@ -47,11 +47,12 @@ export function endOf(error: unknown): Ended<never> {
 export class Recorder {
   private count = 0;
 
-  /** `name`: must be unique for each process. */
+  /** `name`: must be unique for each process. `slowdown`: a factor for the pauses of its clients. */
   constructor(
     private readonly name: string,
     private readonly history: HistoryWriter,
     private readonly connections: Connections,
+    readonly slowdown = 1,
   ) {}
 
   nextId(): string {

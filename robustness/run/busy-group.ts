@@ -46,7 +46,12 @@ export class BusyGroup {
     this.group = conversation?.id ?? '';
     this.changers = (['reaction', 'pin', 'membership'] as const).map(
       (kind) =>
-        new FlagChanger(async (way) => this.createFlag(kind, way), recorder.nodeCount, random.fork(kind)),
+        new FlagChanger(
+          async (way) => this.createFlag(kind, way),
+          recorder.nodeCount,
+          random.fork(kind),
+          recorder.slowdown,
+        ),
     );
     this.running = Promise.all([
       ...Array.from({ length: recorder.nodeCount }, async (_, node) =>

@@ -65,7 +65,6 @@ export type RoundOutcome = {
   readonly trouble: readonly string[];
 };
 
-const processes = 2;
 const people = 6;
 const editors = 3;
 const encryptingPeople = 4;
@@ -75,6 +74,11 @@ const encryptingPeople = 4;
 const pause = 130;
 /** Average milliseconds between two sends to the busy group through one node. */
 const busyPause = 800;
+/**
+ * Rounds with partial faults compare the times of sends, so they have one client process, and pauses so many times as long. At
+ * full load, two cores are never idle, and a send takes about a second without any fault.
+ */
+const timedSlowdown = 8;
 /** Small enough to be filled within seconds. */
 const smallQuota = 20 * 1_024 * 1_024;
 
@@ -85,6 +89,7 @@ const smallQuota = 20 * 1_024 * 1_024;
 export class Round {
   private readonly history: HistoryWriter;
   private readonly paths: string[];
+  private readonly processes: number;
   private readonly clients = new ClientProcesses();
   private readonly encrypting = new Encrypting();
   private readonly connections: Connections[] = [];
@@ -95,8 +100,9 @@ export class Round {
   private cluster: Cluster<NodeProcess, Network> | undefined;
 
   private constructor(private readonly options: RoundOptions) {
-    const { folder } = options;
-    const names = Array.from({ length: processes }, (_, i) => `clients${i + 1}`);
+    const { folder, faults } = options;
+    this.processes = faults.some(isPartial) ? 1 : 2;
+    const names = Array.from({ length: this.processes }, (_, i) => `clients${i + 1}`);
     this.paths = ['run', ...names, 'encryption'].map((name) => join(folder, `history-${name}.jsonl`));
     this.history = new HistoryWriter(this.paths[0] ?? '');
   }
@@ -134,6 +140,8 @@ export class Round {
     } = this.options;
     const random = new Random(seed);
     const hasPartial = faults.some(isPartial);
+    const slowdown = hasPartial ? timedSlowdown : 1;
+    const { processes } = this;
     const config = {
       // All accounts are created from one address, which would soon reach these limits.
       limits: { account_creations: false, group_additions: false },
@@ -163,7 +171,7 @@ export class Round {
       transports.filter((_, i) => i === (seed + node) % transports.length);
     const busyConnections = new Connections(addresses, oneTransport, new Random(seed));
     this.connections.push(connections, busyConnections);
-    const recorder = new Recorder('run', this.history, connections);
+    const recorder = new Recorder('run', this.history, connections, slowdown);
     const caller = new Caller('run', recorder);
     const [identities, editing, [owner, ...subjects]] = await Promise.all([
       createPeople(caller, 'p', people),
@@ -220,8 +228,14 @@ export class Round {
     const threading = await Threading.start(recorder, talkers, random.fork('threads'));
     const planner = new Planner(recorder, ...planning, random.fork('plans'));
     planner.start();
-    const busyRecorder = new Recorder('busy', this.history, busyConnections);
-    const busy = new BusyGroup(busyRecorder, busyOwner, random.fork('busy'), busyPause);
+    const busyRecorder = new Recorder('busy', this.history, busyConnections, slowdown);
+    // Enough sends must remain for a median.
+    const busy = new BusyGroup(
+      busyRecorder,
+      busyOwner,
+      random.fork('busy'),
+      busyPause * (hasPartial ? 2 : 1),
+    );
     const escalating = new Escalating(recorder, onCall, this.pushService, new Random(seed).fork('urgent'));
     const pages = new FallingThrough(
       recorder,
@@ -257,7 +271,7 @@ export class Round {
         conversations: changing.filter((one) => one.people.includes(identity.username)).map(({ id }) => id),
       })),
       ...{ owner, subject: subjects[index] ?? owner },
-      pause,
+      pause: pause * slowdown,
     }));
     const until = moment() + duration;
     const schedule = new Schedule(parts, this.history, random.fork('schedule'), {

@@ -87,7 +87,7 @@ export class Searching {
     while (!this.stop.signal.aborted) {
       const changed = await this.writer.act();
       await Promise.all(finders.map(async (finder, i) => this.find(finder, changed[i] ?? allTexts)));
-      await sleep(pause * this.random.next());
+      await sleep(pause * this.recorder.slowdown * this.random.next());
     }
   }
 
@@ -98,7 +98,7 @@ export class Searching {
       const { texts } = this.writer;
       const isRare = texts.length > 0 && this.random.chance(0.9);
       await this.find(finder, isRare ? this.random.pick(texts) : allTexts);
-      await sleep(2 * pause * this.random.next());
+      await sleep(2 * pause * this.recorder.slowdown * this.random.next());
     }
   }
 

@@ -21,6 +21,7 @@ export class Threading {
   private constructor(
     private readonly people: readonly ThreadPerson[],
     private readonly nodes: number,
+    private readonly slowdown: number,
   ) {}
 
   /** `logins`: by username. The first begins the threads. */
@@ -41,7 +42,7 @@ export class Threading {
       ([username, login]) =>
         new ThreadPerson(recorder, random.fork(username), conversation?.id ?? '', { username, login }),
     );
-    const threading = new Threading(people, recorder.nodeCount);
+    const threading = new Threading(people, recorder.nodeCount, recorder.slowdown);
     threading.roots.push((await people[0]?.begin()) ?? 0);
     threading.running = Promise.all(
       people.map(async (one, i) => threading.act(one, i === 0, random.fork(`${i}`))),
@@ -99,7 +100,7 @@ export class Threading {
       const last = await person.lookAtThread(root, random.int(0, this.nodes));
       if (kind === 'read' && last) await person.read(root, last);
       if (kind === 'read' || random.chance(0.3)) await person.lookAtNews(random.int(0, this.nodes));
-      await sleep(2 * pause * random.next());
+      await sleep(2 * pause * this.slowdown * random.next());
     }
   }
 }

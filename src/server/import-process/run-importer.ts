@@ -72,7 +72,8 @@ export function processImporter(logger: Pick<Logger, 'error'>, heapBytes = defau
           `The importer exited with ${killedBy ?? `status ${String(status)}`}.`,
         );
       });
-      send({ type: 'task', task });
+      // A process that could not be started has no channel.
+      if (child.connected) send({ type: 'task', task });
     });
   };
 }

@@ -104,6 +104,17 @@ export function provideAge() {
   });
 }
 
+/** As provideStrace, for the tests that install Holdfast on a minimal Debian system. */
+export function provideDebootstrap() {
+  const name = 'debootstrap';
+  return provide(name, async (folder) => {
+    const usr = join(await unpackPackages(folder, [name]), 'usr');
+    wrap(join(folder, 'bin', name), join(usr, 'sbin', name), [], {
+      DEBOOTSTRAP_DIR: join(usr, 'share', name),
+    });
+  });
+}
+
 /** As provideStrace, for the DNS client that checks the name server's responses. */
 export function provideDig() {
   return provide(

@@ -1,6 +1,7 @@
 // `npm test`, and with --unit, --system or --long the other tiers (CONTRIBUTING.md). Sets up what the tests need, and no
 // more. Leading arguments choose files by a part of their path; options, and all that follows them, go to the test runner.
 // `--changed [COMMIT]` chooses the files that concern what differs from HEAD, or from that commit.
+// `--shard I/N` runs one of N parts of the chosen files.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -8,6 +9,7 @@ import { isAbsolute, join, normalize, relative } from 'node:path';
 import { compile, fail, install, root } from './setup.js';
 import { changedFiles, testsFor } from './tests/changed.js';
 import { needsOf } from './tests/needs.js';
+import { filesOfShard } from './tests/shards.js';
 import { slowestFiles } from './tests/slowest.js';
 import { isInTier, stagesOf, testFiles } from './tests/tiers.js';
 import { provideTools } from './tests/tools.js';
@@ -29,9 +31,12 @@ if (tier === 'long') process.env.HOLDFAST_LONG_TESTS = '1';
 const args = process.argv
   .slice(2)
   .filter((word) => word !== `--${tier}`)
-  .flatMap((word) => (word.startsWith('--changed=') ? word.split(/=(.*)/, 2) : word));
+  .flatMap((word) => (/^--(changed|shard)=/.test(word) ? word.split(/=(.*)/, 2) : word));
 const changedAt = args.indexOf('--changed');
 const changed = changedAt >= 0 && args.splice(changedAt, /^[^-]/.test(args[changedAt + 1] ?? '') ? 2 : 1);
+const shardAt = args.indexOf('--shard');
+const shard = shardAt >= 0 && args.splice(shardAt, 2);
+if (args.includes('--shard')) fail('--shard can be given only once');
 const firstOption = args.findIndex((word) => word.startsWith('-'));
 const options = firstOption < 0 ? [] : args.splice(firstOption);
 const filters = args.map((word) => (isAbsolute(word) ? relative(root, word) : normalize(word)));
@@ -52,6 +57,14 @@ if (changed) {
     const paths = changedFiles(changed[1] ?? 'HEAD');
     files = testsFor(paths, files);
     process.stderr.write(`holdfast: changed files: ${paths.length}, test files for them: ${files.length}\n`);
+  } catch (error) {
+    fail(error.message);
+  }
+}
+if (shard) {
+  try {
+    files = filesOfShard(files, shard[1] ?? '');
+    process.stderr.write(`holdfast: test files in shard ${shard[1]}: ${files.length}\n`);
   } catch (error) {
     fail(error.message);
   }
@@ -80,7 +93,8 @@ const skipped = new Set(missing.flatMap(usersOf));
 const failures = (await checks) === 0 ? [] : ['the checks'];
 const stages = stagesOf(files.filter((file) => !skipped.has(file)));
 process.stderr.write(readFileSync(failureList));
-const times = join(root, 'test-results', `times-${isWholeTier ? tier : 'chosen'}.tsv`);
+const suffix = shard ? `-${shard[1].replace('/', '-of-')}` : '';
+const times = join(root, 'test-results', `times-${isWholeTier ? tier : 'chosen'}${suffix}.tsv`);
 mkdirSync(join(root, 'test-results'), { recursive: true });
 writeFileSync(times, '');
 for (const [i, stage] of stages.entries()) {

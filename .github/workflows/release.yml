@@ -9,7 +9,12 @@ permissions:
   contents: read
 
 jobs:
+  ci:
+    uses: ./.github/workflows/ci.yml
+  long:
+    uses: ./.github/workflows/long.yml
   build:
+    needs: [ci, long]
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     # The oldest Debian that the packages support.

@@ -7,6 +7,7 @@ import {
   provideAlertmanager,
   provideBind,
   provideBrowser,
+  provideDebootstrap,
   provideDig,
   provideEtcd,
   provideFirefox,
@@ -53,7 +54,10 @@ const tools = {
   curl: [() => provideForExamples('curl'), 'sudo apt install curl'],
   jq: [() => provideForExamples('jq'), 'sudo apt install jq'],
   debootstrap: [
-    () => assertWorks('unshare', '--mount', 'debootstrap', '--version'),
+    () => {
+      assertWorks('unshare', '--mount', 'true');
+      return provideDebootstrap();
+    },
     'sudo apt install debootstrap, and run the test as root',
   ],
   gpg: [() => assertWorks('gpg', '--version'), 'sudo apt install gpg gpg-agent'],

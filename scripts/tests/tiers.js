@@ -1,17 +1,13 @@
 // Which test files each command runs (CONTRIBUTING.md).
-import { readFileSync, readdirSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { longFiles } from './long-files.js';
 import { needsOf, root } from './needs.js';
 
 /** @typedef {'unit' | 'default' | 'system' | 'long'} Tier */
 
-/** One journey in a browser, one on the command line, and five nodes that lose two. */
-const samples = [
-  'test/browser/newcomers.test.ts',
-  'test/cli/command-line.test.ts',
-  'test/robustness/files.test.ts',
-];
+/** One journey in a browser, and five nodes that lose two. */
+const samples = ['test/browser/newcomers.test.ts', 'test/robustness/files.test.ts'];
 /** What the other tests of `npm test` may need. */
 const basics = ['build', 'strace', 'script'];
 /**
@@ -22,17 +18,15 @@ const lengthy = [
   ...['cli', 'fuzz', 'releases', 'round-trips', 'scheduled-backups', 'terminal', 'transfer'].map(
     (name) => `test/${name}/`,
   ),
-  ...[
-    ...['authorisation', 'bot-reach', 'chat-model', 'client-failover', 'limits', 'login-flood'],
-    ...['encryption', 'encryption-markers', 'encryption-mock-server', 'encryption-transfer'],
-    ...['encryption-incidents', 'encryption-model', 'encryption-takeovers'],
-    ...['rewind', 'slack-socket-mode'],
-  ].map((name) => `test/integration/${name}.test`),
+  'simulation/seeds.test.ts',
 ];
+/** Folders that `npm test` leaves to `test:system`. Their files that need no build or tool also run in `test:unit`. */
+const systemFolders = /^test\/(browser|domain|exchange|integration|kv-etcd|repository)\//;
 
 /** @returns {string[]} All test files, from the project's root. */
 export function testFiles() {
-  return ['src', 'web/src', 'test', 'harness', 'robustness', 'bench']
+  return ['src', 'web/src', 'test', 'harness', 'robustness', 'simulation', 'bench']
+    .filter((folder) => existsSync(join(root, folder)))
     .flatMap((folder) =>
       readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((name) =>
         join(folder, name),
@@ -53,7 +47,8 @@ export function tierOf(file) {
   if (lengthy.some((prefix) => file.startsWith(prefix))) return 'system';
   const needs = needsOf(file);
   if (needs.some((need) => !basics.includes(need))) return 'system';
-  return needs.length === 0 ? 'unit' : 'default';
+  if (needs.length === 0) return 'unit';
+  return systemFolders.test(file) ? 'system' : 'default';
 }
 
 /**
@@ -67,7 +62,7 @@ export function isInTier(tier, file) {
   // The long run also has the tests of `itLong`, and repeats what is random, more often and with new seeds.
   if (tier === 'long')
     return /\/(how-often|storms)\.js'|from 'fast-check'/.test(readFileSync(join(root, file), 'utf8'));
-  return tier === 'default' && own === 'unit';
+  return own === 'unit' && tier === (systemFolders.test(file) ? 'system' : 'default');
 }
 
 /**

@@ -23,12 +23,18 @@ it('runs every file that is not long exactly once in CI', () => {
 
 it.each([
   ['src/chat/paging/wildcard.test.ts', 'unit', []],
-  ['test/integration/durability.test.ts', 'default', ['build', 'strace']],
+  ['test/integration/durability.test.ts', 'system', ['build', 'strace']],
   ['test/browser/newcomers.test.ts', 'default', ['build', 'chromium']],
   ['test/robustness/files.test.ts', 'default', ['build', 'etcd']],
   ['src/storage/blobs/s3/s3-blobs.test.ts', 'system', ['minio']],
 ])('puts %s into the tier %s', (file, tier, needs) => {
   expect([tierOf(file), needsOf(file)]).toEqual([tier, needs]);
+});
+
+it('runs domain tests in test:unit and test:system, but not in npm test', () => {
+  const files = testFiles().filter((file) => file.startsWith('test/domain/') && isInTier('unit', file));
+  expect(files.length).toBeGreaterThan(0);
+  expect(files.filter((file) => isInTier('default', file) || !isInTier('system', file))).toEqual([]);
 });
 
 it('keeps in CI a file for each outside program, but those that release or install Holdfast', () => {

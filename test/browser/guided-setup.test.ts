@@ -9,7 +9,6 @@ import { CommandLine } from '../testkit/cli/command-line.js';
 import { password } from '../testkit/client/api-client.js';
 import { slackTeam, zipBytes } from '../testkit/data/imports.js';
 import { MailServer } from '../testkit/external/mail-server.js';
-import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
@@ -137,7 +136,7 @@ it('an owner follows the guided setup and invites somebody, who lands in its fir
   expect(await admin('default-groups')).not.toContain(`#${handle}`);
 });
 
-itLong('after an import, the owner joins the default channel and invites everybody', async () => {
+it('after an import, the owner joins the default channel and invites everybody', async () => {
   const mail = await MailServer.start();
   const home = await temporaryFolder();
   const settings = { server_data: join(home, 'data') };

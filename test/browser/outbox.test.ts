@@ -6,7 +6,6 @@ import { inOutbox } from '../testkit/browser/on-device.js';
 import { named, t } from '../testkit/browser/texts.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import type { ApiClient } from '../testkit/client/api-client.js';
-import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
 import { ServerProcess } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
@@ -42,7 +41,7 @@ it('sends once what was on its way when the server was killed and the tab closed
   expect(await stored()).toEqual(said);
 });
 
-itLong('says so where the browser keeps nothing, and asks before it forgets what waits', async () => {
+it('says so where the browser keeps nothing, and asks before it forgets what waits', async () => {
   const server = await startServer();
   const ben = await join(connect(server.address), 'ben');
   const ann = await browser.person();
@@ -91,7 +90,7 @@ const opensLate = `{
   };
 }`;
 
-itLong('keeps what it can as soon as the browser has opened its storage, however late', async () => {
+it('keeps what it can as soon as the browser has opened its storage, however late', async () => {
   const server = await startServer();
   const ann = await browser.person();
   const { page } = ann;

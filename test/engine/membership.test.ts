@@ -53,56 +53,53 @@ class Writer {
   }
 }
 
-itLong(
-  'replaces a dead member at another address while writes go on, and every node learns of it',
-  async () => {
-    const cluster = await EngineCluster.start(3, { supervision });
-    const { client, membership } = cluster.get('node1');
-    const writer = new Writer(client);
-    await eventually('something is written', () => writer.acknowledged.length > 20);
-    await breakDown(cluster, 'node3');
-    await rm(cluster.nodeFolder('node3'), { recursive: true });
-    const [port = 0] = await freePorts(1);
-    const address = `127.0.0.1:${port}`;
-    const added = await membership.replace('node3', address);
-    expect(added).toMatchObject({ name: '', address, learner: true, started: false });
-    // It may be asked for again, as after an answer that was lost.
-    expect(await membership.replace('node3', address)).toEqual(added);
-    const peers = { ...cluster.peers, node3: address };
-    expect(await cluster.refusal('node3')).toMatchObject({ code: 'PEERS_DIFFER' });
-    await cluster.closeNode('node3');
-    await cluster.startNode('node3', { peers });
-    await eventually('it votes', async () => (await voters(cluster, 'node1')).node3 === address);
-    const before = writer.acknowledged.length;
-    await eventually('writes go on', () => writer.acknowledged.length > before + 20);
-    await writer.stop();
-    await cluster.get('node3').whenServing();
-    const last = writer.acknowledged.at(-1) ?? 0;
-    expect(await get(cluster.get('node3').client, `w${last}`)).toBe(String(last));
-    for (const i of writer.acknowledged.slice(0, 20)) {
-      expect(await get(cluster.get('node3').client, `w${i}`)).toBe(String(i));
-    }
-    // A node that ran meanwhile has learned of it: now it refuses what it was configured with before.
-    await eventually('it is said', () => cluster.log.find('warn', 'members have changed').length >= 2);
-    await cluster.closeNode('node2');
-    expect(await cluster.refusal('node2')).toMatchObject({
-      code: 'PEERS_DIFFER',
-      message: expect.stringContaining(
-        `lists node3 at ${cluster.peers.node3 ?? ''} instead of ${address}`,
-      ) as string,
-    });
-    const back = await cluster.startNode('node2', { peers });
-    await back.whenServing();
-    // A majority with the new one.
-    await breakDown(cluster, 'node1');
-    await eventually('node3 votes', async () =>
-      put(back.client, 'last', 'x', 1_000).then(
-        () => true,
-        () => false,
-      ),
-    );
-  },
-);
+it('replaces a dead member at another address while writes go on, and every node learns of it', async () => {
+  const cluster = await EngineCluster.start(3, { supervision });
+  const { client, membership } = cluster.get('node1');
+  const writer = new Writer(client);
+  await eventually('something is written', () => writer.acknowledged.length > 20);
+  await breakDown(cluster, 'node3');
+  await rm(cluster.nodeFolder('node3'), { recursive: true });
+  const [port = 0] = await freePorts(1);
+  const address = `127.0.0.1:${port}`;
+  const added = await membership.replace('node3', address);
+  expect(added).toMatchObject({ name: '', address, learner: true, started: false });
+  // It may be asked for again, as after an answer that was lost.
+  expect(await membership.replace('node3', address)).toEqual(added);
+  const peers = { ...cluster.peers, node3: address };
+  expect(await cluster.refusal('node3')).toMatchObject({ code: 'PEERS_DIFFER' });
+  await cluster.closeNode('node3');
+  await cluster.startNode('node3', { peers });
+  await eventually('it votes', async () => (await voters(cluster, 'node1')).node3 === address);
+  const before = writer.acknowledged.length;
+  await eventually('writes go on', () => writer.acknowledged.length > before + 20);
+  await writer.stop();
+  await cluster.get('node3').whenServing();
+  const last = writer.acknowledged.at(-1) ?? 0;
+  expect(await get(cluster.get('node3').client, `w${last}`)).toBe(String(last));
+  for (const i of writer.acknowledged.slice(0, 20)) {
+    expect(await get(cluster.get('node3').client, `w${i}`)).toBe(String(i));
+  }
+  // A node that ran meanwhile has learned of it: now it refuses what it was configured with before.
+  await eventually('it is said', () => cluster.log.find('warn', 'members have changed').length >= 2);
+  await cluster.closeNode('node2');
+  expect(await cluster.refusal('node2')).toMatchObject({
+    code: 'PEERS_DIFFER',
+    message: expect.stringContaining(
+      `lists node3 at ${cluster.peers.node3 ?? ''} instead of ${address}`,
+    ) as string,
+  });
+  const back = await cluster.startNode('node2', { peers });
+  await back.whenServing();
+  // A majority with the new one.
+  await breakDown(cluster, 'node1');
+  await eventually('node3 votes', async () =>
+    put(back.client, 'last', 'x', 1_000).then(
+      () => true,
+      () => false,
+    ),
+  );
+});
 
 itLong('replaces two dead members of five, one after the other', async () => {
   const cluster = await EngineCluster.start(5, { supervision });

@@ -31,7 +31,6 @@ import { createEncrypted, setUpEncryption } from '../testkit/domain/encryption.j
 import { directIndex } from '../testkit/domain/search-index.js';
 import { startChat } from '../testkit/domain/test-chat.js';
 import { accessWith } from '../testkit/network/peer-access.js';
-import { itLong } from '../testkit/runner/how-often.js';
 
 const secret = 'what the nodes share';
 const day = 24 * 60 * 60 * 1_000;
@@ -1172,7 +1171,7 @@ async function checkCalls(protocol: 'grpc' | 'web') {
 }
 
 it('lets nobody do over grpc but what they may', async () => checkCalls('grpc'));
-itLong('lets nobody do over web but what they may', async () => checkCalls('web'));
+it('lets nobody do over web but what they may', async () => checkCalls('web'));
 
 /** Like `call`, with the status and the reason. */
 async function callInExchange(exchange: RawExchange, method: DescMethod, request: object) {
@@ -1214,10 +1213,8 @@ async function checkExchange(transport: (typeof exchangeTransports)[number]) {
   }
 }
 
-itLong('lets nobody do in an exchange over websocket but what they may', async () =>
-  checkExchange('websocket'),
-);
-itLong('lets nobody do in an exchange over grpc but what they may', async () => checkExchange('grpc'));
+it('lets nobody do in an exchange over websocket but what they may', async () => checkExchange('websocket'));
+it('lets nobody do in an exchange over grpc but what they may', async () => checkExchange('grpc'));
 
 /** What somebody is in the whole service. */
 type Standing = ServiceRole | 'silenced' | 'disabled';

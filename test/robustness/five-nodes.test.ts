@@ -324,64 +324,57 @@ itLong(
   },
 );
 
-itLong(
-  'takes fresh nodes in the places of two dead ones while people write, and then bears two failures again',
-  async () => {
-    const cluster = five();
-    const load = await Load.start(cluster.nodes, 'r');
-    await cluster.healthy(load.caller);
-    const shell = new CommandLine(join(await temporaryFolder(), 'home'), '');
-    const node = (...words: string[]) => {
-      const [first = '', ...rest] = words;
-      return shell.run(['node', first, cluster.node(0).configPath, '--node-id', 'node1', ...rest]);
-    };
-    const lost = cluster.node(4);
-    const alive = await node('replace', 'node5');
-    expect([alive.status, alive.err]).toEqual([1, expect.stringContaining('node5')]);
+it('takes fresh nodes in the places of two dead ones while people write, and then bears two failures again', async () => {
+  const cluster = five();
+  const load = await Load.start(cluster.nodes, 'r');
+  await cluster.healthy(load.caller);
+  const shell = new CommandLine(join(await temporaryFolder(), 'home'), '');
+  const node = (...words: string[]) => {
+    const [first = '', ...rest] = words;
+    return shell.run(['node', first, cluster.node(0).configPath, '--node-id', 'node1', ...rest]);
+  };
+  const lost = cluster.node(4);
+  const alive = await node('replace', 'node5');
+  expect([alive.status, alive.err]).toEqual([1, expect.stringContaining('node5')]);
 
-    await load.amid(() => lost.kill());
-    await lost.loseData();
-    const lostToo = cluster.node(3);
-    await lostToo.kill();
-    await lostToo.loseData();
-    await load.progress();
-    // Under its old name it is refused: it would vote against what it has acknowledged.
-    await lost.launch();
-    expect([await lost.ended(), lost.log]).toEqual([
-      1,
-      expect.stringContaining('or replace the member node5'),
-    ]);
+  await load.amid(() => lost.kill());
+  await lost.loseData();
+  const lostToo = cluster.node(3);
+  await lostToo.kill();
+  await lostToo.loseData();
+  await load.progress();
+  // Under its old name it is refused: it would vote against what it has acknowledged.
+  await lost.launch();
+  expect([await lost.ended(), lost.log]).toEqual([1, expect.stringContaining('or replace the member node5')]);
 
-    const replaced = await node('replace', 'node5');
-    expect([replaced.status, replaced.err]).toEqual([0, expect.stringContaining('can still pose as a node')]);
-    await load.progress();
-    const tooEarly = await node('replace', 'node4');
-    expect([tooEarly.status, tooEarly.err]).toEqual([
-      1,
-      expect.stringContaining('only one node can be replaced at a time'),
-    ]);
-    const votes = async (id: string) => {
-      const { nodes } = await untilAvailable(() => cluster.node(0).client.cluster.getStatus({}, load.caller));
-      const role = nodes.find((one) => one.id === id)?.role;
-      return role === NodeRole.FOLLOWER || role === NodeRole.LEADER;
-    };
-    await lost.start();
-    await eventually('it has caught up and votes', () => votes('node5'));
-    const second = await node('replace', 'node4');
-    expect([second.status, second.err]).toEqual([0, replaced.err]);
-    await lostToo.start();
-    await eventually('the other one votes, too', () => votes('node4'));
-    await load.progress();
+  const replaced = await node('replace', 'node5');
+  expect([replaced.status, replaced.err]).toEqual([0, expect.stringContaining('can still pose as a node')]);
+  await load.progress();
+  const tooEarly = await node('replace', 'node4');
+  expect([tooEarly.status, tooEarly.err]).toEqual([
+    1,
+    expect.stringContaining('only one node can be replaced at a time'),
+  ]);
+  const votes = async (id: string) => {
+    const { nodes } = await untilAvailable(() => cluster.node(0).client.cluster.getStatus({}, load.caller));
+    const role = nodes.find((one) => one.id === id)?.role;
+    return role === NodeRole.FOLLOWER || role === NodeRole.LEADER;
+  };
+  await lost.start();
+  await eventually('it has caught up and votes', () => votes('node5'));
+  const second = await node('replace', 'node4');
+  expect([second.status, second.err]).toEqual([0, replaced.err]);
+  await lostToo.start();
+  await eventually('the other one votes, too', () => votes('node4'));
+  await load.progress();
 
-    // Were it no voter, two of the four that are left would be no majority.
-    await load.amid(() => Promise.all([cluster.node(0).kill(), cluster.node(1).kill()]));
-    await load.progress();
-    expect(load.failures).toBeGreaterThan(0);
-    await load.stop();
-    for (const survivor of cluster.others(0, 1)) await untilAvailable(() => load.verify(survivor));
-  },
-  240_000,
-);
+  // Were it no voter, two of the four that are left would be no majority.
+  await load.amid(() => Promise.all([cluster.node(0).kill(), cluster.node(1).kill()]));
+  await load.progress();
+  expect(load.failures).toBeGreaterThan(0);
+  await load.stop();
+  for (const survivor of cluster.others(0, 1)) await untilAvailable(() => load.verify(survivor));
+}, 240_000);
 
 itLong(
   'an import goes on through another node when the one with the export dies',

@@ -20,82 +20,76 @@ import { startMinio } from '../testkit/external/minio.js';
 import { itLong } from '../testkit/runner/how-often.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
-itLong(
-  'a cluster with a bucket is recovered, and the old majority comes back without disturbing it',
-  async () => {
-    const minio = await startMinio();
-    const { endpoint, bucket, accessKey, secretKey } = await minio.newBucket();
-    const s3 = { endpoint, bucket, access_key: accessKey, secret_key: secretKey };
-    const cluster = await ManagedCluster.start(3, { files: { s3 } });
-    const [first, second, third] = cluster.nodes as [ManagedNode, ManagedNode, ManagedNode];
-    succeeded(await first.run('admin', 'registration', 'open'));
-    const ann = await joinSurely(connect(first.address), 'ann');
-    const kept = await sendFile(first, ann, 'kept');
-    const oldToken = await cluster.token();
-    await first.stop();
-    await sendFile(second, ann, 'lost');
-    const recover = async () => first.command('recover', first.configPath, '--yes', '--json');
-    await third.kill();
-    const refusal = await recover();
-    expect(refusal.stdout + refusal.stderr).toContain('a majority of the nodes is reachable (node1, node2)');
-    expect(await readdir(dirname(first.folder))).toEqual(['node1']);
+it('a cluster with a bucket is recovered, and the old majority comes back without disturbing it', async () => {
+  const minio = await startMinio();
+  const { endpoint, bucket, accessKey, secretKey } = await minio.newBucket();
+  const s3 = { endpoint, bucket, access_key: accessKey, secret_key: secretKey };
+  const cluster = await ManagedCluster.start(3, { files: { s3 } });
+  const [first, second, third] = cluster.nodes as [ManagedNode, ManagedNode, ManagedNode];
+  succeeded(await first.run('admin', 'registration', 'open'));
+  const ann = await joinSurely(connect(first.address), 'ann');
+  const kept = await sendFile(first, ann, 'kept');
+  const oldToken = await cluster.token();
+  await first.stop();
+  await sendFile(second, ann, 'lost');
+  const recover = async () => first.command('recover', first.configPath, '--yes', '--json');
+  await third.kill();
+  const refusal = await recover();
+  expect(refusal.stdout + refusal.stderr).toContain('a majority of the nodes is reachable (node1, node2)');
+  expect(await readdir(dirname(first.folder))).toEqual(['node1']);
 
-    await second.kill();
-    const { node2 = '', node3 = '' } = (await NodeFolder.look(first.folder))?.peers ?? {};
-    const strangers = [node2, node3].map((address) =>
-      createServer((socket) => socket.destroy()).listen(parseAddress(address)),
-    );
-    const asked = await first.command('recover', first.configPath, '--yes');
-    const allowed = await first.command('recover', first.configPath, '--allow-second-cluster');
-    await Promise.all(strangers.map(async (server) => once(server.close(), 'close')));
-    expect(asked.stdout).toContain('a majority of the machines accepts connections');
-    expect(asked.stderr).toMatch(/second live cluster, because node2 .*, node3 .*--allow-second-cluster/);
-    expect(allowed.stderr).toContain('Add --yes');
-    expect(await readdir(dirname(first.folder))).toEqual(['node1']);
+  await second.kill();
+  const { node2 = '', node3 = '' } = (await NodeFolder.look(first.folder))?.peers ?? {};
+  const strangers = [node2, node3].map((address) =>
+    createServer((socket) => socket.destroy()).listen(parseAddress(address)),
+  );
+  const asked = await first.command('recover', first.configPath, '--yes');
+  const allowed = await first.command('recover', first.configPath, '--allow-second-cluster');
+  await Promise.all(strangers.map(async (server) => once(server.close(), 'close')));
+  expect(asked.stdout).toContain('a majority of the machines accepts connections');
+  expect(asked.stderr).toMatch(/second live cluster, because node2 .*, node3 .*--allow-second-cluster/);
+  expect(allowed.stderr).toContain('Add --yes');
+  expect(await readdir(dirname(first.folder))).toEqual(['node1']);
 
-    const report = JSON.parse(succeeded(await recover())) as RecoveryReport;
-    expect(report).toMatchObject({ newest: 'node1', missing_files: [], already: false });
-    expect(await chunksIn(joinPath(minio.folder, bucket), kept)).toHaveLength(2);
-    expect((await first.join(oldToken, '--after-recovery')).stderr).toContain(
-      'could not connect to any node',
-    );
-    expect(await NodeFolder.look(first.folder)).toBeDefined();
-    await first.start();
-    expect((await second.command('recover', second.configPath, '--yes')).stderr).toContain(
-      'second live cluster, because node1',
-    );
-    await Promise.all([second.start(), third.start()]);
-    const [old, current] = [await NodeFolder.look(report.kept_folder), await NodeFolder.look(first.folder)];
-    expect(current?.clusterId).toMatch(/./);
-    expect(current?.clusterId).not.toBe(old?.clusterId);
+  const report = JSON.parse(succeeded(await recover())) as RecoveryReport;
+  expect(report).toMatchObject({ newest: 'node1', missing_files: [], already: false });
+  expect(await chunksIn(joinPath(minio.folder, bucket), kept)).toHaveLength(2);
+  expect((await first.join(oldToken, '--after-recovery')).stderr).toContain('could not connect to any node');
+  expect(await NodeFolder.look(first.folder)).toBeDefined();
+  await first.start();
+  expect((await second.command('recover', second.configPath, '--yes')).stderr).toContain(
+    'second live cluster, because node1',
+  );
+  await Promise.all([second.start(), third.start()]);
+  const [old, current] = [await NodeFolder.look(report.kept_folder), await NodeFolder.look(first.folder)];
+  expect(current?.clusterId).toMatch(/./);
+  expect(current?.clusterId).not.toBe(old?.clusterId);
 
-    const added = await sendFile(first, ann, 'new');
-    const stray = await sendFile(second, ann, 'stray');
-    expect(await textsAt(second, ann)).toEqual(['kept', 'lost', 'stray']);
-    // A cluster deletes only in the folder to which it writes.
-    const oldObjects = joinPath(minio.folder, bucket, report.old_bucket_folder ?? '');
-    expect(await chunksIn(oldObjects, stray)).toHaveLength(1);
-    await rm(oldObjects, { recursive: true });
-    expect(JSON.parse(succeeded(await recover()))).toMatchObject({ ...report, already: true, running: true });
+  const added = await sendFile(first, ann, 'new');
+  const stray = await sendFile(second, ann, 'stray');
+  expect(await textsAt(second, ann)).toEqual(['kept', 'lost', 'stray']);
+  // A cluster deletes only in the folder to which it writes.
+  const oldObjects = joinPath(minio.folder, bucket, report.old_bucket_folder ?? '');
+  expect(await chunksIn(oldObjects, stray)).toHaveLength(1);
+  await rm(oldObjects, { recursive: true });
+  expect(JSON.parse(succeeded(await recover()))).toMatchObject({ ...report, already: true, running: true });
 
-    const token = await cluster.token();
-    expect((await second.join(token)).stderr).toContain('--after-recovery');
-    expect((await second.join(token, '--after-recovery')).stderr).toContain('node2 is still running');
-    await second.stop();
-    const abandoned = joinPath(recoveryFolder(dirname(second.folder), 'node2'), 'node2');
-    await cp(second.folder, abandoned, {
-      recursive: true,
-      filter: async (path) => !(await lstat(path)).isSocket(),
-    });
-    succeeded(await second.join(token, '--after-recovery'));
-    await second.start();
-    succeeded(await second.join(token, '--after-recovery'));
-    expect(await textsAt(second, ann)).toEqual(['kept', 'new']);
-    expect(await contentAt(second, ann, kept)).toBe('kept');
-    expect(await contentAt(second, ann, added)).toBe('new');
-  },
-  900_000,
-);
+  const token = await cluster.token();
+  expect((await second.join(token)).stderr).toContain('--after-recovery');
+  expect((await second.join(token, '--after-recovery')).stderr).toContain('node2 is still running');
+  await second.stop();
+  const abandoned = joinPath(recoveryFolder(dirname(second.folder), 'node2'), 'node2');
+  await cp(second.folder, abandoned, {
+    recursive: true,
+    filter: async (path) => !(await lstat(path)).isSocket(),
+  });
+  succeeded(await second.join(token, '--after-recovery'));
+  await second.start();
+  succeeded(await second.join(token, '--after-recovery'));
+  expect(await textsAt(second, ann)).toEqual(['kept', 'new']);
+  expect(await contentAt(second, ann, kept)).toBe('kept');
+  expect(await contentAt(second, ann, added)).toBe('new');
+}, 900_000);
 
 it('hand-written peers are recovered from the newest folder, with an unchanged file, and grow by join', async () => {
   const cluster = await TestCluster.start(4);

@@ -98,87 +98,80 @@ itLong('a server with packs is upgraded, and its backup from before has the pack
   }
 });
 
-itLong(
-  'nodes of two versions run together, and the data is new once all are',
-  async () => {
-    const folder = await temporaryFolder();
-    const ports = await freePorts(3);
-    const peers = Object.fromEntries(ports.map((port, i) => [`node${i + 1}`, `127.0.0.1:${port}`]));
-    const config = { distributed_mode: true, peers, server_data: join(folder, 'data') };
-    const launch = async (nodeId: string, program = current) => {
-      await mkdir(join(folder, nodeId), { recursive: true });
-      return ServerProcess.launch(join(folder, nodeId), { config, nodeId, program });
-    };
-    const ids = Object.keys(peers);
-    const nodes = await Promise.all(ids.map((id) => launch(id)));
-    await Promise.all(nodes.map((node) => node.serving()));
-    const client = (at: number) => connect(nodes[at]?.address ?? '');
-    const ann = await joinSurely(client(0), 'ann');
-    await joinSurely(client(0), 'ben');
-    let sent = 0;
-    const say = async (at: number) => {
-      sent += 1;
-      const request = { target, text: String(sent), clientMessageId: String(sent) };
-      const { message } = await untilAvailable(() => client(at).messages.sendMessage(request, ann));
-      expect(Number(message?.seq)).toBe(sent);
-    };
-    const throughMember = async <T>(id: string, act: (client: EtcdClient) => Promise<T>) => {
-      const { client, close } = await openLocalEtcd(config.server_data, id);
-      try {
-        return await act(client);
-      } finally {
-        await close();
-      }
-    };
-    const schema = async (id: string) =>
-      throughMember(id, async (client) => {
-        const store = await EtcdStore.open({ client, feedBytes: 0 });
-        try {
-          return await readSchema(store);
-        } finally {
-          await store.close();
-        }
-      });
-    /** What the leader's node does every few seconds; of the next version, here. */
-    const expectNotRaised = async () => {
-      expect(
-        await throughMember('node1', (client) => raiseClusterSchema(client, ids, nextSchema)),
-      ).toBeUndefined();
-      expect(await schema('node1')).toBe(newestSchema);
-    };
-    const replace = async (at: number, program = current) => {
-      await nodes[at]?.stop();
-      nodes[at] = await launch(ids[at] ?? '', program);
-    };
-
-    await eventually(
-      'the data has what all nodes know',
-      async () => (await schema('node1')) === newestSchema,
-    );
-    for (const at of [0, 1]) {
-      await replace(at, next);
-      await nodes[at]?.serving();
-      for (const through of [0, 1, 2]) await say(through);
-      await expectNotRaised();
+it('nodes of two versions run together, and the data is new once all are', async () => {
+  const folder = await temporaryFolder();
+  const ports = await freePorts(3);
+  const peers = Object.fromEntries(ports.map((port, i) => [`node${i + 1}`, `127.0.0.1:${port}`]));
+  const config = { distributed_mode: true, peers, server_data: join(folder, 'data') };
+  const launch = async (nodeId: string, program = current) => {
+    await mkdir(join(folder, nodeId), { recursive: true });
+    return ServerProcess.launch(join(folder, nodeId), { config, nodeId, program });
+  };
+  const ids = Object.keys(peers);
+  const nodes = await Promise.all(ids.map((id) => launch(id)));
+  await Promise.all(nodes.map((node) => node.serving()));
+  const client = (at: number) => connect(nodes[at]?.address ?? '');
+  const ann = await joinSurely(client(0), 'ann');
+  await joinSurely(client(0), 'ben');
+  let sent = 0;
+  const say = async (at: number) => {
+    sent += 1;
+    const request = { target, text: String(sent), clientMessageId: String(sent) };
+    const { message } = await untilAvailable(() => client(at).messages.sendMessage(request, ann));
+    expect(Number(message?.seq)).toBe(sent);
+  };
+  const throughMember = async <T>(id: string, act: (client: EtcdClient) => Promise<T>) => {
+    const { client, close } = await openLocalEtcd(config.server_data, id);
+    try {
+      return await act(client);
+    } finally {
+      await close();
     }
-    // One that went to the next version and came back: it must not be written past.
-    await replace(1);
-    await nodes[1]?.serving();
-    await replace(2, next);
-    await nodes[2]?.serving();
+  };
+  const schema = async (id: string) =>
+    throughMember(id, async (client) => {
+      const store = await EtcdStore.open({ client, feedBytes: 0 });
+      try {
+        return await readSchema(store);
+      } finally {
+        await store.close();
+      }
+    });
+  /** What the leader's node does every few seconds; of the next version, here. */
+  const expectNotRaised = async () => {
+    expect(
+      await throughMember('node1', (client) => raiseClusterSchema(client, ids, nextSchema)),
+    ).toBeUndefined();
+    expect(await schema('node1')).toBe(newestSchema);
+  };
+  const replace = async (at: number, program = current) => {
+    await nodes[at]?.stop();
+    nodes[at] = await launch(ids[at] ?? '', program);
+  };
+
+  await eventually('the data has what all nodes know', async () => (await schema('node1')) === newestSchema);
+  for (const at of [0, 1]) {
+    await replace(at, next);
+    await nodes[at]?.serving();
     for (const through of [0, 1, 2]) await say(through);
     await expectNotRaised();
-    await replace(1, next);
-    await nodes[1]?.serving();
-    await eventually('the schema has risen', async () => (await schema('node1')) === nextSchema);
+  }
+  // One that went to the next version and came back: it must not be written past.
+  await replace(1);
+  await nodes[1]?.serving();
+  await replace(2, next);
+  await nodes[2]?.serving();
+  for (const through of [0, 1, 2]) await say(through);
+  await expectNotRaised();
+  await replace(1, next);
+  await nodes[1]?.serving();
+  await eventually('the schema has risen', async () => (await schema('node1')) === nextSchema);
 
-    await replace(0);
-    expect(await nodes[0]?.ended()).toBe(1);
-    expect(nodes[0]?.log).toContain(refused);
-    expect(await schema('node2')).toBe(nextSchema);
-    await replace(0, next);
-    await nodes[0]?.serving();
-    for (const through of [0, 1, 2]) await say(through);
-  },
-  240_000,
-);
+  await replace(0);
+  expect(await nodes[0]?.ended()).toBe(1);
+  expect(nodes[0]?.log).toContain(refused);
+  expect(await schema('node2')).toBe(nextSchema);
+  await replace(0, next);
+  await nodes[0]?.serving();
+  for (const through of [0, 1, 2]) await say(through);
+}, 240_000);

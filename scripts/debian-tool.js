@@ -284,7 +284,7 @@ export function wrap(path, program, libraries, environment = {}) {
 }
 
 /** The machine's fonts, where it has any, and those of the packages. */
-function fontConfiguration(files) {
+export function fontConfiguration(files) {
   return `<?xml version="1.0"?>
 <fontconfig>
   <include ignore_missing="yes">/etc/fonts/fonts.conf</include>

@@ -53,6 +53,7 @@ export const users = {
   ],
   chromium: ['harness/chromium'],
   firefox: ['test/testkit/browser/firefox'],
+  webkit: ['test/testkit/browser/webkit'],
   strace: [
     'test/testkit/server/failing-disk',
     'test/integration/durability',

@@ -75,11 +75,12 @@ export function stagesOf(files) {
   const alone = files.filter(
     (file) => file.startsWith('test/long/') || (needs(file, 'chromium') && needs(file, 'etcd')),
   );
+  const hasBrowser = (/** @type {string} */ file) => needs(file, 'chromium') || needs(file, 'webkit');
   const together = files.filter((file) => !alone.includes(file));
   // More workers than there are cores: many files wait for programs that they have started.
   return [
-    { files: together.filter((file) => !needs(file, 'chromium')), workers: 3 },
-    { files: together.filter((file) => needs(file, 'chromium')), workers: 3 },
+    { files: together.filter((file) => !hasBrowser(file)), workers: 3 },
+    { files: together.filter(hasBrowser), workers: 3 },
     { files: alone, workers: 1 },
   ].filter((stage) => stage.files.length > 0);
 }

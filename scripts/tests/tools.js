@@ -25,12 +25,14 @@ import { provideMinio } from '../minio.js';
 import { provideActionlint } from './actionlint.js';
 import { provideHelm } from './helm.js';
 import { provideNtfy } from './ntfy.js';
+import { provideWebKit } from './webkit.js';
 
 /** @type {Readonly<Record<string, readonly [provide: () => unknown, install: string]>>} */
 const tools = {
   etcd: [provideEtcd, 'micromamba install -c conda-forge etcd'],
   chromium: [provideBrowser, 'sudo apt install chromium'],
   firefox: [provideFirefox, 'sudo apt install firefox-esr'],
+  webkit: [provideWebKit, 'sudo apt install webkit2gtk-driver xvfb'],
   strace: [provideStrace, 'sudo apt install strace'],
   namespaces: [
     () => assertWorks('unshare', '--map-root-user', '--net', '--mount', 'true'),

@@ -69,7 +69,7 @@ export class SharedTrust {
     const fresh = (reply?.parts ?? []).filter((part) => part.statement !== own[part.index]);
     const valid = fresh
       .filter((part) => isSigned(part, 'trust', identityId))
-      .flatMap((part) => trustSchema.safeParse(parseObject(part.statement)).data ?? []);
+      .flatMap<Trust>((part) => trustSchema.safeParse(parseObject(part.statement)).data ?? []);
     if (valid.length < fresh.length) this.device.report(trustInvalid());
     if (valid.length > 0) await this.add(...valid);
     return reply?.current ? reply.parts : undefined;

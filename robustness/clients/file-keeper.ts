@@ -8,6 +8,8 @@ import type { Recorder } from './recorder.js';
 
 /** Milliseconds that one request may take. */
 const patience = 10_000;
+/** Milliseconds that a transfer takes, roughly. */
+const transferTime = 1_000;
 /** Bytes of the smallest and the largest file. The largest ones have two pieces. */
 const sizes = [1_000, 9_000_000] as const;
 
@@ -47,6 +49,8 @@ export class FileKeeper {
       if (kept && this.random.chance(0.7))
         await this.read(this.random.pick(this.kept), this.random.int(0, this.nodes.length));
       else await this.send();
+      // At full load there is no pause, and the transfers take all CPU time that is left.
+      await new Promise((resolve) => setTimeout(resolve, (this.recorder.slowdown - 1) * transferTime));
     }
   }
 

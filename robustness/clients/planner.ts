@@ -62,7 +62,7 @@ export class Planner {
     while (!this.stop.signal.aborted) {
       const { outcome } = await this.act();
       if (outcome !== 'ok') this.nodes.failed();
-      await sleep(2 * pause * this.random.next());
+      await sleep(2 * pause * this.recorder.slowdown * this.random.next());
     }
   }
 

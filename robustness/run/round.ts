@@ -145,7 +145,7 @@ export class Round {
     const config = {
       // All accounts are created from one address, which would soon reach these limits.
       limits: { account_creations: false, group_additions: false },
-      packing: eagerPacking,
+      packing: { ...eagerPacking, interval_seconds: slowdown },
       push: { allowed_addresses: ['127.0.0.1'] },
       // Only a wrong clock makes a message that old.
       ...(hosts && { retention: { max_age_days: 1 } }),

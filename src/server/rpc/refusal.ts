@@ -45,8 +45,8 @@ export class Refusal {
     // STORE_UNAVAILABLE would make clients leave this node, and end their streams.
     if (error instanceof BucketFailure)
       return new Refusal(new ChatError('FILES_UNAVAILABLE', { cause: error }));
-    // Another node still has descriptors. A thread that can't start names the cause only in its message.
-    if (error instanceof Error && /\bE[MN]FILE\b/.test(error.message))
+    // Another node still has descriptors and a writable disk. A thread that can't start names the cause only in its message.
+    if (error instanceof Error && /\bE([MN]FILE|ROFS)\b/.test(error.message))
       return new Refusal(new ChatError('OUTCOME_UNKNOWN', { cause: error }));
     const reason = error instanceof StoreError ? storeReasons[error.code] : undefined;
     return new Refusal(new ChatError(reason ?? 'INTERNAL', { cause: error }));

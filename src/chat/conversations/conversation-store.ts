@@ -116,8 +116,9 @@ export class ConversationStore {
       const own = { id, access, entry: entry.record, revision: entry.revision };
       return (await this.groups.show(accountId, [own]))[0];
     }
-    const state = await readDirectOf(store, id, accountId);
+    // An entry that is newer than the head would subtract messages that the head lacks.
     const entry = await readRow(store, tables.entry.at(accountId, id));
+    const state = await readDirectOf(store, id, accountId);
     if (!state || !entry) return undefined;
     const own = ownDirect(accountId, { id, state, entry: entry.record, revision: entry.revision });
     return own && (await this.direct.show(accountId, [own]))[0];

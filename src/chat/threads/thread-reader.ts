@@ -66,6 +66,8 @@ export class ThreadReader {
   private readonly ignored: IgnoredSenders | undefined;
   /** A thread was read that is newer than the membership. */
   isDoubtful = false;
+  /** Answers were read, later than their thread. */
+  hasCounted = false;
   /** A position that the caller is about to store. */
   planned: { readonly root: number; readonly readSeq: number } | undefined;
 
@@ -129,6 +131,7 @@ export class ThreadReader {
     // As in the conversation itself, nothing counts during a block.
     if (access.kind === 'direct' && isBlocking(access.readable)) return { ...nothingUnread, isOpen: true };
     const { root, row, readSeq } = thread;
+    this.hasCounted = true;
     const seqs: number[] = [];
     let [mentions, isOpen] = [0, false];
     const to = (row.tail.at(-1) ?? 0) + 1;

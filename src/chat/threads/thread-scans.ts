@@ -2,7 +2,7 @@ import { maxUnreadCount } from '../../model/limits.js';
 import type { ThreadNews } from '../../model/threads.js';
 import { limits } from '../../storage/kv/limits.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
-import { read } from '../store-access/read-rows.js';
+import { read, readRow } from '../store-access/read-rows.js';
 import type { GroupEntryRecord } from '../tables/group-tables.js';
 import { latestFirst } from '../tables/latest-first.js';
 import { tables } from '../tables/tables.js';
@@ -16,6 +16,8 @@ import type { OwnThread, ThreadReader } from './thread-reader.js';
 const firstRows = 64;
 /** So few threads are read at once, without first asking which of them the member follows. */
 const fewThreads = 4;
+/** In a busy group, every count can look as if an answer was moved meanwhile. */
+const maxRecounts = 3;
 
 /** For threads that cannot be read. None would let emails and marking all as read pass over the conversation. */
 export const someNews: ThreadNews = { threadCount: 1, mentionCount: 0 };
@@ -98,10 +100,10 @@ export async function* followedThreads(reader: ThreadReader, { after, upTo }: Tu
  * Yields the followed threads that may have unread answers, latest activity first: those with activity since the
  * member's last check, and those that were open then.
  */
-export async function* openThreads(reader: ThreadReader) {
-  const { entry, access } = reader.own;
+export async function* openThreads(reader: ThreadReader, turn = reader.own.access.head.threadTurn) {
+  const { entry } = reader.own;
   const told = new Set<number>();
-  if (access.head.threadTurn > entry.threadsChecked) {
+  if (turn > entry.threadsChecked) {
     for await (const threads of followedThreads(reader, { after: entry.threadsChecked })) {
       for (const { root } of threads) told.add(root);
       yield threads;
@@ -116,10 +118,22 @@ export type ThreadCheck = Pick<GroupEntryRecord, 'threadsChecked' | 'threadsOpen
 
 /** What is unread in the threads that the member follows. `check`: for the member's entry. */
 export async function readNews(reader: ThreadReader): Promise<{ news: ThreadNews; check: ThreadCheck }> {
+  const { id, access } = reader.own;
+  for (let head = access.head, left = maxRecounts; ; left -= 1) {
+    const found = await countNews(reader, head.threadTurn);
+    if (access.kind === 'direct' || left === 0 || !(reader.hasCounted || reader.isDoubtful)) return found;
+    // An answer that is moved during the count can be missed in both threads, or found in both. A move changes both numbers.
+    const after = (await readRow(reader.store, tables.groupHead.at(id)))?.record ?? head;
+    if (after.threadTurn === head.threadTurn || after.deletions === head.deletions) return found;
+    head = after;
+  }
+}
+
+async function countNews(reader: ThreadReader, turn: number): ReturnType<typeof readNews> {
   const { entry, access } = reader.own;
   const open: number[] = [];
   let [threadCount, mentions] = [0, 0];
-  for await (const { root, seqs, mentions: called, isOpen } of withUnread(reader)) {
+  for await (const { root, seqs, mentions: called, isOpen } of withUnread(reader, turn)) {
     if (isOpen) open.push(root);
     if (seqs.length > 0) threadCount += 1;
     mentions += called;
@@ -136,8 +150,8 @@ export async function readNews(reader: ThreadReader): Promise<{ news: ThreadNews
 }
 
 /** Yields the threads of `openThreads`, each with its first unread answer. */
-export async function* withUnread(reader: ThreadReader) {
-  for await (const threads of openThreads(reader)) {
+export async function* withUnread(reader: ThreadReader, turn?: number) {
+  for await (const threads of openThreads(reader, turn)) {
     for (let at = 0; at < threads.length; at += maxUnreadCount) {
       const count = async (thread: OwnThread) => ({ ...thread, ...(await reader.unread(thread, 1)) });
       yield* await Promise.all(threads.slice(at, at + maxUnreadCount).map(count));

@@ -1,11 +1,11 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import type { Message } from '../../src/chat/context/types.js';
 import { webhookTables } from '../../src/features/bots/incoming-webhooks/webhook-tables.js';
 import type { Chat } from '../../src/features/create-chat.js';
 import { hour, minute, startBotWorld, titled } from '../testkit/domain/bots.js';
 import { allPages, startChat } from '../testkit/domain/test-chat.js';
-import { dyingAfter } from '../testkit/store/faulty-store.js';
+import { FaultyStore, dyingAfter, hangingAt } from '../testkit/store/faulty-store.js';
 
 /** No node runs the jobs. */
 const isMyTurn = () => false;
@@ -23,7 +23,8 @@ async function world(options = { isMyTurn }) {
   );
   const fire = async (name: string, node: Chat = chat, text = '') =>
     node.webhooks.post(bot, { payload: titled(`[FIRING:1] ${name}`, text) });
-  const recover = async (name: string) => chat.webhooks.post(bot, { payload: titled(`[RESOLVED] ${name}`) });
+  const recover = async (name: string, node: Chat = chat) =>
+    node.webhooks.post(bot, { payload: titled(`[RESOLVED] ${name}`) });
   const messages = async () => {
     const request = { target: { conversationId }, afterSeq: 0, beforeSeq: undefined, pageSize: 200 };
     return allPages(async (pageToken) => chat.messages.list(ann, { ...request, pageToken }));
@@ -196,4 +197,56 @@ it('after a person has resolved the page, only an alert that fires again pages',
   expect(await after(2 * minute)).toEqual(['resolved: 2 alerts']);
   await fire('a');
   expect(await after(0)).toEqual(['resolved: 2 alerts', 'open: 1 alert']);
+});
+
+it.each(['before', 'while'])(
+  'resolves an acknowledged page whose last alert recovers %s the job closes it',
+  async (when) => {
+    const { store, clock, fire, recover, after, acknowledge, useOwnPages } = await world();
+    await useOwnPages();
+    await fire('a');
+    await after(0);
+    await acknowledge();
+    if (when === 'before') await recover('a');
+    const slow = hangingAt(store, webhookTables.covered, async () => recover('a'));
+    await (await startChat({ store: slow, clock, isMyTurn })).chat.stormJob.advance();
+    expect(await after(0)).toEqual(['resolved: 1 alert']);
+  },
+);
+
+it('resolves an acknowledged page if the last recovery is retried after an unknown outcome', async () => {
+  const { store, clock, fire, recover, after, acknowledge, useOwnPages } = await world();
+  await useOwnPages();
+  await fire('a');
+  await after(0);
+  await acknowledge();
+  await after(0);
+  const unsure = new FaultyStore(store, (_, { writes }) =>
+    writes.some((write) => 'key' in write && webhookTables.covered.has(write.key)) ? 'applied' : 'done',
+  );
+  const { chat: node } = await startChat({ store: unsure, clock, isMyTurn });
+  await expect(recover('a', node)).rejects.toMatchObject({ code: 'UNKNOWN_OUTCOME' });
+  await recover('a');
+  expect(await after(0)).toEqual(['resolved: 1 alert']);
+});
+
+it('pages nobody if a node merges an alert after its recovery', async () => {
+  const { store, clock, fire, recover, after, useOwnPages } = await world();
+  await useOwnPages();
+  const slow = hangingAt(store, webhookTables.merged, async () => recover('a'));
+  await fire('a', (await startChat({ store: slow, clock, isMyTurn })).chat);
+  expect(await after(minute)).toEqual([]);
+});
+
+it('an idle leader resolves a page that the previous one sends late', async () => {
+  const { store, clock, fire, recover, stormPages, useOwnPages } = await world();
+  await useOwnPages();
+  await fire('a');
+  const slow = hangingAt(store, webhookTables.storm, async () => {
+    await recover('a');
+    const advance = vi.spyOn((await startChat({ store, clock })).chat.stormJob, 'advance');
+    await expect.poll(() => advance.mock.settledResults.at(-1)?.value as unknown).toBe(false);
+  });
+  await (await startChat({ store: slow, clock, isMyTurn })).chat.stormJob.advance();
+  await expect.poll(async () => (await stormPages()).map(stateOf)).toEqual(['resolved']);
 });

@@ -6,6 +6,7 @@ import type {
   ReadRequest,
   Store,
 } from '../../../src/storage/kv/store.js';
+import { storeOver } from './store-over.js';
 
 /** What becomes of a commit. */
 export type Fate =
@@ -94,4 +95,19 @@ function unknown(): StoreError {
 
 function killed(): StoreError {
   return new StoreError('CLOSED', 'the program was killed');
+}
+
+/** A store whose node hangs before its first commit to this table, until `meanwhile` is done. */
+export function hangingAt(
+  store: Store,
+  table: { has(key: Uint8Array): boolean },
+  meanwhile: () => Promise<unknown>,
+): Store {
+  let hang: Promise<unknown> | undefined;
+  return storeOver(store, {
+    async commit(commit, options) {
+      if (commit.writes.some((write) => 'key' in write && table.has(write.key))) await (hang ??= meanwhile());
+      return store.commit(commit, options);
+    },
+  });
 }

@@ -7,8 +7,8 @@ import type { Storm } from './merged-alerts.js';
 import { postLifetime } from './post-steps.js';
 import { webhookTables } from './webhook-tables.js';
 
-const { covered } = webhookTables;
-const rowsPerCommit = 400;
+const { covered, merged } = webhookTables;
+const rowsPerCommit = 250;
 
 /**
  * The alerts of a storm's page that no longer rings. Their recovery resolves the page, so that it doesn't page again. Each
@@ -17,8 +17,8 @@ const rowsPerCommit = 400;
 export class CoveredAlerts {
   constructor(private readonly context: ChatContext) {}
 
-  /** Remembers the alerts of the storm's page, and forgets some that no request can concern anymore. */
-  async add({ parts: id, record: { pageSeq, lastSeq } }: Storm): Promise<void> {
+  /** Remembers the alerts of the storm's page, and forgets some that no request can concern anymore. False if all have recovered. */
+  async add({ parts: id, record: { pageSeq, lastSeq } }: Storm): Promise<boolean> {
     const { store, now } = this.context;
     const [oldest] = await read(store, [covered.range(...id)]);
     await deleteRows(
@@ -28,10 +28,12 @@ export class CoveredAlerts {
     const seqs = (await readRows(store, mergedBetween(id, 0, lastSeq))).map(({ parts }) => parts[3]);
     const record = { pageSeq, firstSeq: seqs[0] ?? 0, lastSeq, time: now() };
     for (let at = 0; at < seqs.length; at += rowsPerCommit)
-      await transact(store, (tx) => {
-        for (const seq of seqs.slice(at, at + rowsPerCommit)) tx.put(covered.at(...id, seq), record);
+      await transact(store, async (tx) => {
+        const rows = await tx.read(seqs.slice(at, at + rowsPerCommit).map((seq) => merged.at(...id, seq)));
+        for (const row of rows) if (row) tx.put(covered.at(...row.parts), record);
         tx.useReserve();
       });
+    return (await readRows(store, covered.range(...id))).some((row) => row.record.pageSeq === pageSeq);
   }
 
   async find(groupId: string, botId: string, seq: number): Promise<RowOf<typeof covered> | undefined> {
@@ -45,18 +47,26 @@ export class CoveredAlerts {
     ).find((row) => row !== undefined);
   }
 
-  /** Returns the number of the alert's page if this was its last alert, and otherwise 0. */
-  async remove(groupId: string, botId: string, seq: number): Promise<number> {
+  /** For a page's last alert, calls `endPage` first. Without the row, a retry would not find the page. */
+  async remove(
+    groupId: string,
+    botId: string,
+    seq: number,
+    endPage: (pageSeq: number) => Promise<void>,
+  ): Promise<void> {
     const { store } = this.context;
     const row = await this.find(groupId, botId, seq);
-    if (!row) return 0;
-    await deleteRows(store, [row]);
+    if (!row) return;
     const { pageSeq, firstSeq, lastSeq } = row.record;
-    const [, , audience] = row.parts;
-    const others = covered.between(
-      [groupId, botId, audience, firstSeq],
-      [groupId, botId, audience, lastSeq + 1],
-    );
-    return (await store.count(others)) === 0 ? pageSeq : 0;
+    const id = [groupId, botId, row.parts[2]] as const;
+    await transact(store, async (tx) => {
+      const [rows] = await read(store, [covered.between([...id, firstSeq], [...id, lastSeq + 1]).first(100)]);
+      // Alerts tend to recover in their order, so a late one is the least likely to make this commit fail.
+      const other = rows.findLast(({ parts }) => parts[3] !== seq);
+      if (other) tx.check(other, other);
+      else await endPage(pageSeq);
+      tx.delete(row);
+      tx.useReserve();
+    });
   }
 }

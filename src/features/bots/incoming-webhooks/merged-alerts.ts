@@ -1,7 +1,8 @@
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import type { Message } from '../../../chat/context/types.js';
 import { read, readRows } from '../../../chat/store-access/read-rows.js';
-import { deleteRows, transact } from '../../../chat/store-access/transaction.js';
+import { hasSchema } from '../../../chat/store-access/schema.js';
+import { transact } from '../../../chat/store-access/transaction.js';
 import type { RowOf, RowRange } from '../../../chat/tables/table.js';
 import { stormLimits } from '../../../model/bots.js';
 import type { UrgentState } from '../../../model/content/urgent.js';
@@ -10,6 +11,10 @@ import { webhookTables } from './webhook-tables.js';
 import type { StormId } from './webhook-tables.js';
 
 export type Storm = RowOf<typeof webhookTables.storm>;
+
+const { ended } = webhookTables;
+/** Number of messages after which the end of an alert is forgotten. */
+const endMemory = 10_000;
 
 /** The fields of a storm between two pages. */
 export const noPage = { knownSeq: 0, pageSeq: 0, lastSeq: 0, count: 0, firing: 0 } as const;
@@ -36,6 +41,7 @@ export class MergedAlerts {
     const people = mentions.flatMap(({ accountId }) => accountId || []).sort();
     const wanted = people.length > 0 ? hashOf(people.join()) : '';
     await transact(store, async (tx) => {
+      if (await tx.readRow(ended.at(conversationId, senderId, seq))) return;
       const storms = await this.storms(conversationId, senderId);
       const stormFor = (audience: string): Storm | undefined =>
         storms.find(({ parts }) => parts[2] === audience);
@@ -54,23 +60,24 @@ export class MergedAlerts {
   /** 'open': the alert's page rings or is about to. Undefined: the page was acknowledged, or the alert is not merged. */
   async stateOf(groupId: string, botId: string, seq: number): Promise<UrgentState | undefined> {
     const storms = await this.storms(groupId, botId);
-    if ((await this.rows(storms, seq)).length > 0) return 'open';
+    const places = storms.map(({ parts }) => webhookTables.merged.at(...parts, seq));
+    if ((await read(this.context.store, places)).some(Boolean)) return 'open';
     return storms.some(({ record }) => seq <= record.expiredSeq) ? 'expired' : undefined;
   }
 
   async remove(groupId: string, botId: string, seq: number): Promise<void> {
-    await deleteRows(this.context.store, await this.rows(await this.storms(groupId, botId), seq));
+    const { store } = this.context;
+    const storms = await this.storms(groupId, botId);
+    if (storms.length === 0) return;
+    await transact(store, async (tx) => {
+      for (const { parts } of storms) tx.delete(webhookTables.merged.at(...parts, seq));
+      if (seq > endMemory) tx.delete(ended.between([groupId, botId, 0], [groupId, botId, seq - endMemory]));
+      if (await hasSchema(store, ended.sinceSchema)) tx.put(ended.at(groupId, botId, seq), {});
+      tx.useReserve();
+    });
   }
 
   private async storms(groupId: string, botId: string): Promise<readonly Storm[]> {
     return readRows(this.context.store, webhookTables.storm.range(groupId, botId));
-  }
-
-  private async rows(
-    storms: readonly Storm[],
-    seq: number,
-  ): Promise<readonly RowOf<typeof webhookTables.merged>[]> {
-    const places = storms.map(({ parts }) => webhookTables.merged.at(...parts, seq));
-    return (await read(this.context.store, places)).filter((row) => row !== undefined);
   }
 }

@@ -44,7 +44,10 @@ export class StormJob {
 
   /** Undefined: the feed has missed changes. */
   take(batch: ChangeBatch | undefined): void {
-    if (!batch || batch.changes.some(({ key }) => webhookTables.merged.has(key))) this.idleUntil = -Infinity;
+    const { merged, storm } = webhookTables;
+    // An earlier leader can still plan a page.
+    if (!batch || batch.changes.some(({ key }) => merged.has(key) || storm.has(key)))
+      this.idleUntil = -Infinity;
   }
 
   /** Advances each storm once, even if another one fails. Returns false if all are idle. */

@@ -120,8 +120,10 @@ export class StormPages {
       // A person who resolves the page has dealt with its alerts until they fire again.
       const isByHand =
         state === 'resolved' && page?.content?.type === 'urgent' && page.content.endedBy !== page.sender;
-      if (isByHand || state === 'acknowledged' || state === 'expired')
-        await new CoveredAlerts(context).add(storm);
+      if (isByHand || state === 'acknowledged' || state === 'expired') {
+        const isFiring = await new CoveredAlerts(context).add(storm);
+        if (!isFiring && state === 'acknowledged') await urgent.resolve(bot, target);
+      }
       return this.close(storm, isByHand ? 'acknowledged' : state);
     }
     const counts = await this.count(bot, storm);
@@ -201,6 +203,7 @@ export class StormPages {
       tx.delete(storm);
       tx.delete(mergedBetween(storm.parts));
       tx.delete(webhookTables.covered.range(...storm.parts));
+      tx.delete(webhookTables.ended.range(storm.parts[0], storm.parts[1]));
       tx.useReserve();
     });
   }

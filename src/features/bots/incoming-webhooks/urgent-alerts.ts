@@ -125,11 +125,8 @@ export class UrgentAlerts {
     if (message?.content?.type !== 'urgent') {
       await this.merged.remove(conversationId, bot.accountId, seq);
       if (action === 'acknowledgeAtSource') return;
-      await this.end(
-        bot,
-        conversationId,
-        await this.covered.remove(conversationId, bot.accountId, seq),
-        action,
+      await this.covered.remove(conversationId, bot.accountId, seq, async (pageSeq) =>
+        this.end(bot, conversationId, pageSeq, action),
       );
     } else if (isUnresolved(message.content) && !message.deleted)
       await unlessUnreadable(this.core.urgent[action](bot, { conversationId, seq }));

@@ -133,6 +133,13 @@ export const webhookTables = {
     record: defineRecord<object>('merged alert', 1, {}),
     sinceSchema: 7,
   }),
+  /** A merged alert that needs no page anymore. It keeps a slow node from merging the alert again. */
+  ended: defineTable({
+    key: keyIn.bots<[groupId: string, botId: string, seq: number]>('me'),
+    record: defineRecord<object>('ended alert', 1, {}),
+    sinceSchema: 8,
+    backup: false,
+  }),
   /** Written by the feature `monitors`, and declared here because webhooks obey it. */
   window: defineTable({
     key: keyIn.bots<[groupId: string, id: string]>('mw'),

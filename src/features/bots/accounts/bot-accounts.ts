@@ -5,7 +5,7 @@ import { ChatError } from '../../../chat/errors/chat-error.js';
 import { foldUsername } from '../../../chat/people/username.js';
 import { optimistically } from '../../../chat/store-access/optimistic.js';
 import { read, readRow } from '../../../chat/store-access/read-rows.js';
-import { transact, tryTransact } from '../../../chat/store-access/transaction.js';
+import { deleteRows, transact, tryTransact } from '../../../chat/store-access/transaction.js';
 import { plainAccount } from '../../../chat/tables/account-tables.js';
 import type { BotRecord } from '../../../chat/tables/bot-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
@@ -59,6 +59,17 @@ export async function provideBot(
       });
       if (!noted.ok) return undefined;
       await transact(store, (tx) => tx.put(tables.profile.at(made.accountId), active));
+    }
+    // Another call that found no profile may be replacing the record. This write stops it, or else the profile has to go.
+    const isListed = await transact(store, async (tx) => {
+      const current = await tx.readRow(place);
+      if (current?.record.accountId !== made.accountId) return false;
+      tx.put(place, current.record);
+      return true;
+    });
+    if (!isListed) {
+      await deleteRows(store, [tables.profile.at(made.accountId)]);
+      return undefined;
     }
     const created = await tryTransact(store, (tx) => {
       tx.check(accountPlace, undefined);

@@ -1,4 +1,5 @@
 import type { Caller } from '../../chat/context/types.js';
+import { readRow } from '../../chat/store-access/read-rows.js';
 import type { Alert } from '../bots/incoming-webhooks/incoming-post.js';
 import { TrackedPosts } from '../bots/incoming-webhooks/tracked-posts.js';
 import type { Poster, WebhookDependencies } from '../bots/incoming-webhooks/tracked-posts.js';
@@ -7,6 +8,7 @@ import type { HeartbeatSender } from './heartbeat-sender.js';
 import type { StoredMonitor } from './heartbeats.js';
 import { isPassing } from './is-passing.js';
 import { downText, upText } from './monitor-texts.js';
+import { monitorTables } from './tables.js';
 
 type Dependencies = WebhookDependencies & { readonly notices: Notices; readonly sender: HeartbeatSender };
 
@@ -28,8 +30,9 @@ export class HeartbeatAlerts {
     const alert = alertOf(monitor, false);
     const post = { text: downText(monitor), alert, thread: 0 };
     try {
-      const seq = await this.tracked.post(posterOf(monitor, bot), post, { kind: 'alert', alert });
-      if ((await this.pageOf(monitor, bot)) === undefined) await this.tellOwners(monitor, seq);
+      const seq = await this.tracked.post(this.posterOf(monitor, bot), post, { kind: 'alert', alert });
+      if ((await this.pageOf(monitor, bot)) === undefined && !(await this.isOver(monitor)))
+        await this.tellOwners(monitor, seq);
       return true;
     } catch (error) {
       if (isPassing(error)) throw error;
@@ -44,7 +47,7 @@ export class HeartbeatAlerts {
     const { bot } = await this.parts.sender.inspect(monitor.groupId, monitor.botId);
     if (!bot) return;
     const alert = alertOf(monitor, true);
-    const [poster, tracking] = [posterOf(monitor, bot), { kind: 'alert', alert } as const];
+    const [poster, tracking] = [this.posterOf(monitor, bot), { kind: 'alert', alert } as const];
     if ((await this.tracked.textOfOpen(poster, tracking)) !== undefined)
       await this.tracked.post(poster, { text: upText(monitor), alert, thread: 0 }, tracking);
   }
@@ -53,12 +56,15 @@ export class HeartbeatAlerts {
   async needsPage(monitor: StoredMonitor): Promise<boolean> {
     const { bot } = await this.parts.sender.inspect(monitor.groupId, monitor.botId);
     const tracking = { kind: 'alert', alert: alertOf(monitor, false) } as const;
-    return !bot || this.tracked.isResolvedOrForgotten(posterOf(monitor, bot), tracking);
+    return !bot || this.tracked.isResolvedOrForgotten(this.posterOf(monitor, bot), tracking);
   }
 
   /** The number of the message that pages for the monitor's outage, or that waits to. */
   async pageOf(monitor: StoredMonitor, bot: Caller): Promise<number | undefined> {
-    return this.tracked.pageOf(posterOf(monitor, bot), { kind: 'alert', alert: alertOf(monitor, false) });
+    return this.tracked.pageOf(this.posterOf(monitor, bot), {
+      kind: 'alert',
+      alert: alertOf(monitor, false),
+    });
   }
 
   private async tellOwners({ id, groupId, outages }: StoredMonitor, seq?: number): Promise<void> {
@@ -71,10 +77,24 @@ export class HeartbeatAlerts {
       seq,
     });
   }
-}
 
-function posterOf({ id, groupId }: StoredMonitor, caller: Caller): Poster {
-  return { caller, groupId, resolves: true, pages: true, monitorId: id };
+  private posterOf(monitor: StoredMonitor, caller: Caller): Poster {
+    const { id: monitorId, groupId } = monitor;
+    return {
+      caller,
+      groupId,
+      resolves: true,
+      pages: true,
+      monitorId,
+      isOutdated: async () => this.isOver(monitor),
+    };
+  }
+
+  /** Whether another leader has finished this outage, or the next one has begun. */
+  private async isOver({ id, outages }: StoredMonitor): Promise<boolean> {
+    const stored = (await readRow(this.parts.context.store, monitorTables.heartbeat.at(id)))?.record;
+    return stored?.outages !== outages || stored.cause === '';
+  }
 }
 
 function alertOf({ id, outages }: StoredMonitor, resolved: boolean): Alert {

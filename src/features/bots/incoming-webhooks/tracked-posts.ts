@@ -35,6 +35,8 @@ export type Poster = {
   readonly pages: boolean;
   /** The heartbeat monitor for which the bot posts. */
   readonly monitorId?: string;
+  /** Whether later news has overtaken the request, which then does nothing. Asked after the subject's row was read. */
+  readonly isOutdated?: () => Promise<boolean>;
 };
 
 /** An edit that is refused for one of these becomes a new message. */
@@ -78,6 +80,7 @@ export class TrackedPosts {
         await this.finish(poster, row);
         return undefined;
       }
+      if (await poster.isOutdated?.()) return row?.record.seq ?? 0;
       const before = row && !(await this.isLost(poster, row.record, tracking)) ? row.record : undefined;
       const step =
         stepFor(before, { text, tracking, now: now(), resolves }) ??

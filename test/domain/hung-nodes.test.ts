@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest';
+import { tables } from '../../src/chat/tables/tables.js';
+import { webhookTables } from '../../src/features/bots/incoming-webhooks/webhook-tables.js';
+import { runJobs, startMonitorWorld, stateOf } from '../testkit/domain/monitors.js';
+import { checkStore } from '../testkit/store/check-store.js';
+import { hangingAt } from '../testkit/store/faulty-store.js';
+
+it("a leader that wakes up doesn't resolve the page of a monitor's next outage (G16)", async () => {
+  const { store, addMonitor, addNode, after, messages } = await startMonitorWorld();
+  const { call } = await addMonitor();
+  await call('failed');
+  await after(0);
+  await call('alive');
+  const slow = hangingAt(store, webhookTables.post, async () => {
+    await after(0);
+    await call('failed');
+    await after(0);
+  });
+  await runJobs(await addNode(slow));
+  expect((await messages()).map(stateOf)).toEqual(['resolved', 'open']);
+});
+
+it('a node that wakes up leaves no second profile of a bot', async () => {
+  const { chat, store, ann, conversationId, addNode } = await startMonitorWorld();
+  const request = { conversationId, name: 'builds' };
+  const node = await addNode(hangingAt(store, tables.profile, async () => chat.bots.create(ann, request)));
+  await node.bots.create(ann, request);
+  expect(await checkStore(store)).toEqual([]);
+});

@@ -65,8 +65,7 @@ export class Bots {
         makerId: caller.accountId,
       }),
     ]);
-    // The bot may have got a token, a hook or another group while it was being removed.
-    await Promise.all([this.disconnect(groupId, accountId), this.parts.sharing.recall(groupId, bot)]);
+    await this.clearLeftovers(groupId, bot);
     await this.parts.botMembers.add(caller, groupId, accountId);
     return {
       accountId,
@@ -230,6 +229,27 @@ export class Bots {
         await this.parts.log.write(caller, action, conversationId, bot, hookName(hook));
     }
     return botTables.hook.at(conversationId, hookId);
+  }
+
+  /** A bot may have got a token, a hook or another group while it was being removed. */
+  private async clearLeftovers(
+    groupId: string,
+    bot: Pick<Bot, 'accountId' | 'username' | 'available'>,
+  ): Promise<void> {
+    const { context, sessions, sharing } = this.parts;
+    const { accountId } = bot;
+    const hooks = await readRows(context.store, botTables.hook.range(groupId));
+    const tokens = await readRows(context.store, tables.session.range(accountId));
+    // After the reads: if a retry has overtaken this request, the rows belong to the new bot.
+    if (await this.find(groupId, bot.username)) return;
+    await Promise.all([
+      deleteRows(
+        context.store,
+        hooks.filter(({ record }) => record.accountId === accountId),
+      ),
+      ...tokens.map(async ({ parts: [, id] }) => sessions.revoke({ accountId, sessionId: '' }, id)),
+      sharing.recall(groupId, bot),
+    ]);
   }
 
   /** Ends the hooks and tokens of a bot. */

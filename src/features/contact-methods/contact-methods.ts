@@ -89,12 +89,16 @@ export class ContactMethods {
     // Somebody who hides the text in their push notifications wouldn't want it in an SMS.
     const hidesText =
       before === noContacts && (await devicePush.devices(accountId)).some((one) => !one.withText);
+    let verified: StoredMethod | undefined;
     await this.change(caller, (contacts) => {
+      // A retry may have overtaken this request.
+      verified = contacts.methods.find((one) => isSame(one) && one.state !== 'unverified');
+      if (verified) return contacts;
       requireRoom(contacts);
       const methods = [...contacts.methods.filter((one) => !isSame(one)), { ...method, code }];
       return { methods, language, withText: contacts.withText && !hidesText };
     });
-    return id;
+    return verified?.id ?? id;
   }
 
   /** Does nothing for a verified method. */

@@ -6,6 +6,7 @@ import { tables } from '../../chat/tables/tables.js';
 import { SingletonJob } from '../../chat/tasks/singleton-job.js';
 import { withReadBarrier } from '../../storage/kv/read-barrier.js';
 import type { ChangeBatch, Key } from '../../storage/kv/store.js';
+import { webhookTables } from '../bots/incoming-webhooks/webhook-tables.js';
 import type { PostRow } from '../bots/incoming-webhooks/webhook-tables.js';
 import type { AlertChannel } from './alert-channel.js';
 import { isAboutNode, isOpen, isRowOf } from './alert-posts.js';
@@ -93,6 +94,8 @@ export class AlertJob {
 
   /** Undefined: the feed has missed changes. */
   take(batch: ChangeBatch | undefined): void {
+    // A former leader that was paused can still post a condition that has ended.
+    if (batch?.changes.some(({ key }) => isOwnPost(key))) this.handled = undefined;
     if (batch && !batch.changes.some(({ key }) => concernsChannel(key))) return;
     this.handled = undefined;
     // A demoted admin should leave at once.
@@ -199,6 +202,10 @@ function hasEnded(row: PostRow, { all, announced, isSettled }: Health): boolean 
   const keepsOpen = (one: Condition): boolean =>
     isRowOf(row, one) || (one.id === 'NODE_DOWN' && isAboutNode(row, one.nodeId));
   return isSettled && !all.some(keepsOpen) && !announced.some(keepsOpen);
+}
+
+function isOwnPost(key: Key): boolean {
+  return webhookTables.post.has(key) && webhookTables.post.partsOf(key)[0] === systemAccountId;
 }
 
 /** Whether a change to this row may call for a repair. The end of an import or a restore counts too. */

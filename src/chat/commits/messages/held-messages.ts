@@ -3,9 +3,12 @@ import type { Store } from '../../../storage/kv/store.js';
 import { yieldToEventLoop } from '../../concurrency/yield-to-event-loop.js';
 import type { Time } from '../../context/types.js';
 import { decodeMessage } from '../../message-log/message-log.js';
+import type { StoredMessage } from '../../message-log/message-log.js';
 import { heldFileErasures } from '../../tables/attached-file.js';
 import { tables } from '../../tables/tables.js';
 import { LegalHoldList } from '../../service/legal-hold-list.js';
+import type { IsHeld } from '../../service/legal-hold-list.js';
+import { optimistically } from '../../store-access/optimistic.js';
 import { readAll } from '../../store-access/read-all.js';
 import { latestFirst } from '../../tables/latest-first.js';
 import { urgentErasures } from './urgent-erasures.js';
@@ -33,23 +36,45 @@ export async function copyHeld(
 ): Promise<HeldCopies> {
   const isHeld = await (holds ?? (await LegalHoldList.read(store))).inConversation(store, id);
   if (!isHeld) return nothingKept;
-  const rows = await readAll(
-    store,
-    seqs.map((seq) => ({ key: tables.message.key(id, seq) })),
-  );
+  const copied: StoredMessage[] = [];
+  for (let at = 0; at < seqs.length; at += together)
+    copied.push(
+      ...(await optimistically(async () => tryToCopy(store, id, seqs.slice(at, at + together), isHeld))),
+    );
+  if (copied.length === 0) return nothingKept;
+  // A hold that has ended meanwhile may have missed these copies.
+  const isStillHeld = await (await LegalHoldList.read(store)).inConversation(store, id);
+  const held = copied.filter(({ record }) => isStillHeld?.(record.sender));
+  if (held.length < copied.length) await eraseHeldCopies(store, id);
+  return new Map(held.map(({ seq, record }) => [seq, record.editTime]));
+}
+
+/** Undefined if another deletion has written a copy meanwhile, which may have a later text. */
+async function tryToCopy(
+  store: Store,
+  id: string,
+  seqs: readonly number[],
+  isHeld: IsHeld,
+): Promise<StoredMessage[] | undefined> {
+  const rows = await readAll(store, [
+    ...seqs.map((seq) => ({ key: tables.kept.key(id, seq) })),
+    ...seqs.map((seq) => ({ key: tables.message.key(id, seq) })),
+  ]);
   const held = rows
+    .slice(seqs.length)
     .flat()
     .map(decodeMessage)
     .filter(({ record }) => record.text !== null && record.event === '' && isHeld(record.sender));
-  for (let at = 0; at < held.length; at += together) {
-    const writes = held.slice(at, at + together).map(({ seq, record }) => {
-      const time = record.editTime || record.createTime;
-      const value = tables.version.encode({ text: record.text ?? '', time });
-      return { type: 'put' as const, key: tables.kept.key(id, seq), value };
-    });
-    await store.commit({ reserve: true, checks: [], writes });
-  }
-  return new Map(held.map(({ seq, record }) => [seq, record.editTime]));
+  const checks = seqs.map((seq, i) => ({
+    key: tables.kept.key(id, seq),
+    revision: rows[i]?.[0]?.revision ?? null,
+  }));
+  const writes = held.map(({ seq, record }) => {
+    const time = record.editTime || record.createTime;
+    const value = tables.version.encode({ text: record.text ?? '', time });
+    return { type: 'put' as const, key: tables.kept.key(id, seq), value };
+  });
+  return held.length === 0 || (await store.commit({ reserve: true, checks, writes })).ok ? held : undefined;
 }
 
 /** Erases the kept texts of a conversation that is no longer under a legal hold. Idempotent. */

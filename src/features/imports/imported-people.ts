@@ -99,7 +99,12 @@ export class ImportedPeople {
     if (isOther) return outcome('other', account.username);
     if (!validateOnly && !row.complete) return this.complete(wanted, account);
     if (!validateOnly && mark !== '' && mark !== row.mark) await this.store(wanted, account);
-    return outcome('known', account.username, account);
+    if (validateOnly || !person.inactive || account.state !== 'active')
+      return outcome('known', account.username, account);
+    // An interrupted import may have left the order that disables the account. This completes it.
+    await this.decisions.place(account.username, {}, () => undefined);
+    const current = await this.accountWithId(account.id);
+    return current && outcome('known', current.username, current);
   }
 
   private async link(wanted: Wanted, validateOnly: boolean): Promise<PersonOutcome | undefined> {

@@ -3,6 +3,7 @@ import { StoreError } from '../../storage/kv/store-error.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { confirmedTime } from '../context/confirmed-time.js';
 import type { Time } from '../context/types.js';
+import { isRefusal } from '../errors/chat-error.js';
 import { isOfOneConversation } from '../errors/unreadable-pack.js';
 import { importUnfinished } from '../store-access/import-state.js';
 import { readRow, readRowPages } from '../store-access/read-rows.js';
@@ -109,7 +110,9 @@ export class DurableTimers<K extends TimerKey> implements Background {
         const results = await Promise.allSettled(timers.map(async (timer) => this.fire(timer)));
         for (const result of results) {
           if (result.status === 'rejected') throw result.reason;
-          if (!result.value) hasFailed = true;
+          // The timer may not have fired, and later ones must not overtake it.
+          if (result.value === 'unknown' && inOrder) return Infinity;
+          if (result.value !== 'ok') hasFailed = true;
         }
       }
       const waiting = page[due.length];
@@ -119,21 +122,23 @@ export class DurableTimers<K extends TimerKey> implements Background {
     return Infinity;
   }
 
-  /** False after an error. */
-  private async fire(timer: Row<K, object>): Promise<boolean> {
+  /** 'unknown': the outcome of a commit is unknown. */
+  private async fire(timer: Row<K, object>): Promise<'ok' | 'failed' | 'unknown'> {
     const { context, name, fire } = this.options;
     try {
       const outcome = await fire(...timer.parts);
-      if (outcome === 'later') return true;
-      if (outcome === 'missing' && confirmedTime(context) < timer.parts[0] + missingTimeout) return true;
+      if (outcome === 'later') return 'ok';
+      if (outcome === 'missing' && confirmedTime(context) < timer.parts[0] + missingTimeout) return 'ok';
       // If the timer was set again meanwhile, its subject may exist now.
       await deleteIfUnchanged(context.store, timer);
-      return true;
+      return 'ok';
     } catch (error) {
       if (error instanceof StoreError && error.retryable && !isOfOneConversation(error)) throw error;
       // A problem with one timer must not hold up the others.
       context.logger.warn({ err: error, job: name }, 'a timer has failed and will fire again');
-      return false;
+      const isUnknown =
+        error instanceof StoreError ? error.code === 'UNKNOWN_OUTCOME' : isRefusal(error, 'OUTCOME_UNKNOWN');
+      return isUnknown ? 'unknown' : 'failed';
     }
   }
 }

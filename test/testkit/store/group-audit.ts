@@ -1,6 +1,7 @@
 import { readMessages } from '../../../src/chat/message-log/message-log.js';
 import type { StoredMessage } from '../../../src/chat/message-log/message-log.js';
 import type { GroupHeadRecord, GroupRecord, MemberRecord } from '../../../src/chat/tables/group-tables.js';
+import { isImported } from '../../../src/chat/tables/imported-id.js';
 import { partitions } from '../../../src/chat/tables/partitions.js';
 import { tables } from '../../../src/chat/tables/tables.js';
 import { blockOf, firstOf, senderAt, senderBlock } from '../../../src/chat/tables/sender-blocks.js';
@@ -148,14 +149,18 @@ function auditLog(stored: StoredGroup, complain: (what: string) => void): void {
   if (messages.length !== head.seq)
     complain(`there are ${messages.length} messages, the head says ${head.seq}`);
   const inside = membership(stored);
+  // An import adds authors and members without a notice.
+  const showsMembers = !messages.some(({ record }) => isImported(record));
   messages.forEach(({ seq, record }, i) => {
     const by = record.event === 'joined' || record.event === 'created' ? inside[i] : inside[i - 1];
-    if (!by?.has(record.sender)) complain(`message ${seq} (${record.event || record.text}) is by no member`);
+    const isByAdmin = record.event === 'settings' && record.sender === 0;
+    if (showsMembers && !isByAdmin && !by?.has(record.sender))
+      complain(`message ${seq} (${record.event || record.text}) is by no member`);
     if (i > 0 && record.createTime < (messages[i - 1]?.record.createTime ?? 0)) complain('time goes back');
   });
   const last = sorted([...(inside.at(-1) ?? [])]).join();
   const now = sorted(members.filter(({ state }) => state === 'in').map(({ number }) => number)).join();
-  if (last !== now) complain(`by the log ${last} are in, by the rows ${now}`);
+  if (showsMembers && last !== now) complain(`by the log ${last} are in, by the rows ${now}`);
   const blocks = new Map(
     rows
       .filter(({ parts }) => parts[2] === 's')
@@ -165,7 +170,7 @@ function auditLog(stored: StoredGroup, complain: (what: string) => void): void {
   for (const { seq, record } of messages) {
     const senders = blocks.get(blockOf(seq));
     const counted = senders && senderAt(senders, seq - firstOf(blockOf(seq)));
-    const expected = record.event === '' && record.text !== null ? record.sender : 0;
+    const expected = record.event === '' && record.text !== null && !isImported(record) ? record.sender : 0;
     if (counted !== expected) complain(`message ${seq} counts as of ${counted}, not of ${expected}`);
   }
   const sent = messages.flatMap(({ record: { sender, clientMessageId } }) =>

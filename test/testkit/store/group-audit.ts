@@ -153,7 +153,7 @@ function auditLog(stored: StoredGroup, complain: (what: string) => void): void {
   const showsMembers = !messages.some(({ record }) => isImported(record));
   messages.forEach(({ seq, record }, i) => {
     const by = record.event === 'joined' || record.event === 'created' ? inside[i] : inside[i - 1];
-    const isByAdmin = record.event === 'settings' && record.sender === 0;
+    const isByAdmin = (record.event === 'settings' || record.event === 'role') && record.sender === 0;
     if (showsMembers && !isByAdmin && !by?.has(record.sender))
       complain(`message ${seq} (${record.event || record.text}) is by no member`);
     if (i > 0 && record.createTime < (messages[i - 1]?.record.createTime ?? 0)) complain('time goes back');

@@ -12,7 +12,7 @@ export const adminMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'features/admin/account-orders.js',
-        find: "await this.parts.sessions.endAll(accountId, '');",
+        find: "await this.parts.sessions.endAll(accountId, '', async () => this.isThere(order));",
         replace: ';',
       },
     ],

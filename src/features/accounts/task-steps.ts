@@ -37,7 +37,7 @@ export class TaskSteps implements TaskRunner {
     this.deletion.requireGoing();
     if (task.record.kind === 'delete') await this.deletion.run(accountId, task.record);
     else if (task.record.kind === 'deleteGroup') await this.parts.groupDeletion.run(accountId, task.record);
-    else await this.ending.run(accountId, task.record);
+    else await this.ending.run(accountId, task.record, task.revision);
     const { key } = tables.task.at(accountId);
     await deleteIfUnchanged(this.parts.context.store, { key, revision: task.revision });
   }

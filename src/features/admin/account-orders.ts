@@ -149,7 +149,7 @@ export class AccountOrders {
       tx.useReserve();
     });
     if (endSessions || state === 'disabled' || passwordHash !== '')
-      await this.parts.sessions.endAll(accountId, '');
+      await this.parts.sessions.endAll(accountId, '', async () => this.isThere(order));
     else if (role !== '' || silenced !== null) await this.markSessions(folded, accountId);
     if (state === 'disabled')
       await this.parts.owners.provide(accountId, folded, async () => this.isThere(order));

@@ -1,4 +1,5 @@
 import type { ChatContext } from '../../context/chat-context.js';
+import { readRow } from '../../store-access/read-rows.js';
 import { transact, tryTransact } from '../../store-access/transaction.js';
 import type { TaskRecord } from '../../tables/account-tables.js';
 import { tables } from '../../tables/tables.js';
@@ -11,7 +12,7 @@ export class SessionEnding {
     private readonly sessions: SessionStore,
   ) {}
 
-  async run(accountId: string, task: TaskRecord): Promise<void> {
+  async run(accountId: string, task: TaskRecord, revision: number): Promise<void> {
     const { store } = this.context;
     if (!(await this.passwordChanged(accountId, task))) return;
     // Rewrite the profile record, so that a concurrent login with the old password fails at its check.
@@ -20,7 +21,8 @@ export class SessionEnding {
       if (profile) tx.put(profile, profile.record);
       tx.useReserve();
     });
-    await this.sessions.endAll(accountId, task.keepSession);
+    const isCurrent = async () => (await readRow(store, tables.task.at(accountId)))?.revision === revision;
+    await this.sessions.endAll(accountId, task.keepSession, isCurrent);
   }
 
   /** Whether the task's password change was made. If not, prevents it from being made later. */

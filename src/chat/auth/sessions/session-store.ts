@@ -296,12 +296,15 @@ export class SessionStore {
       .sort((a, b) => b.createTime - a.createTime || (a.id < b.id ? -1 : 1));
   }
 
-  /** Ends every session of an account but one ('' keeps none). Idempotent. */
-  async endAll(accountId: string, keep: string): Promise<void> {
+  /**
+   * Ends every session of an account but one ('' keeps none). Idempotent. `isCurrent`: false once another node has
+   * completed the work, so that a paused node doesn't end the sessions that began afterward.
+   */
+  async endAll(accountId: string, keep: string, isCurrent?: () => Promise<boolean>): Promise<void> {
     const strange: string[] = [];
     for (;;) {
       const ending = (await this.all(accountId)).filter(({ id }) => id !== keep).slice(0, 500);
-      if (ending.length === 0) break;
+      if (ending.length === 0 || (isCurrent && !(await isCurrent()))) break;
       strange.push(...ending.filter(({ isNew }) => isNew).map(({ device }) => device));
       await deleteRows(this.context.store, ending);
     }

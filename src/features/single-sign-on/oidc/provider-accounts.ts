@@ -6,7 +6,8 @@ import { afterCommit } from '../../../chat/errors/after-commit.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { findProfile } from '../../../chat/people/account-lookup.js';
 import { foldUsername } from '../../../chat/people/username.js';
-import { deleteRows, tryTransact } from '../../../chat/store-access/transaction.js';
+import { readRow } from '../../../chat/store-access/read-rows.js';
+import { tryTransact } from '../../../chat/store-access/transaction.js';
 import type { AccountProvisioner } from '../identities/account-provisioner.js';
 import { directoryId } from '../identities/directory.js';
 import { externalIdHash } from '../identities/external-id-hash.js';
@@ -44,7 +45,7 @@ export class ProviderAccounts {
     const isUsable = (provider: string) =>
       provider === directoryId || rules.providers.some((one) => one.id === provider);
     const isOwner = await passwordRule.isOwner(accountId);
-    const gone = await links.remove(accountId, id, (link, others) => {
+    const mayGo = (link: Link, others: readonly Link[]): void => {
       const isIn = canUsePassword || others.some(({ record }) => isUsable(record.provider));
       if (!isIn) throw new ChatError('LAST_WAY_IN');
       // Otherwise a leaver could stay by removing the link in time.
@@ -52,12 +53,24 @@ export class ProviderAccounts {
         ({ record }) => record.provider === link.record.provider && record.admitted,
       );
       if (passwordRule.binds(link) && isLast && !isOwner) throw new ChatError(signOnReasons.LINK_REQUIRED);
-    });
-    if (!gone) return;
-    const { issuer, provider } = gone.record;
+    };
+    const all = await links.of(accountId);
+    const found = all.find((link) => link.id === id);
+    if (!found) return;
+    mayGo(
+      found,
+      all.filter((link) => link !== found),
+    );
+    const { issuer, provider } = found.record;
     const sourceName = rules.providers.find((one) => one.id === provider)?.name ?? provider;
+    const person = { accountId, source: issuer, sourceName };
+    // First, because a retry that finds no link withdraws nothing.
+    await outsideGroups.withdraw(person);
+    const gone = await links.remove(accountId, id, mayGo);
+    if (!gone) return;
     await afterCommit(async () => {
-      await outsideGroups.withdraw({ accountId, source: issuer, sourceName });
+      // A concurrent sign-in may have granted roles and groups again.
+      await outsideGroups.withdraw(person);
       // The sessions stay, but the provider no longer decides about them.
       for (const session of await outsideSessions.ofPerson(accountId, gone.record))
         await outsideSessions.forget(session);
@@ -70,25 +83,19 @@ export class ProviderAccounts {
     const { context, links, outsideSessions } = this.parts;
     const { issuer, subject, sid, id, expireTime } = notice;
     const place = signInTables.notice.at(externalIdHash('notice', issuer, id));
-    const used = await tryTransact(context.store, (tx) => {
-      tx.check(place, undefined);
+    if (await readRow(context.store, place)) throw new ChatError(signOnReasons.SIGN_IN_FAILED);
+    const person =
+      sid === undefined && subject !== undefined ? await links.find({ issuer, subject }) : undefined;
+    for (const session of await outsideSessions.meant(notice, person?.accountId)) {
+      if (subject === undefined || session.record.subject === subject) await outsideSessions.end(session);
+    }
+    // A notice about one session is an ordinary sign-out.
+    if (person) await this.parts.leavers.suspend(person.accountId, provider, 'logout');
+    // Last, so that the provider's retry counts after an interruption.
+    await tryTransact(context.store, (tx) => {
       tx.put(place, { expireTime });
       tx.useReserve();
     });
-    if (!used.ok) throw new ChatError(signOnReasons.SIGN_IN_FAILED);
-    const person =
-      sid === undefined && subject !== undefined ? await links.find({ issuer, subject }) : undefined;
-    try {
-      for (const session of await outsideSessions.meant(notice, person?.accountId)) {
-        if (subject === undefined || session.record.subject === subject) await outsideSessions.end(session);
-      }
-      // A notice about one session is an ordinary sign-out.
-      if (person) await this.parts.leavers.suspend(person.accountId, provider, 'logout');
-    } catch (error) {
-      // The provider sends it again, and it has to count.
-      await deleteRows(context.store, [place]);
-      throw error;
-    }
   }
 
   /** Somebody who is no longer admitted loses what the provider has given, and the sessions that it has opened. */

@@ -147,7 +147,8 @@ export class GroupSync {
         await act(groupId);
         done.push(groupId);
       } catch (error) {
-        if (!(error instanceof ChatError)) throw error;
+        // A change of unknown outcome has to stay pending, or the membership would count as added by hand.
+        if (!(error instanceof ChatError) || error.code === 'UNAVAILABLE') throw error;
         if (error.reason === 'CONVERSATION_NOT_FOUND') done.push(groupId);
         const details = { err: error, accountId, groupId, source };
         this.parts.context.logger.warn(details, 'a membership from a provider could not be changed');

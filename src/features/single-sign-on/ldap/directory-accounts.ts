@@ -2,12 +2,16 @@ import type { AccountDecisions } from '../../admin/account-decisions.js';
 import { orderFor } from '../../admin/account-orders.js';
 import type { Core } from '../../../chat/chat-host.js';
 import { isRefusal } from '../../../chat/errors/chat-error.js';
+import { recentAuditEntries } from '../../../chat/service/recent-audit-entries.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
 import { directoryId } from '../identities/directory.js';
 import type { Directory } from '../identities/directory.js';
 import type { GroupSync } from '../identities/group-sync.js';
 import type { Link, IdentityLinks } from '../identities/identity-links.js';
+
+/** Milliseconds for which an interrupted `disable` is completed. */
+const recoveryPeriod = 3_600_000;
 
 type Parts = Pick<Core, 'context' | 'sessions'> & {
   readonly decisions: AccountDecisions;
@@ -43,6 +47,23 @@ export class DirectoryAccounts {
       );
     }
     for (const link of links) await this.parts.links.setAdmitted(link, false);
+  }
+
+  /**
+   * Marks the links that an interrupted `disable` has missed. `links`: unmarked links of disabled accounts. Only the
+   * audit log says whether the directory or an admin has disabled an account.
+   */
+  async completeDisabling(links: readonly Link[]): Promise<void> {
+    if (links.length === 0) return;
+    const { context, directory } = this.parts;
+    const open = new Set(links.map(({ accountId }) => accountId));
+    const entries = recentAuditEntries(context.store, context.now() - recoveryPeriod);
+    for await (const { action, subjectId, by, actor } of entries) {
+      const isLatest = action === 'account.disable' && open.delete(subjectId);
+      if (!isLatest || by !== 'nobody' || actor !== directory.name) continue;
+      for (const link of links)
+        if (link.accountId === subjectId) await this.parts.links.setAdmitted(link, false);
+    }
   }
 
   /** Only for accounts that `disable` has disabled. */

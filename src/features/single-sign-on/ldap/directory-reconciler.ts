@@ -83,6 +83,9 @@ export class DirectoryReconciler {
     const gone = await this.active(absent);
     // Break-glass access ends at the first absence, even if too many are missing to disable anybody.
     await replaceRefusals(this.parts.context.store, directoryId, absent);
+    const disabled = new Set(absent);
+    for (const accountId of gone) disabled.delete(accountId);
+    await accounts.completeDisabling(admitted.filter(({ accountId }) => disabled.has(accountId)));
     const known = accountsOf(admitted).size - absent.length + gone.length;
     const before = this.missing;
     this.missing = new Set(gone);

@@ -79,6 +79,10 @@ export class ScimUsers implements Collection<UserAttributes> {
       if (next.active === false) await this.activation.deactivate(account);
       const attributes = encode(next);
       if (attributes === record.attributes) return { before: stored, wanted: next };
+      const namesake = await readRow(this.parts.context.store, nameRow(next.userName));
+      if (namesake && namesake.record.id !== id) throw nameTaken();
+      // First, because a retry sees no change once the attributes are stored.
+      await this.setProfile(account, stored, next);
       return this.parts.service.change({
         reads: [scimTables.user.at(id), nameRow(next.userName)],
         apply: (tx, [row, holder]) => {

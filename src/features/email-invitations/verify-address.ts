@@ -7,12 +7,16 @@ import { mailTables } from '../notifications/email/mail-tables.js';
 import { putInvitee } from './invitee-rows.js';
 import { inviteeTables } from './tables.js';
 
+/** Milliseconds between looks for an account whose creation was interrupted, and until the last one. */
+const retry = { delay: 10_000, timeout: 3_600_000 };
+
 /** Makes the address of an accepted invitation the account's verified address, unless it has one. Idempotent. */
 export async function verifyAddress({ store, now, random }: ChatContext, accountId: string): Promise<void> {
   const place = inviteeTables.invitee.at(accountId);
   const [row, profile] = await read(store, [place, tables.profile.at(accountId)]);
   if (row?.record.state !== 'accepted' || row.record.dueTime === 0) return;
-  const { address, language } = row.record;
+  const { address, language, updateTime } = row.record;
+  const dueTime = !profile && now() < updateTime + retry.timeout ? now() + retry.delay : 0;
   await transact(store, async (tx) => {
     if (profile?.record.state !== 'active' || (await tx.readRow(mailTables.box.at(accountId)))) return;
     tx.put(mailTables.box.at(accountId), {
@@ -22,6 +26,6 @@ export async function verifyAddress({ store, now, random }: ChatContext, account
   });
   await transact(store, async (tx) => {
     const record = (await tx.readRow(place))?.record;
-    if (record?.state === 'accepted') putInvitee(tx, accountId, record, { ...record, dueTime: 0 });
+    if (record?.state === 'accepted') putInvitee(tx, accountId, record, { ...record, dueTime });
   });
 }

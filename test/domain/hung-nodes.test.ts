@@ -1,7 +1,10 @@
 import { expect, it } from 'vitest';
+import { readRow } from '../../src/chat/store-access/read-rows.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { webhookTables } from '../../src/features/bots/incoming-webhooks/webhook-tables.js';
+import { operator } from '../testkit/domain/admin.js';
 import { runJobs, startMonitorWorld, stateOf } from '../testkit/domain/monitors.js';
+import { password } from '../testkit/domain/test-chat.js';
 import { checkStore } from '../testkit/store/check-store.js';
 import { hangingAt } from '../testkit/store/faulty-store.js';
 
@@ -26,4 +29,14 @@ it('a node that wakes up leaves no second profile of a bot', async () => {
   const node = await addNode(hangingAt(store, tables.profile, async () => chat.bots.create(ann, request)));
   await node.bots.create(ann, request);
   expect(await checkStore(store)).toEqual([]);
+});
+
+it("a node that wakes up leaves no deleted person's name in a new team (G8)", async () => {
+  const { chat, store, ben, addNode } = await startMonitorWorld();
+  const node = await addNode(
+    hangingAt(store, tables.team, async () => chat.accounts.delete(ben, { password })),
+  );
+  await node.teams.create(operator, { name: 'backend', usernames: ['ann', 'ben'] });
+  const team = await readRow(store, tables.team.at('backend'));
+  expect(team?.record.members.map(([, username]) => username)).toEqual(['ann']);
 });

@@ -20,15 +20,15 @@ import type { FoundTeam } from '../../chat/people/team-lookup.js';
 import { reserveTeamName } from '../../chat/people/team-reservation.js';
 import { foldUsername, validateUsername } from '../../chat/people/username.js';
 import { tables } from '../../chat/tables/tables.js';
-import type { StoredTeamMember } from '../../chat/tables/team-tables.js';
+import type { StoredTeamMember, TeamRecord } from '../../chat/tables/team-tables.js';
 import { staffReader } from '../../chat/service/staff-reader.js';
 import type { Actor } from '../../chat/service/staff.js';
 import { requireWhole } from '../../chat/store-access/import-state.js';
-import { readSnapshot } from '../../chat/store-access/read-rows.js';
+import { read, readSnapshot } from '../../chat/store-access/read-rows.js';
 import { requireSchema } from '../../chat/store-access/schema.js';
 import { adminTables } from '../admin/tables.js';
 import { teamReasons } from './reasons.js';
-import { putTeam, withoutMembers } from './team-members.js';
+import { leaveTeams, putTeam, withoutMembers } from './team-members.js';
 
 type TeamRequest = { readonly name: string; readonly usernames: readonly string[] };
 type GroupRequest = { readonly name: string; readonly conversationId: string };
@@ -97,7 +97,7 @@ export class TeamStore {
         return putTeam(tx, name, members);
       },
     });
-    return afterCommit(async () => toTeam(store, record));
+    return afterCommit(async () => this.settle(record, members));
   }
 
   async update(
@@ -125,7 +125,7 @@ export class TeamStore {
         return putTeam(tx, name, [...withoutMembers(team.members, removed), ...added]);
       },
     });
-    return afterCommit(async () => toTeam(this.parts.context.store, record));
+    return afterCommit(async () => this.settle(record, given));
   }
 
   async delete(actor: Actor, given: string): Promise<void> {
@@ -168,6 +168,18 @@ export class TeamStore {
       await (at === 0 ? add() : afterCommit(add));
     }
     return names;
+  }
+
+  /** The deletion of an account can have missed this team, and would leave the name in it. */
+  private async settle(record: TeamRecord, added: readonly StoredTeamMember[]): Promise<Team> {
+    const { store } = this.parts.context;
+    const profiles = await read(
+      store,
+      added.map(([id]) => tables.profile.at(id)),
+    );
+    for (const [i, [id]] of added.entries())
+      if ((profiles[i]?.record.state ?? 'deleting') === 'deleting') await leaveTeams(store, id);
+    return toTeam(store, record);
   }
 
   private async inGroup(

@@ -39,7 +39,9 @@ export class LibraryUser {
         : {
             servers: addresses.map(({ address }) => address),
             addresses: 'grpc',
-            createTransport: this.transports.create,
+            createTransport: (server) =>
+              addresses.find(({ address }) => address === server)?.inProcess?.transport() ??
+              this.transports.create(server),
             exchange: transport === 'exchange',
             patience,
           },

@@ -6,6 +6,7 @@ import type {
   MessageInitShape,
   MessageShape,
 } from '@bufbuild/protobuf';
+import type { Transport as ClientTransport } from '@connectrpc/connect';
 import { status } from '@grpc/grpc-js';
 import type { Traffic, Transport } from '../history/transport-record.js';
 import type { Channel, Failure } from './transports/channel.js';
@@ -14,7 +15,14 @@ import { GrpcChannel } from './transports/grpc-channel.js';
 import { openWebSocketLink } from './transports/websocket-link.js';
 
 /** HOST:PORT of the gRPC port, and the URL of the web port. */
-export type NodeAddresses = { readonly address: string; readonly webAddress: string };
+export type NodeAddresses = {
+  readonly address: string;
+  readonly webAddress: string;
+  /** For a simulated node. */
+  readonly inProcess?: { channel(): UnaryChannel; transport(): ClientTransport };
+};
+
+type UnaryChannel = Channel & Pick<GrpcChannel, 'ready'>;
 
 export type CallOptions = {
   /** Empty for calls without a session. */
@@ -28,21 +36,26 @@ const unavailable: number = status.UNAVAILABLE;
 /** Makes calls to one node over one transport, without retries and without trying other nodes. */
 export class NodeConnection {
   readonly traffic: Traffic = { calls: 0, events: 0, interrupted: 0 };
-  private readonly grpc: GrpcChannel;
+  private readonly grpc: UnaryChannel;
   /** For calls with a token. */
   private readonly channel: Channel;
 
   constructor(
-    { address, webAddress }: NodeAddresses,
+    { address, webAddress, inProcess }: NodeAddresses,
     readonly transport: Transport = 'unary',
   ) {
-    this.grpc = new GrpcChannel(address);
+    if (inProcess) {
+      this.channel = this.grpc = inProcess.channel();
+      return;
+    }
+    const grpc = new GrpcChannel(address);
+    this.grpc = grpc;
     this.channel =
       transport === 'unary'
         ? this.grpc
         : new ExchangeChannel((token, listener) =>
             transport === 'exchange'
-              ? this.grpc.openLink(token, listener)
+              ? grpc.openLink(token, listener)
               : openWebSocketLink(webAddress, listener),
           );
   }

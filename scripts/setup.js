@@ -202,13 +202,13 @@ function nameBuild() {
   if (!existsSync(name) || readFileSync(name, 'utf8') !== build) writeFileSync(name, build);
 }
 
-/** Compiles `robustness` or `bench`. After setUp. */
-export function setUpSuite(folder) {
+/** Compiles `robustness`, `simulation` or `bench`. After setUp. */
+export function setUpSuite(folder, ...imported) {
   const outcome = join('.setup', folder, 'js');
   step(
     `${folder}-build`,
     `compiling ${folder}/`,
-    ['harness', folder, 'src', 'locales', 'tsconfig.json'],
+    ['harness', folder, ...imported, 'src', 'locales', 'tsconfig.json'],
     outcome,
     () => {
       rmSync(join(root, outcome), { recursive: true, force: true });

@@ -29,6 +29,7 @@ const areas = [
   ],
   [/^src\/data\//, 'test/transfer/'],
   [/^robustness\//, 'test/robustness/suite'],
+  [/^simulation\//, 'simulation/'],
   [/^locales\//, 'test/locales/'],
   [/^proto\//, 'test/releases/'],
   [/^(docs|ops|proto|scripts\/manual)\/|\.md$/, 'test/docs/'],

@@ -1,5 +1,5 @@
 // Which test files each command runs (CONTRIBUTING.md).
-import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { longFiles } from './long-files.js';
 import { needsOf, root } from './needs.js';
@@ -26,7 +26,6 @@ const systemFolders = /^test\/(browser|domain|exchange|integration|kv-etcd|repos
 /** @returns {string[]} All test files, from the project's root. */
 export function testFiles() {
   return ['src', 'web/src', 'test', 'harness', 'robustness', 'simulation', 'bench']
-    .filter((folder) => existsSync(join(root, folder)))
     .flatMap((folder) =>
       readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((name) =>
         join(folder, name),

@@ -73,7 +73,6 @@ async function expectNotice(stage: Stage, person: Person, kind: string): Promise
 export const onCallStories: readonly Scenario[] = [
   {
     name: 'urgent-escalation',
-    jobs: ['escalations', 'contact_methods'],
     async play(stage) {
       const { ann, ben, cam, conversationId } = await setUp(stage);
       const { emails, repeating } = stage.providers;
@@ -121,7 +120,6 @@ export const onCallStories: readonly Scenario[] = [
   },
   {
     name: 'urgent-unreached',
-    jobs: ['notices'],
     async play(stage) {
       await stage.start();
       const [ann, ben] = await Promise.all([stage.person('ann'), stage.person('ben')]);

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import type { AddressInfo, Server, Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
 
 /** Returns the function to call at the end of a connection from this address, or undefined to refuse it. */
 export type Admit = (address: string) => (() => void) | undefined;
@@ -50,6 +51,11 @@ export class TcpPort {
     return (server.address() as AddressInfo).port;
   }
 
+  /** Serves a connection that has arrived in another way. */
+  accept(connection: Duplex): void {
+    this.server.emit('connection', connection);
+  }
+
   /** Ends all connections, and refuses new ones until `resume`, except at the IP addresses `except`. */
   async pause(except: readonly string[]): Promise<void> {
     const { server } = this;
@@ -58,7 +64,7 @@ export class TcpPort {
     server.close();
     this.cutOff();
     const listeners = except.map((address) =>
-      createServer((socket) => server.emit('connection', socket))
+      createServer((socket) => this.accept(socket))
         .on('error', () => undefined)
         .listen(at.port, address),
     );

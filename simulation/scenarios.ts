@@ -1,0 +1,36 @@
+import type { Scenario } from './stage/stage.js';
+import { accountStories } from './stories/accounts.js';
+import { adminStories } from './stories/admin.js';
+import { botStories } from './stories/bots.js';
+import { channelStories } from './stories/channels.js';
+import { historyStories } from './stories/history.js';
+import { identityStories } from './stories/identity-providers.js';
+import { importStories } from './stories/imports.js';
+import { messageStories } from './stories/messages.js';
+import { notificationStories } from './stories/notifications.js';
+import { onCallStories } from './stories/on-call.js';
+import { pagingStories } from './stories/paging.js';
+import { alerts } from './workloads/alerts.js';
+import { counts } from './workloads/counts.js';
+import { crowd } from './workloads/crowd.js';
+import { members } from './workloads/members.js';
+import { outboxes } from './workloads/outboxes.js';
+import { signIns } from './workloads/sign-ins.js';
+
+/** Each run of a story has one fault. */
+export const stories: readonly Scenario[] = [
+  ...accountStories,
+  ...adminStories,
+  ...botStories,
+  ...channelStories,
+  ...historyStories,
+  ...identityStories,
+  ...importStories,
+  ...messageStories,
+  ...notificationStories,
+  ...onCallStories,
+  ...pagingStories,
+];
+
+/** Each seed picks its own actions and faults. */
+export const workloads: readonly Scenario[] = [alerts, counts, crowd, members, outboxes, signIns];

@@ -1,0 +1,89 @@
+import { Random } from '../robustness/random.js';
+import type { Environment } from './cluster/environment.js';
+import { RandomFaults } from './faults/random-faults.js';
+import { SingleFault, faultsPerCall } from './faults/single-fault.js';
+import { run } from './run.js';
+import { stories, workloads } from './scenarios.js';
+import type { Scenario } from './stage/stage.js';
+import type { Trace } from './world/trace.js';
+
+/** A run that can be repeated. */
+export interface Trial {
+  readonly scenario: Scenario;
+  /** The arguments that replay it. */
+  readonly flags: string;
+  run(trace?: Trace): Promise<Environment>;
+  /** The same with one kind of fault less. */
+  simpler(): readonly Trial[];
+}
+
+/** The share of seeds that play a story. A workload takes several times as long. */
+const storyShare = 0.8;
+/** Clients begin at the leader, or at the follower. */
+const entries = 2;
+
+const points = new Map<Scenario, Record<'read' | 'commit', number[]>>();
+
+/** `point`: chooses the entry, the store call and its fault. Undefined: there is no fault. */
+export function storyTrial(scenario: Scenario, point?: number): Trial {
+  return {
+    scenario,
+    flags: `--only ${scenario.name} ${point === undefined ? '--rehearse' : `--point ${point}`}`,
+    simpler: () => [],
+    async run(trace) {
+      const faults = new SingleFault(point === undefined ? undefined : Math.floor(point / entries));
+      const environment = await run(
+        scenario,
+        { seed: 0, size: 2, entry: (point ?? 0) % entries, faults },
+        trace,
+      );
+      for (const job of point === undefined ? (scenario.jobs ?? []) : [])
+        if (!environment.writingJobs.has(job)) environment.report(`the job ${job} commits nothing`);
+      return environment;
+    },
+  };
+}
+
+function workloadTrial(scenario: Scenario, seed: number, without: readonly string[]): Trial {
+  const size = new Random(seed).fork('size').pick([1, 2, 2, 3, 3, 5]);
+  const faults = (): RandomFaults => new RandomFaults(new Random(seed).fork('faults'), size, without);
+  return {
+    scenario,
+    flags: `--only ${scenario.name} --seed ${seed}${without.length > 0 ? ` --without ${without.join()}` : ''}`,
+    simpler: () => faults().names.map((name) => workloadTrial(scenario, seed, [...without, name])),
+    run: async (trace) => run(scenario, { seed, size, entry: seed, faults: faults() }, trace),
+  };
+}
+
+/** All points of a story, by the kind of their store call. */
+export async function pointsOf(story: Scenario): Promise<Record<'read' | 'commit', number[]>> {
+  const known = points.get(story);
+  if (known) return known;
+  const found = { read: new Array<number>(), commit: new Array<number>() };
+  for (let entry = 0; entry < entries; entry += 1) {
+    const faults = new SingleFault(undefined);
+    await run(story, { seed: 0, size: 2, entry, faults });
+    for (const [call, kind] of faults.calls.entries())
+      found[kind].push(...faultsPerCall.map((_, i) => (call * faultsPerCall.length + i) * entries + entry));
+  }
+  points.set(story, found);
+  return found;
+}
+
+export async function trialOf(
+  seed: number,
+  chosen: readonly Scenario[],
+  without: readonly string[],
+): Promise<Trial> {
+  const random = new Random(seed).fork('scenario');
+  const kind = random.chance(storyShare) ? stories : workloads;
+  const preferred = chosen.filter((one) => kind.includes(one));
+  const scenario = random.pick(
+    (preferred.length > 0 ? preferred : chosen).flatMap((one) => Array<Scenario>(one.weight ?? 1).fill(one)),
+  );
+  if (workloads.includes(scenario)) return workloadTrial(scenario, seed, without);
+  const { read, commit } = await pointsOf(scenario);
+  // Most faults at a read have the same effect as one at the next commit.
+  const candidates = random.chance(0.8) ? commit : read;
+  return storyTrial(scenario, candidates.length > 0 ? random.pick(candidates) : undefined);
+}

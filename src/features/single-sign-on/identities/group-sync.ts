@@ -124,37 +124,43 @@ export class GroupSync {
     if (lost.length === 0 && fresh.length === 0) return;
     // Noted first, so that everything that was given can be taken back.
     await this.note(place, (grant) => ({ ...grant, pending: [...new Set([...grant.pending, ...fresh])] }));
-    const added = await this.each(person, fresh, async (id) => this.parts.externalMembers.add(accountId, id));
-    const removed = await this.each(person, lost, async (id) =>
+    const { done: added, unsure } = await this.each(person, fresh, async (id) =>
+      this.parts.externalMembers.add(accountId, id),
+    );
+    const { done: removed } = await this.each(person, lost, async (id) =>
       this.parts.externalMembers.remove(accountId, id),
     );
     await this.note(place, (grant) => ({
       ...grant,
       groupIds: [...new Set([...grant.groupIds, ...added])].filter((id) => !removed.includes(id)),
-      pending: grant.pending.filter((id) => !fresh.includes(id) && !removed.includes(id)),
+      // Otherwise a membership of unknown outcome would count as added by hand.
+      pending: grant.pending.filter(
+        (id) => unsure.includes(id) || (!fresh.includes(id) && !removed.includes(id)),
+      ),
     }));
   }
 
-  /** Returns those for which the action has succeeded. A full or deleted group keeps nobody from signing in. */
+  /** Returns the groups for which the action has succeeded, or may have. A full or deleted group keeps nobody from signing in. */
   private async each(
     { accountId, source }: ExternalMember,
     groupIds: readonly string[],
     act: (groupId: string) => Promise<void>,
-  ): Promise<readonly string[]> {
+  ): Promise<Record<'done' | 'unsure', readonly string[]>> {
     const done: string[] = [];
+    const unsure: string[] = [];
     for (const groupId of groupIds) {
       try {
         await act(groupId);
         done.push(groupId);
       } catch (error) {
-        // A change of unknown outcome has to stay pending, or the membership would count as added by hand.
-        if (!(error instanceof ChatError) || error.code === 'UNAVAILABLE') throw error;
+        if (!(error instanceof ChatError)) throw error;
+        if (error.code === 'UNAVAILABLE') unsure.push(groupId);
         if (error.reason === 'CONVERSATION_NOT_FOUND') done.push(groupId);
         const details = { err: error, accountId, groupId, source };
         this.parts.context.logger.warn(details, 'a membership from a provider could not be changed');
       }
     }
-    return done;
+    return { done, unsure };
   }
 
   private async note(place: GrantRef, change: (grant: GrantRecord) => GrantRecord): Promise<void> {

@@ -85,7 +85,15 @@ export class DirectoryReconciler {
     await replaceRefusals(this.parts.context.store, directoryId, absent);
     const disabled = new Set(absent);
     for (const accountId of gone) disabled.delete(accountId);
-    await accounts.completeDisabling(admitted.filter(({ accountId }) => disabled.has(accountId)));
+    await accounts
+      .completeDisabling(admitted.filter(({ accountId }) => disabled.has(accountId)))
+      .catch((err: unknown) =>
+        this.report(
+          'disabling',
+          { err },
+          'could not check who disabled the people missing from the LDAP directory',
+        ),
+      );
     const known = accountsOf(admitted).size - absent.length + gone.length;
     const before = this.missing;
     this.missing = new Set(gone);

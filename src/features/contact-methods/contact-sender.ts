@@ -94,20 +94,21 @@ export class ContactSender {
     const { context, notices } = this.dependencies;
     const stays = (one: StoredMethod): boolean =>
       one.state === state || one.state === 'unverified' || (one.state === 'stopped' && state === 'broken');
+    // A crash after the state was stored may have left the notice.
+    if (state === 'ready' && method.state === 'ready') await this.withdrawNotice(accountId);
     if (stays(method)) return;
     // First, because nothing would repeat it once the state is stored.
-    if (state === 'ready') await this.withdrawNotice(accountId, method.id);
-    else await notices.tell([accountId], { ...brokenNotice, id: `${method.id} ${state}`, isPersonal: true });
+    if (state !== 'ready')
+      await notices.tell([accountId], { ...brokenNotice, id: `${method.id} ${state}`, isPersonal: true });
     await updateMethod(context.store, accountId, method.id, (one) => (stays(one) ? undefined : { state }));
-    // Another method may have recovered at the same time.
     if (state === 'ready') await this.withdrawNotice(accountId);
   }
 
   /** Does nothing while one of the person's methods is still broken. */
-  async withdrawNotice(accountId: string, recoveredId?: string): Promise<void> {
+  async withdrawNotice(accountId: string): Promise<void> {
     const { context, notices } = this.dependencies;
     const { methods } = await readContacts(context.store, accountId);
-    if (!methods.some(({ id, state }) => id !== recoveredId && (state === 'broken' || state === 'stopped')))
+    if (!methods.some(({ state }) => state === 'broken' || state === 'stopped'))
       await notices.withdraw([accountId], brokenNotice);
   }
 }

@@ -8,7 +8,7 @@ import { postLifetime } from './post-steps.js';
 import { webhookTables } from './webhook-tables.js';
 
 const { covered, merged } = webhookTables;
-const rowsPerCommit = 250;
+const rowsPerCommit = 100;
 
 /**
  * The alerts of a storm's page that no longer rings. Their recovery resolves the page, so that it doesn't page again. Each
@@ -60,9 +60,13 @@ export class CoveredAlerts {
     const { pageSeq, firstSeq, lastSeq } = row.record;
     const id = [groupId, botId, row.parts[2]] as const;
     await transact(store, async (tx) => {
-      const [rows] = await read(store, [covered.between([...id, firstSeq], [...id, lastSeq + 1]).first(100)]);
+      // While `add` is at work, some of the page's alerts are still only merged.
+      const [waiting, rows] = await read(store, [
+        mergedBetween([...id], firstSeq - 1, lastSeq).first(1),
+        covered.between([...id, firstSeq], [...id, lastSeq + 1]).first(100),
+      ]);
       // Alerts tend to recover in their order, so a late one is the least likely to make this commit fail.
-      const other = rows.findLast(({ parts }) => parts[3] !== seq);
+      const other = rows.findLast(({ parts }) => parts[3] !== seq) ?? waiting[0];
       if (other) tx.check(other, other);
       else await endPage(pageSeq);
       tx.delete(row);

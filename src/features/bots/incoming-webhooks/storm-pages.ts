@@ -122,7 +122,10 @@ export class StormPages {
         state === 'resolved' && page?.content?.type === 'urgent' && page.content.endedBy !== page.sender;
       if (isByHand || state === 'acknowledged' || state === 'expired') {
         const isFiring = await new CoveredAlerts(context).add(storm);
-        if (!isFiring && state === 'acknowledged') await urgent.resolve(bot, target);
+        if (!isFiring && state === 'acknowledged') {
+          await urgent.resolve(bot, target);
+          return this.close(storm, 'resolved');
+        }
       }
       return this.close(storm, isByHand ? 'acknowledged' : state);
     }

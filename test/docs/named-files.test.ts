@@ -20,7 +20,7 @@ it('every source file that a page names exists', () => {
 });
 
 it('every path from the root that a page names exists', () => {
-  const paths = named(/`((?:src|web|test|scripts|harness|bench|robustness)\/[a-z\d./-]*)`/g);
+  const paths = named(/`((?:src|web|test|scripts|harness|bench|robustness|simulation)\/[a-z\d./-]*)`/g);
   expect(paths.length).toBeGreaterThan(100);
   expect(paths.filter(({ name }) => !existsSync(name))).toEqual([]);
 });

@@ -66,7 +66,7 @@ export class ThreadReader {
   private readonly ignored: IgnoredSenders | undefined;
   /** A thread was read that is newer than the membership. */
   isDoubtful = false;
-  /** Answers were read, later than their thread. */
+  /** Replies were read, later than their thread. */
   hasCounted = false;
   /** A position that the caller is about to store. */
   planned: { readonly root: number; readonly readSeq: number } | undefined;

@@ -16,7 +16,7 @@ import type { OwnThread, ThreadReader } from './thread-reader.js';
 const firstRows = 64;
 /** So few threads are read at once, without first asking which of them the member follows. */
 const fewThreads = 4;
-/** In a busy group, every count can look as if an answer was moved meanwhile. */
+/** In a busy group, every count can look as if a reply was moved meanwhile. */
 const maxRecounts = 3;
 
 /** For threads that cannot be read. None would let emails and marking all as read pass over the conversation. */
@@ -122,7 +122,7 @@ export async function readNews(reader: ThreadReader): Promise<{ news: ThreadNews
   for (let head = access.head, left = maxRecounts; ; left -= 1) {
     const found = await countNews(reader, head.threadTurn);
     if (access.kind === 'direct' || left === 0 || !(reader.hasCounted || reader.isDoubtful)) return found;
-    // An answer that is moved during the count can be missed in both threads, or found in both. A move changes both numbers.
+    // A reply that is moved during the count can be missed in both threads, or found in both. A move changes both numbers.
     const after = (await readRow(reader.store, tables.groupHead.at(id)))?.record ?? head;
     if (after.threadTurn === head.threadTurn || after.deletions === head.deletions) return found;
     head = after;

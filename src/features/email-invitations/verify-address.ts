@@ -7,7 +7,7 @@ import { mailTables } from '../notifications/email/mail-tables.js';
 import { putInvitee } from './invitee-rows.js';
 import { inviteeTables } from './tables.js';
 
-/** Milliseconds between looks for an account whose creation was interrupted, and until the last one. */
+/** In milliseconds, for an account whose creation was interrupted. */
 const retry = { delay: 10_000, timeout: 3_600_000 };
 
 /** Makes the address of an accepted invitation the account's verified address, unless it has one. Idempotent. */

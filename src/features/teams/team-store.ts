@@ -170,7 +170,7 @@ export class TeamStore {
     return names;
   }
 
-  /** The deletion of an account can have missed this team, and would leave the name in it. */
+  /** The deletion of an account may have missed this team, and would leave the name in it. */
   private async settle(record: TeamRecord, added: readonly StoredTeamMember[]): Promise<Team> {
     const { store } = this.parts.context;
     const profiles = await read(

@@ -60,7 +60,7 @@ export async function provideBot(
       if (!noted.ok) return undefined;
       await transact(store, (tx) => tx.put(tables.profile.at(made.accountId), active));
     }
-    // Another call that found no profile may be replacing the record. This write stops it, or else the profile has to go.
+    // Another request that found no profile may be replacing the record. This write stops it, or else the profile must be deleted.
     const isListed = await transact(store, async (tx) => {
       const current = await tx.readRow(place);
       if (current?.record.accountId !== made.accountId) return false;

@@ -35,7 +35,7 @@ export type Poster = {
   readonly pages: boolean;
   /** The heartbeat monitor for which the bot posts. */
   readonly monitorId?: string;
-  /** Whether later news has overtaken the request, which then does nothing. Asked after the subject's row was read. */
+  /** Whether a newer event has superseded the request, which then does nothing. Called after the subject's row was read. */
   readonly isOutdated?: () => Promise<boolean>;
 };
 

@@ -133,7 +133,7 @@ export const webhookTables = {
     record: defineRecord<object>('merged alert', 1, {}),
     sinceSchema: 7,
   }),
-  /** A merged alert that needs no page anymore. It keeps a slow node from merging the alert again. */
+  /** A merged alert that no longer needs a page. It keeps a slow node from merging the alert again. */
   ended: defineTable({
     key: keyIn.bots<[groupId: string, botId: string, seq: number]>('me'),
     record: defineRecord<object>('ended alert', 1, {}),

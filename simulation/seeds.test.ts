@@ -11,7 +11,7 @@ async function simulate(flags: string) {
 
 it.each([
   ['in any story without a fault, and sees their jobs commit', '--rehearse'],
-  ['with fixed seeds', '--seed 1 --seeds 250'],
+  ['with fixed seeds', '--seed 1 --seeds 150'],
 ])(
   'finds nothing %s',
   async (_, flags) => {

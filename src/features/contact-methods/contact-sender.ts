@@ -52,6 +52,8 @@ export class ContactSender {
         // Twilio accepts a text that it can't deliver, and reports the failure later.
         if (!isPhone(kind) || words.purpose !== 'page') await health.note(kind, undefined);
         if (!isPhone(kind) || words.purpose === 'test') await this.setState(accountId, method, 'ready');
+        // A crash during an earlier recovery may have left the notice.
+        if (words.purpose === 'test' && method.state === 'ready') await this.withdrawNotice(accountId);
       } else {
         context.logger.warn({ kind, cause: result.cause }, 'a paging provider did not accept a request');
         await health.note(kind, result);
@@ -94,8 +96,6 @@ export class ContactSender {
     const { context, notices } = this.dependencies;
     const stays = (one: StoredMethod): boolean =>
       one.state === state || one.state === 'unverified' || (one.state === 'stopped' && state === 'broken');
-    // A crash after the state was stored may have left the notice.
-    if (state === 'ready' && method.state === 'ready') await this.withdrawNotice(accountId);
     if (stays(method)) return;
     // First, because nothing would repeat it once the state is stored.
     if (state !== 'ready')

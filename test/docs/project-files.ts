@@ -1,9 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
-const folders = 'bench bin docs examples harness locales ops proto robustness scripts src test web'.split(
-  ' ',
-);
+const folders =
+  'bench bin docs examples harness locales ops proto robustness simulation scripts src test web'.split(' ');
 
 /** Paths from the project's root. */
 export const projectFiles = ['.', ...folders].flatMap((folder) =>

@@ -40,13 +40,13 @@ export class Archivist {
   }
 
   /** Goes on until the signal aborts. */
-  async run(signal: AbortSignal): Promise<void> {
+  async run(signal: AbortSignal, slowdown: number): Promise<void> {
     while (!signal.aborted) {
       const way = { node: this.random.int(0, this.nodes), deadline: 1_500 };
       const action = this.random.weighted({ send: 5, remove: 2, read: 4, race: 0.5 });
       await this[action](way);
       // A round that has failed does not stop this, and its program has to end all the same.
-      await sleep(this.random.int(0, 2 * pause), undefined, { ref: false });
+      await sleep(this.random.int(0, 2 * pause * slowdown), undefined, { ref: false });
     }
   }
 

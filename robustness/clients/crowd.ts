@@ -153,7 +153,7 @@ export class Crowd {
     const { signal } = this.calmed;
     this.acting = Promise.all([
       ...this.actors.map(async (actor, i) => this.repeat(actor, this.pauses[i])),
-      this.library.run(signal),
+      this.library.run(signal, 2 * this.setup.pause),
     ]);
     const following = [...this.following, ...this.followingGroups, ...this.followingChanges];
     this.streams = Promise.all(following.map(async (follower) => follower.run(this.ended.signal)));

@@ -9,7 +9,7 @@ import type { Recorder } from './recorder.js';
 /** Milliseconds that one request may take. */
 const patience = 10_000;
 /** Milliseconds that a transfer takes, roughly. */
-const transferTime = 1_000;
+const transferTime = 500;
 /** Bytes of the smallest and the largest file. The largest ones have two pieces. */
 const sizes = [1_000, 9_000_000] as const;
 

@@ -9,7 +9,6 @@ import type { Transport } from '../history/transport-record.js';
 import type { NodeAddresses } from './node-connection.js';
 import type { Recorder } from './recorder.js';
 
-const pause = 250;
 /** Milliseconds for one call with all its attempts. */
 const patience = 20_000;
 
@@ -48,7 +47,8 @@ export class LibraryUser {
     );
   }
 
-  async run(stopped: AbortSignal): Promise<void> {
+  /** `pause`: milliseconds between two calls. */
+  async run(stopped: AbortSignal, pause: number): Promise<void> {
     for (let turn = 0; !stopped.aborted; turn += 1) {
       if (!this.login) await this.logIn();
       else await this.act(turn, this.login);

@@ -38,9 +38,9 @@ export async function preparePacking(caller: Caller, connections: Connections, r
   const stop = new AbortController();
   let running: Promise<unknown> | undefined;
   return {
-    start(): void {
+    start(slowdown: number): void {
       // Two, because a call to a node with a fault takes long.
-      running = Promise.all([archivist.run(stop.signal), archivist.run(stop.signal)]);
+      running = Promise.all([archivist.run(stop.signal, slowdown), archivist.run(stop.signal, slowdown)]);
     },
     async end(): Promise<void> {
       stop.abort();

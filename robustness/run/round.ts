@@ -78,7 +78,7 @@ const busyPause = 800;
  * Rounds with partial faults compare the times of sends, so they have one client process, and pauses so many times as long. At
  * full load, two cores are never idle, and a send takes about a second without any fault.
  */
-const timedSlowdown = 8;
+const timedSlowdown = 25;
 /** Small enough to be filled within seconds. */
 const smallQuota = 20 * 1_024 * 1_024;
 
@@ -145,7 +145,7 @@ export class Round {
     const config = {
       // All accounts are created from one address, which would soon reach these limits.
       limits: { account_creations: false, group_additions: false },
-      packing: { ...eagerPacking, interval_seconds: slowdown },
+      packing: { ...eagerPacking, ...(hasPartial && { interval_seconds: 5 }) },
       push: { allowed_addresses: ['127.0.0.1'] },
       // Only a wrong clock makes a message that old.
       ...(hosts && { retention: { max_age_days: 1 } }),
@@ -224,7 +224,7 @@ export class Round {
     };
     const keeper = this.keepFiles(recorder, keepers, random.fork('files'));
     const searching = await Searching.start(recorder, groupCaller, searchers, random.fork('texts'));
-    packing.start();
+    packing.start(hasPartial ? 6 : 1);
     const threading = await Threading.start(recorder, talkers, random.fork('threads'));
     const planner = new Planner(recorder, ...planning, random.fork('plans'));
     planner.start();
@@ -234,7 +234,7 @@ export class Round {
       busyRecorder,
       busyOwner,
       random.fork('busy'),
-      busyPause * (hasPartial ? 2 : 1),
+      busyPause * (hasPartial ? 3 : 1),
     );
     const escalating = new Escalating(recorder, onCall, this.pushService, new Random(seed).fork('urgent'));
     const pages = new FallingThrough(

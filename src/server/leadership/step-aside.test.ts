@@ -86,3 +86,10 @@ it('waits longer after each attempt', async () => {
     if ((await step()).length > 0) seconds.push(clock.now / 1_000);
   expect(seconds).toEqual([0, 2, 6, 14, 30, 62, 122, 182]);
 });
+
+it('tries another successor after a failed handover (G19)', async () => {
+  const { clock, step } = leader(['ready', 'ready', 'stalled', 'stalled']);
+  const handovers = [];
+  for (; handovers.length < 3; clock.now += 10_000) handovers.push((await step())[0]);
+  expect(handovers).toEqual(['to 0', 'to 1', 'to 0']);
+});

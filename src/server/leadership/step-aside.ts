@@ -27,6 +27,8 @@ const explanations = {
 /** Takes the lead from a node that is unfit, has just recovered, or was told to step down. */
 export class StepAside {
   readonly attempts: Attempts;
+  /** The successor of the last handover, if it failed. A node can look eligible while its Raft stream is stuck. */
+  private failed: string | undefined;
 
   constructor(private readonly dependencies: StepAsideDependencies) {
     this.attempts = new Attempts(dependencies.now);
@@ -38,8 +40,10 @@ export class StepAside {
     const why = fitness.asideReason;
     if (why === undefined || !this.attempts.isDue) return;
     const reason = why === 'operator' ? why : 'unfit';
-    const [to] = placement.successors(others, appliedIndex);
+    const successors = placement.successors(others, appliedIndex);
+    const to = successors.find((id) => id !== this.failed) ?? successors[0];
     const hasMoved = to !== undefined && (await placement.transfer(to, reason, explanations[why]));
+    this.failed = hasMoved ? undefined : to;
     // A leader that stalls everyone has no eligible successor. The longest log is the one that can win.
     const indexOf = (id: string): number => Number(others.get(id)?.appliedIndex);
     const [sound] = [...others.keys()]

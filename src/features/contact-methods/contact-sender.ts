@@ -53,7 +53,8 @@ export class ContactSender {
         if (!isPhone(kind) || words.purpose !== 'page') await health.note(kind, undefined);
         if (!isPhone(kind) || words.purpose === 'test') await this.setState(accountId, method, 'ready');
         // A crash during an earlier recovery may have left the notice.
-        if (words.purpose === 'test' && method.state === 'ready') await this.withdrawNotice(accountId);
+        if (words.purpose === 'test' && (await this.dependencies.notices.has(accountId, brokenNotice.kind)))
+          await this.withdrawNotice(accountId);
       } else {
         context.logger.warn({ kind, cause: result.cause }, 'a paging provider did not accept a request');
         await health.note(kind, result);

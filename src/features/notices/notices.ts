@@ -131,6 +131,10 @@ export class Notices {
     return Promise.all(rows.map(async (row) => this.views.show(accountId, row)));
   }
 
+  async has(accountId: string, kind: NoticeSubject['kind']): Promise<boolean> {
+    return (await this.rows.of(accountId)).some((row) => row.kind === kind && isShown(row));
+  }
+
   /** Ignores ids that name no notice. Returns the number of notices that it has changed. */
   async dismiss({ accountId }: Caller, ids: readonly string[]): Promise<number> {
     const seen = new Map(ids.map((id) => [id.split('-')[0], Number(/^\w+-(\d{1,15})$/.exec(id)?.[1] ?? 0)]));

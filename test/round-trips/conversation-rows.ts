@@ -273,7 +273,7 @@ export const conversationRows: readonly Row[] = [
   reads('ringMember', (f) => ({ ...f.group, username: 'ben' })),
   reads('signalCall', (f) => ({ signal: { conversationId: f.ownDirect.conversationId, content: '{}' } })),
 
-  writes('createBot', [7, 7], (f) => ({ ...f.group, name: 'builder' })),
+  writes('createBot', [8, 8], (f) => ({ ...f.group, name: 'builder' })),
   reads('listBots', (f) => f.group),
   writes('updateBot', [3, 3], (f) => ({ ...f.bot, available: true })),
   reads('listAvailableBots', (f) => f.group),

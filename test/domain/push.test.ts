@@ -402,6 +402,24 @@ it('a takeover finishes pushes from before the last stored position, even if the
   expect(await told(phone, 2)).toEqual(['first', 'second']);
 });
 
+it('takes away a read message that a dead node may have pushed without storing that', async () => {
+  let leads = true;
+  const { chat, store, ann, ben, phone, told } = await world({ isMyTurn: () => leads });
+  await say(chat, ben, 'ann', 'first');
+  await told(phone, 1);
+  leads = false;
+  const place = pushTables.position.at();
+  await eventually('the node has handed over', async () => (await readRow(store, place))?.record.node === '');
+  const { revision } = await store.read([]);
+  await store.commit({ checks: [], writes: [{ type: 'put', ...place.with({ revision, node: 'dead' }) }] });
+  const { id, post } = await group(chat, ben);
+  const { seq } = await post('second');
+  await chat.conversations.markRead(ann, { conversationId: id, seq });
+  await startChat({ store, alone: true, push: webPush() });
+  await told(phone, 2);
+  expect(phone.pushed[1]?.payload).toMatchObject({ id, seq: 0, upTo: seq });
+});
+
 it('tells of a login on a new device', async () => {
   const { chat, phone, told } = await world();
   const device = { client: 'browser', browser: '', system: '', id: 'a', network: '10.0.0.7' } as const;

@@ -142,6 +142,7 @@ export class PushJob {
     if (this.audience.isEmpty) return;
     this.repeating = before?.record.revision ?? this.seen;
     const revision = await this.journal.take(this.repeating);
+    this.sender.uncertainUpTo = before?.record.node ? revision : 0;
     for (const { device, conversationId, seq } of waiting)
       this.sender.queue.tell(device, conversationId, revision, new Map([[seq, true]]));
     const isWhole = !before || (await this.repeat(before.record.revision, revision));

@@ -35,6 +35,8 @@ export type PushSenderDependencies = Pick<Core, 'context' | 'live'> & {
  */
 export class PushSender {
   readonly queue: PushQueue;
+  /** A node that died may have pushed the messages up to this revision without storing that it did. */
+  uncertainUpTo = 0;
   private readonly botPushes: RateLimit;
 
   constructor(
@@ -83,7 +85,8 @@ export class PushSender {
     const seq = shown?.seq ?? 0;
     const isNew = message !== undefined && message.seq > seq;
     if (!message || (isNew && context.now() - message.createTime > lifetime)) {
-      const isSilent = seq === 0 || !pushServices.mayWithdraw(subscription.endpoint);
+      const mayShow = seq > 0 || (!message && task.revision <= this.uncertainUpTo);
+      const isSilent = !mayShow || !pushServices.mayWithdraw(subscription.endpoint);
       const nothing = { id: conversationId, seq: 0, upTo: Math.max(seq, ...news.keys()) };
       const outcome = isSilent ? 'done' : await this.send(task, subscription, nothing, false);
       if (typeof outcome === 'number') return outcome;

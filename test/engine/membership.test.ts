@@ -148,8 +148,14 @@ it('adds and removes a node; the removed one stops for good', async () => {
   expect(await membership.remove('node4')).toBe(false);
   await eventually('it stops', () => cluster.get('node4').state.name === 'stopped');
   expect(cluster.get('node4').state).toMatchObject({ failure: { code: 'REMOVED' } });
-  await cluster.closeNode('node4');
-  expect(await cluster.refusal('node4', { peers })).toMatchObject({ code: 'REMOVED' });
+  // A start gives the other members a second to answer. If they are slower, etcd starts, and learns it from them.
+  await eventually('it refuses to start', async () => {
+    await cluster.closeNode('node4');
+    const refusal = await cluster.refusal('node4', { peers }).catch(() => undefined);
+    if (!refusal) await eventually('it stops again', () => cluster.get('node4').state.name === 'stopped');
+    expect(refusal ?? cluster.get('node4').state.failure).toMatchObject({ code: 'REMOVED' });
+    return refusal !== undefined;
+  });
 });
 
 itLong('refuses to remove what the quorum needs', async () => {

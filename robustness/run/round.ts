@@ -249,6 +249,7 @@ export class Round {
       history: this.paths.at(-1) ?? '',
       folder: join(folder, 'data', 'devices'),
       seed,
+      slowdown: hasPartial ? 4 : 1,
       servers: addresses.map(({ address }) => address),
       accounts: await createPeople(caller, 'x', encryptingPeople),
     });

@@ -10,6 +10,8 @@ export type EncryptionOrder =
       readonly history: string;
       readonly folder: string;
       readonly seed: number;
+      /** A factor for the pauses. */
+      readonly slowdown: number;
       readonly servers: readonly string[];
       readonly accounts: readonly { readonly username: string; readonly password: string }[];
     }
@@ -29,7 +31,7 @@ async function carryOut(order: EncryptionOrder): Promise<void> {
   );
   await workload.prepare();
   let goesOn = true;
-  const playing = workload.play(() => goesOn, pause);
+  const playing = workload.play(() => goesOn, pause * order.slowdown);
   playing.catch(() => undefined);
   finish = async () => {
     goesOn = false;

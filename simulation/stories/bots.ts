@@ -191,6 +191,8 @@ export const botStories: readonly Scenario[] = [
         await stage.wait(500);
       });
       stage.expect('the press is one event', [...receiver.events.values()], ['button.pressed']);
+      // The next sweep completes an interrupted one.
+      stage.skip(hour);
       const stored = async () =>
         readRows(stage.cluster.environment.data.frozen(), interactionTables.ephemeral.range(ann.accountId));
       await stage.eventually('the expired reply is deleted', stored, []);

@@ -8,6 +8,7 @@ import type { Conversation } from '../context/types.js';
 import { eachUnlessUnreadable, unlessUnreadable } from '../errors/unreadable-pack.js';
 import { notificationsOf } from '../membership/conversation-entries.js';
 import type { GroupPeople } from '../membership/group-people.js';
+import { readIfChanged } from '../membership/own-groups.js';
 import type { OwnGroup } from '../membership/own-groups.js';
 import { shownReceipts } from '../membership/read-receipt-settings.js';
 import { sectionOf } from '../membership/sections.js';
@@ -23,7 +24,7 @@ import { isReadable } from '../tables/readable-ranges.js';
 import { tables } from '../tables/tables.js';
 import { forGroups } from '../threads/thread-readers.js';
 import type { ThreadReaders } from '../threads/thread-readers.js';
-import { readNews, someNews } from '../threads/thread-scans.js';
+import { maxRecounts, readNews, someNews } from '../threads/thread-scans.js';
 import type { GroupCount, GroupUnreadCounts } from '../unread/group-unread-counts.js';
 
 /** Number of owners that clients see with a group. */
@@ -36,6 +37,8 @@ type Unread = GroupCount & {
   readonly isMarked: boolean;
   readonly estimated?: true;
 };
+
+type InThreads = Pick<Unread, 'threads' | 'isDoubtful'>;
 
 const noCount: GroupCount = { unread: 0, mentions: 0 };
 
@@ -51,7 +54,7 @@ export class GroupViews {
     private readonly threads: ThreadReaders,
   ) {}
 
-  async show(accountId: string, page: readonly OwnGroup[]): Promise<Conversation[]> {
+  async show(accountId: string, page: readonly OwnGroup[], recounts = maxRecounts): Promise<Conversation[]> {
     if (page.length === 0) return [];
     const last = page.map(({ id, access }) => ({ id, from: access.head.seq }));
     // Only the message with number `lastHidden` can be both the last one and hidden.
@@ -101,9 +104,13 @@ export class GroupViews {
         ),
       ),
     );
-    return Promise.all(
-      shown.map(async ({ own, group, message, count }) => this.view(own, group, message, count)),
-    );
+    const views = shown.map(async ({ own, group, message, count }) => {
+      // An edit or a move during the count can concern a message that the user has read or deleted since.
+      const later =
+        count.isDoubtful && recounts > 0 && (await readIfChanged(this.context.store, accountId, own));
+      return later ? this.show(accountId, [later], recounts - 1) : this.view(own, group, message, count);
+    });
+    return (await Promise.all(views)).flat();
   }
 
   private async unread(accountId: string, page: readonly OwnGroup[], blocked: Blocked): Promise<Unread[]> {
@@ -112,7 +119,8 @@ export class GroupViews {
     return Promise.all(
       page.map(async (own, i) => ({
         ...(counts[i] ?? noCount),
-        threads: threads.get(own),
+        threads: undefined,
+        ...threads.get(own),
         isMarked: await isGroupMarked(this.context.store, own.access, own.entry),
       })),
     );
@@ -137,8 +145,8 @@ export class GroupViews {
     page: readonly OwnGroup[],
     flat: readonly GroupCount[],
     blocked: Blocked,
-  ): Promise<ReadonlyMap<OwnGroup, ThreadCounts>> {
-    const found = new Map<OwnGroup, ThreadCounts>();
+  ): Promise<ReadonlyMap<OwnGroup, InThreads>> {
+    const found = new Map<OwnGroup, InThreads>();
     const threaded = page.filter(({ access }) => access.head.threadTurn > 0);
     if (threaded.length === 0) return found;
     const unread = page.filter(({ access }, i) => access.head.threadTurn > 0 && flat[i]?.unread !== 0);
@@ -146,8 +154,11 @@ export class GroupViews {
     await forGroups(threaded, async (own) => {
       const reader = this.threads.of(own, blocked);
       const { news } = await readNews(reader);
-      const { unread: unreadCount, mentions: mentionCount } = counts[unread.indexOf(own)] ?? noCount;
-      if (await this.threads.isStillIn(reader)) found.set(own, { unreadCount, mentionCount, news });
+      const main = counts[unread.indexOf(own)] ?? noCount;
+      const threads = { unreadCount: main.unread, mentionCount: main.mentions, news };
+      const isDoubtful = reader.isDoubtful || main.isDoubtful;
+      if (await this.threads.isStillIn(reader))
+        found.set(own, { threads, ...(isDoubtful && { isDoubtful }) });
     });
     return found;
   }

@@ -1,5 +1,6 @@
 import type { Store } from '../../storage/kv/store.js';
-import { readSnapshot } from '../store-access/read-rows.js';
+import { foldUsername } from '../people/username.js';
+import { read, readSnapshot } from '../store-access/read-rows.js';
 import type { GroupEntryRecord } from '../tables/group-tables.js';
 import { tables } from '../tables/tables.js';
 import { decodeGroupAccess } from './access.js';
@@ -47,4 +48,21 @@ export async function readOwnGroups(store: Store, accesses: Accesses, accountId:
     });
   }
   return { groups, former, revision: revision ?? 0 };
+}
+
+/** The group as it is now, if a message has changed since `own` was read and the user is still a member. */
+export async function readIfChanged(
+  store: Store,
+  accountId: string,
+  own: OwnGroup,
+): Promise<OwnGroup | undefined> {
+  const { id } = own;
+  const [member, head, entry] = await read(store, [
+    tables.member.at(id, foldUsername(own.access.member.username)),
+    tables.groupHead.at(id),
+    tables.groupEntry.at(accountId, id),
+  ]);
+  const access = decodeGroupAccess(accountId, id, member, head);
+  if (!access || !entry || access.head.deletions === own.access.head.deletions) return undefined;
+  return { id, access, entry: entry.record, revision: entry.revision };
 }

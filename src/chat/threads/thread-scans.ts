@@ -16,8 +16,8 @@ import type { OwnThread, ThreadReader } from './thread-reader.js';
 const firstRows = 64;
 /** So few threads are read at once, without first asking which of them the member follows. */
 const fewThreads = 4;
-/** In a busy group, every count can look as if a reply was moved meanwhile. */
-const maxRecounts = 3;
+/** In a busy group, every count can look as if a message was moved or edited meanwhile. */
+export const maxRecounts = 3;
 
 /** For threads that cannot be read. None would let emails and marking all as read pass over the conversation. */
 export const someNews: ThreadNews = { threadCount: 1, mentionCount: 0 };

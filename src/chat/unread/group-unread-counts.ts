@@ -19,7 +19,12 @@ import type { RowOf } from '../tables/table.js';
 const firstRows = 4;
 const maxRows = 1_000;
 
-export type GroupCount = { readonly unread: number; readonly mentions: number };
+export type GroupCount = {
+  readonly unread: number;
+  readonly mentions: number;
+  /** It may include a row that is newer than the group's head. */
+  readonly isDoubtful?: boolean;
+};
 
 const nothing: GroupCount = { unread: 0, mentions: 0 };
 
@@ -43,6 +48,7 @@ class Count {
   /** Messages from this number on have been counted. */
   private counted: number;
   unread = 0;
+  isDoubtful = false;
 
   constructor(
     readonly own: OwnGroup,
@@ -149,7 +155,9 @@ export class GroupUnreadCounts {
       await yieldToEventLoop();
     }
     return counts.map((count) =>
-      count.unread === 0 ? nothing : { unread: count.unread, mentions: count.mentions },
+      count.unread === 0
+        ? nothing
+        : { unread: count.unread, mentions: count.mentions, isDoubtful: count.isDoubtful },
     );
   }
 
@@ -229,8 +237,9 @@ export class GroupUnreadCounts {
     return wanted.flatMap((marks, i) => {
       const { count, range } = marks;
       const rows = results[i] ?? [];
-      const { self } = count.own.access;
-      for (const { parts, record } of rows) {
+      const { self, headRevision } = count.own.access;
+      for (const { parts, record, revision } of rows) {
+        if (marks.kind === 'mentioned' && revision > headRevision) count.isDoubtful = true;
         if (!('sender' in record)) count.hidden.add(parts[2]);
         // Ignore the reader's own messages to everybody.
         else if (record.sender !== self && mentionsMember(record, self))

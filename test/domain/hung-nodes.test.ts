@@ -36,7 +36,7 @@ it("a node that wakes up leaves no deleted person's name in a new team (G8)", as
   const node = await addNode(
     hangingAt(store, tables.team, async () => chat.accounts.delete(ben, { password })),
   );
-  await node.teams.create(operator, { name: 'backend', usernames: ['ann', 'ben'] });
-  const team = await readRow(store, tables.team.at('backend'));
-  expect(team?.record.members.map(([, username]) => username)).toEqual(['ann']);
+  const creation = node.teams.create(operator, { name: 'backend', usernames: ['ann', 'ben'] });
+  await expect(creation).rejects.toMatchObject({ reason: 'ACCOUNT_NOT_FOUND' });
+  expect(await readRow(store, tables.team.at('backend'))).toBeUndefined();
 });

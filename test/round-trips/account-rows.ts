@@ -86,7 +86,7 @@ export const accountRows: readonly Row[] = [
   reads('listAccounts'),
   writes('changePassword', [7, 7], () => ({ oldPassword: password, newPassword })),
   writes('connectDirectory', [4, 4], () => inDirectory),
-  writes('deleteAccount', [11, 11], (f) => {
+  writes('deleteAccount', [12, 12], (f) => {
     f.token = f.logins.ben.token;
     return { password };
   }),

@@ -124,7 +124,7 @@ export const adminRows: readonly Row[] = [
   reads('getLastBackup'),
   writes('noteBackup', [2, 2]),
   writes('endSessions', [5, 5], ben),
-  writes('removeAccount', [12, 12], ben),
+  writes('removeAccount', [13, 13], ben),
   writes('releaseUsername', [4, 4], (f) =>
     f.ann.removeAccount({ username: 'dan' }).then(() => ({ username: 'dan' })),
   ),

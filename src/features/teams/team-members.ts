@@ -6,6 +6,7 @@ import { foldUsername } from '../../chat/people/username.js';
 import type { ServiceTransaction } from '../../chat/service/service-transaction.js';
 import { tables } from '../../chat/tables/tables.js';
 import type { StoredTeamMember, TeamRecord } from '../../chat/tables/team-tables.js';
+import { hasSchema } from '../../chat/store-access/schema.js';
 import { transact } from '../../chat/store-access/transaction.js';
 import { teamReasons } from './reasons.js';
 
@@ -31,6 +32,13 @@ export function withoutMembers(
 
 /** Erases a deleted account from all teams. */
 export async function leaveTeams(store: Store, accountId: string): Promise<void> {
+  if (!(await hasSchema(store, tables.team.sinceSchema))) return;
+  // Every change of a team checks this row. Rewriting it stops those that still take the account for active.
+  await transact(store, async (tx) => {
+    const head = await tx.readRow(tables.logHead.at());
+    tx.put(tables.logHead.at(), head?.record ?? { last: 0, lastTime: 0 });
+    tx.useReserve();
+  });
   for (const name of await teamsOf(store, accountId)) {
     await transact(store, async (tx) => {
       const team = await tx.readRow(tables.team.at(name));

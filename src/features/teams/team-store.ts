@@ -19,16 +19,18 @@ import {
 import type { FoundTeam } from '../../chat/people/team-lookup.js';
 import { reserveTeamName } from '../../chat/people/team-reservation.js';
 import { foldUsername, validateUsername } from '../../chat/people/username.js';
+import type { AccountRecord } from '../../chat/tables/account-tables.js';
+import type { RowOf } from '../../chat/tables/table.js';
 import { tables } from '../../chat/tables/tables.js';
-import type { StoredTeamMember, TeamRecord } from '../../chat/tables/team-tables.js';
+import type { StoredTeamMember } from '../../chat/tables/team-tables.js';
 import { staffReader } from '../../chat/service/staff-reader.js';
 import type { Actor } from '../../chat/service/staff.js';
 import { requireWhole } from '../../chat/store-access/import-state.js';
-import { read, readSnapshot } from '../../chat/store-access/read-rows.js';
+import { readSnapshot } from '../../chat/store-access/read-rows.js';
 import { requireSchema } from '../../chat/store-access/schema.js';
 import { adminTables } from '../admin/tables.js';
 import { teamReasons } from './reasons.js';
-import { leaveTeams, putTeam, withoutMembers } from './team-members.js';
+import { putTeam, withoutMembers } from './team-members.js';
 
 type TeamRequest = { readonly name: string; readonly usernames: readonly string[] };
 type GroupRequest = { readonly name: string; readonly conversationId: string };
@@ -84,10 +86,12 @@ export class TeamStore {
         adminTables.order.at(name),
         tables.schedule.at(name),
         tables.scheduleCreator.at(name),
+        ...members.map(accountOf),
       ],
       adds: true,
-      apply: (tx, [team, holder, order, schedule, creator]) => {
+      apply: (tx, [team, holder, order, schedule, creator, ...accounts]) => {
         tx.staff.requireAdministrator(actor);
+        requireAccounts(members, accounts);
         if (team || schedule || (holder && holder.record.id !== id)) throw new ChatError('TEAM_NAME_TAKEN');
         // An administrator may be releasing the name.
         if (!holder || order) throw new ChatError('CONTENDED');
@@ -97,7 +101,7 @@ export class TeamStore {
         return putTeam(tx, name, members);
       },
     });
-    return afterCommit(async () => this.settle(record, members));
+    return afterCommit(async () => toTeam(store, record));
   }
 
   async update(
@@ -109,9 +113,10 @@ export class TeamStore {
     if (!change) throw new ChatError(teamReasons.TEAM_CHANGE_MISSING);
     const name = checkedTeamName(request.name);
     const record = await this.parts.service.change({
-      reads: [tables.team.at(name), tables.schedule.at(name)],
-      apply: (tx, [row, schedule]) => {
+      reads: [tables.team.at(name), tables.schedule.at(name), ...given.map(accountOf)],
+      apply: (tx, [row, schedule, ...accounts]) => {
         tx.staff.requireAdministrator(actor);
+        requireAccounts(given, accounts);
         if (schedule) throw new ChatError(teamReasons.TEAM_IS_SCHEDULE);
         const team = row?.record;
         if (!team) throw new ChatError('TEAM_NOT_FOUND');
@@ -125,7 +130,7 @@ export class TeamStore {
         return putTeam(tx, name, [...withoutMembers(team.members, removed), ...added]);
       },
     });
-    return afterCommit(async () => this.settle(record, given));
+    return afterCommit(async () => toTeam(this.parts.context.store, record));
   }
 
   async delete(actor: Actor, given: string): Promise<void> {
@@ -170,18 +175,6 @@ export class TeamStore {
     return names;
   }
 
-  /** The deletion of an account may have missed this team, and would leave the name in it. */
-  private async settle(record: TeamRecord, added: readonly StoredTeamMember[]): Promise<Team> {
-    const { store } = this.parts.context;
-    const profiles = await read(
-      store,
-      added.map(([id]) => tables.profile.at(id)),
-    );
-    for (const [i, [id]] of added.entries())
-      if ((profiles[i]?.record.state ?? 'deleting') === 'deleting') await leaveTeams(store, id);
-    return toTeam(store, record);
-  }
-
   private async inGroup(
     caller: Caller,
     { name, conversationId }: GroupRequest,
@@ -213,10 +206,28 @@ export class TeamStore {
     );
     return names.map((about, i): StoredTeamMember => {
       const account = rows[i]?.record;
-      if (!account || account.state === 'deleting' || account.state === 'reserved')
-        throw new ChatError('ACCOUNT_NOT_FOUND', { about });
+      if (!exists(account)) throw new ChatError('ACCOUNT_NOT_FOUND', { about });
       return [account.id, account.username, ''];
     });
+  }
+}
+
+function accountOf([, username]: StoredTeamMember): ReturnType<typeof tables.account.at> {
+  return tables.account.at(foldUsername(username));
+}
+
+function exists(account: AccountRecord | undefined): account is AccountRecord {
+  return account !== undefined && account.state !== 'deleting' && account.state !== 'reserved';
+}
+
+/** A deletion that begins after these rows were read makes the commit fail (see `leaveTeams`). */
+function requireAccounts(
+  members: readonly StoredTeamMember[],
+  rows: readonly (RowOf<typeof tables.account> | undefined)[],
+): void {
+  for (const [i, [id, about]] of members.entries()) {
+    const account = rows[i]?.record;
+    if (!exists(account) || account.id !== id) throw new ChatError('ACCOUNT_NOT_FOUND', { about });
   }
 }
 

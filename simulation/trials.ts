@@ -70,6 +70,11 @@ export async function pointsOf(story: Scenario): Promise<Record<'read' | 'commit
   return found;
 }
 
+function pausesBefore(point: number): boolean {
+  const fault = faultsPerCall[Math.floor(point / entries) % faultsPerCall.length];
+  return fault?.kind === 'pause' && fault.when === 'before';
+}
+
 export async function trialOf(
   seed: number,
   chosen: readonly Scenario[],
@@ -84,6 +89,10 @@ export async function trialOf(
   if (workloads.includes(scenario)) return workloadTrial(scenario, seed, without);
   const { read, commit } = await pointsOf(scenario);
   // Most faults at a read have the same effect as one at the next commit.
-  const candidates = random.chance(0.8) ? commit : read;
-  return storyTrial(scenario, candidates.length > 0 ? random.pick(candidates) : undefined);
+  const ofKind = random.chance(0.8) ? commit : read;
+  if (ofKind.length === 0) return storyTrial(scenario);
+  if (random.chance(0.5)) return storyTrial(scenario, random.pick(ofKind));
+  // Most races need a node that acts on what it has read long ago. The earlier it pauses, the more steps it misses.
+  const pauses = ofKind.filter(pausesBefore);
+  return storyTrial(scenario, Math.min(random.pick(pauses), random.pick(pauses), random.pick(pauses)));
 }

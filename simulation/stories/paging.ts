@@ -9,6 +9,8 @@ const steps = {
   snooze: async (team) => team.work('snooze'),
   window: async (team) => team.startWindow(),
   end: async (team) => team.endWindows(),
+  /** Long enough for the leader's jobs, but not for an election. */
+  soon: async (_team, _alert, stage) => stage.wait(700),
   /** Long enough for an election, and for the new leader's jobs. */
   wait: async (_team, _alert, stage) => stage.wait(2_800),
 } satisfies Record<string, (team: OnCallTeam, alert: Alert, stage: Stage) => Promise<void>>;
@@ -18,7 +20,7 @@ type Steps = readonly (keyof typeof steps)[];
 function story(kind: 'alert' | 'monitor', before: Steps, during: Steps, ...jobs: string[]): Scenario {
   return {
     name: ['paging', kind, ...before, 'then', ...during].filter((word) => word !== 'wait').join('-'),
-    weight: 5,
+    weight: 10,
     jobs,
     async play(stage) {
       const team = await OnCallTeam.create(stage);
@@ -40,6 +42,7 @@ export const pagingStories: readonly Scenario[] = [
   story('alert', ['fire'], ['window', 'wait', 'end', 'wait'], 'maintenance_windows'),
   story('alert', ['window', 'fire'], ['end', 'wait', 'recover', 'fire'], 'maintenance_windows'),
   story('alert', ['storm'], ['fire', 'wait', 'recover', 'wait'], 'alert_storms'),
+  story('alert', ['storm', 'fire'], ['soon', 'recover', 'wait'], 'alert_storms'),
   story('alert', ['storm', 'fire', 'wait'], ['snooze', 'recover', 'wait'], 'alert_storms'),
   story('alert', ['storm', 'fire', 'wait', 'snooze', 'wait'], ['recover']),
   story('alert', ['storm', 'window', 'fire'], ['end', 'wait', 'recover', 'wait'], 'maintenance_windows'),

@@ -25,6 +25,7 @@ import type { PacksOptions } from '../chat/packs/packs.js';
 import type { Chat } from '../features/create-chat.js';
 import type { SearchOptions } from '../features/search/feature.js';
 import type { Directory } from '../features/single-sign-on/identities/directory.js';
+import { isOutOfDescriptors } from '../platform/file-descriptors.js';
 import { cacheScale } from '../platform/machine-memory.js';
 import type { BlobStore } from '../storage/blobs/blob-store.js';
 import type { BlockScheduler } from '../storage/blobs/block-scheduler.js';
@@ -167,6 +168,7 @@ export class ChatWiring {
     const context = {
       store,
       hasher: this.hasher,
+      isOutOfDescriptors,
       now,
       confirmedNow,
       elapsed,

@@ -1,4 +1,4 @@
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { noticeTables } from '../../src/features/notices/tables.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { urgentLimits } from '../../src/model/content/urgent.js';
@@ -56,6 +56,26 @@ it('does not wait for a service that hangs', async () => {
   await expect.poll(() => outside.hanging).toBe(1);
   clock.now += 10_000;
   await expect.poll(() => outside.notified).toEqual(['push dan']);
+});
+
+it.each([
+  ['a retry has reached somebody', 'push cat'],
+  ['ten seconds have passed', 'push dan'],
+])('without file descriptors, waits until %s (G19)', async (_, expected) => {
+  const isOutOfDescriptors = vi.fn(() => true);
+  const { clock, outside, send, setPolicy, addPhone, timeline } = await world({
+    context: { isOutOfDescriptors },
+  });
+  await addPhone('cat', 'fails');
+  await addPhone('dan');
+  await setPolicy({ steps: [step] });
+  const sent = await send('@cat fire');
+  await expect.poll(() => isOutOfDescriptors).toHaveBeenCalled();
+  if (expected === 'push cat') outside.behaviors.clear();
+  else clock.now += 10_000;
+  await expect.poll(async () => (await timeline(sent)).join()).toContain('push accepted');
+  expect(outside.notified).toEqual([expected]);
+  expect((await timeline(sent)).includes('step 1: stepBegun')).toBe(expected === 'push dan');
 });
 
 it("pages the channel's owners by every method, and they can acknowledge", async () => {

@@ -30,6 +30,8 @@ export type ChatContext = {
   readonly mayLackData?: () => boolean;
   /** The rewind record, if a read has found it before the feed. */
   readonly knownRewind?: () => Rewind | undefined;
+  /** Whether this node can't open another connection. */
+  readonly isOutOfDescriptors?: () => boolean;
   /** Runs an urgent operation, which must not wait for a bucket. Undefined without a bucket. */
   readonly prioritize?: (<T>(work: () => Promise<T>) => Promise<T>) | undefined;
   /** The number of a conversation's last message that is in a bucket, or on its way there. 0: none. */

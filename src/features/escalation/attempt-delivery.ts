@@ -110,6 +110,7 @@ export class AttemptDelivery {
     const judge = async (): Promise<boolean> => {
       const isJudged = attempt.needsVerdict && (await escalations.hasTimeline());
       if (isJudged) aim ??= await escalations.aim(target, attempt);
+      if (aim && !(await this.mayJudge(results, aim))) return false;
       const [current, { reach }] = [state(), results];
       const outcome = aim && results.outcome(aim, context.elapsed());
       // The sends also fail when the node closes, which says nothing about the people.
@@ -125,6 +126,19 @@ export class AttemptDelivery {
       if (hasEnded) return this.tasks.retry(async (isLast) => (await this.record(target, results)) || isLast);
       await withReadBarrier(async () => this.record(target, results));
     }
+  }
+
+  /**
+   * A node that can't open connections would fall through all steps before it steps aside (G19). So it waits, as for a
+   * hanging service. False if it stops leading meanwhile.
+   */
+  private async mayJudge(results: AttemptResults, aim: Aim): Promise<boolean> {
+    const { elapsed, isOutOfDescriptors } = this.parts.context;
+    const { job } = this.tasks;
+    const hasFailed = (): boolean => results.outcome(aim, elapsed()) === 'reachedNobody';
+    if (!hasFailed() || !isOutOfDescriptors?.()) return true;
+    while (hasFailed() && !results.isOverdue(elapsed()) && job.mayContinue) await job.sleep(resultsInterval);
+    return job.mayContinue;
   }
 
   /** Never throws, because a timeline that cannot be written must hold back no step. */

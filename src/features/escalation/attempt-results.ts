@@ -56,13 +56,17 @@ export class AttemptResults {
     this.untried.delete(method);
   }
 
+  isOverdue(now: number): boolean {
+    return now >= this.deadline;
+  }
+
   /** Undefined while a first try may still reach somebody. It never waits for retries. */
   outcome({ accountIds, methods, isAnswered }: Aim, now: number): Verdict['outcome'] {
     if (isAnswered) return 'reached';
     if (accountIds.length === 0) return 'noRecipients';
     if (methods.some((method) => accountIds.some((id) => this.notified.get(method)?.has(id))))
       return 'reached';
-    return now >= this.deadline || !methods.some((method) => this.untried.has(method))
+    return this.isOverdue(now) || !methods.some((method) => this.untried.has(method))
       ? 'reachedNobody'
       : undefined;
   }

@@ -94,9 +94,10 @@ export async function startPaging({
   schema = newestSchema,
   leads = (): boolean => true,
   paging = undefined as ChatOptions['paging'],
+  context = {},
 } = {}) {
   const outside = new Outside();
-  const world = await startUrgent({ ...outside.options(hasMail), paging, isMyTurn: leads }, schema);
+  const world = await startUrgent({ ...outside.options(hasMail), paging, context, isMyTurn: leads }, schema);
   onTestFinished(() => outside.release());
   const { chat, store, clock, ann, ben, cat, dan, id } = world;
   const people = { ann, ben, cat, dan, olga: await joinAs(world, 'olga', 'owner') };

@@ -3,6 +3,8 @@ import { accountStories } from './stories/accounts.js';
 import { adminStories } from './stories/admin.js';
 import { botStories } from './stories/bots.js';
 import { channelStories } from './stories/channels.js';
+import { credentialStories } from './stories/credentials.js';
+import { eventQueueStory } from './stories/event-queue.js';
 import { historyStories } from './stories/history.js';
 import { identityStories } from './stories/identity-providers.js';
 import { importStories } from './stories/imports.js';
@@ -23,6 +25,8 @@ export const stories: readonly Scenario[] = [
   ...adminStories,
   ...botStories,
   ...channelStories,
+  ...credentialStories,
+  eventQueueStory,
   ...historyStories,
   ...identityStories,
   ...importStories,

@@ -189,6 +189,26 @@ export const accountStories: readonly Scenario[] = [
     },
   },
   {
+    name: 'encrypted-admission',
+    async play(stage) {
+      const { appendToRoster, getRoster, setEncryptionPolicy } = EncryptionService.method;
+      await stage.start();
+      const [ann, ben] = await Promise.all([stage.person('ann'), stage.person('ben')]);
+      await stage.operator.call(setEncryptionPolicy, { allowed: true });
+      for (const person of [ann, ben]) await setUpKeys(person, 'first', '');
+      const entry = { statement: 'members', signature: 'signed' };
+      const { conversation } = await ann.call(createEncryptedConversation, { title: 'Ops', entry });
+      const channel = { conversationId: conversation?.id ?? '' };
+      const { membersVersion } = await ann.call(getRoster, channel);
+      const admission = { entry: { ...entry, statement: 'ben' }, position: 1, usernames: ['ben'] };
+      await stage.withFaults(async () =>
+        ann.attempt(appendToRoster, { ...channel, ...admission, membersVersion }),
+      );
+      const { length, members } = await ben.call(getRoster, channel);
+      stage.expect('one entry admits the newcomer', [length, members.length], [2, 2]);
+    },
+  },
+  {
     name: 'encryption-keys',
     async play(stage) {
       await stage.start();

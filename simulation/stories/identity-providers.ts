@@ -97,6 +97,18 @@ export const identityStories: readonly Scenario[] = [
     },
   },
   {
+    name: 'ldap-link',
+    async play(stage) {
+      const { people } = await startWith(stage, 'ldap');
+      const local = await stage.person('benedict');
+      people.set('ben', []);
+      const request = { username: 'ben', password };
+      await stage.withFaults(async () => local.attempt(AccountService.method.connectDirectory, request));
+      const { accountId } = await stage.signIn('ben');
+      stage.expect('the directory leads to the linked account', accountId, local.accountId);
+    },
+  },
+  {
     name: 'ldap-leaver',
     jobs: ['ldap_accounts'],
     async play(stage) {

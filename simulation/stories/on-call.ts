@@ -10,7 +10,8 @@ import type { Scenario, Stage } from '../stage/stage.js';
 import { addEmail, addPushover, noticesOf, pushesTo } from './notifications.js';
 
 const { openSystemChannel, sendTestAlert } = AdminService.method;
-const { createSchedule, deleteSchedule, getOnCall, swapShifts } = OnCallService.method;
+const { addOverride, createSchedule, deleteSchedule, getOnCall, removeOverride, swapShifts, updateSchedule } =
+  OnCallService.method;
 const { acknowledgeMessage, handOverUrgent, resolveUrgent, setEscalationPolicy, snoozeUrgent } =
   UrgentService.method;
 
@@ -165,6 +166,28 @@ export const onCallStories: readonly Scenario[] = [
         (await ann.call(getOnCall, { name, time: at(day) })).shift?.username;
       stage.expect('the shifts are swapped', [await onCall(2), await onCall(3)], ['ben', 'ann']);
       for (const person of [ann, ben]) await expectNotice(stage, person, 'shifts-changed');
+    },
+  },
+  {
+    name: 'schedule-override',
+    async play(stage) {
+      const { ann, ben, start, settings } = await setUpRotation(stage);
+      const { name } = settings;
+      const [startTime, endTime] = [timestampFromMs(start + 48 * hour), timestampFromMs(start + 50 * hour)];
+      const onCall = async () => (await ann.call(getOnCall, { name, time: startTime })).shift?.username;
+      await ann.call(createSchedule, { settings });
+      await stage.withFaults(async () => {
+        const layers = settings.layers.map((layer) => ({ ...layer, turnHours: 168 }));
+        await ann.attempt(updateSchedule, { settings: { ...settings, layers }, version: 1 });
+        await ann.call(addOverride, { name, shift: { username: 'ben', startTime, endTime } });
+      });
+      stage.expect('the override applies', await onCall(), 'ben');
+      // The request isn't idempotent, so a repetition lists the override twice.
+      const { calendar } = await ben.call(OnCallService.method.getSchedule, { name });
+      await stage.withFaults(async () => {
+        for (const { id } of calendar?.overrides ?? []) await ben.attempt(removeOverride, { name, id });
+      });
+      stage.expect('the override is removed', await onCall(), 'ann');
     },
   },
   {

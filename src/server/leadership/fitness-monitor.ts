@@ -12,8 +12,11 @@ import { StepAside } from './step-aside.js';
 import { Takeover } from './takeover.js';
 import { compareVitals } from './vitals.js';
 
-/** All in milliseconds. */
-const roundInterval = 1_000;
+/** Milliseconds. Off the other jobs' beat: the checks would time the wait for those jobs, and hide a slow peer. */
+const roundInterval = 950;
+/** Milliseconds that the checks have to themselves, before the node asks the others. */
+const headStart = 100;
+/** Milliseconds. */
 const connectTimeout = 2_000;
 
 export type FitnessMonitorDependencies = Omit<SelfChecksDependencies, 'isResting'> & {
@@ -24,8 +27,8 @@ export type FitnessMonitorDependencies = Omit<SelfChecksDependencies, 'isResting
   /** `leaderId`: this node's member. */
   readonly askToCampaign: (nodeId: string, leaderId: string) => Promise<boolean>;
   readonly campaign: (term: number) => Promise<unknown>;
-  /** Called after each round that calls for a `step`. */
-  readonly onDoubt: () => void;
+  /** Called after each round that calls for a `step` in `delay` milliseconds. */
+  readonly onDoubt: (delay: number) => void;
   readonly logger: Pick<Logger, 'warn'>;
   readonly jobObserver?: JobObserver | undefined;
 };
@@ -91,10 +94,10 @@ export class FitnessMonitor {
       rest,
       run: (lag) => {
         this.checks.round(lag, this.fitness.finding !== undefined);
-        this.takeoverJob.wake();
+        this.takeoverJob.wake(headStart);
         if (!this.isTroubled) return;
         rest?.interrupt();
-        onDoubt();
+        onDoubt(headStart);
       },
     });
   }

@@ -90,7 +90,7 @@ export class Leadership {
         true,
       campaign: async (term) => this.campaign((status) => status.term === term),
       roundTrip: () => this.longestRoundTrip,
-      onDoubt: () => this.placementJob.wake(),
+      onDoubt: (delay) => this.placementJob.wake(delay),
     });
     this.guard = new RaftPortGuard({
       ...{ now, logger },

@@ -31,6 +31,20 @@ it('a node that wakes up leaves no second profile of a bot', async () => {
   expect(await checkStore(store)).toEqual([]);
 });
 
+it("two creations of a bot share an ID, but don't take that of a deleted bot", async () => {
+  const { chat, store, ann, conversationId, addNode } = await startMonitorWorld();
+  const request = { conversationId, name: 'builds' };
+  let begun;
+  const slow = hangingAt(store, tables.profile, async () => {
+    begun = (await readRow(store, tables.bot.at(conversationId, 'builds[bot]')))?.record.accountId;
+    await chat.bots.create(ann, request);
+  });
+  const { accountId } = await (await addNode(slow)).bots.create(ann, request);
+  expect(accountId).toBe(begun);
+  await chat.tasks.delete(accountId, 'builds[bot]');
+  expect((await chat.bots.create(ann, request)).accountId).not.toBe(accountId);
+});
+
 it("a node that wakes up leaves no deleted person's name in a new team (G8)", async () => {
   const { chat, store, ben, addNode } = await startMonitorWorld();
   const node = await addNode(

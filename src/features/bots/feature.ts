@@ -4,6 +4,7 @@ import { filesFeature } from '../files/feature.js';
 import { noticesFeature } from '../notices/feature.js';
 import { notificationsFeature } from '../notifications/feature.js';
 import { repliesInAccountFile } from './account-file.js';
+import { retireBotId } from './accounts/bot-accounts.js';
 import { BotAuditLog } from './accounts/bot-audit-log.js';
 import { BotGuard } from './accounts/bot-guard.js';
 import { BotMembers } from './accounts/bot-members.js';
@@ -86,6 +87,7 @@ export const botsFeature = defineFeature({
       jobs: [hookJob, stormJob],
       hooks: {
         accountFile: repliesInAccountFile(ephemeral),
+        forgetAccount: async (accountId) => retireBotId(parts.context, accountId),
         onBotRequest: (botId) => botUse.note(botId),
         onConversation: () => botReads.refresh(),
         withheldRows: async (...block) => ephemeral.writtenSince(...block),

@@ -4,16 +4,18 @@ import { isSystemName } from '../../../chat/context/system-ids.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { foldUsername } from '../../../chat/people/username.js';
 import { optimistically } from '../../../chat/store-access/optimistic.js';
-import { read, readRow } from '../../../chat/store-access/read-rows.js';
+import { read, readRow, readRowPages } from '../../../chat/store-access/read-rows.js';
 import { deleteRows, transact, tryTransact } from '../../../chat/store-access/transaction.js';
 import { plainAccount } from '../../../chat/tables/account-tables.js';
 import type { BotRecord } from '../../../chat/tables/bot-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { maxBotName, botMark, unmarked } from '../../../model/bots.js';
+import { maxBotName, botMark, isBot, unmarked } from '../../../model/bots.js';
 import { namePattern } from '../../../model/limits.js';
 import { botReasons } from '../reasons.js';
 
 export const maxBots = 100;
+/** Milliseconds for which a record without a profile belongs to a creation that may still be running. */
+const pendingTime = 600_000;
 
 /** The username for a name with or without the mark. Throws BOT_NAME_INVALID. */
 export function botUsername(name: string): string {
@@ -46,24 +48,31 @@ export async function provideBot(
     if (isSystemName(unmarked(username))) throw new ChatError(botReasons.BOT_NAME_TAKEN);
     if (!row && all.length >= maxBots) throw new ChatError(botReasons.BOTS_TOO_MANY);
     const profile = bot && (await readRow(store, tables.profile.at(bot.accountId)));
-    // Without a profile, the id may be that of an account which an administrator has deleted.
-    const isBegun = bot !== undefined && !bot.external && profile?.record.state === 'active';
+    // Otherwise, the id may be that of an account which an administrator has deleted.
+    const isBegun =
+      bot !== undefined &&
+      !bot.external &&
+      (profile ? profile.record.state === 'active' : isPending(bot, now()));
     const made = isBegun
       ? bot
       : { accountId: newAccountId(random), username, createTime: now(), resolves: false };
     const active = { username: made.username, createTime: made.createTime, state: 'active' } as const;
-    if (!isBegun) {
+    if (!isBegun || !profile) {
       const noted = await tryTransact(store, (tx) => {
         tx.check(place, row);
         tx.put(place, made);
       });
       if (!noted.ok) return undefined;
-      await transact(store, (tx) => tx.put(tables.profile.at(made.accountId), active));
+      await tryTransact(store, (tx) => {
+        tx.check(tables.profile.at(made.accountId), undefined);
+        tx.put(tables.profile.at(made.accountId), active);
+      });
     }
-    // Another request that found no profile may be replacing the record. This write stops it, or else the profile must be deleted.
+    // After a long pause, another request may be replacing the record. This write stops it, or else the profile must be deleted.
     const isListed = await transact(store, async (tx) => {
       const current = await tx.readRow(place);
-      if (current?.record.accountId !== made.accountId) return false;
+      if (current?.record.accountId !== made.accountId || current.record.createTime !== made.createTime)
+        return false;
       tx.put(place, current.record);
       return true;
     });
@@ -84,4 +93,25 @@ export async function provideBot(
     });
     return created.ok ? made : undefined;
   });
+}
+
+/** For an account that is being deleted. Backdates a new bot's record, so that no creation uses its id again. Idempotent. */
+export async function retireBotId({ store, now }: ChatContext, accountId: string): Promise<void> {
+  const profile = await readRow(store, tables.profile.at(accountId));
+  if (!profile || !isBot(profile.record.username)) return;
+  for await (const rows of readRowPages(store, tables.bot.range(), 500)) {
+    const home = rows.find(({ record }) => record.accountId === accountId && !record.external);
+    // The sweep is about to delete the record of a deleted group.
+    if (!home || (await readRow(store, tables.groupHead.at(home.parts[0])))?.record.closed) continue;
+    await transact(store, async (tx) => {
+      const row = await tx.readRow(tables.bot.at(...home.parts));
+      if (row?.record.accountId !== accountId || !isPending(row.record, now())) return;
+      tx.put(row, { ...row.record, createTime: 0 });
+      tx.useReserve();
+    });
+  }
+}
+
+function isPending({ createTime }: BotRecord, now: number): boolean {
+  return now - createTime < pendingTime;
 }

@@ -41,7 +41,7 @@ it("two creations of a bot share an ID, but don't take that of a deleted bot", a
   });
   const { accountId } = await (await addNode(slow)).bots.create(ann, request);
   expect(accountId).toBe(begun);
-  await chat.tasks.delete(accountId, 'builds[bot]');
+  await chat.administration.delete(operator, { username: 'builds[bot]', freeName: true });
   expect((await chat.bots.create(ann, request)).accountId).not.toBe(accountId);
 });
 

@@ -3,18 +3,14 @@ import { BotAdminService } from '../../src/api/holdfast/v1/bot_admin_pb.js';
 import { BotService } from '../../src/api/holdfast/v1/bot_pb.js';
 import { InteractionService } from '../../src/api/holdfast/v1/interaction_pb.js';
 import { MonitorService } from '../../src/api/holdfast/v1/monitor_pb.js';
+import { MonitorClient } from '../../src/client/rpc/monitor-client.js';
 import type { Scenario } from '../stage/stage.js';
 import { managedAccount, memberNames } from './account-checks.js';
 
 const { acceptServiceInvitation, createServiceInvitation } = AdminService.method;
 const { createHook, deleteHook, listBots, revokeBotToken } = BotService.method;
-const {
-  createHeartbeatMonitor,
-  deleteHeartbeatMonitor,
-  listHeartbeatMonitors,
-  replaceHeartbeatUrl,
-  updateHeartbeatMonitor,
-} = MonitorService.method;
+const { createHeartbeatMonitor, deleteHeartbeatMonitor, listHeartbeatMonitors, updateHeartbeatMonitor } =
+  MonitorService.method;
 
 function revocation(by: 'owner' | 'operator'): Scenario {
   return {
@@ -56,15 +52,15 @@ export const credentialStories: readonly Scenario[] = [
       const settings = { conversationId, name: 'backup', periodSeconds: 3_600, graceSeconds: 300 };
       const first = await ann.call(createHeartbeatMonitor, settings);
       const monitor = { conversationId, id: first.monitor?.id ?? '' };
-      const works = async ({ urls: [url = ''] }: { urls: string[] }): Promise<boolean> =>
+      const works = async ({ urls: [url = ''] }: { urls: readonly string[] }): Promise<boolean> =>
         (await stage.web({ url })).status < 300;
       const names = async (): Promise<string[]> =>
         (await ann.call(listHeartbeatMonitors, { conversationId })).monitors.map(({ name }) => name);
       const second = await stage.withFaults(async () => {
         await ann.call(updateHeartbeatMonitor, { ...monitor, name: 'nightly' });
-        const { response } = await ann.once(replaceHeartbeatUrl, monitor);
-        // The request isn't idempotent: an abandoned one can still replace the URL.
-        return response ?? stage.drain().then(async () => ann.call(replaceHeartbeatUrl, monitor));
+        const replace = async () => MonitorClient.of(ann.client).replaceHeartbeatUrl(monitor);
+        // Ann presses the button again after a timeout, and once more if the first request then overtakes her retry.
+        return { urls: await replace().catch(replace).catch(replace) };
       });
       stage.expect('the monitor is renamed', await names(), ['nightly']);
       stage.expect('only the new URL works', [await works(first), await works(second)], [false, true]);

@@ -164,6 +164,24 @@ it('pausing and deleting resolve the alert, and a replaced URL stops working', a
   expect(await store.count(monitorTables.heartbeat.range())).toBe(0);
 });
 
+it('a request that arrives after its retry leaves the new URL alone', async () => {
+  const { chat, ann, shown, target } = await called();
+  const request = { ...target, urlVersion: (await shown())?.urlVersion ?? '' };
+  const token = await chat.heartbeats.replaceUrl(ann, request);
+  await expect(chat.heartbeats.replaceUrl(ann, request)).rejects.toMatchObject({
+    reason: 'HEARTBEAT_URL_CHANGED',
+  });
+  await expect(chat.heartbeatCalls.take(token, () => 'alive')).resolves.toBeUndefined();
+});
+
+it('of two overlapping replacements without a version, only one returns a URL', async () => {
+  const { chat, ann, target } = await called();
+  const both = await Promise.allSettled([1, 2].map(async () => chat.heartbeats.replaceUrl(ann, target)));
+  expect(both.filter(({ status }) => status === 'rejected')).toMatchObject([
+    { reason: { reason: 'HEARTBEAT_URL_CHANGED' } },
+  ]);
+});
+
 it('only owners change monitors, only members see them, and they go with their channel', async () => {
   const { chat, ann, ben, id, join, store, settings, target, call } = await called();
   const create = async (change: object, caller = ann) =>

@@ -77,7 +77,9 @@ export class MonitorClient extends ServiceClient {
     { conversationId, id }: MonitorTarget,
     options: RequestOptions = {},
   ): Promise<readonly string[]> {
-    return (await this.once(rpc.replaceHeartbeatUrl, { conversationId, id }, options)).urls;
+    const { monitors } = await this.repeat(rpc.listHeartbeatMonitors, { conversationId }, options);
+    const urlVersion = monitors.find((one) => one.id === id)?.urlVersion ?? '';
+    return (await this.once(rpc.replaceHeartbeatUrl, { conversationId, id, urlVersion }, options)).urls;
   }
 
   async deleteHeartbeat({ conversationId, id }: MonitorTarget, options: RequestOptions = {}): Promise<void> {

@@ -113,7 +113,7 @@ it('refuses exactly these fields in an encrypted conversation', async () => {
     ReportMessage: ['reason'],
     CreateHeartbeatMonitor: ['name'],
     UpdateHeartbeatMonitor: ['id', 'name'],
-    ReplaceHeartbeatUrl: ['id'],
+    ReplaceHeartbeatUrl: ['id', 'urlVersion'],
     DeleteHeartbeatMonitor: ['id'],
     StartMaintenanceWindow: ['id', 'source.id', 'source.name', 'reason'],
     EndMaintenanceWindow: ['id'],

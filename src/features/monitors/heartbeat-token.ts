@@ -13,6 +13,11 @@ export function parseHeartbeatToken(token: string): { id: string; secretHash: st
   return id === undefined || secret === undefined ? undefined : { id, secretHash: hashOf(secret) };
 }
 
+/** Identifies a monitor's current URL without revealing the secret's hash. */
+export function urlVersionOf({ secretHash }: { readonly secretHash: string }): string {
+  return hashOf(secretHash).slice(0, 16);
+}
+
 function hashOf(secret: string): string {
   return createHash('sha256').update(secret).digest('base64url');
 }

@@ -32,7 +32,7 @@ import {
   withoutOutage,
 } from './heartbeat-rules.js';
 import type { HeartbeatSender, SenderState } from './heartbeat-sender.js';
-import { newHeartbeatToken } from './heartbeat-token.js';
+import { newHeartbeatToken, urlVersionOf } from './heartbeat-token.js';
 import { isPassing } from './is-passing.js';
 import { changeText } from './monitor-texts.js';
 import type { MonitorChange } from './monitor-texts.js';
@@ -41,6 +41,8 @@ import { monitorTables } from './tables.js';
 import type { HeartbeatRecord } from './tables.js';
 
 export type StoredMonitor = HeartbeatRecord & { readonly id: string };
+
+export type ShownMonitor = HeartbeatMonitor & { readonly urlVersion: string };
 
 type Dependencies = Pick<Core, 'context' | 'messages' | 'service'> & {
   readonly rights: ChannelRights;
@@ -62,7 +64,7 @@ export class Heartbeats {
   constructor(private readonly parts: Dependencies) {}
 
   /** `conversationId` '': in all of the caller's channels. */
-  async list(caller: Caller, conversationId = ''): Promise<readonly HeartbeatMonitor[]> {
+  async list(caller: Caller, conversationId = ''): Promise<readonly ShownMonitor[]> {
     const all = await readMonitors(this.parts.context.store);
     const groupIds = all.map(({ groupId }) => groupId);
     return this.show(all, await this.parts.rights.listed(caller, conversationId, groupIds));
@@ -71,7 +73,7 @@ export class Heartbeats {
   async create(
     caller: BotOwner,
     request: HeartbeatSettings & { readonly conversationId: string },
-  ): Promise<{ readonly monitor: HeartbeatMonitor; readonly token: string }> {
+  ): Promise<{ readonly monitor: ShownMonitor; readonly token: string }> {
     const { store, now, random } = this.parts.context;
     const { conversationId: groupId, name, periodSeconds } = request;
     const settings = {
@@ -107,7 +109,7 @@ export class Heartbeats {
     return { monitor: await this.showOne({ ...record, id }, channel), token };
   }
 
-  async update(caller: BotOwner, request: MonitorTarget & HeartbeatChange): Promise<HeartbeatMonitor> {
+  async update(caller: BotOwner, request: MonitorTarget & HeartbeatChange): Promise<ShownMonitor> {
     const { context, sender } = this.parts;
     const { conversationId: groupId, id } = request;
     const channel = await this.requireOwner(caller, groupId);
@@ -140,15 +142,21 @@ export class Heartbeats {
     return this.showOne({ ...record, id }, channel);
   }
 
-  /** Returns the new token. */
-  async replaceUrl(caller: BotOwner, target: MonitorTarget): Promise<string> {
+  /** Returns the new token. `urlVersion` keeps an abandoned request from replacing the URL that its retry has returned. */
+  async replaceUrl(
+    caller: BotOwner,
+    target: MonitorTarget & { readonly urlVersion?: string },
+  ): Promise<string> {
     const { store, random } = this.parts.context;
     const channel = await this.requireOwner(caller, target.conversationId);
-    const what = summaryOf(required(await this.find(target)));
-    await audit(this.parts, caller, channel, { action: 'monitor.replace-url', what });
+    const found = required(await this.find(target));
+    if (target.urlVersion && target.urlVersion !== urlVersionOf(found))
+      throw new ChatError(monitorReasons.HEARTBEAT_URL_CHANGED);
+    await audit(this.parts, caller, channel, { action: 'monitor.replace-url', what: summaryOf(found) });
     const { token, secretHash } = newHeartbeatToken(target.id, random);
     await transact(store, async (tx) => {
       const before = required(await this.find(target, tx));
+      if (before.secretHash !== found.secretHash) throw new ChatError(monitorReasons.HEARTBEAT_URL_CHANGED);
       tx.put(heartbeat.at(target.id), { ...before, secretHash });
       tx.useReserve();
     });
@@ -221,7 +229,7 @@ export class Heartbeats {
     return others;
   }
 
-  private async showOne(monitor: StoredMonitor, channel: Channel): Promise<HeartbeatMonitor> {
+  private async showOne(monitor: StoredMonitor, channel: Channel): Promise<ShownMonitor> {
     return required((await this.show([monitor], new Map([[monitor.groupId, channel]])))[0]);
   }
 
@@ -229,11 +237,11 @@ export class Heartbeats {
   private async show(
     monitors: readonly StoredMonitor[],
     channels: ReadonlyMap<string, Channel>,
-  ): Promise<readonly HeartbeatMonitor[]> {
+  ): Promise<readonly ShownMonitor[]> {
     const { context, sender } = this.parts;
     const windows = await readRows(context.store, webhookTables.window.range());
     const senders = new Map<string, SenderState>();
-    const shown: HeartbeatMonitor[] = [];
+    const shown: ShownMonitor[] = [];
     for (const monitor of monitors) {
       const { id, groupId, botId, name, periodSeconds, graceSeconds, lastCallTime } = monitor;
       const channel = channels.get(groupId);
@@ -255,6 +263,7 @@ export class Heartbeats {
         state: stateOf(monitor, context.now()),
         failed: isDown(monitor) && monitor.cause === 'failed',
         excusedCount: monitor.excuses,
+        urlVersion: urlVersionOf(monitor),
         canManage: channel.isOwner,
         canStartMaintenance: channel.canStartMaintenance,
         ...(lastCallTime > 0 && { lastCallTime }),

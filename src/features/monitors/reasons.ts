@@ -17,6 +17,10 @@ export const monitorReasons = defineReasons({
     'NOT_FOUND',
     "This heartbeat monitor doesn't exist. Check the channel's list of monitors.",
   ],
+  HEARTBEAT_URL_CHANGED: [
+    'FAILED_PRECONDITION',
+    "Another request has just replaced this monitor's URL. To get a new URL, replace it again.",
+  ],
   HEARTBEATS_TOO_MANY: [
     'FAILED_PRECONDITION',
     'A channel can have up to 100 heartbeat monitors, and a workspace up to 1,000. Delete one first.',

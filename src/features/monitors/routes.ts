@@ -2,7 +2,7 @@ import { timestampFromMs, timestampMs } from '@bufbuild/protobuf/wkt';
 import { HeartbeatProblem, MonitorService } from '../../api/holdfast/v1/monitor_pb.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { heartbeatPath } from '../../model/content/monitors.js';
-import type { AlertSource, HeartbeatMonitor, MaintenanceWindow } from '../../model/content/monitors.js';
+import type { AlertSource, MaintenanceWindow } from '../../model/content/monitors.js';
 import { session } from '../../server/auth/policies.js';
 import { linkOrigins } from '../../server/http/page-link.js';
 import type { Addresses } from '../../server/rpc/request-context.js';
@@ -10,7 +10,7 @@ import { unary } from '../../server/rpc/route.js';
 import type { Routes } from '../../server/rpc/route.js';
 import { heartbeatProblems, heartbeatStates, sourceKinds } from '../../wire/monitor-names.js';
 import type { AlertWindows } from './alert-windows.js';
-import type { Heartbeats } from './heartbeats.js';
+import type { Heartbeats, ShownMonitor } from './heartbeats.js';
 import { monitorReasons } from './reasons.js';
 
 const { method } = MonitorService;
@@ -83,7 +83,7 @@ function urlsOf(addresses: Addresses, token: string): string[] {
   );
 }
 
-function encodeMonitor(monitor: HeartbeatMonitor) {
+function encodeMonitor(monitor: ShownMonitor) {
   const { state, problem, lastCallTime, deadline, downTime, maintenanceEndTime, ...rest } = monitor;
   return {
     ...rest,

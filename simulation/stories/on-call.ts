@@ -182,11 +182,11 @@ export const onCallStories: readonly Scenario[] = [
         await ann.call(addOverride, { name, shift: { username: 'ben', startTime, endTime } });
       });
       stage.expect('the override applies', await onCall(), 'ben');
-      // The request isn't idempotent, so a repetition lists the override twice.
       const { calendar } = await ben.call(OnCallService.method.getSchedule, { name });
-      await stage.withFaults(async () => {
-        for (const { id } of calendar?.overrides ?? []) await ben.attempt(removeOverride, { name, id });
-      });
+      stage.expect('the override is listed once', calendar?.overrides.length, 1);
+      await stage.withFaults(async () =>
+        ben.attempt(removeOverride, { name, id: calendar?.overrides[0]?.id ?? 0 }),
+      );
       stage.expect('the override is removed', await onCall(), 'ann');
     },
   },

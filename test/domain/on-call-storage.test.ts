@@ -52,7 +52,8 @@ it('restores schedules, overrides, reminders, feeds and reserved names from a ba
   expect(await onCall.views.get(operator, 'primary')).toEqual(await views.get(operator, 'primary'));
   expect(await onCall.settings.get(ben)).toEqual(await settings.get(ben));
   expect(await onCall.feeds.find(path)).toEqual({ accountId: ben.accountId, schedule: 'primary' });
-  expect(await onCall.overrides.add(operator, 'primary', shift)).toMatchObject({ id: 2 });
+  const next = { ...shift, username: 'ben' };
+  expect(await onCall.overrides.add(operator, 'primary', next)).toMatchObject({ id: 2 });
   const old = { ...primary, name: 'old' };
   await expectRefusal(onCall.schedules.create(actorOf(ben), old), 'SCHEDULE_NAME_RESERVED');
   await onCall.schedules.create(actorOf(ann), old);
@@ -109,7 +110,7 @@ it('limits overrides, schedules and the names that a member reserves', async () 
       if (number < maxNamesPerCreator)
         tx.put(tables.scheduleCreator.at(`old${number}`), { accountId: ann.accountId });
     });
-  await overrides.add(operator, 'primary', shift);
+  await overrides.add(operator, 'primary', { ...shift, username: 'ben' });
   await expectRefusal(overrides.add(operator, 'primary', shift), 'OVERRIDES_TOO_MANY');
   clock.now = shift.end;
   await overrides.add(operator, 'primary', { ...shift, end: shift.end + hour });

@@ -108,6 +108,22 @@ it('swaps and overrides shifts, tells the others, and drops old overrides', asyn
   expect((await views.get(operator, 'primary', { start: monday })).overrides).toMatchObject([{ id: 3 }]);
 });
 
+it('adds a repeated override once, unless a newer one overlaps it', async () => {
+  const { views, overrides, clock, ben, cat, who } = await start();
+  const shift = { username: 'dan', start: 0, end: clock.now + hour };
+  const add = async (change = {}, actor = actorOf(cat)) =>
+    (await overrides.add(actor, 'primary', { ...shift, ...change })).id;
+  expect(await add()).toBe(1);
+  clock.now += 1_000;
+  expect(await add()).toBe(1);
+  await expectRefusal(add({}, actorOf(ben)), 'SCHEDULE_PARTICIPANTS_ONLY');
+  expect(await add({ username: 'cat', start: shift.end, end: shift.end + hour })).toBe(2);
+  expect(await add()).toBe(1);
+  expect((await views.get(operator, 'primary')).overrides).toHaveLength(2);
+  expect(await add({ username: 'cat', end: clock.now + 1_000 })).toBe(3);
+  expect([await add(), await who()]).toEqual([4, 'dan']);
+});
+
 it('keeps the turns when somebody leaves, and warns the owners until the gap is closed', async () => {
   const { chat, views, schedules, ann, cat, who, noticesOf } = await start();
   expect(await noticesOf(ann, 'schedule-gap')).toEqual([]);

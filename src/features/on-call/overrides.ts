@@ -27,13 +27,15 @@ export class Overrides {
     private readonly changes: ScheduleChanges,
   ) {}
 
-  /** A start in the past is moved to now. */
+  /** A start in the past is moved to now. A repeated request returns the existing override. */
   async add(actor: Actor, name: string, { username, start, end }: ShiftPart): Promise<Override> {
     const { added } = await this.changes.change(actor, name, 'mayOverride', async (before, now) => {
       const accountId = (await findPeople(this.context.store, [username]))(username);
-      return this.adding(before, now, 'schedule.override', [
-        { accountId, ...remainderOf({ start, end }, now) },
-      ]);
+      const wanted = { accountId, ...remainderOf({ start, end }, now) };
+      const same = sameAs(wanted, before.rota, now);
+      return same
+        ? { after: before, added: [before.toOverride(same)] }
+        : this.adding(before, now, 'schedule.override', [wanted]);
     });
     const [override] = added;
     if (!override) throw new TypeError('the override is missing');
@@ -100,6 +102,18 @@ function remainderOf(period: Pick<ShiftPart, 'start' | 'end'>, now: Time): Pick<
   if (!(start < end && end <= now + scheduleLimits.maxOverrideDays * day))
     throw new ChatError(onCallReasons.OVERRIDE_PERIOD_INVALID);
   return { start, end };
+}
+
+/** The newest override that overlaps the period, if it has the same person and remaining time. */
+function sameAs(wanted: NewOverride, { overrides }: Rota, now: Time): OverrideRecord | undefined {
+  const [newest] = overrides
+    .filter(({ start, end }) => start < wanted.end && end > wanted.start)
+    .sort((a, b) => b.number - a.number);
+  const isSame =
+    newest?.accountId === wanted.accountId &&
+    Math.max(newest.start, now) === wanted.start &&
+    newest.end === wanted.end;
+  return isSame ? newest : undefined;
 }
 
 function heldBy(coverage: Coverage, part: ShiftPart, now: Time): NewOverride {

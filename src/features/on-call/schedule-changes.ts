@@ -19,8 +19,14 @@ import type { Rights } from './schedule-rights.js';
 import { requireSchedule } from './schedule-settings.js';
 import { onCallTables } from './tables.js';
 
-/** `after`: undefined deletes the schedule. `until`: no shift changes after this time. Default: in 100 days. */
-type Decision = { readonly after: Coverage | undefined; readonly note: AuditNote; readonly until?: Time };
+type Decision = {
+  /** Undefined deletes the schedule. */
+  readonly after: Coverage | undefined;
+  /** Undefined if nothing changes. */
+  readonly note?: AuditNote;
+  /** No shift changes after this time. Default: in 100 days. */
+  readonly until?: Time;
+};
 
 const refusals = {
   mayEdit: onCallReasons.SCHEDULE_OWNERS_ONLY,
@@ -44,12 +50,13 @@ export class ScheduleChanges {
       const row = await requireSchedule(context.store, name);
       const before = await Coverage.read(context.store, row.record);
       const decision = await decide(before, context.now());
-      const notice = this.noticeOf(actor, before, decision.after, decision.until);
+      const notice = decision.note && this.noticeOf(actor, before, decision.after, decision.until);
       return service.change({
         reads: [tables.schedule.at(row.record.name)],
         apply: (tx, [current]) => {
           if (current?.revision !== row.revision) return undefined;
           if (!rightsOf(actor, tx.staff, before.rota, tx.now)[right]) throw new ChatError(refusals[right]);
+          if (!decision.note) return { notice, decision };
           writeRota(tx, row.record.name, before.rota, decision.after?.rota);
           putNotice(tx, notice);
           tx.log(actor, { ...decision.note, ...by, subject: row.record.name });

@@ -1145,7 +1145,7 @@ export const OnCallService: GenService<{
   },
   /**
    * Puts someone on call for a period. For the schedule's participants, its owners and admins
-   * (SCHEDULE_PARTICIPANTS_ONLY).
+   * (SCHEDULE_PARTICIPANTS_ONLY). A repeated request returns the existing override, unless a newer one overlaps it.
    *
    * @generated from rpc holdfast.v1.OnCallService.AddOverride
    */

@@ -2,7 +2,12 @@ import { expect, it } from 'vitest';
 import { transact } from '../../src/chat/store-access/transaction.js';
 import { readAccount } from '../../src/features/admin/managed-accounts.js';
 import { scimTables } from '../../src/features/scim/tables.js';
-import { notInvited, putInvitee } from '../../src/features/email-invitations/invitee-rows.js';
+import {
+  addressHash,
+  inviteesWith,
+  notInvited,
+  putInvitee,
+} from '../../src/features/email-invitations/invitee-rows.js';
 import { mailTables } from '../../src/features/notifications/email/mail-tables.js';
 import { breakGlassTables } from '../../src/features/single-sign-on/break-glass/break-glass-tables.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
@@ -10,6 +15,7 @@ import { actorOf, joinAs, operator, reasonOf, startService } from '../testkit/do
 import { start as startWithProvider } from '../testkit/domain/provider-nodes.js';
 import { scimProvider } from '../testkit/domain/scim-provider.js';
 import { Subscriber, login, password, startChat } from '../testkit/domain/test-chat.js';
+import { dyingAfter } from '../testkit/store/faulty-store.js';
 
 const off = { op: 'replace', path: 'active', value: false };
 const on = { ...off, value: true };
@@ -195,6 +201,18 @@ it('opens neither a used account nor one with a role to the person that the prov
     identity.people[externalId] = { username: userName, verified: `${username}.lee` };
     expect(await signIn(externalId)).toEqual({ state: 'choice', username });
   }
+});
+
+it.each([0, 1])('forgets a removed address when the node dies after %i commits', async (commits) => {
+  const { store, clock, addUser, patch } = await start();
+  const user = `/Users/${await addUser('ann', { emails: [{ value: 'ann@example.org' }] })}`;
+  const claimed = async () => inviteesWith(store, addressHash('ann@example.org'));
+  expect(await claimed()).toHaveLength(1);
+  const removal = { op: 'remove', path: 'emails' };
+  const { chat } = await startChat({ store: dyingAfter(store, commits), clock, isMyTurn: () => false });
+  await expect(scimProvider(chat).patch(user, removal)).rejects.toThrow();
+  await patch(user, removal);
+  expect(await claimed()).toEqual([]);
 });
 
 it('adopts the account of somebody who has signed in before', async () => {

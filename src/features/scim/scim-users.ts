@@ -83,6 +83,9 @@ export class ScimUsers implements Collection<UserAttributes> {
       if (namesake && namesake.record.id !== id) throw nameTaken();
       // First, because a retry sees no change once the attributes are stored.
       await this.setProfile(account, stored, next);
+      const former = addressOf(stored);
+      if (former && former.toLowerCase() !== addressOf(next)?.toLowerCase())
+        await forgetAddress(this.parts, id, former);
       return this.parts.service.change({
         reads: [scimTables.user.at(id), nameRow(next.userName)],
         apply: (tx, [row, holder]) => {

@@ -2,9 +2,10 @@ import type { ChatContext } from '../../../chat/context/chat-context.js';
 import { newAccountId } from '../../../chat/context/ids.js';
 import { isSystemName } from '../../../chat/context/system-ids.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
+import { findBotHome } from '../../../chat/people/bot-homes.js';
 import { foldUsername } from '../../../chat/people/username.js';
 import { optimistically } from '../../../chat/store-access/optimistic.js';
-import { read, readRow, readRowPages } from '../../../chat/store-access/read-rows.js';
+import { read, readRow } from '../../../chat/store-access/read-rows.js';
 import { deleteRows, transact, tryTransact } from '../../../chat/store-access/transaction.js';
 import { plainAccount } from '../../../chat/tables/account-tables.js';
 import type { BotRecord } from '../../../chat/tables/bot-tables.js';
@@ -99,17 +100,15 @@ export async function provideBot(
 export async function retireBotId({ store, now }: ChatContext, accountId: string): Promise<void> {
   const profile = await readRow(store, tables.profile.at(accountId));
   if (!profile || !isBot(profile.record.username)) return;
-  for await (const rows of readRowPages(store, tables.bot.range(), 500)) {
-    const home = rows.find(({ record }) => record.accountId === accountId && !record.external);
-    // The sweep is about to delete the record of a deleted group.
-    if (!home || (await readRow(store, tables.groupHead.at(home.parts[0])))?.record.closed) continue;
-    await transact(store, async (tx) => {
-      const row = await tx.readRow(tables.bot.at(...home.parts));
-      if (row?.record.accountId !== accountId || !isPending(row.record, now())) return;
-      tx.put(row, { ...row.record, createTime: 0 });
-      tx.useReserve();
-    });
-  }
+  const home = await findBotHome(store, accountId);
+  // The sweep is about to delete the record of a deleted group.
+  if (!home || (await readRow(store, tables.groupHead.at(home.groupId)))?.record.closed) return;
+  await transact(store, async (tx) => {
+    const row = await tx.readRow(tables.bot.at(home.groupId, foldUsername(home.username)));
+    if (row?.record.accountId !== accountId || !isPending(row.record, now())) return;
+    tx.put(row, { ...row.record, createTime: 0 });
+    tx.useReserve();
+  });
 }
 
 function isPending({ createTime }: BotRecord, now: number): boolean {

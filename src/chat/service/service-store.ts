@@ -5,11 +5,12 @@ import { optimistically } from '../store-access/optimistic.js';
 import { read } from '../store-access/read-rows.js';
 import type { Results } from '../store-access/read-rows.js';
 import { requireSchema } from '../store-access/schema.js';
+import { transact } from '../store-access/transaction.js';
 import { partitions } from '../tables/partitions.js';
 import type { RowRef } from '../tables/table.js';
 import { tables } from '../tables/tables.js';
 import { orphanedLinks } from './orphaned-links.js';
-import { ServiceTransaction } from './service-transaction.js';
+import { ServiceTransaction, emptyLog } from './service-transaction.js';
 import type { AuditNote } from './service-transaction.js';
 import { Staff } from './staff.js';
 import type { Actor } from './staff.js';
@@ -64,6 +65,15 @@ export class ServiceStore {
         tx.staff.requireAdministrator(actor);
         for (const note of notes) tx.log(actor, note);
       },
+    });
+  }
+
+  /** Forces changes in progress on any node to retry, because their commits don't check rows in other partitions. */
+  async restartChanges(): Promise<void> {
+    await transact(this.context.store, async (tx) => {
+      const head = await tx.readRow(tables.logHead.at());
+      tx.put(tables.logHead.at(), head?.record ?? emptyLog);
+      tx.useReserve();
     });
   }
 

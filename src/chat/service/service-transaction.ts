@@ -20,6 +20,8 @@ const blank = {
   count: 1,
 };
 
+export const emptyLog: LogHeadRecord = { last: 0, lastTime: 0 };
+
 /** A transaction in the service's partition that also knows the staff and writes the audit log. */
 export class ServiceTransaction extends Transaction {
   private readonly entries: { table: typeof tables.log; record: LogRecord }[] = [];
@@ -29,7 +31,7 @@ export class ServiceTransaction extends Transaction {
     store: Store,
     public staff: Staff,
     readonly now: Time,
-    private readonly head: LogHeadRecord = { last: 0, lastTime: 0 },
+    private readonly head: LogHeadRecord = emptyLog,
   ) {
     super(store);
     // The times in the log never decrease, even if the clocks of nodes differ. Nothing may expire by them.

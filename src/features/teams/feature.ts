@@ -14,7 +14,7 @@ export const teamsFeature = defineFeature({
     services: { teams: new TeamStore(parts) },
     hooks: {
       accountFile: teamsInAccountFile(parts.context),
-      forgetAccount: async (accountId) => leaveTeams(parts.context.store, accountId),
+      forgetAccount: async (accountId) => leaveTeams(parts, accountId),
     },
   }),
 });

@@ -1,5 +1,5 @@
 import { maxTeamMembers } from '../../model/teams.js';
-import type { Store } from '../../storage/kv/store.js';
+import type { Core } from '../../chat/chat-host.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { teamsOf } from '../../chat/people/team-lookup.js';
 import { foldUsername } from '../../chat/people/username.js';
@@ -31,14 +31,13 @@ export function withoutMembers(
 }
 
 /** Erases a deleted account from all teams. */
-export async function leaveTeams(store: Store, accountId: string): Promise<void> {
+export async function leaveTeams(
+  { context: { store }, service }: Pick<Core, 'context' | 'service'>,
+  accountId: string,
+): Promise<void> {
   if (!(await hasSchema(store, tables.team.sinceSchema))) return;
-  // Every change of a team checks this row. Rewriting it stops those that still take the account for active.
-  await transact(store, async (tx) => {
-    const head = await tx.readRow(tables.logHead.at());
-    tx.put(tables.logHead.at(), head?.record ?? { last: 0, lastTime: 0 });
-    tx.useReserve();
-  });
+  // A team change in progress may still treat the account as active.
+  await service.restartChanges();
   for (const name of await teamsOf(store, accountId)) {
     await transact(store, async (tx) => {
       const team = await tx.readRow(tables.team.at(name));

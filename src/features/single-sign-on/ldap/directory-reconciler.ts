@@ -1,5 +1,6 @@
 import type { Core } from '../../../chat/chat-host.js';
 import type { JobResult } from '../../../platform/jobs/job.js';
+import type { RowOf } from '../../../chat/tables/table.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { replaceRefusals } from '../break-glass/break-glass-grants.js';
 import { importUnfinished } from '../../../chat/store-access/import-state.js';
@@ -23,6 +24,9 @@ type Parts = Pick<Core, 'context' | 'isMyTurn'> & {
   readonly every?: number | undefined;
 };
 
+/** By account ID. */
+type Profiles = ReadonlyMap<string, RowOf<typeof tables.profile> | undefined>;
+
 const defaultEvery = 15_000;
 const together = 500;
 /** Accounts whose groups are read in one round. Each takes several searches. */
@@ -37,6 +41,8 @@ const reportEvery = 600_000;
 export class DirectoryReconciler {
   /** Accounts that were missing in the last round. */
   private missing: ReadonlySet<string> = new Set();
+  /** The profile revisions of missing, disabled accounts whose audit log entries have been checked. */
+  private checked: ReadonlyMap<string, unknown> = new Map();
   private reported: { readonly trouble: string; readonly until: number } | undefined;
   readonly job: SingletonJob;
   /** Position of the next account whose groups are read. */
@@ -79,21 +85,17 @@ export class DirectoryReconciler {
     // An account has several links if its owner has connected a new entry. One that is present is enough.
     const here = accountsOf(people.filter(({ record }) => present.has(record.subject)));
     const absent = [...accountsOf(admitted)].filter((accountId) => !here.has(accountId));
+    const profiles = await this.profilesOf(absent);
     // People whom an administrator has disabled would otherwise count as missing for ever.
-    const gone = await this.active(absent);
+    const gone = absent.filter((accountId) => profiles.get(accountId)?.record.state === 'active');
     // Break-glass access ends at the first absence, even if too many are missing to disable anybody.
     await replaceRefusals(this.parts.context.store, directoryId, absent);
     const disabled = new Set(absent);
     for (const accountId of gone) disabled.delete(accountId);
-    await accounts
-      .completeDisabling(admitted.filter(({ accountId }) => disabled.has(accountId)))
-      .catch((err: unknown) =>
-        this.report(
-          'disabling',
-          { err },
-          'could not check who disabled the people missing from the LDAP directory',
-        ),
-      );
+    await this.completeDisabling(
+      admitted.filter(({ accountId }) => disabled.has(accountId)),
+      profiles,
+    );
     const known = accountsOf(admitted).size - absent.length + gone.length;
     const before = this.missing;
     this.missing = new Set(gone);
@@ -118,6 +120,22 @@ export class DirectoryReconciler {
     for (const accountId of leavers) {
       const own = admitted.filter((link) => link.accountId === accountId);
       if (!this.job.closed) await accounts.disable(accountId, own);
+    }
+  }
+
+  /** Checks an account again only after a change, because an account that an admin has disabled stays among these links. */
+  private async completeDisabling(links: readonly Link[], profiles: Profiles): Promise<void> {
+    const revisions = new Map(links.map(({ accountId }) => [accountId, profiles.get(accountId)?.revision]));
+    const changed = links.filter(({ accountId }) => this.checked.get(accountId) !== revisions.get(accountId));
+    try {
+      await this.parts.accounts.completeDisabling(changed);
+      this.checked = revisions;
+    } catch (err) {
+      this.report(
+        'disabling',
+        { err },
+        'could not check who disabled the people missing from the LDAP directory',
+      );
     }
   }
 
@@ -152,12 +170,12 @@ export class DirectoryReconciler {
     }
   }
 
-  private async active(accountIds: readonly string[]): Promise<readonly string[]> {
+  private async profilesOf(accountIds: readonly string[]): Promise<Profiles> {
     const profiles = await read(
       this.parts.context.store,
       accountIds.map((id) => tables.profile.at(id)),
     );
-    return accountIds.filter((_, i) => profiles[i]?.record.state === 'active');
+    return new Map(accountIds.map((id, i) => [id, profiles[i]]));
   }
 
   /** Everybody with an account through the directory. */

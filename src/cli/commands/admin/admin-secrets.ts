@@ -6,10 +6,11 @@ import type { RotateSecretsResponse, SecretItem } from '../../../api/holdfast/in
 import { printable } from '../../../client/display-text/printable.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import type { Output } from '../../output/output.js';
-import { commandsOf, openSocket } from '../../session/admin-session.js';
+import { commandsOf } from '../../session/admin-session.js';
 import type { ServerOptions } from '../../session/admin-session.js';
 import { act } from '../../session/command.js';
 import { askYesOrNo, canAsk } from '../../session/confirmation.js';
+import { withOperatorSocket } from '../../session/operator-service.js';
 import type { CliSession } from '../../session/session.js';
 import { remainingText, replacedText } from './rotation-texts.js';
 
@@ -35,20 +36,13 @@ export function addRotateSecretsCommand(admin: Command): void {
     .option('--no-reset-two-factor', "skip the prompt, and keep everyone's authenticator app")
     .action(
       act<ServerOptions & Partial<Choices>>(async (session, _, options) => {
-        const { as, server = [] } = session.options;
-        if (as !== undefined || server.length > 0)
-          throw new CliError(
-            exitStatus.usage,
-            "Secrets can only be rotated on a server's machine. Run this command there, without --as and --server.",
-          );
-        const { transport, close } = await openSocket(options);
-        try {
+        const refusal =
+          "Secrets can only be rotated on a server's machine. Run this command there, without --as and --server.";
+        await withOperatorSocket({ ...options, ...session.options }, refusal, async (transport) => {
           const choices = await choose(session, options);
           session.output.note('Replacing the secrets…');
           print(session.output, await rotate(transport, choices));
-        } finally {
-          await close();
-        }
+        });
       }),
     );
 }

@@ -15,9 +15,10 @@ import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { localTime, table } from '../../output/lines.js';
 import type { Output } from '../../output/output.js';
 import { terminalOr } from '../../output/terminal-or.js';
-import { openSocket, withServerOptions } from '../../session/admin-session.js';
+import { withServerOptions } from '../../session/admin-session.js';
 import type { ServerOptions } from '../../session/admin-session.js';
 import { act, examples } from '../../session/command.js';
+import { withOperatorSocket } from '../../session/operator-service.js';
 import { followRotation } from './rotate-authority.js';
 
 type TokenClient = Client<typeof JoinTokenService>;
@@ -56,22 +57,16 @@ export function addTokenCommand(node: Command): void {
       ),
     )
     .action(
-      act<TokenOptions>(async ({ options: { as, server = [] }, output }, _, options) => {
-        if (as !== undefined || server.length > 0)
-          throw new CliError(
-            exitStatus.usage,
-            'Join tokens can only be managed on a cluster node. Run this command there, without --as and --server.',
-          );
-        const { transport, close } = await openSocket(options);
-        const client = createClient(JoinTokenService, transport);
-        try {
+      act<TokenOptions>(async ({ options: global, output }, _, options) => {
+        const refusal =
+          'Join tokens can only be managed on a cluster node. Run this command there, without --as and --server.';
+        await withOperatorSocket({ ...options, ...global }, refusal, async (transport) => {
+          const client = createClient(JoinTokenService, transport);
           if (options.list) await list(client, output);
           else if (options.revoke === undefined)
             await aroundRotation(transport, output, async () => create(client, output, options));
           else await revoke(client, output, options.revoke);
-        } finally {
-          await close();
-        }
+        });
       }),
     );
 }

@@ -13,9 +13,10 @@ import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { iso } from '../../json/iso-time.js';
 import { localTime } from '../../output/lines.js';
 import type { Output } from '../../output/output.js';
-import { openSocket, withServerOptions } from '../../session/admin-session.js';
+import { withServerOptions } from '../../session/admin-session.js';
 import type { ServerOptions } from '../../session/admin-session.js';
 import { act, examples } from '../../session/command.js';
+import { withOperatorSocket } from '../../session/operator-service.js';
 
 type CertificateClient = Client<typeof CertificateService>;
 type Options = ServerOptions & { readonly newAccount?: boolean };
@@ -50,19 +51,17 @@ export function addPublicCertsCommands(certs: Command): void {
 }
 
 function onServer(work: Work) {
-  return act<Options>(async ({ options: { as, server = [] }, output }, args, options) => {
-    if (as !== undefined || server.length > 0)
-      throw new CliError(exitStatus.usage, "Run this on the server's machine, without --as and --server.");
-    const { transport, close } = await openSocket(options);
+  return act<Options>(async ({ options: global, output }, args, options) => {
+    const refusal = "Run this on the server's machine, without --as and --server.";
     try {
-      await work(createClient(CertificateService, transport), output, args, options);
+      await withOperatorSocket({ ...options, ...global }, refusal, async (transport) =>
+        work(createClient(CertificateService, transport), output, args, options),
+      );
     } catch (cause) {
       if (!(cause instanceof ConnectError)) throw cause;
       throw new CliError(exitStatus.unreachable, `The server can't do this right now: ${cause.rawMessage}`, {
         cause,
       });
-    } finally {
-      await close();
     }
   });
 }

@@ -9,9 +9,10 @@ import { programName } from '../../../platform/text/program-name.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import type { Output } from '../../output/output.js';
 import { terminalOr } from '../../output/terminal-or.js';
-import { openSocket, withServerOptions } from '../../session/admin-session.js';
+import { withServerOptions } from '../../session/admin-session.js';
 import type { ServerOptions } from '../../session/admin-session.js';
 import { act, examples } from '../../session/command.js';
+import { withOperatorSocket } from '../../session/operator-service.js';
 
 const request = { timeoutMs: 30_000 };
 /** Milliseconds between polls, and for which this node may be silent before that is said. A restart is usually shorter. */
@@ -33,41 +34,40 @@ export function addRotateAuthority(node: Command): void {
     )
     .addHelpText('after', examples('holdfast node rotate-authority'))
     .action(
-      act<ServerOptions>(async ({ options: { as, server = [] }, output }, _, options) => {
-        if (as !== undefined || server.length > 0)
-          throw new CliError(
-            exitStatus.usage,
-            'The certificate authority (CA) can only be rotated on a cluster node. Run this command there, without --as and --server.',
-          );
-        const { transport, close } = await openSocket(options);
-        try {
-          const client = createClient(AuthorityService, transport);
-          const { refusal } = await client.rotateAuthority({}, request);
-          if (refusal !== '') throw new CliError(exitStatus.refused, printable(refusal));
-          const { fingerprint, members } = await followRotation(client, output, () => false);
-          const nodes = printable(members.join(', '));
-          const line = terminalOr(
-            `Replaced the certificate authority (CA) on ${nodes}, and revoked all join tokens.`,
-            `The authority is replaced on ${nodes}, and all join tokens are revoked.`,
-          );
-          output.print(line, { fingerprint, members });
-          output.note(
-            `If a machine or disk was stolen, also run "${programName()} admin rotate-secrets" (docs/admin/security.md).`,
-          );
-        } catch (cause) {
-          if (!(cause instanceof ConnectError)) throw cause;
-          const status =
-            cause.code === Code.Unavailable || cause.code === Code.DeadlineExceeded
-              ? exitStatus.unreachable
-              : exitStatus.refused;
-          const hint =
-            'If the rotation has started, it continues automatically. Run this command again once the nodes are healthy.';
-          throw new CliError(status, printable(cause.rawMessage), { cause, hint });
-        } finally {
-          await close();
-        }
+      act<ServerOptions>(async ({ options: global, output }, _, options) => {
+        const refusal =
+          'The certificate authority (CA) can only be rotated on a cluster node. Run this command there, without --as and --server.';
+        await withOperatorSocket({ ...options, ...global }, refusal, async (transport) =>
+          rotate(createClient(AuthorityService, transport), output),
+        );
       }),
     );
+}
+
+async function rotate(client: Client<typeof AuthorityService>, output: Output): Promise<void> {
+  try {
+    const { refusal } = await client.rotateAuthority({}, request);
+    if (refusal !== '') throw new CliError(exitStatus.refused, printable(refusal));
+    const { fingerprint, members } = await followRotation(client, output, () => false);
+    const nodes = printable(members.join(', '));
+    const line = terminalOr(
+      `Replaced the certificate authority (CA) on ${nodes}, and revoked all join tokens.`,
+      `The authority is replaced on ${nodes}, and all join tokens are revoked.`,
+    );
+    output.print(line, { fingerprint, members });
+    output.note(
+      `If a machine or disk was stolen, also run "${programName()} admin rotate-secrets" (docs/admin/security.md).`,
+    );
+  } catch (cause) {
+    if (!(cause instanceof ConnectError)) throw cause;
+    const status =
+      cause.code === Code.Unavailable || cause.code === Code.DeadlineExceeded
+        ? exitStatus.unreachable
+        : exitStatus.refused;
+    const hint =
+      'If the rotation has started, it continues automatically. Run this command again once the nodes are healthy.';
+    throw new CliError(status, printable(cause.rawMessage), { cause, hint });
+  }
 }
 
 /** Reports the progress, and resolves when the rotation has ended or `shouldStop` holds. */

@@ -34,6 +34,7 @@ import { PeerListener, isUnspecified } from './grpc/peer-listener.js';
 import { HealthSampler } from './health-sampler.js';
 import { WebFiles } from './http/web-files.js';
 import { WebServer } from './http/web-server.js';
+import { longestRoundTrip } from './leadership/topology.js';
 import { Admission } from './limits/admission.js';
 import { ClientAddresses } from './limits/client-address.js';
 import { RequestLimits } from './limits/request-limits.js';
@@ -597,8 +598,7 @@ function createAdmission({ config, logger }: ServerOptions, cluster: Cluster): A
   return new Admission({
     target,
     elapsed: () => performance.now(),
-    roundTrip: () =>
-      Math.max(0, ...(cluster.cachedNode?.roundTrips ?? []).map((one) => one.milliseconds ?? 0)),
+    roundTrip: () => longestRoundTrip(cluster.cachedNode?.roundTrips ?? []),
     onChange: (overloaded) => {
       if (overloaded) logger.warn('the server is overloaded and is rejecting some requests');
       else logger.info('the server is no longer overloaded');

@@ -2,6 +2,7 @@ import type { DescMessage, DescMethodUnary, MessageInitShape, MessageShape } fro
 import type { Logger } from 'pino';
 import { NodeService } from '../../api/holdfast/internal/v1/node_pb.js';
 import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
+import { quorumRead } from '../../cluster/etcd-client/quorum-read.js';
 import type { Engine } from '../../cluster/etcd-supervisor/engine.js';
 import { handOver } from '../../cluster/etcd-supervisor/leadership.js';
 import { ownAddress } from '../../cluster/etcd-supervisor/listen-address.js';
@@ -20,6 +21,7 @@ import { LeaderPlacement } from './leader-placement.js';
 import type { Candidacy, TransferCounts } from './leader-placement.js';
 import { RaftPortGuard, checkRaftPort } from './raft-port-guard.js';
 import type { PortState, Witness } from './raft-port-guard.js';
+import { longestRoundTrip } from './topology.js';
 import type { Topology } from './topology.js';
 
 /** Milliseconds between steps. */
@@ -89,7 +91,7 @@ export class Leadership {
         (await this.request(id, NodeService.method.campaign, { leaderId }, timeouts.transfer))?.replaced ===
         true,
       campaign: async (term) => this.campaign((status) => status.term === term),
-      roundTrip: () => this.longestRoundTrip,
+      roundTrip: () => longestRoundTrip(dependencies.peers.roundTrips),
       onDoubt: (delay) => this.placementJob.wake(delay),
     });
     this.guard = new RaftPortGuard({
@@ -279,11 +281,7 @@ export class Leadership {
 
   /** A probe with TLS takes three round trips. */
   private get promptTime(): number {
-    return Math.max(timeouts.prompt, Math.ceil(5 * this.longestRoundTrip));
-  }
-
-  private get longestRoundTrip(): number {
-    return Math.max(0, ...this.dependencies.peers.roundTrips.map(({ milliseconds }) => milliseconds));
+    return Math.max(timeouts.prompt, Math.ceil(5 * longestRoundTrip(this.dependencies.peers.roundTrips)));
   }
 
   private async memberNow(): Promise<MemberStatus | undefined> {
@@ -293,7 +291,7 @@ export class Leadership {
 
   private async reachesQuorum(): Promise<boolean> {
     const { client } = this.dependencies.engine;
-    return client.range({ key: Buffer.of(0) }, { deadline: this.promptTime }).then(
+    return quorumRead(client, { deadline: this.promptTime }).then(
       () => true,
       () => false,
     );

@@ -1,4 +1,5 @@
 import { performance } from 'node:perf_hooks';
+import { quorumRead } from '../../cluster/etcd-client/quorum-read.js';
 import type { SyncTotals } from '../../cluster/etcd-client/sync-totals.js';
 import { deleteKey } from '../../cluster/etcd-client/txn-operations.js';
 import type { Engine } from '../../cluster/etcd-supervisor/engine.js';
@@ -62,7 +63,7 @@ export class SelfChecks {
       // Files and sockets share one limit, so this also shows whether the node can accept a connection.
       files: timed(async () => folder.verify()),
       member: timed(async () => this.readMember(sameMoment)),
-      read: timed(async () => client.range({ key: Buffer.of(0) }, { deadline })),
+      read: timed(async () => quorumRead(client, { deadline })),
       commit: timed(async () => client.txn(trialCommit, { deadline })),
       totals: timed(async () => this.readSyncs()),
     };

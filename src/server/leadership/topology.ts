@@ -22,6 +22,11 @@ export function quorumTime({ voters, healthy }: Topology, nodeId: string): numbe
   return times[Math.floor(voters / 2)] ?? Infinity;
 }
 
+/** Milliseconds to the most distant node. */
+export function longestRoundTrip(trips: readonly { readonly milliseconds?: number }[]): number {
+  return Math.max(0, ...trips.map(({ milliseconds = 0 }) => milliseconds));
+}
+
 /** The healthy voters, those nearest to a majority first. */
 export function byQuorumTime(topology: Topology): string[] {
   return [...topology.healthy.keys()].sort((a, b) => quorumTime(topology, a) - quorumTime(topology, b) || 0);

@@ -1,5 +1,6 @@
 import type { EtcdClient } from '../../cluster/etcd-client/etcd-client.js';
 import { EtcdError } from '../../cluster/etcd-client/etcd-error.js';
+import { quorumRead } from '../../cluster/etcd-client/quorum-read.js';
 import { budgets } from './budgets.js';
 
 export type WatchedRequest = {
@@ -153,7 +154,7 @@ export class LeaderWatch {
   /** Sends a read that needs a majority. */
   private async probe(signal: AbortSignal): Promise<void> {
     try {
-      await this.client.range({ key: Buffer.of(0) }, { deadline: budgets.read, signal });
+      await quorumRead(this.client, { deadline: budgets.read, signal });
       this.unanswered = false;
       this.lastAnswer = performance.now();
     } catch {

@@ -18,6 +18,7 @@ async function leader() {
     waiting: false,
     bytes: 0,
     jammed: false,
+    leads: true,
   };
   vi.spyOn(performance, 'now').mockImplementation(() => world.now);
   vi.spyOn(process, 'cpuUsage').mockImplementation(() => ({ user: 1_000 * world.used, system: 0 }));
@@ -34,7 +35,7 @@ async function leader() {
     maintenance: { defragmenting: false },
     client: { txn, range: () => Promise.resolve() },
     sharedStatus: {
-      read: () => Promise.resolve({ leads: true, hasLeader: true, alarms: [], appliedIndex: 1 }),
+      read: () => Promise.resolve({ leads: world.leads, hasLeader: true, alarms: [], appliedIndex: 1 }),
     },
     syncTotals: () => Promise.resolve({ ...log }),
   };
@@ -76,6 +77,16 @@ it.each([{ waiting: true }, { healthy: 2 }, { syncs: 3 }])(
     expect((await run(8, { ...hint, jammed: true })).commit).toBeGreaterThanOrEqual(2_000);
   },
 );
+
+it('does not blame a new leader for a commit that went to the former leader (G19)', async () => {
+  const { run, txn, checks } = await leader();
+  await run(2, { leads: false });
+  txn.mockReturnValueOnce(new Promise(() => undefined));
+  await run(8, { lag: 300 });
+  expect(checks.window.lasting(false).commit).toBeGreaterThanOrEqual(2_000);
+  for (let round = 0; round < 6; round += 1) expect((await run(1, { leads: true, lag: 0 })).commit).toBe(0);
+  expect((await run(8, { waiting: true, jammed: true })).commit).toBeGreaterThanOrEqual(2_000);
+});
 
 it('does not count slow commits while much data is being committed', async () => {
   const { run } = await leader();

@@ -46,7 +46,9 @@ export class SelfChecks {
   member: MemberStatus | undefined;
   /** Whether requests that need the leader were slow in the last round, and neither distance nor load explains it. */
   isHeldUp = false;
-  private readonly work: Readonly<Record<'files' | 'member' | 'read' | 'commit' | 'totals', TimedWork>>;
+  private readonly work: Record<'files' | 'member' | 'read' | 'commit' | 'totals', TimedWork>;
+  /** Whether the member led in the last round. */
+  private led = false;
   private totals: SyncTotals = { count: 0, milliseconds: 0 };
   /** Milliseconds: the mean of the most recent syncs. */
   private syncTime = 0;
@@ -99,7 +101,7 @@ export class SelfChecks {
     };
     const isFlowing = this.written >= flow * (performance.now() - this.last.time);
     this.written = 0;
-    this.window.add(measured, this.unexplained(measured, isFlowing));
+    this.window.add(measured, this.unexplained(measured, isFlowing), !this.led);
     const isReadSlow = measured.read >= Math.max(slowRead.time, slowRead.roundTrips * roundTrip());
     this.isHeldUp = !isFlowing && (isStoreWaiting() || isReadSlow);
     this.rounds += 1;
@@ -109,18 +111,32 @@ export class SelfChecks {
     const isVoting =
       this.member?.hasLeader === true && !this.member.learner && this.member.alarms.length === 0;
     if (!isVoting) this.syncTime = 0;
+    this.noteRole();
     const isInDoubt = isUnfit || this.window.isInDoubt;
     const wanted = [
       [member, isRunning],
-      [read, isVoting && !isResting()],
+      [this.work.read, isVoting && !isResting()],
       // A trial also makes all members sync, so that their times are current in an idle cluster.
-      [commit, isVoting && (this.isTrialDue() || (isInDoubt && (isServing() || this.member?.leads)))],
+      [
+        this.work.commit,
+        isVoting && (this.isTrialDue() || (isInDoubt && (isServing() || this.member?.leads))),
+      ],
       [totals, isVoting && (isInDoubt || (!isResting() && this.rounds % syncRounds === 0))],
     ] as const;
     for (const [work, isWanted] of wanted) {
       if (isWanted) work.begin();
       else work.reset();
     }
+  }
+
+  /** A request that went to the former leader can hang until its deadline, so a new leader starts its own. */
+  private noteRole(): void {
+    const leads = this.member?.leads === true;
+    if (leads && !this.led) {
+      this.work.read = this.work.read.fresh();
+      this.work.commit = this.work.commit.fresh();
+    }
+    this.led = leads;
   }
 
   private unexplained(measured: Vitals, isFlowing: boolean): Vitals {

@@ -29,6 +29,11 @@ export class TimedWork {
     this.took = 0;
   }
 
+  /** The same work without any times. It doesn't wait for an attempt that is still running here. */
+  fresh(): TimedWork {
+    return new TimedWork(this.work, this.now);
+  }
+
   private async attempt(): Promise<void> {
     this.isRunning = true;
     try {

@@ -39,14 +39,20 @@ export function needsLeader(check: Check): boolean {
   return check === 'read' || check === 'commit';
 }
 
+type Round = Readonly<Record<'measured' | 'unexplained' | 'asLeader', Vitals>>;
+
 /** A node's last measurements. */
 export class VitalsWindow {
-  private rounds: readonly { readonly measured: Vitals; readonly unexplained: Vitals }[] = [];
+  private rounds: readonly Round[] = [];
   private othersSync = { time: 0, age: 0 };
 
-  /** `unexplained`: the part of each time that is not due to the node's own load. */
-  add(measured: Vitals, unexplained: Vitals): void {
-    this.rounds = [...this.rounds, { measured, unexplained }].slice(-keptRounds);
+  /** `unexplained`: the part of each time that is not due to the node's own load. `wasFollower`: when the work began. */
+  add(measured: Vitals, unexplained: Vitals, wasFollower = false): void {
+    // A new leader is not to blame for the time that it waited for its predecessor.
+    const asLeader = mapChecks((check) =>
+      wasFollower && needsLeader(check) ? 0 : (unexplained[check] ?? 0),
+    );
+    this.rounds = [...this.rounds, { measured, unexplained, asLeader }].slice(-keptRounds);
     this.othersSync.age += 1;
   }
 
@@ -67,10 +73,11 @@ export class VitalsWindow {
 
   /** What counts against this node: the times that have lasted. */
   lasting(leads: boolean): Vitals {
+    const kind = leads ? 'asLeader' : 'unexplained';
     return mapChecks((check) => {
-      const [shortest = 0] = this.sorted('unexplained', check, stall.rounds);
+      const [shortest = 0] = this.sorted(kind, check, stall.rounds);
       const { rounds } = rules[check];
-      const usual = this.sorted('unexplained', check, rounds)[rounds / 3] ?? 0;
+      const usual = this.sorted(kind, check, rounds)[rounds / 3] ?? 0;
       // A follower's stall may be the leader's fault, and ends its service anyway.
       const hasStalled = shortest >= stall.time && (leads || !needsLeader(check));
       return Math.max(usual, hasStalled ? shortest : 0);
@@ -86,7 +93,7 @@ export class VitalsWindow {
     });
   }
 
-  private sorted(kind: 'measured' | 'unexplained', check: Check, count: number): number[] {
+  private sorted(kind: keyof Round, check: Check, count: number): number[] {
     const times = Array.from({ length: count }, (_, i) => this.rounds.at(-1 - i)?.[kind][check] ?? 0);
     return times.sort((a, b) => a - b || 0);
   }

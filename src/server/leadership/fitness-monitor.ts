@@ -153,6 +153,7 @@ export class FitnessMonitor {
     const comparison = {
       own,
       leads,
+      leaderId: leads ? member.memberId : member?.leaderId,
       isUnfit: fitness.finding !== undefined,
       others,
       voters: candidacies.size + 1,

@@ -18,7 +18,7 @@ async function leader() {
     waiting: false,
     bytes: 0,
     jammed: false,
-    leads: true,
+    leaderId: 'self',
   };
   vi.spyOn(performance, 'now').mockImplementation(() => world.now);
   vi.spyOn(process, 'cpuUsage').mockImplementation(() => ({ user: 1_000 * world.used, system: 0 }));
@@ -35,7 +35,14 @@ async function leader() {
     maintenance: { defragmenting: false },
     client: { txn, range: () => Promise.resolve() },
     sharedStatus: {
-      read: () => Promise.resolve({ leads: world.leads, hasLeader: true, alarms: [], appliedIndex: 1 }),
+      read: () =>
+        Promise.resolve({
+          leads: world.leaderId === 'self',
+          leaderId: world.leaderId,
+          hasLeader: true,
+          alarms: [],
+          appliedIndex: 1,
+        }),
     },
     syncTotals: () => Promise.resolve({ ...log }),
   };
@@ -58,7 +65,7 @@ async function leader() {
       checks.round(world.lag, false);
       await new Promise(setImmediate);
     }
-    return checks.window.lasting(true);
+    return checks.window.lasting(world.leaderId === 'self', world.leaderId);
   };
   await run(3);
   return { run, txn, checks };
@@ -78,14 +85,13 @@ it.each([{ waiting: true }, { healthy: 2 }, { syncs: 3 }])(
   },
 );
 
-it('does not blame a new leader for a commit that went to the former leader (G19)', async () => {
-  const { run, txn, checks } = await leader();
-  await run(2, { leads: false });
+it.each(['self', 'other'])('forgets the wait for a former leader once %s leads (G19)', async (leaderId) => {
+  const { run, txn } = await leader();
+  await run(2, { leaderId: 'former' });
   txn.mockReturnValueOnce(new Promise(() => undefined));
-  await run(8, { lag: 300 });
-  expect(checks.window.lasting(false).commit).toBeGreaterThanOrEqual(2_000);
-  for (let round = 0; round < 6; round += 1) expect((await run(1, { leads: true, lag: 0 })).commit).toBe(0);
-  expect((await run(8, { waiting: true, jammed: true })).commit).toBeGreaterThanOrEqual(2_000);
+  expect((await run(8, { lag: 300 })).commit).toBeGreaterThanOrEqual(2_000);
+  for (let round = 0; round < 8; round += 1) expect((await run(1, { leaderId })).commit).toBe(0);
+  expect((await run(8, { jammed: true })).commit).toBeGreaterThanOrEqual(2_000);
 });
 
 it('does not count slow commits while much data is being committed', async () => {

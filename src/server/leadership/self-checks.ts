@@ -47,8 +47,8 @@ export class SelfChecks {
   /** Whether requests that need the leader were slow in the last round, and neither distance nor load explains it. */
   isHeldUp = false;
   private readonly work: Record<'files' | 'member' | 'read' | 'commit' | 'totals', TimedWork>;
-  /** Whether the member led in the last round. */
-  private led = false;
+  /** The last known leader when the last round began. */
+  private leaderId = '';
   private totals: SyncTotals = { count: 0, milliseconds: 0 };
   /** Milliseconds: the mean of the most recent syncs. */
   private syncTime = 0;
@@ -101,7 +101,7 @@ export class SelfChecks {
     };
     const isFlowing = this.written >= flow * (performance.now() - this.last.time);
     this.written = 0;
-    this.window.add(measured, this.unexplained(measured, isFlowing), !this.led);
+    this.window.add(measured, this.unexplained(measured, isFlowing), this.leaderId);
     const isReadSlow = measured.read >= Math.max(slowRead.time, slowRead.roundTrips * roundTrip());
     this.isHeldUp = !isFlowing && (isStoreWaiting() || isReadSlow);
     this.rounds += 1;
@@ -111,7 +111,7 @@ export class SelfChecks {
     const isVoting =
       this.member?.hasLeader === true && !this.member.learner && this.member.alarms.length === 0;
     if (!isVoting) this.syncTime = 0;
-    this.noteRole();
+    this.noteLeader();
     const isInDoubt = isUnfit || this.window.isInDoubt;
     const wanted = [
       [member, isRunning],
@@ -129,14 +129,13 @@ export class SelfChecks {
     }
   }
 
-  /** A request that went to the former leader can hang until its deadline, so a new leader starts its own. */
-  private noteRole(): void {
-    const leads = this.member?.leads === true;
-    if (leads && !this.led) {
-      this.work.read = this.work.read.fresh();
-      this.work.commit = this.work.commit.fresh();
-    }
-    this.led = leads;
+  /** A request that went to the former leader can hang until its deadline, so the next ones don't wait for it. */
+  private noteLeader(): void {
+    const leaderId = this.member?.leaderId;
+    if (leaderId === undefined || leaderId === this.leaderId) return;
+    this.leaderId = leaderId;
+    this.work.read = this.work.read.fresh();
+    this.work.commit = this.work.commit.fresh();
   }
 
   private unexplained(measured: Vitals, isFlowing: boolean): Vitals {

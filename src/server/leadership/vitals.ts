@@ -39,20 +39,16 @@ export function needsLeader(check: Check): boolean {
   return check === 'read' || check === 'commit';
 }
 
-type Round = Readonly<Record<'measured' | 'unexplained' | 'asLeader', Vitals>>;
+type Round = { readonly measured: Vitals; readonly unexplained: Vitals; readonly leaderId: string };
 
 /** A node's last measurements. */
 export class VitalsWindow {
   private rounds: readonly Round[] = [];
   private othersSync = { time: 0, age: 0 };
 
-  /** `unexplained`: the part of each time that is not due to the node's own load. `wasFollower`: when the work began. */
-  add(measured: Vitals, unexplained: Vitals, wasFollower = false): void {
-    // A new leader is not to blame for the time that it waited for its predecessor.
-    const asLeader = mapChecks((check) =>
-      wasFollower && needsLeader(check) ? 0 : (unexplained[check] ?? 0),
-    );
-    this.rounds = [...this.rounds, { measured, unexplained, asLeader }].slice(-keptRounds);
+  /** `unexplained`: the part of each time that is not due to the node's own load. `leaderId`: when the work began. */
+  add(measured: Vitals, unexplained: Vitals, leaderId = ''): void {
+    this.rounds = [...this.rounds, { measured, unexplained, leaderId }].slice(-keptRounds);
     this.othersSync.age += 1;
   }
 
@@ -71,13 +67,13 @@ export class VitalsWindow {
     });
   }
 
-  /** What counts against this node: the times that have lasted. */
-  lasting(leads: boolean): Vitals {
-    const kind = leads ? 'asLeader' : 'unexplained';
+  /** What counts against this node: the times that have lasted, without any waits for a former leader. */
+  lasting(leads: boolean, leaderId = ''): Vitals {
     return mapChecks((check) => {
-      const [shortest = 0] = this.sorted(kind, check, stall.rounds);
+      const counted = this.rounds.filter((one) => !needsLeader(check) || one.leaderId === leaderId);
+      const [shortest = 0] = this.sorted('unexplained', check, stall.rounds, counted);
       const { rounds } = rules[check];
-      const usual = this.sorted(kind, check, rounds)[rounds / 3] ?? 0;
+      const usual = this.sorted('unexplained', check, rounds, counted)[rounds / 3] ?? 0;
       // A follower's stall may be the leader's fault, and ends its service anyway.
       const hasStalled = shortest >= stall.time && (leads || !needsLeader(check));
       return Math.max(usual, hasStalled ? shortest : 0);
@@ -93,8 +89,13 @@ export class VitalsWindow {
     });
   }
 
-  private sorted(kind: keyof Round, check: Check, count: number): number[] {
-    const times = Array.from({ length: count }, (_, i) => this.rounds.at(-1 - i)?.[kind][check] ?? 0);
+  private sorted(
+    kind: 'measured' | 'unexplained',
+    check: Check,
+    count: number,
+    rounds = this.rounds,
+  ): number[] {
+    const times = Array.from({ length: count }, (_, i) => rounds.at(-1 - i)?.[kind][check] ?? 0);
     return times.sort((a, b) => a - b || 0);
   }
 }
@@ -106,6 +107,8 @@ export function mapChecks(timeOf: (check: Check) => number): Vitals {
 export type Comparison = {
   readonly own: Pick<VitalsWindow, 'lasting' | 'reported'>;
   readonly leads: boolean;
+  /** The leading member. */
+  readonly leaderId?: string | undefined;
   readonly isUnfit: boolean;
   /** The other voters that have just responded. `vitals` is empty for a node that runs 0.5.0 or older. */
   readonly others: readonly { readonly vitals: Vitals; readonly leads: boolean; readonly sound: boolean }[];
@@ -117,8 +120,8 @@ export type Comparison = {
 
 /** Returns the first kind of work that this node alone is bad at. */
 export function compareVitals(comparison: Comparison): Finding | undefined {
-  const { own, leads, isUnfit } = comparison;
-  const lasting = own.lasting(leads);
+  const { own, leads, leaderId, isUnfit } = comparison;
+  const lasting = own.lasting(leads, leaderId);
   for (const check of checks) {
     const time = lasting[check] ?? 0;
     const { floor } = rules[check];

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import type { PushSubscription } from '../src/features/notifications/push/push-service.js';
+import type { PushSubscription } from '../src/features/messaging/notifications/push/push-service.js';
 import type { PushPayload } from '../src/model/push-payload.js';
 
 /** What a push service has taken for a device. `time`: milliseconds of the monotonic clock. */

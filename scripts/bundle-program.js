@@ -18,8 +18,8 @@ export async function bundleProgram(folder) {
       // These run in processes of their own.
       decoder: join(folder, 'adapters/pictures/decoder-process.js'),
       'search-index': join(folder, 'adapters/search-index/index-process.js'),
-      'scheduled-backup': join(folder, 'server/scheduled-backups/backup-process.js'),
-      importer: join(folder, 'server/import-process/importer-process.js'),
+      'scheduled-backup': join(folder, 'operations/scheduled-backups/backup-process.js'),
+      importer: join(folder, 'operations/import-process/importer-process.js'),
       'push-post': join(folder, 'adapters/push/post-thread.js'),
     },
     platform: 'node',

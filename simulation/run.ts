@@ -1,7 +1,7 @@
 import { Random } from '../robustness/random.js';
 // The product loads these on demand, which would take real time.
 import '../src/client/lookup/find-group.js';
-import '../src/features/scim/protocol.js';
+import '../src/features/identity/scim/protocol.js';
 import { loadEmojiNames, loadNameOfEmoji } from '../src/model/slack/emoji-names.js';
 import { disableScopes } from '../src/storage/kv/read-barrier.js';
 import { Environment } from './cluster/environment.js';

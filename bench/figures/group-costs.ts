@@ -8,7 +8,7 @@ import { toBinary, create } from '@bufbuild/protobuf';
 import { ListConversationsResponseSchema } from '../../src/api/holdfast/v1/conversation_pb.js';
 import type { Caller, Target } from '../../src/chat/context/types.js';
 import type { Chat } from '../../src/features/create-chat.js';
-import { encodeConversation } from '../../src/server/codec/encode.js';
+import { encodeConversation } from '../../src/rpc/codec/encode.js';
 import type { Figure } from '../figure.js';
 import { Row } from '../report/row.js';
 import { median } from '../report/statistics.js';

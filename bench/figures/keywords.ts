@@ -4,7 +4,7 @@ import { EventEmitter, once, setMaxListeners } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { PushServices } from '../../src/features/notifications/push/push-service.js';
+import type { PushServices } from '../../src/features/messaging/notifications/push/push-service.js';
 import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
 import type { Figure } from '../figure.js';
 import { Row } from '../report/row.js';

@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { generateIdentity, identityToRecipient } from 'age-encryption';
 import type { ClusterNode } from '../../harness/cluster-node.js';
 import { noLimits } from '../../harness/no-limits.js';
-import { backUpNow } from '../../src/server/scheduled-backups/back-up-now.js';
+import { backUpNow } from '../../src/operations/scheduled-backups/back-up-now.js';
 import type { Figure, FigureOptions } from '../figure.js';
 import { EtcdMembers } from '../floors/etcd-members.js';
 import { measureIdle } from '../load/idle-cost.js';

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { Client, credentials } from '@grpc/grpc-js';
 import type { Caller } from '../../src/chat/context/types.js';
-import { pushTables } from '../../src/features/notifications/push/push-tables.js';
+import { pushTables } from '../../src/features/messaging/notifications/push/push-tables.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
 import type { Figure } from '../figure.js';

@@ -7,7 +7,7 @@ import Database from 'libsql';
 import { ProcessIndex } from '../../src/adapters/search-index/process-index.js';
 import type { Caller } from '../../src/chat/context/types.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
-import { readNews } from '../../src/features/search/index-source.js';
+import { readNews } from '../../src/features/messaging/search/index-source.js';
 import { conversationIds } from '../../src/chat/store-access/conversation-ids.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';

@@ -9,7 +9,7 @@ import { eventually } from '../../harness/deadline.js';
 import { noLimits } from '../../harness/no-limits.js';
 import { heldMemory, processTree } from '../../harness/process-tree.js';
 import { Server } from '../../harness/server.js';
-import { backUpNow } from '../../src/server/scheduled-backups/back-up-now.js';
+import { backUpNow } from '../../src/operations/scheduled-backups/back-up-now.js';
 import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
 import { deliver, join as signUp, messageIn } from './api.js';
 import { MeasuredCluster } from './cluster.js';

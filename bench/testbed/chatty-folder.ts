@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Argon2Hasher } from '../../src/server/auth/argon2-hasher.js';
+import { Argon2Hasher } from '../../src/adapters/passwords/argon2-hasher.js';
 import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
 import { Filler } from './fill.js';
 import { numbers, textOf } from './texts.js';

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually } from '../../harness/deadline.js';
 import * as disk from '../../harness/disk-faults.js';
-import { readWitnessRecord } from '../../src/server/repair/witness-record.js';
+import { readWitnessRecord } from '../../src/node/repair/witness-record.js';
 import { checkLog } from '../../src/storage/etcd-files/log-check.js';
 import type { NodeProcess } from '../cluster/node-process.js';
 import type { Random } from '../random.js';

@@ -11,7 +11,7 @@ export const adminMutants: readonly Mutant[] = [
     faults,
     edits: [
       {
-        file: 'features/admin/account-orders.js',
+        file: 'features/workspace/admin/account-orders.js',
         find: "await this.parts.sessions.endAll(accountId, '', async () => this.isThere(order));",
         replace: ';',
       },
@@ -24,7 +24,7 @@ export const adminMutants: readonly Mutant[] = [
     faults,
     edits: [
       {
-        file: 'features/admin/administration.js',
+        file: 'features/workspace/admin/administration.js',
         find: 'if (runs || tx.staff.roleOf(id))',
         replace: 'if (runs)',
       },

@@ -22,7 +22,7 @@ export const encryptionMutants: readonly Mutant[] = [
     faults: ['restart', 'kill'],
     edits: [
       {
-        file: 'features/encryption-keys/inboxes.js',
+        file: 'features/identity/encryption-keys/inboxes.js',
         find: 'if (isShared || isDevice)',
         replace: 'if (inbox === spare?.record.deviceId) continue; if (isShared || isDevice)',
       },
@@ -35,7 +35,7 @@ export const encryptionMutants: readonly Mutant[] = [
     faults: ['restart', 'kill'],
     edits: [
       {
-        file: 'features/encryption-keys/account-keys.js',
+        file: 'features/identity/encryption-keys/account-keys.js',
         find: '(sessions[i]?.[k]?.record.expireTime ?? 0) > now()',
         replace: 'true',
       },

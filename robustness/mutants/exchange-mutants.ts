@@ -9,7 +9,7 @@ export const exchangeMutants: readonly Mutant[] = [
     faults: ['slow'],
     edits: [
       {
-        file: 'server/exchange/exchange-call.js',
+        file: 'transport/exchange/exchange-call.js',
         find: 'void this.run(context, body);',
         replace: 'setTimeout(() => this.run(context, body), 5 * Math.random());',
       },

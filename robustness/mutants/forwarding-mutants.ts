@@ -2,7 +2,7 @@ import type { Edit, Mutant } from './mutant.js';
 
 /** Every node builds its own commits, as beside a node of an older version. One writer hides bugs in their races. */
 export const forwardOnlyCommits: Edit = {
-  file: 'server/forwarding/forwarding-client.js',
+  file: 'node/forwarding/forwarding-client.js',
   find: 'response.operationsVersion === operationsVersion',
   replace: 'false',
 };
@@ -58,7 +58,7 @@ export const forwardingMutants: readonly Mutant[] = [
     edits: [
       forwardOnlyCommits,
       {
-        file: 'server/forwarding/forwarding-handler.js',
+        file: 'node/forwarding/forwarding-handler.js',
         find: 'outcome = await this.store.commit(decodeCommit(forwarded), forwarded.expires);',
         // Guesses the revision of the commit, so that the mistake is not noticed at once.
         replace: `

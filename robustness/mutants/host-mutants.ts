@@ -10,7 +10,7 @@ export const hostMutants: readonly Mutant[] = [
     needsHosts: true,
     edits: [
       {
-        file: 'server/blobs/replicated-blobs.js',
+        file: 'node/blobs/replicated-blobs.js',
         find: '? [self] : []',
         replace: "? [self, 'localhost'] : []",
       },
@@ -24,7 +24,7 @@ export const hostMutants: readonly Mutant[] = [
     needsHosts: true,
     edits: [
       {
-        file: 'server/clock/service-clock.js',
+        file: 'node/clock/service-clock.js',
         find: 'const offset = wall - time;',
         replace: "const offset = 0; return { state: 'confirmed', time: wall, offset };",
       },

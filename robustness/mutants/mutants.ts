@@ -140,7 +140,7 @@ export const mutants: readonly Mutant[] = [
     faults: calm,
     edits: [
       {
-        file: 'features/accounts/accounts.js',
+        file: 'features/identity/accounts/accounts.js',
         find: 'id: newAccountId(random),',
         replace: "id: Buffer.from(folded.padEnd(16, '.').slice(0, 16)).toString('base64url'),",
       },
@@ -153,7 +153,7 @@ export const mutants: readonly Mutant[] = [
     faults: calm,
     edits: [
       {
-        file: 'features/admin/insert-account.js',
+        file: 'features/workspace/admin/insert-account.js',
         find: 'tx.check(place, undefined);',
         replace: '',
       },
@@ -390,7 +390,7 @@ export const mutants: readonly Mutant[] = [
     faults: ['kill', 'pause'],
     edits: [
       {
-        file: 'server/routes/message-routes.js',
+        file: 'transport/routes/message-routes.js',
         find: 'const { pageSize, pageToken } = request;',
         replace:
           "const { pageSize, pageToken } = request; if (process.argv.includes('node3')) throw new (await import('../../chat/errors/chat-error.js')).ChatError('STORE_UNAVAILABLE');",

@@ -25,13 +25,13 @@ export const packMutants: readonly Mutant[] = [
     faults: ['replace'],
     edits: [
       {
-        file: 'server/blobs/replicated-blobs.js',
+        file: 'node/blobs/replicated-blobs.js',
         find: 'if (chunk.size > 0)',
         replace: "if (chunk.size > 0 && !name.includes('-pack'))",
       },
       // Each node would fetch a new pack when it reads it, or after some seconds, and so hide the fault most of the time.
       {
-        file: 'server/blobs/replicated-blobs.js',
+        file: 'node/blobs/replicated-blobs.js',
         find: 'this.repair(chunk).catch(',
         replace: "if (!chunk.name.includes('-pack')) this.repair(chunk).catch(",
       },

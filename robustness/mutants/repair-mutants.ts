@@ -8,8 +8,6 @@ export const repairMutants: readonly Mutant[] = [
     // An overloaded machine can cause a finding of G15 too, so only lost data counts.
     breaks: ['G1'],
     faults: ['stale-majority'],
-    edits: [
-      { file: 'server/repair/self-repair.js', find: 'await this.findDamage(own)', replace: 'undefined' },
-    ],
+    edits: [{ file: 'node/repair/self-repair.js', find: 'await this.findDamage(own)', replace: 'undefined' }],
   },
 ];

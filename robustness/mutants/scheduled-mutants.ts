@@ -9,7 +9,7 @@ export const scheduledMutants: readonly Mutant[] = [
     faults: ['restart', 'kill'],
     edits: [
       {
-        file: 'features/scheduled-messages/scheduled-store.js',
+        file: 'features/messaging/scheduled-messages/scheduled-store.js',
         find: '...before, text,',
         replace: '...before,',
       },

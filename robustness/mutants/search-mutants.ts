@@ -4,7 +4,7 @@ const faults = ['restart', 'kill'] as const;
 
 /** The index never learns of edits and deletions. */
 const forgetChanges: Edit = {
-  file: 'features/search/index-source.js',
+  file: 'features/messaging/search/index-source.js',
   find: 'if (part.changes >= head.deletions)',
   replace: 'if (part.changes < head.deletions) return { seqs: [], next: head.deletions }; else',
 };
@@ -26,12 +26,12 @@ export const searchMutants: readonly Mutant[] = [
     edits: [
       forgetChanges,
       {
-        file: 'features/search/search-store.js',
+        file: 'features/messaging/search/search-store.js',
         find: 'return record && text.matches(searchedTexts(record));',
         replace: 'return record;',
       },
       {
-        file: 'features/search/search-store.js',
+        file: 'features/messaging/search/search-store.js',
         find: 'return message && matches(message, wanted) ?',
         replace: 'return message ?',
       },

@@ -22,7 +22,7 @@ export const urgentMutants: readonly Mutant[] = [
     does: 'does not load the open escalations when it becomes the leader',
     breaks: ['G14'],
     faults: ['crash', 'handover'],
-    edits: [{ file: 'features/escalation/escalations.js', find: '.flat()', replace: '.slice(0, 0)' }],
+    edits: [{ file: 'features/paging/escalation/escalations.js', find: '.flat()', replace: '.slice(0, 0)' }],
   },
   {
     name: 'attempt-without-id',
@@ -31,7 +31,7 @@ export const urgentMutants: readonly Mutant[] = [
     faults: ['crash'],
     edits: [
       {
-        file: 'features/escalation/urgent-channels.js',
+        file: 'features/paging/escalation/urgent-channels.js',
         find: '...heading,',
         replace: '...heading, seq: performance.now(),',
       },
@@ -71,7 +71,11 @@ export const urgentMutants: readonly Mutant[] = [
     breaks: ['G16'],
     faults: ['restart'],
     edits: [
-      { file: 'features/escalation/page-notices.js', find: 'await notices.workspaceOwners()', replace: '[]' },
+      {
+        file: 'features/paging/escalation/page-notices.js',
+        find: 'await notices.workspaceOwners()',
+        replace: '[]',
+      },
     ],
   },
   {
@@ -81,7 +85,7 @@ export const urgentMutants: readonly Mutant[] = [
     faults: ['restart'],
     edits: [
       {
-        file: 'features/notifications/pager.js',
+        file: 'features/messaging/notifications/pager.js',
         find: "typeof outcome === 'number' ? 'failed' : outcome === 'accepted' ? outcome : 'refused'",
         replace: "'accepted'",
       },

@@ -8,7 +8,7 @@ const byFolder = {
   'harness/bed': ['bed'],
   'src/cluster/launcher': ['ensure-etcd'],
   'src/platform/tools': ['etcd-release'],
-  'src/server/pki': ['authority-rotation'],
+  'src/node/pki': ['authority-rotation'],
   'test/acme': ['node-names', 'wildcard', 'wildcard-cluster'],
   'test/browser': [
     ...['palette'],

@@ -23,7 +23,7 @@ export const users = {
       'src/adapters/push/threaded-post.ts',
     ],
     ...[
-      'src/server/auth/argon2-hasher.test',
+      'src/adapters/passwords/argon2-hasher.test',
       'src/platform/folder/owner-socket.test',
       'src/platform/folder/folder-lock.test',
     ],
@@ -81,7 +81,7 @@ export const users = {
   bind: ['test/testkit/hosts/dns-tree'],
   unbound: ['test/testkit/hosts/dns-tree'],
   slapd: ['test/testkit/external/slapd'],
-  dig: ['src/server/dns/conformance.test'],
+  dig: ['src/node/dns/conformance.test'],
   heif: ['src/adapters/pictures/previews.test', 'test/long/photo'],
   zsh: ['test/testkit/cli/shell-program'],
   fish: ['test/testkit/cli/shell-program'],

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
-import { ForwardingClient } from '../../src/server/forwarding/forwarding-client.js';
-import { ForwardingHandler } from '../../src/server/forwarding/forwarding-handler.js';
-import { ForwardingWriter } from '../../src/server/forwarding/forwarding-writer.js';
+import { ForwardingClient } from '../../src/node/forwarding/forwarding-client.js';
+import { ForwardingHandler } from '../../src/node/forwarding/forwarding-handler.js';
+import { ForwardingWriter } from '../../src/node/forwarding/forwarding-writer.js';
 import { world } from '../world/world.js';
 import type { Process } from '../world/world.js';
 import type { Environment } from './environment.js';

@@ -1,8 +1,14 @@
-import type { HookClient, HookHttpRequest } from '../../src/features/bots/outgoing-hooks/hook-client.js';
-import type { OutgoingPage, PagingProviders } from '../../src/features/contact-methods/paging-providers.js';
+import type {
+  HookClient,
+  HookHttpRequest,
+} from '../../src/features/integrations/bots/outgoing-hooks/hook-client.js';
+import type {
+  OutgoingPage,
+  PagingProviders,
+} from '../../src/features/paging/contact-methods/paging-providers.js';
 import type { ChatOptions } from '../../src/features/create-chat.js';
-import type { Email, MailService } from '../../src/features/notifications/email/mail-service.js';
-import type { PushServices } from '../../src/features/notifications/push/push-service.js';
+import type { Email, MailService } from '../../src/features/messaging/notifications/email/mail-service.js';
+import type { PushServices } from '../../src/features/messaging/notifications/push/push-service.js';
 import type { PushPayload } from '../../src/model/push-payload.js';
 import { withReadBarrier } from '../../src/storage/kv/read-barrier.js';
 import { world } from '../world/world.js';

@@ -1,6 +1,6 @@
 import type { RemoteWriter } from '../../src/chat/writer/forwarding/remote-writer.js';
 import type { ChatOptions } from '../../src/features/create-chat.js';
-import type { ForwardingWriter } from '../../src/server/forwarding/forwarding-writer.js';
+import type { ForwardingWriter } from '../../src/node/forwarding/forwarding-writer.js';
 import { world } from '../world/world.js';
 import type { Environment } from './environment.js';
 import { openForwarding } from './forwarding.js';

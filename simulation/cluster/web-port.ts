@@ -1,9 +1,9 @@
 // The real web server on a stream in memory, for the paths that aren't methods of the API.
 import { Duplex } from 'node:stream';
-import type { WebFiles } from '../../src/server/http/web-files.js';
-import { WebServer } from '../../src/server/http/web-server.js';
-import { routes } from '../../src/server/routes/routes.js';
-import { RequestLog } from '../../src/server/rpc/request-log.js';
+import type { WebFiles } from '../../src/transport/http/web-files.js';
+import { WebServer } from '../../src/transport/http/web-server.js';
+import { routes } from '../../src/server/routes.js';
+import { RequestLog } from '../../src/rpc/request-log.js';
 import { world } from '../world/world.js';
 import { clientAddress } from './route-channel.js';
 import { publicUrl } from './simulated-node.js';

@@ -1,5 +1,5 @@
 import type { FileHandle } from 'node:fs/promises';
-import { ExportFolder } from '../../src/features/import-jobs/export-folder.js';
+import { ExportFolder } from '../../src/features/integrations/import-jobs/export-folder.js';
 
 /** Gives all nodes empty folders in memory, which survive crashes and store no content. Returns the exports by path. */
 export function mockExportFolders(): ReadonlyMap<string, string> {

@@ -1,5 +1,5 @@
-import type { Directory } from '../../src/features/single-sign-on/identities/directory.js';
-import type { SignInProvider } from '../../src/features/single-sign-on/identities/sign-in-provider.js';
+import type { Directory } from '../../src/features/identity/single-sign-on/identities/directory.js';
+import type { SignInProvider } from '../../src/features/identity/single-sign-on/identities/sign-in-provider.js';
 
 const issuer = 'https://id.example';
 

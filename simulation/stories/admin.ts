@@ -11,7 +11,7 @@ import { EmailInvitationService, InviteeState } from '../../src/api/holdfast/v1/
 import { MailService } from '../../src/api/holdfast/v1/mail_pb.js';
 import { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
 import { ScimService } from '../../src/api/holdfast/v1/scim_pb.js';
-import { moderationTables } from '../../src/features/moderation/tables.js';
+import { moderationTables } from '../../src/features/workspace/moderation/tables.js';
 import { targetOf } from '../stage/person.js';
 import type { Person } from '../stage/person.js';
 import { password } from '../stage/stage.js';

@@ -1,8 +1,8 @@
 import { BotReach, BotScope, BotService, HookEvent } from '../../src/api/holdfast/v1/bot_pb.js';
 import { ConversationService, MemberRole } from '../../src/api/holdfast/v1/conversation_pb.js';
 import { InteractionService } from '../../src/api/holdfast/v1/interaction_pb.js';
-import { interactionTables } from '../../src/features/bots/interactions/interaction-tables.js';
-import type { HookClient } from '../../src/features/bots/outgoing-hooks/hook-client.js';
+import { interactionTables } from '../../src/features/integrations/bots/interactions/interaction-tables.js';
+import type { HookClient } from '../../src/features/integrations/bots/outgoing-hooks/hook-client.js';
 import { readRows } from '../../src/chat/store-access/read-rows.js';
 import type { Scenario, Stage } from '../stage/stage.js';
 

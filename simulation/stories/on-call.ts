@@ -4,7 +4,7 @@ import { AdminService } from '../../src/api/holdfast/v1/admin_pb.js';
 import { UrgentState } from '../../src/api/holdfast/v1/content_pb.js';
 import { OnCallService } from '../../src/api/holdfast/v1/on_call_pb.js';
 import { UrgentService } from '../../src/api/holdfast/v1/urgent_pb.js';
-import type { Condition } from '../../src/features/system-alerts/health.js';
+import type { Condition } from '../../src/features/paging/system-alerts/health.js';
 import type { Person } from '../stage/person.js';
 import type { Scenario, Stage } from '../stage/stage.js';
 import { addEmail, addPushover, noticesOf, pushesTo } from './notifications.js';

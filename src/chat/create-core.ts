@@ -39,7 +39,7 @@ import type { ShortcodeCheck } from './messages/message-change-store.js';
 import { MessageChangeStore } from './messages/message-change-store.js';
 import { MessageStore } from './messages/message-store.js';
 import { SentMessages } from './messages/sent-messages.js';
-import { ScanLimiter } from './paging/scan-limiter.js';
+import { ScanLimiter } from './pagination/scan-limiter.js';
 import { PrivacyStore } from './people/privacy-store.js';
 import { ProfileStore } from './people/profile-store.js';
 import { Usernames } from './people/usernames.js';

@@ -8,7 +8,7 @@ import { addPollCommands } from './commands/messages/poll.js';
 import { Command } from 'commander';
 import type { ParseOptionsResult } from 'commander';
 import { versionText } from '../client/display-text/version-text.js';
-import { build, version } from '../server/process/version.js';
+import { build, version } from '../process/version.js';
 import { KnownOptions } from './arguments/known-options.js';
 import { quotesHint } from './arguments/target.js';
 import { addAccountCommands } from './commands/account/account.js';

@@ -1,8 +1,8 @@
 import type { Core, FeatureHooks } from '../chat/chat-host.js';
 import type { AnyTable } from '../chat/tables/table.js';
 import type { Background } from '../chat/tasks/background.js';
-import type { ExportPart } from '../data/export/format/export-part.js';
-import type { Route, Uses } from '../server/rpc/route.js';
+import type { ExportPart } from '../export-format/export-part.js';
+import type { Route, Uses } from '../rpc/route.js';
 
 /** A feature on one node. */
 export type Created<Services> = {

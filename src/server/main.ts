@@ -12,24 +12,24 @@ import { FolderError } from '../platform/folder/folder-error.js';
 import { ownerLinkText } from '../platform/text/owner-link-text.js';
 import { programName } from '../platform/text/program-name.js';
 import { serverWords } from '../platform/text/server-words.js';
-import { backupCommand } from './backup/backup-command.js';
-import { readConfig } from './config/config.js';
-import type { ClusterConfig, Config } from './config/config.js';
-import { DirectAlerts } from './direct-alerts/direct-alerts.js';
-import { Unavailable, attempt } from './doctor/probes/attempt.js';
-import { pageLink } from './http/page-link.js';
-import { bannerTexts } from './process/banner-texts.js';
-import { forceExit } from './process/force-exit.js';
-import type { StopSignal } from './process/force-exit.js';
-import { limitHeapGrowth } from './process/heap-growth.js';
-import { clearLastExit, writeLastExit } from './process/last-exit.js';
-import { createLogger } from './process/logger.js';
-import { RecentLog } from './process/recent-log.js';
-import { StartError } from './process/start-error.js';
-import { removeSnapshots } from './scheduled-backups/daily-snapshots.js';
+import { backupCommand } from '../operations/backup/backup-command.js';
+import { readConfig } from '../config/config.js';
+import type { ClusterConfig, Config } from '../config/config.js';
+import { DirectAlerts } from '../operations/direct-alerts/direct-alerts.js';
+import { Unavailable, attempt } from '../operations/doctor/probes/attempt.js';
+import { pageLink } from '../rpc/http/page-link.js';
+import { bannerTexts } from '../process/banner-texts.js';
+import { forceExit } from '../process/force-exit.js';
+import type { StopSignal } from '../process/force-exit.js';
+import { limitHeapGrowth } from '../process/heap-growth.js';
+import { clearLastExit, writeLastExit } from '../process/last-exit.js';
+import { createLogger } from '../process/logger.js';
+import { RecentLog } from '../process/recent-log.js';
+import { StartError } from '../process/start-error.js';
+import { removeSnapshots } from '../operations/scheduled-backups/daily-snapshots.js';
 import { HoldfastServer } from './server.js';
 
-export { serveExitStatus } from './process/exit-status.js';
+export { serveExitStatus } from '../process/exit-status.js';
 
 /**
  * Maximum milliseconds for stopping, which is less than service managers wait. A cluster's node needs longer because it

@@ -1,8 +1,8 @@
 import { giveToOwner } from '../platform/folder/give-to-owner.js';
 import type { Environment } from '../platform/tools/tool-folders.js';
 import type { Store } from '../storage/kv/store.js';
-import type { Config } from './config/config.js';
-import { createLogger } from './process/logger.js';
+import type { Config } from '../config/config.js';
+import { createLogger } from '../process/logger.js';
 import { HoldfastServer } from './server.js';
 
 /** Runs a node during `work`, for its operator's socket. Other machines' clients cannot reach it, and it orders no certificate. */

@@ -2,7 +2,7 @@ import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
-import type { CallbackReceiver } from '../adapters/paging/callback-receiver.js';
+import type { CallbackReceiver } from '../adapters/phones/callback-receiver.js';
 import { ChatError } from '../chat/errors/chat-error.js';
 import type { Packer } from '../chat/packs/packer.js';
 import { requireInvitationsIfNew } from '../chat/service/service-settings.js';
@@ -10,66 +10,66 @@ import { retry } from '../platform/retry/retry.js';
 import { Job } from '../platform/jobs/job.js';
 import { errorMessage } from '../platform/text/error-message.js';
 import type { Chat } from '../features/create-chat.js';
-import type { Contacts } from '../features/operator-contacts/operator-contacts.js';
+import type { Contacts } from '../features/paging/operator-contacts/operator-contacts.js';
 import type { BlobStore } from '../storage/blobs/blob-store.js';
 import { BlockScheduler } from '../storage/blobs/block-scheduler.js';
 import { StoreError } from '../storage/kv/store-error.js';
 import type { Store } from '../storage/kv/store.js';
-import type { Acme } from './acme/acme.js';
-import type { Backend } from './backends/backend.js';
-import { takeBackupNote } from './backup/backup-note.js';
-import { DataStart } from './backup/data-start.js';
-import type { RestoreGate } from './backup/restore-gate.js';
+import type { Acme } from '../node/acme/acme.js';
+import type { Backend } from '../node/backends/backend.js';
+import { takeBackupNote } from '../operations/backup/backup-note.js';
+import { DataStart } from '../operations/backup/data-start.js';
+import type { RestoreGate } from '../operations/backup/restore-gate.js';
 import { ChatWiring } from './chat-wiring.js';
-import { ClockMonitor } from './clock/clock-monitor.js';
-import type { Config } from './config/config.js';
-import { configuredSecrets } from './config/configured-secrets.js';
-import type { ConfiguredSecrets } from './config/configured-secrets.js';
-import type { DelegationMonitor } from './delegation/delegation-monitor.js';
-import { Heartbeat } from './direct-alerts/heartbeat.js';
-import type { ClusterZone } from './dns/cluster-zone.js';
-import { ZoneAnnouncer } from './dns/zone-announcer.js';
-import { GrpcServer } from './grpc/grpc-server.js';
-import { PeerListener, isUnspecified } from './grpc/peer-listener.js';
-import { HealthSampler } from './health-sampler.js';
-import { WebFiles } from './http/web-files.js';
-import { WebServer } from './http/web-server.js';
-import { longestRoundTrip } from './leadership/topology.js';
-import { Admission } from './limits/admission.js';
-import { ClientAddresses } from './limits/client-address.js';
-import { RequestLimits } from './limits/request-limits.js';
-import { addAcmeMetrics } from './metrics/acme-metrics.js';
-import { addDnsMetrics } from './metrics/dns-metrics.js';
-import { addBackupMetrics } from './metrics/backup-metrics.js';
-import { addBotMetrics } from './metrics/bot-metrics.js';
-import { addCertificateMetrics } from './metrics/certificate-metrics.js';
-import { addConditionMetrics } from './metrics/condition-metrics.js';
-import { JobMetrics } from './metrics/job-metrics.js';
-import { addLeadershipMetrics } from './metrics/leadership-metrics.js';
-import { addLimitMetrics, addNodeMetrics } from './metrics/node-metrics.js';
-import { addPackMetrics } from './metrics/pack-metrics.js';
-import { LoopDelay } from './metrics/loop-delay.js';
-import { addProcessMetrics } from './metrics/process-metrics.js';
-import { addSignInMetrics } from './metrics/sign-in-metrics.js';
-import { StoreMetrics } from './metrics/store-metrics.js';
-import { isLoopback, requireSafeAddresses, resolveHostToListen } from './network/bind-address.js';
-import { Certificates } from './network/certificates.js';
-import type { PortCertificates } from './network/certificates.js';
-import { advertisedName } from './network/tls-files.js';
-import { OperatorSocket } from './operator/operator-socket.js';
-import type { OwnAddresses } from './peers/node-directory.js';
-import { isLogLevel } from './process/logger.js';
-import type { RecentLog } from './process/recent-log.js';
-import { StartError } from './process/start-error.js';
-import { CutOffMonitor } from './public-url/cut-off-monitor.js';
-import { joinRoutes } from './routes/join-routes.js';
-import { nodeRoutes, operatorRoutes, routes } from './routes/routes.js';
-import type { Addresses, Diagnostics, ServerContext } from './rpc/request-context.js';
-import { admitConnections } from './rpc/admit-connections.js';
-import { RequestLog } from './rpc/request-log.js';
-import { requireValidUtf8 } from './rpc/strict-utf8.js';
-import { ScheduledBackups } from './scheduled-backups/scheduled-backups.js';
-import type { Cluster } from './status/cluster.js';
+import { ClockMonitor } from '../node/clock/clock-monitor.js';
+import type { Config } from '../config/config.js';
+import { configuredSecrets } from '../config/configured-secrets.js';
+import type { ConfiguredSecrets } from '../config/configured-secrets.js';
+import type { DelegationMonitor } from '../node/delegation/delegation-monitor.js';
+import { Heartbeat } from '../operations/direct-alerts/heartbeat.js';
+import type { ClusterZone } from '../node/dns/cluster-zone.js';
+import { ZoneAnnouncer } from '../node/dns/zone-announcer.js';
+import { GrpcServer } from '../transport/grpc/grpc-server.js';
+import { PeerListener, isUnspecified } from '../transport/grpc/peer-listener.js';
+import { HealthSampler } from '../operations/health/health-sampler.js';
+import { WebFiles } from '../transport/http/web-files.js';
+import { WebServer } from '../transport/http/web-server.js';
+import { longestRoundTrip } from '../node/leadership/topology.js';
+import { Admission } from '../rpc/limits/admission.js';
+import { ClientAddresses } from '../rpc/limits/client-address.js';
+import { RequestLimits } from '../rpc/limits/request-limits.js';
+import { addAcmeMetrics } from '../operations/metrics/acme-metrics.js';
+import { addDnsMetrics } from '../operations/metrics/dns-metrics.js';
+import { addBackupMetrics } from '../operations/metrics/backup-metrics.js';
+import { addBotMetrics } from '../operations/metrics/bot-metrics.js';
+import { addCertificateMetrics } from '../operations/metrics/certificate-metrics.js';
+import { addConditionMetrics } from '../operations/metrics/condition-metrics.js';
+import { JobMetrics } from '../operations/metrics/job-metrics.js';
+import { addLeadershipMetrics } from '../operations/metrics/leadership-metrics.js';
+import { addLimitMetrics, addNodeMetrics } from '../operations/metrics/node-metrics.js';
+import { addPackMetrics } from '../operations/metrics/pack-metrics.js';
+import { LoopDelay } from '../operations/metrics/loop-delay.js';
+import { addProcessMetrics } from '../operations/metrics/process-metrics.js';
+import { addSignInMetrics } from '../operations/metrics/sign-in-metrics.js';
+import { StoreMetrics } from '../operations/metrics/store-metrics.js';
+import { isLoopback, requireSafeAddresses, resolveHostToListen } from '../transport/network/bind-address.js';
+import { Certificates } from '../transport/network/certificates.js';
+import type { PortCertificates } from '../transport/network/certificates.js';
+import { advertisedName } from '../transport/network/tls-files.js';
+import { OperatorSocket } from '../operations/operator/operator-socket.js';
+import type { OwnAddresses } from '../node/peers/node-directory.js';
+import { isLogLevel } from '../process/logger.js';
+import type { RecentLog } from '../process/recent-log.js';
+import { StartError } from '../process/start-error.js';
+import { CutOffMonitor } from '../node/public-url/cut-off-monitor.js';
+import { joinRoutes } from '../node/routes/join-routes.js';
+import { nodeRoutes, operatorRoutes, routes } from './routes.js';
+import type { Addresses, Diagnostics, ServerContext } from '../rpc/request-context.js';
+import { admitConnections } from '../transport/network/admit-connections.js';
+import { RequestLog } from '../rpc/request-log.js';
+import { requireValidUtf8 } from '../rpc/strict-utf8.js';
+import { ScheduledBackups } from '../operations/scheduled-backups/scheduled-backups.js';
+import type { Cluster } from '../node/status/cluster.js';
 
 /** Milliseconds that running calls have to finish. */
 const grace = 3_000;
@@ -374,14 +374,14 @@ export class HoldfastServer implements ServerContext {
     const { dns: settings, url } = config;
     const { forZone: cluster } = this.backend;
     if (!settings || url === undefined || !cluster) return;
-    const { ClusterZone } = await import('./dns/cluster-zone.js');
+    const { ClusterZone } = await import('../node/dns/cluster-zone.js');
     this.zone = new ClusterZone({
       ...{ settings, url, cluster, logger, folder: this.folder, observer: this.jobObserver },
       readiness: () => this.cluster.readiness ?? 'waiting',
       challenges: async () => this.acme?.challenges() ?? [],
     });
     await this.zone.start();
-    const { watchZone } = await import('./delegation/watch-zone.js');
+    const { watchZone } = await import('../node/delegation/watch-zone.js');
     this.delegation = watchZone(this.zone, this.cluster.conditions, {
       nodeId: cluster.own().id,
       settings,
@@ -572,7 +572,7 @@ async function openAcme(
   observer: JobMetrics,
 ): Promise<Acme | undefined> {
   if (!config.acme) return undefined;
-  const { Acme } = await import('./acme/acme.js');
+  const { Acme } = await import('../node/acme/acme.js');
   return Acme.open({ config, settings: config.acme, own, logger, observer });
 }
 
@@ -585,10 +585,10 @@ async function openBackend(
 ): Promise<Backend> {
   const { cluster } = config;
   if (!cluster) {
-    const { StandaloneBackend } = await import('./backends/standalone-backend.js');
+    const { StandaloneBackend } = await import('../node/backends/standalone-backend.js');
     return StandaloneBackend.open(config, logger, observe);
   }
-  const { ClusterBackend } = await import('./backends/cluster-backend.js');
+  const { ClusterBackend } = await import('../node/backends/cluster-backend.js');
   return ClusterBackend.open(config, cluster, path, logger, observe, certificates, jobMetrics);
 }
 

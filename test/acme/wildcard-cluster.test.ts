@@ -3,7 +3,7 @@ import { pino } from 'pino';
 import { assert, expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { freePorts } from '../../harness/free-port.js';
-import { NameServer } from '../../src/server/dns/name-server.js';
+import { NameServer } from '../../src/node/dns/name-server.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { startPebble } from '../testkit/external/pebble.js';
 import { shownCertificate } from '../testkit/network/shown-certificate.js';

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { Argon2Hasher } from '../../src/server/auth/argon2-hasher.js';
+import { Argon2Hasher } from '../../src/adapters/passwords/argon2-hasher.js';
 import type { Page } from 'playwright-core';
 import { eventually } from '../../harness/deadline.js';
 import { TestBrowser } from '../testkit/browser/browser.js';

@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { expect, it } from 'vitest';
 import { PkiFolder } from '../../src/cluster/certs/pki-folder.js';
-import { askCluster } from '../../src/server/enrolment/join-client.js';
-import { parseJoinToken } from '../../src/server/enrolment/join-token.js';
+import { askCluster } from '../../src/node/enrolment/join-client.js';
+import { parseJoinToken } from '../../src/node/enrolment/join-token.js';
 import { objects } from '../testkit/cli/cli-people.js';
 import { ManagedNode, succeeded } from '../testkit/cluster/managed-cluster.js';
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { routes } from '../../src/server/routes/routes.js';
+import { routes } from '../../src/server/routes.js';
 import { openApi, operationOf, violations } from '../testkit/client/openapi.js';
 import { pages } from './project-files.js';
 

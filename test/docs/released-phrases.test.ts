@@ -18,15 +18,15 @@ it.each([
   ['cluster/etcd-supervisor/address-move.ts', 'the cluster now knows '],
   ['cluster/etcd-supervisor/member.ts', 'etcd has ended ('],
   [
-    'features/single-sign-on/ldap/directory-reconciler.ts',
+    'features/identity/single-sign-on/ldap/directory-reconciler.ts',
     'the directory no longer finds so many people that nobody is disabled',
   ],
-  ['features/single-sign-on/oidc/provider-leavers.ts', 'a provider refuses the last owner'],
-  ['server/auth/open-ldap.ts', 'the directory answers'],
-  ['server/blobs/bucket-log.ts', 'the bucket works again'],
-  ['server/doctor/checks/copies.ts', 'Every node has its copies of all files.'],
-  ['server/leadership/leader-placement.ts', 'leadership has moved to '],
-  ['server/rpc/request-log.ts', 'a call failed'],
+  ['features/identity/single-sign-on/oidc/provider-leavers.ts', 'a provider refuses the last owner'],
+  ['server/open-ldap.ts', 'the directory answers'],
+  ['node/blobs/bucket-log.ts', 'the bucket works again'],
+  ['operations/doctor/checks/copies.ts', 'Every node has its copies of all files.'],
+  ['node/leadership/leader-placement.ts', 'leadership has moved to '],
+  ['rpc/request-log.ts', 'a call failed'],
 ])('%s still says "%s"', async (file, phrase) => {
   const source = await readFile(new URL(`../../src/${file}`, import.meta.url), 'utf8');
   expect(source.replaceAll(/^\s*(\/\/|\/?\*).*$/gm, '')).toContain(phrase);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { FilePart } from '../../src/features/account-export/account-file.js';
+import type { FilePart } from '../../src/features/identity/account-export/account-file.js';
 import { actorOf, joinAs, operator, reasonOf, startService } from '../testkit/domain/admin.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
 import { say } from '../testkit/domain/test-chat.js';

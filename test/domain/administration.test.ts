@@ -3,7 +3,7 @@ import { eventually } from '../../harness/deadline.js';
 import type { ServiceRole } from '../../src/chat/context/types.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import type { Actor } from '../../src/chat/service/staff.js';
-import { adminTables } from '../../src/features/admin/tables.js';
+import { adminTables } from '../../src/features/workspace/admin/tables.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import { actorOf, joinAs, operator, reasonOf, startService } from '../testkit/domain/admin.js';
 import { Subscriber, allPages, login, password, say, startChat } from '../testkit/domain/test-chat.js';

@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import type { Message } from '../../src/chat/context/types.js';
-import { webhookTables } from '../../src/features/bots/incoming-webhooks/webhook-tables.js';
+import { webhookTables } from '../../src/features/integrations/bots/incoming-webhooks/webhook-tables.js';
 import type { Chat } from '../../src/features/create-chat.js';
 import { hour, minute, startBotWorld, titled } from '../testkit/domain/bots.js';
 import { allPages, startChat } from '../testkit/domain/test-chat.js';

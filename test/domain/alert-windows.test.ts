@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
-import { pagerDutyEvent } from '../../src/features/bots/incoming-webhooks/pagerduty-event.js';
-import { webhookTables } from '../../src/features/bots/incoming-webhooks/webhook-tables.js';
+import { pagerDutyEvent } from '../../src/features/integrations/bots/incoming-webhooks/pagerduty-event.js';
+import { webhookTables } from '../../src/features/integrations/bots/incoming-webhooks/webhook-tables.js';
 import type { NewMaintenanceWindow } from '../../src/model/content/monitors.js';
 import { operator } from '../testkit/domain/admin.js';
 import { hour, minute, titled } from '../testkit/domain/bots.js';

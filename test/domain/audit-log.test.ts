@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
-import { AuditLog } from '../../src/features/admin/audit-log.js';
+import { AuditLog } from '../../src/features/workspace/admin/audit-log.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
 import { tables } from '../../src/chat/tables/tables.js';
-import { ServiceClock } from '../../src/server/clock/service-clock.js';
+import { ServiceClock } from '../../src/node/clock/service-clock.js';
 import { actorOf, joinAs, operator, startService } from '../testkit/domain/admin.js';
 import { allPages, password, plainHasher, silentLogger } from '../testkit/domain/test-chat.js';
 import type { TestChat } from '../testkit/domain/test-chat.js';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { botTables } from '../../src/features/bots/tables.js';
+import { botTables } from '../../src/features/integrations/bots/tables.js';
 import { bodyOf, exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { operator } from '../testkit/domain/admin.js';
 import { startBotWorld } from '../testkit/domain/bots.js';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { noHookClient } from '../../src/features/bots/outgoing-hooks/hook-client.js';
+import { noHookClient } from '../../src/features/integrations/bots/outgoing-hooks/hook-client.js';
 import { shortTokenId } from '../../src/model/bots.js';
 import { operator, reasonOf } from '../testkit/domain/admin.js';
 import { startBotWorld } from '../testkit/domain/bots.js';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
-import { noHookClient } from '../../src/features/bots/outgoing-hooks/hook-client.js';
+import { noHookClient } from '../../src/features/integrations/bots/outgoing-hooks/hook-client.js';
 import type { Caller } from '../../src/chat/context/types.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
 import { tables } from '../../src/chat/tables/tables.js';

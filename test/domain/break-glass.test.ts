@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import type { Caller } from '../../src/chat/context/types.js';
-import { voteLifetime } from '../../src/features/single-sign-on/break-glass/outage-votes.js';
-import type { Directory } from '../../src/features/single-sign-on/identities/directory.js';
+import { voteLifetime } from '../../src/features/identity/single-sign-on/break-glass/outage-votes.js';
+import type { Directory } from '../../src/features/identity/single-sign-on/identities/directory.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import type { Chat } from '../../src/features/create-chat.js';
-import { breakGlassTables } from '../../src/features/single-sign-on/break-glass/break-glass-tables.js';
+import { breakGlassTables } from '../../src/features/identity/single-sign-on/break-glass/break-glass-tables.js';
 import { breakGlassLimits } from '../../src/model/break-glass.js';
 import { backupText, restoreText } from '../testkit/data/backup.js';
 import { bodyOf, exportText, importText, openStore } from '../testkit/data/transfer.js';

@@ -2,7 +2,7 @@ import { createHmac } from 'node:crypto';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { readConfig } from '../../src/server/config/config.js';
+import { readConfig } from '../../src/config/config.js';
 import { startChat } from '../testkit/domain/test-chat.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 

@@ -1,11 +1,11 @@
 import { expect, it, vi } from 'vitest';
 import { transact } from '../../src/chat/store-access/transaction.js';
 import { tables } from '../../src/chat/tables/tables.js';
-import { NoticePages } from '../../src/features/contact-methods/notice-pages.js';
-import { contactTables } from '../../src/features/contact-methods/tables.js';
+import { NoticePages } from '../../src/features/paging/contact-methods/notice-pages.js';
+import { contactTables } from '../../src/features/paging/contact-methods/tables.js';
 import type { ContactKind } from '../../src/model/content/urgent-timeline.js';
 import type { UrgentTarget } from '../../src/model/content/urgent.js';
-import { pagingConditions } from '../../src/server/health/paging-conditions.js';
+import { pagingConditions } from '../../src/operations/health/paging-conditions.js';
 import { backupText, restoreText } from '../testkit/data/backup.js';
 import { openStore } from '../testkit/data/transfer.js';
 import { operator } from '../testkit/domain/admin.js';

@@ -1,11 +1,11 @@
 import { expect, it, vi } from 'vitest';
 import { readRows } from '../../src/chat/store-access/read-rows.js';
 import { tables } from '../../src/chat/tables/tables.js';
-import { readAllRecipients } from '../../src/features/contact-methods/contact-rows.js';
-import { parseReply } from '../../src/features/contact-methods/reply-codes.js';
-import { contactTables } from '../../src/features/contact-methods/tables.js';
+import { readAllRecipients } from '../../src/features/paging/contact-methods/contact-rows.js';
+import { parseReply } from '../../src/features/paging/contact-methods/reply-codes.js';
+import { contactTables } from '../../src/features/paging/contact-methods/tables.js';
 import type { ContactKind } from '../../src/model/content/urgent-timeline.js';
-import { pagingConditions } from '../../src/server/health/paging-conditions.js';
+import { pagingConditions } from '../../src/operations/health/paging-conditions.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { operator } from '../testkit/domain/admin.js';

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { readRow } from '../../src/chat/store-access/read-rows.js';
-import { noOrder } from '../../src/features/admin/account-orders.js';
+import { noOrder } from '../../src/features/workspace/admin/account-orders.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { adminTables } from '../../src/features/admin/tables.js';
+import { adminTables } from '../../src/features/workspace/admin/tables.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';

@@ -5,7 +5,7 @@ import { readRows } from '../../src/chat/store-access/read-rows.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
 import { tables } from '../../src/chat/tables/tables.js';
-import { pushThread } from '../../src/features/notifications/push/push-thread.js';
+import { pushThread } from '../../src/features/messaging/notifications/push/push-thread.js';
 import { bodyOf, exportText, importText } from '../testkit/data/transfer.js';
 import { reasonOf } from '../testkit/domain/admin.js';
 import { MemoryContents, packing, sendMany } from '../testkit/domain/packs.js';

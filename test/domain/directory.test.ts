@@ -1,9 +1,12 @@
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import type { DirectoryPerson } from '../../src/chat/auth/sessions/login-sources.js';
-import { DirectoryError, directoryId } from '../../src/features/single-sign-on/identities/directory.js';
-import type { Directory } from '../../src/features/single-sign-on/identities/directory.js';
-import { IdentityLinks } from '../../src/features/single-sign-on/identities/identity-links.js';
+import {
+  DirectoryError,
+  directoryId,
+} from '../../src/features/identity/single-sign-on/identities/directory.js';
+import type { Directory } from '../../src/features/identity/single-sign-on/identities/directory.js';
+import { IdentityLinks } from '../../src/features/identity/single-sign-on/identities/identity-links.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { operator, reasonOf } from '../testkit/domain/admin.js';
 import { groupOf, membersOf } from '../testkit/domain/group-requests.js';

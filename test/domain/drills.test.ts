@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import type { Email, MailResult } from '../../src/features/notifications/email/mail-service.js';
-import { retryDelays } from '../../src/features/notifications/pager.js';
+import type { Email, MailResult } from '../../src/features/messaging/notifications/email/mail-service.js';
+import { retryDelays } from '../../src/features/messaging/notifications/pager.js';
 import type {
   PushMessage,
   PushOutcome,
   PushServices,
-} from '../../src/features/notifications/push/push-service.js';
-import { drillTables } from '../../src/features/drills/tables.js';
+} from '../../src/features/messaging/notifications/push/push-service.js';
+import { drillTables } from '../../src/features/paging/drills/tables.js';
 import { drillLimits } from '../../src/model/drill.js';
 import type { PushPayload } from '../../src/model/push-payload.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';

@@ -4,9 +4,9 @@ import { eventually } from '../../harness/deadline.js';
 import type { Caller } from '../../src/chat/context/types.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { tables } from '../../src/chat/tables/tables.js';
-import type { NewIdentity } from '../../src/features/encryption-keys/identities.js';
-import { encryptionTables } from '../../src/features/encryption-keys/tables.js';
-import { maxBytes } from '../../src/features/encryption-keys/validation.js';
+import type { NewIdentity } from '../../src/features/identity/encryption-keys/identities.js';
+import { encryptionTables } from '../../src/features/identity/encryption-keys/tables.js';
+import { maxBytes } from '../../src/features/identity/encryption-keys/validation.js';
 import type { Commit } from '../../src/storage/kv/store.js';
 import { actorOf, operator, reasonOf } from '../testkit/domain/admin.js';
 import {

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { noticeTables } from '../../src/features/notices/tables.js';
+import { noticeTables } from '../../src/features/paging/notices/tables.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { urgentLimits } from '../../src/model/content/urgent.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';

@@ -1,8 +1,8 @@
 import { unpack } from 'msgpackr';
 import { expect, it } from 'vitest';
-import { pushContent } from '../../src/features/notifications/push/push-content.js';
+import { pushContent } from '../../src/features/messaging/notifications/push/push-content.js';
 import { tables } from '../../src/chat/tables/tables.js';
-import type { SearchIndex } from '../../src/features/search/search-index.js';
+import type { SearchIndex } from '../../src/features/messaging/search/search-index.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { startWithKinds } from '../testkit/domain/file-kinds.js';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { unnamedGroupId } from '../../src/chat/context/ids.js';
 import type { Caller } from '../../src/chat/context/types.js';
-import { readFolders } from '../../src/features/folders/stored-folders.js';
+import { readFolders } from '../../src/features/messaging/folders/stored-folders.js';
 import { maxFolders } from '../../src/model/folder.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { reasonOf } from '../testkit/domain/admin.js';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ChatError } from '../../src/chat/errors/chat-error.js';
-import { makeToken, readToken } from '../../src/chat/paging/checked-token.js';
+import { makeToken, readToken } from '../../src/chat/pagination/checked-token.js';
 import { Subscriber, say, startChat } from '../testkit/domain/test-chat.js';
 
 /** Some of what a position may hold, and some of what it must not. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { OidcProvider } from '../../src/adapters/oidc/oidc-provider.js';
-import { returnPath } from '../../src/features/single-sign-on/oidc/sign-ins.js';
+import { returnPath } from '../../src/features/identity/single-sign-on/oidc/sign-ins.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import { operator } from '../testkit/domain/admin.js';

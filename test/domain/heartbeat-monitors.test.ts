@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { monitorTables } from '../../src/features/monitors/tables.js';
+import { monitorTables } from '../../src/features/paging/monitors/tables.js';
 import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
 import { bodyOf, exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { operator } from '../testkit/domain/admin.js';

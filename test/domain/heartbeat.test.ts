@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { SpaceLevel } from '../../src/api/holdfast/v1/cluster_pb.js';
-import { Heartbeat } from '../../src/server/direct-alerts/heartbeat.js';
-import { StoreMetrics } from '../../src/server/metrics/store-metrics.js';
+import { Heartbeat } from '../../src/operations/direct-alerts/heartbeat.js';
+import { StoreMetrics } from '../../src/operations/metrics/store-metrics.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import { UrlReceiver } from '../testkit/external/url-receiver.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';

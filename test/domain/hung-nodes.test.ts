@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { readRow } from '../../src/chat/store-access/read-rows.js';
 import { tables } from '../../src/chat/tables/tables.js';
-import { webhookTables } from '../../src/features/bots/incoming-webhooks/webhook-tables.js';
+import { webhookTables } from '../../src/features/integrations/bots/incoming-webhooks/webhook-tables.js';
 import { operator } from '../testkit/domain/admin.js';
 import { runJobs, startMonitorWorld, stateOf } from '../testkit/domain/monitors.js';
 import { password } from '../testkit/domain/test-chat.js';

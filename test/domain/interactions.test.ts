@@ -3,7 +3,7 @@ import { eventually } from '../../harness/deadline.js';
 import { HookPost } from '../../src/adapters/outgoing-hooks/hook-post.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
 import { kindOf } from '../../src/data/backup/backup-kind.js';
-import { interactionTables } from '../../src/features/bots/interactions/interaction-tables.js';
+import { interactionTables } from '../../src/features/integrations/bots/interactions/interaction-tables.js';
 import type { Button } from '../../src/model/content/content.js';
 import { interactionLimits } from '../../src/model/content/interactions.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';

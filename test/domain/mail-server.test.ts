@@ -3,7 +3,7 @@ import { eventually } from '../../harness/deadline.js';
 import { SmtpMail } from '../../src/adapters/smtp/smtp-mail.js';
 import type { ChatOptions } from '../../src/features/create-chat.js';
 import type { MailServer as Stored } from '../../src/model/content/mail-server.js';
-import { mailConditions } from '../../src/server/health/mail-conditions.js';
+import { mailConditions } from '../../src/operations/health/mail-conditions.js';
 import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
 import { exportText, openStore } from '../testkit/data/transfer.js';
 import { actorOf, joinAs, operator, reasonOf } from '../testkit/domain/admin.js';

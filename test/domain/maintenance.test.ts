@@ -5,7 +5,7 @@ import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { transact } from '../../src/chat/store-access/transaction.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
 import { tables } from '../../src/chat/tables/tables.js';
-import { maintenanceTables } from '../../src/features/maintenance/tables.js';
+import { maintenanceTables } from '../../src/features/workspace/maintenance/tables.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import { startChat } from '../testkit/domain/test-chat.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';

@@ -1,7 +1,7 @@
 // An import beside people who are there already: whose history it is, what they notice, and repeated or cut-off runs.
 import { expect, it } from 'vitest';
 import type { Caller } from '../../src/chat/context/types.js';
-import { pushEvents } from '../../src/features/notifications/push/push-events.js';
+import { pushEvents } from '../../src/features/messaging/notifications/push/push-events.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import type { Chat } from '../../src/features/create-chat.js';
 import type { ImportTarget, ImportedMessage } from '../../src/model/imports.js';

@@ -1,13 +1,16 @@
 import { expect, it } from 'vitest';
-import type { NoticeEvent } from '../../src/features/notices/notice-rows.js';
-import type { Email, MailResult } from '../../src/features/notifications/email/mail-service.js';
-import type { PushOutcome, PushServices } from '../../src/features/notifications/push/push-service.js';
+import type { NoticeEvent } from '../../src/features/paging/notices/notice-rows.js';
+import type { Email, MailResult } from '../../src/features/messaging/notifications/email/mail-service.js';
+import type {
+  PushOutcome,
+  PushServices,
+} from '../../src/features/messaging/notifications/push/push-service.js';
 import type { Caller } from '../../src/chat/context/types.js';
-import { noticeTables } from '../../src/features/notices/tables.js';
+import { noticeTables } from '../../src/features/paging/notices/tables.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
 import { maxNotices } from '../../src/model/notice.js';
 import type { PushPayload } from '../../src/model/push-payload.js';
-import { noticeConditions } from '../../src/server/health/notice-conditions.js';
+import { noticeConditions } from '../../src/operations/health/notice-conditions.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import { operator } from '../testkit/domain/admin.js';
 import { Subscriber, login, password, startChat } from '../testkit/domain/test-chat.js';

@@ -3,7 +3,7 @@ import { transact } from '../../src/chat/store-access/transaction.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { scheduleLimits } from '../../src/model/content/on-call.js';
 import type { Layer, ScheduleSettings } from '../../src/model/content/on-call.js';
-import { zoneConditions } from '../../src/server/health/zone-conditions.js';
+import { zoneConditions } from '../../src/node/conditions/zone-conditions.js';
 import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
 import { openStore } from '../testkit/data/transfer.js';
 import { actorOf, operator } from '../testkit/domain/admin.js';

@@ -1,8 +1,8 @@
 import ICAL from 'ical.js';
 import { expect, it, vi } from 'vitest';
 import type { Caller } from '../../src/chat/context/types.js';
-import { mayRing } from '../../src/features/notifications/quiet-hours/may-ring.js';
-import { onCallTables } from '../../src/features/on-call/tables.js';
+import { mayRing } from '../../src/features/messaging/notifications/quiet-hours/may-ring.js';
+import { onCallTables } from '../../src/features/paging/on-call/tables.js';
 import { restrictionPresets } from '../../src/model/content/on-call.js';
 import type { Layer, ScheduleSettings } from '../../src/model/content/on-call.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';

@@ -8,7 +8,7 @@ import { Packer } from '../../src/chat/packs/packer.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { pushTables } from '../../src/features/notifications/push/push-tables.js';
+import { pushTables } from '../../src/features/messaging/notifications/push/push-tables.js';
 import { BlobError } from '../../src/storage/blobs/blob-store.js';
 import { keyAfter } from '../../src/storage/kv/key-codec.js';
 import type { ReadRequest, Store } from '../../src/storage/kv/store.js';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { systemAccountId } from '../../src/chat/context/system-ids.js';
 import { pagedCondition } from '../../src/client/rules/paged-condition.js';
-import { conditionText, testText } from '../../src/features/system-alerts/alert-texts.js';
+import { conditionText, testText } from '../../src/features/paging/system-alerts/alert-texts.js';
 
 const condition = { id: 'A', nodeId: '', message: 'node_1 is *full*.', remedy: 'Free space.' };
 const text = conditionText({ ...condition, severity: 'critical' });

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { sharedSettings } from '../../src/server/status/shared-settings.js';
-import { redactSettings } from '../../src/server/support/redact-settings.js';
+import { sharedSettings } from '../../src/node/status/shared-settings.js';
+import { redactSettings } from '../../src/operations/support/redact-settings.js';
 import { pagingConfig } from '../testkit/server/paging-node.js';
 
 const url = 'http://127.0.0.1:1';

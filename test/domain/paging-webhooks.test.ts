@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { pagerDutyEvent } from '../../src/features/bots/incoming-webhooks/pagerduty-event.js';
-import type { WebhookRequest } from '../../src/features/bots/incoming-webhooks/webhooks.js';
+import { pagerDutyEvent } from '../../src/features/integrations/bots/incoming-webhooks/pagerduty-event.js';
+import type { WebhookRequest } from '../../src/features/integrations/bots/incoming-webhooks/webhooks.js';
 import { tables } from '../../src/chat/tables/tables.js';
-import { webhookTables } from '../../src/features/bots/incoming-webhooks/webhook-tables.js';
+import { webhookTables } from '../../src/features/integrations/bots/incoming-webhooks/webhook-tables.js';
 import { hour, minute, startBotWorld, titled } from '../testkit/domain/bots.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
 import { startChat } from '../testkit/domain/test-chat.js';

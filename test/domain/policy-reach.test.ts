@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Caller } from '../../src/chat/context/types.js';
-import { policyReachTables } from '../../src/features/policy-reach/tables.js';
+import { policyReachTables } from '../../src/features/paging/policy-reach/tables.js';
 import type { EscalationStep } from '../../src/model/content/urgent.js';
 import { operator } from '../testkit/domain/admin.js';
 import { login, password, startChat } from '../testkit/domain/test-chat.js';

@@ -3,7 +3,7 @@ import { eventually } from '../../harness/deadline.js';
 import { PushPost } from '../../src/adapters/push/push-post.js';
 import { WebPush } from '../../src/adapters/push/web-push.js';
 import type { Message } from '../../src/chat/context/types.js';
-import { pushContent } from '../../src/features/notifications/push/push-content.js';
+import { pushContent } from '../../src/features/messaging/notifications/push/push-content.js';
 import type { Call } from '../../src/model/content/content.js';
 import type { FileKind } from '../../src/model/content/file-kind.js';
 import { say, silentLogger, startChat } from '../testkit/domain/test-chat.js';

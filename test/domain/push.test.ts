@@ -7,7 +7,7 @@ import { readRow } from '../../src/chat/store-access/read-rows.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import type { Chat } from '../../src/features/create-chat.js';
-import { pushTables } from '../../src/features/notifications/push/push-tables.js';
+import { pushTables } from '../../src/features/messaging/notifications/push/push-tables.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
 import { setUpEncryption } from '../testkit/domain/encryption.js';

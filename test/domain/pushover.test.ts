@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checkPaging } from '../../src/server/doctor/checks/paging.js';
+import { checkPaging } from '../../src/operations/doctor/checks/paging.js';
 import { MockPushover } from '../testkit/external/pushover.js';
 import { codesOf } from '../testkit/server/doctor-context.js';
 import { goodToken, never, pagingConfig, pagingNode } from '../testkit/server/paging-node.js';

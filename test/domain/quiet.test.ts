@@ -2,8 +2,8 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { PushPost } from '../../src/adapters/push/push-post.js';
 import { WebPush } from '../../src/adapters/push/web-push.js';
-import { AlertMaker } from '../../src/features/notifications/push/alert-maker.js';
-import { quietTables } from '../../src/features/notifications/quiet-hours/quiet-tables.js';
+import { AlertMaker } from '../../src/features/messaging/notifications/push/alert-maker.js';
+import { quietTables } from '../../src/features/messaging/notifications/quiet-hours/quiet-tables.js';
 import { Subscriber, password, say, silentLogger, startChat } from '../testkit/domain/test-chat.js';
 import { PushService } from '../testkit/external/push-service.js';
 

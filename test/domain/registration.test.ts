@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
-import { adminTables } from '../../src/features/admin/tables.js';
+import { adminTables } from '../../src/features/workspace/admin/tables.js';
 import { actorOf, joinAs, operator, reasonOf, startService } from '../testkit/domain/admin.js';
 import { login, password, startChat } from '../testkit/domain/test-chat.js';
 import { dyingAfter } from '../testkit/store/faulty-store.js';

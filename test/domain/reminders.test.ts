@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { PushServices } from '../../src/features/notifications/push/push-service.js';
+import type { PushServices } from '../../src/features/messaging/notifications/push/push-service.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
-import { pushTables } from '../../src/features/notifications/push/push-tables.js';
-import { reminderTables } from '../../src/features/reminders/tables.js';
+import { pushTables } from '../../src/features/messaging/notifications/push/push-tables.js';
+import { reminderTables } from '../../src/features/messaging/reminders/tables.js';
 import { maxReminders } from '../../src/model/reminder.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { startWithKinds } from '../testkit/domain/file-kinds.js';

@@ -3,7 +3,7 @@ import type { Caller, Target } from '../../src/chat/context/types.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import type { Chat } from '../../src/features/create-chat.js';
-import { scheduledTables } from '../../src/features/scheduled-messages/tables.js';
+import { scheduledTables } from '../../src/features/messaging/scheduled-messages/tables.js';
 import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
 import { bodyOf, exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { operator } from '../testkit/domain/admin.js';

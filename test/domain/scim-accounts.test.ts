@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
 import { transact } from '../../src/chat/store-access/transaction.js';
-import { readAccount } from '../../src/features/admin/managed-accounts.js';
-import { scimTables } from '../../src/features/scim/tables.js';
+import { readAccount } from '../../src/features/workspace/admin/managed-accounts.js';
+import { scimTables } from '../../src/features/identity/scim/tables.js';
 import {
   addressHash,
   inviteesWith,
   notInvited,
   putInvitee,
-} from '../../src/features/email-invitations/invitee-rows.js';
-import { mailTables } from '../../src/features/notifications/email/mail-tables.js';
-import { breakGlassTables } from '../../src/features/single-sign-on/break-glass/break-glass-tables.js';
+} from '../../src/features/identity/email-invitations/invitee-rows.js';
+import { mailTables } from '../../src/features/messaging/notifications/email/mail-tables.js';
+import { breakGlassTables } from '../../src/features/identity/single-sign-on/break-glass/break-glass-tables.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { actorOf, joinAs, operator, reasonOf, startService } from '../testkit/domain/admin.js';
 import { start as startWithProvider } from '../testkit/domain/provider-nodes.js';

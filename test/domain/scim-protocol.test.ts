@@ -2,9 +2,9 @@
 import { expect, it } from 'vitest';
 import { newAccountId } from '../../src/chat/context/ids.js';
 import { transact } from '../../src/chat/store-access/transaction.js';
-import { insertAccount } from '../../src/features/admin/insert-account.js';
-import { readAccount } from '../../src/features/admin/managed-accounts.js';
-import { writeUser } from '../../src/features/scim/user-rows.js';
+import { insertAccount } from '../../src/features/workspace/admin/insert-account.js';
+import { readAccount } from '../../src/features/workspace/admin/managed-accounts.js';
+import { writeUser } from '../../src/features/identity/scim/user-rows.js';
 import { operator, reasonOf, startService } from '../testkit/domain/admin.js';
 import { enterprise, scimProvider, userSchema } from '../testkit/domain/scim-provider.js';
 

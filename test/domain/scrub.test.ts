@@ -8,7 +8,7 @@ import { BlobReconciler, nothingMissing } from '../../src/chat/blob-replication/
 import type { BlobScrubberOptions } from '../../src/chat/blob-replication/blob-scrubber.js';
 import { storedChunks } from '../../src/chat/blob-replication/stored-chunks.js';
 import { readAllPacks } from '../../src/chat/packs/conversation-packs.js';
-import { ScrubFile } from '../../src/server/blobs/scrub-file.js';
+import { ScrubFile } from '../../src/node/blobs/scrub-file.js';
 import type { BlobStore, Chunk } from '../../src/storage/blobs/blob-store.js';
 import { DiskBlobs } from '../../src/storage/blobs/disk-blobs.js';
 import { FromBucket } from '../../src/storage/blobs/s3/from-bucket.js';

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Caller } from '../../src/chat/context/types.js';
 import { ChatError } from '../../src/chat/errors/chat-error.js';
-import type { SearchIndex } from '../../src/features/search/search-index.js';
+import type { SearchIndex } from '../../src/features/messaging/search/search-index.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import type { Chat } from '../../src/features/create-chat.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';

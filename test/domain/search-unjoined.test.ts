@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Caller } from '../../src/chat/context/types.js';
-import { PreviewableGroups } from '../../src/features/search/previewable-groups.js';
+import { PreviewableGroups } from '../../src/features/messaging/search/previewable-groups.js';
 import { actorOf, joinAs, operator, reasonOf } from '../testkit/domain/admin.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
 import { directIndex } from '../testkit/domain/search-index.js';

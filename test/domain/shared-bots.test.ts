@@ -1,8 +1,8 @@
 import { expect, it, vi } from 'vitest';
-import { BotMembers } from '../../src/features/bots/accounts/bot-members.js';
+import { BotMembers } from '../../src/features/integrations/bots/accounts/bot-members.js';
 import type { Caller, Target } from '../../src/chat/context/types.js';
-import { botTables } from '../../src/features/bots/tables.js';
-import { requireRequestInReach } from '../../src/server/auth/bot-reach.js';
+import { botTables } from '../../src/features/integrations/bots/tables.js';
+import { requireRequestInReach } from '../../src/rpc/auth/bot-reach.js';
 import { bodyOf, exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { startChat } from '../testkit/domain/test-chat.js';
 import { startBotWorld } from '../testkit/domain/bots.js';

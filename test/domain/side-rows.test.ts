@@ -12,7 +12,7 @@ import { partitions } from '../../src/chat/tables/partitions.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { readRange } from '../../src/chat/store-access/read-all.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { pushTables } from '../../src/features/notifications/push/push-tables.js';
+import { pushTables } from '../../src/features/messaging/notifications/push/push-tables.js';
 import { decodeKey } from '../../src/storage/kv/key-codec.js';
 import type { Key, ReadRequest, Store, Write } from '../../src/storage/kv/store.js';
 import { fitsInCommit } from '../../src/storage/kv/validate.js';

@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
-import { IdentityLinks } from '../../src/features/single-sign-on/identities/identity-links.js';
-import type { SignInProvider } from '../../src/features/single-sign-on/identities/sign-in-provider.js';
+import { IdentityLinks } from '../../src/features/identity/single-sign-on/identities/identity-links.js';
+import type { SignInProvider } from '../../src/features/identity/single-sign-on/identities/sign-in-provider.js';
 import { actorOf, operator, reasonOf } from '../testkit/domain/admin.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
 import { begin, start } from '../testkit/domain/provider-nodes.js';

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { GetStatusResponseSchema, NodeHealth } from '../../src/api/holdfast/v1/cluster_pb.js';
 import { decodeStatus } from '../../src/client/codec/decode.js';
 import { siteSentences } from '../../src/client/display-text/site-text.js';
-import { faultsTolerated } from '../../src/server/status/cluster.js';
-import { siteStatus } from '../../src/server/status/site-status.js';
+import { faultsTolerated } from '../../src/node/status/cluster.js';
+import { siteStatus } from '../../src/node/status/site-status.js';
 
 /** `layout`: the site of n1, n2, …; `?` for none, with `-` if the node is down and `+` for a learner. */
 function statusOf(layout: string) {

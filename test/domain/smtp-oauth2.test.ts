@@ -5,7 +5,7 @@ import { text } from 'node:stream/consumers';
 import { expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { SmtpMail } from '../../src/adapters/smtp/smtp-mail.js';
-import { testEmail } from '../../src/features/notifications/email/email-templates.js';
+import { testEmail } from '../../src/features/messaging/notifications/email/email-templates.js';
 import { MailServer } from '../testkit/external/mail-server.js';
 
 /** A mail server, and a token endpoint that numbers its tokens. */

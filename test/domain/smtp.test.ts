@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { SmtpMail } from '../../src/adapters/smtp/smtp-mail.js';
-import { testEmail } from '../../src/features/notifications/email/email-templates.js';
+import { testEmail } from '../../src/features/messaging/notifications/email/email-templates.js';
 import { MailServer } from '../testkit/external/mail-server.js';
 
 vi.mock(import('node:os'), async (original) => ({ ...(await original()), hostname: () => 'e508959023b2' }));

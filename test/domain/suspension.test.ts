@@ -4,7 +4,7 @@ import { eventually } from '../../harness/deadline.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { isSuspended } from '../../src/chat/service/suspension.js';
-import { IdentityLinks } from '../../src/features/single-sign-on/identities/identity-links.js';
+import { IdentityLinks } from '../../src/features/identity/single-sign-on/identities/identity-links.js';
 import { backupText, restoreText } from '../testkit/data/backup.js';
 import { bodyOf, exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { actorOf, operator, reasonOf } from '../testkit/domain/admin.js';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checkPaging } from '../../src/server/doctor/checks/paging.js';
+import { checkPaging } from '../../src/operations/doctor/checks/paging.js';
 import { MockTwilio } from '../testkit/external/twilio.js';
 import type { TwilioItem } from '../testkit/external/twilio.js';
 import { codesOf } from '../testkit/server/doctor-context.js';

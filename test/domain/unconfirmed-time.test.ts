@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { interactionTimers } from '../../src/features/bots/interactions/expiring-rows.js';
-import { interactionTables } from '../../src/features/bots/interactions/interaction-tables.js';
-import { FileCollector } from '../../src/features/files/file-collector.js';
-import { FileQuota } from '../../src/features/files/file-quota.js';
+import { interactionTimers } from '../../src/features/integrations/bots/interactions/expiring-rows.js';
+import { interactionTables } from '../../src/features/integrations/bots/interactions/interaction-tables.js';
+import { FileCollector } from '../../src/features/messaging/files/file-collector.js';
+import { FileQuota } from '../../src/features/messaging/files/file-quota.js';
 import { operator } from '../testkit/domain/admin.js';
 import { filesOnDisk, nothingKept, uploadTo } from '../testkit/domain/files.js';
 import { groupOf } from '../testkit/domain/group-requests.js';

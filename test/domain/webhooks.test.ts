@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { webhookTables } from '../../src/features/bots/incoming-webhooks/webhook-tables.js';
-import type { WebhookRequest } from '../../src/features/bots/incoming-webhooks/webhooks.js';
+import { webhookTables } from '../../src/features/integrations/bots/incoming-webhooks/webhook-tables.js';
+import type { WebhookRequest } from '../../src/features/integrations/bots/incoming-webhooks/webhooks.js';
 import { hour, minute, startBotWorld, titled } from '../testkit/domain/bots.js';
 import { write } from '../testkit/domain/group-requests.js';
 import { startChat } from '../testkit/domain/test-chat.js';

@@ -1,11 +1,11 @@
 import { fromBinary } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
-import { defaultLimits } from '../../src/server/config/limits-config.js';
-import { maxRunningCalls } from '../../src/server/exchange/exchange-limits.js';
-import { RequestLimits } from '../../src/server/limits/request-limits.js';
-import { RequestMemory } from '../../src/server/limits/request-memory.js';
-import { generatorStream } from '../../src/server/rpc/generator-stream.js';
-import { stream } from '../../src/server/rpc/route.js';
+import { defaultLimits } from '../../src/config/limits-config.js';
+import { maxRunningCalls } from '../../src/transport/exchange/exchange-limits.js';
+import { RequestLimits } from '../../src/rpc/limits/request-limits.js';
+import { RequestMemory } from '../../src/rpc/limits/request-memory.js';
+import { generatorStream } from '../../src/rpc/generator-stream.js';
+import { stream } from '../../src/rpc/route.js';
 import { exchangeTransports, frameOf } from '../testkit/client/raw-exchange.js';
 import { uncheckedSession } from '../testkit/server/stub-policy.js';
 import { endOf, heldCalls, range, sendMessage, startService, subscribe, toBen } from './service.js';

@@ -1,8 +1,8 @@
 import { fromBinary } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
-import { defaultLimits } from '../../src/server/config/limits-config.js';
-import { RequestLimits } from '../../src/server/limits/request-limits.js';
-import { unary } from '../../src/server/rpc/route.js';
+import { defaultLimits } from '../../src/config/limits-config.js';
+import { RequestLimits } from '../../src/rpc/limits/request-limits.js';
+import { unary } from '../../src/rpc/route.js';
 import { exchangeTransports, frameOf } from '../testkit/client/raw-exchange.js';
 import { uncheckedSession } from '../testkit/server/stub-policy.js';
 import { endOf, getAccount, heldCalls, sendMessage, startService, subscribe, toBen } from './service.js';

@@ -1,8 +1,8 @@
 import { describe, expect, it, vi } from 'vitest';
 import { SessionService } from '../../src/api/holdfast/v1/session_pb.js';
 import { ChatError } from '../../src/chat/errors/chat-error.js';
-import { maxSessionExchanges } from '../../src/server/exchange/exchange-limits.js';
-import { unary } from '../../src/server/rpc/route.js';
+import { maxSessionExchanges } from '../../src/transport/exchange/exchange-limits.js';
+import { unary } from '../../src/rpc/route.js';
 import { RawExchange, exchangeTransports, frameOf } from '../testkit/client/raw-exchange.js';
 import { startChat } from '../testkit/domain/test-chat.js';
 import { uncheckedSession } from '../testkit/server/stub-policy.js';

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
-import { unary } from '../../src/server/rpc/route.js';
+import { unary } from '../../src/rpc/route.js';
 import { frameOf } from '../testkit/client/raw-exchange.js';
 import { uncheckedSession } from '../testkit/server/stub-policy.js';
 import { getAccount, startService } from './service.js';

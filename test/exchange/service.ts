@@ -1,7 +1,7 @@
 import { onTestFinished } from 'vitest';
 import { AccountService } from '../../src/api/holdfast/v1/account_pb.js';
 import { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
-import { unary } from '../../src/server/rpc/route.js';
+import { unary } from '../../src/rpc/route.js';
 import { RawExchange, frameOf } from '../testkit/client/raw-exchange.js';
 import type { ExchangeTransportName } from '../testkit/client/raw-exchange.js';
 import { password, startChat } from '../testkit/domain/test-chat.js';

@@ -1,6 +1,6 @@
 import { decode } from 'dns-packet';
 import { expect } from 'vitest';
-import { Responder } from '../../src/server/dns/responder.js';
+import { Responder } from '../../src/node/dns/responder.js';
 import { edns, queryFor, sampleSource } from '../testkit/dns/sample-zone.js';
 import { mutate } from './mutator.js';
 import type { Target } from './target.js';

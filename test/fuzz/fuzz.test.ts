@@ -1,5 +1,5 @@
 import { afterAll, expect, it } from 'vitest';
-import { requireValidUtf8 } from '../../src/server/rpc/strict-utf8.js';
+import { requireValidUtf8 } from '../../src/rpc/strict-utf8.js';
 import { exportText, openStore } from '../testkit/data/transfer.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
 import { say, startChat } from '../testkit/domain/test-chat.js';

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import { callbackPaths } from '../../src/adapters/paging/callback-origins.js';
-import { Paging } from '../../src/adapters/paging/paging.js';
-import { twilioSignature } from '../../src/adapters/paging/twilio-signature.js';
+import { callbackPaths } from '../../src/adapters/phones/callback-origins.js';
+import { Paging } from '../../src/adapters/phones/paging.js';
+import { twilioSignature } from '../../src/adapters/phones/twilio-signature.js';
 import { recordingCallbacks } from '../testkit/server/paging-node.js';
 import { mutate } from './mutator.js';
 import type { Target } from './target.js';

@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
-import { ResourceFilter } from '../../src/features/scim/filter.js';
-import { parsePatch } from '../../src/features/scim/patch.js';
-import { cleanResource, userType } from '../../src/features/scim/schemas.js';
-import { ScimError } from '../../src/features/scim/scim-error.js';
+import { ResourceFilter } from '../../src/features/identity/scim/filter.js';
+import { parsePatch } from '../../src/features/identity/scim/patch.js';
+import { cleanResource, userType } from '../../src/features/identity/scim/schemas.js';
+import { ScimError } from '../../src/features/identity/scim/scim-error.js';
 import { anyValue, mutate } from './mutator.js';
 import type { Target } from './target.js';
 

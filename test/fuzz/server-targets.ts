@@ -10,7 +10,7 @@ import { eventually } from '../../harness/deadline.js';
 import { noLimits } from '../../harness/no-limits.js';
 import { GrpcChannel } from '../../robustness/clients/transports/grpc-channel.js';
 import { openWebSocketLink } from '../../robustness/clients/transports/websocket-link.js';
-import { nodeRoutes, routes } from '../../src/server/routes/routes.js';
+import { nodeRoutes, routes } from '../../src/server/routes.js';
 import { connect, join, login } from '../testkit/client/api-client.js';
 import { startServer } from '../testkit/server/running-server.js';
 import { requestOf } from './bytes-targets.js';

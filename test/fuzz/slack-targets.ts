@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { expect } from 'vitest';
 import { WebSocket } from 'ws';
 import { noLimits } from '../../harness/no-limits.js';
-import { slackMethods } from '../../src/server/slack/methods.js';
+import { slackMethods } from '../../src/transport/slack/methods.js';
 import { slackWorkspace } from '../testkit/client/slack-workspace.js';
 import { mutate } from './mutator.js';
 import type { Random } from './mutator.js';

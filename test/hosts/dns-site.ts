@@ -1,7 +1,7 @@
 // Five machines that answer DNS for the chat's name, set up with the README's commands and the records that these print.
 import type { Host } from '../../harness/bed/host.js';
 import { eventually } from '../../harness/deadline.js';
-import { openLocalEtcd } from '../../src/server/operator/local-etcd.js';
+import { openLocalEtcd } from '../../src/operations/operator/local-etcd.js';
 import { password } from '../testkit/client/api-client.js';
 import { startPebble } from '../testkit/external/pebble.js';
 import { DnsTree, useResolver } from '../testkit/hosts/dns-tree.js';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { CheckedFinding } from '../../src/server/doctor/finding.js';
+import type { CheckedFinding } from '../../src/operations/doctor/finding.js';
 import { TestCluster } from '../testkit/cluster/test-cluster.js';
 import type { TestNode } from '../testkit/cluster/test-cluster.js';
 import { statusOn } from '../testkit/hosts/operator-view.js';

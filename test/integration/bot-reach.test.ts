@@ -5,7 +5,7 @@ import { createGrpcTransport, Http2SessionManager } from '@connectrpc/connect-no
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { MessageService, SubscribeResponseSchema } from '../../src/api/holdfast/v1/message_pb.js';
 import { FileService } from '../../src/api/holdfast/v1/file_pb.js';
-import { routes } from '../../src/server/routes/routes.js';
+import { routes } from '../../src/server/routes.js';
 import { signUp } from '../testkit/client/chat-user.js';
 import { Receiver } from '../testkit/domain/bots.js';
 import { methodsOfScopes } from '../testkit/server/expected-access.js';

@@ -10,7 +10,7 @@ import { BotClient } from '../../src/client/rpc/bot-client.js';
 import type { BotScope } from '../../src/client/rpc/bot-client.js';
 import { OnCallClient } from '../../src/client/rpc/on-call-client.js';
 import { botLimits } from '../../src/model/bots.js';
-import { routes } from '../../src/server/routes/routes.js';
+import { routes } from '../../src/server/routes.js';
 import { clientOf, signUp } from '../testkit/client/chat-user.js';
 import { shared } from '../testkit/lifetime.js';
 import { methodsOfScopes } from '../testkit/server/expected-access.js';

@@ -36,7 +36,7 @@ it('ends with a status and a reason when LMDB cannot go on, and has all that was
 it('can end while a thread hangs, which process.exit would wait for', async () => {
   const pipe = joinPath(await temporaryFolder(), 'pipe');
   execFileSync('mkfifo', [pipe]);
-  const compiled = new URL('../../dist/server/process/force-exit.js', import.meta.url).href;
+  const compiled = new URL('../../dist/process/force-exit.js', import.meta.url).href;
   // Nobody ever writes to it: a thread of the pool waits in open(2).
   const script = `
     import { open, stat } from 'node:fs';

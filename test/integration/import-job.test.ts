@@ -6,7 +6,7 @@ import { eventually } from '../../harness/deadline.js';
 import { ClientError } from '../../src/client/client-error.js';
 import { ImportJobClient } from '../../src/client/files/import-job-client.js';
 import { noImportChoices } from '../../src/model/importing/import-job.js';
-import { processImporter } from '../../src/server/import-process/run-importer.js';
+import { processImporter } from '../../src/operations/import-process/run-importer.js';
 import { startProcessAndPeople } from '../testkit/cli/cli-people.js';
 import { importJobsOf, longExport } from '../testkit/client/import-jobs.js';
 import { slackTeam, zipOf } from '../testkit/data/imports.js';

@@ -3,7 +3,7 @@ import type { AddressInfo, Socket } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
 import { LdapDirectory } from '../../src/adapters/ldap/ldap-directory.js';
 import type { LdapSettings } from '../../src/adapters/ldap/ldap-settings.js';
-import { DirectoryError } from '../../src/features/single-sign-on/identities/directory.js';
+import { DirectoryError } from '../../src/features/identity/single-sign-on/identities/directory.js';
 import { Slapd, base, locked } from '../testkit/external/slapd.js';
 
 it('proves people by their passwords, with names and groups as real directories have them', async () => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checkPaging } from '../../src/server/doctor/checks/paging.js';
+import { checkPaging } from '../../src/operations/doctor/checks/paging.js';
 import { startNtfy } from '../testkit/external/ntfy.js';
 import { UrlReceiver } from '../testkit/external/url-receiver.js';
 import { shared } from '../testkit/lifetime.js';

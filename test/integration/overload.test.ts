@@ -1,10 +1,10 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
 import { ClientError } from '../../src/client/client-error.js';
-import { Admission } from '../../src/server/limits/admission.js';
-import { OverloadDetector } from '../../src/server/limits/overload-detector.js';
-import { joinRoutes } from '../../src/server/routes/join-routes.js';
-import { nodeRoutes, routes } from '../../src/server/routes/routes.js';
+import { Admission } from '../../src/rpc/limits/admission.js';
+import { OverloadDetector } from '../../src/rpc/limits/overload-detector.js';
+import { joinRoutes } from '../../src/node/routes/join-routes.js';
+import { nodeRoutes, routes } from '../../src/server/routes.js';
 import { connect, join, refusalOf } from '../testkit/client/api-client.js';
 import { RawExchange, frameOf } from '../testkit/client/raw-exchange.js';
 import { startChat } from '../testkit/domain/test-chat.js';

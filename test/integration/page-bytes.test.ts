@@ -23,7 +23,7 @@ import { ThreadService } from '../../src/api/holdfast/v1/thread_pb.js';
 import { UrgentService } from '../../src/api/holdfast/v1/urgent_pb.js';
 import { MessageViews } from '../../src/chat/message-views/message-views.js';
 import { maxTextBytes } from '../../src/model/limits.js';
-import { routes } from '../../src/server/routes/routes.js';
+import { routes } from '../../src/server/routes.js';
 import { operator } from '../testkit/domain/admin.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
 import { directIndex } from '../testkit/domain/search-index.js';

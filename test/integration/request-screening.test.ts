@@ -4,7 +4,7 @@ import { gzipSync } from 'node:zlib';
 import zlib from 'node:zlib';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { AccountService } from '../../src/api/holdfast/v1/account_pb.js';
-import { maxAnonymousBytes } from '../../src/server/rpc/parse-request.js';
+import { maxAnonymousBytes } from '../../src/rpc/parse-request.js';
 import { BarrierStore } from '../../src/storage/kv/read-barrier.js';
 import { RawExchange, frameOf } from '../testkit/client/raw-exchange.js';
 import { password, startChat } from '../testkit/domain/test-chat.js';

@@ -4,8 +4,8 @@ import { MessageStore } from '../../src/chat/messages/message-store.js';
 import { BotClient } from '../../src/client/rpc/bot-client.js';
 import { InteractionClient } from '../../src/client/rpc/interaction-client.js';
 import { UrgentClient } from '../../src/client/rpc/urgent-client.js';
-import { channelId } from '../../src/server/slack/ids.js';
-import { slackMethods } from '../../src/server/slack/methods.js';
+import { channelId } from '../../src/transport/slack/ids.js';
+import { slackMethods } from '../../src/transport/slack/methods.js';
 import { outcomeOf, slackWorkspace } from '../testkit/client/slack-workspace.js';
 
 const button = { type: 'button', action_id: 'go', value: '7', text: { type: 'plain_text', text: 'Go' } };

@@ -3,7 +3,7 @@
 import { App, LogLevel } from '@slack/bolt';
 import { expect, it, onTestFinished } from 'vitest';
 import { InteractionClient } from '../../src/client/rpc/interaction-client.js';
-import { appId, slackId, teamId } from '../../src/server/slack/ids.js';
+import { appId, slackId, teamId } from '../../src/transport/slack/ids.js';
 import { outcomeOf, slackWorkspace } from '../testkit/client/slack-workspace.js';
 
 const anyNumber: unknown = expect.any(Number);

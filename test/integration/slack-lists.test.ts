@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { maxTextBytes } from '../../src/model/limits.js';
-import { channelId } from '../../src/server/slack/ids.js';
+import { channelId } from '../../src/transport/slack/ids.js';
 import { startBotWorld } from '../testkit/domain/bots.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
 import { password } from '../testkit/domain/test-chat.js';

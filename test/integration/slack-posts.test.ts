@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { questionText } from '../../src/client/display-text/button-text.js';
 import type { Button } from '../../src/model/content/content.js';
 import { maxTextBytes } from '../../src/model/limits.js';
-import { maxFormFields } from '../../src/server/slack/multipart-form.js';
+import { maxFormFields } from '../../src/rpc/http/multipart-form.js';
 import { slackWorkspace } from '../testkit/client/slack-workspace.js';
 
 const button = (i: number, more: object = {}) => ({

@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
 import { BotClient } from '../../src/client/rpc/bot-client.js';
 import { InteractionClient } from '../../src/client/rpc/interaction-client.js';
-import { maxFrameBytes } from '../../src/server/exchange/exchange-limits.js';
+import { maxFrameBytes } from '../../src/transport/exchange/exchange-limits.js';
 import { clientOf, signUp } from '../testkit/client/chat-user.js';
 import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';

@@ -4,7 +4,7 @@ import { text } from 'node:stream/consumers';
 import { expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
 import { BotClient } from '../../src/client/rpc/bot-client.js';
-import { maxJsonValues } from '../../src/server/slack/arguments.js';
+import { maxJsonValues } from '../../src/transport/slack/arguments.js';
 import { clientOf, password } from '../testkit/client/chat-user.js';
 import { makeCertificate, readCertificate } from '../testkit/server/certificates.js';
 import { startServer } from '../testkit/server/running-server.js';

@@ -2,7 +2,7 @@ import { expect, it, vi } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { LdapDirectory } from '../../src/adapters/ldap/ldap-directory.js';
 import type { Chat } from '../../src/features/create-chat.js';
-import { DirectoryError } from '../../src/features/single-sign-on/identities/directory.js';
+import { DirectoryError } from '../../src/features/identity/single-sign-on/identities/directory.js';
 import { start } from '../testkit/domain/provider-nodes.js';
 import { login, password, startChat } from '../testkit/domain/test-chat.js';
 import { Slapd } from '../testkit/external/slapd.js';

@@ -5,7 +5,7 @@ import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { promisify } from 'node:util';
 import { expect, it, onTestFinished } from 'vitest';
-import { WebhookRelay } from '../../src/server/http/webhook-relay.js';
+import { WebhookRelay } from '../../src/rpc/http/webhook-relay.js';
 import { makeCertificate, readCertificate } from '../testkit/server/certificates.js';
 
 // Node.js reads NODE_EXTRA_CA_CERTS only at its start.
@@ -20,7 +20,7 @@ const relayOnce = `
   const target = await relay.targetFor(request);
   process.stdout.write(target ? (await relay.send(target, request, Buffer.from('{}'))).text : 'no target');
 `;
-const compiled = new URL('../../dist/server/http/webhook-relay.js', import.meta.url).href;
+const compiled = new URL('../../dist/rpc/http/webhook-relay.js', import.meta.url).href;
 
 it.each([
   ['tls.ca', 'ok'],

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { tables } from '../../src/chat/tables/tables.js';
-import { readFolderCopy } from '../../src/server/survivor/folder-copy.js';
+import { readFolderCopy } from '../../src/node/survivor/folder-copy.js';
 import { MemberCopy } from '../../src/storage/etcd-files/member-copy.js';
 import { EtcdMoment } from '../../src/storage/etcd/etcd-moment.js';
 import { EtcdStore } from '../../src/storage/etcd/etcd-store.js';

@@ -17,7 +17,7 @@ import { readMemberLog } from '../../src/storage/etcd-files/member-files.js';
 import { Keyspace } from '../../src/storage/etcd/keyspace.js';
 import { encodeBatch } from '../../src/storage/etcd/txn-codec.js';
 import type { Commit, Write } from '../../src/storage/kv/store.js';
-import { storedCluster } from '../../src/server/survivor/stored-cluster.js';
+import { storedCluster } from '../../src/node/survivor/stored-cluster.js';
 import { EngineCluster } from '../testkit/etcd/engine-cluster.js';
 import { itLong } from '../testkit/runner/how-often.js';
 

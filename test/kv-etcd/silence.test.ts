@@ -3,7 +3,7 @@ import { afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished 
 import { eventually } from '../../harness/deadline.js';
 import type { EtcdMember } from '../../harness/etcd-member.js';
 import { EtcdClient } from '../../src/cluster/etcd-client/etcd-client.js';
-import { clusterRequestTimeout } from '../../src/server/limits/request-deadline.js';
+import { clusterRequestTimeout } from '../../src/rpc/limits/request-deadline.js';
 import { EtcdStore } from '../../src/storage/etcd/etcd-store.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { connect, join, password, refusalOf } from '../testkit/client/api-client.js';

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { AdminService } from '../../src/api/holdfast/v1/admin_pb.js';
 import { BreakGlassService } from '../../src/api/holdfast/v1/break_glass_pb.js';
 import { SignInService } from '../../src/api/holdfast/v1/sign_in_pb.js';
-import { filesPath } from '../../src/features/files/file-paths.js';
+import { filesPath } from '../../src/features/messaging/files/file-paths.js';
 import { refusalOf, withToken } from '../testkit/client/api-client.js';
 import { TestCluster } from '../testkit/cluster/test-cluster.js';
 import { Slapd } from '../testkit/external/slapd.js';

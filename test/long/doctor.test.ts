@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import type { CheckedFinding } from '../../src/server/doctor/finding.js';
+import type { CheckedFinding } from '../../src/operations/doctor/finding.js';
 import { connect } from '../testkit/client/api-client.js';
 import { ManagedCluster, succeeded } from '../testkit/cluster/managed-cluster.js';
 import type { ManagedNode } from '../testkit/cluster/managed-cluster.js';

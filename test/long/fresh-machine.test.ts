@@ -49,7 +49,7 @@ it(
     expect(await (await fetch(page)).text()).toContain('<script');
     await expectConversation('single', address);
 
-    const tests = 'npm test -- s3-blobs.test src/chat/paging/wildcard.test';
+    const tests = 'npm test -- s3-blobs.test src/chat/pagination/wildcard.test';
     const output = await machine().run(`cd single && ${tests}`);
     expect(output).toMatch(/Test Files +1 passed/);
     expect(output).toMatch(

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { PkiFolder } from '../../src/cluster/certs/pki-folder.js';
-import { parseJoinToken } from '../../src/server/enrolment/join-token.js';
-import { requestAdmission } from '../../src/server/enrolment/request-admission.js';
+import { parseJoinToken } from '../../src/node/enrolment/join-token.js';
+import { requestAdmission } from '../../src/node/enrolment/request-admission.js';
 import { ManagedCluster, succeeded } from '../testkit/cluster/managed-cluster.js';
 
 it('a learner that never starts gives way, and joins later', { timeout: 600_000 }, async ({ signal }) => {

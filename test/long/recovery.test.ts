@@ -2,7 +2,7 @@ import { readFile, readdir, rename, writeFile } from 'node:fs/promises';
 import { dirname, join as joinPath } from 'node:path';
 import { expect, it } from 'vitest';
 import { freePorts } from '../../harness/free-port.js';
-import { readReport } from '../../src/server/recovery/recovery-report.js';
+import { readReport } from '../../src/operations/recovery/recovery-report.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import { ManagedCluster, succeeded } from '../testkit/cluster/managed-cluster.js';

@@ -8,7 +8,7 @@ import { lastRelease, releasedProgram } from '../../bench/testbed/release.js';
 import { addToRepository } from '../../scripts/release/apt-repository.js';
 import { SigningKey } from '../../scripts/release/signing-key.js';
 import { root } from '../../scripts/tests/needs.js';
-import { version } from '../../src/server/process/version.js';
+import { version } from '../../src/process/version.js';
 import { SystemdMachine } from '../testkit/hosts/systemd-machine.js';
 import { shared } from '../testkit/lifetime.js';
 import { makeSigningKey } from '../testkit/release/signing-key.js';

@@ -14,20 +14,20 @@ import { putMarker } from '../../src/data/repository/run-marker.js';
 import { day } from '../../src/data/repository/series.js';
 import type { Target } from '../../src/data/repository/target.js';
 import { verifySnapshot } from '../../src/data/repository/verify-snapshot.js';
-import { ConfigFile } from '../../src/server/config/config-file.js';
-import { parseConfig } from '../../src/server/config/config.js';
-import { carryOver } from '../../src/server/recovery/carry-over.js';
+import { ConfigFile } from '../../src/config/config-file.js';
+import { parseConfig } from '../../src/config/config.js';
+import { carryOver } from '../../src/operations/recovery/carry-over.js';
 import {
   backupPlan,
   settleSnapshotDefault,
   snapshotsPath,
-} from '../../src/server/scheduled-backups/daily-snapshots.js';
-import { SnapshotExpiry } from '../../src/server/scheduled-backups/snapshot-expiry.js';
+} from '../../src/operations/scheduled-backups/daily-snapshots.js';
+import { SnapshotExpiry } from '../../src/operations/scheduled-backups/snapshot-expiry.js';
 import {
   NoRoom,
   requireRoomForContent,
   withinRoom,
-} from '../../src/server/scheduled-backups/snapshot-room.js';
+} from '../../src/operations/scheduled-backups/snapshot-room.js';
 import { newSource, objectPaths } from '../testkit/data/repository.js';
 import { openStore } from '../testkit/data/transfer.js';
 import { replaceBuiltin } from '../testkit/replace-builtin.js';

@@ -2,7 +2,7 @@ import { dirname } from 'node:path';
 import { Code } from '@connectrpc/connect';
 import { expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
-import { openLocalEtcd } from '../../src/server/operator/local-etcd.js';
+import { openLocalEtcd } from '../../src/operations/operator/local-etcd.js';
 import { untilAvailable } from '../testkit/client/until-available.js';
 import { Load } from '../testkit/cluster/load.js';
 import { TestCluster } from '../testkit/cluster/test-cluster.js';

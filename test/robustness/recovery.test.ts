@@ -10,7 +10,7 @@ import { Random } from '../../robustness/random.js';
 import { recoveryFolder } from '../../src/cluster/etcd-supervisor/data-layout.js';
 import { NodeFolder } from '../../src/cluster/etcd-supervisor/node-folder.js';
 import { parseAddress } from '../../src/cluster/etcd-supervisor/peers.js';
-import type { RecoveryReport } from '../../src/server/recovery/recovery-report.js';
+import type { RecoveryReport } from '../../src/operations/recovery/recovery-report.js';
 import { connect, login, refusalOf } from '../testkit/client/api-client.js';
 import { joinSurely } from '../testkit/client/patient-client.js';
 import { ManagedCluster, ManagedNode, succeeded } from '../testkit/cluster/managed-cluster.js';

@@ -6,7 +6,7 @@ import { eventually } from '../../harness/deadline.js';
 import { deleteFile, putBackCopy, takeCopy } from '../../harness/disk-faults.js';
 import { NodeFolder } from '../../src/cluster/etcd-supervisor/node-folder.js';
 import { readRepairRecord, writeRepairRecord } from '../../src/cluster/repair/repair-record.js';
-import { readWitnessRecord } from '../../src/server/repair/witness-record.js';
+import { readWitnessRecord } from '../../src/node/repair/witness-record.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { joinSurely } from '../testkit/client/patient-client.js';
 import { logged, sendTexts } from '../testkit/cluster/damage.js';

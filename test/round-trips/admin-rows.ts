@@ -2,7 +2,7 @@ import { timestampFromMs, timestampNow } from '@bufbuild/protobuf/wkt';
 import { vi } from 'vitest';
 import { ServiceRole } from '../../src/api/holdfast/v1/admin_pb.js';
 import { transact } from '../../src/chat/store-access/transaction.js';
-import { importJobTables } from '../../src/features/import-jobs/tables.js';
+import { importJobTables } from '../../src/features/integrations/import-jobs/tables.js';
 import { password } from '../testkit/domain/test-chat.js';
 import { byId, byName, codeIn, data, defined } from './fixture.js';
 import type { Fixture } from './fixture.js';

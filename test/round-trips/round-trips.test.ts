@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'v
 import { uploadMerges } from '../../src/chat/packs/upload-merges.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
 import { tables } from '../../src/chat/tables/tables.js';
-import { tokenIn } from '../../src/features/files/file-paths.js';
+import { tokenIn } from '../../src/features/messaging/files/file-paths.js';
 import { withReadBarrier } from '../../src/storage/kv/read-barrier.js';
 import { shared } from '../testkit/lifetime.js';
 import { WriterLink } from '../testkit/network/writer-link.js';

@@ -44,10 +44,10 @@ import type { StickerService } from '../../src/api/holdfast/v1/sticker_pb.js';
 import type { TeamService } from '../../src/api/holdfast/v1/team_pb.js';
 import type { ThreadService } from '../../src/api/holdfast/v1/thread_pb.js';
 import type { UrgentService } from '../../src/api/holdfast/v1/urgent_pb.js';
-import { routes } from '../../src/server/routes/routes.js';
-import { RequestContext } from '../../src/server/rpc/request-context.js';
-import type { ServerContext } from '../../src/server/rpc/request-context.js';
-import type { Route, StreamRoute } from '../../src/server/rpc/route.js';
+import { routes } from '../../src/server/routes.js';
+import { RequestContext } from '../../src/rpc/request-context.js';
+import type { ServerContext } from '../../src/rpc/request-context.js';
+import type { Route, StreamRoute } from '../../src/rpc/route.js';
 
 /** Without the exchange, which only carries calls of the others. */
 export const publicRoutes: readonly Route[] = routes.filter((route) => route.kind !== 'exchange');

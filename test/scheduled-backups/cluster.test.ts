@@ -6,7 +6,7 @@ import { eventually } from '../../harness/deadline.js';
 import { checkBackup } from '../../src/data/backup/read-backup.js';
 import { readSnapshot } from '../../src/data/repository/read-snapshot.js';
 import { S3Target } from '../../src/data/repository/s3-target.js';
-import { backUpNow } from '../../src/server/scheduled-backups/back-up-now.js';
+import { backUpNow } from '../../src/operations/scheduled-backups/back-up-now.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { TestCluster } from '../testkit/cluster/test-cluster.js';
 import { startMinio } from '../testkit/external/minio.js';

@@ -1,7 +1,7 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { scheduledReasons } from '../../src/features/scheduled-messages/reasons.js';
+import { scheduledReasons } from '../../src/features/messaging/scheduled-messages/reasons.js';
 import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import { errorText, named, pattern } from '../testkit/browser/texts.js';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Caller, Message } from '../../src/chat/context/types.js';
-import type { CoreLine } from '../../src/data/export/format/export-line.js';
+import type { CoreLine } from '../../src/export-format/export-line.js';
 import type { Chat } from '../../src/features/create-chat.js';
 import {
   answersOf,

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { CoreLine } from '../../src/data/export/format/export-line.js';
+import type { CoreLine } from '../../src/export-format/export-line.js';
 import { checkExport } from '../../src/data/export/read/read-export.js';
 import type { TransferErrorCode } from '../../src/data/store-io/transfer-error.js';
 import { TransferError } from '../../src/data/store-io/transfer-error.js';

@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { tables } from '../../src/chat/tables/tables.js';
 import { importUnfinished } from '../../src/chat/store-access/import-state.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import type { CoreLine } from '../../src/data/export/format/export-line.js';
+import type { CoreLine } from '../../src/export-format/export-line.js';
 import { decodeKey } from '../../src/storage/kv/key-codec.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import type { Commit, Store } from '../../src/storage/kv/store.js';

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest';
-import type { CoreLine, LineOf } from '../../src/data/export/format/export-line.js';
+import type { CoreLine, LineOf } from '../../src/export-format/export-line.js';
 import { checkExport } from '../../src/data/export/read/read-export.js';
 import { TransferError } from '../../src/data/store-io/transfer-error.js';
 import { chunksOf, exportText, sealed } from '../testkit/data/transfer.js';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Caller } from '../../src/chat/context/types.js';
 import { tables } from '../../src/chat/tables/tables.js';
-import type { CoreLine } from '../../src/data/export/format/export-line.js';
+import type { CoreLine } from '../../src/export-format/export-line.js';
 import { bodyOf, exportText, importText, openStore, sealed } from '../testkit/data/transfer.js';
 import { operator, reasonOf, startService } from '../testkit/domain/admin.js';
 import { groupOf, textsOf, write } from '../testkit/domain/group-requests.js';

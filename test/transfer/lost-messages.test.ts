@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { lostMessages } from '../../src/server/recovery/lost-messages.js';
+import { lostMessages } from '../../src/operations/recovery/lost-messages.js';
 import { LmdbMoment } from '../../src/storage/lmdb/lmdb-moment.js';
 import { backupText, restoreText, storeInFolder } from '../testkit/data/backup.js';
 import { MemoryContents, inStore, newGroup, packing, sendMany } from '../testkit/domain/packs.js';

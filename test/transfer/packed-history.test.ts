@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { packSize } from '../../src/chat/packs/pack-keys.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
-import { retentionTables } from '../../src/features/retention/tables.js';
+import { retentionTables } from '../../src/features/workspace/retention/tables.js';
 import { operator } from '../testkit/domain/admin.js';
 import { PackTwins, restoredCopy } from '../testkit/models/pack-twins.js';
 import { howOften } from '../testkit/runner/how-often.js';

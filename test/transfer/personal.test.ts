@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Line } from '../../src/data/export/format/export-line.js';
+import type { Line } from '../../src/export-format/export-line.js';
 import { bodyOf, exportText, importText, openStore, sealed } from '../testkit/data/transfer.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
 import { login, say, startChat } from '../testkit/domain/test-chat.js';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { Email } from '../../src/features/notifications/email/mail-service.js';
-import { IdentityLinks } from '../../src/features/single-sign-on/identities/identity-links.js';
-import type { CoreLine } from '../../src/data/export/format/export-line.js';
+import type { Email } from '../../src/features/messaging/notifications/email/mail-service.js';
+import { IdentityLinks } from '../../src/features/identity/single-sign-on/identities/identity-links.js';
+import type { CoreLine } from '../../src/export-format/export-line.js';
 import {
   newForms,
   bodyOf,

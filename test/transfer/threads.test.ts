@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { CoreLine } from '../../src/data/export/format/export-line.js';
+import type { CoreLine } from '../../src/export-format/export-line.js';
 import { checkExport } from '../../src/data/export/read/read-export.js';
 import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
 import { bodyOf, chunksOf, exportText, openStore, sealed } from '../testkit/data/transfer.js';

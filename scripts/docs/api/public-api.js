@@ -61,8 +61,8 @@ export async function readPublicApi() {
       ]),
     ),
   );
-  const { routes } = await importSource('src/server/routes/routes.ts');
-  const { allowsScope } = await importSource('src/server/auth/bot-scopes.ts');
+  const { routes } = await importSource('src/server/routes.ts');
+  const { allowsScope } = await importSource('src/rpc/auth/bot-scopes.ts');
   const { botScopes } = await importSource('src/model/bots.ts');
   const policies = new Map(routes.map(({ method, policy }) => [titleOf(method), policy]));
   const services = files.flatMap((file) => file.services);

@@ -47,7 +47,7 @@ const limits = {
     ['Owners per schedule', 'scheduleLimits.maxOwners'],
     ['Current and future overrides per schedule', 'scheduleLimits.maxOverrides'],
   ],
-  'src/features/stickers/sticker-store.ts': [['Stickers per person', 'maxStickers']],
+  'src/features/messaging/stickers/sticker-store.ts': [['Stickers per person', 'maxStickers']],
   'src/model/folder.ts': [
     ['Folders per person', 'maxFolders'],
     ['Conversations in all your folders combined', 'maxFolderEntries'],
@@ -92,7 +92,7 @@ const limits = {
     ['Hours that an emergency session lasts', 'breakGlassLimits.sessionLifetime', hour],
   ],
   'src/model/file-name.ts': [['Files per message', 'maxFiles']],
-  'src/features/saved-messages/saved-store.ts': [['Saved messages per person', 'maxSaved']],
+  'src/features/messaging/saved-messages/saved-store.ts': [['Saved messages per person', 'maxSaved']],
   'src/model/content/interactions.ts': [
     ['Buttons per message', 'interactionLimits.maxButtons'],
     ['Button clicks waiting for one bot', 'interactionLimits.maxPresses'],
@@ -100,17 +100,17 @@ const limits = {
     ['Hours that button clicks and private bot replies are stored', 'interactionLimits.lifetime', hour],
     ['Suggested commands per bot', 'interactionLimits.maxCommands'],
   ],
-  'src/server/slack/arguments.ts': [["JSON values in a request to Slack's API", 'maxJsonValues']],
-  'src/features/bots/event-queue/event-queue.ts': [
+  'src/transport/slack/arguments.ts': [["JSON values in a request to Slack's API", 'maxJsonValues']],
+  'src/features/integrations/bots/event-queue/event-queue.ts': [
     ['Unconfirmed Socket Mode events per token', 'maxUnconfirmed'],
   ],
-  'src/features/bots/event-queue/read-event.ts': [
+  'src/features/integrations/bots/event-queue/read-event.ts': [
     ['Minutes that a slash command waits for a Socket Mode bot', 'commandLifetime', 60_000],
   ],
-  'src/features/bots/event-queue/held-events.ts': [
+  'src/features/integrations/bots/event-queue/held-events.ts': [
     ['Seconds to confirm an event in Socket Mode', 'confirmTimeout', 1_000],
   ],
-  'src/features/bots/event-queue/bot-events.ts': [
+  'src/features/integrations/bots/event-queue/bot-events.ts': [
     ['Seconds that a Socket Mode URL is valid', 'ticketLifetimes.bot-connection', 1_000],
     ['Minutes that a `response_url` is valid', 'ticketLifetimes.bot-response', 60_000],
   ],
@@ -119,8 +119,10 @@ const limits = {
     ['Scheduled messages per person', 'maxScheduled'],
     ['Days ahead that you can schedule a message', 'maxScheduleDelay', 24 * hour],
   ],
-  'src/features/bots/accounts/bot-accounts.ts': [['Bots per channel, including removed bots', 'maxBots']],
-  'src/features/bots/bots.ts': [
+  'src/features/integrations/bots/accounts/bot-accounts.ts': [
+    ['Bots per channel, including removed bots', 'maxBots'],
+  ],
+  'src/features/integrations/bots/bots.ts': [
     ['Tokens per bot', 'maxTokens'],
     ['Outgoing webhooks and slash commands per channel', 'maxHooks'],
   ],

@@ -5,7 +5,7 @@ import { importSource } from '../source.js';
 
 /** @typedef {import('zod').ZodType} Schema */
 
-const { fileSchema } = await importSource('src/server/config/config.ts');
+const { fileSchema } = await importSource('src/config/config.ts');
 
 /**
  * The definitions of a schema and of all that it wraps, outermost first.

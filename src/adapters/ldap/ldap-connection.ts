@@ -4,7 +4,7 @@ import type { Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import type { ConnectionOptions } from 'node:tls';
 import { Client, InvalidCredentialsError, NoSuchObjectError, ResultCodeError } from 'ldapts';
-import { DirectoryError } from '../../features/single-sign-on/identities/directory.js';
+import { DirectoryError } from '../../features/identity/single-sign-on/identities/directory.js';
 import type { LdapSettings } from './ldap-settings.js';
 
 const defaultPatience = 5_000;

@@ -15,8 +15,8 @@ import {
 import type { Client, Entry, Filter } from 'ldapts';
 import type { DirectoryPerson } from '../../chat/auth/sessions/login-sources.js';
 import { Semaphore } from '../../chat/concurrency/semaphore.js';
-import { DirectoryError } from '../../features/single-sign-on/identities/directory.js';
-import type { Directory } from '../../features/single-sign-on/identities/directory.js';
+import { DirectoryError } from '../../features/identity/single-sign-on/identities/directory.js';
+import type { Directory } from '../../features/identity/single-sign-on/identities/directory.js';
 import { isPassword, withDirectory } from './ldap-connection.js';
 import { groupsOf } from './ldap-groups.js';
 import type { LdapSettings } from './ldap-settings.js';

@@ -1,4 +1,4 @@
-import type { Directory } from '../../features/single-sign-on/identities/directory.js';
+import type { Directory } from '../../features/identity/single-sign-on/identities/directory.js';
 
 export type LdapSettings = Pick<Directory, 'name' | 'rules' | 'newAccounts' | 'mostLeavers'> & {
   /** ldap://HOST:PORT or ldaps://HOST:PORT. */

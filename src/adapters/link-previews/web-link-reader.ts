@@ -1,4 +1,4 @@
-import type { LinkReader } from '../../features/link-previews/link-previews.js';
+import type { LinkReader } from '../../features/messaging/link-previews/link-previews.js';
 import type { LinkPreview } from '../../model/link-preview.js';
 import { AddressRules } from '../outbound-http/address-rules.js';
 import { pageFacts } from './page-facts.js';

@@ -1,4 +1,4 @@
-import type { ExternalPerson } from '../../features/single-sign-on/identities/sign-in-provider.js';
+import type { ExternalPerson } from '../../features/identity/single-sign-on/identities/sign-in-provider.js';
 
 /** What an ID token or the provider's description of a person says. */
 export type Claims = Readonly<Record<string, unknown>>;

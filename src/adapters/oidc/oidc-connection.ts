@@ -6,9 +6,9 @@ import type {
   ExternalPerson,
   ProviderRequest,
   TokenCheck,
-} from '../../features/single-sign-on/identities/sign-in-provider.js';
-import { namesTeams } from '../../features/single-sign-on/identities/team-sync.js';
-import { signOnReasons } from '../../features/single-sign-on/reasons.js';
+} from '../../features/identity/single-sign-on/identities/sign-in-provider.js';
+import { namesTeams } from '../../features/identity/single-sign-on/identities/team-sync.js';
+import { signOnReasons } from '../../features/identity/single-sign-on/reasons.js';
 import { describePerson, hasTooMany, verifiedAddressIn } from './claims.js';
 import type { Claims } from './claims.js';
 import type { OidcSettings } from './oidc-settings.js';

@@ -1,13 +1,13 @@
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { GroupSyncRules } from '../../features/single-sign-on/identities/group-sync.js';
+import type { GroupSyncRules } from '../../features/identity/single-sign-on/identities/group-sync.js';
 import type {
   LogoutNotice,
   ExternalPerson,
   ProviderRequest,
   SignInProvider,
   TokenCheck,
-} from '../../features/single-sign-on/identities/sign-in-provider.js';
-import { signOnReasons } from '../../features/single-sign-on/reasons.js';
+} from '../../features/identity/single-sign-on/identities/sign-in-provider.js';
+import { signOnReasons } from '../../features/identity/single-sign-on/reasons.js';
 import { boundedFetch, outageIn } from './bounded-fetch.js';
 import type { OidcConnection } from './oidc-connection.js';
 import type { OidcSettings } from './oidc-settings.js';

@@ -1,4 +1,4 @@
-import type { GroupSyncRules } from '../../features/single-sign-on/identities/group-sync.js';
+import type { GroupSyncRules } from '../../features/identity/single-sign-on/identities/group-sync.js';
 
 export type OidcSettings = {
   readonly id: string;

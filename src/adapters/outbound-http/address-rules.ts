@@ -1,5 +1,5 @@
 import { isIP } from 'node:net';
-import { Networks } from './networks.js';
+import { Networks } from '../../platform/networks.js';
 
 /** Networks that are not on the Internet (RFC 6890 and its registries), and those that lead to IPv4 addresses. */
 const inside = [

@@ -5,7 +5,7 @@ import type {
   HookResponse,
   HookHttpRequest,
   HookClient,
-} from '../../features/bots/outgoing-hooks/hook-client.js';
+} from '../../features/integrations/bots/outgoing-hooks/hook-client.js';
 import { AddressRules } from '../outbound-http/address-rules.js';
 import { ForbiddenAddress, allowedLookup } from '../outbound-http/allowed-lookup.js';
 import { retryAfter } from '../outbound-http/retry-after.js';

@@ -1,4 +1,4 @@
-import type { PreviewPixels } from '../../features/files/files.js';
+import type { PreviewPixels } from '../../features/messaging/files/files.js';
 
 /** What the process that decodes is asked. */
 export type DecoderJob =

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { PreviewPixels } from '../../features/files/files.js';
+import type { PreviewPixels } from '../../features/messaging/files/files.js';
 import { makeFolder } from '../../platform/folder/make-folder.js';
 import { FilePictures } from './file-pictures.js';
 

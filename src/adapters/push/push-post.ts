@@ -7,7 +7,7 @@ import type {
   PushKeyPair,
   PushMessage,
   PushSubscription,
-} from '../../features/notifications/push/push-service.js';
+} from '../../features/messaging/notifications/push/push-service.js';
 import { AddressRules } from '../outbound-http/address-rules.js';
 import { ForbiddenAddress, allowedLookup } from '../outbound-http/allowed-lookup.js';
 import { retryAfter } from '../outbound-http/retry-after.js';

@@ -1,5 +1,5 @@
 import { createHmac } from 'node:crypto';
-import type { PushSubscription } from '../../features/notifications/push/push-service.js';
+import type { PushSubscription } from '../../features/messaging/notifications/push/push-service.js';
 
 /**
  * Names a subject to one device's push service, which must not learn which devices hear of the same one. 32 characters are

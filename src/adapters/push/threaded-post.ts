@@ -3,7 +3,7 @@ import type {
   PushKeyPair,
   PushMessage,
   PushSubscription,
-} from '../../features/notifications/push/push-service.js';
+} from '../../features/messaging/notifications/push/push-service.js';
 import { packagePath } from '../../platform/package-path.js';
 import type { PostOptions, PushResponse, PushPoster } from './push-post.js';
 

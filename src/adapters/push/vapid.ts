@@ -1,7 +1,7 @@
 import { createPrivateKey, sign } from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
 import { lruCache } from '../../chat/concurrency/lru-cache.js';
-import type { PushKeyPair } from '../../features/notifications/push/push-service.js';
+import type { PushKeyPair } from '../../features/messaging/notifications/push/push-service.js';
 
 /** Push services accept at most 24 hours. */
 const lifetime = 12 * 3_600;

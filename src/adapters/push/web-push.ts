@@ -5,7 +5,7 @@ import type {
   PushOutcome,
   PushServices,
   PushSubscription,
-} from '../../features/notifications/push/push-service.js';
+} from '../../features/messaging/notifications/push/push-service.js';
 import { AddressRules } from '../outbound-http/address-rules.js';
 import { isPublicContact } from './contact.js';
 import type { PushPoster } from './push-post.js';

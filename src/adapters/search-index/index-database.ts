@@ -4,7 +4,7 @@ import type {
   IndexedPart,
   IndexQuery,
   IndexWrite,
-} from '../../features/search/search-index.js';
+} from '../../features/messaging/search/search-index.js';
 import { IndexFinder } from './index-finder.js';
 import { IndexRows, endOfLog, placeOf } from './index-rows.js';
 import type { KnownConversation } from './index-rows.js';

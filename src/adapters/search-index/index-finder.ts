@@ -1,12 +1,12 @@
 import { readableUpTo } from '../../chat/tables/readable-ranges.js';
-import { byPlace } from '../../features/search/search-index.js';
+import { byPlace } from '../../features/messaging/search/search-index.js';
 import type {
   IndexResponse,
   IndexQuery,
   IndexedPart,
   Place,
   SearchedConversation,
-} from '../../features/search/search-index.js';
+} from '../../features/messaging/search/search-index.js';
 import { numbersAt, placeOf } from './index-rows.js';
 import type { IndexRows, KnownConversation } from './index-rows.js';
 import { matchOf, withSenders } from './index-words.js';

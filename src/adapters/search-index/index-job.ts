@@ -3,7 +3,7 @@ import type {
   IndexedPart,
   IndexQuery,
   IndexWrite,
-} from '../../features/search/search-index.js';
+} from '../../features/messaging/search/search-index.js';
 
 /** What the process of the index does, and its answers. */
 export type IndexJobs = {

@@ -1,5 +1,5 @@
 import Database from 'libsql';
-import type { IndexedPart } from '../../features/search/search-index.js';
+import type { IndexedPart } from '../../features/messaging/search/search-index.js';
 
 // Each message is a row of a full-text index without its text. The number of the row is made of the number of its
 // conversation and its own. Later messages have lower rows, because SQLite reads forwards much faster than backwards.

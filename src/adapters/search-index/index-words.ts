@@ -3,7 +3,7 @@ import type {
   IndexedMessage,
   IndexQuery,
   SearchedConversation,
-} from '../../features/search/search-index.js';
+} from '../../features/messaging/search/search-index.js';
 import { SearchTerm, foldText, gramsOf, hasLink, wordsIn } from '../../model/search/words.js';
 
 // The words by which SQLite finds a message: parts of the words of its text, and marks for its sender, files, links

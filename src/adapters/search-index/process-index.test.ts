@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { temporaryFolder } from '../../../test/testkit/temporary-folder.js';
-import { SearchIndexError } from '../../features/search/search-index.js';
+import { SearchIndexError } from '../../features/messaging/search/search-index.js';
 import { ProcessIndex } from './process-index.js';
 
 const id = 'conversation';

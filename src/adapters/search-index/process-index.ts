@@ -1,14 +1,14 @@
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { SearchIndexError } from '../../features/search/search-index.js';
+import { SearchIndexError } from '../../features/messaging/search/search-index.js';
 import type {
   IndexResponse,
   IndexedPart,
   IndexQuery,
   IndexWrite,
   SearchIndex,
-} from '../../features/search/search-index.js';
+} from '../../features/messaging/search/search-index.js';
 import { keepRunning } from '../../platform/keep-running.js';
 import { packagePath } from '../../platform/package-path.js';
 import type { IndexJobResponse, IndexJobs, NumberedIndexJob } from './index-job.js';

@@ -6,7 +6,11 @@ import MailComposer from 'nodemailer/lib/mail-composer';
 import { dnsCache } from 'nodemailer/lib/shared';
 import SMTPConnection from 'nodemailer/lib/smtp-connection';
 import XOAuth2 from 'nodemailer/lib/xoauth2';
-import type { Email, MailOutcome, MailResult } from '../../features/notifications/email/mail-service.js';
+import type {
+  Email,
+  MailOutcome,
+  MailResult,
+} from '../../features/messaging/notifications/email/mail-service.js';
 import type { MailProblem } from '../../model/content/mail-server.js';
 import type { AccessTokens } from './access-tokens.js';
 import type { SmtpSettings } from './smtp-settings.js';

@@ -1,7 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Semaphore } from '../../chat/concurrency/semaphore.js';
 import { withJitter } from '../../platform/retry/back-off.js';
-import type { Email, MailOutcome, MailService } from '../../features/notifications/email/mail-service.js';
+import type {
+  Email,
+  MailOutcome,
+  MailService,
+} from '../../features/messaging/notifications/email/mail-service.js';
 import { AccessTokens } from './access-tokens.js';
 import type { Sending } from './sending.js';
 import type { SmtpSettings } from './smtp-settings.js';

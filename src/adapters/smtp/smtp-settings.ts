@@ -1,4 +1,4 @@
-import type { MailLogin } from '../../features/notifications/email/mail-service.js';
+import type { MailLogin } from '../../features/messaging/notifications/email/mail-service.js';
 
 export type OAuth2Settings = {
   readonly tokenUrl: string;

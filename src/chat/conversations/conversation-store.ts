@@ -20,7 +20,7 @@ import { movedTo } from '../membership/sections.js';
 import type { Sectioned } from '../membership/sections.js';
 import { countedAfter, endedMark, markPoint, unreadFromAfter } from '../membership/unread-marks.js';
 import type { MarkedFrom } from '../membership/unread-marks.js';
-import { Paging } from '../paging/paging.js';
+import { Paging } from '../pagination/paging.js';
 import { callerProfile, transactAs } from '../people/account-lookup.js';
 import { readRow } from '../store-access/read-rows.js';
 import { readIn } from '../tables/group-tables.js';

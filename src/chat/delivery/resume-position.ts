@@ -1,5 +1,5 @@
 import type { ConversationKind } from '../context/types.js';
-import { makeToken, readToken } from '../paging/checked-token.js';
+import { makeToken, readToken } from '../pagination/checked-token.js';
 
 const maxSegments = 64;
 

@@ -1,7 +1,7 @@
 import { maxPageBytes } from '../../model/limits.js';
 import { mentionedIn } from '../../model/markup/mentions.js';
 import type { Caller, Message } from '../context/types.js';
-import { sizeOf } from '../paging/page-builder.js';
+import { sizeOf } from '../pagination/page-builder.js';
 
 /**
  * For a list without pages, whose readers take a missing message for one that is gone. If it is too large, the returned

@@ -21,7 +21,7 @@ import { checkContent, newContent } from '../message-log/message-content.js';
 import { readMessages } from '../message-log/message-log.js';
 import { checkText } from '../message-log/message-text.js';
 import type { MessageViews } from '../message-views/message-views.js';
-import { Paging, pageSizeOf } from '../paging/paging.js';
+import { Paging, pageSizeOf } from '../pagination/paging.js';
 import { assertNotSilenced } from '../people/restrictions.js';
 import type { Usernames } from '../people/usernames.js';
 import { isReadable, readableFrom, readableUpTo } from '../tables/readable-ranges.js';

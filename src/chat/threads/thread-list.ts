@@ -4,7 +4,7 @@ import type { Caller, Page } from '../context/types.js';
 import type { Accesses } from '../membership/access.js';
 import { readMessages } from '../message-log/message-log.js';
 import { toMessage } from '../message-log/to-message.js';
-import { Paging } from '../paging/paging.js';
+import { Paging } from '../pagination/paging.js';
 import { closedBetween, isReadable } from '../tables/readable-ranges.js';
 import { tables } from '../tables/tables.js';
 import { latestReplies } from './latest-replies.js';

@@ -12,7 +12,7 @@ import { readMessages } from '../message-log/message-log.js';
 import type { Stretch } from '../message-log/message-log.js';
 import { decodePositions, positionRanges } from '../message-log/thread-positions.js';
 import type { MessageViews } from '../message-views/message-views.js';
-import { PageBuilder } from '../paging/page-builder.js';
+import { PageBuilder } from '../pagination/page-builder.js';
 import { read } from '../store-access/read-rows.js';
 import { isReadable, readableFrom, readableUpTo } from '../tables/readable-ranges.js';
 import { tables } from '../tables/tables.js';

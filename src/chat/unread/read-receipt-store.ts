@@ -8,7 +8,7 @@ import { isBlocking } from '../membership/direct-heads.js';
 import { memberPages } from '../membership/member-pages.js';
 import { receiptsFor } from '../membership/read-receipt-settings.js';
 import { decodePositions, positionQueries } from '../message-log/thread-positions.js';
-import type { ScanLimiter } from '../paging/scan-limiter.js';
+import type { ScanLimiter } from '../pagination/scan-limiter.js';
 import { foldUsername } from '../people/username.js';
 import { read, readRow } from '../store-access/read-rows.js';
 import type { MemberRecord } from '../tables/group-tables.js';

@@ -14,7 +14,7 @@ import { countedAfter } from '../membership/unread-marks.js';
 import { directMembers } from '../message-log/member-lookup.js';
 import { readMessage, readMessages } from '../message-log/message-log.js';
 import { toMessage } from '../message-log/to-message.js';
-import type { Paging } from '../paging/paging.js';
+import type { Paging } from '../pagination/paging.js';
 import { isReadable, readableFrom } from '../tables/readable-ranges.js';
 import { isAside } from '../tables/sender-blocks.js';
 import { tables } from '../tables/tables.js';

@@ -6,7 +6,7 @@ import { ChatError } from '../errors/chat-error.js';
 import type { Access, Accesses } from '../membership/access.js';
 import type { MemberLookup } from '../message-log/member-lookup.js';
 import { urgentIn } from '../message-log/message-content.js';
-import { Paging } from '../paging/paging.js';
+import { Paging } from '../pagination/paging.js';
 import { isReadable } from '../tables/readable-ranges.js';
 import type { RowOf } from '../tables/table.js';
 import type { MessageRecord } from '../tables/tables.js';

@@ -2,9 +2,9 @@ import { stat } from 'node:fs/promises';
 import { FolderTarget } from '../../data/repository/folder-target.js';
 import { S3Target } from '../../data/repository/s3-target.js';
 import type { Target } from '../../data/repository/target.js';
-import { ConfigError, ConfigFile } from '../../server/config/config-file.js';
-import { readLocalConfig } from '../../server/config/local-config.js';
-import { isEndpoint, readCredentials } from '../../server/config/s3-credentials-config.js';
+import { ConfigError, ConfigFile } from '../../config/config-file.js';
+import { readLocalConfig } from '../../config/local-config.js';
+import { isEndpoint, readCredentials } from '../../config/s3-credentials-config.js';
 import { CliError, exitStatus } from '../errors/cli-error.js';
 import { unreadable } from './data-file-task.js';
 

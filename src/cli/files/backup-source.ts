@@ -8,7 +8,7 @@ import { snapshotBefore } from '../../data/repository/series.js';
 import type { Target } from '../../data/repository/target.js';
 import { TransferError } from '../../data/store-io/transfer-error.js';
 import { withPeriod } from '../../platform/text/with-period.js';
-import type { EarlierBackup } from '../../server/backup/restore-data.js';
+import type { EarlierBackup } from '../../operations/backup/restore-data.js';
 import { CliError, exitStatus } from '../errors/cli-error.js';
 import { openBackupFile, readIdentities, requireKey } from './backup-file.js';
 import type { BackupFileOptions } from './backup-file.js';

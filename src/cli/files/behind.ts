@@ -1,5 +1,5 @@
 import { printable } from '../../client/display-text/printable.js';
-import type { Behind } from '../../server/operator/data-source.js';
+import type { Behind } from '../../operations/operator/data-source.js';
 
 export function behindWarning({ nodeId, lastWriteTime, salvaged, insteadOf, intactNodes }: Behind): string {
   const cause = salvaged

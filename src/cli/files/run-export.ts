@@ -1,14 +1,14 @@
 import { withPeriod } from '../../platform/text/with-period.js';
-import type { Counts } from '../../data/export/format/export-line.js';
-import type { TransferOptions } from '../../server/backup/export-import.js';
-import type { Behind } from '../../server/operator/data-source.js';
+import type { Counts } from '../../export-format/export-line.js';
+import type { TransferOptions } from '../../operations/backup/export-import.js';
+import type { Behind } from '../../operations/operator/data-source.js';
 import type { CliSession } from '../session/session.js';
 import { behindJson, behindWarning } from './behind.js';
 import { amount, incomplete, runOnFile } from './data-file-task.js';
 import { openTarget } from './export-target.js';
 
 // Loaded on demand, because other commands need no store.
-export const loadTransfer = () => import('../../server/backup/export-import.js');
+export const loadTransfer = () => import('../../operations/backup/export-import.js');
 
 /** The server whose data it is. */
 type Server = Pick<TransferOptions, 'configPath' | 'nodeId' | 'folder'>;

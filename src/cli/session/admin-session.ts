@@ -87,8 +87,8 @@ async function inOwnWords(work: Promise<void>): Promise<void> {
 /** Throws CliError REFUSED if no server is running with the data. */
 export async function openSocket({ config, nodeId }: ServerOptions) {
   // Loaded on demand, because other commands need no server.
-  const { findOperatorSocket, operatorHeader } = await import('../../server/operator/operator-client.js');
-  const { serveExitStatus } = await import('../../server/process/exit-status.js');
+  const { findOperatorSocket, operatorHeader } = await import('../../operations/operator/operator-client.js');
+  const { serveExitStatus } = await import('../../process/exit-status.js');
   const found = await findOperatorSocket({ configPath: config, nodeId, env: process.env }).catch(
     (cause: unknown) => {
       const status = serveExitStatus(cause);

@@ -1,7 +1,7 @@
 import { plainTextOf } from '../../model/markup/plain-text.js';
 import type { Message } from '../types.js';
 
-/** As src/chat/context/system-ids.ts and src/features/system-alerts/alert-texts.ts write them. */
+/** As src/chat/context/system-ids.ts and src/features/paging/system-alerts/alert-texts.ts write them. */
 const [systemPrefix, heading] = ['holdfast-system-', '🔴 Critical: '];
 
 /** Undefined unless the message is Holdfast's own page about a critical condition. */

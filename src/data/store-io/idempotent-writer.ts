@@ -1,6 +1,6 @@
 import { putMessage, readMessages } from '../../chat/message-log/message-log.js';
 import { tables } from '../../chat/tables/tables.js';
-import { adminTables } from '../../features/admin/tables.js';
+import { adminTables } from '../../features/workspace/admin/tables.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Check, Entry, Key, Store, Write } from '../../storage/kv/store.js';
 import { withRetries } from './retry.js';

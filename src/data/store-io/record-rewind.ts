@@ -1,6 +1,6 @@
 import { tables } from '../../chat/tables/tables.js';
 import { readRewind } from '../../chat/store-access/rewind.js';
-import { scheduledTables } from '../../features/scheduled-messages/tables.js';
+import { scheduledTables } from '../../features/messaging/scheduled-messages/tables.js';
 import type { Rewind } from '../../model/rewind.js';
 import type { Store } from '../../storage/kv/store.js';
 import { IdempotentWriter } from './idempotent-writer.js';

@@ -23,7 +23,7 @@ const neverHeld = -1;
 
 /**
  * Every commit that deletes data also deletes this key of etcd, so that each node learns of it, even after a crash or
- * an absence (src/server/erasure). It is a deletion because etcd refuses puts at its quota.
+ * an absence (src/node/erasure). It is a deletion because etcd refuses puts at its quota.
  */
 export const nothingDeletedKey = Buffer.from('e/nothing-deleted', 'ascii');
 /** A commit that deletes more keys is assumed to find some of them. */

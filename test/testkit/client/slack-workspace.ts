@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { LogLevel, webApi } from '@slack/bolt';
 import { BotClient } from '../../../src/client/rpc/bot-client.js';
 import type { BotReach, BotScope } from '../../../src/model/bots.js';
-import { channelId, slackId, tsOf } from '../../../src/server/slack/ids.js';
+import { channelId, slackId, tsOf } from '../../../src/transport/slack/ids.js';
 import { startServer } from '../server/running-server.js';
 import { clientOf, signUp } from './chat-user.js';
 

@@ -8,11 +8,11 @@ import { PkiFolder } from '../../../src/cluster/certs/pki-folder.js';
 import type { EtcdClient } from '../../../src/cluster/etcd-client/etcd-client.js';
 import { memberStatus } from '../../../src/cluster/etcd-supervisor/member-status.js';
 import { PeerClient } from '../../../src/cluster/etcd-supervisor/peer-client.js';
-import { openLocalEtcd } from '../../../src/server/operator/local-etcd.js';
-import { NodeClient } from '../../../src/server/peers/node-client.js';
-import { NodeSecrets } from '../../../src/server/peers/node-secrets.js';
-import type { StoredSecrets } from '../../../src/server/peers/node-secrets.js';
-import { AuthorityStore } from '../../../src/server/pki/authority-store.js';
+import { openLocalEtcd } from '../../../src/operations/operator/local-etcd.js';
+import { NodeClient } from '../../../src/node/peers/node-client.js';
+import { NodeSecrets } from '../../../src/node/peers/node-secrets.js';
+import type { StoredSecrets } from '../../../src/node/peers/node-secrets.js';
+import { AuthorityStore } from '../../../src/node/pki/authority-store.js';
 import { repeated } from '../client/repeated.js';
 import type { ManagedNode } from './managed-cluster.js';
 

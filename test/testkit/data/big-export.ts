@@ -1,6 +1,6 @@
 import { open } from 'node:fs/promises';
 import { directConversationId, directMembers } from '../../../src/chat/context/ids.js';
-import type { CoreLine } from '../../../src/data/export/format/export-line.js';
+import type { CoreLine } from '../../../src/export-format/export-line.js';
 import { writeExport } from '../../../src/data/export/write/write-export.js';
 
 const time = new Date(1_700_000_000_000).toISOString();

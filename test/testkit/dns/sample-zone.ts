@@ -1,6 +1,6 @@
 import { encode } from 'dns-packet';
 import type { OptAnswer, Packet, RecordType } from 'dns-packet';
-import type { Zone, ZoneNode, ZoneSource } from '../../../src/server/dns/zone.js';
+import type { Zone, ZoneNode, ZoneSource } from '../../../src/node/dns/zone.js';
 
 export function sampleNode(number: number, changes: Partial<ZoneNode> = {}): ZoneNode {
   const addresses = [`192.0.2.${number}`, `2001:db8::${number}`];

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import type { Caller, Message } from '../../../src/chat/context/types.js';
 import type { SendRequest } from '../../../src/chat/messages/messages.js';
 import type { Chat } from '../../../src/features/create-chat.js';
-import type { NewConversation } from '../../../src/features/encryption-keys/rosters.js';
+import type { NewConversation } from '../../../src/features/identity/encryption-keys/rosters.js';
 import { operator } from './admin.js';
 import type { TestChat } from './test-chat.js';
 

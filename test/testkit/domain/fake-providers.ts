@@ -4,7 +4,7 @@ import type {
   PagingFailure,
   PagingProviders,
   SendResult,
-} from '../../../src/features/contact-methods/paging-providers.js';
+} from '../../../src/features/paging/contact-methods/paging-providers.js';
 import { contactKinds } from '../../../src/model/content/urgent-timeline.js';
 import type { ContactKind } from '../../../src/model/content/urgent-timeline.js';
 

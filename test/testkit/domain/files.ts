@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { Caller, FileInfo } from '../../../src/chat/context/types.js';
 import type { Chat } from '../../../src/features/create-chat.js';
-import { noPictures } from '../../../src/features/files/pictures.js';
+import { noPictures } from '../../../src/features/messaging/files/pictures.js';
 import { DiskBlobs } from '../../../src/storage/blobs/disk-blobs.js';
 import { temporaryFolder } from '../temporary-folder.js';
 

@@ -1,5 +1,5 @@
 import type { Chat } from '../../../src/features/create-chat.js';
-import type { Email, MailOutcome } from '../../../src/features/notifications/email/mail-service.js';
+import type { Email, MailOutcome } from '../../../src/features/messaging/notifications/email/mail-service.js';
 import { operator } from './admin.js';
 
 /** A mail server in memory. `options` are for `startChat`. */

@@ -1,5 +1,5 @@
 import type { Caller, Message } from '../../../src/chat/context/types.js';
-import { noPictures } from '../../../src/features/files/pictures.js';
+import { noPictures } from '../../../src/features/messaging/files/pictures.js';
 import { readAllPacks, readPacks } from '../../../src/chat/packs/conversation-packs.js';
 import { decodeBlock } from '../../../src/chat/packs/pack-block.js';
 import { seriesBlocks } from '../../../src/chat/packs/pack-keys.js';

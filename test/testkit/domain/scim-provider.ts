@@ -1,6 +1,6 @@
 import type { Chat } from '../../../src/features/create-chat.js';
-import { respond } from '../../../src/features/scim/protocol.js';
-import { ScimError } from '../../../src/features/scim/scim-error.js';
+import { respond } from '../../../src/features/identity/scim/protocol.js';
+import { ScimError } from '../../../src/features/identity/scim/scim-error.js';
 
 export const userSchema = 'urn:ietf:params:scim:schemas:core:2.0:User';
 export const enterprise = 'urn:ietf:params:scim:schemas:extension:enterprise:2.0:User';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { IndexDatabase } from '../../../src/adapters/search-index/index-database.js';
-import type { SearchIndex } from '../../../src/features/search/search-index.js';
+import type { SearchIndex } from '../../../src/features/messaging/search/search-index.js';
 
 /** The index of one node, in the test's own process. `folder`: for a file of its own; without it, in memory. */
 export function directIndex(folder?: string): SearchIndex & { readonly database: IndexDatabase } {

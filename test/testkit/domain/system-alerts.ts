@@ -1,7 +1,7 @@
 import type { Message } from '../../../src/chat/context/types.js';
 import { newestSchema } from '../../../src/chat/store-access/schema.js';
 import type { ChatOptions } from '../../../src/features/create-chat.js';
-import type { Condition } from '../../../src/features/system-alerts/health.js';
+import type { Condition } from '../../../src/features/paging/system-alerts/health.js';
 import type { Store } from '../../../src/storage/kv/store.js';
 import { MemoryStore } from '../store/memory-store.js';
 import { setSchema } from '../store/set-schema.js';

@@ -4,7 +4,7 @@ import { PushPost } from '../../../src/adapters/push/push-post.js';
 import { WebPush } from '../../../src/adapters/push/web-push.js';
 import { SmtpMail } from '../../../src/adapters/smtp/smtp-mail.js';
 import type { Caller } from '../../../src/chat/context/types.js';
-import type { Email } from '../../../src/features/notifications/email/mail-service.js';
+import type { Email } from '../../../src/features/messaging/notifications/email/mail-service.js';
 import type { PushPayload } from '../../../src/model/push-payload.js';
 import { MailServer } from '../external/mail-server.js';
 import { PushService } from '../external/push-service.js';

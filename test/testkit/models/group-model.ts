@@ -1,7 +1,7 @@
 import type { GroupSettings } from '../../../src/chat/context/types.js';
 import type { GroupEvent, MemberRole } from '../../../src/chat/context/types.js';
 import { ChatError } from '../../../src/chat/errors/chat-error.js';
-import { adminReasons } from '../../../src/features/admin/reasons.js';
+import { adminReasons } from '../../../src/features/workspace/admin/reasons.js';
 
 export type Person = { readonly name: string; alive: boolean };
 

@@ -1,5 +1,5 @@
 import { ChatError } from '../../../src/chat/errors/chat-error.js';
-import { adminReasons } from '../../../src/features/admin/reasons.js';
+import { adminReasons } from '../../../src/features/workspace/admin/reasons.js';
 
 export type Person = { readonly name: string; alive: boolean };
 

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { expect } from 'vitest';
 import { Random } from '../../../robustness/random.js';
 import type { Chat, ChatOptions } from '../../../src/features/create-chat.js';
-import { FileQuota } from '../../../src/features/files/file-quota.js';
+import { FileQuota } from '../../../src/features/messaging/files/file-quota.js';
 import { uploadMerges } from '../../../src/chat/packs/upload-merges.js';
 import type { OldUpload } from '../../../src/chat/packs/upload-merges.js';
 import { raiseSchema } from '../../../src/chat/store-access/schema.js';

@@ -1,9 +1,9 @@
 import { EventEmitter } from 'node:events';
 import type { ExecuteForwarded } from '../../../src/chat/writer/forwarding/remote-writer.js';
-import { ForwardingClient } from '../../../src/server/forwarding/forwarding-client.js';
-import type { CommitStream } from '../../../src/server/forwarding/forwarding-client.js';
-import { ForwardingHandler } from '../../../src/server/forwarding/forwarding-handler.js';
-import type { ForwardingTarget } from '../../../src/server/forwarding/forwarding-target.js';
+import { ForwardingClient } from '../../../src/node/forwarding/forwarding-client.js';
+import type { CommitStream } from '../../../src/node/forwarding/forwarding-client.js';
+import { ForwardingHandler } from '../../../src/node/forwarding/forwarding-handler.js';
+import type { ForwardingTarget } from '../../../src/node/forwarding/forwarding-target.js';
 
 export const commitSecret = 'what is never sent';
 

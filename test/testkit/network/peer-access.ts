@@ -1,4 +1,4 @@
-import { PeerAccess } from '../../../src/server/peers/peer-access.js';
+import { PeerAccess } from '../../../src/node/peers/peer-access.js';
 
 /** Admits callers that show this secret and do not name themselves. `commitSecret`: undefined while the node starts. */
 export function accessWith(

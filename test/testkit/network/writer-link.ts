@@ -2,7 +2,7 @@ import { onTestFinished } from 'vitest';
 import { eventually } from '../../../harness/deadline.js';
 import type { WriterOptions } from '../../../src/chat/writer/forwarding/remote-writer.js';
 import type { Chat } from '../../../src/features/create-chat.js';
-import { ForwardingWriter } from '../../../src/server/forwarding/forwarding-writer.js';
+import { ForwardingWriter } from '../../../src/node/forwarding/forwarding-writer.js';
 import { CommitWire } from './commit-wire.js';
 
 /** Lets a chat forward its operations to another one, over a stream that the test controls. */

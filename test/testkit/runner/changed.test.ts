@@ -6,8 +6,8 @@ import { changedFiles, testsFor } from '../../../scripts/tests/changed.js';
 import { temporaryFolder } from '../temporary-folder.js';
 
 const tests = {
-  wildcard: 'src/chat/paging/wildcard.test.ts',
-  hasher: 'src/server/auth/argon2-hasher.test.ts',
+  wildcard: 'src/chat/pagination/wildcard.test.ts',
+  hasher: 'src/adapters/passwords/argon2-hasher.test.ts',
   pasting: 'test/browser/pasting.test.ts',
   polls: 'test/browser/poll-changes.test.ts',
   links: 'test/docs/links.test.ts',
@@ -17,8 +17,8 @@ const tests = {
 };
 
 it.each([
-  ['a module: the unit tests that load it', 'src/chat/paging/wildcard.ts', [tests.wildcard]],
-  ['a module: the test beside it, of any tier', 'src/server/auth/hash-threads.ts', [tests.hasher]],
+  ['a module: the unit tests that load it', 'src/chat/pagination/wildcard.ts', [tests.wildcard]],
+  ['a module: the test beside it, of any tier', 'src/adapters/passwords/hash-threads.ts', [tests.hasher]],
   ['a test: itself', tests.pairs, [tests.pairs]],
   [
     'a part of the page: the tests of its subject',
@@ -29,7 +29,7 @@ it.each([
   ['a part without such tests: its whole area', 'web/src/main.tsx', [tests.pasting, tests.polls]],
   [
     'the server: tests of its subject, which do not import it',
-    'src/server/clock/service-clock.ts',
+    'src/node/clock/service-clock.ts',
     [tests.clocks],
   ],
   ['a helper: the tests that load it', 'test/testkit/cluster/test-cluster.ts', [tests.clocks]],

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { errorsIn } from '../../../scripts/feature-rules.js';
 
 const features = ['drafts', 'reminders', 'saved-messages'];
-const service = 'src/features/reminders/reminders.ts';
+const service = 'src/features/messaging/reminders/reminders.ts';
 const feed = 'src/chat/delivery/feed.ts';
 const reasons = 'src/chat/errors/service-reasons.ts';
 
@@ -27,8 +27,11 @@ it.each([
 
 it.each([
   [service, "tx.put(place, { type: 'delete' });"],
-  ['src/features/reminders/routes.ts', "import { unary } from '../../server/rpc/route.js';"],
-  ['src/features/reminders/export-lines.ts', "import { x } from '../../data/export/format/line.js';"],
+  ['src/features/messaging/reminders/routes.ts', "import { unary } from '../../server/rpc/route.js';"],
+  [
+    'src/features/messaging/reminders/export-lines.ts',
+    "import { x } from '../../data/export/format/line.js';",
+  ],
   [feed, 'await store.commit(remainder); // Such as reminders.'],
   ['src/chat/commits/groups/group-log.ts', 'draft.announce();'],
   [reasons, "const all = { STORE_FULL: 'There is no space. Delete some reminders.' };"],

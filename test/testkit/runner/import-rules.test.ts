@@ -13,7 +13,7 @@ function allows(folder: string, module: string) {
 }
 
 it.each([
-  ['a feature', 'the core', true, 'src/features/search', 'src/chat/messages/x.js'],
+  ['a feature', 'the core', true, 'src/features/messaging/search', 'src/chat/messages/x.js'],
   ['the core', 'a feature', false, 'src/chat/messages', 'src/features/search/x.js'],
   [
     'a subfolder of the core',
@@ -22,7 +22,7 @@ it.each([
     'src/chat/auth/sessions',
     'src/features/bots/accounts/x.js',
   ],
-  ['a feature', 'its neighbour', false, 'src/features/search', 'src/features/drafts/x.js'],
+  ['a feature', 'its neighbour', false, 'src/features/messaging/search', 'src/features/drafts/x.js'],
   ['the core', 'the wiring', false, 'src/chat', 'src/features/create-chat.js'],
   ['a port', 'its adapter', false, 'src/storage/blobs', 'src/storage/blobs/s3/x.js'],
   ['the chat', 'the store port', true, 'src/chat/messages', 'src/storage/kv/x.js'],

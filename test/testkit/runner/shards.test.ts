@@ -24,7 +24,7 @@ it.each(['', '2', '0/6', '7/6', '1/0', '-1/6', '1.5/6', '1/2/3', 'a/b'])(
 );
 
 it.each(['--shard 1/2', '--shard=1/2'])('rejects %s for a single file', (option) => {
-  const args = ['scripts/test.js', 'src/chat/paging/wildcard.test.ts', ...option.split(' ')];
+  const args = ['scripts/test.js', 'src/chat/pagination/wildcard.test.ts', ...option.split(' ')];
   const { status, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
   expect(stderr).toContain('holdfast: --shard 1/2 asks for more shards than there are test files (1)');
   expect(status).toBe(1);

@@ -22,7 +22,7 @@ it('runs every file that is not long exactly once in CI', () => {
 });
 
 it.each([
-  ['src/chat/paging/wildcard.test.ts', 'unit', []],
+  ['src/chat/pagination/wildcard.test.ts', 'unit', []],
   ['test/integration/durability.test.ts', 'system', ['build', 'strace']],
   ['test/browser/newcomers.test.ts', 'default', ['build', 'chromium']],
   ['test/robustness/files.test.ts', 'default', ['build', 'etcd']],

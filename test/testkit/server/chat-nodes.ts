@@ -1,15 +1,15 @@
 import { pino } from 'pino';
 import { onTestFinished } from 'vitest';
 import type { Chat } from '../../../src/features/create-chat.js';
-import { machineClock } from '../../../src/server/clock/machine-clock.js';
-import { ServiceClock } from '../../../src/server/clock/service-clock.js';
-import { defaultLimits } from '../../../src/server/config/limits-config.js';
-import { GrpcServer } from '../../../src/server/grpc/grpc-server.js';
-import type { Admission } from '../../../src/server/limits/admission.js';
-import { RequestLimits } from '../../../src/server/limits/request-limits.js';
-import { routes } from '../../../src/server/routes/routes.js';
-import { RequestLog } from '../../../src/server/rpc/request-log.js';
-import { requireValidUtf8 } from '../../../src/server/rpc/strict-utf8.js';
+import { machineClock } from '../../../src/node/clock/machine-clock.js';
+import { ServiceClock } from '../../../src/node/clock/service-clock.js';
+import { defaultLimits } from '../../../src/config/limits-config.js';
+import { GrpcServer } from '../../../src/transport/grpc/grpc-server.js';
+import type { Admission } from '../../../src/rpc/limits/admission.js';
+import { RequestLimits } from '../../../src/rpc/limits/request-limits.js';
+import { routes } from '../../../src/server/routes.js';
+import { RequestLog } from '../../../src/rpc/request-log.js';
+import { requireValidUtf8 } from '../../../src/rpc/strict-utf8.js';
 import { startChat } from '../domain/test-chat.js';
 import type { TestChat } from '../domain/test-chat.js';
 

@@ -1,18 +1,18 @@
 import { pino } from 'pino';
 import { onTestFinished } from 'vitest';
-import type { CallbackReceiver } from '../../../src/adapters/paging/callback-receiver.js';
+import type { CallbackReceiver } from '../../../src/adapters/phones/callback-receiver.js';
 import type { Chat } from '../../../src/features/create-chat.js';
-import { defaultLimits } from '../../../src/server/config/limits-config.js';
-import { GrpcServer } from '../../../src/server/grpc/grpc-server.js';
-import type { WebFiles } from '../../../src/server/http/web-files.js';
-import { WebServer } from '../../../src/server/http/web-server.js';
-import { ClientAddresses } from '../../../src/server/limits/client-address.js';
-import { RequestLimits } from '../../../src/server/limits/request-limits.js';
-import type { ServerCertificates } from '../../../src/server/network/tls-server.js';
-import { routes } from '../../../src/server/routes/routes.js';
-import type { ServerContext } from '../../../src/server/rpc/request-context.js';
-import { RequestLog } from '../../../src/server/rpc/request-log.js';
-import type { Route } from '../../../src/server/rpc/route.js';
+import { defaultLimits } from '../../../src/config/limits-config.js';
+import { GrpcServer } from '../../../src/transport/grpc/grpc-server.js';
+import type { WebFiles } from '../../../src/transport/http/web-files.js';
+import { WebServer } from '../../../src/transport/http/web-server.js';
+import { ClientAddresses } from '../../../src/rpc/limits/client-address.js';
+import { RequestLimits } from '../../../src/rpc/limits/request-limits.js';
+import type { ServerCertificates } from '../../../src/transport/network/tls-server.js';
+import { routes } from '../../../src/server/routes.js';
+import type { ServerContext } from '../../../src/rpc/request-context.js';
+import { RequestLog } from '../../../src/rpc/request-log.js';
+import type { Route } from '../../../src/rpc/route.js';
 
 export type PortOptions = {
   /** They replace the routes of their methods. */

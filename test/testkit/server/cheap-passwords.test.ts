@@ -1,6 +1,6 @@
 import './cheap-passwords.js';
 import { expect, it } from 'vitest';
-import { Argon2Hasher } from '../../../src/server/auth/argon2-hasher.js';
+import { Argon2Hasher } from '../../../src/adapters/passwords/argon2-hasher.js';
 
 it('reaches the threads that hash passwords, and right ones stay right', async () => {
   const hasher = new Argon2Hasher();

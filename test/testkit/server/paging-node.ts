@@ -1,12 +1,12 @@
-import { Paging } from '../../../src/adapters/paging/paging.js';
+import { Paging } from '../../../src/adapters/phones/paging.js';
 import type {
   OutgoingPage,
   PagingCallbacks,
-} from '../../../src/features/contact-methods/paging-providers.js';
+} from '../../../src/features/paging/contact-methods/paging-providers.js';
 import type { Chat } from '../../../src/features/create-chat.js';
-import { ConfigFile } from '../../../src/server/config/config-file.js';
-import { parseConfig } from '../../../src/server/config/config.js';
-import type { Config } from '../../../src/server/config/config.js';
+import { ConfigFile } from '../../../src/config/config-file.js';
+import { parseConfig } from '../../../src/config/config.js';
+import type { Config } from '../../../src/config/config.js';
 import { openPorts } from './chat-ports.js';
 
 export const goodToken = 'good.token_1';

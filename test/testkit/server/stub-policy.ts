@@ -1,4 +1,4 @@
-import { anybody } from '../../../src/server/auth/policies.js';
+import { anybody } from '../../../src/rpc/auth/policies.js';
 
 /** For stand-ins of routes: requests are screened as if they needed a session, but none is read. */
 export const uncheckedSession = { ...anybody, credential: 'session' } as const;

@@ -1,6 +1,6 @@
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import type { ChatContext } from '../../context/chat-context.js';
-import { makeToken, readToken } from '../../paging/checked-token.js';
+import { makeToken, readToken } from '../../pagination/checked-token.js';
 import { tables } from '../../tables/tables.js';
 import { optimistically } from '../../store-access/optimistic.js';
 import { readRow } from '../../store-access/read-rows.js';

@@ -4,7 +4,7 @@ import { amount } from '../../files/data-file-task.js';
 import { terminalOr } from '../../output/terminal-or.js';
 import type { CliSession } from '../../session/session.js';
 
-export const loadBackup = async () => import('../../../server/backup/backup.js');
+export const loadBackup = async () => import('../../../operations/backup/backup.js');
 
 export function warn({ output }: CliSession, warning: string): void {
   output.incomplete(`Warning: ${withPeriod(warning)}`, { warning });

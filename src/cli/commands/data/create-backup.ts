@@ -5,8 +5,8 @@ import { ClientError } from '../../../client/client-error.js';
 import { AdminClient } from '../../../client/rpc/admin-client.js';
 import { serverClock } from '../../../client/transport/server-clock.js';
 import { recipientProblem } from '../../../data/repository/age-keys.js';
-import type { TransferOptions } from '../../../server/backup/export-import.js';
-import type { Behind } from '../../../server/operator/data-source.js';
+import type { TransferOptions } from '../../../operations/backup/export-import.js';
+import type { Behind } from '../../../operations/operator/data-source.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { BackupWriter } from '../../files/backup-writer.js';
 import { behindJson, behindWarning } from '../../files/behind.js';
@@ -87,7 +87,7 @@ function withConfigHint(error: unknown): unknown {
 }
 
 export async function createSnapshot(session: CliSession, server: Server): Promise<void> {
-  const { backUpNow } = await import('../../../server/scheduled-backups/back-up-now.js');
+  const { backUpNow } = await import('../../../operations/scheduled-backups/back-up-now.js');
   const { snapshot, time, target, writtenBytes, unreadable, missing, isLocal } = await runOnFile(
     session,
     'the snapshot',
@@ -119,7 +119,7 @@ async function tellServer(session: CliSession, server: Server, time: number): Pr
     },
   );
   if (!opened) {
-    const { leaveBackupNote } = await import('../../../server/backup/backup-note.js');
+    const { leaveBackupNote } = await import('../../../operations/backup/backup-note.js');
     const { configPath, nodeId } = server;
     await leaveBackupNote({ configPath, nodeId, env: process.env }, { time, by: operatorName() }).catch(
       (error: unknown) => {

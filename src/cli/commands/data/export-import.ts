@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import type { TransferOptions } from '../../../server/backup/export-import.js';
+import type { TransferOptions } from '../../../operations/backup/export-import.js';
 import { readFile, runOnFile, sizeOf } from '../../files/data-file-task.js';
 import { describeCounts, loadTransfer, runExport } from '../../files/run-export.js';
 import { terminalOr } from '../../output/terminal-or.js';

@@ -1,4 +1,4 @@
-import type { RestoreOutcome, RestoreRequest } from '../../../server/backup/restore-data.js';
+import type { RestoreOutcome, RestoreRequest } from '../../../operations/backup/restore-data.js';
 import { withBackupSource } from '../../files/backup-source.js';
 import type { SourceOptions } from '../../files/backup-source.js';
 import { runOnFile } from '../../files/data-file-task.js';

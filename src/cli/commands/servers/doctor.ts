@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
-import type { CheckedFinding, Level } from '../../../server/doctor/finding.js';
+import type { CheckedFinding, Level } from '../../../operations/doctor/finding.js';
 import type { GlobalOptions } from '../../arguments/global-options.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { withManualPaths } from '../../errors/manual-paths.js';
@@ -33,7 +33,7 @@ no errors, 1 if there are errors, and 2 if the configuration is invalid.
           exitStatus.usage,
           "The doctor command does not support --server. Run it on the server's machine.",
         );
-      const { diagnose } = await import('../../../server/doctor/doctor.js');
+      const { diagnose } = await import('../../../operations/doctor/doctor.js');
       const findings = await diagnose({ configPath: config, nodeId, env: process.env }, timeout);
       const count = (level: Level): number => findings.filter((one) => one.level === level).length;
       const [errors, warnings, skipped] = [count('error'), count('warning'), count('skipped')];

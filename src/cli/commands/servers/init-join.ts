@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { InvalidArgumentError } from 'commander';
 import type { Command } from 'commander';
-import type { NodeFlags } from '../../../server/setup/node-settings.js';
+import type { NodeFlags } from '../../../operations/setup/node-settings.js';
 import { act, examples } from '../../session/command.js';
 import type { JoinFlags } from './run-setup.js';
 

@@ -145,7 +145,7 @@ async function revoke(client: TokenClient, output: Output, typed: string): Promi
 
 async function idOf(typed: string): Promise<string> {
   if (!typed.startsWith('holdfast')) return typed;
-  const { parseJoinToken, tokenId } = await import('../../../server/enrolment/join-token.js');
+  const { parseJoinToken, tokenId } = await import('../../../node/enrolment/join-token.js');
   try {
     return tokenId(parseJoinToken(typed).secret);
   } catch (cause) {

@@ -3,12 +3,12 @@ import type { Command } from 'commander';
 import { AdminClient } from '../../../client/rpc/admin-client.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { programName } from '../../../platform/text/program-name.js';
-import type { LocalConfigRequest } from '../../../server/config/local-config.js';
+import type { LocalConfigRequest } from '../../../config/local-config.js';
 import type {
   ClusterSetup,
   MembershipChanges,
   MemberHealth,
-} from '../../../server/operator/membership-command.js';
+} from '../../../operations/operator/membership-command.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { jsonLine } from '../../errors/json-line.js';
 import { table } from '../../output/lines.js';
@@ -95,8 +95,8 @@ function locally(
     const options = command.optsWithGlobals<Options>();
     const { config, nodeId, json } = options;
     const { configPath, args } = splitArguments(command, config);
-    const { isExpectedFailure } = await import('../../../server/operator/membership-command.js');
-    const { ConfigError } = await import('../../../server/config/config.js');
+    const { isExpectedFailure } = await import('../../../operations/operator/membership-command.js');
+    const { ConfigError } = await import('../../../config/config.js');
     try {
       const outcome = await act({ configPath, nodeId, env: process.env }, args, options);
       process.stdout.write(`${json ? jsonLine(outcome.json) : outcome.line}\n`);
@@ -120,7 +120,7 @@ function through(
   ) => Promise<Outcome>,
 ) {
   return locally(async (request, args, options) => {
-    const { withMembership } = await import('../../../server/operator/membership-command.js');
+    const { withMembership } = await import('../../../operations/operator/membership-command.js');
     return withMembership(request, (membership, setup) => act(membership, args, setup, options, request));
   });
 }
@@ -148,7 +148,7 @@ async function isBack({ configPath, nodeId }: LocalConfigRequest): Promise<boole
 }
 
 async function repair(request: LocalConfigRequest): Promise<Outcome> {
-  const { repairNode } = await import('../../../server/operator/repair-command.js');
+  const { repairNode } = await import('../../../operations/operator/repair-command.js');
   const { nodeId, state } = await repairNode(request, async () => isBack(request).catch(() => false));
   const lines = {
     repaired: `${nodeId} has copied its data from the other nodes and is a voting member again.`,
@@ -263,7 +263,7 @@ export function addNodeCommands(program: Command): void {
             `${which} can now be replaced. Start the new node with an empty data folder. It becomes a voting member once it has caught up:\n`,
             `${which} can now be replaced. Start the new node with an empty folder; it votes once it has caught up:\n`,
           ) + `  ${programName()} serve CONFIG.json --node-id ${which}`;
-        const { readLocalConfig } = await import('../../../server/config/local-config.js');
+        const { readLocalConfig } = await import('../../../config/local-config.js');
         const records = readLocalConfig(request).dns
           ? `\nOnce it runs, replace the old machine's DNS records. "${programName()} node dns" lists the changes.`
           : '';

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import type { LocalConfigRequest } from '../../../server/config/local-config.js';
+import type { LocalConfigRequest } from '../../../config/local-config.js';
 import type { GlobalOptions } from '../../arguments/global-options.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { Output } from '../../output/output.js';
@@ -21,7 +21,7 @@ export function onThisMachine(work: Work): (...received: unknown[]) => Promise<v
     try {
       await work({ configPath: config, nodeId, env: process.env }, new Output(globals), command.args);
     } catch (cause) {
-      const { serveExitStatus } = await import('../../../server/process/exit-status.js');
+      const { serveExitStatus } = await import('../../../process/exit-status.js');
       const status = serveExitStatus(cause);
       if (status === undefined || !(cause instanceof Error)) throw cause;
       throw new CliError(status, cause.message, { cause });

@@ -1,11 +1,11 @@
 import { programName } from '../../../platform/text/program-name.js';
-import type { Config } from '../../../server/config/config.js';
-import { busyPorts } from '../../../server/delegation/busy-ports.js';
-import { recordsJson, recordsOf, zoneFileLines } from '../../../server/delegation/dns-records.js';
-import { describeSelf } from '../../../server/delegation/read-members.js';
-import { addressDoubt, apexRisk, isApex } from '../../../server/delegation/zone-advice.js';
-import { nodeName } from '../../../server/dns/zone.js';
-import type { NodeSetup } from '../../../server/setup/node-setup.js';
+import type { Config } from '../../../config/config.js';
+import { busyPorts } from '../../../node/delegation/busy-ports.js';
+import { recordsJson, recordsOf, zoneFileLines } from '../../../node/delegation/dns-records.js';
+import { describeSelf } from '../../../node/delegation/read-members.js';
+import { addressDoubt, apexRisk, isApex } from '../../../node/delegation/zone-advice.js';
+import { nodeName } from '../../../node/dns/zone.js';
+import type { NodeSetup } from '../../../operations/setup/node-setup.js';
 
 /** What `init` and `join` say about the parent zone. `replaced`: the id of the node that this one replaces. */
 export async function describeOwnRecords(

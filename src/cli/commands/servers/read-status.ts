@@ -55,7 +55,7 @@ function reworded({ status, reason, details, cause }: CliError, message: string,
 }
 
 async function findStopped(places: readonly ServerOptions[]): Promise<string | undefined> {
-  const { describeStoppedServer } = await import('../../../server/operator/stopped-server.js');
+  const { describeStoppedServer } = await import('../../../operations/operator/stopped-server.js');
   for (const { config, nodeId } of places) {
     const text = await describeStoppedServer({ configPath: config, nodeId, env: process.env });
     if (text !== undefined) return text;

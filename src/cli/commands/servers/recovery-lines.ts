@@ -3,10 +3,10 @@ import { printable } from '../../../client/display-text/printable.js';
 import { programName } from '../../../platform/text/program-name.js';
 import { serverWords } from '../../../platform/text/server-words.js';
 import { shellWord } from '../../../platform/text/shell-word.js';
-import { reportName } from '../../../server/recovery/recovery-report.js';
-import type { RecoveryReport } from '../../../server/recovery/recovery-report.js';
-import type { Recovery, RecoveryOutcome } from '../../../server/recovery/recovery.js';
-import type { Copy, Survivors } from '../../../server/recovery/survivors.js';
+import { reportName } from '../../../operations/recovery/recovery-report.js';
+import type { RecoveryReport } from '../../../operations/recovery/recovery-report.js';
+import type { Recovery, RecoveryOutcome } from '../../../operations/recovery/recovery.js';
+import type { Copy, Survivors } from '../../../operations/recovery/survivors.js';
 import { iso } from '../../json/iso-time.js';
 import { terminalOr } from '../../output/terminal-or.js';
 

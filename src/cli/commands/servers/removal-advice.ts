@@ -1,5 +1,5 @@
 import { programName } from '../../../platform/text/program-name.js';
-import type { ClusterMember, ClusterSetup } from '../../../server/operator/membership-command.js';
+import type { ClusterMember, ClusterSetup } from '../../../operations/operator/membership-command.js';
 
 /** What still has to happen until a removed machine has no access. `members`: those that remain. */
 export function removalAdvice(members: readonly ClusterMember[], { managed, tls }: ClusterSetup): string {

@@ -1,8 +1,8 @@
-import { readLocalConfig } from '../../../server/config/local-config.js';
-import type { LocalConfigRequest } from '../../../server/config/local-config.js';
-import { recordsJson, recordsOf, zoneFileLines } from '../../../server/delegation/dns-records.js';
-import { readMembers } from '../../../server/delegation/read-members.js';
-import { nodeName } from '../../../server/dns/zone.js';
+import { readLocalConfig } from '../../../config/local-config.js';
+import type { LocalConfigRequest } from '../../../config/local-config.js';
+import { recordsJson, recordsOf, zoneFileLines } from '../../../node/delegation/dns-records.js';
+import { readMembers } from '../../../node/delegation/read-members.js';
+import { nodeName } from '../../../node/dns/zone.js';
 
 /** The parent zone's records for a node that is about to be removed. Nothing unless the nodes answer DNS. */
 export async function describeRemovedRecords(

@@ -1,16 +1,16 @@
 import { join } from 'node:path';
 import { printable } from '../../../client/display-text/printable.js';
-import type { Config } from '../../../server/config/config.js';
-import { readLocalConfig } from '../../../server/config/local-config.js';
-import type { LocalConfigRequest } from '../../../server/config/local-config.js';
-import { compareDelegation } from '../../../server/delegation/compare-delegation.js';
-import type { Difference } from '../../../server/delegation/compare-delegation.js';
-import { recordsJson, recordsOf, zoneFileLines } from '../../../server/delegation/dns-records.js';
-import { ParentUnknown, readReferrals } from '../../../server/delegation/parent-zone.js';
-import { readMembers } from '../../../server/delegation/read-members.js';
-import { addressDoubt } from '../../../server/delegation/zone-advice.js';
-import { Unavailable } from '../../../server/doctor/probes/attempt.js';
-import { readLocalStatus } from '../../../server/doctor/probes/local-status.js';
+import type { Config } from '../../../config/config.js';
+import { readLocalConfig } from '../../../config/local-config.js';
+import type { LocalConfigRequest } from '../../../config/local-config.js';
+import { compareDelegation } from '../../../node/delegation/compare-delegation.js';
+import type { Difference } from '../../../node/delegation/compare-delegation.js';
+import { recordsJson, recordsOf, zoneFileLines } from '../../../node/delegation/dns-records.js';
+import { ParentUnknown, readReferrals } from '../../../node/delegation/parent-zone.js';
+import { readMembers } from '../../../node/delegation/read-members.js';
+import { addressDoubt } from '../../../node/delegation/zone-advice.js';
+import { Unavailable } from '../../../operations/doctor/probes/attempt.js';
+import { readLocalStatus } from '../../../operations/doctor/probes/local-status.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import type { Output } from '../../output/output.js';
 

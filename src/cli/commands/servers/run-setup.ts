@@ -4,12 +4,12 @@ import { serverWords } from '../../../platform/text/server-words.js';
 import { shellWord } from '../../../platform/text/shell-word.js';
 import { whyUnreadable } from '../../../platform/text/why-unreadable.js';
 import { ProvideError } from '../../../platform/tools/provide-etcd.js';
-import type { Config } from '../../../server/config/config.js';
-import { serveExitStatus } from '../../../server/process/exit-status.js';
-import type { NodeFlags } from '../../../server/setup/node-settings.js';
-import { NodeSetup } from '../../../server/setup/node-setup.js';
-import type { SetupOptions } from '../../../server/setup/node-setup.js';
-import { SystemService } from '../../../server/setup/system-service.js';
+import type { Config } from '../../../config/config.js';
+import { serveExitStatus } from '../../../process/exit-status.js';
+import type { NodeFlags } from '../../../operations/setup/node-settings.js';
+import { NodeSetup } from '../../../operations/setup/node-setup.js';
+import type { SetupOptions } from '../../../operations/setup/node-setup.js';
+import { SystemService } from '../../../operations/setup/system-service.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { terminalOr } from '../../output/terminal-or.js';
 import type { CliSession } from '../../session/session.js';
@@ -28,7 +28,7 @@ const maxTokenLength = 65_536;
 export async function runInit(session: CliSession, flags: NodeFlags): Promise<void> {
   await withSetup(session, flags, async (options) => {
     const setup = await NodeSetup.inspect(options);
-    const { initNode } = await import('../../../server/setup/init-node.js');
+    const { initNode } = await import('../../../operations/setup/init-node.js');
     const config = await initNode(setup);
     await startService(setup, config.awaitRestore ? 'running' : 'serving');
     const link = config.awaitRestore ? undefined : await offerOwnership(setup, config);
@@ -63,9 +63,9 @@ export async function runJoin(
   const token = await readToken(argument, flags.tokenFile);
   await withSetup(session, flags, async (options) => {
     if (flags.afterRecovery)
-      await (await import('../../../server/setup/leave-cluster.js')).leaveCluster(options, token);
+      await (await import('../../../operations/setup/leave-cluster.js')).leaveCluster(options, token);
     const setup = await NodeSetup.inspect(options);
-    const { joinNode } = await import('../../../server/setup/join-node.js');
+    const { joinNode } = await import('../../../operations/setup/join-node.js');
     const config = await joinNode(setup, token, flags.replace);
     await startService(setup, 'serving');
     const { lines, json } = await describe(setup, config, flags.replace);

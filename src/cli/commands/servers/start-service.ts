@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { AdminClient } from '../../../client/rpc/admin-client.js';
-import type { NodeSetup } from '../../../server/setup/node-setup.js';
+import type { NodeSetup } from '../../../operations/setup/node-setup.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { openSocket } from '../../session/admin-session.js';
 

@@ -17,7 +17,7 @@ doesn't send the file anywhere.
     )
     .action(
       onThisMachine(async (request, output, [file]) => {
-        const { writeSupportBundle } = await import('../../../server/support/support-bundle.js');
+        const { writeSupportBundle } = await import('../../../operations/support/support-bundle.js');
         const { path, missing } = await writeSupportBundle(request, file);
         const lines = [
           `Saved the support bundle to ${path}.`,

@@ -1,9 +1,15 @@
 import { z } from 'zod';
 import { features } from '../../../features/features.js';
-import { accountLine, isCoreLine, latest, otherCoreLines, versionOfCoreLine } from '../format/export-line.js';
-import type { FormatVersion, Line } from '../format/export-line.js';
-import type { AccountLines, ExportPart, Section } from '../format/export-part.js';
-import { shapeOf, versionOfFields, versionOfValue } from '../format/export-part.js';
+import {
+  accountLine,
+  isCoreLine,
+  latest,
+  otherCoreLines,
+  versionOfCoreLine,
+} from '../../../export-format/export-line.js';
+import type { FormatVersion, Line } from '../../../export-format/export-line.js';
+import type { AccountLines, ExportPart, Section } from '../../../export-format/export-part.js';
+import { shapeOf, versionOfFields, versionOfValue } from '../../../export-format/export-part.js';
 import { factorsField } from './factors-field.js';
 import { blockedLines, keywordsField, layoutField } from './personal-parts.js';
 import { holdsField, serviceSection } from './service-section.js';

@@ -3,8 +3,8 @@ import { isoTime } from '../../../chat/context/iso-time.js';
 import { cleanLabel } from '../../../chat/people/profile-text.js';
 import { hasFactor, noFactors } from '../../../chat/tables/factor-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { accountField } from '../format/export-part.js';
-import { count, time } from '../format/line-fields.js';
+import { accountField } from '../../../export-format/export-part.js';
+import { count, time } from '../../../export-format/line-fields.js';
 
 const bytes = z.string().regex(/^[A-Za-z0-9_-]{1,1400}$/);
 

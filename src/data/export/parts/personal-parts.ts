@@ -3,8 +3,8 @@ import { isoTime } from '../../../chat/context/iso-time.js';
 import { isKeyword, maxKeywords } from '../../../chat/keywords/keyword-store.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { layoutNames } from '../../../model/layout.js';
-import { accountField, accountLines } from '../format/export-part.js';
-import { id, time } from '../format/line-fields.js';
+import { accountField, accountLines } from '../../../export-format/export-part.js';
+import { id, time } from '../../../export-format/line-fields.js';
 
 export const layoutField = accountField({
   name: 'layout',

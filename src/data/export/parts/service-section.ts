@@ -6,11 +6,17 @@ import { defaultSettings } from '../../../chat/service/service-settings.js';
 import { read } from '../../../chat/store-access/read-rows.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
-import { conversationId, count, id, time, username } from '../format/line-fields.js';
-import { formatVersions } from '../format/export-line.js';
-import type { Line } from '../format/export-line.js';
-import type { Section, ServiceField } from '../format/export-part.js';
-import { fieldsIn, section, serviceField, shapeOf, versionOfFields } from '../format/export-part.js';
+import { conversationId, count, id, time, username } from '../../../export-format/line-fields.js';
+import { formatVersions } from '../../../export-format/export-line.js';
+import type { Line } from '../../../export-format/export-line.js';
+import type { Section, ServiceField } from '../../../export-format/export-part.js';
+import {
+  fieldsIn,
+  section,
+  serviceField,
+  shapeOf,
+  versionOfFields,
+} from '../../../export-format/export-part.js';
 
 /** Without the declared fields. */
 const serviceLine = z.strictObject({

@@ -1,8 +1,8 @@
 import { isGroupId } from '../../../chat/context/ids.js';
 import { foldUsername } from '../../../chat/people/username.js';
-import type { EntryLine, Line, LineOf } from '../format/export-line.js';
-import type { AccountLines } from '../format/export-part.js';
-import { ascends } from '../format/line-fields.js';
+import type { EntryLine, Line, LineOf } from '../../../export-format/export-line.js';
+import type { AccountLines } from '../../../export-format/export-part.js';
+import { ascends } from '../../../export-format/line-fields.js';
 import { PartLines } from './part-lines.js';
 
 /**

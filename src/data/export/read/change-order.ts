@@ -1,4 +1,4 @@
-import type { ChangeLine, ConversationPart } from '../format/export-line.js';
+import type { ChangeLine, ConversationPart } from '../../../export-format/export-line.js';
 
 /** Checks the order of the lines about changes to a conversation's messages. */
 export class ChangeOrder {

@@ -1,5 +1,5 @@
-import type { ConversationPart, LineOf } from '../format/export-line.js';
-import { isChangeLine } from '../format/export-line.js';
+import type { ConversationPart, LineOf } from '../../../export-format/export-line.js';
+import { isChangeLine } from '../../../export-format/export-line.js';
 import { ChangeOrder, contentNumbersIn } from './change-order.js';
 import { ThreadOrder } from './thread-order.js';
 

@@ -5,8 +5,8 @@ import type { AccountRecord } from '../../../chat/tables/account-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { taskRecord } from '../../../chat/tasks/unfinished-tasks.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
-import type { EntryLine, LineOf } from '../format/export-line.js';
-import { fieldsIn } from '../format/export-part.js';
+import type { EntryLine, LineOf } from '../../../export-format/export-line.js';
+import { fieldsIn } from '../../../export-format/export-part.js';
 import { accountFields } from '../parts/all-parts.js';
 
 const importedFields = accountFields.toSorted(

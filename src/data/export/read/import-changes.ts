@@ -5,10 +5,10 @@ import type { PinsRecord } from '../../../chat/tables/change-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { MessageRecord } from '../../../chat/tables/tables.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
-import { storedContent } from '../format/content-field.js';
-import type { ContentField } from '../format/content-field.js';
-import type { ChangeLine } from '../format/export-line.js';
-import { attachedFile } from '../format/file-line.js';
+import { storedContent } from '../../../export-format/content-field.js';
+import type { ContentField } from '../../../export-format/content-field.js';
+import type { ChangeLine } from '../../../export-format/export-line.js';
+import { attachedFile } from '../../../export-format/file-line.js';
 
 /** Converts the lines about changes to messages into rows. Expects them in their order. */
 export class ImportedChanges {

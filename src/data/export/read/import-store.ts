@@ -12,7 +12,7 @@ import { inOrder } from '../../store-io/in-order.js';
 import { withRetries } from '../../store-io/retry.js';
 import type { Wait } from '../../store-io/retry.js';
 import { TransferError } from '../../store-io/transfer-error.js';
-import { hasType } from '../format/export-line.js';
+import { hasType } from '../../../export-format/export-line.js';
 import { deletionTask } from './import-account.js';
 import { ImportPlan } from './import-plan.js';
 import type { Operation } from './import-plan.js';

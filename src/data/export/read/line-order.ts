@@ -1,6 +1,6 @@
-import type { CoreLine, FormatVersion, Line, LineOf } from '../format/export-line.js';
-import { hasType, isCoreLine, isEntryLine } from '../format/export-line.js';
-import type { Section } from '../format/export-part.js';
+import type { CoreLine, FormatVersion, Line, LineOf } from '../../../export-format/export-line.js';
+import { hasType, isCoreLine, isEntryLine } from '../../../export-format/export-line.js';
+import type { Section } from '../../../export-format/export-part.js';
 import { partOf, versionOf } from '../parts/all-parts.js';
 import { AccountOrder } from './account-order.js';
 import { ConversationOrder } from './conversation-order.js';

@@ -1,5 +1,5 @@
-import type { Line } from '../format/export-line.js';
-import type { AccountLines, Section } from '../format/export-part.js';
+import type { Line } from '../../../export-format/export-line.js';
+import type { AccountLines, Section } from '../../../export-format/export-part.js';
 
 /** Checks how the lines of one part follow each other. */
 export class PartLines<P extends AccountLines | Section> {

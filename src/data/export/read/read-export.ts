@@ -1,8 +1,8 @@
 import { readLines, truncated } from '../../store-io/line-reader.js';
 import { TransferError, damaged } from '../../store-io/transfer-error.js';
-import { formatName, formatVersion, hasType, lineBytes } from '../format/export-line.js';
-import type { FormatVersion, Line, Trailer } from '../format/export-line.js';
-import { Tally } from '../format/tally.js';
+import { formatName, formatVersion, hasType, lineBytes } from '../../../export-format/export-line.js';
+import type { FormatVersion, Line, Trailer } from '../../../export-format/export-line.js';
+import { Tally } from '../../../export-format/tally.js';
 import { exportLine } from '../parts/all-parts.js';
 import { LineOrder } from './line-order.js';
 

@@ -1,5 +1,5 @@
-import type { LineOf } from '../format/export-line.js';
-import { ascends } from '../format/line-fields.js';
+import type { LineOf } from '../../../export-format/export-line.js';
+import { ascends } from '../../../export-format/line-fields.js';
 
 /**
  * Checks that the lines about a conversation's threads agree with its messages. Each method returns undefined if the line

@@ -3,9 +3,9 @@ import type { AccountRecord } from '../../../chat/tables/account-tables.js';
 import type { AnyRow, AnyTable, RowRange } from '../../../chat/tables/table.js';
 import type { KeyPart } from '../../../storage/kv/key-codec.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
-import { AccountRows } from '../format/account-rows.js';
-import type { FormatVersion, Line } from '../format/export-line.js';
-import type { AccountField, AccountLines } from '../format/export-part.js';
+import { AccountRows } from '../../../export-format/account-rows.js';
+import type { FormatVersion, Line } from '../../../export-format/export-line.js';
+import type { AccountField, AccountLines } from '../../../export-format/export-part.js';
 import { accountFields, accountLineParts } from '../parts/all-parts.js';
 
 /** Rows of each table that are read for many accounts at once. Few, because a row can have 16 KiB of text. */

@@ -3,7 +3,7 @@ import { isoTime } from '../../../chat/context/iso-time.js';
 import type { RowOf } from '../../../chat/tables/table.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
-import type { EntryLine, FormatVersion, LineOf } from '../format/export-line.js';
+import type { EntryLine, FormatVersion, LineOf } from '../../../export-format/export-line.js';
 import { exportPositions } from './export-threads.js';
 
 /** Maximum number of messages per `hidden` line. */

@@ -4,7 +4,7 @@ import { read } from '../../../chat/store-access/read-rows.js';
 import type { AccountRecord } from '../../../chat/tables/account-tables.js';
 import { corrupt } from '../../store-io/moment-reader.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
-import type { FormatVersion, Line, LineOf } from '../format/export-line.js';
+import type { FormatVersion, Line, LineOf } from '../../../export-format/export-line.js';
 import { AccountParts } from './account-parts.js';
 import { directLines, groupEntryLines } from './entry-lines.js';
 

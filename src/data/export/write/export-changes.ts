@@ -8,9 +8,9 @@ import type { RowOf } from '../../../chat/tables/table.js';
 import { ownersStep } from '../../../chat/tables/urgent-tables.js';
 import type { KeyPart } from '../../../storage/kv/key-codec.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
-import { describeContent } from '../format/content-field.js';
-import type { ChangeLine } from '../format/export-line.js';
-import { describeFile } from '../format/file-line.js';
+import { describeContent } from '../../../export-format/content-field.js';
+import type { ChangeLine } from '../../../export-format/export-line.js';
+import { describeFile } from '../../../export-format/file-line.js';
 
 /** Exports the changes to a conversation's messages, message by message. */
 export async function* exportChanges(reader: MomentReader, id: string): AsyncGenerator<ChangeLine> {

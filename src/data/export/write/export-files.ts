@@ -10,8 +10,8 @@ import type { KeyPart } from '../../../storage/kv/key-codec.js';
 import type { Entry } from '../../../storage/kv/store.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import { requireLost } from '../../store-io/require-lost.js';
-import type { LineOf } from '../format/export-line.js';
-import { contentBytes, describeFile } from '../format/file-line.js';
+import type { LineOf } from '../../../export-format/export-line.js';
+import { contentBytes, describeFile } from '../../../export-format/file-line.js';
 
 /** Exports all files that were sent, with their content. `contents`: undefined leaves the content out. */
 export async function* exportFiles(

@@ -3,7 +3,7 @@ import { readMessages } from '../../../chat/message-log/message-log.js';
 import type { StoredMessage } from '../../../chat/message-log/message-log.js';
 import { corrupt } from '../../store-io/moment-reader.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
-import type { LineOf } from '../format/export-line.js';
+import type { LineOf } from '../../../export-format/export-line.js';
 
 /**
  * Reads all messages of a conversation, page by page. Throws CORRUPT if one is missing. `last`: number of the

@@ -3,8 +3,8 @@ import { readAllPositions } from '../../../chat/message-log/thread-positions.js'
 import type { MessageRecord } from '../../../chat/tables/tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
-import type { LineOf } from '../format/export-line.js';
-import { threadsTogether } from '../format/thread-line.js';
+import type { LineOf } from '../../../export-format/export-line.js';
+import { threadsTogether } from '../../../export-format/thread-line.js';
 
 /** The fields that only answers and messages with titles have. */
 export function placeOf({ thread, alsoToGroup, title }: MessageRecord) {

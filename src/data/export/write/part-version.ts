@@ -4,11 +4,11 @@ import { TableIndex } from '../../../chat/tables/table-index.js';
 import type { AnyRow, AnyTable } from '../../../chat/tables/table.js';
 import type { Entry } from '../../../storage/kv/store.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
-import { AccountRows } from '../format/account-rows.js';
-import type { FormatVersion } from '../format/export-line.js';
-import { latest } from '../format/export-line.js';
-import type { AccountField, AccountLines, Section } from '../format/export-part.js';
-import { lastVersionOf, versionOfValue } from '../format/export-part.js';
+import { AccountRows } from '../../../export-format/account-rows.js';
+import type { FormatVersion } from '../../../export-format/export-line.js';
+import { latest } from '../../../export-format/export-line.js';
+import type { AccountField, AccountLines, Section } from '../../../export-format/export-part.js';
+import { lastVersionOf, versionOfValue } from '../../../export-format/export-part.js';
 import { accountFields, accountLineParts, sections } from '../parts/all-parts.js';
 
 type TablePart = Extract<AccountField | AccountLines, { readonly tables: unknown }>;

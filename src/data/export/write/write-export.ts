@@ -1,5 +1,5 @@
-import type { Line, Trailer } from '../format/export-line.js';
-import { Tally } from '../format/tally.js';
+import type { Line, Trailer } from '../../../export-format/export-line.js';
+import { Tally } from '../../../export-format/tally.js';
 
 /** Number of characters per chunk. */
 const chunk = 65_536;

@@ -9,7 +9,7 @@ import type {
 import { refusalOf } from '../../../../src/client/files/http-refusal.js';
 import { isReadable } from './is-readable.js';
 
-/** Moves files between the browser and a node over HTTP (`src/features/files/file-requests.ts`). */
+/** Moves files between the browser and a node over HTTP (`src/features/messaging/files/file-requests.ts`). */
 export const blobTransfer: FileTransfer<Blob> = {
   upload,
   download,

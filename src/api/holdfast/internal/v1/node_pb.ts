@@ -891,7 +891,7 @@ export const CheckRowsResponseSchema: GenMessage<CheckRowsResponse> = /*@__PURE_
  */
 export type SearchIndexRequest = Message<"holdfast.internal.v1.SearchIndexRequest"> & {
   /**
-   * The query as JSON (src/features/search/search-index.ts).
+   * The query as JSON (src/features/messaging/search/search-index.ts).
    *
    * @generated from field: string query = 1;
    */
@@ -971,7 +971,7 @@ export type GetCandidacyResponse = Message<"holdfast.internal.v1.GetCandidacyRes
   lastMove?: LastMove | undefined;
 
   /**
-   * Milliseconds for each kind of work in src/server/leadership/vitals.ts. Nodes up to 0.5.0 lack this and all below.
+   * Milliseconds for each kind of work in src/node/leadership/vitals.ts. Nodes up to 0.5.0 lack this and all below.
    *
    * @generated from field: map<string, double> vitals = 5;
    */
@@ -1166,7 +1166,7 @@ export const ProbeRaftPortResponseSchema: GenMessage<ProbeRaftPortResponse> = /*
  */
 export type WitnessRequest = Message<"holdfast.internal.v1.WitnessRequest"> & {
   /**
-   * A Testimony of src/server/repair/testimony.ts as JSON.
+   * A Testimony of src/node/repair/testimony.ts as JSON.
    *
    * @generated from field: string testimony = 1;
    */

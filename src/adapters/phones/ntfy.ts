@@ -1,0 +1,74 @@
+import type {
+  OutgoingPage,
+  PagingFailure,
+  SendResult,
+} from '../../features/paging/contact-methods/paging-providers.js';
+import { requestUrl } from '../outbound-http/request-url.js';
+import type { UrlRequest, UrlResponse } from '../outbound-http/request-url.js';
+import { callbackPaths } from './callback-origins.js';
+import type { NtfySettings } from './paging-settings.js';
+import {
+  basicAuthorization,
+  failureOf,
+  fieldsOf,
+  isTemporary,
+  maxResponseLength,
+  notPermitted,
+  shorten,
+} from './provider.js';
+import type { Provider } from './provider.js';
+
+/** ntfy takes 4,096 bytes of text, but the push services of phones take only about as much with the title and buttons. */
+const maxText = 500;
+const maxTitle = 100;
+const maxButtons = 3;
+/** ntfy's codes for an invalid topic and a reserved one. */
+const topicErrors: readonly unknown[] = [40_009, 40_010];
+
+/** https://docs.ntfy.sh/publish/. A reference is the topic, a slash and the message's ID. */
+export class Ntfy implements Provider {
+  constructor(private readonly settings: NtfySettings) {}
+
+  async send(page: OutgoingPage, origins: readonly string[], signal: AbortSignal): Promise<SendResult> {
+    const { address: topic, purpose, prompt, token } = page;
+    const actions =
+      prompt === undefined || token === undefined
+        ? []
+        : origins.slice(0, maxButtons).map((origin, i) => ({
+            ...{ action: 'http', method: 'POST', url: origin + callbackPaths.ntfy + token, clear: true },
+            label: i === 0 ? prompt : `${prompt} (${i + 1})`,
+          }));
+    // Headers could carry neither line breaks nor all of Unicode.
+    const json = {
+      ...{ topic, actions, click: page.link, priority: purpose === 'page' || purpose === 'test' ? 5 : 3 },
+      title: shorten(page.title.replace(/\s+/g, ' '), maxTitle),
+      message: shorten(page.text, maxText),
+    };
+    const response = await this.request('/', { json, signal });
+    const { id, code } = fieldsOf(response);
+    if (response.status === 200 && typeof id === 'string' && /^[\w-]{1,64}$/.test(id))
+      return { status: 'accepted', reference: `${topic}/${id}` };
+    if (topicErrors.includes(code)) return { status: 'bad-address', cause: 'the topic is not valid' };
+    if (code === 40_301) return notPermitted(purpose, 'Holdfast is not allowed to publish to the topic');
+    return failureOf(response);
+  }
+
+  /** Servers before version 2.16 don't know this path. */
+  async cancel(reference: string, signal: AbortSignal): Promise<boolean> {
+    return !isTemporary(await this.request(`/${reference}/clear`, { method: 'PUT', signal }));
+  }
+
+  /** Tests the credentials. */
+  async check(signal: AbortSignal): Promise<PagingFailure | { readonly isAnonymous: boolean }> {
+    const response = await this.request('/v1/account', { signal });
+    const { role } = fieldsOf(response);
+    return typeof role === 'string' ? { isAnonymous: role === 'anonymous' } : failureOf(response);
+  }
+
+  private async request(path: string, request: UrlRequest): Promise<UrlResponse> {
+    const { url, token, user, password = '' } = this.settings;
+    const authorization =
+      token === undefined ? user && basicAuthorization(user, password) : `Bearer ${token}`;
+    return requestUrl(url + path, { ...request, authorization, maxLength: maxResponseLength });
+  }
+}

@@ -1,0 +1,100 @@
+import { isIP } from 'node:net';
+import { z } from 'zod';
+import type { Rate } from '../chat/concurrency/rate-limit.js';
+import { bare, section } from './config-values.js';
+
+/** The configured limits. `false` switches a limit off, which is undefined here. */
+export type LimitsConfig = {
+  /** Accounts created from one address. */
+  readonly accountCreations: Rate | undefined;
+  /** Wrong names or passwords from one address. */
+  readonly failedLogins: Rate | undefined;
+  /** Calls of one session. */
+  readonly calls: Rate | undefined;
+  /** Messages sent by one session. */
+  readonly sends: Rate | undefined;
+  /** Bytes of text sent by one account. */
+  readonly sentBytes: Rate | undefined;
+  /** People whom one account lets into groups, itself among them. */
+  readonly groupAdditions: Rate | undefined;
+  /** Open subscriptions, of one session and in total. */
+  readonly sessionStreams: number | undefined;
+  readonly streams: number | undefined;
+  /** Connections on both ports, from one address and in total. */
+  readonly addressConnections: number | undefined;
+  readonly connections: number | undefined;
+  /** Milliseconds that most calls may take before the node counts as overloaded. */
+  readonly overloadDelay: number | undefined;
+  /** Milliseconds after which a subscriber that does not read is disconnected. */
+  readonly slowReader: number;
+};
+
+const countForm = { error: 'must be a whole number of at least 1, or false' };
+const count = z.int(countForm).min(1, countForm);
+const rate = section(
+  { burst: bare(count), per_minute: bare(count) },
+  'must be {"burst": 100, "per_minute": 60}, or false',
+);
+
+const rateOr = (burst: number, perMinute: number) =>
+  bare(z.union([rate, z.literal(false)]))
+    .default({ burst, per_minute: perMinute })
+    .transform((given) => (given ? { burst: given.burst, perMinute: given.per_minute } : undefined));
+const countOr = (most: number) =>
+  bare(z.union([count, z.literal(false)]))
+    .default(most)
+    .transform((given) => (given === false ? undefined : given));
+
+export const limitsSchema = section(
+  {
+    account_creations: rateOr(100, 10),
+    failed_logins: rateOr(100, 10),
+    calls: rateOr(1_000, 12_000),
+    sends: rateOr(500, 6_000),
+    sent_bytes: rateOr(32 * 1_024 * 1_024, 2 * 1_024 * 1_024),
+    group_additions: rateOr(2_000, 600),
+    session_streams: countOr(50),
+    streams: countOr(10_000),
+    address_connections: countOr(1_000),
+    connections: countOr(10_000),
+    overload_delay_ms: countOr(200),
+    slow_reader_seconds: bare(
+      z
+        .number({ error: 'must be a number of seconds' })
+        .min(1, { error: 'must be at least 1' })
+        .max(3_600, { error: 'must be at most 3600' }),
+    ).default(30),
+  },
+  'must be a JSON object',
+).transform((given): LimitsConfig => ({
+  accountCreations: given.account_creations,
+  failedLogins: given.failed_logins,
+  calls: given.calls,
+  sends: given.sends,
+  sentBytes: given.sent_bytes,
+  groupAdditions: given.group_additions,
+  sessionStreams: given.session_streams,
+  streams: given.streams,
+  addressConnections: given.address_connections,
+  connections: given.connections,
+  overloadDelay: given.overload_delay_ms,
+  slowReader: given.slow_reader_seconds * 1_000,
+}));
+
+/** The limits of an empty configuration. */
+export const defaultLimits: LimitsConfig = limitsSchema.parse({});
+
+const proxyForm = 'must be an address or a network, such as 10.0.0.7 or 10.0.0.0/8';
+
+/** Addresses and networks (CIDR). */
+export const proxiesSchema = z.array(z.string({ error: proxyForm }).refine(isNetwork, { error: proxyForm }), {
+  error: 'must be a list of addresses',
+});
+
+function isNetwork(text: string): boolean {
+  const [address = '', bits, ...rest] = text.split('/');
+  const version = isIP(address);
+  if (version === 0 || rest.length > 0) return false;
+  if (bits === undefined) return true;
+  return /^\d{1,3}$/.test(bits) && Number(bits) <= (version === 4 ? 32 : 128);
+}

@@ -1,0 +1,38 @@
+import { adminFeature } from '../../workspace/admin/feature.js';
+import { defineFeature } from '../../define-feature.js';
+import { notificationsFeature } from '../../messaging/notifications/feature.js';
+import { singleSignOnFeature } from '../single-sign-on/feature.js';
+import { EmailedLinks } from './emailed-links.js';
+import { passwordResetField } from './export-lines.js';
+import { ResetEmails } from './reset-emails.js';
+import { ResetRequests } from './reset-requests.js';
+import { passwordResetRoutes } from './routes.js';
+import { passwordResetTables } from './tables.js';
+
+type PasswordResetOptions = {
+  /** Milliseconds before each further attempt to send a reset email. Default: three, over six minutes. */
+  readonly resetEmailPauses?: readonly number[];
+};
+
+export const passwordResetFeature = defineFeature({
+  needs: [adminFeature, notificationsFeature, singleSignOnFeature],
+  tables: passwordResetTables,
+  routes: passwordResetRoutes,
+  exportLines: [passwordResetField],
+  create(parts, { resetEmailPauses }: PasswordResetOptions) {
+    const { context, mailer, resets } = parts;
+    const links = new EmailedLinks(parts);
+    const emails = new ResetEmails(context, mailer, resetEmailPauses);
+    const resetRequests = new ResetRequests({ ...parts, links, emails });
+    resets.addSource(links);
+    resets.onReset((accountId, username) => resetRequests.announce(accountId, username));
+    return {
+      services: { resetRequests },
+      jobs: [resetRequests, resetRequests.timers],
+      hooks: {
+        accountState: async (accountId) => links.endAll(accountId),
+        forgetAccount: async (accountId) => links.endAll(accountId),
+      },
+    };
+  },
+});

@@ -1,0 +1,48 @@
+import type { Time } from '../../../chat/context/types.js';
+import { keyIn } from '../../../chat/tables/partitions.js';
+import { defineRecord, kinds } from '../../../chat/tables/record.js';
+import { defineTable } from '../../../chat/tables/table.js';
+
+const { text, number, flag, listOf } = kinds;
+
+/** The reset links that were emailed for one account. A new one leaves the others valid, because anybody can ask for it. */
+export type EmailedLinksRecord = {
+  /** A hash of everything whose change ends the links. */
+  readonly binding: string;
+  /** Hashes of the codes, and when each expires. */
+  readonly secrets: readonly string[];
+  readonly expireTimes: readonly Time[];
+  /** The state of the account's rate limit. */
+  readonly due: Time;
+};
+
+/** For a link: the typed username or address, and the client's address. For a notice: the account's id and username. */
+export type PendingEmail = [kind: 'link' | 'notice', subject: string, detail: string];
+
+export const passwordResetTables = {
+  /** Missing: enabled. */
+  setting: defineTable({
+    key: keyIn.service('wes'),
+    record: defineRecord<{ readonly enabled: boolean }>('password reset setting', 1, { enabled: flag }),
+    sinceSchema: 7,
+  }),
+  emailedLinks: defineTable({
+    key: keyIn.service<[accountId: string]>('we'),
+    record: defineRecord<EmailedLinksRecord>('emailed reset links', 1, {
+      binding: text,
+      secrets: listOf(text),
+      expireTimes: listOf(number),
+      due: number,
+    }),
+    sinceSchema: 7,
+    // A restore must not bring back a link that was used.
+    backup: false,
+  }),
+  /** An email that another node sends at this time, unless the node that has accepted the work is done by then. */
+  pendingEmail: defineTable({
+    key: keyIn.service<[time: Time, ticket: string, ...PendingEmail]>('wep'),
+    record: defineRecord<object>('pending reset email', 1, {}),
+    sinceSchema: 7,
+    backup: false,
+  }),
+};

@@ -1,0 +1,44 @@
+import { timestampFromMs } from '@bufbuild/protobuf/wkt';
+import { ScimService } from '../../../api/holdfast/v1/scim_pb.js';
+import { admin, provenAdmin } from '../../../rpc/auth/policies.js';
+import { unary } from '../../../rpc/route.js';
+import type { Routes } from '../../../rpc/route.js';
+import { scimUrl } from './scim-requests.js';
+import type { Scim } from './scim-requests.js';
+
+const { method } = ScimService;
+
+export const scimRoutes: Routes<{ readonly scim: Scim }> = [
+  unary(method.getScimStatus, 'read', { ...admin, priority: 'ordinary' }, async (call, _, actor) => {
+    const { tokenTime, requestTime, errorTime, spared, troubles, ...rest } =
+      await call.chat.scim.access.status(actor);
+    return {
+      ...rest,
+      url: scimUrl(call),
+      spared: [...spared],
+      troubles: [...troubles],
+      ...(tokenTime > 0 && { tokenTime: timestampFromMs(tokenTime) }),
+      ...(requestTime > 0 && { requestTime: timestampFromMs(requestTime) }),
+      ...(errorTime > 0 && { errorTime: timestampFromMs(errorTime) }),
+    };
+  }),
+
+  unary(method.createScimToken, 'change', provenAdmin, async (call, _, actor) => {
+    return { token: await call.chat.scim.access.createToken(actor), url: scimUrl(call) };
+  }),
+
+  unary(method.revokeScimToken, 'change', admin, async (call, _, actor) => {
+    return { revoked: await call.chat.scim.access.revokeToken(actor) };
+  }),
+
+  unary(
+    method.matchScimUser,
+    'change',
+    { ...provenAdmin, priority: 'ordinary' },
+    async (call, request, actor) => {
+      return {
+        existing: await call.chat.scim.users.matching.choose(actor, request.scimUserName, request.username),
+      };
+    },
+  ),
+];

@@ -1,0 +1,114 @@
+import { adminFeature } from '../../workspace/admin/feature.js';
+import { defineFeature } from '../../define-feature.js';
+import { teamsFeature } from '../../workspace/teams/feature.js';
+import { breakGlassRoutes } from './break-glass-routes.js';
+import { forgetBreakGlass } from './break-glass/break-glass-grants.js';
+import { breakGlassTables } from './break-glass/break-glass-tables.js';
+import { BreakGlass } from './break-glass/break-glass.js';
+import type { OutageOptions } from './break-glass/outage-monitor.js';
+import { breakGlassField, signInsField, suspensionField } from './export-lines.js';
+import { OutageMonitor } from './break-glass/outage-monitor.js';
+import type { IdentitySource } from './break-glass/outage-votes.js';
+import { OutageVotes } from './break-glass/outage-votes.js';
+import { AccountProvisioner } from './identities/account-provisioner.js';
+import type { Directory } from './identities/directory.js';
+import { directoryId } from './identities/directory.js';
+import { GroupSync } from './identities/group-sync.js';
+import { IdentityLinks, forgetIdentities } from './identities/identity-links.js';
+import { PasswordRule } from './identities/password-rule.js';
+import { passwordsOnly } from './identities/sign-in-provider.js';
+import type { SignInRules } from './identities/sign-in-provider.js';
+import { TeamSync } from './identities/team-sync.js';
+import { DirectoryAccounts } from './ldap/directory-accounts.js';
+import { DirectoryLinking } from './ldap/directory-linking.js';
+import { DirectoryLogin } from './ldap/directory-login.js';
+import { DirectoryReconciler } from './ldap/directory-reconciler.js';
+import { ProviderAccounts } from './oidc/provider-accounts.js';
+import { ProviderLeavers } from './oidc/provider-leavers.js';
+import { ProviderSessions } from './oidc/provider-sessions.js';
+import { ProvisionedAccounts } from './oidc/provisioned-accounts.js';
+import { SessionReconciler } from './oidc/session-reconciler.js';
+import { SignInFlows } from './oidc/sign-in-flows.js';
+import { SignIns } from './oidc/sign-ins.js';
+import { TokenCipher } from './oidc/token-cipher.js';
+import { signInRoutes } from './sign-in-routes.js';
+import { signInTables } from './tables.js';
+
+type SingleSignOnOptions = {
+  /** Default: people sign in with passwords only. `recheckInterval`: see `SessionReconciler`. */
+  readonly signIn?: (SignInRules & { readonly recheckInterval?: number }) | undefined;
+  /** Default: only accounts have passwords. `every`: see `DirectoryReconciler`. */
+  readonly directory?: { readonly directory: Directory; readonly every?: number } | undefined;
+  /** How the nodes find out that a provider is down. */
+  readonly outages?: OutageOptions;
+};
+
+export const singleSignOnFeature = defineFeature({
+  needs: [adminFeature, teamsFeature],
+  tables: { ...signInTables, ...breakGlassTables },
+  routes: [...breakGlassRoutes, ...signInRoutes],
+  exportLines: [signInsField, breakGlassField, suspensionField],
+  create(core, { signIn, directory, outages }: SingleSignOnOptions) {
+    const { context, guard, service, sessions } = core;
+    const rules = signIn ?? passwordsOnly;
+    const passwordRule = new PasswordRule(context, rules);
+    const links = new IdentityLinks(context);
+    const teamSync = new TeamSync(context, service);
+    const outsideGroups = new GroupSync({ ...core, teamSync });
+    const newcomers = new AccountProvisioner({ ...core, links });
+    const parts = { ...core, passwordRule, links, teamSync, outsideGroups, newcomers };
+
+    const oidc = {
+      ...parts,
+      rules,
+      flows: new SignInFlows(context),
+      seal: new TokenCipher(context),
+      outsideSessions: new ProviderSessions(context, sessions),
+      leavers: new ProviderLeavers(parts),
+      provisioned: new ProvisionedAccounts(parts),
+    };
+    const { providers } = rules;
+    const rechecks = new SessionReconciler({ ...oidc, providers, every: signIn?.recheckInterval });
+
+    const ldap = directory && {
+      ...parts,
+      ...directory,
+      accounts: new DirectoryAccounts({ ...parts, ...directory }),
+    };
+    const directoryLogin = ldap && new DirectoryLogin(ldap);
+
+    const sources = new Map<string, IdentitySource>(providers.map((one) => [one.id, one]));
+    if (directory) sources.set(directoryId, directory.directory);
+    const votes = new OutageVotes(context, sources, outages?.electorate);
+    const breakGlass = new BreakGlass({ ...parts, votes });
+    const outageMonitor = new OutageMonitor({ ...parts, votes, breakGlass }, outages?.interval);
+
+    return {
+      services: {
+        breakGlass,
+        outageMonitor,
+        outsideGroups,
+        passwordRule,
+        signIns: new SignIns({ ...oidc, accounts: new ProviderAccounts(oidc) }),
+        directory: new DirectoryLinking(guard, sessions.secondFactor, directoryLogin),
+      },
+      jobs: [
+        providers.length > 0 ? rechecks.job : undefined,
+        ldap && new DirectoryReconciler(ldap).job,
+        sources.size > 0 ? outageMonitor.job : undefined,
+      ],
+      hooks: {
+        directoryLogin,
+        loginRule: {
+          require: async (accountId) => passwordRule.require(accountId),
+          hasProvider: async (accountId) => (await links.of(accountId)).length > 0,
+          breakGlass: async (attempt) => breakGlass.login(attempt),
+        },
+        async forgetAccount(accountId) {
+          await forgetIdentities(context.store, accountId);
+          await forgetBreakGlass(context.store, accountId);
+        },
+      },
+    };
+  },
+});

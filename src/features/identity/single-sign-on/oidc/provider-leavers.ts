@@ -1,0 +1,125 @@
+import type { Core } from '../../../../chat/chat-host.js';
+import type { Suspension } from '../../../../chat/context/types.js';
+import { findAccount, findProfile } from '../../../../chat/people/account-lookup.js';
+import { foldUsername } from '../../../../chat/people/username.js';
+import { tables } from '../../../../chat/tables/tables.js';
+import { noteVerdict } from '../break-glass/break-glass-grants.js';
+import { readStaff } from '../../../../chat/service/staff.js';
+import { forgetSuspension, isSuspended } from '../../../../chat/service/suspension.js';
+import { readRow } from '../../../../chat/store-access/read-rows.js';
+import { hasSchema } from '../../../../chat/store-access/schema.js';
+import { directoryId } from '../identities/directory.js';
+import type { IdentityLinks } from '../identities/identity-links.js';
+import type { PasswordRule } from '../identities/password-rule.js';
+import type { SignInProvider } from '../identities/sign-in-provider.js';
+
+type Parts = Pick<Core, 'context' | 'service' | 'sessions'> & {
+  readonly links: IdentityLinks;
+  readonly passwordRule: PasswordRule;
+};
+
+/**
+ * Suspends people whom a provider refuses. A refusal does not prove that the person has left, so a suspension deletes
+ * nothing, and ends with the next sign-in.
+ */
+export class ProviderLeavers {
+  constructor(private readonly parts: Parts) {}
+
+  /** Only notes the refusal for people who may be here without this provider. Idempotent. */
+  async suspend(accountId: string, provider: SignInProvider, cause: Suspension['cause']): Promise<void> {
+    const { context, service, sessions } = this.parts;
+    const { store, logger } = context;
+    await noteVerdict(store, accountId, provider.id, 'refused');
+    if (!provider.suspends) return;
+    const subject = (await findProfile(store, accountId))?.record.username;
+    if (subject === undefined || (await this.isIndependent(accountId, subject, provider))) return;
+    if (!(await hasSchema(store, tables.suspension.sinceSchema))) {
+      logger.warn(
+        { accountId, provider: provider.id },
+        'an identity provider rejected someone, but accounts cannot be suspended until the data is upgraded. If this person has left, disable the account.',
+      );
+      return;
+    }
+    const place = tables.suspension.at(accountId);
+    const withPassword = await this.ownersWithPassword();
+    const isExempt = await service.change({
+      reads: [place],
+      apply: (tx, [suspension]) => {
+        if (suspension) return false;
+        const owners = tx.staff.activeOwners;
+        const isLastOf = (ids: readonly string[]): boolean => ids.length === 1 && ids[0] === accountId;
+        if (isLastOf(owners) || isLastOf(owners.filter((id) => withPassword.has(id)))) return true;
+        tx.put(place, { provider: provider.id, cause, createTime: tx.now });
+        tx.log(undefined, {
+          action: 'account.suspend',
+          actor: provider.name,
+          subjectId: accountId,
+          subject,
+          before: provider.id,
+          after: cause,
+        });
+        return false;
+      },
+    });
+    if (isExempt) {
+      logger.warn(
+        { accountId, provider: provider.id },
+        'a provider refuses the last owner of the workspace (or the last owner with a password), who remains an owner. If this person has left, make someone else an owner, then disable the account.',
+      );
+      return;
+    }
+    await sessions.endAll(accountId, '');
+    // A concurrent deletion of the account may have missed the record.
+    if (!(await findProfile(store, accountId))) await forgetSuspension(store, accountId);
+  }
+
+  /** The person has signed in through the provider. */
+  async resume(accountId: string, provider: SignInProvider): Promise<void> {
+    const { context, service } = this.parts;
+    await noteVerdict(context.store, accountId, provider.id, 'accepted');
+    if (!(await isSuspended(context.store, accountId))) return;
+    const subject = (await findProfile(context.store, accountId))?.record.username ?? '';
+    await service.change({
+      reads: [tables.suspension.at(accountId)],
+      apply: (tx, [suspension]) => {
+        if (!suspension) return;
+        tx.delete(suspension);
+        tx.log(undefined, {
+          action: 'account.resume',
+          actor: provider.name,
+          subjectId: accountId,
+          subject,
+          before: suspension.record.provider,
+        });
+      },
+    });
+  }
+
+  private async isIndependent(
+    accountId: string,
+    username: string,
+    provider: SignInProvider,
+  ): Promise<boolean> {
+    const { context, links, passwordRule } = this.parts;
+    const own = (await links.of(accountId)).map(({ record }) => record);
+    if (own.some(({ issuer }) => issuer === directoryId)) return true;
+    if (provider.isExclusive) return false;
+    if (own.some((link) => link.provider !== provider.id && link.admitted)) return true;
+    const factors = await readRow(context.store, tables.factors.at(accountId));
+    const hasPasskey = factors !== undefined && factors.record.passkeys.length > 0;
+    return (hasPasskey || (await this.hasPassword(username))) && passwordRule.permits(accountId);
+  }
+
+  private async ownersWithPassword(): Promise<ReadonlySet<string>> {
+    const staff = await readStaff(this.parts.context.store);
+    const ids = new Set<string>();
+    for (const id of staff.record.accountIds)
+      if (staff.roleOf(id) === 'owner' && (await this.hasPassword(staff.nameOf(id)))) ids.add(id);
+    return ids;
+  }
+
+  private async hasPassword(username: string): Promise<boolean> {
+    const account = await findAccount(this.parts.context.store, foldUsername(username));
+    return Boolean(account?.record.passwordHash);
+  }
+}

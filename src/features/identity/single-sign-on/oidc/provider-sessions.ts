@@ -1,0 +1,86 @@
+import type { SessionStore } from '../../../../chat/auth/sessions/session-store.js';
+import type { ChatContext } from '../../../../chat/context/chat-context.js';
+import type { ProviderSessionRecord } from '../tables.js';
+import { read, readRows } from '../../../../chat/store-access/read-rows.js';
+import { deleteRows, tryTransact } from '../../../../chat/store-access/transaction.js';
+import type { RowOf } from '../../../../chat/tables/table.js';
+import { externalIdHash } from '../identities/external-id-hash.js';
+import { sessionRows } from '../identities/identity-links.js';
+import type { ExternalId } from '../identities/identity-links.js';
+import type { LogoutNotice } from '../identities/sign-in-provider.js';
+import { signInTables } from '../tables.js';
+import { tokenVersion } from './token-version.js';
+
+export type ProviderSession = RowOf<typeof signInTables.session>;
+
+/** Remembers which sessions were opened through a provider, so that they end when the provider says so. */
+export class ProviderSessions {
+  constructor(
+    private readonly context: Pick<ChatContext, 'store' | 'now'>,
+    private readonly sessions: Pick<SessionStore, 'revoke'>,
+  ) {}
+
+  async note(accountId: string, sessionId: string, record: ProviderSessionRecord): Promise<void> {
+    const [place, sid] = sessionRows(accountId, sessionId, record);
+    const { store, now } = this.context;
+    const version = await tokenVersion(store, record);
+    await tryTransact(store, (tx) => {
+      tx.put(place, record, { version });
+      if (sid) tx.put(sid, { createTime: now() });
+      tx.useReserve();
+    });
+  }
+
+  async all(): Promise<readonly ProviderSession[]> {
+    return readRows(this.context.store, signInTables.session.range());
+  }
+
+  /** Stores the refresh token that follows the last one. Does nothing if the session has ended or was changed. */
+  async renew(
+    session: ProviderSession,
+    token: Pick<ProviderSessionRecord, 'refreshToken' | 'refreshExpireTime'>,
+  ): Promise<void> {
+    const { store } = this.context;
+    const version = await tokenVersion(store, token);
+    await tryTransact(store, (tx) => {
+      tx.check(session, session);
+      tx.put(session, { ...session.record, ...token }, { version });
+      tx.useReserve();
+    });
+  }
+
+  /** Ends a session. Repeating it does no harm. */
+  async end(session: ProviderSession): Promise<void> {
+    const [accountId, sessionId] = session.parts;
+    await this.sessions.revoke({ accountId, sessionId: '' }, sessionId);
+    await this.forget(session);
+  }
+
+  /** For sessions that have ended in another way. */
+  async forget({ parts, record }: ProviderSession): Promise<void> {
+    await deleteRows(this.context.store, sessionRows(...parts, record));
+  }
+
+  /** The sessions that a provider means: one of its own, or all of a person. `accountId`: of that person. */
+  async meant(
+    { issuer, sid }: LogoutNotice,
+    accountId: string | undefined,
+  ): Promise<readonly ProviderSession[]> {
+    const { store } = this.context;
+    if (sid === undefined) return accountId === undefined ? [] : this.ofPerson(accountId, { issuer });
+    const [pointers] = await read(store, [signInTables.sid.range(externalIdHash('session', issuer, sid))]);
+    const sessions = await read(
+      store,
+      pointers.map(({ parts: [, owner, sessionId] }) => signInTables.session.at(owner, sessionId)),
+    );
+    return sessions.filter((session) => session !== undefined);
+  }
+
+  async ofPerson(
+    accountId: string,
+    { issuer }: Pick<ExternalId, 'issuer'>,
+  ): Promise<readonly ProviderSession[]> {
+    const [sessions] = await read(this.context.store, [signInTables.session.range(accountId)]);
+    return sessions.filter(({ record }) => record.issuer === issuer);
+  }
+}

@@ -1,0 +1,16 @@
+import { hasSchema } from '../../../../chat/store-access/schema.js';
+import { transact } from '../../../../chat/store-access/transaction.js';
+import { tables } from '../../../../chat/tables/tables.js';
+import type { Store } from '../../../../storage/kv/store.js';
+import { botTables } from '../tables.js';
+import type { BotMakerRecord } from '../tables.js';
+
+/** Call this before the creation, so that an interruption leaves nothing without its maker. */
+export async function noteMaker(store: Store, botId: string, made: BotMakerRecord): Promise<void> {
+  if (!(await hasSchema(store, botTables.maker.sinceSchema))) return;
+  await transact(store, async (tx) => {
+    const profile = await tx.readRow(tables.profile.at(botId));
+    if (profile && profile.record.state !== 'deleting')
+      tx.put(botTables.maker.at(botId, made.id, String(made.createTime)), made);
+  });
+}

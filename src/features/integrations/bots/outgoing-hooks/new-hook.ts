@@ -1,0 +1,32 @@
+import { ChatError } from '../../../../chat/errors/chat-error.js';
+import { requireSchema } from '../../../../chat/store-access/schema.js';
+import { tables } from '../../../../chat/tables/tables.js';
+import { commandPattern, hookEvents } from '../../../../model/bots.js';
+import type { HookSettings } from '../../../../model/bots.js';
+import type { Store } from '../../../../storage/kv/store.js';
+import { interactionTables } from '../interactions/interaction-tables.js';
+import { botReasons } from '../reasons.js';
+import type { HookClient } from './hook-client.js';
+
+/** A hook that has sent nothing yet, and has no trouble. */
+export const freshHook = {
+  ...{ lastNumber: 0, queue: [], failTime: 0, retryTime: 0, problem: '', stopped: false },
+  ...{ botRun: 0, botTime: 0 },
+} as const;
+
+/** The settings in the form that is stored. Throws a refusal for invalid ones. */
+export async function checkedHook(
+  store: Store,
+  hookClient: HookClient,
+  { url, withBots, ...wish }: HookSettings,
+): Promise<HookSettings> {
+  const command = wish.command.replace(/^\//, '');
+  const events = hookEvents.filter((one) => wish.events.includes(one));
+  if ((wish.command === '') === (events.length === 0)) throw new ChatError(botReasons.HOOK_EVENTS_INVALID);
+  if (wish.command !== '' && !commandPattern.test(command))
+    throw new ChatError(botReasons.HOOK_COMMAND_INVALID);
+  if (!hookClient.accepts(url)) throw new ChatError(botReasons.HOOK_URL_INVALID);
+  if (events.includes('buttons')) await requireSchema(store, interactionTables.press.sinceSchema);
+  if (events.includes('escalations')) await requireSchema(store, tables.escalation.sinceSchema);
+  return { url, events, command, withBots: withBots && command === '' };
+}

@@ -1,0 +1,47 @@
+import type { Time } from '../../../chat/context/types.js';
+import { keyIn } from '../../../chat/tables/partitions.js';
+import { defineRecord, kinds } from '../../../chat/tables/record.js';
+import { defineTable } from '../../../chat/tables/table.js';
+import { draftEvent } from './encode-draft.js';
+
+type DraftRecord = { readonly text: string; readonly version: number; readonly saveTime: Time };
+
+type HeadRecord = {
+  /** Number of the last change. It is also the version of the draft that was changed. */
+  readonly lastVersion: number;
+  /** The conversation whose draft was removed by the last change; '': a draft was written. */
+  readonly removed: string;
+};
+
+const { text, number } = kinds;
+
+export const draftTables = {
+  draft: defineTable({
+    key: keyIn.user<[conversationId: string]>('d'),
+    record: defineRecord<DraftRecord>('draft', 1, { text, version: number, saveTime: number }),
+    sinceSchema: 3,
+    changeEvent: {
+      list: 'drafts',
+      live: ({ parts: [, conversationId], record }) => draftEvent({ conversationId, ...record }),
+      catchUp: false,
+    },
+    accountExport: {
+      addsTo: 'conversation',
+      ownOnly: true,
+      fields: ({ record }) => ({ draft: record.text }),
+    },
+  }),
+  /** Written with every change to a draft. It stays when there are no drafts. */
+  head: defineTable({
+    key: keyIn.user('dn'),
+    record: defineRecord<HeadRecord>('count of drafts', 1, { lastVersion: number, removed: text }),
+    sinceSchema: 3,
+    changeEvent: {
+      list: 'drafts',
+      live: ({ record: { removed, lastVersion } }) =>
+        removed === ''
+          ? undefined
+          : draftEvent({ conversationId: removed, text: '', version: lastVersion, saveTime: 0 }),
+    },
+  }),
+};

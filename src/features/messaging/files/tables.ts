@@ -1,0 +1,33 @@
+import { keyIn } from '../../../chat/tables/partitions.js';
+import { defineRecord, kinds } from '../../../chat/tables/record.js';
+import { defineTable } from '../../../chat/tables/table.js';
+
+type SumRecord = { readonly files: number; readonly bytes: number };
+
+/** `leaving`: the file is about to be deleted, so `FileQuota.settle` must keep this row. Since schema 7. */
+type OwnFileRecord = { readonly size: number; readonly leaving?: boolean };
+
+const { number, flag } = kinds;
+
+/** The files themselves are in the core's tables, because messages refer to them and nodes copy their chunks. */
+export const quotaTables = {
+  /** The space of a file that the user has uploaded. A packed file counts only in the sum. */
+  file: defineTable({
+    key: keyIn.user<[fileId: string]>('f'),
+    record: defineRecord<OwnFileRecord>(
+      'own file',
+      2,
+      { size: number, leaving: flag },
+      { leaving: { since: 2, before: undefined } },
+    ),
+    sinceSchema: 3,
+    backup: 'lasting',
+    export: 'derived',
+  }),
+  sum: defineTable({
+    key: keyIn.user('fn'),
+    record: defineRecord<SumRecord>('space of files', 1, { files: number, bytes: number }),
+    sinceSchema: 3,
+    export: 'derived',
+  }),
+};

@@ -1,0 +1,67 @@
+import type { Time } from '../../../../chat/context/types.js';
+import { keyIn } from '../../../../chat/tables/partitions.js';
+import { defineRecord, kinds } from '../../../../chat/tables/record.js';
+import { defineTable } from '../../../../chat/tables/table.js';
+import type { PushKeyPair, PushSubscription } from './push-service.js';
+
+const { text, number, bytes, flag } = kinds;
+
+export type PushSubscriptionRecord = PushSubscription & { readonly createTime: Time };
+
+/** A session's browser or app that receives notifications. */
+export type Device = { readonly accountId: string; readonly sessionId: string };
+
+/** What a device shows of a conversation. */
+export type AlertRecord = {
+  /** Number of the message; 0: nothing yet. */
+  readonly seq: number;
+  /** `editTime` of the message as it is shown. */
+  readonly editTime: Time;
+  /** Number of a message of which the device has to be told as soon as its push service allows it; 0: none. */
+  readonly waiting: number;
+};
+
+/** How far the messages of the store have been handed over to push services. */
+export type PushPositionRecord = {
+  readonly revision: number;
+  /** The node that does this now; '': none. */
+  readonly node: string;
+};
+
+export const pushTables = {
+  keys: defineTable({
+    key: keyIn.push('k'),
+    record: defineRecord<PushKeyPair>('key pair for push services', 1, {
+      publicKey: bytes,
+      privateKey: bytes,
+    }),
+    sinceSchema: 3,
+  }),
+  subscription: defineTable({
+    key: keyIn.push<[accountId: string, sessionId: string]>('s'),
+    record: defineRecord<PushSubscriptionRecord>('push subscription', 1, {
+      endpoint: text,
+      key: bytes,
+      secret: bytes,
+      withText: flag,
+      createTime: number,
+    }),
+    sinceSchema: 3,
+  }),
+  /** The session that uses an endpoint. `hash`: of the endpoint. */
+  endpoint: defineTable({
+    key: keyIn.push<[hash: string]>('e'),
+    record: defineRecord<Device>('push endpoint', 1, { accountId: text, sessionId: text }),
+    sinceSchema: 3,
+  }),
+  alert: defineTable({
+    key: keyIn.push<[accountId: string, sessionId: string, conversationId: string]>('a'),
+    record: defineRecord<AlertRecord>('alert', 1, { seq: number, editTime: number, waiting: number }),
+    sinceSchema: 3,
+  }),
+  position: defineTable({
+    key: keyIn.store('push'),
+    record: defineRecord<PushPositionRecord>('position of push', 1, { revision: number, node: text }),
+    sinceSchema: 3,
+  }),
+};

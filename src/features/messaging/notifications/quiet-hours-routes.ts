@@ -1,0 +1,65 @@
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import { timestampFromMs, timestampMs } from '@bufbuild/protobuf/wkt';
+import { QuietService } from '../../../api/holdfast/v1/quiet_pb.js';
+import type { QuietHoursSchema, QuietWeek } from '../../../api/holdfast/v1/quiet_pb.js';
+import type { QuietHours, QuietPeriod, WeeklyHours } from '../../../model/quiet/quiet-hours.js';
+import { session } from '../../../rpc/auth/policies.js';
+import { unary } from '../../../rpc/route.js';
+import type { Routes } from '../../../rpc/route.js';
+import type { QuietStore } from './quiet-hours/quiet-store.js';
+
+const { method } = QuietService;
+
+export const quietHoursRoutes: Routes<{ readonly quiet: QuietStore }> = [
+  unary(method.getQuietHours, 'read', { ...session, breakGlass: true }, async (call, _, caller) => {
+    return { quietHours: encodeQuietHours(await call.chat.quiet.get(caller)) };
+  }),
+
+  unary(
+    method.updateQuietHours,
+    'change',
+    { ...session, breakGlass: true },
+    async (call, request, caller) => {
+      const { timeZone, week, quietUntil, endQuiet, mentions, conversations } = request;
+      const changed = await call.chat.quiet.update(caller, {
+        ...{ timeZone, hours: week && hoursOf(week), mentions, end: endQuiet },
+        urgent: request.urgent,
+        until: quietUntil && timestampMs(quietUntil),
+        ...{ addPeople: request.addUsernames, removePeople: request.removeUsernames },
+        ...{ addWords: request.addWords, removeWords: request.removeWords },
+        conversations: conversations.map(({ conversationId, week: own }) => {
+          return { conversationId, hours: own && hoursOf(own) };
+        }),
+      });
+      return { quietHours: encodeQuietHours(changed) };
+    },
+  ),
+];
+
+function hoursOf({ hours }: QuietWeek) {
+  return hours.map(({ days, startMinute: start, endMinute: end }) => ({ days, start, end }));
+}
+
+function encodeQuietHours(quiet: QuietHours): MessageInitShape<typeof QuietHoursSchema> {
+  const { timeZone, hours, until, periods, people, words, mentions, conversations } = quiet;
+  return {
+    ...{ timeZone, week: weekOf(hours), periods: periods.map(periodOf) },
+    ...(until !== undefined && { quietUntil: timestampFromMs(until) }),
+    ...{ people: people.map((person) => ({ ...person })), words: [...words], mentions },
+    ...(quiet.urgent !== undefined && { urgent: quiet.urgent }),
+    conversations: conversations.map((one) => {
+      const { conversationId } = one;
+      return { conversationId, week: weekOf(one.hours), periods: one.periods.map(periodOf) };
+    }),
+  };
+}
+
+function weekOf(hours: readonly WeeklyHours[]) {
+  return {
+    hours: hours.map(({ days, start, end }) => ({ days: [...days], startMinute: start, endMinute: end })),
+  };
+}
+
+function periodOf({ start, end }: QuietPeriod) {
+  return { start: timestampFromMs(start), end: timestampFromMs(end) };
+}

@@ -1,0 +1,75 @@
+import { isoTime } from '../../../chat/context/iso-time.js';
+import type { Time } from '../../../chat/context/types.js';
+import { keyIn } from '../../../chat/tables/partitions.js';
+import { defineRecord, kinds } from '../../../chat/tables/record.js';
+import { defineTable } from '../../../chat/tables/table.js';
+
+const { text, number, flag, maybe, oneOf } = kinds;
+
+export type TimerKey = [time: Time, accountId: string, id: string, ticket: string];
+
+export type ScheduledRecord = {
+  readonly conversationId: string;
+  /** Account id of the other person, if the conversation may have no message yet; otherwise ''. */
+  readonly peerId: string;
+  readonly text: string;
+  readonly sendTime: Time;
+  readonly replyTo: number;
+  readonly threadSeq: number;
+  readonly alsoToGroup: boolean;
+  readonly title: string;
+  /** 'sending': a node may have sent it, so it does not change any more. */
+  readonly state: 'waiting' | 'sending' | 'refused';
+  /** The reason for the state 'refused'; otherwise ''. */
+  readonly refusal: string;
+  /** The last message of the conversation before the first attempt (G3); null: there was no attempt. */
+  readonly knownSeq: number | null;
+  /** New for each change by the user. It tells the record's own timer from outdated ones. */
+  readonly ticket: string;
+};
+
+export const scheduledTables = {
+  message: defineTable({
+    key: keyIn.user<[id: string]>('o'),
+    record: defineRecord<ScheduledRecord>('scheduled message', 1, {
+      ...{ conversationId: text, peerId: text, text, sendTime: number },
+      ...{ replyTo: number, threadSeq: number, alsoToGroup: flag, title: text },
+      state: oneOf('waiting', 'sending', 'refused'),
+      ...{ refusal: text, knownSeq: maybe(number), ticket: text },
+    }),
+    sinceSchema: 5,
+    accountExport: {
+      position: 90,
+      ownOnly: true,
+      lines: ({ record: { conversationId, text, sendTime } }) => [
+        { type: 'scheduled', conversation_id: conversationId, text, send_time: isoTime(sendTime) },
+      ],
+    },
+  }),
+  /** Written with every change to the scheduled messages. It stays when there are none. */
+  head: defineTable({
+    key: keyIn.user('on'),
+    record: defineRecord<{ readonly count: number }>('count of scheduled messages', 1, { count: number }),
+    sinceSchema: 5,
+    changeEvent: 'scheduled',
+    export: 'derived',
+  }),
+  timer: defineTable({
+    key: keyIn.service<TimerKey>('e'),
+    record: defineRecord<object>('timer of a scheduled message', 1, {}),
+    sinceSchema: 5,
+  }),
+  /** Exists from a rewind until the messages are held that came due before the service started again. */
+  reopening: defineTable({
+    key: keyIn.store('reopening'),
+    record: defineRecord<object>('reopening after a rewind', 1, {}),
+  }),
+};
+
+export function timerOf(
+  accountId: string,
+  id: string,
+  record: Pick<ScheduledRecord, 'sendTime' | 'ticket'>,
+): TimerKey {
+  return [record.sendTime, accountId, id, record.ticket];
+}

@@ -1,0 +1,115 @@
+import type { ChatContext } from '../../../chat/context/chat-context.js';
+import type { ContactKind, DeliveryResult } from '../../../model/content/urgent-timeline.js';
+import type { Notices } from '../notices/notices.js';
+import { readContacts, updateMethod } from './contact-rows.js';
+import type { Recipient } from './contact-rows.js';
+import type { OutgoingPage, PageState, PagingProviders, SendResult } from './paging-providers.js';
+import type { ProviderHealth } from './provider-health.js';
+import { isPhone } from './send-limits.js';
+import type { StoredMethod } from './tables.js';
+
+export type PageWords = Omit<OutgoingPage, 'kind' | 'address' | 'language'>;
+
+export const brokenNotice = { kind: 'contact-broken', conversationId: '' } as const;
+
+type Dependencies = {
+  readonly context: ChatContext;
+  readonly providers: PagingProviders;
+  readonly health: ProviderHealth;
+  readonly notices: Notices;
+};
+
+export function resultOf({ status }: SendResult): DeliveryResult {
+  return status === 'accepted' ? status : status === 'bad-address' ? 'refused' : 'failed';
+}
+
+/** Hands texts to the providers, and learns from the responses whether a provider or one person's method is broken. */
+export class ContactSender {
+  private readonly closing = new AbortController();
+
+  constructor(private readonly dependencies: Dependencies) {}
+
+  get signal(): AbortSignal {
+    return this.closing.signal;
+  }
+
+  close(): void {
+    this.closing.abort();
+  }
+
+  /** Checks no limit, and never throws. */
+  async send(to: Recipient, words: PageWords): Promise<SendResult> {
+    const { context, providers, health } = this.dependencies;
+    const { accountId, language, method } = to;
+    const { kind, address } = method;
+    const result = await providers.send({ ...words, kind, address, language }, this.signal);
+    // Closing fails the request, which says nothing about the provider.
+    if (this.signal.aborted) return result;
+    try {
+      if (result.status === 'bad-address')
+        await this.setState(accountId, method, result.optedOut ? 'stopped' : 'broken');
+      else if (result.status === 'accepted') {
+        // Twilio accepts a text that it can't deliver, and reports the failure later.
+        if (!isPhone(kind) || words.purpose !== 'page') await health.note(kind, undefined);
+        if (!isPhone(kind) || words.purpose === 'test') await this.setState(accountId, method, 'ready');
+        // A crash during an earlier recovery may have left the notice.
+        if (words.purpose === 'test' && (await this.dependencies.notices.has(accountId, brokenNotice.kind)))
+          await this.withdrawNotice(accountId);
+      } else {
+        context.logger.warn({ kind, cause: result.cause }, 'a paging provider did not accept a request');
+        await health.note(kind, result);
+      }
+    } catch (err) {
+      context.logger.warn({ err, kind }, "could not store a paging provider's response");
+    }
+    return result;
+  }
+
+  /** For a state that a provider reports after it has accepted a send. */
+  laterResultOf(kind: ContactKind, { status }: PageState): DeliveryResult {
+    if (status === 'pending') return 'accepted';
+    // A call that ends without a key has probably reached voicemail, unless it couldn't ask for a key.
+    if (status === 'delivered' && kind === 'voice' && this.dependencies.providers.callsBack(kind))
+      return 'noAnswer';
+    if (status === 'delivered' || status === 'acknowledged') return 'delivered';
+    return status === 'unanswered' ? 'noAnswer' : 'undelivered';
+  }
+
+  /** Takes what a provider reports later. A phone that is switched off is nobody's fault. */
+  async noteState(accountId: string, methodId: string, state: PageState): Promise<void> {
+    const { context, health } = this.dependencies;
+    const method = (await readContacts(context.store, accountId)).methods.find(({ id }) => id === methodId);
+    if (!method) return;
+    if (state.status === 'bad-address')
+      await this.setState(accountId, method, state.optedOut ? 'stopped' : 'broken');
+    else if ('cause' in state) await health.note(method.kind, state);
+    else if (isPhone(method.kind)) await health.note(method.kind, undefined);
+    if (state.status === 'delivered' && method.state === 'broken')
+      await this.setState(accountId, method, 'ready');
+  }
+
+  /** Tells the person when a verified method stops working, and takes that back once all work again. */
+  async setState(
+    accountId: string,
+    method: StoredMethod,
+    state: 'ready' | 'broken' | 'stopped',
+  ): Promise<void> {
+    const { context, notices } = this.dependencies;
+    const stays = (one: StoredMethod): boolean =>
+      one.state === state || one.state === 'unverified' || (one.state === 'stopped' && state === 'broken');
+    if (stays(method)) return;
+    // First, because nothing would repeat it once the state is stored.
+    if (state !== 'ready')
+      await notices.tell([accountId], { ...brokenNotice, id: `${method.id} ${state}`, isPersonal: true });
+    await updateMethod(context.store, accountId, method.id, (one) => (stays(one) ? undefined : { state }));
+    if (state === 'ready') await this.withdrawNotice(accountId);
+  }
+
+  /** Does nothing while one of the person's methods is still broken. */
+  async withdrawNotice(accountId: string): Promise<void> {
+    const { context, notices } = this.dependencies;
+    const { methods } = await readContacts(context.store, accountId);
+    if (!methods.some(({ state }) => state === 'broken' || state === 'stopped'))
+      await notices.withdraw([accountId], brokenNotice);
+  }
+}

@@ -1,0 +1,64 @@
+import { defineFeature } from '../../define-feature.js';
+import { noticesFeature } from '../notices/feature.js';
+import { notificationsFeature } from '../../messaging/notifications/feature.js';
+import { ContactCallbacks } from './contact-callbacks.js';
+import { ContactMethods } from './contact-methods.js';
+import { ContactPager } from './contact-pager.js';
+import { ContactSender } from './contact-sender.js';
+import { ContactTokens } from './contact-tokens.js';
+import { contactsField, pagingField } from './export-lines.js';
+import { LadderRows } from './ladder-rows.js';
+import { NoticePages } from './notice-pages.js';
+import { PagingAdmin } from './paging-admin.js';
+import type { PagingProviders } from './paging-providers.js';
+import { ProviderHealth } from './provider-health.js';
+import { contactRoutes } from './routes.js';
+import { SendLimits } from './send-limits.js';
+import { contactTables } from './tables.js';
+
+type ContactMethodsFeatureOptions = {
+  /** Default: none is configured. */
+  readonly paging?: PagingProviders | undefined;
+};
+
+const noProviders: PagingProviders = {
+  kinds: [],
+  callsBack: () => false,
+  send: () => Promise.resolve({ status: 'misconfigured', cause: 'no provider is configured' }),
+  cancel: () => Promise.resolve(true),
+  cancelRepeats: () => Promise.resolve(true),
+  state: () => Promise.resolve(undefined),
+};
+
+export const contactMethodsFeature = defineFeature({
+  needs: [noticesFeature, notificationsFeature],
+  tables: contactTables,
+  routes: contactRoutes,
+  exportLines: [contactsField, pagingField],
+  create(parts, { paging: providers = noProviders }: ContactMethodsFeatureOptions) {
+    const { context, notices } = parts;
+    const health = new ProviderHealth({ context, providers, isMyTurn: parts.isMyTurn });
+    const sender = new ContactSender({ context, providers, health, notices });
+    const dependencies = {
+      ...parts,
+      ...{ providers, sender, health },
+      limits: new SendLimits(context),
+      tokens: new ContactTokens(context),
+      rows: new LadderRows(context, sender),
+    };
+    const contactMethods = new ContactMethods(dependencies);
+    const contactPager = new ContactPager(dependencies);
+    notices.pageBy(new NoticePages(dependencies));
+    return {
+      services: {
+        contactMethods,
+        contactPager,
+        pagingAdmin: new PagingAdmin(parts, health),
+        pagingCallbacks: new ContactCallbacks(dependencies),
+        providerHealth: health,
+      },
+      jobs: [sender, contactPager, health],
+      hooks: { forgetAccount: async (accountId) => contactMethods.forget(accountId) },
+    };
+  },
+});

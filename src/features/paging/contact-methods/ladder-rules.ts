@@ -1,0 +1,95 @@
+// When each of a person's methods is due for one page. Methods with the same delay begin together. They begin early if
+// one of those before them has failed, or if they are the first and nothing else has reached the person.
+import type { Time } from '../../../chat/context/types.js';
+import { contactLimits } from '../../../model/content/contact-methods.js';
+import type { DeliveryResult } from '../../../model/content/urgent-timeline.js';
+import { backOffDelay } from '../../../platform/retry/back-off.js';
+import { callGap } from './send-limits.js';
+import type { LadderRecord, Rung, StoredMethod } from './tables.js';
+
+/** Milliseconds after which a send without a result is repeated, because its node has probably died. */
+const sendTimeout = 15_000;
+/** Milliseconds between the calls for one page. */
+const callInterval = 5 * 60_000;
+const retryDelays = [2_000, 10_000, 30_000, 60_000, 120_000, 300_000] as const;
+const limitedDelay = 60_000;
+/** Clearing a notification takes a request, and ntfy limits those. */
+const maxEarlier = 9;
+/** Only a wrong clock has set a time that is further ahead. */
+const maxWait = contactLimits.maxDelaySeconds * 1_000 + 60_000;
+
+const hopeful: readonly Rung['state'][] = ['sending', 'queued', 'accepted', 'delivered'];
+
+/** Whether the method has reached the person, as far as is known. */
+export function isStanding({ state }: Rung): boolean {
+  return hopeful.includes(state);
+}
+
+export function rungOf({ rungs }: LadderRecord, methodId: string): Rung | undefined {
+  return rungs.find((one) => one.methodId === methodId);
+}
+
+export function withRung(ladder: LadderRecord, rung: Rung): LadderRecord {
+  return { ...ladder, rungs: [...ladder.rungs.filter(({ methodId }) => methodId !== rung.methodId), rung] };
+}
+
+/** `methods`: the verified ones, the shortest delay first. Infinity: never, unless the ladder changes. */
+export function dueTimeOf(
+  ladder: LadderRecord,
+  methods: readonly StoredMethod[],
+  method: StoredMethod,
+  now: Time,
+): Time {
+  const time = plannedTime(ladder, methods, method);
+  return time !== Infinity && time > now + maxWait ? now : time;
+}
+
+function plannedTime(ladder: LadderRecord, methods: readonly StoredMethod[], method: StoredMethod): Time {
+  const rung = rungOf(ladder, method.id);
+  if (rung) {
+    const repeats = rung.kind === 'ntfy' && rung.state === 'accepted' && rung.attempt < ladder.attempt;
+    return repeats ? 0 : rung.nextTime || Infinity;
+  }
+  const previous = methods.findLast(({ delaySeconds }) => delaySeconds < method.delaySeconds);
+  const hasFailed = ({ id, delaySeconds }: StoredMethod): boolean => {
+    const other = delaySeconds === previous?.delaySeconds ? rungOf(ladder, id) : undefined;
+    return other !== undefined && !isStanding(other);
+  };
+  const isEarly = method.delaySeconds === 0 || (previous ? methods.some(hasFailed) : ladder.isHurried);
+  return isEarly ? 0 : ladder.startTime + method.delaySeconds * 1_000;
+}
+
+/** Stored before the send, so that a report that overtakes the provider's response finds its rung. */
+export function sendingRung(ladder: LadderRecord, { id, kind }: StoredMethod, now: Time): Rung {
+  const { send = 0, failures = 0, reference = '', earlier = [] } = rungOf(ladder, id) ?? {};
+  return {
+    ...{ methodId: id, kind, state: 'sending', send: send + 1, time: now, attempt: ladder.attempt },
+    ...{ failures, nextTime: now + sendTimeout, reference, earlier },
+  };
+}
+
+/** For a send that the provider has accepted. */
+export function withReference(rung: Rung, reference: string): Rung {
+  const earlier = rung.kind === 'ntfy' && rung.reference !== '' ? [...rung.earlier, rung.reference] : [];
+  return { ...rung, reference, earlier: earlier.slice(-maxEarlier) };
+}
+
+/** `retryAfter`: milliseconds for which the provider asks to wait. */
+export function rungAfter(rung: Rung, result: DeliveryResult, now: Time, retryAfter = 0): Rung {
+  // Pushover has stopped repeating, so the page is sent again.
+  if (rung.kind === 'pushover' && result === 'noAnswer') return { ...rung, state: 'queued', nextTime: now };
+  const waits: Partial<Record<DeliveryResult, number>> = {
+    failed: Math.max(backOffDelay(rung.failures, retryDelays), Math.min(retryAfter, callInterval)),
+    limited: limitedDelay,
+    queued: callGap,
+    notConfigured: callInterval,
+  };
+  const wait = waits[result];
+  const repeatTime = rung.kind === 'voice' && result !== 'refused' ? rung.time + callInterval : 0;
+  return {
+    ...rung,
+    state: result,
+    failures: result === 'failed' ? rung.failures + 1 : 0,
+    nextTime: wait === undefined ? repeatTime : now + wait,
+  };
+}

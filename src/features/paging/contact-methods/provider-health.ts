@@ -1,0 +1,159 @@
+import type { Core } from '../../../chat/chat-host.js';
+import type { Time } from '../../../chat/context/types.js';
+import { read } from '../../../chat/store-access/read-rows.js';
+import { transact } from '../../../chat/store-access/transaction.js';
+import { SingletonJob } from '../../../chat/tasks/singleton-job.js';
+import type { PagingSettings, PagingStatus, ProviderState } from '../../../model/content/contact-methods.js';
+import { contactKinds } from '../../../model/content/urgent-timeline.js';
+import type { ContactKind } from '../../../model/content/urgent-timeline.js';
+import { day } from '../../../model/content/durations.js';
+import type { ChangeBatch } from '../../../storage/kv/store.js';
+import { readAllRecipients, readPagingSettings } from './contact-rows.js';
+import type { Recipient } from './contact-rows.js';
+import type { PagingFailure, PagingProviders } from './paging-providers.js';
+import { countWithin, isPhone, workspace, workspaceLimit } from './send-limits.js';
+import { contactTables } from './tables.js';
+import type { ProviderRecord, UsageRecord } from './tables.js';
+
+/** Consecutive failures that make an outage. */
+const minFailures = 2;
+/** Milliseconds without another try after which a failure says nothing about the present. */
+const failureLifetime = 6 * 3_600_000;
+/** Milliseconds in which the same failure isn't written again. */
+const rewriteDelay = 60_000;
+
+const watched = [contactTables.contacts, contactTables.settings, contactTables.usage, contactTables.provider];
+
+type Facts = {
+  readonly settings: PagingSettings;
+  readonly kinds: readonly {
+    readonly kind: ContactKind;
+    readonly peopleCount: number;
+    readonly usage: UsageRecord | undefined;
+    readonly failure: ProviderRecord | undefined;
+  }[];
+};
+
+type Dependencies = Pick<Core, 'context' | 'isMyTurn'> & { readonly providers: PagingProviders };
+
+/** Stores what any node learns about the providers. The leader follows it for the health conditions (G17). */
+export class ProviderHealth {
+  readonly ignoresMessages = true;
+  private readonly job: SingletonJob;
+  private facts: Facts | undefined;
+  private isStale = true;
+
+  constructor(private readonly dependencies: Dependencies) {
+    this.job = new SingletonJob(dependencies, {
+      name: 'paging_health',
+      interval: 1_000,
+      run: async () => {
+        if (!this.isStale) return;
+        this.isStale = false;
+        this.facts = await this.readFacts();
+      },
+      onError: () => (this.isStale = true),
+      onSkip: () => {
+        this.facts = undefined;
+        this.isStale = true;
+      },
+    });
+  }
+
+  /** From memory. Empty unless this node leads. */
+  get current(): PagingStatus['providers'] {
+    return this.facts ? this.statusOf(this.facts).providers : [];
+  }
+
+  start(): void {
+    this.job.start();
+  }
+
+  /** Undefined: the feed has missed changes. */
+  take(batch: ChangeBatch | undefined): void {
+    this.isStale ||= !batch || batch.changes.some(({ key }) => watched.some((table) => table.has(key)));
+  }
+
+  async close(): Promise<void> {
+    await this.job.close();
+  }
+
+  /** Checks no permission. */
+  async status(): Promise<PagingStatus> {
+    return this.statusOf(await this.readFacts());
+  }
+
+  /** Everybody may ask, so it has no error texts, and doesn't read all people's methods to count them. */
+  async states(): Promise<ReadonlyMap<ContactKind, ProviderState>> {
+    const { providers } = this.statusOf(await this.readFacts([]));
+    return new Map(providers.map(({ kind, state }) => [kind, state]));
+  }
+
+  /** `failure` undefined: a send has worked. */
+  async note(kind: ContactKind, failure: PagingFailure | undefined): Promise<void> {
+    const { store, now } = this.dependencies.context;
+    const place = contactTables.provider.at(kind);
+    await transact(store, async (tx) => {
+      const last = (await tx.readRow(place))?.record;
+      tx.useReserve();
+      if (!failure) {
+        if (last && last.failures > 0) tx.put(place, { ...last, failures: 0, isRejected: false });
+        return;
+      }
+      const age = last ? Math.abs(now() - last.time) : Infinity;
+      const before = last && age < failureLifetime ? last.failures : 0;
+      // A timeout doesn't show that the credentials have been fixed.
+      const isRejected = failure.status === 'misconfigured' || last?.isRejected === true;
+      if (before >= minFailures && age < rewriteDelay && isRejected === last?.isRejected) return;
+      tx.put(place, { failures: before + 1, isRejected, cause: failure.cause, time: now() });
+    });
+  }
+
+  private async readFacts(counted?: readonly Recipient[]): Promise<Facts> {
+    const { store } = this.dependencies.context;
+    const settings = await readPagingSettings(store);
+    const recipients = counted ?? (await readAllRecipients(store));
+    const rows = await read(
+      store,
+      contactKinds.map(
+        (kind) => [contactTables.usage.at(workspace, kind), contactTables.provider.at(kind)] as const,
+      ),
+    );
+    const kinds = contactKinds.map((kind, i) => ({
+      kind,
+      peopleCount: new Set(recipients.flatMap((one) => (one.method.kind === kind ? one.accountId : []))).size,
+      usage: rows[i]?.[0]?.record,
+      failure: rows[i]?.[1]?.record,
+    }));
+    return { settings, kinds };
+  }
+
+  private statusOf({ settings, kinds }: Facts): PagingStatus {
+    const { context, providers } = this.dependencies;
+    const now = context.now();
+    return {
+      settings,
+      providers: kinds.map(({ kind, peopleCount, usage, failure }) => {
+        const sentCount = countWithin(usage, now, day);
+        const isLimited = isPhone(kind) && sentCount >= workspaceLimit(settings, kind);
+        const isConfigured = providers.kinds.includes(kind);
+        return {
+          ...{ kind, peopleCount, sentCount },
+          state: isConfigured
+            ? (problemOf(failure, now) ?? (isLimited ? 'limited' : 'ready'))
+            : 'notConfigured',
+          callsBack: isConfigured && providers.callsBack(kind),
+          ...(failure && { lastError: { text: failure.cause, time: failure.time } }),
+        };
+      }),
+    };
+  }
+}
+
+function problemOf(failure: ProviderRecord | undefined, now: Time): ProviderState | undefined {
+  if (!failure) return undefined;
+  if (failure.isRejected) return 'rejected';
+  return failure.failures >= minFailures && Math.abs(now - failure.time) < failureLifetime
+    ? 'failing'
+    : undefined;
+}

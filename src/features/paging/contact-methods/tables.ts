@@ -1,0 +1,191 @@
+import type { Time } from '../../../chat/context/types.js';
+import { keyIn } from '../../../chat/tables/partitions.js';
+import { defineRecord, kinds } from '../../../chat/tables/record.js';
+import { fieldsOf } from '../../../chat/tables/stored-content.js';
+import { defineTable } from '../../../chat/tables/table.js';
+import type { ContactTest, PagingSettings } from '../../../model/content/contact-methods.js';
+import { attemptStages, contactKinds, deliveryResults } from '../../../model/content/urgent-timeline.js';
+import type { AttemptLabel, ContactKind, DeliveryResult } from '../../../model/content/urgent-timeline.js';
+import type { ServerLanguage } from '../../../model/i18n/server-messages.js';
+
+const { text, number, flag, listOf, maybe, oneOf } = kinds;
+
+export const storedStates = ['unverified', 'ready', 'broken', 'stopped'] as const;
+
+export type StoredMethod = {
+  readonly id: string;
+  readonly kind: ContactKind;
+  readonly address: string;
+  readonly delaySeconds: number;
+  readonly state: (typeof storedStates)[number];
+  /** The verification code, and the number of wrong ones that were entered. */
+  readonly code: { readonly digits: string; readonly time: Time; readonly tries: number } | null;
+  readonly lastTest: ContactTest | null;
+};
+
+export type ContactsRecord = {
+  /** At most `contactLimits.methods`, the shortest delay first. */
+  readonly methods: readonly StoredMethod[];
+  readonly withText: boolean;
+  readonly language: ServerLanguage;
+};
+
+/** How far one method has got with one page. */
+export type Rung = {
+  readonly methodId: string;
+  readonly kind: ContactKind;
+  readonly state: DeliveryResult | 'sending';
+  /** Numbers the sends, so that a late report of an earlier one changes nothing. */
+  readonly send: number;
+  /** Of the latest send. */
+  readonly time: Time;
+  readonly attempt: number;
+  /** Consecutive ones. */
+  readonly failures: number;
+  /** When the method is tried again; 0: never, or with the next attempt. */
+  readonly nextTime: Time;
+  /** The provider's name for the latest accepted send; '': none. It can contain the address. */
+  readonly reference: string;
+  /** The references of ntfy's latest earlier sends, each of which is a notification of its own. */
+  readonly earlier: readonly string[];
+};
+
+export const pageSources = ['message', 'drill'] as const;
+
+/** One person's way through their methods for one page. The label is that of the page's latest attempt. */
+export type LadderRecord = AttemptLabel & {
+  readonly source: (typeof pageSources)[number];
+  readonly pageId: string;
+  /** The person's number in the page's conversation. */
+  readonly recipient: number;
+  /** When the page first addressed the person. */
+  readonly startTime: Time;
+  /** Neither a push nor an open app has reached the person, so the first methods don't wait. */
+  readonly isHurried: boolean;
+  /** The page may count the person as reached, and must be told if that turns out to be wrong. */
+  readonly isCounted: boolean;
+  readonly rungs: readonly Rung[];
+};
+
+/** The latest failure of a provider. `failures`: consecutive ones, or 0 once a send has worked. */
+export type ProviderRecord = {
+  readonly failures: number;
+  readonly isRejected: boolean;
+  readonly cause: string;
+  readonly time: Time;
+};
+
+/** Sends of the last day, as pairs of a time and a count. */
+export type UsageRecord = { readonly slots: readonly (readonly number[])[] };
+
+function shaped<T>(fields: { readonly [K in keyof T]-?: (value: unknown) => value is T[K] }) {
+  const checks = Object.entries<(value: unknown) => boolean>(fields);
+  return (value: unknown): value is T => checks.every(([name, check]) => check(fieldsOf(value)[name]));
+}
+
+const isMethod = shaped<StoredMethod>({
+  id: text,
+  kind: oneOf(...contactKinds),
+  address: text,
+  delaySeconds: number,
+  state: oneOf(...storedStates),
+  code: maybe(shaped<NonNullable<StoredMethod['code']>>({ digits: text, time: number, tries: number })),
+  lastTest: maybe(
+    shaped<ContactTest>({ time: number, result: oneOf(...deliveryResults), acknowledged: flag }),
+  ),
+});
+
+const isRung = shaped<Rung>({
+  methodId: text,
+  kind: oneOf(...contactKinds),
+  state: oneOf('sending', ...deliveryResults),
+  send: number,
+  time: number,
+  attempt: number,
+  failures: number,
+  nextTime: number,
+  reference: text,
+  earlier: listOf(text),
+});
+
+export const contactTables = {
+  /** Outside the users' partitions, because an incoming SMS must find its person. */
+  contacts: defineTable({
+    key: keyIn.service<[accountId: string]>('cm'),
+    record: defineRecord<ContactsRecord>('contact methods', 1, {
+      methods: listOf(isMethod),
+      withText: flag,
+      language: oneOf('en', 'de'),
+    }),
+    sinceSchema: 7,
+    changeEvent: { list: 'contacts', recipient: (accountId) => accountId, catchUp: false },
+    accountExport: {
+      position: 210,
+      ownOnly: true,
+      lines: ({ record }) =>
+        record.methods.map(({ kind, address, delaySeconds, state }) => ({
+          ...{ type: 'contact_method', kind, address },
+          ...{ delay_seconds: delaySeconds, state },
+        })),
+    },
+  }),
+  settings: defineTable({
+    key: keyIn.service('cms'),
+    record: defineRecord<PagingSettings>('paging settings', 1, {
+      withText: flag,
+      smsBurst: number,
+      smsPerDay: number,
+      workspaceSmsPerDay: number,
+      callBurst: number,
+      callsPerDay: number,
+      workspaceCallsPerDay: number,
+    }),
+    sinceSchema: 7,
+  }),
+  /** `page`: see `pageKey`. After a restore, the page's next attempt starts all methods again. */
+  ladder: defineTable({
+    key: keyIn.service<[page: string, accountId: string]>('cml'),
+    record: defineRecord<LadderRecord>('progress of contact methods', 1, {
+      source: oneOf(...pageSources),
+      pageId: text,
+      recipient: number,
+      startTime: number,
+      attempt: number,
+      stage: oneOf(...attemptStages),
+      step: number,
+      isHurried: flag,
+      isCounted: flag,
+      rungs: listOf(isRung),
+    }),
+    sinceSchema: 7,
+    backup: false,
+  }),
+  /** The page that a reply with this code acknowledges. */
+  replyCode: defineTable({
+    key: keyIn.service<[accountId: string, code: string]>('cmr'),
+    record: defineRecord<{ readonly page: string; readonly time: Time }>('reply code', 1, {
+      page: text,
+      time: number,
+    }),
+    sinceSchema: 7,
+    backup: false,
+  }),
+  /** `owner`: an account's id, or `workspace`. */
+  usage: defineTable({
+    key: keyIn.service<[owner: string, counter: string]>('cmu'),
+    record: defineRecord<UsageRecord>('count of sends', 1, { slots: listOf(listOf(number)) }),
+    sinceSchema: 7,
+    backup: false,
+  }),
+  provider: defineTable({
+    key: keyIn.service<[kind: ContactKind]>('cmp'),
+    record: defineRecord<ProviderRecord>('state of a paging provider', 1, {
+      failures: number,
+      isRejected: flag,
+      cause: text,
+      time: number,
+    }),
+    sinceSchema: 7,
+    backup: false,
+  }),
+};

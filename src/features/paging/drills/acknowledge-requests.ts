@@ -1,0 +1,40 @@
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { Chat } from '../../create-chat.js';
+import { serverMessages } from '../../../model/i18n/server-messages.js';
+import { acknowledgePath } from '../../../model/push-payload.js';
+import type { ServerContext } from '../../../rpc/request-context.js';
+import { sendPlainPage } from '../../../rpc/http/plain-page.js';
+
+/** Only POST acknowledges an urgent message or a drill, because mail scanners open all links. */
+export async function handleAcknowledgeLink(
+  base: Pick<ServerContext<Chat>, 'chat'>,
+  request: IncomingMessage,
+  response: ServerResponse,
+): Promise<void> {
+  const [path = '', query] = (request.url ?? '').split('?', 2);
+  const language = new URLSearchParams(query).get('language') === 'de' ? 'de' : 'en';
+  const { t } = serverMessages[language];
+  const title = t('urgent.acknowledgeButton');
+  const button = `<form method="post"><button>${title}</button></form>`;
+  const send = (status: number, text: string, form = ''): void =>
+    sendPlainPage(
+      response,
+      status,
+      { language, title, content: `<p>${text}</p>${form}` },
+      { 'access-control-allow-origin': '*' },
+    );
+  if (request.method === 'GET' || request.method === 'HEAD') {
+    send(200, t('urgent.request'), button);
+  } else if (request.method === 'POST') {
+    try {
+      const { acknowledgeTokens, drills } = base.chat;
+      const token = path.slice(acknowledgePath.length);
+      if ((await acknowledgeTokens.redeem(token)) || (await drills.answers.redeem(token)))
+        send(200, t('urgent.done'));
+      else send(410, t('urgent.old'));
+    } catch {
+      // The store does not answer at the moment.
+      send(503, t('unsubscribe.failed'), button);
+    }
+  } else response.writeHead(405, { allow: 'GET, HEAD, POST' }).end();
+}

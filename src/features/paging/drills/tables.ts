@@ -1,0 +1,90 @@
+import { keyIn } from '../../../chat/tables/partitions.js';
+import { defineRecord, kinds } from '../../../chat/tables/record.js';
+import { defineTable } from '../../../chat/tables/table.js';
+import { timelineEntry } from '../../../chat/tables/timeline-records.js';
+import type { TimelinePosition } from '../../../chat/tables/timeline-records.js';
+import { drillReaches } from '../../../model/drill.js';
+import type { Drill, DrillResult, DrillSchedule } from '../../../model/drill.js';
+import type { Time } from '../../../model/types.js';
+
+const { text, number, flag, listOf, maybe, oneOf } = kinds;
+
+export type DrillAudience = {
+  readonly everybody: boolean;
+  readonly accountIds: readonly string[];
+  readonly teams: readonly string[];
+  /** They get an email too. Since schema 7. */
+  readonly email?: boolean | undefined;
+};
+
+/** 'listing': the rows of its people are being written. 'sending': it still rings, or is being retried. */
+export type DrillRecord = Drill & DrillAudience & { readonly state: 'listing' | 'sending' | 'sent' };
+
+export type DrillResultRecord = Omit<DrillResult, 'deliveries' | 'encryption'> & {
+  readonly accountId: string;
+};
+
+/** Per channel, how many of the warnings about this expiry are dealt with. */
+type ExpiryWarning = { readonly expireTime: Time; readonly pushed: number; readonly mailed: number };
+
+const audience = { everybody: flag, accountIds: listOf(text), teams: listOf(text), email: flag };
+const added = { email: { since: 2, before: undefined } };
+
+export const drillTables = {
+  drill: defineTable({
+    key: keyIn.service<[id: string]>('dr'),
+    record: defineRecord<DrillRecord>(
+      'drill',
+      2,
+      {
+        id: text,
+        createTime: number,
+        state: oneOf('listing', 'sending', 'sent'),
+        ...audience,
+      },
+      added,
+    ),
+    sinceSchema: 6,
+    changeEvent: { list: 'drill', everybody: true, live: () => undefined },
+  }),
+  result: defineTable({
+    key: keyIn.service<[id: string, accountId: string]>('drp'),
+    record: defineRecord<DrillResultRecord>('drill result', 1, {
+      accountId: text,
+      username: text,
+      reach: oneOf(...drillReaches),
+      answerTime: maybe(number),
+    }),
+    sinceSchema: 6,
+    changeEvent: { list: 'drill', recipient: (_, accountId) => accountId, catchUp: false },
+  }),
+  schedule: defineTable({
+    key: keyIn.service('drs'),
+    record: defineRecord<Omit<DrillSchedule, 'to'> & DrillAudience>(
+      'drill schedule',
+      2,
+      {
+        nextTime: number,
+        intervalDays: number,
+        ...audience,
+      },
+      added,
+    ),
+    sinceSchema: 6,
+  }),
+  expiryWarning: defineTable({
+    key: keyIn.service<[accountId: string, sessionId: string]>('drw'),
+    record: defineRecord<ExpiryWarning>('expiry warning', 1, {
+      expireTime: number,
+      pushed: number,
+      mailed: number,
+    }),
+    sinceSchema: 6,
+    backup: false,
+  }),
+  delivery: defineTable({
+    key: keyIn.service<[drillId: string, accountId: string, ...position: TimelinePosition]>('drt'),
+    record: timelineEntry,
+    sinceSchema: 7,
+  }),
+};

@@ -1,0 +1,230 @@
+import type { Core } from '../../../chat/chat-host.js';
+import type { Advance, Escalate, Verdict } from '../../../chat/commits/messages/message-operations.js';
+import { confirmedTime } from '../../../chat/context/confirmed-time.js';
+import { isGroupId } from '../../../chat/context/ids.js';
+import type { Time } from '../../../chat/context/types.js';
+import { urgentIn } from '../../../chat/message-log/message-content.js';
+import { read, readRow, readIntactRows, readRows } from '../../../chat/store-access/read-rows.js';
+import { hasSchema } from '../../../chat/store-access/schema.js';
+import { tryTransact } from '../../../chat/store-access/transaction.js';
+import { isReadable } from '../../../chat/tables/readable-ranges.js';
+import { tables } from '../../../chat/tables/tables.js';
+import {
+  dueTimeOf,
+  isExhausted,
+  newcomersAmong,
+  nextStepTime,
+  ownersTimeOf,
+} from '../../../chat/tables/urgent-tables.js';
+import { DeliveryLog } from '../../../chat/urgent/delivery-log.js';
+import type { LoggedDelivery } from '../../../chat/urgent/delivery-log.js';
+import { readPointers } from '../../../chat/urgent/escalation-pointers.js';
+import { departedAmong, membersOfStep } from '../../../chat/urgent/recipients.js';
+import { nextHandoffFor, onDutyFor } from '../../../chat/urgent/reopening-plan.js';
+import { urgentLimits } from '../../../model/content/urgent.js';
+import type { UrgentTarget } from '../../../model/content/urgent.js';
+import type { Notices } from '../notices/notices.js';
+import { aimOf, audienceOf, presentAmong } from './audience.js';
+import type { Aim, Audience } from './audience.js';
+import { loadEscalation, loadOpenEscalation } from './escalation-state.js';
+import type { EscalationState, StateDependencies } from './escalation-state.js';
+import { tellAbout } from './page-notices.js';
+import { toOpen } from './open-escalation.js';
+import type { Attempt, OpenEscalation } from './open-escalation.js';
+
+/** Far longer than a send can take after its pointer was written. */
+const idleLife = 3_600_000;
+
+type EscalationsDependencies = StateDependencies &
+  Pick<Core, 'blockCache' | 'writers'> & { readonly notices: Notices };
+
+/** The open urgent messages, for the job that notifies people (G14, G16). Several nodes may call it at once. */
+export class Escalations {
+  private readonly log: DeliveryLog;
+
+  constructor(private readonly parts: EscalationsDependencies) {
+    this.log = new DeliveryLog(parts.context.store);
+  }
+
+  /** Whether attempts are recorded and fall through. Older nodes could not read the rows. */
+  async hasTimeline(): Promise<boolean> {
+    return hasSchema(this.parts.context.store, tables.timelineEntry.sinceSchema);
+  }
+
+  async list(): Promise<readonly OpenEscalation[]> {
+    const { store } = this.parts.context;
+    // Reopened messages can exceed the limit of open ones, and of one read.
+    const ids = await readPointers(store);
+    const rows = await Promise.all(ids.map(async (id) => readIntactRows(store, tables.escalation.range(id))));
+    return rows
+      .flat()
+      .map(({ parts: [conversationId, seq], record }) => toOpen({ conversationId, seq }, record));
+  }
+
+  /** Commits what is due: one step, a repeat, or the end. Returns the escalation afterwards; undefined if it has ended. */
+  async begin(target: UrgentTarget): Promise<OpenEscalation | undefined> {
+    const { context } = this.parts;
+    const state = await loadEscalation(this.parts, target);
+    if (!state) return undefined;
+    if (state.isStopped) await this.commit(target, { type: 'stop', state: 'cancelled' });
+    else if (state.isOutdated) {
+      const isExpiryTold = await this.tellExpiry(state);
+      await this.commit(target, { type: 'stop', state: 'expired', isExpiryTold });
+    } else if (dueTimeOf(state.row) > context.now()) return toOpen(target, state.row);
+    else await this.commit(target, await this.advanceOf(state));
+    const after = await readRow(context.store, tables.escalation.at(target.conversationId, target.seq));
+    return after && toOpen(target, after.record);
+  }
+
+  /** Pages the people who have come on call. Returns when to call this again, unless a schedule is edited or a step begins. */
+  async followShifts(target: UrgentTarget): Promise<Time> {
+    const { context } = this.parts;
+    const state = await loadOpenEscalation(this.parts, target);
+    if (!state) return Infinity;
+    const { row, record } = state;
+    const subject = { ...target, sender: record.sender, stepsBegun: row.stepsBegun };
+    // In this order, so that a handoff between the two isn't missed.
+    const next = await nextHandoffFor(context, subject, row.steps);
+    if (next === undefined) return Infinity;
+    if (newcomersAmong(row, await onDutyFor(context, subject, row.steps)).length === 0) return next;
+    await this.commit(target, await this.advanceOf(state));
+    // Another attempt may have come first.
+    return context.now();
+  }
+
+  /**
+   * Whom an attempt notifies now: all who have not acknowledged, except leavers and blockers. The owners' attempt
+   * notifies only them. `among`: leaves out all people with other numbers. Undefined after the end.
+   */
+  async audience(
+    target: UrgentTarget,
+    attempt?: Attempt,
+    among?: readonly number[],
+  ): Promise<Audience | undefined> {
+    const state = await loadOpenEscalation(this.parts, target);
+    return state && audienceOf(this.parts, state, attempt, among);
+  }
+
+  /** Undefined after the end. */
+  async aim(target: UrgentTarget, attempt: Attempt): Promise<Aim | undefined> {
+    const state = await loadOpenEscalation(this.parts, target);
+    return state && aimOf(this.parts.context, state, attempt);
+  }
+
+  /** Commits what an attempt has achieved. If it has reached nobody, the next step or fallback becomes due. */
+  async judge(
+    target: UrgentTarget,
+    verdict: Pick<Verdict, 'attempt' | 'lateStep' | 'afterStep' | 'reach' | 'outcome'>,
+  ): Promise<void> {
+    const hasFailed = verdict.outcome !== undefined && verdict.outcome !== 'reached';
+    const state = hasFailed ? await loadOpenEscalation(this.parts, target) : undefined;
+    if (hasFailed && !state) return;
+    const owners = state ? await this.ownersOf(state) : [];
+    await this.commit(target, { type: 'verdict', ...verdict, owners, time: this.parts.context.now() });
+  }
+
+  /** Adds to the message's timeline, also after its end. Does nothing once the message is erased. */
+  async record(
+    { conversationId: id, seq }: UrgentTarget,
+    deliveries: readonly LoggedDelivery[],
+  ): Promise<void> {
+    const guard = tables.urgentRecipients.at(id, seq, 0);
+    await this.log.add<[string, number]>(
+      { table: tables.timelineEntry, prefix: [id, seq], guard },
+      deliveries,
+    );
+  }
+
+  /** Delivers and finishes an attempt of the kind 'notice'. False if the message has ended. */
+  async tellUnreached(target: UrgentTarget, attempt: number): Promise<boolean> {
+    const state = await loadOpenEscalation(this.parts, target);
+    if (!state) return false;
+    const { reach = 'none', acknowledged } = state.row;
+    const hasReached = reach !== 'none' || acknowledged.length > 0;
+    const told = await tellAbout(
+      this.parts.notices,
+      state,
+      hasReached ? 'page-stalled' : 'page-unreached',
+      state.row.startTime,
+    );
+    await this.commit(target, { type: 'finish', attempt, told });
+    return true;
+  }
+
+  /** Marks the attempt with this number as delivered. */
+  async finish(target: UrgentTarget, attempt: number): Promise<void> {
+    await this.commit(target, { type: 'finish', attempt });
+  }
+
+  /** One call marks a pointer as idle, and a later one drops it. A send in between removes the mark. */
+  async dropIdlePointers(): Promise<void> {
+    const { store } = this.parts.context;
+    const now = Math.floor(confirmedTime(this.parts.context));
+    if (!Number.isFinite(now)) return;
+    for (const pointer of await readRows(store, tables.escalationPointer.range())) {
+      const { idleSince } = pointer.record;
+      if (idleSince > 0 && now - idleSince < idleLife) continue;
+      const [id] = pointer.parts;
+      const active = await read(store, [
+        tables.escalation.range(id).first(1),
+        tables.reopening.range(id).first(1),
+      ]);
+      if (active.some((rows) => rows.length > 0)) continue;
+      await tryTransact(store, (tx) => {
+        tx.check(pointer, pointer);
+        if (idleSince > 0) tx.delete(pointer);
+        else tx.put(pointer, { idleSince: now });
+        tx.useReserve();
+      });
+    }
+  }
+
+  private async advanceOf(state: EscalationState): Promise<Advance> {
+    const { context } = this.parts;
+    const { conversationId: id, seq, row, record } = state;
+    const time = context.now();
+    const step = (nextStepTime(row) ?? Infinity) <= time ? row.steps[row.stepsBegun] : undefined;
+    const members = step && (await membersOfStep(context.store, id, step, time));
+    const dropsLeavers = isGroupId(id) && urgentIn(record)?.mode === 'each';
+    const hasTimeline = await this.hasTimeline();
+    const subject = { conversationId: id, seq, sender: record.sender, stepsBegun: row.stepsBegun };
+    const onDuty = hasTimeline ? await onDutyFor(context, subject, row.steps) : [];
+    const isOver = isExhausted(row) && dueTimeOf(row) <= time;
+    const mayExpire =
+      isOver && newcomersAmong(row, onDuty).length === 0 && Number.isFinite(confirmedTime(context));
+    return {
+      type: 'advance',
+      time,
+      lastAttempt: row.lastAttempt,
+      people: members
+        ?.filter((one) => one.number !== record.sender && isReadable(one.readable, seq))
+        .map(({ number }) => number),
+      departed: dropsLeavers ? await departedAmong(context.store, id, row.addressed) : [],
+      mayExpire,
+      isExpiryTold: mayExpire && (await this.tellExpiry(state)),
+      hasTimeline,
+      onDuty,
+      owners: ownersTimeOf(row) <= time ? await this.ownersOf(state) : undefined,
+    };
+  }
+
+  private async ownersOf(state: EscalationState): Promise<readonly number[]> {
+    const others = state.owners.filter((one) => one !== state.record.sender);
+    const present = await presentAmong(this.parts.context.store, state, others);
+    return present.slice(0, urgentLimits.maxNames).map(({ number }) => number);
+  }
+
+  /**
+   * Call it before the expiry is committed, because no row would be left to remind the next leader. Returns whether the
+   * timeline must record a notice.
+   */
+  private async tellExpiry(state: EscalationState): Promise<boolean> {
+    if (state.row.acknowledged.length > 0 || urgentIn(state.record)?.state !== 'open') return false;
+    const told = await tellAbout(this.parts.notices, state, 'page-unanswered', state.row.startTime);
+    return told !== undefined && this.hasTimeline();
+  }
+
+  private async commit({ conversationId, seq }: UrgentTarget, change: Escalate['change']): Promise<void> {
+    await this.parts.writers.get(conversationId).executor.escalate(seq, change);
+  }
+}

@@ -1,0 +1,159 @@
+import type { Core } from '../../../chat/chat-host.js';
+import { isRepeat } from '../../../chat/commits/messages/fall-through.js';
+import type { Message } from '../../../chat/context/types.js';
+import { urgentIn } from '../../../chat/message-log/message-content.js';
+import { toMessage } from '../../../chat/message-log/to-message.js';
+import { readRows } from '../../../chat/store-access/read-rows.js';
+import { tables } from '../../../chat/tables/tables.js';
+import type { TimelineRecord } from '../../../chat/tables/timeline-records.js';
+import { nextStepTime, ownersStep } from '../../../chat/tables/urgent-tables.js';
+import type { Reach } from '../../../chat/tables/urgent-tables.js';
+import { isContactKind } from '../../../model/content/urgent-timeline.js';
+import type { UrgentTarget } from '../../../model/content/urgent.js';
+import { permalink } from '../../../model/permalink.js';
+import type { ContactPager } from '../contact-methods/contact-pager.js';
+import type { ContactDelivery, OpenPage, PageName, PageSource } from '../contact-methods/page-source.js';
+import { groupTitle } from '../../messaging/notifications/content/group-title.js';
+import { mentionNames } from '../../messaging/notifications/content/mention-names.js';
+import { senderName } from '../../messaging/notifications/content/sender-name.js';
+import { pushContent } from '../../messaging/notifications/push/push-content.js';
+import { mayRing } from '../../messaging/notifications/quiet-hours/may-ring.js';
+import type { AcknowledgeTokens, Opening } from './acknowledge-tokens.js';
+import { aimOf } from './audience.js';
+import type { Audience } from './audience.js';
+import { loadOpenEscalation } from './escalation-state.js';
+import type { EscalationState } from './escalation-state.js';
+import type { Escalations } from './escalations.js';
+
+type Dependencies = Pick<Core, 'context' | 'people' | 'profiles'> & {
+  readonly escalations: Escalations;
+  readonly acknowledgeTokens: AcknowledgeTokens;
+  readonly contactPager: ContactPager;
+  readonly pages: () => readonly string[];
+};
+
+/** Urgent messages as pages for contact methods. Each opening of a message is a page of its own. */
+export class MessagePages implements PageSource {
+  constructor(private readonly dependencies: Dependencies) {}
+
+  /** The opening that this version of an open message is in. */
+  nameOf({ conversationId, seq, createTime, content }: Message): PageName {
+    const openTime = (content?.type === 'urgent' ? content.openTime : undefined) ?? createTime;
+    return { source: 'message', pageId: `${conversationId} ${seq} ${createTime} ${openTime}` };
+  }
+
+  /** Call this when an escalation has changed or ended. */
+  review({ conversationId, seq }: UrgentTarget): void {
+    this.dependencies.contactPager.review(({ pageId }) => pageId.startsWith(`${conversationId} ${seq} `));
+  }
+
+  pageOf({ message, numbers, recipients }: Audience): OpenPage {
+    const { context, profiles, pages } = this.dependencies;
+    const muted = new Set(numbers.keys());
+    for (const { accountId } of recipients) muted.delete(accountId);
+    return {
+      waiting: numbers,
+      muted,
+      mayRing: async (accountId) => mayRing(context, accountId, message),
+      content: async () => {
+        const names = await mentionNames(message, async (person) => senderName(profiles, person));
+        const page = pages()[0];
+        return {
+          type: 'message',
+          sender: await senderName(profiles, message),
+          group: await groupTitle(context.store, message.conversationId),
+          said: pushContent(message, true, names),
+          link: page === undefined ? '' : permalink(page, message),
+        };
+      },
+    };
+  }
+
+  async open(pageId: string): Promise<OpenPage | undefined> {
+    const audience = await this.dependencies.escalations.audience(targetOf(pageId));
+    return audience && this.nameOf(audience.message).pageId === pageId ? this.pageOf(audience) : undefined;
+  }
+
+  /** After the end, it is only recorded. It counts for a later opening if that one waits for the person too. */
+  async acknowledge(pageId: string, accountId: string): Promise<boolean> {
+    const { escalations, acknowledgeTokens } = this.dependencies;
+    const meant = openingOf(pageId);
+    const audience = await escalations.audience(targetOf(pageId));
+    const current = audience ? this.nameOf(audience.message).pageId : pageId;
+    if (current !== pageId && !audience?.numbers.has(accountId)) return false;
+    const { openTime } = openingOf(current);
+    return (await acknowledgeTokens.acknowledge(accountId, { ...meant, openTime })) && audience !== undefined;
+  }
+
+  async record(pageId: string, delivery: ContactDelivery): Promise<void> {
+    await this.dependencies.escalations.record(targetOf(pageId), [delivery]);
+  }
+
+  /** Judges the current step again, which falls through if it had reached only this person (G16). */
+  async onLost(pageId: string, accountId: string): Promise<boolean> {
+    const { context, escalations } = this.dependencies;
+    const state = await loadOpenEscalation(this.dependencies, targetOf(pageId));
+    if (!state) return true;
+    const { conversationId: id, seq, row, record, people } = state;
+    if (this.nameOf(toMessage(id, seq, record, people)).pageId !== pageId) return true;
+    // These attempts may still count the person as reached, or reach somebody else.
+    if (row.reach === undefined || row.begun.some((one) => !isRepeat(one) && !one.isJudged)) return false;
+    if (row.fallback === 'notice' || (nextStepTime(row) ?? Infinity) <= context.now()) return true;
+    const rows = await readRows(context.store, tables.timelineEntry.range(id, seq));
+    const entries = rows.map((one) => one.record).filter(({ lastTime }) => lastTime >= row.startTime);
+    const start = entries.findLast(({ event }) => event === 'stepBegun' || event === 'ownersPaged');
+    const isOwners = row.fallback === 'owners';
+    // Until its next step, a reopened message rings people of its own, such as the target of a hand-over.
+    const isReopened = !start && !isOwners && urgentIn(record)?.openTime !== undefined;
+    const step = isReopened ? 0 : row.stepsBegun;
+    const stage = {
+      kind: isOwners ? 'owners' : 'step',
+      step: isOwners ? ownersStep : step,
+      dueTime: start?.time ?? row.startTime,
+    } as const;
+    const { accountIds, methods, isAnswered } = await aimOf(context, state, stage);
+    if (isAnswered || !accountIds.includes(accountId) || !methods.some(isContactKind)) return true;
+    const reaches = await this.reachesOf(state, pageId, entries, step);
+    const all = [...reaches.values()];
+    await escalations.judge(state, {
+      attempt: isReopened ? row.lastAttempt : stage.step === 0 ? 1 : (start?.attempt ?? 1),
+      lateStep: stage.step,
+      ...(isReopened && { afterStep: row.stepsBegun }),
+      reach: all.includes('delivered') ? 'delivered' : all.includes('app') ? 'app' : 'none',
+      outcome: accountIds.some((id) => reaches.has(id)) ? 'reached' : 'reachedNobody',
+    });
+    return true;
+  }
+
+  /** Whom the page has reached by now. `entries`: those of this opening. */
+  private async reachesOf(
+    state: EscalationState,
+    pageId: string,
+    entries: readonly TimelineRecord[],
+    hookStep: number,
+  ): Promise<ReadonlyMap<string, Reach>> {
+    const { escalations, contactPager } = this.dependencies;
+    const reaches = new Map<string, Reach>();
+    for (const [accountId, number] of (await escalations.audience(state))?.numbers ?? []) {
+      const methods = entries.flatMap(({ method, result, recipient, step }) => {
+        const isMeant = method === 'hook' ? step === hookStep : recipient === number;
+        return method && result === 'accepted' && isMeant && !isContactKind(method) ? method : [];
+      });
+      if (methods.length > 0)
+        reaches.set(accountId, methods.every((one) => one === 'app') ? 'app' : 'delivered');
+    }
+    for (const one of await contactPager.reached({ source: 'message', pageId }))
+      reaches.set(one, 'delivered');
+    return reaches;
+  }
+}
+
+function targetOf(pageId: string): UrgentTarget {
+  const [conversationId = '', seq] = pageId.split(' ');
+  return { conversationId, seq: Number(seq) };
+}
+
+function openingOf(pageId: string): Opening {
+  const [createTime, openTime] = pageId.split(' ').slice(2);
+  return { ...targetOf(pageId), createTime: Number(createTime), openTime: Number(openTime) };
+}

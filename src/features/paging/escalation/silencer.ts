@@ -1,0 +1,89 @@
+import type { Core } from '../../../chat/chat-host.js';
+import type { UrgentTarget } from '../../../model/content/urgent.js';
+import { urgentTag } from '../../../model/push-payload.js';
+import type { EscalationTasks } from './escalation-tasks.js';
+import type { Escalations } from './escalations.js';
+import { NotifiedPeople } from './notified-people.js';
+import type { Try, UrgentChannels } from './urgent-channels.js';
+
+/** Remembers whose devices show an urgent message, and withdraws it from them once it no longer waits for the person. */
+export class Silencer {
+  private readonly notified: NotifiedPeople;
+  /** Messages that some devices may have to stop showing. */
+  private readonly toSilence = new Map<string, UrgentTarget>();
+  /** The task that is silencing a person, by `personKey`. */
+  private readonly silencing = new Map<string, string>();
+  private silencings = 0;
+
+  constructor(
+    private readonly parts: Pick<Core, 'context'> & {
+      readonly escalations: Escalations;
+      readonly channels: UrgentChannels;
+    },
+    private readonly tasks: EscalationTasks,
+  ) {
+    this.notified = new NotifiedPeople(parts.context.store);
+  }
+
+  /** Takes over what the last leader has left. */
+  async load(): Promise<void> {
+    this.silencing.clear();
+    for (const target of await this.notified.targets()) this.review(target);
+  }
+
+  /** Call this when an escalation has changed or ended. */
+  review(target: UrgentTarget): void {
+    this.toSilence.set(urgentTag(target), target);
+    this.parts.channels.reviewContacts(target);
+  }
+
+  startDue(): void {
+    for (const [tag, target] of this.toSilence)
+      if (this.tasks.spawn(`silence ${tag}`, async () => this.findSilent(target))) this.toSilence.delete(tag);
+  }
+
+  /** Like `UrgentChannels.push`, and remembers the people. */
+  async push(one: Try): Promise<boolean> {
+    const target = one.audience.message;
+    const ids: string[] = [];
+    const isDone = await this.parts.channels.push(one, async (accountIds) => {
+      ids.push(...accountIds);
+      if (ids.length > 0) await this.notified.add(target, ids);
+    });
+    if (ids.length === 0) return isDone;
+    // A silencing push may have overtaken these.
+    for (const id of ids) this.silencing.delete(personKey(target, id));
+    if (!this.tasks.job.closed) await this.notified.add(target, ids);
+    this.review(target);
+    return isDone;
+  }
+
+  /** Starts a task for the notified people for whom the message no longer waits. */
+  private async findSilent(target: UrgentTarget): Promise<boolean> {
+    const notified = (await this.notified.of(target)).filter(
+      (id) => !this.silencing.has(personKey(target, id)),
+    );
+    if (notified.length === 0) return true;
+    const audience = await this.parts.escalations.audience(target);
+    const waiting = new Set(audience?.recipients.map(({ accountId }) => accountId));
+    const ids = notified.filter((id) => !waiting.has(id));
+    if (ids.length > 0) this.silence(target, ids);
+    return true;
+  }
+
+  private silence(target: UrgentTarget, ids: readonly string[]): void {
+    const name = `silencing ${(this.silencings += 1)}`;
+    const own = () => ids.filter((id) => this.silencing.get(personKey(target, id)) === name);
+    for (const id of ids) this.silencing.set(personKey(target, id), name);
+    this.tasks.spawn(name, async (isLast) => {
+      if (!(await this.parts.channels.silence(name, target, own())) && !isLast) return false;
+      await this.notified.remove(target, own());
+      for (const id of own()) this.silencing.delete(personKey(target, id));
+      return true;
+    });
+  }
+}
+
+function personKey(target: UrgentTarget, accountId: string): string {
+  return `${urgentTag(target)} ${accountId}`;
+}

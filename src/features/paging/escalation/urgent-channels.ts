@@ -1,0 +1,193 @@
+import type { Core } from '../../../chat/chat-host.js';
+import { systemAccountId } from '../../../chat/context/system-ids.js';
+import type { Message } from '../../../chat/context/types.js';
+import { readRow } from '../../../chat/store-access/read-rows.js';
+import { readRewind } from '../../../chat/store-access/rewind.js';
+import { tables } from '../../../chat/tables/tables.js';
+import { labelOf } from '../../../chat/tables/urgent-tables.js';
+import type { DeliveryResult } from '../../../model/content/urgent-timeline.js';
+import type { UrgentTarget } from '../../../model/content/urgent.js';
+import { permalink } from '../../../model/permalink.js';
+import { acknowledgePath, urgentTag } from '../../../model/push-payload.js';
+import type { PushPayload } from '../../../model/push-payload.js';
+import type {
+  EscalationHooks,
+  HookOutcome,
+} from '../../integrations/bots/outgoing-hooks/escalation-hooks.js';
+import type { ContactPager, ContactRound } from '../contact-methods/contact-pager.js';
+import { groupTitle } from '../../messaging/notifications/content/group-title.js';
+import { mentionNames } from '../../messaging/notifications/content/mention-names.js';
+import { senderName } from '../../messaging/notifications/content/sender-name.js';
+import { urgentEmail } from '../../messaging/notifications/email/email-templates.js';
+import type { Mailer } from '../../messaging/notifications/email/mailer.js';
+import type { EmailContent, PageRound, Pager } from '../../messaging/notifications/pager.js';
+import { pushContent, wordedIn } from '../../messaging/notifications/push/push-content.js';
+import { pushPlace, pushThread } from '../../messaging/notifications/push/push-thread.js';
+import { mayRing } from '../../messaging/notifications/quiet-hours/may-ring.js';
+import type { AcknowledgeTokens } from './acknowledge-tokens.js';
+import type { Report } from './attempt-results.js';
+import type { Audience } from './audience.js';
+import type { Escalations } from './escalations.js';
+import type { MessagePages } from './message-pages.js';
+import type { Attempt } from './open-escalation.js';
+
+/** Seconds for which a push service keeps a notification. */
+const lifetime = 86_400;
+const hookResults: Readonly<Record<HookOutcome, DeliveryResult>> = {
+  sent: 'accepted',
+  failed: 'failed',
+  dropped: 'refused',
+};
+
+/** One try of an attempt by one method. */
+export type Try = {
+  readonly attempt: Attempt;
+  readonly audience: Audience;
+  readonly signal: AbortSignal;
+  readonly report: (report: Report) => void;
+};
+
+type UrgentChannelsDependencies = Pick<Core, 'context' | 'profiles'> & {
+  readonly pager: Pager;
+  readonly contactPager: ContactPager;
+  readonly messagePages: MessagePages;
+  readonly escalations: Escalations;
+  readonly escalationHooks: EscalationHooks;
+  readonly acknowledgeTokens: AcknowledgeTokens;
+  readonly mailer: Mailer;
+};
+
+/** Sends the pushes, emails and hooks of urgent messages. Methods return false if something needs a retry. */
+export class UrgentChannels {
+  constructor(private readonly parts: UrgentChannelsDependencies) {}
+
+  async app(one: Try): Promise<boolean> {
+    return this.parts.pager.app(this.roundOf(one));
+  }
+
+  /** `before`: gets the people whose devices are about to be notified. */
+  async push(one: Try, before: (accountIds: readonly string[]) => Promise<void>): Promise<boolean> {
+    const { profiles, acknowledgeTokens, pager } = this.parts;
+    const { message } = one.audience;
+    const { conversationId, seq, createTime } = message;
+    const group = await groupTitle(this.parts.context.store, message.conversationId);
+    const heading = {
+      ...(await this.subjectOf(message)),
+      seq: createTime + one.attempt.number,
+      sender: await senderName(profiles, message),
+      ...pushPlace(message, group),
+      ...pushThread(message),
+    };
+    const names = await mentionNames(message, async (person) => senderName(profiles, person));
+    return pager.push(this.roundOf(one), {
+      lifetime,
+      before,
+      payload: async ({ accountId, withText }) => {
+        const token = await acknowledgeTokens.issue(accountId, message);
+        const openTime = message.content?.type === 'urgent' ? message.content.openTime : undefined;
+        const urgent = { conversationId, seq, token, ...(openTime !== undefined && { openTime }) };
+        return { ...heading, ...pushContent(message, withText, names), urgent };
+      },
+    });
+  }
+
+  /** Starts people's contact methods, which have retries and timeline entries of their own. */
+  async contact(
+    attempt: Attempt,
+    audience: Audience,
+    hooks: Pick<ContactRound, 'isAlerted' | 'onReached'>,
+  ): Promise<void> {
+    const { contactPager, messagePages } = this.parts;
+    const name = messagePages.nameOf(audience.message);
+    const page = messagePages.pageOf(audience);
+    await contactPager.page({ ...name, ...hooks, page, label: labelOf(attempt), time: attempt.dueTime });
+  }
+
+  /** Stops the contact methods of people for whom the message no longer waits. */
+  reviewContacts(target: UrgentTarget): void {
+    this.parts.messagePages.review(target);
+  }
+
+  /** `id`: the same for each retry. */
+  async silence(id: string, target: UrgentTarget, accountIds: readonly string[]): Promise<boolean> {
+    const urgent = { conversationId: target.conversationId, seq: target.seq, token: '' };
+    const payload = { ...(await this.subjectOf(target)), seq: 0, urgent };
+    return this.parts.pager.silence(id, accountIds, payload, lifetime);
+  }
+
+  async hook({ attempt, audience, signal, report }: Try): Promise<boolean> {
+    const { context, pager, escalationHooks } = this.parts;
+    const { id, hook: hookId, step } = attempt;
+    if (hookId === undefined) return true;
+    const { message, waiting } = audience;
+    const { conversationId, seq } = message;
+    // The sender may own the hook, so a missing person would reveal a block.
+    const rings = await Promise.all(
+      waiting.map(async ({ accountId }) => mayRing(context, accountId, message)),
+    );
+    const people = waiting.filter((_, i) => rings[i] === true);
+    const call = { conversationId, seq, hookId, step, people, link: this.linkTo(message) };
+    const result = await pager.once(id, async () => hookResults[await escalationHooks.send(call, signal)]);
+    report({ recipient: hookId, method: 'hook', result, accountIds: people.map((one) => one.accountId) });
+    return result !== 'failed';
+  }
+
+  async email(one: Try): Promise<boolean> {
+    const { pager, mailer, acknowledgeTokens } = this.parts;
+    const { message } = one.audience;
+    const isWaiting = this.waitingCheck(message);
+    // Read now: somebody who is removed while the email queues must not get a later title.
+    const group = await groupTitle(this.parts.context.store, message.conversationId);
+    const content: EmailContent = async (accountId, to) => {
+      if (!(await isWaiting(accountId))) return undefined;
+      const token = await acknowledgeTokens.issue(accountId, message);
+      const links = mailer
+        .pages()
+        .map((page) => new URL(`${acknowledgePath}${token}?language=${to.language}`, page).href);
+      // Holdfast's own pages quote nobody, and the app may be unreachable when they arrive.
+      const withText = to.withText || message.senderId === systemAccountId;
+      const text = wordedIn(to.language, pushContent(message, withText));
+      return urgentEmail({ sender: message.sender, group, text, link: this.linkTo(message) }, to, links);
+    };
+    return pager.email(this.roundOf(one), content, one.signal);
+  }
+
+  private roundOf({ attempt, audience, report }: Try): PageRound {
+    const { message, numbers, recipients } = audience;
+    const muted = new Set(numbers.keys());
+    for (const { accountId } of recipients) muted.delete(accountId);
+    return {
+      id: attempt.id,
+      accountIds: [...numbers.keys()],
+      muted,
+      mayRing: async (accountId) => mayRing(this.parts.context, accountId, message),
+      onResult: ({ accountId, method, result }) =>
+        report({ recipient: numbers.get(accountId) ?? 0, method, result, accountIds: [accountId] }),
+    };
+  }
+
+  /** An email can queue for minutes, and cannot be withdrawn. The check reads the audience once for each change. */
+  private waitingCheck(target: UrgentTarget): (accountId: string) => Promise<boolean> {
+    const { context, escalations } = this.parts;
+    const place = tables.escalation.at(target.conversationId, target.seq);
+    let last: { readonly revision: number; readonly audience: Promise<Audience | undefined> } | undefined;
+    return async (id) => {
+      const row = await readRow(context.store, place);
+      if (!row) return false;
+      if (last?.revision !== row.revision)
+        last = { revision: row.revision, audience: escalations.audience(target) };
+      return (await last.audience)?.recipients.some(({ accountId }) => accountId === id) ?? false;
+    };
+  }
+
+  /** A device remembers the tags that have ended, and a rewind uses them again. */
+  private async subjectOf(target: UrgentTarget): Promise<Pick<PushPayload, 'id' | 'generation'>> {
+    const rewind = await readRewind(this.parts.context.store);
+    return { id: urgentTag(target), ...(rewind && { generation: rewind.generation }) };
+  }
+
+  private linkTo(message: Message): string {
+    const page = this.parts.mailer.pages()[0];
+    return page === undefined ? '' : permalink(page, message);
+  }
+}

@@ -1,0 +1,92 @@
+import type { Time } from '../../../chat/context/types.js';
+import { isTimeZone } from '../../../chat/people/time-zone.js';
+import { zonedText } from '../../../model/content/on-call.js';
+import { literal, withEscapes } from '../../../model/markup/literal-text.js';
+import { bold } from '../../../model/markup/markup-writer.js';
+import type { AlertSource } from '../../../model/content/monitors.js';
+import type { WindowRecord } from '../../integrations/bots/incoming-webhooks/webhook-tables.js';
+import type { HeartbeatRecord } from './tables.js';
+
+export type MonitorChange = 'paused' | 'resumed' | 'deleted';
+
+const units = [
+  ['day', 86_400],
+  ['hour', 3_600],
+  ['minute', 60],
+  ['second', 1],
+] as const;
+
+export function downText({ name, cause, periodSeconds, lastSeenTime, downTime }: HeartbeatRecord): string {
+  if (cause === 'failed')
+    return `🔴 ${heading('Heartbeat failed', name)}\nThe job reported a failure at ${timeText(downTime)}.`;
+  const last =
+    lastSeenTime === 0 ? 'It has never been called.' : `The last call was at ${timeText(lastSeenTime)}.`;
+  const doubt =
+    cause === 'unsure' ? ' Holdfast was repeatedly unavailable, so calls may have been lost.' : '';
+  return `🔴 ${heading('Heartbeat missed', name)}\nThis monitor expects a call every ${durationText(periodSeconds)}. ${last}${doubt}`;
+}
+
+export function upText({ name, state, downTime, upTime }: HeartbeatRecord): string {
+  const duration = `It was down for ${durationText(Math.max(1, Math.round((upTime - downTime) / 1_000)))}.`;
+  if (state === 'called') return `🟢 ${heading('Heartbeat recovered', name)}\n${duration}`;
+  return `⚪ ${heading(state === 'deleted' ? 'Monitor deleted' : 'Monitor paused', name)}\n${duration}`;
+}
+
+/** `deed` starts with a verb. `username`: who did it, unless they post the announcement themselves. */
+export function announcementText(deed: string, username?: string): string {
+  return `🔧 ${username === undefined ? deed.charAt(0).toUpperCase() + deed.slice(1) : `${plain(username)} ${deed}`}`;
+}
+
+export function changeText(change: MonitorChange, name: string): string {
+  const effect = change === 'paused' ? " It won't page until it's resumed." : '';
+  return `${change} the heartbeat monitor ${plain(name)}.${effect}`;
+}
+
+export function startText(source: AlertSource, window: WindowRecord, now: Time, zone: string): string {
+  const { startTime, endTime, reason } = window;
+  const duration = durationText(Math.ceil((endTime - startTime) / 1_000));
+  const [verb, from] =
+    startTime > now ? ['scheduled', ` from ${timeText(startTime, zone)}`] : ['started', ''];
+  return (
+    `${verb} a maintenance window for ${sourceText(source)}${from} until ${timeText(endTime, zone)} (${duration}). ` +
+    `During the window, these alerts are posted but don't page.${reason && `\nReason: ${plain(reason)}`}`
+  );
+}
+
+export function endText(source: AlertSource, window: WindowRecord, now: Time, zone: string): string {
+  const what = `the maintenance window for ${sourceText(source)}`;
+  return window.startTime > now
+    ? `canceled ${what} that was scheduled for ${timeText(window.startTime, zone)}.`
+    : `ended ${what} early.`;
+}
+
+function sourceText({ kind, name }: AlertSource): string {
+  if (kind === 'channel') return 'all alerts in this channel';
+  return kind === 'bot' ? `alerts from ${plain(name)}` : `the heartbeat monitor ${plain(name)}`;
+}
+
+function heading(what: string, name: string): string {
+  return withEscapes(bold(`${what}: ${literal(name)}`));
+}
+
+function plain(text: string): string {
+  return withEscapes(literal(text));
+}
+
+function timeText(time: Time, zone = ''): string {
+  const known = isTimeZone(zone) ? zone : 'UTC';
+  return `${zonedText(time, known)} ${plain(known)}`;
+}
+
+/** The largest unit, and the next one unless it is zero. */
+function durationText(seconds: number): string {
+  const counts = units.map(([unit, size], i) => {
+    const count = Math.floor((seconds % (units[i - 1]?.[1] ?? Infinity)) / size);
+    return count === 0 ? '' : `${count} ${unit}${count === 1 ? '' : 's'}`;
+  });
+  const first = counts.findIndex((text) => text !== '');
+  return counts
+    .slice(first, first + 2)
+    .join(' ')
+    .trim();
+}

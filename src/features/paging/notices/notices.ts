@@ -1,0 +1,192 @@
+import type { Core } from '../../../chat/chat-host.js';
+import { lruCache } from '../../../chat/concurrency/lru-cache.js';
+import type { ChatContext } from '../../../chat/context/chat-context.js';
+import type { Caller } from '../../../chat/context/types.js';
+import { afterCommit } from '../../../chat/errors/after-commit.js';
+import { callerProfile } from '../../../chat/people/account-lookup.js';
+import { Staff } from '../../../chat/service/staff.js';
+import { readSuspensions } from '../../../chat/service/suspension.js';
+import { readRow } from '../../../chat/store-access/read-rows.js';
+import { hasSchema } from '../../../chat/store-access/schema.js';
+import { transact } from '../../../chat/store-access/transaction.js';
+import { tables } from '../../../chat/tables/tables.js';
+import { activePeople, membersNumbered } from '../../../chat/urgent/recipients.js';
+import type { Notice } from '../../../model/notice.js';
+import { NoticeJob, isUnsent } from './notice-job.js';
+import { NoticeOutcomes, mergePeriod, reportPeriod } from './notice-outcomes.js';
+import type { UnreachedKinds } from './notice-outcomes.js';
+import { NoticeRows, isShown, isUrgentKind, subjectOf, withEvent } from './notice-rows.js';
+import type { NoticeEvent, NoticeSubject } from './notice-rows.js';
+import { NoticeSender } from './notice-sender.js';
+import type { NoticePager, NoticeSenderDependencies } from './notice-sender.js';
+import { NoticeViews } from './notice-views.js';
+import { noticeMethods, noticeTables } from './tables.js';
+
+type NoticesDependencies = Pick<Core, 'views' | 'blockCache'> &
+  NoticeSenderDependencies & { readonly isMyTurn: () => boolean };
+
+/** Tells people of problems that they are responsible for: by push, by email, and in their clients until they dismiss it. */
+export class Notices {
+  readonly job: NoticeJob;
+  private readonly context: ChatContext;
+  private readonly rows: NoticeRows;
+  private readonly views: NoticeViews;
+  private readonly sender: NoticeSender;
+  private readonly outcomes: NoticeOutcomes;
+  /** Before schema 7, by the monotonic clock: when a person was told of a subject, and when a kind reached nobody. */
+  private readonly unstored = {
+    told: lruCache<string, { readonly time: number; readonly isReached: Promise<boolean> }>(10_000),
+    unreached: new Map<string, number>(),
+  };
+
+  constructor(dependencies: NoticesDependencies) {
+    const { context, isMyTurn } = dependencies;
+    this.context = context;
+    this.rows = new NoticeRows(context);
+    this.views = new NoticeViews(dependencies);
+    this.sender = new NoticeSender(dependencies, this.views);
+    this.outcomes = new NoticeOutcomes(context);
+    const { rows, sender, outcomes } = this;
+    this.job = new NoticeJob({ context, rows, sender, outcomes, isMyTurn });
+  }
+
+  /** Call it while the features are created. */
+  pageBy(pager: NoticePager): void {
+    this.sender.pager = pager;
+  }
+
+  /** For the health conditions. */
+  get unreached(): UnreachedKinds {
+    const recent = [...this.unstored.unreached].filter(
+      ([, time]) => this.context.elapsed() - time < reportPeriod,
+    );
+    return new Set([...this.job.unreached, ...recent.map(([kind]) => kind)]);
+  }
+
+  /**
+   * Stores the notice for these people, and the leader sends it. Idempotent by the event's id: repeat the call if it throws.
+   * Returns whether any of them can be notified now. If none can, or the list is empty, operators see a health condition.
+   */
+  async tell(accountIds: readonly string[], event: NoticeEvent): Promise<boolean> {
+    const { store, now } = this.context;
+    if (!(await hasSchema(store, noticeTables.notice.sinceSchema)))
+      return this.tellUnstored(accountIds, event);
+    const subject = subjectOf(event);
+    const people = await Promise.all(
+      [...new Set(accountIds)].map(async (id) => {
+        const rows = await this.rows.update(id, (all) =>
+          all.set(subject, withEvent(all.get(subject), event, now())),
+        );
+        const row = rows.get(subject);
+        const methods = noticeMethods.filter((method) => row && isUnsent(row, method));
+        return row ? [{ id, methods, canNotify: await this.sender.canNotify(id, event.kind) }] : [];
+      }),
+    );
+    const told = people.flat();
+    const canNotify = told.some((one) => one.canNotify);
+    const unsent = told.filter(({ methods }) => methods.length > 0);
+    if (!event.isPersonal && (told.length === 0 || (unsent.length > 0 && isUrgentKind(event.kind))))
+      await this.outcomes.begin(event, canNotify);
+    await Promise.all(
+      unsent.map(async ({ id, methods }) =>
+        transact(store, (tx) => {
+          for (const method of methods) tx.put(noticeTables.pointer.at(id, method), {});
+          tx.useReserve();
+        }),
+      ),
+    );
+    return canNotify;
+  }
+
+  /** Ends a notice whose cause is gone. Its events can be told again. Idempotent. */
+  async withdraw(accountIds: readonly string[], about: NoticeSubject): Promise<void> {
+    const subject = subjectOf(about);
+    for (const id of accountIds)
+      await this.rows.update(id, (all) => {
+        const row = all.get(subject);
+        if (row && row.ids.length > 0) all.set(subject, { ...row, ids: [], dismissed: row.total });
+      });
+    await this.outcomes.forget(about);
+  }
+
+  /** Account ids of a channel's owners who can sign in. Empty for a direct conversation. */
+  async channelOwners(conversationId: string): Promise<readonly string[]> {
+    const { store } = this.context;
+    const group = await readRow(store, tables.group.at(conversationId));
+    return this.notSuspended(await membersNumbered(store, conversationId, group?.record.owners ?? []));
+  }
+
+  /** Account ids of the workspace's owners who can sign in. */
+  async workspaceOwners(): Promise<readonly string[]> {
+    const { store } = this.context;
+    const staff = Staff.from(await readRow(store, tables.staff.at()));
+    const owners = staff.activeOwners.map((accountId) => ({ accountId, username: staff.nameOf(accountId) }));
+    return this.notSuspended(await activePeople(store, owners));
+  }
+
+  /** Urgent ones first, then the latest first. */
+  async list({ accountId }: Caller): Promise<readonly Notice[]> {
+    await callerProfile(this.context.store, accountId);
+    const rows = (await this.rows.of(accountId)).filter(isShown);
+    return Promise.all(rows.map(async (row) => this.views.show(accountId, row)));
+  }
+
+  async has(accountId: string, kind: NoticeSubject['kind']): Promise<boolean> {
+    return (await this.rows.of(accountId)).some((row) => row.kind === kind && isShown(row));
+  }
+
+  /** Ignores ids that name no notice. Returns the number of notices that it has changed. */
+  async dismiss({ accountId }: Caller, ids: readonly string[]): Promise<number> {
+    const seen = new Map(ids.map((id) => [id.split('-')[0], Number(/^\w+-(\d{1,15})$/.exec(id)?.[1] ?? 0)]));
+    let changed: string[] = [];
+    const after = await this.rows.updateAlone(accountId, (all) => {
+      changed = [];
+      for (const [subject, row] of all) {
+        const dismissed = Math.min(seen.get(subject) ?? 0, row.total);
+        if (dismissed <= row.dismissed) continue;
+        all.set(subject, { ...row, dismissed });
+        changed.push(subject);
+      }
+    });
+    const ended = changed.flatMap((subject) => after.get(subject) ?? []).filter((row) => !isShown(row));
+    const shownKinds = new Set([...after.values()].filter(isShown).map(({ kind }) => kind));
+    for (const kind of new Set(ended.map((row) => row.kind)))
+      if (isUrgentKind(kind) && !shownKinds.has(kind)) this.sender.pager?.cancel(accountId, kind);
+    await afterCommit(async () => this.outcomes.reach(ended));
+    return changed.length;
+  }
+
+  /** Older nodes must not meet the rows. So during an upgrade a notice is sent once, and no client lists it. */
+  private async tellUnstored(accountIds: readonly string[], event: NoticeEvent): Promise<boolean> {
+    const { now, elapsed } = this.context;
+    const { told, unreached } = this.unstored;
+    const send = async (id: string): Promise<boolean> => {
+      if (!(await this.sender.canNotify(id, event.kind))) return false;
+      const row = withEvent(undefined, event, now());
+      const results = await Promise.all(
+        noticeMethods.map(async (method) => this.sender.send(id, method, [row])),
+      );
+      return results.some(({ isReached }) => isReached);
+    };
+    const results = await Promise.all(
+      accountIds.map(async (id) => {
+        const name = `${id} ${subjectOf(event)}`;
+        const known = told.get(name);
+        const isCovered = known && elapsed() - known.time < mergePeriod;
+        const { time, isReached } = isCovered ? known : { time: elapsed(), isReached: send(id) };
+        told.set(name, { time, isReached });
+        if (!(await isReached.catch(() => false))) told.delete(name);
+        return isReached;
+      }),
+    );
+    if (results.includes(true)) unreached.delete(event.kind);
+    else if (!event.isPersonal) unreached.set(event.kind, elapsed());
+    return results.includes(true);
+  }
+
+  private async notSuspended(people: readonly { readonly accountId: string }[]): Promise<readonly string[]> {
+    const ids = people.map(({ accountId }) => accountId);
+    const suspended = await readSuspensions(this.context.store, ids);
+    return ids.filter((id) => !suspended.has(id));
+  }
+}

@@ -1,0 +1,155 @@
+import type { Core } from '../../../chat/chat-host.js';
+import { yieldToEventLoop } from '../../../chat/concurrency/yield-to-event-loop.js';
+import type { Time } from '../../../chat/context/types.js';
+import { ChatError } from '../../../chat/errors/chat-error.js';
+import { Rota } from '../../../chat/people/rota.js';
+import { readAllSchedules } from '../../../chat/people/schedule-lookup.js';
+import { checkedTeamName } from '../../../chat/people/team-lookup.js';
+import { readStaff } from '../../../chat/service/staff.js';
+import type { Actor } from '../../../chat/service/staff.js';
+import { readRow } from '../../../chat/store-access/read-rows.js';
+import { tables } from '../../../chat/tables/tables.js';
+import { scheduleLimits } from '../../../model/content/on-call.js';
+import type {
+  OnCall,
+  Schedule,
+  ScheduleCalendar,
+  SchedulePreview,
+  ScheduleSettings,
+} from '../../../model/content/on-call.js';
+import { day } from '../../../model/content/durations.js';
+import type { Reachability } from '../escalation/reachability.js';
+import { Coverage, changesBetween } from './coverage.js';
+import { onCallReasons } from './reasons.js';
+import { accountIdOf, isAdmin, rightsOf } from './schedule-rights.js';
+import { requireSchedule, toRecord } from './schedule-settings.js';
+import { findWarnings } from './schedule-warnings.js';
+
+/** Default: from now, for two weeks. */
+export type Period = { readonly start?: Time | undefined; readonly end?: Time | undefined };
+
+const longest = scheduleLimits.maxPeriodDays * day;
+const [earliest, latest] = [Date.UTC(2000, 0), Date.UTC(2100, 0)];
+
+/** Shows schedules to members and operators. */
+export class ScheduleViews {
+  constructor(private readonly parts: Pick<Core, 'context'> & { readonly reachability: Reachability }) {}
+
+  /** Ordered by name. */
+  async list(actor: Actor): Promise<{ readonly schedules: readonly Schedule[]; readonly now: Time }> {
+    const { store } = this.parts.context;
+    const now = this.parts.context.now();
+    const schedules: Schedule[] = [];
+    for (const record of await readAllSchedules(store)) {
+      schedules.push(await this.describe(actor, await Coverage.read(store, record), now));
+      await yieldToEventLoop();
+    }
+    return { schedules, now };
+  }
+
+  /** Throws SCHEDULE_NOT_FOUND or SCHEDULE_PERIOD_INVALID. */
+  async get(actor: Actor, name: string, period: Period = {}): Promise<ScheduleCalendar> {
+    const { store } = this.parts.context;
+    return this.calendar(
+      actor,
+      await Coverage.read(store, (await requireSchedule(store, name)).record),
+      period,
+    );
+  }
+
+  /** What saving would result in. The overrides of an existing schedule with that name apply. */
+  async preview(actor: Actor, settings: ScheduleSettings, period: Period = {}): Promise<SchedulePreview> {
+    const { store } = this.parts.context;
+    const stored = (await readRow(store, tables.schedule.at(checkedTeamName(settings.name))))?.record;
+    const before = stored && (await Coverage.read(store, stored));
+    const record = { ...(await toRecord(store, settings, stored)), version: stored?.version ?? 0 };
+    // As in `create`.
+    const ownerIds = stored
+      ? record.ownerIds
+      : [...new Set([accountIdOf(actor), ...record.ownerIds])].filter(Boolean);
+    const after = await Coverage.of(store, new Rota({ ...record, ownerIds }, before?.rota.overrides ?? []));
+    const calendar = await this.calendar(actor, after, period);
+    const changed = [...changesBetween(before, after, calendar.now, calendar.now + longest).keys()];
+    // A preview leaves no trace, so it tells members no more about people's devices than the saved schedule does.
+    const staff = await readStaff(store);
+    const isInvolved = before && rightsOf(actor, staff, before.rota, calendar.now).mayOverride;
+    const known = [accountIdOf(actor), ...(isInvolved ? before.rota.participants(calendar.now) : [])];
+    const warnings = calendar.schedule.warnings.filter(
+      (one) =>
+        one.type !== 'unreachable' ||
+        isAdmin(actor, staff) ||
+        known.some((id) => after.nameOf(id) === one.username),
+    );
+    return {
+      ...calendar,
+      schedule: { ...calendar.schedule, warnings },
+      affected: changed.map((id) => after.nameOf(id) || (before?.nameOf(id) ?? '')),
+    };
+  }
+
+  /** Throws SCHEDULE_NOT_FOUND or SCHEDULE_PERIOD_INVALID. */
+  async who(name: string, at?: Time): Promise<OnCall> {
+    const { store, now } = this.parts.context;
+    const { record } = await requireSchedule(store, name);
+    const time = at ?? now();
+    requirePeriod(time, time + 1);
+    return {
+      name: record.name,
+      timeZone: record.timeZone,
+      time,
+      ...around(await Coverage.read(store, record), time),
+    };
+  }
+
+  async calendar(actor: Actor, coverage: Coverage, period: Period = {}): Promise<ScheduleCalendar> {
+    const now = this.parts.context.now();
+    const from = period.start ?? now;
+    const until = period.end ?? from + scheduleLimits.warningDays * day;
+    requirePeriod(from, until);
+    const overrides = coverage.rota.overrides.filter(({ end }) => end > from);
+    const spans = [...coverage.spans(from, until)];
+    return {
+      schedule: await this.describe(actor, coverage, now),
+      shifts: spans.flatMap((span) => (span.gap ? [] : coverage.toShift(span))),
+      gaps: spans.flatMap(({ start, end, gap }) => (gap ? { start, end, reason: gap } : [])),
+      overrides: overrides.map((one) => coverage.toOverride(one)).sort((a, b) => a.start - b.start),
+      now,
+    };
+  }
+
+  private async describe(actor: Actor, coverage: Coverage, now: Time): Promise<Schedule> {
+    const { context, reachability } = this.parts;
+    const { name, timeZone, layers, ownerIds, version } = coverage.schedule;
+    const rights = rightsOf(actor, await readStaff(context.store), coverage.rota, now);
+    const id = accountIdOf(actor);
+    const own = coverage.rota.participants(now).includes(id)
+      ? coverage.firstShift(now, now + longest, ({ accountId }) => accountId === id)
+      : undefined;
+    const { shift: current, next } = around(coverage, now);
+    const warnings = await findWarnings(coverage, reachability, now);
+    return {
+      ...{ name, timeZone, version, ...rights },
+      layers: layers.map(([ids, start, turnHours, restrictions]) => ({
+        people: ids.map((one) => coverage.nameOf(one)),
+        ...{ start, turnHours, restrictions },
+      })),
+      owners: ownerIds.flatMap((one) => coverage.nameOf(one) || []),
+      ...(current && { current }),
+      ...(next && { next }),
+      ...(own && { own }),
+      // Bystanders don't learn who has no device.
+      warnings: warnings.filter(({ type }) => rights.mayOverride || type !== 'unreachable'),
+    };
+  }
+}
+
+function around(coverage: Coverage, time: Time): Pick<OnCall, 'shift' | 'next'> {
+  const shift = coverage.firstShift(time, time + 1);
+  const next = coverage.firstShift(time, time + longest, ({ start }) => start > time);
+  return { ...(shift && { shift }), ...(next && { next }) };
+}
+
+function requirePeriod(from: Time, until: Time): void {
+  if (!(earliest <= from && from < until && until <= Math.min(latest, from + longest)))
+    throw new ChatError(onCallReasons.SCHEDULE_PERIOD_INVALID);
+}

@@ -1,0 +1,41 @@
+import type { Time } from '../../../chat/context/types.js';
+import { WallClock } from '../../../chat/people/wall-clock.js';
+import { scheduleLimits } from '../../../model/content/on-call.js';
+import type { ScheduleWarning } from '../../../model/content/on-call.js';
+import { day } from '../../../model/content/durations.js';
+import type { Reachability } from '../escalation/reachability.js';
+import type { Coverage } from './coverage.js';
+
+/** `accountId`: of the person who can't be reached. */
+export type FoundWarning = ScheduleWarning & { readonly accountId?: string };
+
+/** The problems of the next two weeks, the most serious first. */
+export async function findWarnings(
+  coverage: Coverage,
+  reachability: Pick<Reachability, 'unreachable'>,
+  now: Time,
+): Promise<readonly FoundWarning[]> {
+  const until = now + scheduleLimits.warningDays * day;
+  const [shifts, gaps] = [coverage.shifts(now, until), coverage.gaps(now, until)];
+  const ofGaps = (reason: (typeof gaps)[number]['gap']): FoundWarning[] => {
+    const all = gaps.filter(({ gap }) => gap === reason);
+    return all.slice(0, 1).map(({ start, end }) => ({ type: 'gap', reason, start, end, count: all.length }));
+  };
+  const unreachable = await reachability.unreachable([...new Set(shifts.map(({ accountId }) => accountId))]);
+  const ofPerson = (accountId: string): FoundWarning[] => {
+    const all = shifts.filter((shift) => shift.accountId === accountId);
+    const person = { accountId, username: coverage.nameOf(accountId), count: all.length };
+    return all.slice(0, 1).map(({ start, end }) => ({ type: 'unreachable', ...person, start, end }));
+  };
+  const inactive = coverage.rota
+    .participants(now)
+    .flatMap((id) => (coverage.available.has(id) ? [] : coverage.nameOf(id) || []));
+  return [
+    ...(WallClock.zoneNamed(coverage.schedule.timeZone) ? [] : [{ type: 'unknownZone' } as const]),
+    ...ofGaps('vacant'),
+    ...ofGaps('notStarted'),
+    ...unreachable.flatMap(ofPerson),
+    ...inactive.map((username) => ({ type: 'inactive', username }) as const),
+    ...ofGaps('restricted'),
+  ];
+}

@@ -1,0 +1,62 @@
+import { isoTime } from '../../../chat/context/iso-time.js';
+import type { Time } from '../../../chat/context/types.js';
+import { keyIn } from '../../../chat/tables/partitions.js';
+import { defineRecord, kinds } from '../../../chat/tables/record.js';
+import { defineTable } from '../../../chat/tables/table.js';
+import type { NoticeKind } from '../../../model/notice.js';
+
+const { text, number, listOf } = kinds;
+
+/** The people whom a change has put on or taken off call, and the first instant that differs for each. */
+export type UntoldChange = { readonly accountIds: readonly string[]; readonly startTimes: readonly Time[] };
+
+/** The schedules and their overrides are in the core (schedule-tables.ts), because a send reads them. */
+export const onCallTables = {
+  /** Written with every change of a schedule, for the event streams. */
+  head: defineTable({
+    key: keyIn.service('ocn'),
+    record: defineRecord<object>('head of schedules', 1, {}),
+    sinceSchema: 7,
+    changeEvent: { list: 'schedules', everybody: true, concerns: ({ guest }) => !guest },
+  }),
+  /** A notice that must be withdrawn later. `eventId` is empty until the person has it. */
+  openNotice: defineTable({
+    key: keyIn.service<[name: string, kind: NoticeKind, accountId: string, personId: string]>('ocw'),
+    record: defineRecord<{ readonly eventId: string }>('notice about a schedule', 1, { eventId: text }),
+    sinceSchema: 7,
+  }),
+  /** Committed with a change of shifts, and deleted once its people have their notices. */
+  untoldChange: defineTable({
+    key: keyIn.service<[name: string, eventId: string]>('ocu'),
+    record: defineRecord<UntoldChange>('change of shifts', 1, {
+      accountIds: listOf(text),
+      startTimes: listOf(number),
+    }),
+    sinceSchema: 7,
+  }),
+  shiftReminder: defineTable({
+    key: keyIn.user('ocr'),
+    record: defineRecord<{ readonly leadMinutes: number }>('shift reminder', 1, { leadMinutes: number }),
+    sinceSchema: 7,
+    accountExport: {
+      position: 230,
+      lines: ({ record }) => [{ type: 'shift_reminder', lead_minutes: record.leadMinutes }],
+    },
+  }),
+  /** `schedule` is empty for the person's own shifts. Only the hash of the URL's secret is stored. */
+  feed: defineTable({
+    key: keyIn.user<[schedule: string]>('ocf'),
+    record: defineRecord<{ readonly hash: string; readonly createTime: Time }>('calendar feed', 1, {
+      hash: text,
+      createTime: number,
+    }),
+    sinceSchema: 7,
+    export: false,
+    accountExport: {
+      position: 231,
+      lines: ({ parts: [, schedule], record }) => [
+        { type: 'calendar_feed', schedule, create_time: isoTime(record.createTime) },
+      ],
+    },
+  }),
+};

@@ -1,0 +1,25 @@
+import { botsFeature } from '../../integrations/bots/feature.js';
+import { contactMethodsFeature } from '../contact-methods/feature.js';
+import { defineFeature } from '../../define-feature.js';
+import { escalationFeature } from '../escalation/feature.js';
+import { noticesFeature } from '../notices/feature.js';
+import { notificationsFeature } from '../../messaging/notifications/feature.js';
+import { PolicyPreviews } from './policy-previews.js';
+import { PolicyWatch } from './policy-watch.js';
+import { policyReachRoutes } from './routes.js';
+import { policyReachTables } from './tables.js';
+
+type PolicyReachFeatureOptions = {
+  /** Milliseconds from a change to the check of the escalation steps that depend on it. Default: 3,000. */
+  readonly policyDelay?: number;
+};
+
+export const policyReachFeature = defineFeature({
+  needs: [botsFeature, contactMethodsFeature, escalationFeature, noticesFeature, notificationsFeature],
+  tables: policyReachTables,
+  routes: policyReachRoutes,
+  create(parts, options: PolicyReachFeatureOptions) {
+    const policyWatch = new PolicyWatch(parts, options.policyDelay);
+    return { services: { policyPreviews: new PolicyPreviews(parts), policyWatch }, jobs: [policyWatch] };
+  },
+});

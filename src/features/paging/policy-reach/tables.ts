@@ -1,0 +1,26 @@
+import { keyIn } from '../../../chat/tables/partitions.js';
+import { defineRecord, kinds } from '../../../chat/tables/record.js';
+import { defineTable } from '../../../chat/tables/table.js';
+
+const { text, flag, listOf } = kinds;
+
+/** Who is warned that a step reaches nobody, or misses somebody. `isTold`: all of them have their notice. */
+export type EmptyStepRecord = { readonly accountIds: readonly string[]; readonly isTold: boolean };
+
+const warning = defineRecord<EmptyStepRecord>('warning about a step', 1, {
+  accountIds: listOf(text),
+  isTold: flag,
+});
+
+export const policyReachTables = {
+  emptyStep: defineTable({
+    key: keyIn.service<[groupId: string, step: number]>('nts'),
+    record: warning,
+    sinceSchema: 7,
+  }),
+  incompleteStep: defineTable({
+    key: keyIn.service<[groupId: string, step: number]>('nti'),
+    record: warning,
+    sinceSchema: 7,
+  }),
+};

@@ -1,0 +1,20 @@
+import { botsFeature } from '../../integrations/bots/feature.js';
+import { defineFeature } from '../../define-feature.js';
+import { notificationsFeature } from '../../messaging/notifications/feature.js';
+import type { AlertJobOptions } from './alert-job.js';
+import { systemAlertRoutes } from './routes.js';
+import { SystemAlerts } from './system-alerts.js';
+
+type SystemAlertsFeatureOptions = {
+  /** Default: no job runs, so nothing is posted but tests. */
+  readonly health?: AlertJobOptions | undefined;
+};
+
+export const systemAlertsFeature = defineFeature({
+  needs: [botsFeature, notificationsFeature],
+  routes: systemAlertRoutes,
+  create(parts, { health }: SystemAlertsFeatureOptions) {
+    const systemAlerts = new SystemAlerts(parts, health);
+    return { services: { systemAlerts }, jobs: [systemAlerts.job] };
+  },
+});

@@ -1,0 +1,95 @@
+import type { Core } from '../../../chat/chat-host.js';
+import { ChatError } from '../../../chat/errors/chat-error.js';
+import { requireAdministrator } from '../../../chat/service/staff-reader.js';
+import type { Actor } from '../../../chat/service/staff.js';
+import { readSuspensions } from '../../../chat/service/suspension.js';
+import { clientIdPattern } from '../../../model/limits.js';
+import type { WebhookDependencies } from '../../integrations/bots/incoming-webhooks/tracked-posts.js';
+import type { Mailer } from '../../messaging/notifications/email/mailer.js';
+import { readMailBox } from '../../messaging/notifications/email/mail-store.js';
+import type { DevicePush } from '../../messaging/notifications/push/device-push.js';
+import { AlertChannel } from './alert-channel.js';
+import type { Person } from './alert-channel.js';
+import { AlertJob } from './alert-job.js';
+import type { AlertJobOptions } from './alert-job.js';
+import { AlertPosts } from './alert-posts.js';
+import type { Condition } from './health.js';
+
+/** `push` and `email`: whether the person can be notified that way. */
+export type AlertRecipient = Person & { readonly push: boolean; readonly email: boolean };
+
+type Dependencies = WebhookDependencies &
+  Pick<Core, 'handles' | 'members' | 'writers'> & {
+    readonly devicePush: DevicePush;
+    readonly mailer: Mailer;
+    readonly isMyTurn: () => boolean;
+  };
+
+/** The private channel in which Holdfast tells owners and admins about its own problems (docs/admin/monitoring.md). */
+export class SystemAlerts {
+  /** Undefined without health conditions. */
+  readonly job: AlertJob | undefined;
+  private readonly channel: AlertChannel;
+  private readonly posts: AlertPosts;
+
+  constructor(
+    private readonly parts: Dependencies,
+    health: AlertJobOptions | undefined,
+  ) {
+    this.channel = new AlertChannel(parts);
+    this.posts = new AlertPosts(parts);
+    const { channel, posts } = this;
+    const reachesAnyone = async (): Promise<boolean> =>
+      (await this.recipients()).some(({ push, email }) => push || email);
+    this.job =
+      health &&
+      new AlertJob(
+        { context: parts.context, isMyTurn: parts.isMyTurn, channel, posts, reachesAnyone },
+        health,
+      );
+  }
+
+  /** The channel's own failures, for the list of health conditions. */
+  get conditions(): readonly Condition[] {
+    return this.job?.conditions ?? [];
+  }
+
+  /** The channel's ID, if it exists. Checks no permission. */
+  async find(): Promise<string | undefined> {
+    return this.channel.find();
+  }
+
+  /** Creates the channel if needed, and returns its ID. Throws ADMINISTRATORS_ONLY or SYSTEM_CHANNEL_NO_OWNER. */
+  async open(actor: Actor): Promise<string> {
+    await requireAdministrator(this.parts.context.store, actor);
+    return this.channel.provide();
+  }
+
+  /** The channel's members who can sign in, even before it exists. Checks no permission. */
+  async recipients(): Promise<readonly AlertRecipient[]> {
+    const { context, devicePush, mailer } = this.parts;
+    const staff = await this.channel.staff();
+    const suspended = await readSuspensions(
+      context.store,
+      staff.map(({ accountId }) => accountId),
+    );
+    return Promise.all(
+      staff
+        .filter(({ accountId }) => !suspended.has(accountId))
+        .map(async (person) => ({
+          ...person,
+          push: (await devicePush.devices(person.accountId)).length > 0,
+          email: mailer.isAvailable && (await readMailBox(context.store, person.accountId)) !== undefined,
+        })),
+    );
+  }
+
+  /** Pages as a critical condition does, once for each `clientMessageId`. Throws as `open` does. */
+  async test(actor: Actor, clientMessageId: string): Promise<{ conversationId: string; seq: number }> {
+    const staff = await requireAdministrator(this.parts.context.store, actor);
+    if (!clientIdPattern.test(clientMessageId)) throw new ChatError('CLIENT_MESSAGE_ID_INVALID');
+    const conversationId = await this.channel.provide();
+    const requester = actor.kind === 'account' ? staff.nameOf(actor.accountId) : 'The server operator';
+    return { conversationId, seq: await this.posts.test(conversationId, clientMessageId, requester) };
+  }
+}

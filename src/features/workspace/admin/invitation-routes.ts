@@ -1,0 +1,90 @@
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import { timestampFromMs } from '@bufbuild/protobuf/wkt';
+import { AccountService } from '../../../api/holdfast/v1/account_pb.js';
+import { AdminService } from '../../../api/holdfast/v1/admin_pb.js';
+import type { ServiceInvitationSchema } from '../../../api/holdfast/v1/admin_pb.js';
+import type { ServiceInvitation } from '../../../chat/context/types.js';
+import { layouts } from '../../../wire/layouts.js';
+import { registrations, serviceRoles } from '../../../wire/service-names.js';
+import { admin, anybody, provenAdminIf, session } from '../../../rpc/auth/policies.js';
+import { decodeTime } from '../../../rpc/codec/decode.js';
+import { pageLink } from '../../../rpc/http/page-link.js';
+import { unary } from '../../../rpc/route.js';
+import type { Routes } from '../../../rpc/route.js';
+import type { ServiceInvitations } from './service-invitations.js';
+import type { SetupStore } from './setup-store.js';
+import { isStaffRole } from './staff-role.js';
+
+type Services = { readonly invitations: ServiceInvitations; readonly setup: SetupStore };
+
+export const adminInvitationRoutes: Routes<Services> = [
+  unary(AccountService.method.getRegistration, 'read', anybody, async ({ chat }, { invitation }) => {
+    const [{ registration }, { name = '', defaultLayout }, awaitsOwner] = await Promise.all([
+      chat.settings.current(),
+      chat.setup.info(),
+      chat.setup.awaitsOwner(),
+    ]);
+    const found = invitation === '' ? undefined : await chat.invitations.look(invitation);
+    return {
+      registration: registrations.valueOf(registration),
+      invited: found !== undefined,
+      makesOwner: found?.role === 'owner',
+      awaitsOwner,
+      serviceName: name,
+      defaultLayout: layouts.valueOf(defaultLayout),
+    };
+  }),
+
+  unary(
+    AdminService.method.acceptServiceInvitation,
+    'long',
+    { ...session, operator: true, priority: 'exempt' },
+    async (call, { invitation }, caller) => {
+      const role = await call.chat.invitations.accept(caller, invitation, call.address);
+      return { role: serviceRoles.valueOf(role) };
+    },
+  ),
+
+  unary(
+    AdminService.method.createServiceInvitation,
+    'change',
+    provenAdminIf(({ role }) => isStaffRole(role)),
+    async (call, request, actor) => {
+      const { maxUses, expireTime } = request;
+      const role = serviceRoles.nameOf(request.role);
+      const { code, ...invitation } = await call.chat.invitations.create(actor, {
+        maxUses: maxUses > 0 ? maxUses : undefined,
+        expireTime: decodeTime(expireTime),
+        role,
+        groups: request.groups,
+      });
+      return { invitation: encodeServiceInvitation(invitation), link: pageLink(call, 'signup', code) };
+    },
+  ),
+
+  unary(AdminService.method.listServiceInvitations, 'read', admin, async (call, _, actor) => {
+    const invitations = await call.chat.invitations.list(actor);
+    return { invitations: invitations.map(encodeServiceInvitation) };
+  }),
+
+  unary(AdminService.method.revokeServiceInvitation, 'change', admin, async (call, request, actor) => {
+    await call.chat.invitations.revoke(actor, request.invitationId);
+    return {};
+  }),
+];
+
+function encodeServiceInvitation({
+  createTime,
+  expireTime,
+  role,
+  groupIds = [],
+  ...invitation
+}: ServiceInvitation): MessageInitShape<typeof ServiceInvitationSchema> {
+  return {
+    ...invitation,
+    groupIds: [...groupIds],
+    createTime: timestampFromMs(createTime),
+    expireTime: timestampFromMs(expireTime),
+    role: serviceRoles.valueOf(role),
+  };
+}

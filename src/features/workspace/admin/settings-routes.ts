@@ -1,0 +1,148 @@
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import { timestampFromMs } from '@bufbuild/protobuf/wkt';
+import { Registration } from '../../../api/holdfast/v1/account_pb.js';
+import { AdminService, SecondFactorRule } from '../../../api/holdfast/v1/admin_pb.js';
+import type {
+  AuditEntrySchema,
+  ServiceSettingsSchema,
+  ServiceSetupSchema,
+} from '../../../api/holdfast/v1/admin_pb.js';
+import type { AuditEntry } from '../../../chat/context/types.js';
+import { ChatError } from '../../../chat/errors/chat-error.js';
+import type { ServiceSetup } from '../../../model/service-setup.js';
+import type { ServiceSettings } from '../../../model/types.js';
+import { layouts } from '../../../wire/layouts.js';
+import { auditActors, registrations, secondFactorRules } from '../../../wire/service-names.js';
+import { setupStepNames } from '../../../wire/setup-steps.js';
+import { admin, provenAdminIf } from '../../../rpc/auth/policies.js';
+import { decodeTime } from '../../../rpc/codec/decode.js';
+import { encodeBackupSchedule } from '../../../rpc/codec/encode-backup.js';
+import { unary } from '../../../rpc/route.js';
+import type { Routes } from '../../../rpc/route.js';
+import type { AuditLog } from './audit-log.js';
+import type { LastBackup } from './last-backup.js';
+import { adminReasons } from './reasons.js';
+import type { SetupStore } from './setup-store.js';
+
+type Services = { readonly auditLog: AuditLog; readonly backups: LastBackup; readonly setup: SetupStore };
+
+const { method } = AdminService;
+
+/** Milliseconds. A date that somebody types has no time of day and no time zone. */
+const maxDifference = 26 * 3_600_000;
+
+export const adminSettingsRoutes: Routes<Services> = [
+  unary(method.setLogLevel, 'change', admin, async (call, request, actor) => {
+    await call.chat.settings.get(actor);
+    if (!call.setLogLevel(request.level)) throw new ChatError(adminReasons.LOG_LEVEL_INVALID);
+    return {};
+  }),
+
+  unary(method.confirmDate, 'change', admin, async (call, request, actor) => {
+    await call.chat.settings.get(actor);
+    const { clock } = call.cluster;
+    const time = decodeTime(request.time);
+    if (time === undefined || Math.abs(time - clock.shown()) > maxDifference)
+      throw new ChatError(adminReasons.DATE_DIFFERS);
+    clock.confirmDate();
+    return { time: timestampFromMs(clock.now()), confirmed: clock.confirmedNow() !== undefined };
+  }),
+
+  unary(method.getLastBackup, 'read', admin, async (call, _, actor) => {
+    const manual = await call.chat.backups.get(actor);
+    const schedule = call.scheduledBackups?.schedule;
+    // A snapshot beside the data is no substitute for a backup.
+    const scheduled = schedule?.local ? undefined : schedule?.lastSuccess;
+    const time = scheduled ? Math.max(scheduled.time, manual ?? 0) : manual;
+    const { backupCommand: command = '' } = call;
+    return {
+      command,
+      ...(time !== undefined && { backupTime: timestampFromMs(time) }),
+      ...(schedule && { schedule: encodeBackupSchedule(schedule) }),
+    };
+  }),
+
+  unary(method.noteBackup, 'change', admin, async (call, request, actor) => {
+    await call.chat.backups.note(actor, decodeTime(request.backupTime) ?? call.cluster.clock.now());
+    return {};
+  }),
+
+  unary(method.getServiceSettings, 'read', admin, async (call, _, actor) => {
+    return { settings: encodeServiceSettings(await call.chat.settings.get(actor)) };
+  }),
+
+  unary(
+    method.updateServiceSettings,
+    'change',
+    provenAdminIf(({ settings }) => decodeRule(settings?.secondFactor) !== undefined),
+    async (call, request, actor) => {
+      const { registration, invitationDays, invitationUses, logDays, secondFactor } = request.settings ?? {};
+      const settings = await call.chat.settings.update(actor, {
+        secondFactor: decodeRule(secondFactor),
+        registration: registrations.nameOf(registration ?? Registration.UNSPECIFIED),
+        invitationDays,
+        invitationUses,
+        logDays,
+      });
+      return { settings: encodeServiceSettings(settings) };
+    },
+  ),
+
+  unary(method.getServiceSetup, 'read', admin, async (call, _, actor) => {
+    // This comes first, because the last read has to check the role.
+    const allowsEncryption = await call.chat.setup.allowsEncryption();
+    return { setup: encodeServiceSetup(await call.chat.setup.get(actor)), allowsEncryption };
+  }),
+
+  unary(method.updateServiceSetup, 'change', admin, async (call, request, actor) => {
+    const setup = await call.chat.setup.update(actor, {
+      name: request.name,
+      defaultLayout: layouts.nameOf(request.defaultLayout),
+      defaultGroups: request.defaultGroups?.groups,
+      completeStep: setupStepNames.nameOf(request.completeStep),
+      finishGuide: request.finishGuide,
+    });
+    return { setup: encodeServiceSetup(setup) };
+  }),
+
+  unary(method.listAuditLog, 'long', admin, async (call, request, actor) => {
+    const { items, nextPageToken } = await call.chat.auditLog.list(actor, request);
+    return { entries: items.map(encodeAuditEntry), nextPageToken };
+  }),
+];
+
+function decodeRule(rule = SecondFactorRule.UNSPECIFIED): ServiceSettings['secondFactor'] | undefined {
+  return secondFactorRules.nameOf(rule);
+}
+
+function encodeServiceSettings(settings: ServiceSettings): MessageInitShape<typeof ServiceSettingsSchema> {
+  const { registration, secondFactor, secondFactorTime: time, ...numbers } = settings;
+  return {
+    ...numbers,
+    registration: registrations.valueOf(registration),
+    secondFactor: secondFactorRules.valueOf(secondFactor),
+    ...(time > 0 && { secondFactorTime: timestampFromMs(time) }),
+  };
+}
+
+function encodeServiceSetup(setup: ServiceSetup): MessageInitShape<typeof ServiceSetupSchema> {
+  const { name = '', defaultLayout, defaultGroups, completedSteps } = setup;
+  const guide = completedSteps && {
+    completedSteps: completedSteps.map((step) => setupStepNames.valueOf(step)),
+  };
+  return {
+    name,
+    defaultLayout: layouts.valueOf(defaultLayout),
+    defaultGroups: [...defaultGroups],
+    ...(guide && { guide }),
+  };
+}
+
+function encodeAuditEntry({
+  number,
+  time,
+  by,
+  ...entry
+}: AuditEntry): MessageInitShape<typeof AuditEntrySchema> {
+  return { ...entry, number: BigInt(number), time: timestampFromMs(time), by: auditActors.valueOf(by) };
+}

@@ -1,0 +1,13 @@
+import { defineFeature } from '../../define-feature.js';
+import { MaintenanceWindows } from './maintenance-windows.js';
+import { maintenanceRoutes } from './routes.js';
+import { maintenanceTables } from './tables.js';
+
+export const maintenanceFeature = defineFeature({
+  tables: maintenanceTables,
+  routes: maintenanceRoutes,
+  create(parts) {
+    const maintenance = new MaintenanceWindows(parts);
+    return { services: { maintenance }, jobs: [maintenance] };
+  },
+});

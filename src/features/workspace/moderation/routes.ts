@@ -1,0 +1,128 @@
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import { timestampFromMs } from '@bufbuild/protobuf/wkt';
+import { AdminService } from '../../../api/holdfast/v1/admin_pb.js';
+import type { ServiceReportSchema } from '../../../api/holdfast/v1/admin_pb.js';
+import { ConversationKind, ConversationService } from '../../../api/holdfast/v1/conversation_pb.js';
+import type { ReportedMessageSchema } from '../../../api/holdfast/v1/conversation_pb.js';
+import { MessageService } from '../../../api/holdfast/v1/message_pb.js';
+import type { ReportedMessage, ServiceReport } from '../../../chat/context/types.js';
+import { admin, session } from '../../../rpc/auth/policies.js';
+import { decodeSeq } from '../../../rpc/codec/decode.js';
+import { encodeMember, encodeReports } from '../../../rpc/codec/encode-group.js';
+import { encodeMessage } from '../../../rpc/codec/encode.js';
+import { unary } from '../../../rpc/route.js';
+import type { Routes } from '../../../rpc/route.js';
+import { serviceRoles } from '../../../wire/service-names.js';
+import type { Administration } from '../admin/administration.js';
+import type { Moderation } from './moderation.js';
+import type { Reports } from './reports.js';
+import type { ServiceReports } from './service-reports.js';
+
+type Services = {
+  readonly administration: Administration;
+  readonly moderation: Moderation;
+  readonly reports: Reports;
+  readonly serviceReports: ServiceReports;
+};
+
+export const moderationRoutes: Routes<Services> = [
+  unary(AdminService.method.eraseMessages, 'change', admin, async (call, request, actor) => {
+    const { conversationId, seqs } = request;
+    const wanted = { conversationId, seqs: seqs.map(decodeSeq) };
+    await call.chat.moderation.erase(actor, wanted);
+    return {};
+  }),
+
+  unary(AdminService.method.listServiceReports, 'read', admin, async (call, request, actor) => {
+    const { items, nextPageToken } = await call.chat.serviceReports.list(actor, request);
+    return { reports: items.map(encodeServiceReport), nextPageToken };
+  }),
+
+  unary(
+    AdminService.method.dismissServiceReport,
+    'change',
+    admin,
+    async (call, { conversationId, seq }, actor) => {
+      await call.chat.serviceReports.dismiss(actor, { conversationId, seq: decodeSeq(seq) });
+      return {};
+    },
+  ),
+
+  unary(
+    ConversationService.method.listReports,
+    'read',
+    { ...session, bots: 'manage' },
+    async (call, request, caller) => {
+      const { items, nextPageToken } = await call.chat.reports.list(caller, request);
+      return { reports: items.map(encodeReported), nextPageToken };
+    },
+  ),
+
+  unary(
+    ConversationService.method.dismissReport,
+    'change',
+    { ...session, bots: 'manage' },
+    async (call, { conversationId, seq }, caller) => {
+      await call.chat.reports.dismiss(caller, { conversationId, seq: decodeSeq(seq) });
+      return {};
+    },
+  ),
+
+  unary(
+    MessageService.method.reportMessage,
+    'change',
+    { ...session, bots: 'write', breakGlass: true },
+    async (call, request, caller) => {
+      const { conversationId, seq, reason } = request;
+      await call.chat.reports.report(caller, { conversationId, seq: decodeSeq(seq), reason });
+      return {};
+    },
+  ),
+
+  // Answers everybody who is signed in, and tells admins how many reports wait.
+  unary(
+    AdminService.method.getServiceRole,
+    'read',
+    { ...admin, breakGlass: true },
+    async (call, _, actor) => {
+      const { administration, serviceReports } = call.chat;
+      const role = actor.kind === 'operator' ? 'owner' : await administration.roleOf(actor.accountId);
+      const decides = role === 'owner' || role === 'administrator';
+      return {
+        role: serviceRoles.valueOf(role),
+        openReports: decides ? await serviceReports.count() : 0,
+      };
+    },
+  ),
+];
+
+function encodeReported({
+  message,
+  reports,
+}: ReportedMessage): MessageInitShape<typeof ReportedMessageSchema> {
+  return {
+    message: encodeMessage(message),
+    reports: encodeReports(reports),
+  };
+}
+
+function encodeServiceReport({
+  seq,
+  sender,
+  createTime,
+  editTime,
+  groupTitle,
+  reports,
+  ...report
+}: ServiceReport): MessageInitShape<typeof ServiceReportSchema> {
+  return {
+    ...report,
+    seq: BigInt(seq),
+    sender: encodeMember(sender),
+    createTime: timestampFromMs(createTime),
+    ...(editTime !== undefined && { editTime: timestampFromMs(editTime) }),
+    kind: groupTitle === undefined ? ConversationKind.DIRECT : ConversationKind.GROUP,
+    groupTitle: groupTitle ?? '',
+    reports: encodeReports(reports),
+  };
+}

@@ -1,0 +1,32 @@
+import { expect, it } from 'vitest';
+import { silentLogger } from '../../../test/testkit/domain/test-chat.js';
+import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
+import { encodeCondition } from '../conditions/conditions.js';
+import { damageConditions } from '../repair/repair-conditions.js';
+import { ClusterHealth } from './cluster-health.js';
+import type { ClusterHealthDependencies } from './cluster-health.js';
+
+it('a status lists the damage of a node that has answered its last probe, but not the request for this status', () => {
+  const healthy = (id: string) => ({ id, health: NodeHealth.HEALTHY });
+  const damage = { nodeId: 'c', kind: 'missing', detail: '', diskFailing: true } as const;
+  const conditions = damageConditions(damage).map(encodeCondition);
+  const peers = { a: '', b: '', c: '' };
+  const health = new ClusterHealth({
+    nodeId: 'a',
+    engine: { onState: () => undefined, knownPeers: peers, folder: { record: { peers, clusterId: '1' } } },
+    peers: {
+      statuses: new Map([['c', { id: 'c', health: NodeHealth.NO_QUORUM, conditions }]]),
+      contactWith: () => 'full',
+    },
+    directory: { siteOf: () => '' },
+    members: () => [],
+    damageOf: () => [],
+    logger: silentLogger,
+  } as unknown as ClusterHealthDependencies);
+  const list = health.listFor([
+    healthy('a'),
+    healthy('b'),
+    { id: 'c', health: NodeHealth.UNREACHABLE, conditions },
+  ]);
+  expect(list.map(({ id }) => id)).toEqual(['DISK_FAILING', 'NODE_DAMAGED', 'NO_FAULT_TOLERANCE']);
+});

@@ -1,0 +1,362 @@
+import { randomBytes } from 'node:crypto';
+import { stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Logger } from 'pino';
+import { NodeHealth, NodeRole, SpaceLevel } from '../../api/holdfast/v1/cluster_pb.js';
+import { nothingMissing } from '../../chat/blob-replication/blob-reconciler.js';
+import { tables } from '../../chat/tables/tables.js';
+import { importUnfinished } from '../../chat/store-access/import-state.js';
+import { readIncarnation } from '../../chat/store-access/incarnation.js';
+import {
+  newestSchema,
+  oldestServedSchema,
+  raiseSchema,
+  readSchema,
+  requireKnownSchema,
+} from '../../chat/store-access/schema.js';
+import { Job } from '../../platform/jobs/job.js';
+import type { BlobStore } from '../../storage/blobs/blob-store.js';
+import type { BlockScheduler } from '../../storage/blobs/block-scheduler.js';
+import { DiskBlobs } from '../../storage/blobs/disk-blobs.js';
+import { serverHistory } from '../../storage/kv/change-ring.js';
+import type { Store } from '../../storage/kv/store.js';
+import { DamagedDatabase } from '../../storage/lmdb/damaged-database.js';
+import { databaseIn } from '../../storage/lmdb/data-folder.js';
+import { LmdbStore, frozenReader } from '../../storage/lmdb/lmdb-store.js';
+import { restoreAdvice } from '../../operations/backup/restore-advice.js';
+import { fileReserve, filesFolder } from '../blobs/files-folder.js';
+import { readStoredTime } from '../clock/clock-monitor.js';
+import { encodeClock } from '../clock/encode-clock.js';
+import type { StoredTime } from '../clock/jump-detector.js';
+import { machineClock } from '../clock/machine-clock.js';
+import { ServiceClock } from '../clock/service-clock.js';
+import type { Config } from '../../config/config.js';
+import { DatabaseErasure } from '../erasure/database-erasure.js';
+import { Conditions, encodeCondition } from '../conditions/conditions.js';
+import type { Condition } from '../conditions/conditions.js';
+import { nodeConditions } from '../conditions/node-conditions.js';
+import type { StoreMetrics } from '../../operations/metrics/store-metrics.js';
+import type { OwnAddresses } from '../peers/node-directory.js';
+import { StartError } from '../../process/start-error.js';
+import { build, version } from '../../process/version.js';
+import { announcedAddresses } from '../public-url/announced-addresses.js';
+import { DamagedRows } from '../repair/damaged-rows.js';
+import type { Addresses } from '../../rpc/request-context.js';
+import type { Cluster, ClusterStatus, NodeStatus } from '../status/cluster.js';
+import type { Backend } from './backend.js';
+import { isInForce, readHold } from './hold-file.js';
+import { UpgradeHold } from './upgrade-hold.js';
+
+/** Free space in bytes below which the level is LOW. The store itself reserves some space. */
+const low = 256 * 1_024 * 1_024;
+
+/** Milliseconds between two log entries about a failing disk. */
+const faultPause = 10_000;
+
+/** Milliseconds between measurements of the free space. */
+const spaceInterval = 10_000;
+
+const nodeId = 'standalone';
+
+const upgradePostponed = (schema: number): Condition => ({
+  id: 'UPGRADE_POSTPONED',
+  severity: 'warning',
+  nodeId,
+  message:
+    'The data could not be upgraded at the last start. ' +
+    `Features that need the new schema are turned off${schema < tables.signingKey.sinceSchema ? ', and anyone with a copy of the data folder could use it to sign in' : ''}.`,
+  remedy:
+    'Fix the cause shown in the log, such as a full disk or an unreachable bucket, and restart the server.',
+});
+
+/** A single server with the embedded store. */
+export class StandaloneBackend implements Backend, Cluster {
+  readonly cluster = this;
+  readonly leads = true;
+  readonly runsJobs = true;
+  readonly alone = true;
+  readonly quotaBytes = 0;
+  readonly requestTimeout = undefined;
+  readonly leaderChanges = 0;
+  missing = nothingMissing;
+  unindexedMessages = 0;
+  packs: Cluster['packs'];
+  readonly failure: Promise<Error>;
+  readonly conditions: Conditions;
+  private readonly erasure: DatabaseErasure;
+  private readonly spaceJob: Job;
+  /** As last measured. */
+  private space: { readonly space: SpaceLevel; readonly diskFreeBytes: bigint } | undefined;
+  private readonly hold: UpgradeHold;
+  addresses: Addresses = { servers: [], webServers: [] };
+  private own: OwnAddresses = { server: '', web: '' };
+
+  private constructor(
+    private readonly config: Config,
+    private readonly store: LmdbStore,
+    private readonly logger: Pick<Logger, 'info' | 'warn' | 'error'>,
+    readonly clock: ServiceClock,
+    private readonly damaged: DamagedRows,
+  ) {
+    this.conditions = new Conditions(logger, () => nodeConditions({ ...this.ownStatus, ...this.space }));
+    this.spaceJob = new Job({
+      ...{ name: 'free_space', observer: undefined, interval: spaceInterval, firstDelay: 0 },
+      run: async () => {
+        await this.node();
+      },
+    });
+    this.erasure = new DatabaseErasure(nodeId, store, logger);
+    this.hold = new UpgradeHold({
+      ...{ serverData: config.serverData, logger, now: Date.now },
+      readSchema: async () => readSchema(store),
+    });
+    this.failure = store.failure.then(
+      ({ message, cause }) =>
+        explainDamage(config, cause) ??
+        new StartError(
+          `the server can no longer write to ${config.serverData} (${message}). Check the disk, then start the server again.`,
+        ),
+    );
+  }
+
+  get ready(): boolean {
+    return this.store.writable;
+  }
+
+  /** Throws FolderError, SchemaError, or StartError if an import into the store is incomplete. */
+  static async open(
+    config: Config,
+    logger: Pick<Logger, 'info' | 'warn' | 'error'>,
+    observe: StoreMetrics['observe'],
+  ): Promise<StandaloneBackend> {
+    const { serverData: folder } = config;
+    const onFault = faultLog(folder, logger);
+    const stored = (await readStoredTime(folder)) ?? (await lastWrite(folder));
+    const damaged = new DamagedRows(nodeId);
+    const store = await LmdbStore.open({
+      folder,
+      accept: requireKnownSchema,
+      onFault,
+      onDamage: damaged.note,
+      observe,
+      feedHistory: serverHistory,
+    }).catch((error: unknown) => {
+      throw explainDamage(config, error) ?? error;
+    });
+    try {
+      if (await importUnfinished(store)) {
+        throw new StartError(
+          `an import or restore into ${config.serverData} was interrupted. Finish it first by running it again with the same file.`,
+        );
+      }
+      await tryUpgrade(store, config, logger);
+      await store.holdReserve();
+      await store.watchForDamage((err) => logger.warn({ err }, 'could not check the database for damage'));
+      if (store.erasureWaits) {
+        const { bytes, bytesAvailable } = await store.size();
+        logger.warn(
+          { bytes, bytesAvailable },
+          'deleted data is still on the disk. It will be erased once there is enough free space for a second copy of the database.',
+        );
+      }
+      const backend = new StandaloneBackend(
+        config,
+        store,
+        logger,
+        new ServiceClock(machineClock(), true, stored),
+        damaged,
+      );
+      await backend.hold.check();
+      return backend;
+    } catch (error) {
+      await store.close();
+      throw error;
+    }
+  }
+
+  async start(): Promise<Store> {
+    this.conditions.watch(() => this.erasure.conditions);
+    this.conditions.watch(() => this.damaged.conditions);
+    this.damaged.start(this.store);
+    this.erasure.start();
+    this.spaceJob.start();
+    const { hold } = this;
+    this.conditions.watch(() =>
+      hold.schema < newestSchema && !hold.current ? [upgradePostponed(hold.schema)] : hold.conditions,
+    );
+    hold.start();
+    return Promise.resolve(this.store);
+  }
+
+  get upgradeHold(): Cluster['upgradeHold'] {
+    return this.hold.current;
+  }
+
+  async finalizeUpgrade(): Promise<void> {
+    await raiseSchema(this.store);
+    this.logger.info({ schema: newestSchema }, 'an operator has finalized the upgrade');
+    await this.hold.check();
+  }
+
+  async openBlobs(turns: BlockScheduler): Promise<BlobStore> {
+    const { serverData, files } = this.config;
+    const folder = join(serverData, filesFolder);
+    const disk = await DiskBlobs.open(folder, { reserve: fileReserve, turns });
+    if (!files.s3) return disk;
+    const { openBucket } = await import('../blobs/open-bucket.js');
+    const random = (count: number) => randomBytes(count);
+    const incarnation = await readIncarnation({ store: this.store, random });
+    const isMyTurn = () => true;
+    const { logger, conditions } = this;
+    const health = { nodeId, conditions };
+    return openBucket({ s3: files.s3, folder, disk, nodes: disk, incarnation, isMyTurn, logger, health });
+  }
+
+  announce(own: OwnAddresses): void {
+    this.own = own;
+    this.addresses = announcedAddresses(this.config, [own]);
+  }
+
+  /** A single server has no other nodes. */
+  share(): void {
+    return undefined;
+  }
+
+  async searchRemoteIndexes(): Promise<undefined> {
+    return Promise.resolve(undefined);
+  }
+
+  async status(): Promise<ClusterStatus> {
+    const nodes = [await this.node()];
+    return {
+      nodeId,
+      nodes,
+      faultsToleratedNow: 0,
+      faultsToleratedMax: 0,
+      conditions: this.conditions.encode(),
+    };
+  }
+
+  async node(): Promise<NodeStatus> {
+    const stored = await this.storeStatus().catch(() => undefined);
+    if (stored) this.space = { space: stored.space, diskFreeBytes: stored.diskFreeBytes };
+    return { ...this.ownStatus, ...stored, conditions: this.conditions.own.map(encodeCondition) };
+  }
+
+  private get ownStatus() {
+    return {
+      id: nodeId,
+      serverAddress: this.own.server,
+      webAddress: this.own.web,
+      role: NodeRole.STANDALONE,
+      // A single server is its own majority, and loses it when the disk fails.
+      health: this.ready ? NodeHealth.HEALTHY : NodeHealth.NO_QUORUM,
+      version,
+      build,
+      missingFileBytes: BigInt(this.missing.bytes),
+      ...this.underReplicated,
+      ...encodeClock(this.clock.read()),
+      unindexedMessages: BigInt(this.unindexedMessages),
+    };
+  }
+
+  private get underReplicated() {
+    // With a bucket, `missing` is what this server has and must move there.
+    const { files, packs } = this.config.files.s3?.retire === false ? nothingMissing : this.missing;
+    return { underReplicatedFiles: files, underReplicatedPacks: packs };
+  }
+
+  private async storeStatus() {
+    const { revision } = await this.store.read([]);
+    const { bytes, bytesInUse, bytesAvailable, full } = await this.store.size();
+    return {
+      appliedRevision: BigInt(revision),
+      databaseBytes: BigInt(bytes),
+      databaseBytesInUse: BigInt(bytesInUse),
+      diskFreeBytes: BigInt(bytesAvailable),
+      space: levelOf(bytesAvailable + bytes - bytesInUse, full),
+    };
+  }
+
+  async close(): Promise<void> {
+    await this.conditions.close();
+    await this.spaceJob.close();
+    await this.damaged.close();
+    await this.erasure.close();
+    await this.hold.close();
+    await this.store.close();
+  }
+}
+
+function explainDamage(config: Config, cause: unknown): StartError | undefined {
+  if (!(cause instanceof DamagedDatabase)) return undefined;
+  return new StartError(`${cause.finding}. ${restoreAdvice(config, cause)}`, { cause });
+}
+
+/** For folders of versions that stored no time. */
+async function lastWrite(folder: string): Promise<StoredTime | undefined> {
+  const found = await stat(databaseIn(folder)).catch(() => undefined);
+  return found && { time: found.mtimeMs, jump: 0 };
+}
+
+/** Upgrades older data unless it is held, or postpones that if it fails and the data can be served as it is. Throws StartError. */
+async function tryUpgrade(
+  store: LmdbStore,
+  config: Config,
+  logger: Pick<Logger, 'info' | 'warn'>,
+): Promise<void> {
+  const schema = await readSchema(store);
+  if (schema >= newestSchema) return;
+  if (await isHeld(store, config)) {
+    if (schema >= oldestServedSchema) return;
+    throw new StartError(
+      `the upgrade is on hold, but this version cannot run on data with schema ${schema}. Run "holdfast upgrade finalize", or go back to the previous version.`,
+    );
+  }
+  if (schema < oldestServedSchema) return upgrade(store, config, logger);
+  // The backup must not take the space of the reserve.
+  await store.holdReserve();
+  try {
+    await upgrade(store, config, logger);
+  } catch (error) {
+    logger.warn({ err: error, schema }, 'the data upgrade is postponed until the next start');
+  }
+}
+
+async function isHeld(store: Store, { serverData }: Config): Promise<boolean> {
+  return isInForce(await readHold(serverData), await readSchema(store));
+}
+
+/** Raises the data to this program's schema. Makes a backup first, and throws StartError if that fails. */
+async function upgrade(store: Store, config: Config, logger: Pick<Logger, 'info'>): Promise<void> {
+  // New data has no accounts yet, and nothing to go back to.
+  if ((await store.count(tables.account.range())) === 0) {
+    await raiseSchema(store);
+    return;
+  }
+  // Loaded only here, because most starts upgrade nothing.
+  const { backUpBeforeUpgrade } = await import('../../operations/backup/upgrade-backup.js');
+  const backup = await backUpBeforeUpgrade(store, config, logger);
+  // A backup can take minutes, during which `upgrade hold` still succeeds.
+  if (await isHeld(store, config)) return;
+  await raiseSchema(store);
+  logger.info({ backup }, 'the data was upgraded. To go back to the previous version, restore this backup.');
+}
+
+/** Logs that the disk fails, but not for every call. */
+function faultLog(folder: string, logger: Pick<Logger, 'error'>): (error: Error) => void {
+  let silentUntil = -Infinity;
+  return (error) => {
+    const now = performance.now();
+    if (now < silentUntil) return;
+    silentUntil = now + faultPause;
+    const advice = error.message === frozenReader ? 'Resume or end that process.' : 'Check the disk.';
+    const message = `new data is being rejected because ${folder} cannot be written (${error.message}). ${advice}`;
+    logger.error({ err: error }, message);
+  };
+}
+
+function levelOf(room: number, full: boolean): SpaceLevel {
+  if (full) return SpaceLevel.FULL;
+  return room < low ? SpaceLevel.LOW : SpaceLevel.OK;
+}

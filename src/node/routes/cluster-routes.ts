@@ -1,0 +1,92 @@
+import { timestampFromMs } from '@bufbuild/protobuf/wkt';
+import { ClusterService, NodeRole } from '../../api/holdfast/v1/cluster_pb.js';
+import { maxPageSize } from '../../chat/pagination/paging.js';
+import type { Chat } from '../../features/create-chat.js';
+import { maxTextBytes } from '../../model/limits.js';
+import type { BackupSchedule } from '../../model/types.js';
+import { authenticate } from '../../rpc/auth/authenticate.js';
+import { actorOf, anybody, sessionOrOperator } from '../../rpc/auth/policies.js';
+import { encodeBackupSchedule } from '../../rpc/codec/encode-backup.js';
+import type { RequestContext } from '../../rpc/request-context.js';
+import { unary } from '../../rpc/route.js';
+import type { Routes } from '../../rpc/route.js';
+import type { NodeStatus } from '../status/cluster.js';
+import { publicClusterId } from '../status/public-cluster-id.js';
+
+const { method } = ClusterService;
+
+/** Operators have to see the status when nobody can sign in, too. */
+const statusPolicy = { ...sessionOrOperator, bots: 'read', breakGlass: true, priority: 'exempt' } as const;
+
+export const clusterRoutes: Routes<Chat> = [
+  unary(method.getStatus, 'read', statusPolicy, async (call, request) => {
+    const { quotaBytes, packs } = call.cluster;
+    const mayProbe = request.probeRaftPort && call.operator !== undefined;
+    const [status, raftProbes = [], schedule] = await Promise.all([
+      call.cluster.status(),
+      mayProbe ? call.cluster.leadership?.probeOwnRaftPort() : undefined,
+      visibleSchedule(call),
+    ]);
+    return {
+      ...status,
+      raftProbes,
+      nodes: withMaintenance(call, status.nodes),
+      url: call.addresses.url ?? '',
+      servers: [...call.addresses.servers],
+      webServers: [...call.addresses.webServers],
+      ...(packs && {
+        packs: {
+          messages: BigInt(packs.messages),
+          bytes: BigInt(packs.bytes),
+          waitingMessages: BigInt(packs.waiting),
+        },
+      }),
+      ...(schedule && { backupSchedule: encodeBackupSchedule(schedule) }),
+      ...(call.cluster.upgradeHold && { upgradeHoldTime: timestampFromMs(call.cluster.upgradeHold.time) }),
+      limits: { quotaBytes: BigInt(quotaBytes), textBytes: maxTextBytes, pageSize: maxPageSize },
+    };
+  }),
+
+  // Needs no login: checking one can take a round trip to the leader, which would add to the measured time.
+  unary(method.ping, 'read', { ...anybody, breakGlass: true, priority: 'exempt' }, (call, request) => {
+    const { identity, ready, cachedNode } = call.cluster;
+    return {
+      ...(request.listServers && { servers: [...call.addresses.servers] }),
+      ready: ready && cachedNode?.role !== NodeRole.LEARNER,
+      ...(identity && {
+        nodeId: identity.nodeId,
+        clusterId: publicClusterId(identity.clusterId),
+      }),
+    };
+  }),
+];
+
+function withMaintenance(call: RequestContext<Chat>, nodes: readonly NodeStatus[]): NodeStatus[] {
+  try {
+    const { current } = call.chat.maintenance;
+    return nodes.map((node) => {
+      const end = current.get(node.id);
+      return end === undefined ? node : { ...node, maintenanceEndTime: timestampFromMs(end) };
+    });
+  } catch {
+    // A node that has not reached its store yet knows of no maintenance.
+    return [...nodes];
+  }
+}
+
+/** Only for those who may see the last backup, because it names paths and errors. */
+async function visibleSchedule(call: RequestContext<Chat>): Promise<BackupSchedule | undefined> {
+  const schedule = call.scheduledBackups?.schedule;
+  // Before their first attempt, there is nothing to say about the default snapshots.
+  if (schedule?.local && !schedule.lastSuccess && !schedule.lastFailure) return undefined;
+  if (!schedule || call.operator !== undefined) return schedule;
+  // The check of the role would hold up the status just when it is needed most.
+  if (!call.cluster.ready) return undefined;
+  try {
+    const caller = await authenticate(call, statusPolicy, 'cached');
+    await call.chat.backups.get(await actorOf(call, caller));
+    return schedule;
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,165 @@
+import { NodeService } from '../../api/holdfast/internal/v1/node_pb.js';
+import type { Piece as ApiPiece } from '../../api/holdfast/internal/v1/node_pb.js';
+import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
+import { ChatError } from '../../chat/errors/chat-error.js';
+import { asRefusal } from '../../features/messaging/files/blob-errors.js';
+import { BlobError } from '../../storage/blobs/blob-store.js';
+import type { Chunk } from '../../storage/blobs/blob-store.js';
+import { clusterNode, policy, runningNode } from '../../rpc/auth/policies.js';
+import { requireNode } from '../../rpc/auth/require-node.js';
+import { apiReadiness } from '../dns/ask-readiness.js';
+import { answerReadiness } from '../dns/readiness-links.js';
+import { ForwardingHandler } from '../forwarding/forwarding-handler.js';
+import { dataBytes } from '../../rpc/codec/data-bytes.js';
+import { conditionKey } from '../conditions/conditions.js';
+import { generatorStream } from '../../rpc/generator-stream.js';
+import type { RequestContext } from '../../rpc/request-context.js';
+import { duplex, stream, unary } from '../../rpc/route.js';
+import type { Route } from '../../rpc/route.js';
+import type { LocalChunks } from '../status/cluster.js';
+
+const { method } = NodeService;
+
+/**
+ * Without a majority, `backup` and `recover` collect chunks with nothing but a node's folder. They read the bucket
+ * themselves, so a stolen folder gets no access to it here.
+ */
+const chunkReader = policy(clusterNode, async (call): Promise<'readHere' | 'readFromDisk'> => {
+  requireNode(call);
+  if (await call.cluster.peerAccess?.mayUseData(call)) return 'readHere';
+  if ((await call.cluster.node()).health === NodeHealth.NO_QUORUM) return 'readFromDisk';
+  throw new ChatError('TOKEN_MALFORMED');
+});
+
+/** An old copy of a folder has old secrets, and is the one that has to hear the witnesses. */
+const nodeOrOldCopy = policy(clusterNode, (call): 'member' | 'listener' => {
+  const access = call.misdirected ? undefined : call.cluster.peerAccess;
+  if (access?.hasMemberKey(call)) return 'member';
+  if (access?.hasRetiredSecret(call)) return 'listener';
+  requireNode(call);
+  return 'member';
+});
+
+export const coreNodeRoutes: readonly Route[] = [
+  unary(method.getNode, 'read', clusterNode, async (call, { probe, logEnd, readiness }) => {
+    if (readiness) {
+      const { identity, readiness: own = 'waiting' } = call.cluster;
+      return { node: { id: identity?.nodeId ?? '' }, readiness: apiReadiness[own] };
+    }
+    if (!probe) {
+      const node = await call.cluster.node();
+      const end =
+        logEnd && node.health !== NodeHealth.HEALTHY ? await call.cluster.ownCopy?.logEnd() : undefined;
+      return { node, ...(end && { logEnd: { ...end, term: BigInt(end.term), index: BigInt(end.index) } }) };
+    }
+    const { cachedNode, clock, settingDigests, conditions } = call.cluster;
+    return {
+      node: cachedNode ?? {},
+      announced: conditions.announced.map(conditionKey),
+      ...(settingDigests && { settings: settingDigests }),
+      clock: {
+        wallTime: clock.machine.wall(),
+        ...(clock.anchored && { serviceTime: clock.now() }),
+        confirmed: clock.confirmedNow() !== undefined,
+      },
+    };
+  }),
+
+  duplex(method.askReadiness, { ...clusterNode, openEnded: true }, ({ cluster }, answer) =>
+    answerReadiness(() => cluster.readiness ?? 'waiting', answer),
+  ),
+
+  unary(method.shareLive, 'read', runningNode, (call, request) => {
+    const typing = request.typing.map(({ conversationId, accountId, username, threadSeq }) => ({
+      ...{ conversationId, accountId, username },
+      ...(threadSeq > 0n && { threadSeq: Number(threadSeq) }),
+    }));
+    const signals = request.calls.map(({ conversationId, accountId, username, toAccountId, content }) => ({
+      ...{ conversationId, accountId, username, toAccountId, content },
+    }));
+    call.chat.live.receive({ present: request.present, typing, signals });
+    return {};
+  }),
+
+  duplex(method.commit, { ...runningNode, openEnded: true }, (call, answer, { commitSecret }) => {
+    const { forwardingTarget } = call.cluster;
+    if (!forwardingTarget) throw new ChatError('STORE_UNAVAILABLE');
+    return new ForwardingHandler(forwardingTarget, commitSecret, answer);
+  }),
+
+  unary(method.checkRows, 'read', runningNode, async ({ cluster }, request) => {
+    if (!cluster.rowCopies) throw new ChatError('STORE_UNAVAILABLE');
+    return cluster.rowCopies.respond(request);
+  }),
+
+  unary(method.takePiece, 'long', runningNode, async (call, request) => {
+    const taking = localChunks(call).take(decodeChunk(request.piece), request.holder);
+    await taking.catch((error: unknown) => {
+      throw asRefusal(error);
+    });
+    return {};
+  }),
+
+  stream(
+    method.readPiece,
+    chunkReader,
+    (call, { piece, from, to }, source) => {
+      const bytes = localChunks(call)[source](decodeChunk(piece), from, to);
+      return { items: generatorStream(orNotFound(bytes)) };
+    },
+    (data: Uint8Array) => ({ data }),
+    dataBytes,
+  ),
+
+  unary(method.removePieces, 'long', runningNode, async (call, request) => {
+    await localChunks(call).removeHere(request.names);
+    return {};
+  }),
+
+  unary(method.getCandidacy, 'read', clusterNode, async (call) => {
+    return (await call.cluster.leadership?.candidacy()) ?? {};
+  }),
+
+  unary(method.campaign, 'long', runningNode, async ({ cluster }, { leaderId }) => ({
+    replaced: (await cluster.leadership?.campaign((member) => member.leaderId === leaderId)) ?? false,
+  })),
+
+  unary(method.stayAside, 'long', runningNode, async ({ cluster: { leadership, identity } }, { seconds }) => {
+    return (identity && (await leadership?.stepDown(identity.nodeId, seconds))) ?? {};
+  }),
+
+  unary(method.probeRaftPort, 'long', clusterNode, async (call, request) => {
+    const reachable = await call.cluster.leadership?.probeRaftPort(request.nodeId, request.timeout);
+    return reachable === undefined ? {} : { reachable };
+  }),
+
+  unary(method.witness, 'read', nodeOrOldCopy, async (call, { testimony }, caller) => {
+    const { witnesses } = call.cluster;
+    if (witnesses?.isPreparing) return { preparing: true };
+    if (caller === 'listener') return { testimony: witnesses?.testify(call.sender) ?? '' };
+    const isProven = async () => (await call.cluster.peerAccess?.mayUseData(call)) === true;
+    return { testimony: (await witnesses?.respond(call.sender, testimony, isProven)) ?? '' };
+  }),
+];
+
+/** The chunks of files that this node shares with the others. Throws STORE_UNAVAILABLE on a single server. */
+function localChunks(call: RequestContext): LocalChunks {
+  const chunks = call.cluster.localChunks;
+  if (!chunks) throw new ChatError('STORE_UNAVAILABLE');
+  return chunks;
+}
+
+function decodeChunk(piece: ApiPiece | undefined): Chunk {
+  const { name = '', size = 0, hashes = new Uint8Array() } = piece ?? {};
+  return { name, size, hashes };
+}
+
+/** A node that was away has not fetched every piece yet, which is no error for its log. Its own reconciler reports damage. */
+async function* orNotFound(bytes: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, undefined> {
+  try {
+    yield* bytes;
+  } catch (cause) {
+    const isMissing = cause instanceof BlobError && cause.code === 'MISSING';
+    throw isMissing ? new ChatError('FILE_NOT_FOUND', { cause }) : cause;
+  }
+}

@@ -1,0 +1,26 @@
+import type { Condition } from '../../node/conditions/conditions.js';
+
+/** `kinds`: of the notices that have reached nobody. Everybody can read a condition, so it names no channel. */
+export function noticeConditions(kinds: ReadonlySet<string>): Condition[] {
+  const conditions: Condition[] = [];
+  if (
+    ['page-unreached', 'page-stalled', 'page-unanswered', 'monitor-unpaged', 'page-unresolved'].some((kind) =>
+      kinds.has(kind),
+    )
+  )
+    conditions.push({
+      ...{ id: 'PAGE_UNNOTICED', severity: 'critical', nodeId: '' },
+      message:
+        'An urgent message has gone unanswered. Holdfast tried to warn the owners, but could not reach any of them by push or email.',
+      remedy:
+        'As an owner, run "holdfast notices" or open the web app to find the message. To clear this condition, acknowledge the message ' +
+        'or run "holdfast notices --dismiss all". Then turn on push notifications or email, or add a contact method.',
+    });
+  if (kinds.has('step-emptied'))
+    conditions.push({
+      ...{ id: 'STEP_UNOWNED', severity: 'warning', nodeId: '' },
+      message: 'An escalation step has no one to notify, and no channel or workspace owner could be warned.',
+      remedy: 'Check the log to see which channel is affected, and give that channel an owner.',
+    });
+  return conditions;
+}

@@ -1,0 +1,77 @@
+import { SecretService } from '../../api/holdfast/internal/v1/secret_pb.js';
+import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
+import { ChatError } from '../../chat/errors/chat-error.js';
+import { operatorOnly } from '../../rpc/auth/policies.js';
+import type { RequestContext } from '../../rpc/request-context.js';
+import { unary } from '../../rpc/route.js';
+import type { Routes } from '../../rpc/route.js';
+import { secretRotationReasons } from '../../features/workspace/secret-rotation/reasons.js';
+import { named } from '../../features/workspace/secret-rotation/secret-items.js';
+import type {
+  RemainingId,
+  RotationReport,
+  SecretItem,
+} from '../../features/workspace/secret-rotation/secret-items.js';
+import type {
+  RotationChoices,
+  SecretRotation,
+} from '../../features/workspace/secret-rotation/secret-rotation.js';
+
+type Services = { readonly secretRotation: SecretRotation };
+
+const { method } = SecretService;
+
+export const secretRotationRoutes: Routes<Services> = [
+  // No login may call this: a thief may have an owner's session, and could lock everybody else out with it.
+  unary(method.rotateSecrets, 'long', operatorOnly, async (call, request, operator) => {
+    const choices = { endSessions: request.endSessions, resetTwoFactor: request.resetTwoFactor };
+    await call.chat.secretRotation.writeAuditLog(operator, choices);
+    const { replaced, remaining } = await rotate(call, choices).catch((cause: unknown) => {
+      throw call.signal?.aborted ? new ChatError(secretRotationReasons.REQUEST_CANCELLED, { cause }) : cause;
+    });
+    return { replaced: replaced.map(encodeItem), remaining: remaining.map(encodeItem) };
+  }),
+];
+
+async function rotate(call: RequestContext<Services>, choices: RotationChoices): Promise<RotationReport> {
+  // The nodes' secrets go first, because they permit writes to the store.
+  const nodes = await rotateNodeSecrets(call);
+  const hasOlderNodes = nodes.remaining.some(({ id }) => id === 'older_nodes');
+  const store = await call.chat.secretRotation.run({ ...choices, hasOlderNodes, signal: call.signal });
+  return {
+    replaced: [...nodes.replaced, ...store.replaced],
+    remaining: [...nodes.remaining, ...store.remaining, ...outsideSecrets(call)],
+  };
+}
+
+async function rotateNodeSecrets({ cluster, signal }: RequestContext<Services>): Promise<RotationReport> {
+  const { secrets, pki } = cluster;
+  if (!secrets) return { replaced: [], remaining: [] };
+  const authority = await pki?.progress();
+  const isReplaced = await secrets.rotate(signal);
+  const { nodes } = await cluster.status();
+  const older = nodes.map(({ id }) => id).filter((id) => secrets.isOlder(id));
+  const unavailable = nodes.filter(({ health }) => health !== NodeHealth.HEALTHY).map(({ id }) => id);
+  const remaining: SecretItem<RemainingId>[] = [
+    ...named('older_nodes', older),
+    ...named('unavailable_nodes', unavailable),
+  ];
+  if (!isReplaced) remaining.push({ id: 'node_secrets' });
+  if (authority?.step) remaining.push({ id: 'authority_rotation' });
+  else if (authority) remaining.push({ id: authority.due ? 'authority_due' : 'authority' });
+  return { replaced: isReplaced ? [{ id: 'node_secrets' }] : [], remaining };
+}
+
+function outsideSecrets({ acme, configuredSecrets }: RequestContext<Services>): SecretItem<RemainingId>[] {
+  const { certificates = [], credentials = [], hasProviders = false } = configuredSecrets ?? {};
+  return [
+    ...named('certificates', certificates),
+    ...(acme ? [{ id: 'acme' } as const] : []),
+    ...named('configuration', credentials),
+    ...(hasProviders ? [{ id: 'refresh_tokens' } as const] : []),
+  ];
+}
+
+function encodeItem({ id, count = 0, names = [] }: SecretItem<string>) {
+  return { id, count, names: [...names] };
+}

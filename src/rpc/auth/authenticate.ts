@@ -1,0 +1,68 @@
+import { isSessionToken } from '../../chat/auth/sessions/session-token.js';
+import type { Caller } from '../../chat/context/types.js';
+import { ChatError } from '../../chat/errors/chat-error.js';
+import type { Rules } from '../policy.js';
+import type { RequestContext } from '../request-context.js';
+import { requireRequestInReach } from './bot-reach.js';
+import { noteReads, requireScope } from './bot-scopes.js';
+import type { BotRules } from './bot-scopes.js';
+
+/**
+ * How a session is checked.
+ * - `current`: read from the store, even if it is cached. That read is the request's barrier.
+ * - `cached`: taken from the cache if it is there.
+ * - `patient`: like `cached`, but may wait 0.1 s longer, which is cheaper when many sessions call at once.
+ */
+export type Freshness = 'current' | 'cached' | 'patient';
+
+/**
+ * Checks the session, and what the rules allow it. `request`: checked against the reach of a bot's token.
+ * Throws the errors of `callerOf` and CALLS_TOO_MANY, for bots BOT_SCOPE_DENIED, BOT_TOO_FAST or CONVERSATION_NOT_FOUND,
+ * and for break-glass sessions BREAK_GLASS_RESTRICTED.
+ */
+export async function authenticate(
+  call: RequestContext,
+  rules: Rules & BotRules,
+  freshness: Freshness,
+  request?: unknown,
+): Promise<Caller> {
+  const { chat, limits, screening } = call;
+  const current = freshness === 'current';
+  call.screening = undefined;
+  const isScreened = screening && (screening.current || !current);
+  const caller = isScreened
+    ? screening.caller
+    : await callerOf(call, { patient: freshness === 'patient', current });
+  limits.call(caller.sessionId);
+  requireScope(chat, caller, rules);
+  if (request !== undefined) {
+    requireRequestInReach(caller, request);
+    noteReads(chat, caller, rules, request);
+  }
+  if (caller.breakGlassUntil !== undefined && !rules.breakGlass)
+    throw new ChatError('BREAK_GLASS_RESTRICTED');
+  return caller;
+}
+
+/** Checks only the session. Throws TOKEN_MISSING, TOKEN_MALFORMED, SESSION_ENDED, SESSION_EXPIRED or IMPORT_UNFINISHED. */
+export function callerOf(
+  call: RequestContext,
+  { patient = false, current }: { readonly patient?: boolean; readonly current: boolean },
+): Promise<Caller> {
+  return call.chat.sessions.authenticate(tokenOf(call), { patient, current, address: () => call.address });
+}
+
+/** Throws TOKEN_MISSING, TOKEN_MALFORMED or SESSION_ENDED. */
+export function tokenOf({ authorization, generation }: RequestContext): string {
+  if (authorization === undefined || authorization === '') throw new ChatError('TOKEN_MISSING');
+  const token = tokenIn(authorization);
+  if (token === undefined) throw new ChatError('TOKEN_MALFORMED');
+  // To a client that has seen a rewind, TOKEN_MALFORMED means that the server does not know its scheme.
+  if (generation && !isSessionToken(token)) throw new ChatError('SESSION_ENDED');
+  return token;
+}
+
+export function tokenIn(authorization: string): string | undefined {
+  // Hubot and others insist on Slack's prefixes. They use the same token for downloads.
+  return /^(?:bearer|holdfast) +(?:xoxb-|xapp-)?(\S+) *$/i.exec(authorization)?.[1];
+}

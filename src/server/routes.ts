@@ -1,0 +1,63 @@
+import type { Route } from '../rpc/route.js';
+import { authorityRoutes } from '../node/routes/authority-routes.js';
+import { backupRoutes } from '../operations/routes/backup-routes.js';
+import { certificateRoutes } from '../node/routes/certificate-routes.js';
+import { clusterRoutes } from '../node/routes/cluster-routes.js';
+import { conversationRoutes } from '../transport/routes/conversation-routes.js';
+import { features } from '../features/features.js';
+import { groupRoutes } from '../transport/routes/group-routes.js';
+import { joinTokenRoutes } from '../node/routes/join-token-routes.js';
+import { keywordRoutes } from '../transport/routes/keyword-routes.js';
+import { leadershipRoutes } from '../node/routes/leadership-routes.js';
+import { messageChangeRoutes } from '../transport/routes/message-change-routes.js';
+import { messageRoutes } from '../transport/routes/message-routes.js';
+import { coreNodeRoutes } from '../node/routes/node-routes.js';
+import { peopleRoutes } from '../transport/routes/people-routes.js';
+import { personalRoutes } from '../transport/routes/personal-routes.js';
+import { preferenceRoutes } from '../transport/routes/preference-routes.js';
+import { securityRoutes } from '../transport/routes/security-routes.js';
+import { sessionRoutes } from '../transport/routes/session-routes.js';
+import { streamRoutes } from '../transport/routes/stream-routes.js';
+import { supportRoutes } from '../operations/routes/support-routes.js';
+import { threadRoutes } from '../transport/routes/thread-routes.js';
+import { upgradeRoutes } from '../node/routes/upgrade-routes.js';
+import { urgentRoutes } from '../transport/routes/urgent-routes.js';
+
+const coreRoutes: readonly Route[] = [
+  ...authorityRoutes,
+  ...backupRoutes,
+  ...certificateRoutes,
+  ...clusterRoutes,
+  ...conversationRoutes,
+  ...groupRoutes,
+  ...joinTokenRoutes,
+  ...keywordRoutes,
+  ...leadershipRoutes,
+  ...messageChangeRoutes,
+  ...messageRoutes,
+  ...coreNodeRoutes,
+  ...peopleRoutes,
+  ...personalRoutes,
+  ...preferenceRoutes,
+  ...securityRoutes,
+  ...sessionRoutes,
+  ...streamRoutes,
+  ...supportRoutes,
+  ...threadRoutes,
+  ...upgradeRoutes,
+  ...urgentRoutes,
+];
+
+/** Without `joinRoutes`, which only the peer port of a managed node serves. */
+const allRoutes = [...coreRoutes, ...features.flatMap((feature) => feature.routes ?? [])];
+
+/** The routes on the clients' ports. */
+export const routes: readonly Route[] = allRoutes.filter(
+  ({ policy }) => policy.credential !== 'operator' && policy.credential !== 'node',
+);
+
+/** The routes on the socket in the data folder. */
+export const operatorRoutes: readonly Route[] = allRoutes.filter(({ policy }) => policy.operator);
+
+/** The requests that the nodes of a cluster send each other. */
+export const nodeRoutes: readonly Route[] = allRoutes.filter(({ policy }) => policy.credential === 'node');

@@ -1,8 +1,0 @@
-import { SupportService } from '../../api/holdfast/internal/v1/support_pb.js';
-import { operatorOnly } from '../auth/policies.js';
-import { unary } from '../rpc/route.js';
-import type { Route } from '../rpc/route.js';
-
-export const supportRoutes: readonly Route[] = [
-  unary(SupportService.method.getDiagnostics, 'read', operatorOnly, async (call) => call.diagnostics()),
-];

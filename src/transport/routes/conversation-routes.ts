@@ -1,0 +1,68 @@
+import { ConversationService } from '../../api/holdfast/v1/conversation_pb.js';
+import { levels } from '../../wire/names.js';
+import { session } from '../../rpc/auth/policies.js';
+import { decodeKinds, decodeSeq, decodeTarget, decodeTime } from '../../rpc/codec/decode.js';
+import { encodeConversation } from '../../rpc/codec/encode.js';
+import { unary } from '../../rpc/route.js';
+import type { Route } from '../../rpc/route.js';
+
+const { method } = ConversationService;
+
+export const conversationRoutes: readonly Route[] = [
+  unary(
+    method.listConversations,
+    'long',
+    { ...session, bots: 'read', breakGlass: true, timed: true },
+    async (call, request, caller) => {
+      const list = async () =>
+        call.chat.conversations.list(caller, { ...request, kinds: decodeKinds(request.kinds) });
+      const { items, nextPageToken, moreArchived = false } = await call.limits.list(caller.accountId, list);
+      return { conversations: items.map(encodeConversation), nextPageToken, moreArchived };
+    },
+  ),
+
+  unary(
+    method.markRead,
+    'change',
+    { ...session, bots: 'read', breakGlass: true, priority: 'background', timed: true },
+    async (call, request, caller) => {
+      const { conversationId, threads, directThreads, markVersion } = request;
+      const seq = decodeSeq(request.seq);
+      const readSeq = await call.chat.conversations.markRead(caller, {
+        conversationId,
+        seq,
+        threads,
+        directThreads,
+        markVersion,
+      });
+      return { readSeq: BigInt(readSeq) };
+    },
+  ),
+
+  unary(
+    method.getConversation,
+    'read',
+    { ...session, bots: 'read', breakGlass: true, timed: true },
+    async (call, request, caller) => {
+      const { target, unopened } = request;
+      const named = target.case === 'handle' ? { handle: target.value } : decodeTarget(target);
+      const conversation = await call.chat.conversations.get(caller, named, { unopened });
+      return { conversation: encodeConversation(conversation) };
+    },
+  ),
+
+  unary(
+    method.setNotifications,
+    'change',
+    { ...session, breakGlass: true },
+    async (call, request, caller) => {
+      const { conversationId, username, level, until } = request;
+      const set = levels.nameOf(level);
+      const time = decodeTime(until);
+      const notifications = set && (time === undefined ? { level: set } : { level: set, until: time });
+      const target = username === '' ? { conversationId } : { username };
+      await call.chat.conversations.setNotifications(caller, { ...target, notifications });
+      return {};
+    },
+  ),
+];

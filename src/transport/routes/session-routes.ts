@@ -1,0 +1,62 @@
+import { SessionService } from '../../api/holdfast/v1/session_pb.js';
+import { deviceOf } from '../../rpc/auth/login-device.js';
+import { loginResponse, secondFactorOf } from '../../rpc/auth/login-steps.js';
+import { anybody, cachedSession, session } from '../../rpc/auth/policies.js';
+import { encodeSession } from '../../rpc/codec/encode.js';
+import { networkOf } from '../../rpc/limits/client-address.js';
+import { unary } from '../../rpc/route.js';
+import type { Route } from '../../rpc/route.js';
+
+const { method } = SessionService;
+
+export const sessionRoutes: readonly Route[] = [
+  unary(method.login, 'long', { ...anybody, priority: 'exempt' }, async (call, request) => {
+    const { chat, address, limits } = call;
+    const { username, password, deviceName, ticket } = request;
+    const origin = networkOf(address);
+    const second = secondFactorOf(call, request);
+    const device = deviceOf(call, request);
+    return loginResponse(call, request, async () =>
+      limits.login(address, async () =>
+        chat.sessions.login({ username, password, deviceName, device, ticket, second, origin, address }),
+      ),
+    );
+  }),
+
+  unary(
+    method.logout,
+    'change',
+    { ...cachedSession, breakGlass: true, priority: 'exempt' },
+    async (call, _, caller) => {
+      await call.chat.sessions.logout(caller);
+      return {};
+    },
+  ),
+
+  unary(
+    method.listSessions,
+    'read',
+    { ...session, breakGlass: true, priority: 'exempt' },
+    async (call, _, caller) => {
+      const sessions = await call.chat.sessions.list(caller);
+      return { sessions: sessions.map(encodeSession) };
+    },
+  ),
+
+  unary(method.revokeSession, 'change', { ...session, priority: 'exempt' }, async (call, request, caller) => {
+    await call.chat.sessions.revoke(caller, request.sessionId);
+    return {};
+  }),
+
+  unary(method.revokeOtherSessions, 'change', { ...session, priority: 'exempt' }, async (call, _, caller) => {
+    await call.chat.sessions.revokeOthers(caller);
+    return {};
+  }),
+
+  unary(method.updateSession, 'change', { ...session, priority: 'exempt' }, async (call, request, caller) => {
+    const { sessionId, deviceName, confirm } = request;
+    return {
+      session: encodeSession(await call.chat.sessions.update(caller, { sessionId, deviceName, confirm })),
+    };
+  }),
+];

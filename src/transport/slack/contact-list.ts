@@ -1,0 +1,57 @@
+import { LRUCache } from 'lru-cache';
+import type { Page } from '../../model/types.js';
+import { Paging, maxPageSize } from '../../chat/pagination/paging.js';
+import { contactsOf } from './lookup.js';
+import type { SlackCall } from './method.js';
+import { pageOf } from './pagination.js';
+
+/** Sorted account ids, read at `time` or later. */
+type Contacts = { readonly time: number; readonly ids: readonly string[] };
+
+/** By session. An id takes about 50 bytes. */
+const cache = new LRUCache<string, Contacts>({
+  maxSize: 500_000,
+  sizeCalculation: ({ ids }) => ids.length + 10,
+  ttl: 10 * 60_000,
+});
+
+/**
+ * A page of the ids of the people who share a conversation with a bot. Finding them reads every member of every
+ * conversation, so the later pages of a listing use what its first page has found. Another node reads them once more.
+ */
+export async function contactPage(request: SlackCall): Promise<Page<string>> {
+  const { call, caller } = request;
+  const paging = new Paging(['slack users'], pageOf(request, maxPageSize), ['text']);
+  // The last id and the time of the first page. Nodes of 0.4 compare the whole text with ids, with the same result.
+  const [after = '', began = ''] = paging.position?.[0].split('.') ?? [];
+  const now = Math.floor(call.cluster.clock.now());
+  const since = Number.parseInt(began, 36) || now;
+  let contacts = paging.position && cache.get(caller.sessionId);
+  if (!contacts || contacts.time < since) {
+    contacts = { time: Math.max(now, since), ids: await readContacts(request) };
+    if (contacts.ids.length > paging.size) cache.set(caller.sessionId, contacts);
+    else cache.delete(caller.sessionId);
+  }
+  const start = indexAfter(contacts.ids, after);
+  const items = contacts.ids.slice(start, start + paging.size);
+  const hasMore = start + paging.size < contacts.ids.length;
+  return { items, nextPageToken: hasMore ? paging.tokenAt([`${items.at(-1)}.${since.toString(36)}`]) : '' };
+}
+
+async function readContacts(request: SlackCall): Promise<string[]> {
+  const ids = new Set<string>();
+  await request.call.limits.list(request.caller.accountId, async () => {
+    for await (const { accountId, deleted } of contactsOf(request)) if (!deleted) ids.add(accountId);
+  });
+  return [...ids].sort();
+}
+
+function indexAfter(ids: readonly string[], after: string): number {
+  let [low, high] = [0, ids.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((ids[middle] ?? '') > after) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}

@@ -1,33 +1,7 @@
 import { isIP } from 'node:net';
 import { z } from 'zod';
-import type { Rate } from '../chat/concurrency/rate-limit.js';
+import type { LimitsConfig } from '../rpc/limits/request-limits.js';
 import { bare, section } from './config-values.js';
-
-/** The configured limits. `false` switches a limit off, which is undefined here. */
-export type LimitsConfig = {
-  /** Accounts created from one address. */
-  readonly accountCreations: Rate | undefined;
-  /** Wrong names or passwords from one address. */
-  readonly failedLogins: Rate | undefined;
-  /** Calls of one session. */
-  readonly calls: Rate | undefined;
-  /** Messages sent by one session. */
-  readonly sends: Rate | undefined;
-  /** Bytes of text sent by one account. */
-  readonly sentBytes: Rate | undefined;
-  /** People whom one account lets into groups, itself among them. */
-  readonly groupAdditions: Rate | undefined;
-  /** Open subscriptions, of one session and in total. */
-  readonly sessionStreams: number | undefined;
-  readonly streams: number | undefined;
-  /** Connections on both ports, from one address and in total. */
-  readonly addressConnections: number | undefined;
-  readonly connections: number | undefined;
-  /** Milliseconds that most calls may take before the node counts as overloaded. */
-  readonly overloadDelay: number | undefined;
-  /** Milliseconds after which a subscriber that does not read is disconnected. */
-  readonly slowReader: number;
-};
 
 const countForm = { error: 'must be a whole number of at least 1, or false' };
 const count = z.int(countForm).min(1, countForm);

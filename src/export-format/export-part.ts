@@ -3,11 +3,11 @@
 import type { z } from 'zod';
 import type { AccountRecord } from '../chat/tables/account-tables.js';
 import type { AnyTable } from '../chat/tables/table.js';
-import type { NewEntry } from '../data/store-io/idempotent-writer.js';
-import type { MomentReader } from '../data/store-io/moment-reader.js';
+import type { NewEntry } from '../storage/kv/store.js';
 import type { AccountRows } from './account-rows.js';
 import { formatVersions, latest } from './export-line.js';
 import type { CoreLine, FormatVersion, Line } from './export-line.js';
+import type { RowReader } from './row-reader.js';
 
 type Part<Value> = {
   /** Orders the parts of one kind, from 1. It is part of the format, so a new part gets a higher one than all others. */
@@ -48,13 +48,13 @@ type FieldOfAccount<Value> = Field<Value> & {
     // For a few accounts whose rows cannot be found by their ids.
     | {
         /** By account id. */
-        readAll(reader: MomentReader, version: FormatVersion): Promise<ReadonlyMap<string, NoInfer<Value>>>;
-        storedVersion(reader: MomentReader): Promise<FormatVersion>;
+        readAll(reader: RowReader, version: FormatVersion): Promise<ReadonlyMap<string, NoInfer<Value>>>;
+        storedVersion(reader: RowReader): Promise<FormatVersion>;
       }
   );
 
 type FieldOfService<Value> = Field<Value> & {
-  read(reader: MomentReader): Promise<NoInfer<Value> | undefined>;
+  read(reader: RowReader): Promise<NoInfer<Value> | undefined>;
   toRows(value: Value): readonly NewEntry[];
 };
 
@@ -70,7 +70,7 @@ export type LinesOfAccount<L> = Lines<L> &
 export type LinesOfSection<L> = Lines<L> & {
   /** Completes "line 12 follows …". */
   readonly title: string;
-  read(reader: MomentReader): AsyncIterable<L>;
+  read(reader: RowReader): AsyncIterable<L>;
 };
 
 type Derivation = Pick<Part<never>, 'position'> & {

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { validateTexts } from '../chat/groups/group-settings.js';
-import { maxBytes } from '../features/identity/encryption-keys/validation.js';
+import { maxOpaqueBytes } from '../model/content/encryption.js';
 import { maxMentions } from '../model/markup/mentions.js';
 import { maxTeamMembers, maxTeamMentions } from '../model/teams.js';
 import { messageExtras } from './change-line.js';
@@ -150,8 +150,8 @@ export const groupLines = [
     type: z.literal('roster_entry'),
     conversation_id: groupId,
     position: count,
-    statement: opaque(maxBytes.document),
-    signature: opaque(maxBytes.key),
+    statement: opaque(maxOpaqueBytes.document),
+    signature: opaque(maxOpaqueBytes.key),
   }),
   z
     .strictObject({

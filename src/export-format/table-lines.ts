@@ -3,7 +3,7 @@ import type { z } from 'zod';
 import type { Row, Table } from '../chat/tables/table.js';
 import { compareKeys } from '../storage/kv/key-codec.js';
 import type { KeyPart } from '../storage/kv/key-codec.js';
-import type { NewEntry } from '../data/store-io/idempotent-writer.js';
+import type { NewEntry } from '../storage/kv/store.js';
 import type {
   AccountLine,
   AccountLines,

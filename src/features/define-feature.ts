@@ -2,6 +2,7 @@ import type { Core, FeatureHooks } from '../chat/chat-host.js';
 import type { AnyTable } from '../chat/tables/table.js';
 import type { Background } from '../chat/tasks/background.js';
 import type { ExportPart } from '../export-format/export-part.js';
+import type { Endpoint } from '../rpc/http/endpoint.js';
 import type { Route, Uses } from '../rpc/route.js';
 
 /** A feature on one node. */
@@ -19,6 +20,8 @@ export type Feature<Needs extends readonly AnyFeature[], Options, Services> = {
   readonly needs?: Needs;
   readonly tables?: Readonly<Record<string, AnyTable>>;
   readonly routes?: readonly Route[];
+  /** Its paths on the web port, besides the methods of the API. */
+  readonly endpoints?: readonly Endpoint[];
   /** What it adds to an export. */
   readonly exportLines?: readonly ExportPart[];
   /** Does no I/O. `options`: the feature's own among those of `createChat`. */
@@ -42,14 +45,18 @@ export type OptionsOf<F extends AnyFeature> = Intersection<Parameters<F['create'
 
 type UsedBy<R> = R extends Uses<infer Services> ? (unknown extends Services ? never : Services) : never;
 
-/** The compiler checks that the feature, or one that it needs, has every service that its routes use. */
+/** The compiler checks that the feature, or one that it needs, has every service that its routes and endpoints use. */
 export function defineFeature<
-  Services extends Omit<Intersection<UsedBy<R>>, keyof ServicesOf<Needs[number]>>,
+  Services extends Omit<Intersection<UsedBy<R | E>>, keyof ServicesOf<Needs[number]>>,
   R extends Route,
+  E extends Endpoint,
   Options = object,
   const Needs extends readonly AnyFeature[] = [],
 >(
-  feature: Feature<Needs, Options, Services> & { readonly routes?: readonly R[] },
+  feature: Feature<Needs, Options, Services> & {
+    readonly routes?: readonly R[];
+    readonly endpoints?: readonly E[];
+  },
 ): Feature<Needs, Options, Services> {
   return feature;
 }

@@ -1,20 +1,14 @@
-import type { CallbackReceiver } from '../adapters/phones/callback-receiver.js';
 import type { CoreChat } from '../chat/chat.js';
 import type { Caller } from '../chat/context/types.js';
 import { ChatError } from '../chat/errors/chat-error.js';
-import type { BotGuard } from '../features/integrations/bots/accounts/bot-guard.js';
-import type { BotReads } from '../features/integrations/bots/accounts/bot-reads.js';
 import type { JobObserver } from '../platform/jobs/job.js';
 import type { ScopeRunner } from '../storage/kv/read-barrier.js';
 import { encodeRewind } from '../wire/generation.js';
-import type { Acme } from '../node/acme/acme.js';
-import type { ConfiguredSecrets } from '../config/configured-secrets.js';
-import type { ZoneSource } from '../node/dns/zone.js';
+import type { BackupSchedule } from '../model/types.js';
 import type { Admission } from './limits/admission.js';
 import { RequestDeadline } from './limits/request-deadline.js';
 import type { RequestLimits } from './limits/request-limits.js';
-import type { BackupScheduler } from '../node/status/backup-scheduler.js';
-import type { Cluster } from '../node/status/cluster.js';
+import type { NodeView } from './node-view.js';
 
 /** The addresses that clients are given. */
 export type Addresses = {
@@ -28,17 +22,27 @@ export type Addresses = {
   readonly nodeOrigins?: string;
 };
 
-/** What only a running server can add to a support bundle. */
-export type Diagnostics = { readonly logLines: string[]; readonly metrics: string };
-
 /** What every request needs of the chat: the core, and the limits that authentication applies to bots. */
-export type ServedChat = CoreChat & { readonly botGuard: BotGuard; readonly botReads: BotReads };
+export type ServedChat = CoreChat & {
+  readonly botGuard: {
+    /** Throws BOT_TOO_FAST. */
+    count(bot: Caller): void;
+    /** Throws if the bot's message would continue a loop of bots. */
+    requireNoLoop(bot: Caller, groupId: string, clientMessageId: string): Promise<void>;
+  };
+  readonly botReads: {
+    /** Tells the loop guard that the bot has read a group; by default, all of its groups. */
+    note(bot: Caller, groupId?: string): Promise<void>;
+    /** The same for a subscription. Returns a function to call when it ends. */
+    follow(bot: Caller): () => void;
+  };
+};
 
 /** What the server provides for every call. `Services`: those of features that its user needs. */
 export interface ServerContext<Services = object> {
   /** Throws STORE_UNAVAILABLE until the store has been reached. */
   readonly chat: ServedChat & Services;
-  readonly cluster: Cluster;
+  readonly cluster: NodeView;
   readonly addresses: Addresses;
   /** Undefined: no call is refused for overload. */
   readonly admission?: Admission | undefined;
@@ -46,19 +50,11 @@ export interface ServerContext<Services = object> {
   readonly requestTimeout?: number | undefined;
   readonly limits: RequestLimits;
   readonly jobObserver?: JobObserver;
-  /** Undefined without `acme` in the configuration. */
-  readonly acme?: Acme | undefined;
-  /** Undefined without `dns` in the configuration. */
-  readonly zone?: ZoneSource | undefined;
-  /** Undefined without `paging` in the configuration. */
-  readonly pagingReceiver?: CallbackReceiver | undefined;
-  readonly scheduledBackups?: BackupScheduler | undefined;
+  readonly scheduledBackups?: { readonly schedule: BackupSchedule | undefined } | undefined;
   /** Returns false for an invalid level. */
   readonly setLogLevel?: (level: string) => boolean;
-  readonly diagnostics?: () => Promise<Diagnostics>;
   /** A shell command that backs up the data, to be run on this machine. */
   readonly backupCommand?: string | undefined;
-  readonly configuredSecrets?: ConfiguredSecrets | undefined;
   /** The date for responses, if the machine's clock shows another one. */
   readonly correctedDate?: string | undefined;
 }
@@ -72,8 +68,8 @@ export type Screening = {
   readonly inScope: ScopeRunner;
 };
 
-/** A call in any protocol. */
-export class RequestContext<Services = object> implements ServerContext<Services> {
+/** A call in any protocol. `Server`: what a route above the features needs of the server, besides `ServerContext`. */
+export class RequestContext<Services = object, Server = object> {
   readonly time: RequestDeadline;
   /** Until `authenticate` has used it. */
   screening: Screening | undefined;
@@ -89,7 +85,7 @@ export class RequestContext<Services = object> implements ServerContext<Services
   peerKey: string | undefined;
 
   constructor(
-    private readonly base: ServerContext<Services>,
+    readonly server: ServerContext<Services> & Server,
     /** The header `authorization`. */
     readonly authorization: string | undefined,
     /** Aborts when the caller has gone. Undefined for gRPC and exchanges, where the stream to the caller ends instead. */
@@ -103,7 +99,7 @@ export class RequestContext<Services = object> implements ServerContext<Services
     /** The header `user-agent`. */
     readonly userAgent = '',
   ) {
-    this.time = new RequestDeadline(base.requestTimeout);
+    this.time = new RequestDeadline(server.requestTimeout);
   }
 
   /** The address of the caller, or of the last untrusted proxy. */
@@ -111,41 +107,17 @@ export class RequestContext<Services = object> implements ServerContext<Services
     return this.findAddress();
   }
 
-  setLogLevel(level: string): boolean {
-    return this.base.setLogLevel?.(level) ?? false;
-  }
-
-  async diagnostics(): Promise<Diagnostics> {
-    return this.base.diagnostics?.() ?? { logLines: [], metrics: '' };
-  }
-
-  get backupCommand(): string | undefined {
-    return this.base.backupCommand;
-  }
-
-  get configuredSecrets(): ConfiguredSecrets | undefined {
-    return this.base.configuredSecrets;
-  }
-
-  get scheduledBackups(): BackupScheduler | undefined {
-    return this.base.scheduledBackups;
-  }
-
-  get acme(): Acme | undefined {
-    return this.base.acme;
-  }
-
   get admission(): Admission | undefined {
-    return this.base.admission;
+    return this.server.admission;
   }
 
   get limits(): RequestLimits {
-    return this.base.limits;
+    return this.server.limits;
   }
 
   /** Also throws HISTORY_REWOUND or SERVER_SUPERSEDED, so that no request reaches another history than it was made for. */
   get chat(): ServedChat & Services {
-    const { chat } = this.base;
+    const { chat } = this.server;
     if (this.generation === undefined) return chat;
     const rewind = chat.rewind();
     if (this.generation > (rewind?.generation ?? 0)) throw new ChatError('SERVER_SUPERSEDED');
@@ -154,11 +126,11 @@ export class RequestContext<Services = object> implements ServerContext<Services
     return chat;
   }
 
-  get cluster(): Cluster {
-    return this.base.cluster;
+  get cluster(): NodeView {
+    return this.server.cluster;
   }
 
   get addresses(): Addresses {
-    return this.base.addresses;
+    return this.server.addresses;
   }
 }

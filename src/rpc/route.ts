@@ -78,12 +78,14 @@ type ExchangeRoute = {
 };
 
 /** `uses` is never set: it lets the compiler check that a route's feature has the services that the route calls. */
-export type Uses<Services> = { readonly uses?: (services: Services) => void };
+export type Uses<Services, Server = object> = {
+  readonly uses?: (services: Services, server: Server) => void;
+};
 
 export type Route = ExchangeRoute | UnaryRoute | StreamRoute | DuplexRoute | UploadRoute;
 
-/** Routes whose handlers find these services of features in `call.chat`. */
-export type Routes<Services> = readonly (Route & Uses<Services>)[];
+/** Routes whose handlers find these services of features in `call.chat`, and `Server` in `call.server`. */
+export type Routes<Services, Server = object> = readonly (Route & Uses<Services, Server>)[];
 
 /** Throws METHOD_UNKNOWN. */
 export type PolicyLookup = (method: DescMethod) => Rules;
@@ -105,16 +107,16 @@ function scopeOf({ screening }: RequestContext): ScopeRunner {
 }
 
 /** `kind`: what happens when the request takes too long. `handle` gets the caller whom the policy has authenticated. */
-export function unary<I extends DescMessage, O extends DescMessage, Who, Services = object>(
+export function unary<I extends DescMessage, O extends DescMessage, Who, Services = object, Server = object>(
   method: DescMethodUnary<I, O>,
   kind: RequestKind,
   policy: Policy<Who, MessageShape<NoInfer<I>>>,
   handle: (
-    call: RequestContext<Services>,
+    call: RequestContext<Services, Server>,
     request: MessageShape<I>,
     who: Who,
   ) => Awaitable<MessageInitShape<O>>,
-): UnaryRoute & Uses<Services> {
+): UnaryRoute & Uses<Services, Server> {
   return {
     kind: 'unary',
     method,
@@ -124,7 +126,7 @@ export function unary<I extends DescMessage, O extends DescMessage, Who, Service
       const work = () =>
         scopeOf(call)(() =>
           policy.guard(call, policy, request, (who) =>
-            handle(call as RequestContext<Services>, request, who),
+            handle(call as RequestContext<Services, Server>, request, who),
           ),
         );
       const began = call.admission?.admit(policy, call, request);
@@ -139,15 +141,15 @@ export function unary<I extends DescMessage, O extends DescMessage, Who, Service
   };
 }
 
-export function upload<I extends DescMessage, O extends DescMessage, Who, Services = object>(
+export function upload<I extends DescMessage, O extends DescMessage, Who, Services = object, Server = object>(
   method: DescMethodClientStreaming<I, O>,
   policy: Policy<Who, undefined>,
   handle: (
-    call: RequestContext<Services>,
+    call: RequestContext<Services, Server>,
     requests: AsyncIterable<Buffer>,
     who: Who,
   ) => Awaitable<MessageInitShape<O>>,
-): UploadRoute & Uses<Services> {
+): UploadRoute & Uses<Services, Server> {
   return {
     kind: 'upload',
     method,
@@ -155,35 +157,48 @@ export function upload<I extends DescMessage, O extends DescMessage, Who, Servic
     handle: async (call, requests) => {
       const work = () =>
         policy.guard(call, policy, undefined, (who) =>
-          handle(call as RequestContext<Services>, requests, who),
+          handle(call as RequestContext<Services, Server>, requests, who),
         );
       return create(method.output, await withReadBarrier(work));
     },
   };
 }
 
-export function duplex<Who, Services = object>(
+export function duplex<Who, Services = object, Server = object>(
   method: DescMethodBiDiStreaming,
   policy: Policy<Who, undefined>,
-  open: (call: RequestContext<Services>, answer: (bytes: Buffer) => void, who: Who) => DuplexHandler,
-): DuplexRoute & Uses<Services> {
+  open: (call: RequestContext<Services, Server>, answer: (bytes: Buffer) => void, who: Who) => DuplexHandler,
+): DuplexRoute & Uses<Services, Server> {
   return {
     kind: 'duplex',
     method,
     policy,
     open: (call, answer) =>
-      policy.guard(call, policy, undefined, (who) => open(call as RequestContext<Services>, answer, who)),
+      policy.guard(call, policy, undefined, (who) =>
+        open(call as RequestContext<Services, Server>, answer, who),
+      ),
   };
 }
 
-export function stream<I extends DescMessage, O extends DescMessage, T, Who, Services = object>(
+export function stream<
+  I extends DescMessage,
+  O extends DescMessage,
+  T,
+  Who,
+  Services = object,
+  Server = object,
+>(
   method: DescMethodServerStreaming<I, O>,
   policy: Policy<Who, MessageShape<NoInfer<I>>>,
-  open: (call: RequestContext<Services>, request: MessageShape<I>, who: Who) => Awaitable<OpenedStream<T>>,
+  open: (
+    call: RequestContext<Services, Server>,
+    request: MessageShape<I>,
+    who: Who,
+  ) => Awaitable<OpenedStream<T>>,
   encode: (item: T) => MessageInitShape<O>,
   /** Default: what `encode` returns, in Protobuf's binary form. */
   toBytes?: (item: T) => Buffer,
-): StreamRoute & Uses<Services> {
+): StreamRoute & Uses<Services, Server> {
   const toMessage = (item: unknown) => create(method.output, encode(item as T));
   return {
     kind: 'stream',
@@ -194,7 +209,9 @@ export function stream<I extends DescMessage, O extends DescMessage, T, Who, Ser
       call.admission?.admit(policy, call, request);
       return call.limits.decoded.run(request, () =>
         scopeOf(call)(() =>
-          policy.guard(call, policy, request, (who) => open(call as RequestContext<Services>, request, who)),
+          policy.guard(call, policy, request, (who) =>
+            open(call as RequestContext<Services, Server>, request, who),
+          ),
         ),
       );
     },

@@ -21,6 +21,7 @@ import { streamRoutes } from '../transport/routes/stream-routes.js';
 import { supportRoutes } from '../operations/routes/support-routes.js';
 import { threadRoutes } from '../transport/routes/thread-routes.js';
 import { upgradeRoutes } from '../node/routes/upgrade-routes.js';
+import { secretRoutes } from '../operations/routes/secret-routes.js';
 import { urgentRoutes } from '../transport/routes/urgent-routes.js';
 
 const coreRoutes: readonly Route[] = [
@@ -39,6 +40,7 @@ const coreRoutes: readonly Route[] = [
   ...peopleRoutes,
   ...personalRoutes,
   ...preferenceRoutes,
+  ...secretRoutes,
   ...securityRoutes,
   ...sessionRoutes,
   ...streamRoutes,

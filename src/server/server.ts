@@ -64,12 +64,14 @@ import { StartError } from '../process/start-error.js';
 import { CutOffMonitor } from '../node/public-url/cut-off-monitor.js';
 import { joinRoutes } from '../node/routes/join-routes.js';
 import { nodeRoutes, operatorRoutes, routes } from './routes.js';
-import type { Addresses, Diagnostics, ServerContext } from '../rpc/request-context.js';
+import type { Addresses, ServerContext } from '../rpc/request-context.js';
 import { admitConnections } from '../transport/network/admit-connections.js';
 import { RequestLog } from '../rpc/request-log.js';
 import { requireValidUtf8 } from '../rpc/strict-utf8.js';
 import { ScheduledBackups } from '../operations/scheduled-backups/scheduled-backups.js';
 import type { Cluster } from '../node/status/cluster.js';
+import { restoreAdvice } from '../operations/backup/restore-advice.js';
+import type { Diagnostics } from '../operations/routes/support-routes.js';
 
 /** Milliseconds that running calls have to finish. */
 const grace = 3_000;
@@ -586,7 +588,17 @@ async function openBackend(
   const { cluster } = config;
   if (!cluster) {
     const { StandaloneBackend } = await import('../node/backends/standalone-backend.js');
-    return StandaloneBackend.open(config, logger, observe);
+    return StandaloneBackend.open({
+      config,
+      logger,
+      observe,
+      backUp: async (store) => {
+        // Loaded only here, because most starts upgrade nothing.
+        const { backUpBeforeUpgrade } = await import('../operations/backup/upgrade-backup.js');
+        return backUpBeforeUpgrade(store, config, logger);
+      },
+      restoreAdvice: (damage) => restoreAdvice(config, damage),
+    });
   }
   const { ClusterBackend } = await import('../node/backends/cluster-backend.js');
   return ClusterBackend.open(config, cluster, path, logger, observe, certificates, jobMetrics);

@@ -6,7 +6,7 @@ import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import type { NewIdentity } from '../../src/features/identity/encryption-keys/identities.js';
 import { encryptionTables } from '../../src/features/identity/encryption-keys/tables.js';
-import { maxBytes } from '../../src/features/identity/encryption-keys/validation.js';
+import { maxOpaqueBytes } from '../../src/model/content/encryption.js';
 import type { Commit } from '../../src/storage/kv/store.js';
 import { actorOf, operator, reasonOf } from '../testkit/domain/admin.js';
 import {
@@ -148,11 +148,11 @@ describe('identities and devices', () => {
     const valid = identityOf('two', bens.identityId);
     for (const wrong of [
       { identityId: 'a b' },
-      { identity: 'é'.repeat(maxBytes.key / 2 + 1) },
-      { secrets: 'x'.repeat(maxBytes.document + 1) },
+      { identity: 'é'.repeat(maxOpaqueBytes.key / 2 + 1) },
+      { secrets: 'x'.repeat(maxOpaqueBytes.document + 1) },
       { keyProof: '' },
       { dehydrated: undefined },
-      { dehydrated: { device: deviceOf('spare'), data: 'x'.repeat(maxBytes.dehydrated + 1) } },
+      { dehydrated: { device: deviceOf('spare'), data: 'x'.repeat(maxOpaqueBytes.dehydrated + 1) } },
     ])
       expect(await reasonOf(chat.encryptionKeys.put(ben, { ...valid, ...wrong }))).toBe('ENCRYPTION_INVALID');
     for (let i = 0; i < 20; i += 1) await putDevice(await login(chat, 'ben'), `waiting-${i}`, '');
@@ -311,7 +311,7 @@ describe('inboxes', () => {
 
   it('drop items for a full device, but refuse those that may be the only copy', async () => {
     const { chat, store, ben, bens, toBen } = await start();
-    const large = (count: number) => Array<string>(count).fill('x'.repeat(maxBytes.document));
+    const large = (count: number) => Array<string>(count).fill('x'.repeat(maxOpaqueBytes.document));
     for (const contents of [large(16), Array<string>(101).fill('x'), [`${large(1).join()}x`]])
       expect(await reasonOf(toBen(bens.device, contents))).toBe('ENCRYPTION_INVALID');
     for (let i = 0; i < 5; i += 1) await toBen(bens.device, large(15));

@@ -14,4 +14,8 @@ export const exchangeReasons = {
   ],
   FIRST_FRAME_LATE: ['UNAVAILABLE', "The server didn't receive the token within 10 seconds. Reconnect."],
   EXCHANGES_TOO_MANY: ['RESOURCE_EXHAUSTED', 'This session has too many open connections. Close one first.'],
+  REQUEST_CANCELLED: [
+    'CANCELLED',
+    'The request was canceled, but it may still have succeeded. Check before you try again.',
+  ],
 } as const;

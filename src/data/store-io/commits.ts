@@ -1,6 +1,6 @@
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import { limits } from '../../storage/kv/limits.js';
-import type { NewEntry } from './idempotent-writer.js';
+import type { NewEntry } from '../../storage/kv/store.js';
 
 /** Maximum number of bytes that wait to be stored. */
 const waitingBytes = 8 * 1_024 * 1_024;

@@ -2,12 +2,10 @@ import { putMessage, readMessages } from '../../chat/message-log/message-log.js'
 import { tables } from '../../chat/tables/tables.js';
 import { adminTables } from '../../features/workspace/admin/tables.js';
 import { StoreError } from '../../storage/kv/store-error.js';
-import type { Check, Entry, Key, Store, Write } from '../../storage/kv/store.js';
+import type { Check, Entry, Key, Store, Write, NewEntry } from '../../storage/kv/store.js';
 import { withRetries } from './retry.js';
 import type { Wait } from './retry.js';
 import { TransferError } from './transfer-error.js';
-
-export type NewEntry = { readonly key: Key; readonly value: Uint8Array };
 
 /** Maximum number of attempts for a commit that fails a check or has an unknown outcome. */
 const attempts = 20;

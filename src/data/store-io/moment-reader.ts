@@ -2,6 +2,7 @@ import type { PackFiles } from '../../chat/packs/pack-files.js';
 import { PackedReader } from '../../chat/packs/packed-reader.js';
 import { UploadReader } from '../../chat/packs/upload-reader.js';
 import type { Row, RowRange } from '../../chat/tables/table.js';
+import type { RowReader } from '../../export-format/row-reader.js';
 import { isWithin, keyAfter } from '../../storage/kv/key-codec.js';
 import type { KeyPart } from '../../storage/kv/key-codec.js';
 import type { Moment } from '../../storage/kv/moment.js';
@@ -14,7 +15,7 @@ import type { Wait } from './retry.js';
 export type MomentPage = { readonly revision: Revision; readonly entries: readonly Entry[] };
 
 /** Reads the state of a store at one moment, page by page. Packed uploads are read like those in the store. */
-export class MomentReader {
+export class MomentReader implements RowReader {
   private readonly moment: Pick<Moment, 'read'>;
 
   constructor(

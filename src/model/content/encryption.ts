@@ -87,3 +87,6 @@ export function isUnreadable(state: EncryptionState | undefined): state is Unrea
     !['confirmed', 'historical', 'unconfirmed', 'untrusted', 'diverged', 'outdated'].includes(state)
   );
 }
+
+/** The largest values that the server stores for a client without reading them. */
+export const maxOpaqueBytes = { key: 4 * 1_024, dehydrated: 16 * 1_024, document: 32 * 1_024 };

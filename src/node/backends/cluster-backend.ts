@@ -19,7 +19,7 @@ import { EtcdStore } from '../../storage/etcd/etcd-store.js';
 import { serverHistory } from '../../storage/kv/change-ring.js';
 import { BarrierStore } from '../../storage/kv/read-barrier.js';
 import { StoreError } from '../../storage/kv/store-error.js';
-import type { Store } from '../../storage/kv/store.js';
+import type { Store, BatchObserver } from '../../storage/kv/store.js';
 import type { OtherNodes } from '../blobs/replicated-blobs.js';
 import { readStoredTime } from '../clock/clock-monitor.js';
 import { machineClock } from '../clock/machine-clock.js';
@@ -38,13 +38,12 @@ import { nameConditions } from '../conditions/name-conditions.js';
 import { isInGoodOrder, runsJobs } from '../leadership/job-runner.js';
 import { Leadership } from '../leadership/leadership.js';
 import { clusterRequestTimeout } from '../../rpc/limits/request-deadline.js';
-import type { StoreMetrics } from '../../operations/metrics/store-metrics.js';
+import type { NodeIdentity } from '../../rpc/node-view.js';
 import type { PortCertificates } from '../../transport/network/certificates.js';
 import { LiveSignalClient } from '../peers/live-signal-client.js';
 import type { NodeClient } from '../peers/node-client.js';
 import type { NodeDirectory, OwnAddresses } from '../peers/node-directory.js';
 import { standsInForOlder } from '../peers/older-leader.js';
-import type { NodeIdentity } from '../../transport/peer-channel/peer-headers.js';
 import { PeerMonitor } from '../peers/peer-monitor.js';
 import { searchRemoteIndexes } from '../peers/remote-search.js';
 import { announcedAddresses } from '../public-url/announced-addresses.js';
@@ -139,7 +138,7 @@ export class ClusterBackend implements Backend, Cluster {
     private readonly settings: ClusterConfig,
     private readonly engine: Engine,
     private readonly logger: Logger,
-    private readonly observe: StoreMetrics['observe'],
+    private readonly observe: BatchObserver,
     certificates: PortCertificates,
     readonly clock: ServiceClock,
     jobObserver: JobObserver,
@@ -285,7 +284,7 @@ export class ClusterBackend implements Backend, Cluster {
     settings: ClusterConfig,
     path: string | undefined,
     logger: Logger,
-    observe: StoreMetrics['observe'],
+    observe: BatchObserver,
     certificates: PortCertificates,
     jobObserver: JobObserver,
   ): Promise<ClusterBackend> {

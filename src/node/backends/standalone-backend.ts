@@ -19,11 +19,10 @@ import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import type { BlockScheduler } from '../../storage/blobs/block-scheduler.js';
 import { DiskBlobs } from '../../storage/blobs/disk-blobs.js';
 import { serverHistory } from '../../storage/kv/change-ring.js';
-import type { Store } from '../../storage/kv/store.js';
+import type { Store, BatchObserver } from '../../storage/kv/store.js';
 import { DamagedDatabase } from '../../storage/lmdb/damaged-database.js';
 import { databaseIn } from '../../storage/lmdb/data-folder.js';
 import { LmdbStore, frozenReader } from '../../storage/lmdb/lmdb-store.js';
-import { restoreAdvice } from '../../operations/backup/restore-advice.js';
 import { fileReserve, filesFolder } from '../blobs/files-folder.js';
 import { readStoredTime } from '../clock/clock-monitor.js';
 import { encodeClock } from '../clock/encode-clock.js';
@@ -35,7 +34,6 @@ import { DatabaseErasure } from '../erasure/database-erasure.js';
 import { Conditions, encodeCondition } from '../conditions/conditions.js';
 import type { Condition } from '../conditions/conditions.js';
 import { nodeConditions } from '../conditions/node-conditions.js';
-import type { StoreMetrics } from '../../operations/metrics/store-metrics.js';
 import type { OwnAddresses } from '../peers/node-directory.js';
 import { StartError } from '../../process/start-error.js';
 import { build, version } from '../../process/version.js';
@@ -69,6 +67,16 @@ const upgradePostponed = (schema: number): Condition => ({
     'Fix the cause shown in the log, such as a full disk or an unreachable bucket, and restart the server.',
 });
 
+export type StandaloneOptions = {
+  readonly config: Config;
+  readonly logger: Pick<Logger, 'info' | 'warn' | 'error'>;
+  readonly observe: BatchObserver;
+  /** Runs before the data is upgraded, and returns where the backup is. Throws StartError. */
+  readonly backUp: (store: Store) => Promise<string>;
+  /** Tells the operator how to get the server back. */
+  readonly restoreAdvice: (damage: DamagedDatabase) => string;
+};
+
 /** A single server with the embedded store. */
 export class StandaloneBackend implements Backend, Cluster {
   readonly cluster = this;
@@ -92,12 +100,12 @@ export class StandaloneBackend implements Backend, Cluster {
   private own: OwnAddresses = { server: '', web: '' };
 
   private constructor(
-    private readonly config: Config,
+    private readonly options: StandaloneOptions,
     private readonly store: LmdbStore,
-    private readonly logger: Pick<Logger, 'info' | 'warn' | 'error'>,
     readonly clock: ServiceClock,
     private readonly damaged: DamagedRows,
   ) {
+    const { config, logger } = options;
     this.conditions = new Conditions(logger, () => nodeConditions({ ...this.ownStatus, ...this.space }));
     this.spaceJob = new Job({
       ...{ name: 'free_space', observer: undefined, interval: spaceInterval, firstDelay: 0 },
@@ -112,7 +120,7 @@ export class StandaloneBackend implements Backend, Cluster {
     });
     this.failure = store.failure.then(
       ({ message, cause }) =>
-        explainDamage(config, cause) ??
+        explainDamage(options, cause) ??
         new StartError(
           `the server can no longer write to ${config.serverData} (${message}). Check the disk, then start the server again.`,
         ),
@@ -124,11 +132,8 @@ export class StandaloneBackend implements Backend, Cluster {
   }
 
   /** Throws FolderError, SchemaError, or StartError if an import into the store is incomplete. */
-  static async open(
-    config: Config,
-    logger: Pick<Logger, 'info' | 'warn' | 'error'>,
-    observe: StoreMetrics['observe'],
-  ): Promise<StandaloneBackend> {
+  static async open(options: StandaloneOptions): Promise<StandaloneBackend> {
+    const { config, logger, observe } = options;
     const { serverData: folder } = config;
     const onFault = faultLog(folder, logger);
     const stored = (await readStoredTime(folder)) ?? (await lastWrite(folder));
@@ -141,7 +146,7 @@ export class StandaloneBackend implements Backend, Cluster {
       observe,
       feedHistory: serverHistory,
     }).catch((error: unknown) => {
-      throw explainDamage(config, error) ?? error;
+      throw explainDamage(options, error) ?? error;
     });
     try {
       if (await importUnfinished(store)) {
@@ -149,7 +154,7 @@ export class StandaloneBackend implements Backend, Cluster {
           `an import or restore into ${config.serverData} was interrupted. Finish it first by running it again with the same file.`,
         );
       }
-      await tryUpgrade(store, config, logger);
+      await tryUpgrade(store, options);
       await store.holdReserve();
       await store.watchForDamage((err) => logger.warn({ err }, 'could not check the database for damage'));
       if (store.erasureWaits) {
@@ -160,9 +165,8 @@ export class StandaloneBackend implements Backend, Cluster {
         );
       }
       const backend = new StandaloneBackend(
-        config,
+        options,
         store,
-        logger,
         new ServiceClock(machineClock(), true, stored),
         damaged,
       );
@@ -194,12 +198,12 @@ export class StandaloneBackend implements Backend, Cluster {
 
   async finalizeUpgrade(): Promise<void> {
     await raiseSchema(this.store);
-    this.logger.info({ schema: newestSchema }, 'an operator has finalized the upgrade');
+    this.options.logger.info({ schema: newestSchema }, 'an operator has finalized the upgrade');
     await this.hold.check();
   }
 
   async openBlobs(turns: BlockScheduler): Promise<BlobStore> {
-    const { serverData, files } = this.config;
+    const { serverData, files } = this.options.config;
     const folder = join(serverData, filesFolder);
     const disk = await DiskBlobs.open(folder, { reserve: fileReserve, turns });
     if (!files.s3) return disk;
@@ -207,14 +211,14 @@ export class StandaloneBackend implements Backend, Cluster {
     const random = (count: number) => randomBytes(count);
     const incarnation = await readIncarnation({ store: this.store, random });
     const isMyTurn = () => true;
-    const { logger, conditions } = this;
-    const health = { nodeId, conditions };
+    const { logger } = this.options;
+    const health = { nodeId, conditions: this.conditions };
     return openBucket({ s3: files.s3, folder, disk, nodes: disk, incarnation, isMyTurn, logger, health });
   }
 
   announce(own: OwnAddresses): void {
     this.own = own;
-    this.addresses = announcedAddresses(this.config, [own]);
+    this.addresses = announcedAddresses(this.options.config, [own]);
   }
 
   /** A single server has no other nodes. */
@@ -262,7 +266,7 @@ export class StandaloneBackend implements Backend, Cluster {
 
   private get underReplicated() {
     // With a bucket, `missing` is what this server has and must move there.
-    const { files, packs } = this.config.files.s3?.retire === false ? nothingMissing : this.missing;
+    const { files, packs } = this.options.config.files.s3?.retire === false ? nothingMissing : this.missing;
     return { underReplicatedFiles: files, underReplicatedPacks: packs };
   }
 
@@ -288,9 +292,9 @@ export class StandaloneBackend implements Backend, Cluster {
   }
 }
 
-function explainDamage(config: Config, cause: unknown): StartError | undefined {
+function explainDamage({ restoreAdvice }: StandaloneOptions, cause: unknown): StartError | undefined {
   if (!(cause instanceof DamagedDatabase)) return undefined;
-  return new StartError(`${cause.finding}. ${restoreAdvice(config, cause)}`, { cause });
+  return new StartError(`${cause.finding}. ${restoreAdvice(cause)}`, { cause });
 }
 
 /** For folders of versions that stored no time. */
@@ -300,11 +304,8 @@ async function lastWrite(folder: string): Promise<StoredTime | undefined> {
 }
 
 /** Upgrades older data unless it is held, or postpones that if it fails and the data can be served as it is. Throws StartError. */
-async function tryUpgrade(
-  store: LmdbStore,
-  config: Config,
-  logger: Pick<Logger, 'info' | 'warn'>,
-): Promise<void> {
+async function tryUpgrade(store: LmdbStore, options: StandaloneOptions): Promise<void> {
+  const { config, logger } = options;
   const schema = await readSchema(store);
   if (schema >= newestSchema) return;
   if (await isHeld(store, config)) {
@@ -313,11 +314,11 @@ async function tryUpgrade(
       `the upgrade is on hold, but this version cannot run on data with schema ${schema}. Run "holdfast upgrade finalize", or go back to the previous version.`,
     );
   }
-  if (schema < oldestServedSchema) return upgrade(store, config, logger);
+  if (schema < oldestServedSchema) return upgrade(store, options);
   // The backup must not take the space of the reserve.
   await store.holdReserve();
   try {
-    await upgrade(store, config, logger);
+    await upgrade(store, options);
   } catch (error) {
     logger.warn({ err: error, schema }, 'the data upgrade is postponed until the next start');
   }
@@ -328,15 +329,13 @@ async function isHeld(store: Store, { serverData }: Config): Promise<boolean> {
 }
 
 /** Raises the data to this program's schema. Makes a backup first, and throws StartError if that fails. */
-async function upgrade(store: Store, config: Config, logger: Pick<Logger, 'info'>): Promise<void> {
+async function upgrade(store: Store, { config, logger, backUp }: StandaloneOptions): Promise<void> {
   // New data has no accounts yet, and nothing to go back to.
   if ((await store.count(tables.account.range())) === 0) {
     await raiseSchema(store);
     return;
   }
-  // Loaded only here, because most starts upgrade nothing.
-  const { backUpBeforeUpgrade } = await import('../../operations/backup/upgrade-backup.js');
-  const backup = await backUpBeforeUpgrade(store, config, logger);
+  const backup = await backUp(store);
   // A backup can take minutes, during which `upgrade hold` still succeeds.
   if (await isHeld(store, config)) return;
   await raiseSchema(store);

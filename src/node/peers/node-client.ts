@@ -17,12 +17,12 @@ import type { AddressBook } from '../../cluster/names/address-book.js';
 import { decodeBinary, encodeBinary } from '../../platform/protobuf/binary.js';
 import { backOffDelay } from '../../platform/retry/back-off.js';
 import { nodeWindow } from '../../rpc/limits/receive-windows.js';
+import type { NodeIdentity } from '../../rpc/node-view.js';
 import { hostOf, isLoopback } from '../../transport/network/bind-address.js';
 import { throughBook } from './book-resolver.js';
 import { mutualTlsCredentials } from '../../transport/peer-channel/mutual-tls.js';
 import type { NodeCertificate } from '../../transport/peer-channel/mutual-tls.js';
 import { peerHeaders } from '../../transport/peer-channel/peer-headers.js';
-import type { NodeIdentity } from '../../transport/peer-channel/peer-headers.js';
 import { PskCredentials } from '../../transport/peer-channel/psk-credentials.js';
 
 /** Milliseconds after which a node counts as unreachable. */

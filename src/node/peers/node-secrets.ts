@@ -5,6 +5,7 @@ import type { EtcdClient } from '../../cluster/etcd-client/etcd-client.js';
 import { prefixRange } from '../../cluster/etcd-client/prefix-range.js';
 import { deleteKey, put, unchanged } from '../../cluster/etcd-client/txn-operations.js';
 import type { TxnOperation } from '../../cluster/etcd-client/txn-operations.js';
+import type { SecretPair } from '../../rpc/node-view.js';
 
 export const secretPrefix = 's/';
 // These keys are separate from those of the store. Nodes up to 0.3.0 read the first two, once.
@@ -19,9 +20,7 @@ const deadline = 3_000;
 const maxRetired = 32;
 
 export const secretPairSchema = z.object({
-  /** Nodes send it with their requests. */
   secret: z.string(),
-  /** Permits all writes. Nodes never send it; they only prove that they know it (forwarding/node-proof.ts). */
   commitSecret: z.string(),
 });
 
@@ -34,7 +33,6 @@ const rotationSchema = z.object({
   previous: secretPairSchema.optional(),
 });
 
-export type SecretPair = z.infer<typeof secretPairSchema>;
 type RotationState = z.infer<typeof rotationSchema>;
 export type StoredSecrets = RotationState & {
   readonly current: SecretPair;

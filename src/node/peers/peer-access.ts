@@ -1,16 +1,10 @@
 import { timingSafeEqual } from 'node:crypto';
 import { constants } from 'node:http2';
 import type { Http2Stream } from 'node:http2';
+import type { PeerCaller, PeerGate, SecretPair } from '../../rpc/node-view.js';
 import type { NodeDirectory } from './node-directory.js';
-import type { NodeSecrets, SecretPair } from './node-secrets.js';
-import type { ProcessTokens, TokenBearer } from './process-tokens.js';
-
-/** What a request shows about the node that has sent it. */
-export type PeerCaller = TokenBearer & {
-  readonly authorization: string | undefined;
-  /** The fingerprint of its key, if the cluster's authority has signed its certificate. */
-  readonly peerKey: string | undefined;
-};
+import type { NodeSecrets } from './node-secrets.js';
+import type { ProcessTokens } from './process-tokens.js';
 
 export type PeerAccessDependencies = {
   readonly managed: boolean;
@@ -23,13 +17,11 @@ export type PeerAccessDependencies = {
   readonly onUnknown: () => void;
 };
 
-/** Decides which callers are nodes of this cluster now. */
-export class PeerAccess {
+export class PeerAccess implements PeerGate {
   private readonly streams = new Map<Http2Stream, () => boolean>();
 
   constructor(private readonly dependencies: PeerAccessDependencies) {}
 
-  /** Managed nodes use mutual TLS, and no pre-shared keys. */
   get managed(): boolean {
     return this.dependencies.managed;
   }
@@ -40,7 +32,6 @@ export class PeerAccess {
     return [...accepted, ...retired].map(({ commitSecret }) => commitSecret);
   }
 
-  /** Returns the secrets that the caller uses; undefined if it is refused. */
   admit(caller: PeerCaller): SecretPair | undefined {
     const pair = pairOf(caller, this.dependencies.secrets.accepted);
     if (!pair || this.isMember(caller)) return pair;
@@ -48,7 +39,6 @@ export class PeerAccess {
     return undefined;
   }
 
-  /** Whether a caller that `admit` has accepted may read and write data: it has more than a copy of a node's folder. */
   async mayUseData(caller: PeerCaller): Promise<boolean> {
     return (await this.dependencies.tokens?.verify(caller)) ?? true;
   }
@@ -63,7 +53,6 @@ export class PeerAccess {
     return pairOf(caller, this.dependencies.secrets.retired) !== undefined && this.isMember(caller);
   }
 
-  /** Remembers a node's stream for `recheck`. `isFinite`: it may finish although its secret has been replaced. */
   track(stream: Http2Stream, caller: PeerCaller, isFinite: boolean): void {
     if (stream.destroyed || !this.admit(caller)) return;
     const { tokens } = this.dependencies;

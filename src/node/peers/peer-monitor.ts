@@ -6,6 +6,7 @@ import type { ClusterMember } from '../../cluster/etcd-supervisor/membership.js'
 import type { PeerClient } from '../../cluster/etcd-supervisor/peer-client.js';
 import { Job } from '../../platform/jobs/job.js';
 import type { JobObserver } from '../../platform/jobs/job.js';
+import type { NodeIdentity } from '../../rpc/node-view.js';
 import type { ClockSample } from '../clock/majority-time.js';
 import type { ServiceClock } from '../clock/service-clock.js';
 import { hostOf } from '../../transport/network/bind-address.js';
@@ -13,7 +14,6 @@ import type { NodeAddress, NodeClient } from './node-client.js';
 import type { NodeDirectory } from './node-directory.js';
 import { peerEndpoints } from './peer-endpoints.js';
 import type { PeerEndpoint } from './peer-endpoints.js';
-import type { NodeIdentity } from '../../transport/peer-channel/peer-headers.js';
 import { RoundTripWindow } from './round-trip-window.js';
 
 /** Milliseconds between rounds: until the time is known, while something is wrong or unmeasured, and otherwise. */

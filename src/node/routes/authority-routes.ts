@@ -3,14 +3,15 @@ import type { Chat } from '../../features/create-chat.js';
 import { operatorOnly } from '../../rpc/auth/policies.js';
 import { unary } from '../../rpc/route.js';
 import type { Routes } from '../../rpc/route.js';
+import type { NodeServer } from './node-server.js';
 
 const { method } = AuthorityService;
 
 const steps = { trust: RotationStep.TRUST, reissue: RotationStep.REISSUE, distrust: RotationStep.DISTRUST };
 
-export const authorityRoutes: Routes<Chat> = [
+export const authorityRoutes: Routes<Chat, NodeServer> = [
   unary(method.rotateAuthority, 'long', operatorOnly, async (call, _, operator) => {
-    const { pki } = call.cluster;
+    const { pki } = call.server.cluster;
     if (!pki)
       return {
         refusal:
@@ -28,7 +29,7 @@ export const authorityRoutes: Routes<Chat> = [
     return {};
   }),
 
-  unary(method.getAuthority, 'read', operatorOnly, async ({ cluster }) => {
+  unary(method.getAuthority, 'read', operatorOnly, async ({ server: { cluster } }) => {
     if (!cluster.pki) return {};
     const { step, fingerprint, members, unavailable, waiting } = await cluster.pki.progress();
     return {

@@ -2,17 +2,18 @@ import { AcmeError } from '../../adapters/acme/certificate-authority.js';
 import { CertificateService } from '../../api/holdfast/internal/v1/certificate_pb.js';
 import { operatorOnly } from '../../rpc/auth/policies.js';
 import { unary } from '../../rpc/route.js';
-import type { Route } from '../../rpc/route.js';
+import type { Routes } from '../../rpc/route.js';
+import type { NodeServer } from './node-server.js';
 
 const { method } = CertificateService;
 
-export const certificateRoutes: readonly Route[] = [
+export const certificateRoutes: Routes<object, NodeServer> = [
   unary(method.listCertificates, 'read', operatorOnly, (call) => {
-    const status = call.acme?.status();
+    const status = call.server.acme?.status();
     return status ? { ...status, certificates: [...status.certificates] } : {};
   }),
 
-  unary(method.renewCertificate, 'long', operatorOnly, async ({ acme }, { name, newAccount }) => {
+  unary(method.renewCertificate, 'long', operatorOnly, async ({ server: { acme } }, { name, newAccount }) => {
     const names = acme?.status().certificates.map((certificate) => certificate.name) ?? [];
     if (!acme || !names.includes(name))
       return { refusal: `${name} is not one of this server's names: ${names.join(', ')}` };

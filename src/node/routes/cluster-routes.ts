@@ -12,19 +12,20 @@ import { unary } from '../../rpc/route.js';
 import type { Routes } from '../../rpc/route.js';
 import type { NodeStatus } from '../status/cluster.js';
 import { publicClusterId } from '../status/public-cluster-id.js';
+import type { NodeServer } from './node-server.js';
 
 const { method } = ClusterService;
 
 /** Operators have to see the status when nobody can sign in, too. */
 const statusPolicy = { ...sessionOrOperator, bots: 'read', breakGlass: true, priority: 'exempt' } as const;
 
-export const clusterRoutes: Routes<Chat> = [
+export const clusterRoutes: Routes<Chat, NodeServer> = [
   unary(method.getStatus, 'read', statusPolicy, async (call, request) => {
-    const { quotaBytes, packs } = call.cluster;
+    const { quotaBytes, packs } = call.server.cluster;
     const mayProbe = request.probeRaftPort && call.operator !== undefined;
     const [status, raftProbes = [], schedule] = await Promise.all([
-      call.cluster.status(),
-      mayProbe ? call.cluster.leadership?.probeOwnRaftPort() : undefined,
+      call.server.cluster.status(),
+      mayProbe ? call.server.cluster.leadership?.probeOwnRaftPort() : undefined,
       visibleSchedule(call),
     ]);
     return {
@@ -42,14 +43,16 @@ export const clusterRoutes: Routes<Chat> = [
         },
       }),
       ...(schedule && { backupSchedule: encodeBackupSchedule(schedule) }),
-      ...(call.cluster.upgradeHold && { upgradeHoldTime: timestampFromMs(call.cluster.upgradeHold.time) }),
+      ...(call.server.cluster.upgradeHold && {
+        upgradeHoldTime: timestampFromMs(call.server.cluster.upgradeHold.time),
+      }),
       limits: { quotaBytes: BigInt(quotaBytes), textBytes: maxTextBytes, pageSize: maxPageSize },
     };
   }),
 
   // Needs no login: checking one can take a round trip to the leader, which would add to the measured time.
   unary(method.ping, 'read', { ...anybody, breakGlass: true, priority: 'exempt' }, (call, request) => {
-    const { identity, ready, cachedNode } = call.cluster;
+    const { identity, ready, cachedNode } = call.server.cluster;
     return {
       ...(request.listServers && { servers: [...call.addresses.servers] }),
       ready: ready && cachedNode?.role !== NodeRole.LEARNER,
@@ -61,7 +64,7 @@ export const clusterRoutes: Routes<Chat> = [
   }),
 ];
 
-function withMaintenance(call: RequestContext<Chat>, nodes: readonly NodeStatus[]): NodeStatus[] {
+function withMaintenance(call: RequestContext<Chat, NodeServer>, nodes: readonly NodeStatus[]): NodeStatus[] {
   try {
     const { current } = call.chat.maintenance;
     return nodes.map((node) => {
@@ -75,13 +78,13 @@ function withMaintenance(call: RequestContext<Chat>, nodes: readonly NodeStatus[
 }
 
 /** Only for those who may see the last backup, because it names paths and errors. */
-async function visibleSchedule(call: RequestContext<Chat>): Promise<BackupSchedule | undefined> {
-  const schedule = call.scheduledBackups?.schedule;
+async function visibleSchedule(call: RequestContext<Chat, NodeServer>): Promise<BackupSchedule | undefined> {
+  const schedule = call.server.scheduledBackups?.schedule;
   // Before their first attempt, there is nothing to say about the default snapshots.
   if (schedule?.local && !schedule.lastSuccess && !schedule.lastFailure) return undefined;
   if (!schedule || call.operator !== undefined) return schedule;
   // The check of the role would hold up the status just when it is needed most.
-  if (!call.cluster.ready) return undefined;
+  if (!call.server.cluster.ready) return undefined;
   try {
     const caller = await authenticate(call, statusPolicy, 'cached');
     await call.chat.backups.get(await actorOf(call, caller));

@@ -6,12 +6,13 @@ import type { Chat } from '../../features/create-chat.js';
 import { JoinError } from '../enrolment/join-error.js';
 import type { Joining } from '../enrolment/joining.js';
 import type { RequestContext } from '../../rpc/request-context.js';
+import type { NodeServer } from './node-server.js';
 
 type Work<T> = (joining: Joining, audit: JoinAudit) => Promise<T>;
 
 /** Runs an operator's request about tokens. */
 export async function tokenRequest<T>(
-  call: RequestContext<Chat>,
+  call: RequestContext<Chat, NodeServer>,
   work: Work<T>,
 ): Promise<T | { refusal: string }> {
   return run(call, work).catch((error: unknown) => ({ refusal: refusalOf(error) }));
@@ -19,15 +20,15 @@ export async function tokenRequest<T>(
 
 /** Runs a request of a joining machine. Throws CALLS_TOO_MANY. */
 export async function joinRequest<T>(
-  call: RequestContext<Chat>,
+  call: RequestContext<Chat, NodeServer>,
   work: Work<T>,
 ): Promise<T | { case: 'refusal'; value: string }> {
-  call.cluster.joining?.limit(call.address);
+  call.server.cluster.joining?.limit(call.address);
   return run(call, work).catch((error: unknown) => ({ case: 'refusal' as const, value: refusalOf(error) }));
 }
 
-async function run<T>(call: RequestContext<Chat>, work: Work<T>): Promise<T> {
-  const { joining } = call.cluster;
+async function run<T>(call: RequestContext<Chat, NodeServer>, work: Work<T>): Promise<T> {
+  const { joining } = call.server.cluster;
   if (!joining)
     throw new JoinError(
       'join tokens only work for clusters created with "holdfast init". This cluster is configured with "peers", so use "holdfast node add" instead.',

@@ -5,13 +5,14 @@ import { anybody } from '../../rpc/auth/policies.js';
 import { joinRequest } from './join-request.js';
 import { unary } from '../../rpc/route.js';
 import type { Routes } from '../../rpc/route.js';
+import type { NodeServer } from './node-server.js';
 
 const { method } = JoinService;
 
 /** A machine that is no member yet. Its proof is a join token, a key or a certificate, which each method checks. */
 const joining = { ...anybody, priority: 'exempt' } as const;
 
-export const joinRoutes: Routes<Chat> = [
+export const joinRoutes: Routes<Chat, NodeServer> = [
   unary(method.enrol, 'long', joining, async (call, request) => ({
     outcome: await joinRequest(call, async ({ enrolments }, audit) => ({
       case: 'enrolled' as const,

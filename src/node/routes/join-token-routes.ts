@@ -4,10 +4,11 @@ import { operatorOnly } from '../../rpc/auth/policies.js';
 import { tokenRequest } from './join-request.js';
 import { unary } from '../../rpc/route.js';
 import type { Routes } from '../../rpc/route.js';
+import type { NodeServer } from './node-server.js';
 
 const { method } = JoinTokenService;
 
-export const joinTokenRoutes: Routes<Chat> = [
+export const joinTokenRoutes: Routes<Chat, NodeServer> = [
   unary(method.createJoinToken, 'change', operatorOnly, async (call, request) =>
     tokenRequest(call, async ({ tokens }, audit) =>
       tokens.create(request.lifetimeSeconds * 1_000, request.maxUses, audit),

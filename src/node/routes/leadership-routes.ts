@@ -1,12 +1,13 @@
 import { LeadershipService } from '../../api/holdfast/internal/v1/leadership_pb.js';
 import { operatorOnly } from '../../rpc/auth/policies.js';
 import { unary } from '../../rpc/route.js';
-import type { Route } from '../../rpc/route.js';
+import type { Routes } from '../../rpc/route.js';
+import type { NodeServer } from './node-server.js';
 
 const maxSeconds = 24 * 3_600;
 
-export const leadershipRoutes: readonly Route[] = [
-  unary(LeadershipService.method.stepDown, 'long', operatorOnly, async ({ cluster }, request) => {
+export const leadershipRoutes: Routes<object, NodeServer> = [
+  unary(LeadershipService.method.stepDown, 'long', operatorOnly, async ({ server: { cluster } }, request) => {
     const { leadership, identity } = cluster;
     if (!leadership?.hasOtherVoters || !identity)
       return { refusal: 'There is no other node that could lead.' };

@@ -13,46 +13,57 @@ import { ForwardingHandler } from '../forwarding/forwarding-handler.js';
 import { dataBytes } from '../../rpc/codec/data-bytes.js';
 import { conditionKey } from '../conditions/conditions.js';
 import { generatorStream } from '../../rpc/generator-stream.js';
+import type { Policy } from '../../rpc/policy.js';
 import type { RequestContext } from '../../rpc/request-context.js';
 import { duplex, stream, unary } from '../../rpc/route.js';
-import type { Route } from '../../rpc/route.js';
+import type { Routes } from '../../rpc/route.js';
 import type { LocalChunks } from '../status/cluster.js';
+import type { NodeServer } from './node-server.js';
 
 const { method } = NodeService;
+
+/** A policy that needs the full view of the node. */
+function nodePolicy<Who>(
+  identify: (call: RequestContext<object, NodeServer>) => Who | Promise<Who>,
+): Policy<Who> {
+  return policy(clusterNode, (call) => identify(call as RequestContext<object, NodeServer>));
+}
 
 /**
  * Without a majority, `backup` and `recover` collect chunks with nothing but a node's folder. They read the bucket
  * themselves, so a stolen folder gets no access to it here.
  */
-const chunkReader = policy(clusterNode, async (call): Promise<'readHere' | 'readFromDisk'> => {
+const chunkReader = nodePolicy(async (call): Promise<'readHere' | 'readFromDisk'> => {
   requireNode(call);
-  if (await call.cluster.peerAccess?.mayUseData(call)) return 'readHere';
-  if ((await call.cluster.node()).health === NodeHealth.NO_QUORUM) return 'readFromDisk';
+  if (await call.server.cluster.peerAccess?.mayUseData(call)) return 'readHere';
+  if ((await call.server.cluster.node()).health === NodeHealth.NO_QUORUM) return 'readFromDisk';
   throw new ChatError('TOKEN_MALFORMED');
 });
 
 /** An old copy of a folder has old secrets, and is the one that has to hear the witnesses. */
-const nodeOrOldCopy = policy(clusterNode, (call): 'member' | 'listener' => {
-  const access = call.misdirected ? undefined : call.cluster.peerAccess;
+const nodeOrOldCopy = nodePolicy((call): 'member' | 'listener' => {
+  const access = call.misdirected ? undefined : call.server.cluster.peerAccess;
   if (access?.hasMemberKey(call)) return 'member';
   if (access?.hasRetiredSecret(call)) return 'listener';
   requireNode(call);
   return 'member';
 });
 
-export const coreNodeRoutes: readonly Route[] = [
+export const coreNodeRoutes: Routes<object, NodeServer> = [
   unary(method.getNode, 'read', clusterNode, async (call, { probe, logEnd, readiness }) => {
     if (readiness) {
-      const { identity, readiness: own = 'waiting' } = call.cluster;
+      const { identity, readiness: own = 'waiting' } = call.server.cluster;
       return { node: { id: identity?.nodeId ?? '' }, readiness: apiReadiness[own] };
     }
     if (!probe) {
-      const node = await call.cluster.node();
+      const node = await call.server.cluster.node();
       const end =
-        logEnd && node.health !== NodeHealth.HEALTHY ? await call.cluster.ownCopy?.logEnd() : undefined;
+        logEnd && node.health !== NodeHealth.HEALTHY
+          ? await call.server.cluster.ownCopy?.logEnd()
+          : undefined;
       return { node, ...(end && { logEnd: { ...end, term: BigInt(end.term), index: BigInt(end.index) } }) };
     }
-    const { cachedNode, clock, settingDigests, conditions } = call.cluster;
+    const { cachedNode, clock, settingDigests, conditions } = call.server.cluster;
     return {
       node: cachedNode ?? {},
       announced: conditions.announced.map(conditionKey),
@@ -65,7 +76,7 @@ export const coreNodeRoutes: readonly Route[] = [
     };
   }),
 
-  duplex(method.askReadiness, { ...clusterNode, openEnded: true }, ({ cluster }, answer) =>
+  duplex(method.askReadiness, { ...clusterNode, openEnded: true }, ({ server: { cluster } }, answer) =>
     answerReadiness(() => cluster.readiness ?? 'waiting', answer),
   ),
 
@@ -82,12 +93,12 @@ export const coreNodeRoutes: readonly Route[] = [
   }),
 
   duplex(method.commit, { ...runningNode, openEnded: true }, (call, answer, { commitSecret }) => {
-    const { forwardingTarget } = call.cluster;
+    const { forwardingTarget } = call.server.cluster;
     if (!forwardingTarget) throw new ChatError('STORE_UNAVAILABLE');
     return new ForwardingHandler(forwardingTarget, commitSecret, answer);
   }),
 
-  unary(method.checkRows, 'read', runningNode, async ({ cluster }, request) => {
+  unary(method.checkRows, 'read', runningNode, async ({ server: { cluster } }, request) => {
     if (!cluster.rowCopies) throw new ChatError('STORE_UNAVAILABLE');
     return cluster.rowCopies.respond(request);
   }),
@@ -117,10 +128,10 @@ export const coreNodeRoutes: readonly Route[] = [
   }),
 
   unary(method.getCandidacy, 'read', clusterNode, async (call) => {
-    return (await call.cluster.leadership?.candidacy()) ?? {};
+    return (await call.server.cluster.leadership?.candidacy()) ?? {};
   }),
 
-  unary(method.campaign, 'long', runningNode, async ({ cluster }, { leaderId }) => ({
+  unary(method.campaign, 'long', runningNode, async ({ server: { cluster } }, { leaderId }) => ({
     replaced: (await cluster.leadership?.campaign((member) => member.leaderId === leaderId)) ?? false,
   })),
 
@@ -129,22 +140,22 @@ export const coreNodeRoutes: readonly Route[] = [
   }),
 
   unary(method.probeRaftPort, 'long', clusterNode, async (call, request) => {
-    const reachable = await call.cluster.leadership?.probeRaftPort(request.nodeId, request.timeout);
+    const reachable = await call.server.cluster.leadership?.probeRaftPort(request.nodeId, request.timeout);
     return reachable === undefined ? {} : { reachable };
   }),
 
   unary(method.witness, 'read', nodeOrOldCopy, async (call, { testimony }, caller) => {
-    const { witnesses } = call.cluster;
+    const { witnesses } = call.server.cluster;
     if (witnesses?.isPreparing) return { preparing: true };
     if (caller === 'listener') return { testimony: witnesses?.testify(call.sender) ?? '' };
-    const isProven = async () => (await call.cluster.peerAccess?.mayUseData(call)) === true;
+    const isProven = async () => (await call.server.cluster.peerAccess?.mayUseData(call)) === true;
     return { testimony: (await witnesses?.respond(call.sender, testimony, isProven)) ?? '' };
   }),
 ];
 
 /** The chunks of files that this node shares with the others. Throws STORE_UNAVAILABLE on a single server. */
-function localChunks(call: RequestContext): LocalChunks {
-  const chunks = call.cluster.localChunks;
+function localChunks(call: RequestContext<object, NodeServer>): LocalChunks {
+  const chunks = call.server.cluster.localChunks;
   if (!chunks) throw new ChatError('STORE_UNAVAILABLE');
   return chunks;
 }

@@ -2,6 +2,7 @@ import type { MessageInitShape } from '@bufbuild/protobuf';
 
 import type { NodeSchema } from '../../api/holdfast/v1/cluster_pb.js';
 import type { PackTotals } from '../../chat/packs/pack-tables.js';
+import type { NodeView } from '../../rpc/node-view.js';
 import type { ReplicatedBlobs } from '../blobs/replicated-blobs.js';
 import type { ServiceClock } from '../clock/service-clock.js';
 import type { Readiness } from '../dns/readiness-view.js';
@@ -10,7 +11,6 @@ import type { Conditions, ListedCondition } from '../conditions/conditions.js';
 import type { Leadership } from '../leadership/leadership.js';
 import type { Hold } from '../peers/node-directory.js';
 import type { PeerAccess } from '../peers/peer-access.js';
-import type { NodeIdentity } from '../../transport/peer-channel/peer-headers.js';
 import type { NodePki } from '../pki/node-pki.js';
 import type { RowCopies } from '../repair/row-copies.js';
 import type { Witnesses } from '../repair/witnesses.js';
@@ -34,7 +34,7 @@ export type ClusterStatus = Partial<SiteStatus> & {
 };
 
 /** What a server knows of itself and of the other nodes. */
-export interface Cluster {
+export interface Cluster extends NodeView {
   status(): Promise<ClusterStatus>;
   /** The state of this node. */
   node(): Promise<NodeStatus>;
@@ -56,8 +56,6 @@ export interface Cluster {
   /** Raises a single server's schema. Undefined in a cluster, where the command does that through etcd. */
   finalizeUpgrade?(): Promise<void>;
   readonly conditions: Conditions;
-  /** Undefined for a single server. */
-  readonly identity?: NodeIdentity;
   /** Undefined for a single server. */
   readonly leadership?: Leadership;
   /** Maximum size of a node's database in bytes; 0: the size of its disk. */

@@ -13,7 +13,6 @@ import { FolderLock } from '../../platform/folder/folder-lock.js';
 import { giveToOwner } from '../../platform/folder/give-to-owner.js';
 import { replaceFile } from '../../platform/folder/replace-file.js';
 import { syncFolder } from '../../platform/folder/sync-folder.js';
-import type { Environment } from '../../platform/tools/tool-folders.js';
 import { BlobError } from '../../storage/blobs/blob-store.js';
 import { recoveredNodeName } from '../../config/recovered-node.js';
 import { operatorSocketIn } from '../operator/operator-client.js';
@@ -32,17 +31,18 @@ import type { NewNode, NewNodeFlags, NodeConfig } from './new-node.js';
 import { readReport, writeReport } from './recovery-report.js';
 import type { RecoveryReport } from './recovery-report.js';
 import { StagedNode } from './staged-node.js';
+import type { StagingOptions } from './staged-node.js';
 import { Survivors, mayBeOtherCluster, secondCluster } from './survivors.js';
 import type { SurvivorsOptions } from './survivors.js';
 
 export type RecoveryOptions = NewNodeFlags &
-  SurvivorsOptions & {
+  SurvivorsOptions &
+  Pick<StagingOptions, 'withStore'> & {
     readonly config: NodeConfig;
     readonly file: ConfigDraft;
     /** Undefined unless the installed service runs this node. */
     readonly service: SystemService | undefined;
     readonly withoutSessions: boolean;
-    readonly env: Environment;
     readonly note: (line: string) => void;
     /** Continue although a member may belong to a cluster that works. */
     readonly allowSecondCluster: boolean;

@@ -15,7 +15,6 @@ import type { LostPack } from '../../data/store-io/missing-content.js';
 import { recordRewind } from '../../data/store-io/record-rewind.js';
 import { makeFolder } from '../../platform/folder/make-folder.js';
 import { replaceFile } from '../../platform/folder/replace-file.js';
-import type { Environment } from '../../platform/tools/tool-folders.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import { DiskBlobs } from '../../storage/blobs/disk-blobs.js';
 import { S3Blobs } from '../../storage/blobs/s3/s3-blobs.js';
@@ -27,8 +26,8 @@ import { ownFolder } from '../../node/blobs/open-bucket.js';
 import type { Config } from '../../config/config.js';
 import { StartError } from '../../process/start-error.js';
 import { version } from '../../process/version.js';
-import { withNodeStore } from '../../server/run-briefly.js';
 import { incarnationOf } from '../../node/survivor/survivor.js';
+import type { Store } from '../../storage/kv/store.js';
 import { carryOver } from './carry-over.js';
 import { copyBlobs } from './inventory.js';
 import type { Inventory, MissingFile } from './inventory.js';
@@ -42,7 +41,8 @@ const copies = 3;
 const logBytes = 128_000_000;
 
 export type StagingOptions = {
-  readonly env: Environment;
+  /** Runs a node with this configuration during `work`. */
+  readonly withStore: (config: Config, work: (store: Store) => Promise<unknown>) => Promise<unknown>;
   readonly withoutSessions: boolean;
   readonly keptUntil: number;
   readonly lostPacks: readonly LostPack[];
@@ -80,7 +80,7 @@ export class StagedNode {
 
   /** Returns the uploads that are missing in it. */
   async build(node: NewNode, data: Data, options: StagingOptions): Promise<MissingFile[]> {
-    const { env, withoutSessions, keptUntil, note } = options;
+    const { withStore, withoutSessions, keptUntil, note } = options;
     await this.create(node);
     const incarnation = await this.chooseIncarnation(data);
     note('Collecting files and old messages …');
@@ -96,7 +96,7 @@ export class StagedNode {
     const open = (): AsyncIterable<Uint8Array> => createReadStream(this.backup);
     const checked = await checkBackup(open());
     const config = this.configOf(node);
-    await withNodeStore(config, env, async (store) =>
+    await withStore(config, async (store) =>
       applyBackup(store, config, {
         open,
         checked,

@@ -1,11 +1,11 @@
 import { SecretService } from '../../api/holdfast/internal/v1/secret_pb.js';
 import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
+import type { ConfiguredSecrets } from '../../config/configured-secrets.js';
 import { operatorOnly } from '../../rpc/auth/policies.js';
 import type { RequestContext } from '../../rpc/request-context.js';
 import { unary } from '../../rpc/route.js';
 import type { Routes } from '../../rpc/route.js';
-import { secretRotationReasons } from '../../features/workspace/secret-rotation/reasons.js';
 import { named } from '../../features/workspace/secret-rotation/secret-items.js';
 import type {
   RemainingId,
@@ -16,24 +16,28 @@ import type {
   RotationChoices,
   SecretRotation,
 } from '../../features/workspace/secret-rotation/secret-rotation.js';
+import type { NodeServer } from '../../node/routes/node-server.js';
 
 type Services = { readonly secretRotation: SecretRotation };
 
+type Server = NodeServer & { readonly configuredSecrets?: ConfiguredSecrets };
+type Call = RequestContext<Services, Server>;
+
 const { method } = SecretService;
 
-export const secretRotationRoutes: Routes<Services> = [
+export const secretRoutes: Routes<Services, Server> = [
   // No login may call this: a thief may have an owner's session, and could lock everybody else out with it.
   unary(method.rotateSecrets, 'long', operatorOnly, async (call, request, operator) => {
     const choices = { endSessions: request.endSessions, resetTwoFactor: request.resetTwoFactor };
     await call.chat.secretRotation.writeAuditLog(operator, choices);
     const { replaced, remaining } = await rotate(call, choices).catch((cause: unknown) => {
-      throw call.signal?.aborted ? new ChatError(secretRotationReasons.REQUEST_CANCELLED, { cause }) : cause;
+      throw call.signal?.aborted ? new ChatError('REQUEST_CANCELLED', { cause }) : cause;
     });
     return { replaced: replaced.map(encodeItem), remaining: remaining.map(encodeItem) };
   }),
 ];
 
-async function rotate(call: RequestContext<Services>, choices: RotationChoices): Promise<RotationReport> {
+async function rotate(call: Call, choices: RotationChoices): Promise<RotationReport> {
   // The nodes' secrets go first, because they permit writes to the store.
   const nodes = await rotateNodeSecrets(call);
   const hasOlderNodes = nodes.remaining.some(({ id }) => id === 'older_nodes');
@@ -44,7 +48,7 @@ async function rotate(call: RequestContext<Services>, choices: RotationChoices):
   };
 }
 
-async function rotateNodeSecrets({ cluster, signal }: RequestContext<Services>): Promise<RotationReport> {
+async function rotateNodeSecrets({ server: { cluster }, signal }: Call): Promise<RotationReport> {
   const { secrets, pki } = cluster;
   if (!secrets) return { replaced: [], remaining: [] };
   const authority = await pki?.progress();
@@ -62,7 +66,7 @@ async function rotateNodeSecrets({ cluster, signal }: RequestContext<Services>):
   return { replaced: isReplaced ? [{ id: 'node_secrets' }] : [], remaining };
 }
 
-function outsideSecrets({ acme, configuredSecrets }: RequestContext<Services>): SecretItem<RemainingId>[] {
+function outsideSecrets({ server: { acme, configuredSecrets } }: Call): SecretItem<RemainingId>[] {
   const { certificates = [], credentials = [], hasProviders = false } = configuredSecrets ?? {};
   return [
     ...named('certificates', certificates),

@@ -2,7 +2,7 @@
 import type { Caller } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { Actor } from '../../chat/service/staff.js';
-import type { SecretPair } from '../../node/peers/node-secrets.js';
+import type { SecretPair } from '../node-view.js';
 import type { Policy, Rules } from '../policy.js';
 import type { RequestContext } from '../request-context.js';
 import { authenticate } from './authenticate.js';

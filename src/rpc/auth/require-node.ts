@@ -1,5 +1,5 @@
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { SecretPair } from '../../node/peers/node-secrets.js';
+import type { SecretPair } from '../node-view.js';
 import type { RequestContext } from '../request-context.js';
 
 /**

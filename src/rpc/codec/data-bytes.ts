@@ -1,4 +1,4 @@
-import { allocateMessage } from '../../transport/grpc/grpc-buffers.js';
+import { allocateMessage } from './message-pool.js';
 
 const lengthDelimited = 2;
 

@@ -1,5 +1,5 @@
 import type { OutgoingHttpHeaders, ServerResponse } from 'node:http';
-import { securityHeaders } from '../../transport/http/web-page.js';
+import { securityHeaders } from './security-headers.js';
 
 const style =
   ':root{color-scheme:light dark}body{font:1rem/1.5 system-ui;max-width:32rem;margin:4rem auto;padding:0 1rem}' +

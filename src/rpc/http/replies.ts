@@ -1,20 +1,18 @@
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { withReadBarrier } from '../../storage/kv/read-barrier.js';
+import type { HttpContext } from './endpoint.js';
 import { holdTimeFor } from './retrying-senders.js';
 import { isDisconnected } from './request-stream.js';
 
 export type Reply = { readonly status: number; readonly text: string; readonly headers: OutgoingHttpHeaders };
 
-/** `renewed`: the context for another attempt, with its own time limit. */
-export type Renewable<Context> = Context & { readonly renewed: () => Renewable<Context> };
-
 /** Sends the reply of `attempt`. If the sender wouldn't retry a temporary failure soon, this retries it first. */
-export async function sendHeld<Context>(
-  context: Renewable<Context>,
+export async function sendHeld<Services>(
+  context: HttpContext<Services>,
   request: IncomingMessage,
   response: ServerResponse,
-  attempt: (context: Context) => Promise<Reply>,
+  attempt: (context: HttpContext<Services>) => Promise<Reply>,
 ): Promise<void> {
   const holdEnd = performance.now() + holdTimeFor(request.headers['user-agent']);
   let reply = await attempt(context);

@@ -1,5 +1,4 @@
 import { ChatError } from '../../chat/errors/chat-error.js';
-import { fileReasons } from '../../features/messaging/files/reasons.js';
 
 /**
  * While the server waits for a client for this many milliseconds, at least `fewest` bytes have to arrive: 1 KiB/s, which
@@ -22,7 +21,7 @@ export class UploadWatchdog {
     const begin = performance.now();
     let timer: NodeJS.Timeout | undefined;
     const end = new Promise<never>((_, reject) => {
-      timer = setTimeout(() => reject(new ChatError(fileReasons.UPLOAD_SLOW, details)), period - this.waited);
+      timer = setTimeout(() => reject(new ChatError('UPLOAD_SLOW', details)), period - this.waited);
     });
     try {
       return await Promise.race([next, end]);

@@ -5,7 +5,6 @@ import { yieldToEventLoop } from '../../chat/concurrency/yield-to-event-loop.js'
 import type { Caller, Time } from '../../chat/context/types.js';
 import { ChatError, isRefusal } from '../../chat/errors/chat-error.js';
 import type { Reason } from '../../chat/errors/chat-error.js';
-import type { LimitsConfig } from '../../config/limits-config.js';
 import { networkOf, sourceNetwork } from './client-address.js';
 import { DecodedRequests } from './decoded-requests.js';
 import { ReceiveWindows } from './receive-windows.js';
@@ -32,6 +31,32 @@ const begunSignIns = {
   networkInFlood: { burst: 50, perMinute: 10 },
 } satisfies Record<string, Rate>;
 const botAccesses: Rate = { burst: 200, perMinute: 1 };
+
+/** The configured limits. `false` switches a limit off, which is undefined here. */
+export type LimitsConfig = {
+  /** Accounts created from one address. */
+  readonly accountCreations: Rate | undefined;
+  /** Wrong names or passwords from one address. */
+  readonly failedLogins: Rate | undefined;
+  /** Calls of one session. */
+  readonly calls: Rate | undefined;
+  /** Messages sent by one session. */
+  readonly sends: Rate | undefined;
+  /** Bytes of text sent by one account. */
+  readonly sentBytes: Rate | undefined;
+  /** People whom one account lets into groups, itself among them. */
+  readonly groupAdditions: Rate | undefined;
+  /** Open subscriptions, of one session and in total. */
+  readonly sessionStreams: number | undefined;
+  readonly streams: number | undefined;
+  /** Connections on both ports, from one address and in total. */
+  readonly addressConnections: number | undefined;
+  readonly connections: number | undefined;
+  /** Milliseconds that most calls may take before the node counts as overloaded. */
+  readonly overloadDelay: number | undefined;
+  /** Milliseconds after which a subscriber that does not read is disconnected. */
+  readonly slowReader: number;
+};
 
 /** Enforces the configured limits. Methods throw a ChatError with status RESOURCE_EXHAUSTED and a delay. */
 export class RequestLimits {

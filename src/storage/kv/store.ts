@@ -18,6 +18,9 @@ export type Entry = {
   readonly revision: Revision;
 };
 
+/** An entry that is not stored yet. */
+export type NewEntry = Pick<Entry, 'key' | 'value'>;
+
 export type ReadRange = KeyRange & {
   /** Maximum number of entries. Default and maximum: `limits.readEntries`. */
   readonly limit?: number;
@@ -118,3 +121,6 @@ export interface Store {
   /** Waits for running calls, then releases all resources. Idempotent. */
   close(): Promise<void>;
 }
+
+/** Is told about each batch of commits that a store has written. */
+export type BatchObserver = (batch: { readonly commits: number; readonly milliseconds: number }) => void;

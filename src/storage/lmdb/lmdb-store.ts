@@ -15,6 +15,7 @@ import type {
   Revision,
   Snapshot,
   Store,
+  BatchObserver,
 } from '../kv/store.js';
 import { validateCommit, validateRange, validateRead } from '../kv/validate.js';
 import { allowsChecksums, schemaRowKey, toStored, verifySnapshot } from '../kv/value-checksum.js';
@@ -56,7 +57,7 @@ export type LmdbStoreOptions = {
   /** The same for changes that all readers have had. Default: `feedBytes`. */
   readonly feedHistory?: number;
   /** Called after each written batch of commits. */
-  readonly observe?: (batch: { readonly commits: number; readonly milliseconds: number }) => void;
+  readonly observe?: BatchObserver;
   /**
    * Milliseconds between checks of a running write. After five, the write counts as unanswered. Default:
    * 1,000.
@@ -110,7 +111,7 @@ export class LmdbStore implements Store {
     private files: LmdbFiles,
     private readonly onFault: (error: StoreError) => void,
     private readonly options: LmdbStoreOptions,
-    private readonly observe: NonNullable<LmdbStoreOptions['observe']>,
+    private readonly observe: BatchObserver,
     watchInterval: number,
   ) {
     const { feedBytes = 32 * 1_024 * 1_024, feedHistory } = options;

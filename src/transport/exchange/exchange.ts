@@ -1,6 +1,5 @@
 import type { ExchangeRequest } from '../../api/holdfast/v1/stream_pb.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import { secretRotationReasons } from '../../features/workspace/secret-rotation/reasons.js';
 import type { MemoryHold } from '../../rpc/limits/request-memory.js';
 import { Refusal } from '../../rpc/refusal.js';
 import { RequestContext } from '../../rpc/request-context.js';
@@ -103,8 +102,7 @@ export class Exchange implements CallHost, LoginHolder, WriteListener {
       const frame = decodeRequest(bytes);
       if (frame.generation !== undefined) this.generation = Number(frame.generation);
       if (this.authorization === undefined) this.authorize(frame.authorization);
-      if (frame.cancel)
-        this.calls.get(frame.id)?.abort(new ChatError(secretRotationReasons.REQUEST_CANCELLED));
+      if (frame.cancel) this.calls.get(frame.id)?.abort(new ChatError('REQUEST_CANCELLED'));
       // A refusal with this id would pass for the response of the first call.
       else if (this.calls.has(frame.id)) this.end(new ChatError('REQUEST_ID_IN_USE'));
       else this.accept(frame, bytes.length);
@@ -135,8 +133,7 @@ export class Exchange implements CallHost, LoginHolder, WriteListener {
     if (this.state === 'closed') return;
     this.state = 'closed';
     this.writer.close();
-    for (const call of this.calls.values())
-      call.abort(error ?? new ChatError(secretRotationReasons.REQUEST_CANCELLED));
+    for (const call of this.calls.values()) call.abort(error ?? new ChatError('REQUEST_CANCELLED'));
     if (this.login) this.port.logins.remove(this.login);
     this.port.remove(this);
     if (!error) this.logged.succeed();

@@ -24,12 +24,12 @@ import { encodeBinary } from '../../platform/protobuf/binary.js';
 import { Exchanges } from '../exchange/exchanges.js';
 import { ClientAddresses } from '../../rpc/limits/client-address.js';
 import { baseWindow, setHighWaterMark } from '../../rpc/limits/receive-windows.js';
+import type { PeerGate } from '../../rpc/node-view.js';
 import { exceedsMaxTimer } from '../network/timeout-header.js';
 import { TcpPort } from '../network/tcp-port.js';
 import { createTlsServer } from '../network/tls-server.js';
 import type { ServerCertificates } from '../network/tls-server.js';
 import { createMutualTlsServer, peerKeyOf } from '../peer-channel/mutual-tls.js';
-import type { PeerAccess } from '../../node/peers/peer-access.js';
 import { peerHeaders } from '../peer-channel/peer-headers.js';
 import { PskAcceptor } from '../peer-channel/psk-acceptor.js';
 import { admitConnections } from '../network/admit-connections.js';
@@ -351,7 +351,7 @@ function withRequest<T>(
 }
 
 /** Undefined for a single server. */
-function peerAccessOf({ cluster }: Partial<ServerContext>): PeerAccess | undefined {
+function peerAccessOf({ cluster }: Partial<ServerContext>): PeerGate | undefined {
   return cluster?.peerAccess;
 }
 

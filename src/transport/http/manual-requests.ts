@@ -6,9 +6,10 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { extname, join } from 'node:path';
 import { LRUCache } from 'lru-cache';
 import { packagePath } from '../../platform/package-path.js';
+import { securityHeaders } from '../../rpc/http/security-headers.js';
 import type { MemoryHold } from '../../rpc/limits/request-memory.js';
 import { contentType } from './web-files.js';
-import { acceptedEncodings, matchesTag, securityHeaders } from './web-page.js';
+import { acceptedEncodings, matchesTag } from './web-page.js';
 
 const folder = packagePath('dist-help/');
 const prefix = '/help';

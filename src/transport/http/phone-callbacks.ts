@@ -1,25 +1,31 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { pagingPath } from '../../adapters/phones/callback-origins.js';
 import type { CallbackReceiver } from '../../adapters/phones/callback-receiver.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { PagingCallbacks } from '../../features/paging/contact-methods/paging-providers.js';
-import type { RequestContext } from '../../rpc/request-context.js';
 import { allowEveryOrigin, handlePreflight } from '../../rpc/http/cors.js';
 import { send } from '../../rpc/http/replies.js';
-import { bodyOf } from '../../features/integrations/bots/http/webhook-requests.js';
-import type { WebhookContext } from '../../features/integrations/bots/http/webhook-requests.js';
+import { endpoint } from '../../rpc/http/endpoint.js';
+import type { Endpoint, HttpContext } from '../../rpc/http/endpoint.js';
+import { bodyOf } from '../../rpc/http/request-body.js';
 
 /** The longest SMS has 1,600 characters, which a form encodes in up to 9 bytes each. */
 const maxBytes = 32 * 1_024;
 const statuses: Partial<Record<string, number>> = { REQUEST_TOO_LARGE: 413, REQUEST_MALFORMED: 400 };
 
-type PagingContext = Omit<WebhookContext, 'call'> & {
-  readonly call: RequestContext<{ readonly pagingCallbacks: PagingCallbacks }>;
-  readonly receiver: CallbackReceiver;
-};
+type Context = HttpContext<{ readonly pagingCallbacks: PagingCallbacks }>;
 
-/** Serves the callbacks of ntfy, Pushover and Twilio. Never throws, and never logs the path, which has a token. */
-export async function handlePagingCallback(
-  { call, log, hold, relay, receiver }: PagingContext,
+/** Serves the callbacks of ntfy, Pushover and Twilio. */
+export function phoneCallbacks(receiver: CallbackReceiver): Endpoint {
+  return endpoint(pagingPath, async (context: Context, request, response) =>
+    handleCallback(receiver, context, request, response),
+  );
+}
+
+/** Never throws, and never logs the path, which has a token. */
+async function handleCallback(
+  receiver: CallbackReceiver,
+  { call, log, hold, relay }: Context,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {

@@ -4,20 +4,8 @@ import type { Chat } from '../../features/create-chat.js';
 import { pageHeaders } from '../../wire/page-headers.js';
 import type { Addresses, ServerContext } from '../../rpc/request-context.js';
 import { contentSecurityPolicy } from '../../rpc/http/content-security-policy.js';
+import { securityHeaders } from '../../rpc/http/security-headers.js';
 import type { WebFile, WebFiles } from './web-files.js';
-
-/**
- * Headers for every answer that a browser can show. They forbid guessing the type, sending the referrer, and access
- * from other windows. Only the page itself may ask for the microphone, the camera and the screen.
- */
-export const securityHeaders: OutgoingHttpHeaders = {
-  'x-content-type-options': 'nosniff',
-  'referrer-policy': 'no-referrer',
-  'permissions-policy':
-    'camera=(self), display-capture=(self), geolocation=(), microphone=(self), midi=(), payment=(), serial=(), usb=()',
-  'cross-origin-opener-policy': 'same-origin',
-  'cross-origin-resource-policy': 'same-origin',
-};
 
 const forEver = 'public, max-age=31536000, immutable';
 

@@ -11,10 +11,11 @@ import { universalRequestFromNodeRequest, universalResponseToNodeResponse } from
 import type { UniversalHandler } from '@connectrpc/connect/protocol';
 import { errorToJsonBytes } from '@connectrpc/connect/protocol-connect';
 import type { Logger } from 'pino';
-import { pagingPath } from '../../adapters/phones/callback-origins.js';
+import type { CallbackReceiver } from '../../adapters/phones/callback-receiver.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { Reason } from '../../chat/errors/chat-error.js';
 import type { Chat } from '../../features/create-chat.js';
+import { features } from '../../features/features.js';
 import { withReadBarrier } from '../../storage/kv/read-barrier.js';
 import { screenRequest } from '../../rpc/auth/screen-request.js';
 import { ownOrigin } from '../../rpc/auth/service-origin.js';
@@ -36,36 +37,22 @@ import type { PolicyLookup, Route } from '../../rpc/route.js';
 import { acceptSocketMode } from '../slack/socket-mode/open-connection.js';
 import { responsePath, socketPath } from '../slack/socket-mode/paths.js';
 import { handlePreflight, allowEveryOrigin } from '../../rpc/http/cors.js';
-import { filesPath } from '../../features/messaging/files/file-paths.js';
-import { FileRequests } from '../../features/messaging/files/file-requests.js';
-import { receiveExport } from '../../features/integrations/import-jobs/routes.js';
-import { calendarPath } from '../../features/paging/on-call/calendar-feeds.js';
-import { handleCalendar } from '../../features/paging/on-call/calendar-requests.js';
-import { handleScim, isScimPath } from '../../features/identity/scim/scim-requests.js';
-import { acknowledgePath } from '../../model/push-payload.js';
-import { handleAcknowledgeLink } from '../../features/paging/drills/acknowledge-requests.js';
-import { heartbeatPath } from '../../model/content/monitors.js';
-import { handleHeartbeat } from '../../features/paging/monitors/heartbeat-requests.js';
-import { handleMailLink, mailPath } from '../../features/messaging/notifications/unsubscribe-requests.js';
 import { isManualPath, sendManualFile } from './manual-requests.js';
 import { chunksToEnd, discardUnreadBody, isDisconnected } from '../../rpc/http/request-stream.js';
-import { handleSignIn, isSignInPath } from '../../features/identity/single-sign-on/sign-in-requests.js';
 import { afterReceiving } from '../../platform/http2/after-receiving.js';
 import { cutOffSlowReader } from './slow-reader.js';
 import { UpgradeRequest } from './upgrade-request.js';
 import type { WebFiles } from './web-files.js';
-import { WebPage, securityHeaders, redirectForGuess } from './web-page.js';
+import { WebPage, redirectForGuess } from './web-page.js';
 import { explainable } from './web-request.js';
 import type { Screen } from './web-request.js';
-import {
-  handlePagerDutyEvent,
-  isEnqueuePath,
-} from '../../features/integrations/bots/http/pagerduty-requests.js';
-import { handlePagingCallback } from './phone-callbacks.js';
+import { phoneCallbacks } from './phone-callbacks.js';
 import { handleSlackApi, slackApiPath } from '../slack/slack-requests.js';
 import { handleSlackResponse } from '../slack/slack-responses.js';
 import { WebhookRelay } from '../../rpc/http/webhook-relay.js';
-import { handleWebhook, webhookPath } from '../../features/integrations/bots/http/webhook-requests.js';
+import { endpoint, endpointLookup } from '../../rpc/http/endpoint.js';
+import type { Endpoint, HttpContext } from '../../rpc/http/endpoint.js';
+import { securityHeaders } from '../../rpc/http/security-headers.js';
 import { acceptWebSocket } from './websocket-exchange.js';
 
 /**
@@ -76,6 +63,14 @@ const longestSilence = 120_000;
 /** Matches /PACKAGE.SERVICE/METHOD. */
 const methodPath = /^\/\w+(\.\w+)+\/\w+$/;
 
+export type WebContext = ServerContext<Chat> & {
+  /** Undefined without `dns` in the configuration. */
+  readonly zone?: { zone(): { readonly nodes: readonly ZoneNode[] } } | undefined;
+  /** Undefined without `paging` in the configuration. */
+  readonly pagingReceiver?: CallbackReceiver | undefined;
+};
+
+type ZoneNode = { readonly name: string; readonly addresses: readonly string[] };
 type CallContext = Pick<HandlerContext, 'requestHeader' | 'signal' | 'values'>;
 
 const callerAddress = createContextKey('');
@@ -93,7 +88,7 @@ export class WebServer {
   private readonly methods: ReadonlyMap<string, UniversalHandler>;
   private readonly policyOf: PolicyLookup;
   private readonly page: WebPage;
-  private readonly files: FileRequests<RequestContext<Chat>>;
+  private readonly endpointOf: (path: string) => Endpoint | undefined;
   private readonly relay: WebhookRelay;
   private readonly exchanges: Exchanges;
   /** The state that `/readyz` returns. */
@@ -102,7 +97,7 @@ export class WebServer {
   constructor(
     routes: readonly Route[],
     page: WebFiles,
-    private readonly base: ServerContext<Chat>,
+    private readonly base: WebContext,
     private readonly log: RequestLog,
     private readonly logger: Logger,
     private readonly addresses = new ClientAddresses([]),
@@ -115,7 +110,12 @@ export class WebServer {
     this.methods = new Map(router.handlers.map((handler) => [handler.requestPath, handler]));
     this.policyOf = policyLookup(routes);
     this.page = new WebPage(page, base);
-    this.files = new FileRequests<RequestContext<Chat>>(log, this.policyOf, receiveExport);
+    this.endpointOf = endpointLookup([
+      ...features.flatMap((feature) => feature.endpoints ?? []),
+      endpoint(slackApiPath, handleSlackApi),
+      endpoint(responsePath, handleSlackResponse),
+      ...(base.pagingReceiver ? [phoneCallbacks(base.pagingReceiver)] : []),
+    ]);
     this.relay = new WebhookRelay(
       () => (base.cluster.identity ? base.addresses.webServers : []),
       () => certificates?.current.ca,
@@ -187,68 +187,11 @@ export class WebServer {
     discardUnreadBody(request, response);
     try {
       if (this.shouldLeave) endConnectionAfter(response);
-      if (path.startsWith(filesPath)) {
-        // Only a small part of a file is in memory at a time.
-        hold.end();
-        const call = new RequestContext(this.base, request.headers.authorization, undefined, () =>
-          this.addressOf(request),
-        );
-        await withReadBarrier(() => this.files.answer(call, request, response));
-        return;
-      }
-      if (path.startsWith(webhookPath) || isEnqueuePath(path)) {
+      const served = this.endpointOf(path);
+      if (served) {
         // Otherwise the sender posts its next alert to this node without asking DNS, and waits for minutes if it is dead.
-        if (this.base.zone) endConnectionAfter(response);
-        const handleHook = path.startsWith(heartbeatPath) ? handleHeartbeat : handleWebhook;
-        const handle = isEnqueuePath(path) ? handlePagerDutyEvent : handleHook;
-        const renewed = () => {
-          const call = new RequestContext(this.base, undefined, undefined, () => this.addressOf(request));
-          return { call, log: this.log, hold, relay: this.ready ? undefined : this.relay, renewed };
-        };
-        await withReadBarrier(() => handle(renewed(), request, response));
-        return;
-      }
-      if (path.startsWith(pagingPath) && this.base.pagingReceiver) {
-        const call = new RequestContext(this.base, undefined, undefined, () => this.addressOf(request));
-        const relay = this.ready ? undefined : this.relay;
-        const context = { call, log: this.log, hold, relay, receiver: this.base.pagingReceiver };
-        await withReadBarrier(() => handlePagingCallback(context, request, response));
-        return;
-      }
-      if (path.startsWith(slackApiPath)) {
-        const renewed = () => {
-          const { authorization } = request.headers;
-          const call = new RequestContext(this.base, authorization, undefined, () => this.addressOf(request));
-          return { call, log: this.log, hold, policyOf: this.policyOf, renewed };
-        };
-        await withReadBarrier(() => handleSlackApi(renewed(), request, response));
-        return;
-      }
-      if (isScimPath(path)) {
-        const call = new RequestContext(this.base, undefined, undefined, () => this.addressOf(request));
-        await withReadBarrier(() => handleScim({ call, log: this.log, hold }, request, response));
-        return;
-      }
-      if (path.startsWith(responsePath)) {
-        const call = new RequestContext(this.base, undefined, undefined, () => this.addressOf(request));
-        await withReadBarrier(() => handleSlackResponse({ call, log: this.log, hold }, request, response));
-        return;
-      }
-      if (path.startsWith(acknowledgePath)) {
-        await withReadBarrier(() => handleAcknowledgeLink(this.base, request, response));
-        return;
-      }
-      if (path.startsWith(calendarPath)) {
-        const call = new RequestContext(this.base, undefined, undefined, () => this.addressOf(request));
-        await withReadBarrier(() => handleCalendar({ call, log: this.log, hold }, request, response));
-        return;
-      }
-      if (path.startsWith(mailPath)) {
-        await withReadBarrier(() => handleMailLink(this.base, request, response));
-        return;
-      }
-      if (isSignInPath(path)) {
-        await withReadBarrier(() => handleSignIn(this.base, hold, request, response));
+        if (served.takesAlerts && this.base.zone) endConnectionAfter(response);
+        await withReadBarrier(() => served.handle(this.httpContext(request, hold), request, response));
         return;
       }
       const method = this.methods.get(path);
@@ -297,6 +240,18 @@ export class WebServer {
       if (!response.headersSent) response.writeHead(500);
       response.end();
     }
+  }
+
+  private httpContext(request: IncomingMessage, hold: MemoryHold): HttpContext<Chat> {
+    const address = (): string => this.addressOf(request);
+    return {
+      call: new RequestContext<Chat>(this.base, request.headers.authorization, undefined, address),
+      log: this.log,
+      hold,
+      policyOf: this.policyOf,
+      relay: this.ready ? undefined : this.relay,
+      renewed: () => this.httpContext(request, hold),
+    };
   }
 
   /** Node.js never closes a response that is still waiting behind another one when their connection ends. */
@@ -383,7 +338,7 @@ export class WebServer {
     const authorization = requestHeader.get('authorization') ?? undefined;
     const userAgent = requestHeader.get('user-agent') ?? '';
     const address = () => values.get(callerAddress);
-    const call = new RequestContext(this.base, authorization, signal, address, undefined, userAgent);
+    const call = new RequestContext<Chat>(this.base, authorization, signal, address, undefined, userAgent);
     call.generation = generationIn(requestHeader.get('accept'));
     call.screening = values.get(screening);
     return call;

@@ -5,6 +5,3 @@ export const peerHeaders = {
   sender: 'holdfast-sender',
   processToken: 'holdfast-process-token',
 } as const;
-
-/** A node, and etcd's id of its cluster. */
-export type NodeIdentity = { readonly clusterId: string; readonly nodeId: string };

@@ -4,10 +4,7 @@ import { ChatError } from '../../chat/errors/chat-error.js';
 import type { Chat } from '../../features/create-chat.js';
 import { authenticate } from '../../rpc/auth/authenticate.js';
 import { screenBody } from '../../rpc/auth/screen-request.js';
-import type { MemoryHold } from '../../rpc/limits/request-memory.js';
 import { RequestContext } from '../../rpc/request-context.js';
-import type { RequestLog } from '../../rpc/request-log.js';
-import type { PolicyLookup } from '../../rpc/route.js';
 import { parseArguments } from './arguments.js';
 import { errorName } from './error-names.js';
 import { uploadPath } from './file-methods.js';
@@ -18,23 +15,18 @@ import { isRetrying } from '../../rpc/http/retrying-senders.js';
 import { scopeNames } from './scope-names.js';
 import { Warnings } from './warnings.js';
 import { jsonReply, send, sendHeld } from '../../rpc/http/replies.js';
-import type { Renewable, Reply } from '../../rpc/http/replies.js';
+import type { Reply } from '../../rpc/http/replies.js';
 import { takeUpload } from './slack-upload.js';
 import { postBodyOf } from '../../features/integrations/bots/http/webhook-requests.js';
+import type { HttpContext } from '../../rpc/http/endpoint.js';
 
 export const slackApiPath = '/slack/api/';
 
-export type SlackContext = {
-  readonly call: RequestContext<Chat>;
-  readonly log: RequestLog;
-  readonly hold: MemoryHold;
-};
-
-type ApiContext = SlackContext & { readonly policyOf: PolicyLookup };
+export type SlackContext = HttpContext<Chat>;
 
 /** Answers Slack's Web API (docs/api/slack.md). */
 export async function handleSlackApi(
-  context: Renewable<ApiContext>,
+  context: SlackContext,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
@@ -48,7 +40,7 @@ export async function handleSlackApi(
     const name = path.slice(slackApiPath.length);
     let body: Promise<Buffer> | undefined;
     const read = async () => (body ??= postBodyOf(request, context.hold));
-    await sendHeld(context, request, response, async (current: ApiContext) =>
+    await sendHeld(context, request, response, async (current) =>
       replyOf(
         current,
         request,
@@ -105,7 +97,7 @@ async function replyOf(
 }
 
 async function callMethod(
-  { call: base, policyOf }: ApiContext,
+  { call: base, policyOf }: SlackContext,
   request: IncomingMessage,
   response: ServerResponse,
   { name, query, read }: { name: string; query: string; read: () => Promise<Buffer> },

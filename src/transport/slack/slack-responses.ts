@@ -1,5 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { fieldsOf } from '../../chat/tables/stored-content.js';
+import { bodyOf } from '../../rpc/http/request-body.js';
 import { parseArguments, parseJson } from './arguments.js';
 import { originOf } from './origin.js';
 import { responsePath } from './socket-mode/paths.js';
@@ -7,7 +8,6 @@ import { respond } from './socket-mode/responses.js';
 import { Warnings } from './warnings.js';
 import { answerSlack } from './slack-requests.js';
 import type { SlackContext } from './slack-requests.js';
-import { bodyOf } from '../../features/integrations/bots/http/webhook-requests.js';
 
 /** Answers a request to a `response_url`. */
 export async function handleSlackResponse(

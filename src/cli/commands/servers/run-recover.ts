@@ -7,6 +7,7 @@ import type { NewNodeFlags } from '../../../operations/recovery/new-node.js';
 import { Recovery } from '../../../operations/recovery/recovery.js';
 import { ConfigDraft } from '../../../operations/setup/config-draft.js';
 import { SystemService, servicePaths } from '../../../operations/setup/system-service.js';
+import { withNodeStore } from '../../../server/run-briefly.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { confirm } from '../../session/confirmation.js';
 import type { CliSession } from '../../session/session.js';
@@ -70,6 +71,7 @@ async function createRecovery(
   const isInstalled = (await realpath(configPath)) === (await realpath(servicePaths.config).catch(() => ''));
   const service = isInstalled && process.getuid?.() === 0 ? await SystemService.find() : undefined;
   return new Recovery({
+    withStore: async (staged, work) => withNodeStore(staged, process.env, work),
     ...{ config: { ...config, cluster }, file, env, address, peerPort, from, withoutSessions: !sessions },
     service: file.settings.node === undefined ? service?.ofNode(cluster.nodeId) : service,
     note: (line) => session.output.note(line),

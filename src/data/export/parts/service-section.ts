@@ -4,8 +4,6 @@ import { tables } from '../../../chat/tables/tables.js';
 import { LegalHoldList } from '../../../chat/service/legal-hold-list.js';
 import { defaultSettings } from '../../../chat/service/service-settings.js';
 import { read } from '../../../chat/store-access/read-rows.js';
-import type { NewEntry } from '../../store-io/idempotent-writer.js';
-import type { MomentReader } from '../../store-io/moment-reader.js';
 import { conversationId, count, id, time, username } from '../../../export-format/line-fields.js';
 import { formatVersions } from '../../../export-format/export-line.js';
 import type { Line } from '../../../export-format/export-line.js';
@@ -17,6 +15,8 @@ import {
   shapeOf,
   versionOfFields,
 } from '../../../export-format/export-part.js';
+import type { RowReader } from '../../../export-format/row-reader.js';
+import type { NewEntry } from '../../../storage/kv/store.js';
 
 /** Without the declared fields. */
 const serviceLine = z.strictObject({
@@ -55,7 +55,7 @@ export function serviceSection(fields: readonly ServiceField[]): Section {
 }
 
 async function* readServiceLine(
-  reader: MomentReader,
+  reader: RowReader,
   fields: readonly ServiceField[],
 ): AsyncGenerator<ServiceLine> {
   const [staff, settings] = await read(reader, [tables.staff.at(), tables.settings.at()]);

@@ -4,9 +4,9 @@ import { foldUsername } from '../../../chat/people/username.js';
 import type { AccountRecord } from '../../../chat/tables/account-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { taskRecord } from '../../../chat/tasks/unfinished-tasks.js';
-import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import type { EntryLine, LineOf } from '../../../export-format/export-line.js';
 import { fieldsIn } from '../../../export-format/export-part.js';
+import type { NewEntry } from '../../../storage/kv/store.js';
 import { accountFields } from '../parts/all-parts.js';
 
 const importedFields = accountFields.toSorted(

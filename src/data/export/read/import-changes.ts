@@ -4,11 +4,11 @@ import { fileWrites } from '../../../chat/tables/attached-file.js';
 import type { PinsRecord } from '../../../chat/tables/change-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { MessageRecord } from '../../../chat/tables/tables.js';
-import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import { storedContent } from '../../../export-format/content-field.js';
 import type { ContentField } from '../../../export-format/content-field.js';
 import type { ChangeLine } from '../../../export-format/export-line.js';
 import { attachedFile } from '../../../export-format/file-line.js';
+import type { NewEntry } from '../../../storage/kv/store.js';
 
 /** Converts the lines about changes to messages into rows. Expects them in their order. */
 export class ImportedChanges {

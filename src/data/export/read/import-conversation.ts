@@ -2,10 +2,10 @@ import { emptyHead, encodeHead } from '../../../chat/membership/direct-heads.js'
 import { putMessage } from '../../../chat/message-log/message-log.js';
 import type { MessageRecord } from '../../../chat/tables/tables.js';
 import { tables } from '../../../chat/tables/tables.js';
-import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import { blocksOf } from '../../../export-format/block-line.js';
 import type { ConversationPart, LineOf } from '../../../export-format/export-line.js';
 import { isChangeLine } from '../../../export-format/export-line.js';
+import type { NewEntry } from '../../../storage/kv/store.js';
 import { ImportedChanges, alertRows, fileRows, importedExtras } from './import-changes.js';
 import { ImportedThreads } from './import-threads.js';
 

@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto';
 import { tables } from '../../../chat/tables/tables.js';
 import { blockBytes, hashOf, chunkBytes } from '../../../storage/blobs/blob-store.js';
 import type { Chunk } from '../../../storage/blobs/blob-store.js';
-import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import type { LineOf } from '../../../export-format/export-line.js';
+import type { NewEntry } from '../../../storage/kv/store.js';
 
 /** A piece of a file's content that has to be stored before the rows that refer to it. */
 export type ImportedChunk = { readonly name: string; readonly bytes: readonly Buffer[] };

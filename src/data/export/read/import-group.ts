@@ -16,10 +16,10 @@ import {
   withSender,
 } from '../../../chat/tables/sender-blocks.js';
 import { encryptionTables } from '../../../features/identity/encryption-keys/tables.js';
-import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import type { ConversationPart, LineOf } from '../../../export-format/export-line.js';
 import { isChangeLine } from '../../../export-format/export-line.js';
 import { storedPolicy } from '../../../export-format/policy-field.js';
+import type { NewEntry } from '../../../storage/kv/store.js';
 import { importedTurn } from './import-account.js';
 import { ImportedChanges, alertRows, fileRows, importedExtras } from './import-changes.js';
 import { deletionRow } from './import-conversation.js';

@@ -1,8 +1,8 @@
 import { tables } from '../../../chat/tables/tables.js';
 import { Commits } from '../../store-io/commits.js';
-import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import type { CoreLine, Line } from '../../../export-format/export-line.js';
 import { hasType, isCoreLine, isEntryLine } from '../../../export-format/export-line.js';
+import type { NewEntry } from '../../../storage/kv/store.js';
 import { derivations, partOf } from '../parts/all-parts.js';
 import { accountRows, entryRows } from './import-account.js';
 import { ImportedConversation, unopenedRow } from './import-conversation.js';

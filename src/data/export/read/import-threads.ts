@@ -3,8 +3,8 @@ import type { MessageRecord } from '../../../chat/tables/tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { noReplies, replyOf, tailLength } from '../../../chat/tables/thread-tables.js';
 import type { ThreadRecord } from '../../../chat/tables/thread-tables.js';
-import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import type { LineOf } from '../../../export-format/export-line.js';
+import type { NewEntry } from '../../../storage/kv/store.js';
 
 /** Converts the lines about a conversation's threads into rows. Computes what its messages imply. */
 export class ImportedThreads {

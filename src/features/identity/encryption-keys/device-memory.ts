@@ -3,12 +3,12 @@ import type { Caller } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { transactAs } from '../../../chat/people/account-lookup.js';
 import { read } from '../../../chat/store-access/read-rows.js';
-import { encryptionLimits } from '../../../model/content/encryption.js';
+import { encryptionLimits, maxOpaqueBytes } from '../../../model/content/encryption.js';
 import { requireKeyProof } from './account-keys.js';
 import { encryptionReasons } from './reasons.js';
 import { encryptionTables } from './tables.js';
 import type { RosterEntry } from './tables.js';
-import { checkBatch, checkName, checkOpaque, maxBytes } from './validation.js';
+import { checkBatch, checkName, checkOpaque } from './validation.js';
 
 const { identity, trust, device, deviceMark, change } = encryptionTables;
 
@@ -41,9 +41,9 @@ export class DeviceMemory {
     for (const [i, { index, statement, signature }] of parts.entries()) {
       if (index >= encryptionLimits.trustParts || index <= (parts[i - 1]?.index ?? -1))
         throw new ChatError('ENCRYPTION_INVALID');
-      if (Buffer.byteLength(statement) > maxBytes.document)
+      if (Buffer.byteLength(statement) > maxOpaqueBytes.document)
         throw new ChatError(encryptionReasons.ENCRYPTION_CONTACTS_TOO_MANY);
-      checkOpaque(signature, maxBytes.key);
+      checkOpaque(signature, maxOpaqueBytes.key);
     }
     return transactAs(this.core.context.store, accountId, async (tx) => {
       const { id } = await requireKeyProof(tx, accountId, keyProof);

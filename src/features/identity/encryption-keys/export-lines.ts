@@ -4,9 +4,9 @@ import { z } from 'zod';
 import { isoTime } from '../../../chat/context/iso-time.js';
 import { count, groupId, id, opaque, time } from '../../../export-format/line-fields.js';
 import { accountLinesOfTable } from '../../../export-format/table-lines.js';
-import { historyInbox, isEncrypted } from '../../../model/content/encryption.js';
+import { historyInbox, isEncrypted, maxOpaqueBytes } from '../../../model/content/encryption.js';
 import { encryptionTables } from './tables.js';
-import { keyNamePattern, maxBytes } from './validation.js';
+import { keyNamePattern } from './validation.js';
 
 const { identity, dehydrated, replaced, accountInbox, accountItem, backupKey, signature } = encryptionTables;
 
@@ -24,8 +24,8 @@ const identityLines = accountLinesOfTable({
     type: z.literal('encryption_identity'),
     account_id: id,
     identity_id: name,
-    keys: opaque(maxBytes.key),
-    secrets: opaque(maxBytes.document),
+    keys: opaque(maxOpaqueBytes.key),
+    secrets: opaque(maxOpaqueBytes.document),
     proof_hash: hash,
   }),
   toLine: ({ record: { id: identityId, keys, secrets, proofHash } }) => ({
@@ -48,9 +48,9 @@ const dehydratedLines = accountLinesOfTable({
     type: z.literal('dehydrated_device'),
     account_id: id,
     device_id: name.refine((given) => given !== historyInbox),
-    keys: opaque(maxBytes.key),
-    fallback_key: opaque(maxBytes.key),
-    data: opaque(maxBytes.dehydrated),
+    keys: opaque(maxOpaqueBytes.key),
+    fallback_key: opaque(maxOpaqueBytes.key),
+    data: opaque(maxOpaqueBytes.dehydrated),
     create_time: time,
   }),
   toLine: ({ record: { deviceId, keys, fallbackKey, data, createTime } }) => ({
@@ -100,7 +100,7 @@ const itemLines = accountLinesOfTable({
     item_id: name,
     sender_id: id,
     conversation_id: encryptedId.or(z.literal('')),
-    content: opaque(maxBytes.document),
+    content: opaque(maxOpaqueBytes.document),
   }),
   toLine: ({ parts: [, inbox, itemId], record: { senderId, conversationId, content } }) => ({
     inbox,
@@ -126,7 +126,7 @@ const backupKeyLines = accountLinesOfTable({
     key_id: name,
     identity_id: name,
     first_index: z.uint32(),
-    data: opaque(maxBytes.key),
+    data: opaque(maxOpaqueBytes.key),
   }),
   toLine: ({ parts: [, conversationId, keyId, identityId], record: { firstIndex, data } }) => ({
     conversation_id: conversationId,
@@ -149,7 +149,7 @@ const signatureLines = accountLinesOfTable({
     type: z.literal('identity_signature'),
     account_id: id,
     other_id: id,
-    signature: opaque(maxBytes.key),
+    signature: opaque(maxOpaqueBytes.key),
   }),
   toLine: ({ parts: [, otherId], record }) => ({ other_id: otherId, signature: record.signature }),
   toRows: (line) => [signature.at(line.account_id, line.other_id).with({ signature: line.signature })],
@@ -164,10 +164,10 @@ const replacedLines = accountLinesOfTable({
     type: z.literal('replaced_identity'),
     account_id: id,
     identity_id: name,
-    secrets: opaque(maxBytes.document),
+    secrets: opaque(maxOpaqueBytes.document),
     proof_hash: hash,
     device_id: name.refine((given) => given !== historyInbox),
-    data: opaque(maxBytes.dehydrated),
+    data: opaque(maxOpaqueBytes.dehydrated),
     history_item_id: name.or(z.literal('')),
     replace_time: time,
     expire_time: time,

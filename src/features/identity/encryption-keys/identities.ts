@@ -7,7 +7,7 @@ import { requireMember } from '../../../chat/people/restrictions.js';
 import { read, readRow } from '../../../chat/store-access/read-rows.js';
 import { requireSchema } from '../../../chat/store-access/schema.js';
 import type { Transaction } from '../../../chat/store-access/transaction.js';
-import { encryptionLimits, historyInbox } from '../../../model/content/encryption.js';
+import { encryptionLimits, historyInbox, maxOpaqueBytes } from '../../../model/content/encryption.js';
 import { StoreError } from '../../../storage/kv/store-error.js';
 import type { SetupStore } from '../../workspace/admin/setup-store.js';
 import type { SecurityNotices } from '../../messaging/notifications/security-notices.js';
@@ -25,7 +25,7 @@ import { deleteAccountInbox, deleteReplaced, keptIdentities } from './replaced-i
 import type { ReplacedRow } from './replaced-identities.js';
 import { encryptionTables } from './tables.js';
 import type { DehydratedRecord, DeviceKeys, IdentityRecord, ReplacedRecord } from './tables.js';
-import { checkBatch, checkName, checkOpaque, checkedDevice, maxBytes } from './validation.js';
+import { checkBatch, checkName, checkOpaque, checkedDevice } from './validation.js';
 
 const {
   identity,
@@ -134,9 +134,9 @@ export class Identities {
     const { store } = context;
     const { identityId: id, identity: keys, secrets, keyProof } = request;
     checkName(id);
-    checkOpaque(keys, maxBytes.key);
-    checkOpaque(secrets, maxBytes.document);
-    checkOpaque(keyProof, maxBytes.key);
+    checkOpaque(keys, maxOpaqueBytes.key);
+    checkOpaque(secrets, maxOpaqueBytes.document);
+    checkOpaque(keyProof, maxOpaqueBytes.key);
     await requireSchema(store, identity.sinceSchema);
     let username: string | undefined;
     let keptUntil: Time | undefined;
@@ -185,7 +185,7 @@ export class Identities {
     { accountId }: Caller,
     { keyProof, secrets }: { readonly keyProof: string; readonly secrets: string },
   ): Promise<void> {
-    checkOpaque(secrets, maxBytes.document);
+    checkOpaque(secrets, maxOpaqueBytes.document);
     await transactAs(this.core.context.store, accountId, async (tx) => {
       const current = await requireKeyProof(tx, accountId, keyProof);
       tx.put(identity.at(accountId), { ...current, secrets }, { erase: true });
@@ -274,7 +274,7 @@ export class Identities {
     { accountId }: Caller,
     request: { readonly keyProof: string; readonly accountId: string; readonly signature: string },
   ): Promise<void> {
-    checkOpaque(request.signature, maxBytes.key);
+    checkOpaque(request.signature, maxOpaqueBytes.key);
     const [other] = await readAccountKeys(this.core.context, [request.accountId].filter(isId));
     if (!other?.identity) throw new ChatError(encryptionReasons.ENCRYPTION_KEYS_MISSING);
     await transactAs(this.core.context.store, accountId, async (tx) => {
@@ -338,7 +338,7 @@ export class Identities {
   ): Promise<DehydratedRecord | undefined> {
     const { data = '' } = given ?? {};
     const keys = checkedDevice(given?.device);
-    checkOpaque(data, maxBytes.dehydrated);
+    checkOpaque(data, maxOpaqueBytes.dehydrated);
     const previous = (await tx.readRow(dehydrated.at(accountId)))?.record;
     // The next replacement would delete the inbox of that ID.
     if ([previous, ...kept.map(({ record }) => record)].some((one) => one?.deviceId === keys.deviceId))

@@ -8,7 +8,7 @@ import { read } from '../../../chat/store-access/read-rows.js';
 import { transact } from '../../../chat/store-access/transaction.js';
 import type { Transaction } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { historyInbox, isEncrypted } from '../../../model/content/encryption.js';
+import { historyInbox, isEncrypted, maxOpaqueBytes } from '../../../model/content/encryption.js';
 import { readAccountKeys, requireKeyProof } from './account-keys.js';
 import type { AccountKeys } from './account-keys.js';
 import { deleteEnded } from './identities.js';
@@ -16,7 +16,7 @@ import { encryptionReasons } from './reasons.js';
 import { keptIdentities } from './replaced-identities.js';
 import { encryptionTables } from './tables.js';
 import type { InboxHeadRecord, ItemRecord } from './tables.js';
-import { checkBatch, checkName, checkOpaque, maxBytes } from './validation.js';
+import { checkBatch, checkName, checkOpaque } from './validation.js';
 
 const { identity, dehydrated, device, accountShare, change } = encryptionTables;
 
@@ -48,7 +48,7 @@ export class Inboxes {
     checkBatch(items);
     for (const { inbox, content } of items) {
       checkName(inbox);
-      checkOpaque(content, maxBytes.document);
+      checkOpaque(content, maxOpaqueBytes.document);
     }
     if (bytesOf(items) > maxRequestBytes) throw new ChatError('ENCRYPTION_INVALID');
     const wanted = [...new Set(items.map(({ accountId }) => accountId))];

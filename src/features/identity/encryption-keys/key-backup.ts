@@ -7,12 +7,12 @@ import { transactAs } from '../../../chat/people/account-lookup.js';
 import { read } from '../../../chat/store-access/read-rows.js';
 import type { RowOf } from '../../../chat/tables/table.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { encryptionLimits, isEncrypted } from '../../../model/content/encryption.js';
+import { encryptionLimits, isEncrypted, maxOpaqueBytes } from '../../../model/content/encryption.js';
 import { requireKeyProof } from './account-keys.js';
 import { bytesOf } from './inboxes.js';
 import { encryptionReasons } from './reasons.js';
 import { encryptionTables } from './tables.js';
-import { checkBatch, checkName, checkOpaque, maxBytes } from './validation.js';
+import { checkBatch, checkName, checkOpaque } from './validation.js';
 
 const { backupKey, backupUsage } = encryptionTables;
 
@@ -37,7 +37,7 @@ export class KeyBackup {
     for (const { conversationId, keyId, data } of keys) {
       checkConversation(conversationId);
       checkName(keyId);
-      checkOpaque(data, maxBytes.key);
+      checkOpaque(data, maxOpaqueBytes.key);
     }
     if (new Set(keys.map((one) => `${one.conversationId} ${one.keyId}`)).size < keys.length)
       throw new ChatError('ENCRYPTION_INVALID');

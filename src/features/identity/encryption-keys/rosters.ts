@@ -22,6 +22,7 @@ import {
   encryptionLimits,
   isEncrypted,
   isEncryptedDirect,
+  maxOpaqueBytes,
 } from '../../../model/content/encryption.js';
 import type { SetupStore } from '../../workspace/admin/setup-store.js';
 import { approvedDevices, hashOf, readAccountKeys, readPersonKeys } from './account-keys.js';
@@ -29,7 +30,7 @@ import type { PersonKeys } from './account-keys.js';
 import { encryptionReasons } from './reasons.js';
 import { encryptionTables } from './tables.js';
 import type { RosterEntry } from './tables.js';
-import { checkOpaque, maxBytes } from './validation.js';
+import { checkOpaque } from './validation.js';
 
 const { rosterEntry } = encryptionTables;
 
@@ -206,8 +207,8 @@ export class Rosters {
 
 function checkedEntry(entry: RosterEntry | undefined): RosterEntry {
   const { statement = '', signature = '' } = entry ?? {};
-  checkOpaque(statement, maxBytes.document);
-  checkOpaque(signature, maxBytes.key);
+  checkOpaque(statement, maxOpaqueBytes.document);
+  checkOpaque(signature, maxOpaqueBytes.key);
   return { statement, signature };
 }
 

@@ -1,9 +1,8 @@
 // The server can't read keys, so it checks only their size and the form of their names.
 import { ChatError } from '../../../chat/errors/chat-error.js';
-import { historyInbox } from '../../../model/content/encryption.js';
+import { historyInbox, maxOpaqueBytes } from '../../../model/content/encryption.js';
 import type { DeviceKeys } from './tables.js';
 
-export const maxBytes = { key: 4 * 1_024, dehydrated: 16 * 1_024, document: 32 * 1_024 };
 /** Items, keys or people in one request. */
 export const maxBatch = 100;
 
@@ -27,7 +26,7 @@ export function checkedDevice(device: DeviceKeys | undefined): DeviceKeys {
   if (!device || device.deviceId === historyInbox) throw new ChatError('ENCRYPTION_INVALID');
   const { deviceId, keys, fallbackKey } = device;
   checkName(deviceId);
-  checkOpaque(keys, maxBytes.key);
-  checkOpaque(fallbackKey, maxBytes.key);
+  checkOpaque(keys, maxOpaqueBytes.key);
+  checkOpaque(fallbackKey, maxOpaqueBytes.key);
   return { deviceId, keys, fallbackKey };
 }

@@ -7,6 +7,7 @@ import { scimGroupLines, scimUserField } from './export-lines.js';
 import { scimRoutes } from './routes.js';
 import { ScimAccess } from './scim-access.js';
 import { ScimGroups } from './scim-groups.js';
+import { scimEndpoint } from './scim-requests.js';
 import { ScimUsers } from './scim-users.js';
 import { scimTables } from './tables.js';
 
@@ -14,6 +15,7 @@ export const scimFeature = defineFeature({
   needs: [adminFeature, emailInvitationsFeature, notificationsFeature, singleSignOnFeature],
   tables: scimTables,
   routes: scimRoutes,
+  endpoints: [scimEndpoint],
   exportLines: [scimUserField, scimGroupLines],
   create(parts) {
     const access = new ScimAccess(parts);

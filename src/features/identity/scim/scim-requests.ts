@@ -1,9 +1,9 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { scimPath } from '../../../model/scim.js';
-import { bodyOf } from '../../integrations/bots/http/webhook-requests.js';
-import type { MemoryHold } from '../../../rpc/limits/request-memory.js';
+import type { HttpContext } from '../../../rpc/http/endpoint.js';
+import { endpoint } from '../../../rpc/http/endpoint.js';
+import { bodyOf } from '../../../rpc/http/request-body.js';
 import type { RequestContext } from '../../../rpc/request-context.js';
-import type { RequestLog } from '../../../rpc/request-log.js';
 import { scimLimits } from './limits.js';
 import type { ScimResponse } from './protocol.js';
 import { isObject } from './resources.js';
@@ -15,11 +15,10 @@ import { hashOf } from './tables.js';
 
 export type Scim = { readonly access: ScimAccess; readonly users: ScimUsers; readonly groups: ScimGroups };
 
-type Call = RequestContext<{ readonly scim: Scim }>;
+type Services = { readonly scim: Scim };
+type Call = RequestContext<Services>;
 
-export function isScimPath(path: string): boolean {
-  return path === scimPath || path.startsWith(`${scimPath}/`);
-}
+export const scimEndpoint = endpoint(scimPath, handleScim);
 
 /** The URL to give to a provider. */
 export function scimUrl({ addresses }: Pick<Call, 'addresses'>): string {
@@ -28,7 +27,7 @@ export function scimUrl({ addresses }: Pick<Call, 'addresses'>): string {
 
 /** Serves SCIM (docs/admin/scim.md). Never throws, and never logs a request's query or body, which name people. */
 export async function handleScim(
-  { call, log, hold }: { readonly call: Call; readonly log: RequestLog; readonly hold: MemoryHold },
+  { call, log, hold }: Pick<HttpContext<Services>, 'call' | 'log' | 'hold'>,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {

@@ -1,3 +1,4 @@
+import { endpoint } from '../../../rpc/http/endpoint.js';
 import { adminFeature } from '../../workspace/admin/feature.js';
 import { defineFeature } from '../../define-feature.js';
 import { teamsFeature } from '../../workspace/teams/feature.js';
@@ -31,6 +32,7 @@ import { SessionReconciler } from './oidc/session-reconciler.js';
 import { SignInFlows } from './oidc/sign-in-flows.js';
 import { SignIns } from './oidc/sign-ins.js';
 import { TokenCipher } from './oidc/token-cipher.js';
+import { handleSignIn, signInPath } from './sign-in-requests.js';
 import { signInRoutes } from './sign-in-routes.js';
 import { signInTables } from './tables.js';
 
@@ -47,6 +49,7 @@ export const singleSignOnFeature = defineFeature({
   needs: [adminFeature, teamsFeature],
   tables: { ...signInTables, ...breakGlassTables },
   routes: [...breakGlassRoutes, ...signInRoutes],
+  endpoints: [endpoint(signInPath, handleSignIn)],
   exportLines: [signInsField, breakGlassField, suspensionField],
   create(core, { signIn, directory, outages }: SingleSignOnOptions) {
     const { context, guard, service, sessions } = core;

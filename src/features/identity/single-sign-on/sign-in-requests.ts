@@ -6,13 +6,13 @@ import { signOnReasons } from './reasons.js';
 import { serverMessages } from '../../../model/i18n/server-messages.js';
 import type { ServerLanguage } from '../../../model/i18n/server-messages.js';
 import { ownOrigin } from '../../../rpc/auth/service-origin.js';
+import type { HttpContext } from '../../../rpc/http/endpoint.js';
 import { Refusal } from '../../../rpc/refusal.js';
 import type { ServerContext } from '../../../rpc/request-context.js';
 import { escapeHtml, sendPlainPage } from '../../../rpc/http/plain-page.js';
+import { bodyOf } from '../../../rpc/http/request-body.js';
+import { securityHeaders } from '../../../rpc/http/security-headers.js';
 import { detourParameter, signInDetour } from './sign-in-detour.js';
-import { securityHeaders } from '../../../transport/http/web-page.js';
-import { bodyOf } from '../../integrations/bots/http/webhook-requests.js';
-import type { MemoryHold } from '../../../rpc/limits/request-memory.js';
 
 type Services = { readonly signIns: SignIns };
 
@@ -25,14 +25,9 @@ const maxBody = 64 * 1_024;
 
 type Base = Pick<ServerContext<Services>, 'chat' | 'addresses'>;
 
-export function isSignInPath(path: string): boolean {
-  return path === signInPath || path.startsWith(`${signInPath}/`);
-}
-
 /** Answers the steps of sign-ins that happen in a browser outside of the page, and the messages of providers. */
 export async function handleSignIn(
-  base: Base,
-  hold: MemoryHold,
+  { call: base, hold }: HttpContext<Services>,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {

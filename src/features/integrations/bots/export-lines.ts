@@ -11,9 +11,9 @@ import { accountField } from '../../../export-format/export-part.js';
 import { interactionTables } from './interactions/interaction-tables.js';
 import { botTables } from './tables.js';
 import { botReaches, botScopes, commandPattern, hookEvents } from '../../../model/bots.js';
-import type { NewEntry } from '../../../data/store-io/idempotent-writer.js';
-import type { MomentReader } from '../../../data/store-io/moment-reader.js';
 import { count, groupId, id as idField, time } from '../../../export-format/line-fields.js';
+import type { RowReader } from '../../../export-format/row-reader.js';
+import type { NewEntry } from '../../../storage/kv/store.js';
 
 const hash = z.string().regex(/^[A-Za-z0-9_-]{43}$/);
 const commandList = z
@@ -105,7 +105,7 @@ function needsVersion6(bot: BotField): boolean {
 
 /** By account id. */
 async function readBots(
-  reader: MomentReader,
+  reader: RowReader,
   { withUse }: { readonly withUse: boolean },
 ): Promise<ReadonlyMap<string, BotField>> {
   const rows = await readRows(reader, tables.bot.range());
@@ -122,7 +122,7 @@ async function readBots(
 }
 
 async function readBot(
-  reader: MomentReader,
+  reader: RowReader,
   home: RowOf<typeof tables.bot>,
   otherGroupIds: string[],
   withUse: boolean,

@@ -20,6 +20,7 @@ import { botEventTables } from './event-queue/bot-event-tables.js';
 import { BotEvents } from './event-queue/bot-events.js';
 import { EventLosses } from './event-queue/event-losses.js';
 import { botField } from './export-lines.js';
+import { botEndpoints } from './http/endpoints.js';
 import { StormJob } from './incoming-webhooks/storm-job.js';
 import { webhookTables } from './incoming-webhooks/webhook-tables.js';
 import { Webhooks } from './incoming-webhooks/webhooks.js';
@@ -46,6 +47,7 @@ export const botsFeature = defineFeature({
   needs: [adminFeature, filesFeature, noticesFeature, notificationsFeature],
   tables: { ...botTables, ...botEventTables, ...interactionTables, ...webhookTables },
   routes: [...botAdminRoutes, ...botRoutes, ...interactionRoutes],
+  endpoints: botEndpoints,
   exportLines: [botField],
   create(given, { hooks }: BotsFeatureOptions) {
     const hookClient = hooks?.caller ?? noHookClient;

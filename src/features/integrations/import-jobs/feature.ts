@@ -1,7 +1,9 @@
 import type { Importer } from '../../../model/importing/importer.js';
 import { defineFeature } from '../../define-feature.js';
+import { filesFeature } from '../../messaging/files/feature.js';
 import { importsFeature } from '../imports/feature.js';
 import { ExportFolder } from './export-folder.js';
+import { exportEndpoint } from './export-requests.js';
 import { ExportUploads } from './export-uploads.js';
 import { ImportJobs } from './import-jobs.js';
 import { JobRunner } from './job-runner.js';
@@ -22,9 +24,10 @@ export type ImportJobOptions = {
 };
 
 export const importJobsFeature = defineFeature({
-  needs: [importsFeature],
+  needs: [filesFeature, importsFeature],
   tables: importJobTables,
   routes: importJobRoutes,
+  endpoints: [exportEndpoint],
   create: (parts, { importing }: ImportJobOptions) => {
     const folder = importing && new ExportFolder(importing.folder, importing.reserve);
     const importRunner = folder && new JobRunner(parts, folder, importing.importer);

@@ -3,12 +3,9 @@ import { ImportJobService } from '../../../api/holdfast/v1/import_job_pb.js';
 import type * as api from '../../../api/holdfast/v1/import_job_pb.js';
 import { importJobStates, noImportChoices } from '../../../model/importing/import-job.js';
 import type { ImportChoices, ImportJob } from '../../../model/importing/import-job.js';
-import { authenticate } from '../../../rpc/auth/authenticate.js';
-import { actorOf, admin } from '../../../rpc/auth/policies.js';
-import type { RequestContext } from '../../../rpc/request-context.js';
+import { admin } from '../../../rpc/auth/policies.js';
 import { unary } from '../../../rpc/route.js';
 import type { Routes } from '../../../rpc/route.js';
-import type { ExportUpload, ExportUploads } from './export-uploads.js';
 import { maxExportBytes } from './import-jobs.js';
 import type { ImportJobs } from './import-jobs.js';
 
@@ -45,16 +42,6 @@ export const importJobRoutes: Routes<{ readonly importJobs: ImportJobs }> = [
     return {};
   }),
 ];
-
-/** Takes the body of `PUT /files/import/ID`, from those who may create the job. */
-export async function receiveExport(
-  call: RequestContext<{ readonly exportUploads: ExportUploads }>,
-  upload: ExportUpload,
-  chunks: AsyncIterable<Uint8Array>,
-): Promise<void> {
-  const actor = await actorOf(call, await authenticate(call, admin, 'current'));
-  await call.chat.exportUploads.receive(actor, upload, chunks);
-}
 
 function encodeJob(job: ImportJob) {
   return {

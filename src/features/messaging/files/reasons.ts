@@ -42,9 +42,5 @@ export const fileReasons = defineReasons({
     'RESOURCE_EXHAUSTED',
     "You're transferring too many files at once. Wait for one to finish.",
   ],
-  UPLOAD_SLOW: [
-    'RESOURCE_EXHAUSTED',
-    'This upload is too slow to finish within a day. Resume it on a faster connection.',
-  ],
   FILE_LINK_ENDED: ['PERMISSION_DENIED', 'This link has expired. Open the file again.'],
 });

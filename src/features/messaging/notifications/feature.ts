@@ -23,6 +23,7 @@ import { quietHoursRoutes } from './quiet-hours-routes.js';
 import { QuietStore } from './quiet-hours/quiet-store.js';
 import { quietTables } from './quiet-hours/quiet-tables.js';
 import { SecurityNotices } from './security-notices.js';
+import { unsubscribeEndpoint } from './unsubscribe-requests.js';
 
 type NotificationsFeatureOptions = MailerOptions & {
   /** Default: no notifications are sent to devices. */
@@ -32,6 +33,7 @@ type NotificationsFeatureOptions = MailerOptions & {
 export const notificationsFeature = defineFeature({
   tables: { ...pushTables, ...mailTables, ...quietTables },
   routes: [...mailRoutes, ...pushRoutes, ...quietHoursRoutes],
+  endpoints: [unsubscribeEndpoint],
   exportLines: [mailField, quietField],
   create(parts, options: NotificationsFeatureOptions) {
     const { context, isMyTurn } = parts;

@@ -1,19 +1,23 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { Chat } from '../../create-chat.js';
 import type { MailLanguage } from './email/mail-tables.js';
 import { serverMessages } from '../../../model/i18n/server-messages.js';
-import type { ServerContext } from '../../../rpc/request-context.js';
+import { endpoint } from '../../../rpc/http/endpoint.js';
 import { sendPlainPage } from '../../../rpc/http/plain-page.js';
+import type { MailStore } from './email/mail-store.js';
 
-/** Followed by a language and what `MailStore.stop` takes. */
-export const mailPath = '/mail/';
+type Services = { readonly mail: MailStore };
+
+/** Its path is followed by a language and what `MailStore.stop` takes. */
+export const unsubscribeEndpoint = endpoint<Services>('/mail/', async ({ call }, request, response) =>
+  handleMailLink(call, request, response),
+);
 
 /**
  * Answers the link in letters that stops them. Only POST does so, because programs that check mail open all links. Mail
  * programs call it when their own button is pressed (RFC 8058).
  */
 export async function handleMailLink(
-  base: Pick<ServerContext<Chat>, 'chat'>,
+  call: { readonly chat: Services },
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
@@ -26,7 +30,7 @@ export async function handleMailLink(
     sendPage(response, 200, language, form);
   } else if (request.method === 'POST') {
     try {
-      const done = await base.chat.mail.stop(link);
+      const done = await call.chat.mail.stop(link);
       sendPage(response, 200, language, `<p>${t(done ? 'unsubscribe.stopped' : 'unsubscribe.old')}</p>`);
     } catch {
       // The store does not answer at the moment.

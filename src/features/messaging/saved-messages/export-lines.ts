@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { isoTime } from '../../../chat/context/iso-time.js';
 import type { AccountRows } from '../../../export-format/account-rows.js';
 import { conversationId, seq, time } from '../../../export-format/line-fields.js';
-import type { NewEntry } from '../../../data/store-io/idempotent-writer.js';
+import type { NewEntry } from '../../../storage/kv/store.js';
 import { savedTables } from './tables.js';
 
 /** In the order in which they were saved. */

@@ -1,13 +1,20 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { Chat } from '../../create-chat.js';
 import { serverMessages } from '../../../model/i18n/server-messages.js';
 import { acknowledgePath } from '../../../model/push-payload.js';
-import type { ServerContext } from '../../../rpc/request-context.js';
+import { endpoint } from '../../../rpc/http/endpoint.js';
 import { sendPlainPage } from '../../../rpc/http/plain-page.js';
+
+type Redeemer = { redeem(token: string): Promise<boolean> };
+type Services = { readonly acknowledgeTokens: Redeemer; readonly drills: { readonly answers: Redeemer } };
+
+/** A drill's link looks like a page's, so one endpoint takes both. */
+export const acknowledgeEndpoint = endpoint<Services>(acknowledgePath, async ({ call }, request, response) =>
+  handleAcknowledgeLink(call, request, response),
+);
 
 /** Only POST acknowledges an urgent message or a drill, because mail scanners open all links. */
 export async function handleAcknowledgeLink(
-  base: Pick<ServerContext<Chat>, 'chat'>,
+  call: { readonly chat: Services },
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
@@ -27,7 +34,7 @@ export async function handleAcknowledgeLink(
     send(200, t('urgent.request'), button);
   } else if (request.method === 'POST') {
     try {
-      const { acknowledgeTokens, drills } = base.chat;
+      const { acknowledgeTokens, drills } = call.chat;
       const token = path.slice(acknowledgePath.length);
       if ((await acknowledgeTokens.redeem(token)) || (await drills.answers.redeem(token)))
         send(200, t('urgent.done'));

@@ -6,9 +6,9 @@ import { section } from '../../../export-format/export-part.js';
 import type { DrillAudience } from './tables.js';
 import { drillTables } from './tables.js';
 import { drillLimits, drillReaches } from '../../../model/drill.js';
-import type { NewEntry } from '../../../data/store-io/idempotent-writer.js';
-import type { MomentReader } from '../../../data/store-io/moment-reader.js';
 import { count, id, time, username } from '../../../export-format/line-fields.js';
+import type { RowReader } from '../../../export-format/row-reader.js';
+import type { NewEntry } from '../../../storage/kv/store.js';
 
 const drillId = z.string().regex(/^[\w-]{1,64}$/);
 
@@ -60,7 +60,7 @@ function follows(line: DrillLine, previous: DrillLine | undefined): boolean {
   );
 }
 
-async function* readDrillLines(reader: MomentReader): AsyncGenerator<DrillLine> {
+async function* readDrillLines(reader: RowReader): AsyncGenerator<DrillLine> {
   const schedule = (await readRow(reader, drillTables.schedule.at()))?.record;
   if (schedule)
     yield {

@@ -4,7 +4,9 @@ import { contactMethodsFeature } from '../contact-methods/feature.js';
 import { defineFeature } from '../../define-feature.js';
 import { encryptionKeysFeature } from '../../identity/encryption-keys/feature.js';
 import { notificationsFeature } from '../../messaging/notifications/feature.js';
+import { escalationFeature } from '../escalation/feature.js';
 import { drillsInAccountFile } from './account-file.js';
+import { acknowledgeEndpoint } from './acknowledge-requests.js';
 import { DrillAnswers } from './drill-answers.js';
 import { DrillChannels } from './drill-channels.js';
 import { DrillPages } from './drill-pages.js';
@@ -17,9 +19,16 @@ import { drillRoutes } from './routes.js';
 import { drillTables } from './tables.js';
 
 export const drillsFeature = defineFeature({
-  needs: [adminFeature, contactMethodsFeature, encryptionKeysFeature, notificationsFeature],
+  needs: [
+    adminFeature,
+    contactMethodsFeature,
+    encryptionKeysFeature,
+    escalationFeature,
+    notificationsFeature,
+  ],
   tables: drillTables,
   routes: drillRoutes,
+  endpoints: [acknowledgeEndpoint],
   exportLines: [drillLines],
   create(parts) {
     const { context } = parts;

@@ -4,8 +4,7 @@ import { readRow } from '../../../chat/store-access/read-rows.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { section } from '../../../export-format/export-part.js';
 import { groupId, id, time } from '../../../export-format/line-fields.js';
-import type { NewEntry } from '../../../data/store-io/idempotent-writer.js';
-import type { MomentReader } from '../../../data/store-io/moment-reader.js';
+import type { RowReader } from '../../../export-format/row-reader.js';
 import {
   alertSourceKinds,
   heartbeatLimits,
@@ -13,6 +12,7 @@ import {
   windowIdPattern,
   windowLimits,
 } from '../../../model/content/monitors.js';
+import type { NewEntry } from '../../../storage/kv/store.js';
 import { webhookTables } from '../../integrations/bots/incoming-webhooks/webhook-tables.js';
 import { noOutage } from './heartbeat-rules.js';
 import { monitorTables } from './tables.js';
@@ -68,7 +68,7 @@ function orderOf(line: MonitorLine): string {
 }
 
 /** Outages are left out, like all open pages. A monitor that is still down pages again after the import. */
-async function* readLines(reader: MomentReader): AsyncGenerator<MonitorLine> {
+async function* readLines(reader: RowReader): AsyncGenerator<MonitorLine> {
   const exists = async (group: string): Promise<boolean> =>
     (await readRow(reader, tables.groupHead.at(group)))?.record.closed === false;
   for await (const { parts, record } of reader.rows(monitorTables.heartbeat.range())) {

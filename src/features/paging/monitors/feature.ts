@@ -1,3 +1,5 @@
+import { heartbeatPath } from '../../../model/content/monitors.js';
+import { endpoint } from '../../../rpc/http/endpoint.js';
 import { botsFeature } from '../../integrations/bots/feature.js';
 import { defineFeature } from '../../define-feature.js';
 import { noticesFeature } from '../notices/feature.js';
@@ -8,6 +10,7 @@ import { monitorLines } from './export-lines.js';
 import { HeartbeatAlerts } from './heartbeat-alerts.js';
 import { HeartbeatCalls } from './heartbeat-calls.js';
 import { HeartbeatJob } from './heartbeat-job.js';
+import { handleHeartbeat } from './heartbeat-requests.js';
 import { HeartbeatSender } from './heartbeat-sender.js';
 import { Heartbeats } from './heartbeats.js';
 import { monitorRoutes } from './routes.js';
@@ -26,6 +29,7 @@ export const monitorsFeature = defineFeature({
   needs: [botsFeature, noticesFeature, notificationsFeature],
   tables: monitorTables,
   routes: monitorRoutes,
+  endpoints: [endpoint(heartbeatPath, handleHeartbeat, { takesAlerts: true })],
   exportLines: [monitorLines],
   create(given, { isReady = () => true }: MonitorsFeatureOptions) {
     const shared = { rights: new ChannelRights(given), sender: new HeartbeatSender(given) };

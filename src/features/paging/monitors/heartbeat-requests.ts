@@ -3,15 +3,12 @@ import { isAlertmanagers } from '../../integrations/bots/incoming-webhooks/alert
 import { PayloadError, payloadOf } from '../../integrations/bots/incoming-webhooks/incoming-post.js';
 import type { HeartbeatCalls } from './heartbeat-calls.js';
 import { heartbeatPath } from '../../../model/content/monitors.js';
-import type { RequestContext } from '../../../rpc/request-context.js';
+import type { HttpContext } from '../../../rpc/http/endpoint.js';
 import { payloadIn } from '../../integrations/bots/http/webhook-body.js';
 import { send } from '../../../rpc/http/replies.js';
-import { bodyOf } from '../../integrations/bots/http/webhook-requests.js';
-import type { WebhookContext } from '../../integrations/bots/http/webhook-requests.js';
+import { bodyOf } from '../../../rpc/http/request-body.js';
 
-type HeartbeatContext = Omit<WebhookContext, 'call'> & {
-  readonly call: RequestContext<{ readonly heartbeatCalls: HeartbeatCalls }>;
-};
+type HeartbeatContext = HttpContext<{ readonly heartbeatCalls: HeartbeatCalls }>;
 
 const methods = ['GET', 'HEAD', 'POST'];
 /** All other failures get 503, which curl and Alertmanager retry. */

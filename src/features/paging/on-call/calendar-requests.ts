@@ -1,21 +1,13 @@
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http';
 import { isRefusal } from '../../../chat/errors/chat-error.js';
-import type { MemoryHold } from '../../../rpc/limits/request-memory.js';
-import type { RequestContext } from '../../../rpc/request-context.js';
-import type { RequestLog } from '../../../rpc/request-log.js';
+import type { HttpContext } from '../../../rpc/http/endpoint.js';
 import type { CalendarFeeds } from './calendar-feeds.js';
 
 type Services = { readonly onCall: { readonly feeds: CalendarFeeds } };
 
-type CalendarContext = {
-  readonly call: RequestContext<Services>;
-  readonly log: RequestLog;
-  readonly hold: MemoryHold;
-};
-
 /** Serves calendar feeds. Never throws, and never logs the path, which is a secret. */
 export async function handleCalendar(
-  { call, log, hold }: CalendarContext,
+  { call, log, hold }: HttpContext<Services>,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {

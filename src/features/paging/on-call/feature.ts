@@ -1,10 +1,12 @@
+import { endpoint } from '../../../rpc/http/endpoint.js';
 import { adminFeature } from '../../workspace/admin/feature.js';
 import { defineFeature } from '../../define-feature.js';
 import { escalationFeature } from '../escalation/feature.js';
 import { noticesFeature } from '../notices/feature.js';
 import { policyReachFeature } from '../policy-reach/feature.js';
 import { schedulesInAccountFile } from './account-file.js';
-import { CalendarFeeds } from './calendar-feeds.js';
+import { CalendarFeeds, calendarPath } from './calendar-feeds.js';
+import { handleCalendar } from './calendar-requests.js';
 import { creatorLines, overrideLines, scheduleLines, shiftReminderField } from './export-lines.js';
 import { Overrides } from './overrides.js';
 import { PersonalSettings } from './personal-settings.js';
@@ -25,6 +27,7 @@ export const onCallFeature = defineFeature({
   needs: [adminFeature, escalationFeature, noticesFeature, policyReachFeature],
   tables: onCallTables,
   routes: onCallRoutes,
+  endpoints: [endpoint(calendarPath, handleCalendar)],
   exportLines: [scheduleLines, overrideLines, creatorLines, shiftReminderField],
   create(parts, options: OnCallFeatureOptions) {
     const { context } = parts;

@@ -34,7 +34,7 @@ const maxDifference = 26 * 3_600_000;
 export const adminSettingsRoutes: Routes<Services> = [
   unary(method.setLogLevel, 'change', admin, async (call, request, actor) => {
     await call.chat.settings.get(actor);
-    if (!call.setLogLevel(request.level)) throw new ChatError(adminReasons.LOG_LEVEL_INVALID);
+    if (!call.server.setLogLevel?.(request.level)) throw new ChatError(adminReasons.LOG_LEVEL_INVALID);
     return {};
   }),
 
@@ -50,11 +50,11 @@ export const adminSettingsRoutes: Routes<Services> = [
 
   unary(method.getLastBackup, 'read', admin, async (call, _, actor) => {
     const manual = await call.chat.backups.get(actor);
-    const schedule = call.scheduledBackups?.schedule;
+    const schedule = call.server.scheduledBackups?.schedule;
     // A snapshot beside the data is no substitute for a backup.
     const scheduled = schedule?.local ? undefined : schedule?.lastSuccess;
     const time = scheduled ? Math.max(scheduled.time, manual ?? 0) : manual;
-    const { backupCommand: command = '' } = call;
+    const { backupCommand: command = '' } = call.server;
     return {
       command,
       ...(time !== undefined && { backupTime: timestampFromMs(time) }),

@@ -7,7 +7,6 @@ import { notificationsFeature } from '../../messaging/notifications/feature.js';
 import { onCallFeature } from '../../paging/on-call/feature.js';
 import { scimFeature } from '../../identity/scim/feature.js';
 import { singleSignOnFeature } from '../../identity/single-sign-on/feature.js';
-import { secretRotationRoutes } from '../../../operations/routes/secret-routes.js';
 import { SecretRotation } from './secret-rotation.js';
 
 export const secretRotationFeature = defineFeature({
@@ -21,6 +20,5 @@ export const secretRotationFeature = defineFeature({
     onCallFeature,
     scimFeature,
   ],
-  routes: secretRotationRoutes,
   create: (parts) => ({ services: { secretRotation: new SecretRotation(parts) } }),
 });

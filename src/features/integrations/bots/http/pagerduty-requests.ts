@@ -5,9 +5,9 @@ import { ChatError } from '../../../../chat/errors/chat-error.js';
 import type { StatusCode } from '../../../../chat/errors/chat-error.js';
 import { screenBody } from '../../../../rpc/auth/screen-request.js';
 import { jsonReply, sendHeld } from '../../../../rpc/http/replies.js';
-import type { Renewable, Reply } from '../../../../rpc/http/replies.js';
+import type { Reply } from '../../../../rpc/http/replies.js';
+import { bodyOf } from '../../../../rpc/http/request-body.js';
 import { payloadIn } from './webhook-body.js';
-import { bodyOf } from './webhook-requests.js';
 import type { WebhookContext } from './webhook-requests.js';
 
 /** Failures that are worth a retry. All others get 400, the only status whose reasons Alertmanager logs. */
@@ -19,21 +19,17 @@ const retryStatuses: Partial<Record<StatusCode, number>> = {
   INTERNAL: 500,
 };
 
-export function isEnqueuePath(path: string): boolean {
-  return /^\/v2\/enqueue\/?$/.test(path);
-}
+export const enqueuePath = '/v2/enqueue';
 
 /** Serves PagerDuty's Events API v2 (docs/api/webhooks.md). Never throws, and never logs the body, which has the token. */
 export async function handlePagerDutyEvent(
-  context: Renewable<WebhookContext>,
+  context: WebhookContext,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
   let body: Promise<Buffer> | undefined;
   const read = async () => (body ??= bodyOf(request, context.hold));
-  await sendHeld(context, request, response, async (current: WebhookContext) =>
-    replyTo(current, request, read),
-  );
+  await sendHeld(context, request, response, async (current) => replyTo(current, request, read));
 }
 
 async function replyTo(

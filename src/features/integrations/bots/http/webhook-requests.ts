@@ -2,31 +2,22 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { PayloadError } from '../incoming-webhooks/incoming-post.js';
 import { ChatError } from '../../../../chat/errors/chat-error.js';
 import type { StatusCode } from '../../../../chat/errors/chat-error.js';
+import type { HttpContext } from '../../../../rpc/http/endpoint.js';
 import type { Webhooks } from '../incoming-webhooks/webhooks.js';
 import type { MemoryHold } from '../../../../rpc/limits/request-memory.js';
-import type { RequestContext } from '../../../../rpc/request-context.js';
-import type { RequestLog } from '../../../../rpc/request-log.js';
 import { isRetrying } from '../../../../rpc/http/retrying-senders.js';
 import { AlertBody } from './alert-body.js';
 import { jsonReply, send, sendHeld } from '../../../../rpc/http/replies.js';
-import type { Renewable, Reply } from '../../../../rpc/http/replies.js';
-import { timelyChunksOf } from '../../../../rpc/http/request-stream.js';
+import type { Reply } from '../../../../rpc/http/replies.js';
+import { bodyOf, maxBodyBytes } from '../../../../rpc/http/request-body.js';
 import { payloadIn } from './webhook-body.js';
-import type { WebhookRelay } from '../../../../rpc/http/webhook-relay.js';
 
 type Services = { readonly webhooks: Webhooks };
 
 /** Followed by a bot's token, and for an edit or a deletion by a slash and the number of a message. */
 export const webhookPath = '/hooks/';
-const mostBytes = 1_024 * 1_024;
 
-export type WebhookContext = {
-  readonly call: RequestContext<Services>;
-  readonly log: RequestLog;
-  readonly hold: MemoryHold;
-  /** Given while this node is not ready. */
-  readonly relay: WebhookRelay | undefined;
-};
+export type WebhookContext = HttpContext<Services>;
 
 type Post = {
   readonly request: IncomingMessage;
@@ -60,7 +51,7 @@ const prohibited = { status: 403, word: 'action_prohibited' };
 
 /** Answers requests to the webhooks of bots (docs/api/webhooks.md). Never throws, and never logs the path, which is a secret. */
 export async function handleWebhook(
-  context: Renewable<WebhookContext>,
+  context: WebhookContext,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
@@ -73,7 +64,7 @@ export async function handleWebhook(
   }
   let body: Promise<Buffer> | undefined;
   const post = { request, token, seq, query, body: async () => (body ??= postBodyOf(request, context.hold)) };
-  await sendHeld(context, request, response, async (current: WebhookContext) => replyTo(post, current));
+  await sendHeld(context, request, response, async (current) => replyTo(post, current));
 }
 
 async function replyTo(post: Post, { call, log, relay }: WebhookContext): Promise<Reply> {
@@ -134,31 +125,8 @@ function optionsIn(query: string) {
 
 /** Like `bodyOf`, but shortens a large group of alerts instead of refusing it. */
 export async function postBodyOf(request: IncomingMessage, hold: MemoryHold): Promise<Buffer> {
-  const fits = Number(request.headers['content-length']) <= mostBytes;
+  const fits = Number(request.headers['content-length']) <= maxBodyBytes;
   if (fits || !isRetrying(request.headers['user-agent'])) return bodyOf(request, hold);
   const alerts = new AlertBody();
-  return alerts.withCount(await bodyOf(request, hold, mostBytes, (chunk) => alerts.take(chunk)));
-}
-
-export async function bodyOf(
-  request: IncomingMessage,
-  hold: MemoryHold,
-  maxBytes = mostBytes,
-  keep = (chunk: Buffer) => chunk,
-): Promise<Buffer> {
-  const parts: Buffer[] = [];
-  let length = 0;
-  try {
-    for await (const chunk of timelyChunksOf(request)) {
-      const part = keep(chunk);
-      length += part.length;
-      if (length > maxBytes) break;
-      hold.add(part.length);
-      parts.push(part);
-    }
-  } catch (cause) {
-    throw cause instanceof ChatError ? cause : new ChatError('REQUEST_MALFORMED', { cause });
-  }
-  if (length > maxBytes) throw new ChatError('REQUEST_TOO_LARGE');
-  return Buffer.concat(parts);
+  return alerts.withCount(await bodyOf(request, hold, maxBodyBytes, (chunk) => alerts.take(chunk)));
 }

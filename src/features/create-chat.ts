@@ -3,11 +3,13 @@ import type { HostOptions } from '../chat/chat-host.js';
 import type { CoreChat } from '../chat/chat.js';
 import type { ChatContext } from '../chat/context/chat-context.js';
 import type { OptionsOf, ServicesOf } from './define-feature.js';
-import { allTables, features } from './features.js';
+import { allTables, features, allSecrets } from './features.js';
 import type { RegisteredFeature } from './features.js';
+import { SecretRotation } from './secrets/secret-rotation.js';
+import type { Secret } from './secrets/secret.js';
 
 /** Everything that clients can do, without transport and encoding. */
-export type Chat = CoreChat & ServicesOf<RegisteredFeature>;
+export type Chat = CoreChat & ServicesOf<RegisteredFeature> & { readonly secretRotation: SecretRotation };
 
 export type ChatOptions = Omit<HostOptions, 'allTables'> & OptionsOf<RegisteredFeature>;
 
@@ -23,5 +25,6 @@ export function createChat(context: ChatContext, options: ChatOptions = {}): Cha
     Object.assign(services, created.services);
     host.attach(created.jobs, created.hooks);
   }
-  return { ...host.chat, ...services } as Chat;
+  const secretRotation = new SecretRotation({ ...host.core, ...services }, allSecrets as readonly Secret[]);
+  return { ...host.chat, ...services, secretRotation } as Chat;
 }

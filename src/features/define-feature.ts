@@ -4,6 +4,7 @@ import type { Background } from '../chat/tasks/background.js';
 import type { ExportPart } from '../export-format/export-part.js';
 import type { Endpoint } from '../rpc/http/endpoint.js';
 import type { Route, Uses } from '../rpc/route.js';
+import type { Secret } from './secrets/secret.js';
 
 /** A feature on one node. */
 export type Created<Services> = {
@@ -22,13 +23,18 @@ export type Feature<Needs extends readonly AnyFeature[], Options, Services> = {
   readonly routes?: readonly Route[];
   /** Its paths on the web port, besides the methods of the API. */
   readonly endpoints?: readonly Endpoint[];
+  /** Its tokens, links and keys, for `restore` and `admin rotate-secrets`. */
+  readonly secrets?: readonly Secret<NoInfer<Core & ServicesOf<Needs[number]> & Services>>[];
+  /** What it writes to the audit log: the meaning of each action, by its name. */
+  readonly auditActions?: Readonly<Record<string, string>>;
   /** What it adds to an export. */
   readonly exportLines?: readonly ExportPart[];
   /** Does no I/O. `options`: the feature's own among those of `createChat`. */
   create(parts: Core & ServicesOf<Needs[number]>, options: Options): Created<Services>;
 };
 
-export type AnyFeature = Omit<Feature<[], never, object>, 'needs' | 'create'> & {
+export type AnyFeature = Omit<Feature<[], never, object>, 'needs' | 'secrets' | 'create'> & {
+  readonly secrets?: readonly Secret<never>[];
   readonly needs?: readonly AnyFeature[];
   create(parts: never, options: never): Created<object>;
 };

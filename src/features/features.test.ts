@@ -1,11 +1,12 @@
 import { readdirSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { expect, it } from 'vitest';
 import { PersonalChangedSchema } from '../api/holdfast/v1/message_pb.js';
 import { allTables, features } from './features.js';
 
 it('has a registered feature for each folder', () => {
-  const folders = readdirSync(import.meta.dirname, { withFileTypes: true }).filter((one) =>
-    one.isDirectory(),
+  const folders = readdirSync(import.meta.dirname, { recursive: true, withFileTypes: true }).filter(
+    (one) => one.isDirectory() && dirname(one.parentPath) === import.meta.dirname,
   );
   expect(features).toHaveLength(folders.length);
 });

@@ -33,7 +33,6 @@ export { savedMessagesFeature } from './messaging/saved-messages/feature.js';
 export { scheduledMessagesFeature } from './messaging/scheduled-messages/feature.js';
 export { scimFeature } from './identity/scim/feature.js';
 export { searchFeature } from './messaging/search/feature.js';
-export { secretRotationFeature } from './workspace/secret-rotation/feature.js';
 export { singleSignOnFeature } from './identity/single-sign-on/feature.js';
 export { stickersFeature } from './messaging/stickers/feature.js';
 export { systemAlertsFeature } from './paging/system-alerts/feature.js';

@@ -85,7 +85,7 @@ export class RequestContext<Services = object, Server = object> {
   peerKey: string | undefined;
 
   constructor(
-    readonly server: ServerContext<Services> & Server,
+    readonly server: Server & ServerContext<Services>,
     /** The header `authorization`. */
     readonly authorization: string | undefined,
     /** Aborts when the caller has gone. Undefined for gRPC and exchanges, where the stream to the caller ends instead. */

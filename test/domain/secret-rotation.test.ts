@@ -4,7 +4,7 @@ import { SharedSecret } from '../../src/chat/auth/secrets/shared-secret.js';
 import type { Caller } from '../../src/chat/context/types.js';
 import { readRow } from '../../src/chat/store-access/read-rows.js';
 import { tables } from '../../src/chat/tables/tables.js';
-import type { RotationReport } from '../../src/features/workspace/secret-rotation/secret-items.js';
+import type { RotationReport } from '../../src/features/secrets/secret-items.js';
 import { TokenCipher } from '../../src/features/identity/single-sign-on/oidc/token-cipher.js';
 import { mailTables } from '../../src/features/messaging/notifications/email/mail-tables.js';
 import { provideBackupSecret, readFingerprinter } from '../../src/data/repository/backup-secret.js';

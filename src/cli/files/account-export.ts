@@ -1,5 +1,5 @@
+import { amount } from '../../platform/text/amount.js';
 import type { CliSession } from '../session/session.js';
-import { amount } from './data-file-task.js';
 import { writeParts } from './write-parts.js';
 
 /** Writes the file of an account, which gets its name only once it is complete. `parts`: its texts, until the signal aborts. */

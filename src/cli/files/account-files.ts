@@ -6,9 +6,9 @@ import { ClientError } from '../../client/client-error.js';
 import { printable } from '../../client/display-text/printable.js';
 import { fileSize } from '../../client/files/file-name.js';
 import type { FileInfo } from '../../client/types.js';
+import { amount } from '../../platform/text/amount.js';
 import { CliError, exitStatus } from '../errors/cli-error.js';
 import type { CliSession } from '../session/session.js';
-import { amount } from './data-file-task.js';
 import { untilInterrupted } from './download.js';
 import type { MessageName } from './download.js';
 

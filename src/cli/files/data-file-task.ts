@@ -114,8 +114,3 @@ export function incomplete(what: string): CliError {
       'Check the bucket, or the "files" folder in the data folder. In a cluster, also make sure that this node is running, and wait until "holdfast status" shows no files left to copy. Then run this command again.',
   );
 }
-
-/** For example "1 account" or "2,000 messages". */
-export function amount(count: number, noun: string): string {
-  return `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
-}

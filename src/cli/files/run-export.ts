@@ -2,9 +2,10 @@ import { withPeriod } from '../../platform/text/with-period.js';
 import type { Counts } from '../../export-format/export-line.js';
 import type { TransferOptions } from '../../operations/backup/export-import.js';
 import type { Behind } from '../../operations/operator/data-source.js';
+import { amount } from '../../platform/text/amount.js';
 import type { CliSession } from '../session/session.js';
 import { behindJson, behindWarning } from './behind.js';
-import { amount, incomplete, runOnFile } from './data-file-task.js';
+import { incomplete, runOnFile } from './data-file-task.js';
 import { openTarget } from './export-target.js';
 
 // Loaded on demand, because other commands need no store.

@@ -21,11 +21,12 @@ const statusPolicy = { ...sessionOrOperator, bots: 'read', breakGlass: true, pri
 
 export const clusterRoutes: Routes<Chat, NodeServer> = [
   unary(method.getStatus, 'read', statusPolicy, async (call, request) => {
-    const { quotaBytes, packs } = call.server.cluster;
+    const { cluster } = call.server;
+    const { quotaBytes, packs } = cluster;
     const mayProbe = request.probeRaftPort && call.operator !== undefined;
     const [status, raftProbes = [], schedule] = await Promise.all([
-      call.server.cluster.status(),
-      mayProbe ? call.server.cluster.leadership?.probeOwnRaftPort() : undefined,
+      cluster.status(),
+      mayProbe ? cluster.leadership?.probeOwnRaftPort() : undefined,
       visibleSchedule(call),
     ]);
     return {
@@ -43,8 +44,8 @@ export const clusterRoutes: Routes<Chat, NodeServer> = [
         },
       }),
       ...(schedule && { backupSchedule: encodeBackupSchedule(schedule) }),
-      ...(call.server.cluster.upgradeHold && {
-        upgradeHoldTime: timestampFromMs(call.server.cluster.upgradeHold.time),
+      ...(cluster.upgradeHold && {
+        upgradeHoldTime: timestampFromMs(cluster.upgradeHold.time),
       }),
       limits: { quotaBytes: BigInt(quotaBytes), textBytes: maxTextBytes, pageSize: maxPageSize },
     };

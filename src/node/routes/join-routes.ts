@@ -24,7 +24,7 @@ export const joinRoutes: Routes<Chat, NodeServer> = [
     outcome: await joinRequest(call, async ({ admissions }) => admissions.admit(call.peerKey)),
   })),
 
-  unary(method.reissue, 'read', joining, async ({ cluster, address }, request) => {
+  unary(method.reissue, 'read', joining, async ({ server: { cluster }, address }, request) => {
     cluster.joining?.limit(address);
     const credentials = await cluster.pki?.reissue(request.nodeId, request.certificate);
     if (!credentials) throw new ChatError('STORE_UNAVAILABLE');

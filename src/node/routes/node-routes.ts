@@ -135,7 +135,8 @@ export const coreNodeRoutes: Routes<object, NodeServer> = [
     replaced: (await cluster.leadership?.campaign((member) => member.leaderId === leaderId)) ?? false,
   })),
 
-  unary(method.stayAside, 'long', runningNode, async ({ cluster: { leadership, identity } }, { seconds }) => {
+  unary(method.stayAside, 'long', runningNode, async ({ server }, { seconds }) => {
+    const { leadership, identity } = server.cluster;
     return (identity && (await leadership?.stepDown(identity.nodeId, seconds))) ?? {};
   }),
 

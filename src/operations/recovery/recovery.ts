@@ -23,6 +23,7 @@ import { requireEtcd, requireFreePorts } from '../setup/machine-checks.js';
 import type { SystemService } from '../setup/system-service.js';
 import { readMemberRecord } from '../../node/survivor/node-folders.js';
 import { incarnationOf } from '../../node/survivor/survivor.js';
+import type { Environment } from '../../platform/tools/tool-folders.js';
 import { takeInventory } from './inventory.js';
 import type { Inventory } from './inventory.js';
 import { replaceLostPacks } from '../backup/lost-packs.js';
@@ -43,6 +44,7 @@ export type RecoveryOptions = NewNodeFlags &
     /** Undefined unless the installed service runs this node. */
     readonly service: SystemService | undefined;
     readonly withoutSessions: boolean;
+    readonly env: Environment;
     readonly note: (line: string) => void;
     /** Continue although a member may belong to a cluster that works. */
     readonly allowSecondCluster: boolean;

@@ -6,16 +6,9 @@ import { operatorOnly } from '../../rpc/auth/policies.js';
 import type { RequestContext } from '../../rpc/request-context.js';
 import { unary } from '../../rpc/route.js';
 import type { Routes } from '../../rpc/route.js';
-import { named } from '../../features/workspace/secret-rotation/secret-items.js';
-import type {
-  RemainingId,
-  RotationReport,
-  SecretItem,
-} from '../../features/workspace/secret-rotation/secret-items.js';
-import type {
-  RotationChoices,
-  SecretRotation,
-} from '../../features/workspace/secret-rotation/secret-rotation.js';
+import { named } from '../../features/secrets/secret-items.js';
+import type { RotationReport, SecretItem } from '../../features/secrets/secret-items.js';
+import type { RotationChoices, SecretRotation } from '../../features/secrets/secret-rotation.js';
 import type { NodeServer } from '../../node/routes/node-server.js';
 
 type Services = { readonly secretRotation: SecretRotation };
@@ -56,7 +49,7 @@ async function rotateNodeSecrets({ server: { cluster }, signal }: Call): Promise
   const { nodes } = await cluster.status();
   const older = nodes.map(({ id }) => id).filter((id) => secrets.isOlder(id));
   const unavailable = nodes.filter(({ health }) => health !== NodeHealth.HEALTHY).map(({ id }) => id);
-  const remaining: SecretItem<RemainingId>[] = [
+  const remaining: SecretItem[] = [
     ...named('older_nodes', older),
     ...named('unavailable_nodes', unavailable),
   ];
@@ -66,16 +59,16 @@ async function rotateNodeSecrets({ server: { cluster }, signal }: Call): Promise
   return { replaced: isReplaced ? [{ id: 'node_secrets' }] : [], remaining };
 }
 
-function outsideSecrets({ server: { acme, configuredSecrets } }: Call): SecretItem<RemainingId>[] {
+function outsideSecrets({ server: { acme, configuredSecrets } }: Call): SecretItem[] {
   const { certificates = [], credentials = [], hasProviders = false } = configuredSecrets ?? {};
   return [
     ...named('certificates', certificates),
-    ...(acme ? [{ id: 'acme' } as const] : []),
+    ...(acme ? [{ id: 'acme' }] : []),
     ...named('configuration', credentials),
-    ...(hasProviders ? [{ id: 'refresh_tokens' } as const] : []),
+    ...(hasProviders ? [{ id: 'refresh_tokens' }] : []),
   ];
 }
 
-function encodeItem({ id, count = 0, names = [] }: SecretItem<string>) {
+function encodeItem({ id, count = 0, names = [] }: SecretItem) {
   return { id, count, names: [...names] };
 }

@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { ServerHttp2Stream } from 'node:http2';
 import { Socket } from 'node:net';
-import { UploadWatchdog } from './upload-watchdog.js';
+import { UploadWatchdog } from '../../chat/concurrency/upload-watchdog.js';
 
 /** Milliseconds for which the rest of a refused body is read, like `lingering_time` of nginx. */
 const lingerTime = 30_000;

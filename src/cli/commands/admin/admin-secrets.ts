@@ -41,7 +41,7 @@ export function addRotateSecretsCommand(admin: Command): void {
         await withOperatorSocket({ ...options, ...session.options }, refusal, async (transport) => {
           const choices = await choose(session, options);
           session.output.note('Replacing the secrets…');
-          print(session.output, await rotate(transport, choices));
+          await print(session.output, await rotate(transport, choices));
         });
       }),
     );
@@ -81,9 +81,15 @@ async function rotate(transport: Transport, choices: Choices): Promise<RotateSec
   }
 }
 
-function print(output: Output, response: RotateSecretsResponse): void {
+async function print(output: Output, response: RotateSecretsResponse): Promise<void> {
+  const { allSecrets } = await import('../../../features/features.js');
   const described = (items: readonly SecretItem[], textOf: typeof replacedText) =>
-    items.map((item) => ({ id: item.id, count: item.count, names: item.names, message: textOf(item) }));
+    items.map((item) => ({
+      id: item.id,
+      count: item.count,
+      names: item.names,
+      message: textOf(item, allSecrets),
+    }));
   const replaced = described(response.replaced, replacedText);
   const remaining = described(response.remaining, remainingText);
   const section = (title: string, items: typeof replaced) =>

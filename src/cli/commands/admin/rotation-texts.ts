@@ -1,37 +1,33 @@
 import type { SecretItem } from '../../../api/holdfast/internal/v1/secret_pb.js';
 import { printable } from '../../../client/display-text/printable.js';
+import type { RotationRule, Secret } from '../../../features/secrets/secret.js';
+import { amount } from '../../../platform/text/amount.js';
 import { programName } from '../../../platform/text/program-name.js';
 
 /** Names that a sentence lists. `--json` has all. */
 const shownNames = 20;
 
 type Item = Pick<SecretItem, 'id' | 'count' | 'names'>;
+/** The features' declarations, which have their own texts. */
+type Secrets = readonly Secret<never>[];
 
 /** What `admin rotate-secrets` has done, and what people will notice. */
-export function replacedText({ id, count }: Item): string {
+export function replacedText({ id, count }: Item, secrets: Secrets): string {
   const texts: Readonly<Record<string, string>> = {
     node_secrets: 'Replaced the secrets that nodes use to authenticate each other.',
     link_secret:
       'Replaced the secret that signs links. The Acknowledge button in earlier notifications and emails no longer works, so people must acknowledge those messages in the app.',
     backup_secret:
       'Replaced the backup secret. The next scheduled backup is a full one, so make sure there is enough space for it.',
-    push_key:
-      'Replaced the key for push notifications. Notifications resume in each browser after the next sign-in.',
-    refresh_token_key: 'Replaced the key that encrypts refresh tokens from sign-in providers.',
-    unsubscribe_links: `Replaced the unsubscribe links for ${amount(count, 'email address', 'email addresses')}. Links in earlier emails no longer work.`,
-    channel_invitations: `Revoked ${amount(count, 'channel invite link')}. Members can create new ones.`,
-    email_invitations: `Ended ${amount(count, 'email invitation')}. Check the addresses and invite those people again: ${programName()} admin invitees`,
-    calendar_feeds: `Revoked ${amount(count, 'on-call calendar link')}. Those calendars no longer update, so tell people to create new links.`,
-    scim_token: `Revoked the SCIM token, so people who leave are no longer deactivated. Run "${programName()} admin scim-token" now, and give the new token to your identity provider.`,
     remembered_devices: `Cleared the remembered devices of ${amount(count, 'account')}. Two-factor authentication is required again at the next sign-in.`,
     authenticator_apps: `Reset the authenticator apps of ${amount(count, 'account')}. Tell people to sign in with a passkey or a recovery code, and to set up their app again. If someone has neither a passkey nor a recovery code, run: ${programName()} admin reset-second-factor NAME`,
     sessions: `Ended ${amount(count, 'session')}. Devices get no notifications or urgent messages until people sign in again, so you should immediately tell everyone who is on call.`,
   };
-  return texts[id] ?? printable(id);
+  return texts[id] ?? ruleOf(id, secrets)?.replace?.text(count) ?? printable(id);
 }
 
 /** What it has left, and what the operator must do about it. */
-export function remainingText({ id, count, names }: Item): string {
+export function remainingText({ id, count, names }: Item, secrets: Secrets): string {
   const more = names.length > shownNames ? ` and ${names.length - shownNames} more` : '';
   const list = `${printable(names.slice(0, shownNames).join(', '))}${more}`;
   const program = programName();
@@ -45,22 +41,16 @@ export function remainingText({ id, count, names }: Item): string {
     locked_out: `These people have no passkey or recovery code left: ${list}. Verify each person's identity, then run "${program} admin reset-second-factor NAME".`,
     authenticator_apps: `The authenticator apps of ${amount(count, 'account')} were not reset, so a thief can generate valid codes. To reset the apps, run this command with --reset-two-factor.`,
     passwords: `A thief can try to crack the password hashes of ${amount(count, 'account')}. Have people change their passwords and create new recovery codes. Start with the admins.`,
-    push_key: `The key for push notifications is unchanged, so a thief can send fake notifications to ${amount(count, 'device')}. To replace the key, make sure all nodes are on the current version, then run this command with --end-sessions.`,
-    hooks: `The signing secrets of ${amount(count, 'outgoing webhook')} are unchanged, because new secrets would make the receiving services reject requests. Have channel owners recreate the webhooks and give the new secrets to those services. To list the webhooks, run "${program} admin bots".`,
-    heartbeat_urls: `Kept the URLs of ${amount(count, 'heartbeat monitor')}, because only their hashes are stored. If the machine was compromised while it was running, have channel owners run "${program} heartbeat replace-url".`,
-    ntfy_topics: `Kept ${amount(count, 'ntfy topic')}, because new topics would silently stop pages. A thief can read and acknowledge those pages. Have people remove their ntfy contact method and add it again.`,
     bot_tokens: `Kept ${amount(count, 'bot token')}, so alerts still arrive. A stolen disk doesn't reveal tokens, because only their hashes are stored. Replace the tokens only if the machine was compromised while it was running.`,
     certificates: `Replace the keys and certificates in ${list}, and revoke the old ones. If the nodes use these certificates to authenticate each other, switch to a new certificate authority (CA), then run this command again.`,
     acme: `Read "After a key is stolen" in docs/admin/tls.md. Then run "${program} certs renew --new-account" to replace the ACME account and the public certificates.`,
     configuration: `These settings contain credentials: ${list}. Get new credentials from each provider, then update the configuration of every server.`,
-    mail_password:
-      "Change the mail server's password at your provider, then enter the new one under Admin → Email.",
     refresh_tokens:
       'Sign everyone out, then revoke their refresh tokens at your sign-in provider. If you revoke a token while its user is still signed in, Holdfast may suspend their account.',
   };
-  return texts[id] ?? printable(id);
+  return texts[id] ?? ruleOf(id, secrets)?.remaining?.text(count) ?? printable(id);
 }
 
-function amount(count: number, one: string, many = `${one}s`): string {
-  return `${count} ${count === 1 ? one : many}`;
+function ruleOf(id: string, secrets: Secrets): RotationRule<never> | undefined {
+  return secrets.find((secret) => secret.id === id)?.rotation;
 }

@@ -1,6 +1,6 @@
 import { withPeriod } from '../../../platform/text/with-period.js';
 import type { BackupCounts } from '../../../data/backup/backup-line.js';
-import { amount } from '../../files/data-file-task.js';
+import { amount } from '../../../platform/text/amount.js';
 import { terminalOr } from '../../output/terminal-or.js';
 import type { CliSession } from '../../session/session.js';
 

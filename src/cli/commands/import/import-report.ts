@@ -5,7 +5,7 @@ import { personRemarks, totalOf, totalsOf } from '../../../data/importers/report
 import { whyOmitted } from '../../../data/importers/source/omissions.js';
 import { countedKinds } from '../../../data/importers/tally.js';
 import type { Count } from '../../../data/importers/tally.js';
-import { amount } from '../../files/data-file-task.js';
+import { amount } from '../../../platform/text/amount.js';
 import { table } from '../../output/lines.js';
 import type { Output } from '../../output/output.js';
 import { terminalOr } from '../../output/terminal-or.js';

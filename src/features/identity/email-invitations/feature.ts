@@ -3,16 +3,20 @@ import { defineFeature } from '../../define-feature.js';
 import { notificationsFeature } from '../../messaging/notifications/feature.js';
 import { singleSignOnFeature } from '../single-sign-on/feature.js';
 import { Arrivals } from './arrivals.js';
+import { inviteeActions } from './audit-actions.js';
 import { EmailInvitations } from './email-invitations.js';
 import { FailureWatch } from './failure-watch.js';
 import { InvitationSender } from './invitation-sender.js';
 import { emailInvitationRoutes } from './routes.js';
+import { inviteeSecrets } from './secrets.js';
 import { inviteeTables } from './tables.js';
 
 export const emailInvitationsFeature = defineFeature({
   needs: [adminFeature, notificationsFeature, singleSignOnFeature],
   tables: inviteeTables,
   routes: emailInvitationRoutes,
+  secrets: inviteeSecrets,
+  auditActions: inviteeActions,
   create(parts) {
     const emailInvitations = new EmailInvitations(parts);
     const arrivals = new Arrivals(parts);

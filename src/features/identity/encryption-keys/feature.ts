@@ -3,6 +3,7 @@ import { adminFeature } from '../../workspace/admin/feature.js';
 import { defineFeature } from '../../define-feature.js';
 import { notificationsFeature } from '../../messaging/notifications/feature.js';
 import { keysInAccountFile } from './account-file.js';
+import { encryptionActions } from './audit-actions.js';
 import { DeviceMemory } from './device-memory.js';
 import { encryptionLines } from './export-lines.js';
 import { Identities } from './identities.js';
@@ -18,6 +19,7 @@ export const encryptionKeysFeature = defineFeature({
   needs: [adminFeature, notificationsFeature],
   tables: encryptionTables,
   routes: encryptionRoutes,
+  auditActions: encryptionActions,
   exportLines: encryptionLines,
   create: (parts) => ({
     services: {

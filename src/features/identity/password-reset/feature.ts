@@ -2,6 +2,7 @@ import { adminFeature } from '../../workspace/admin/feature.js';
 import { defineFeature } from '../../define-feature.js';
 import { notificationsFeature } from '../../messaging/notifications/feature.js';
 import { singleSignOnFeature } from '../single-sign-on/feature.js';
+import { passwordResetActions } from './audit-actions.js';
 import { EmailedLinks } from './emailed-links.js';
 import { passwordResetField } from './export-lines.js';
 import { ResetEmails } from './reset-emails.js';
@@ -18,6 +19,7 @@ export const passwordResetFeature = defineFeature({
   needs: [adminFeature, notificationsFeature, singleSignOnFeature],
   tables: passwordResetTables,
   routes: passwordResetRoutes,
+  auditActions: passwordResetActions,
   exportLines: [passwordResetField],
   create(parts, { resetEmailPauses }: PasswordResetOptions) {
     const { context, mailer, resets } = parts;

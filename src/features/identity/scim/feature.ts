@@ -3,12 +3,14 @@ import { defineFeature } from '../../define-feature.js';
 import { emailInvitationsFeature } from '../email-invitations/feature.js';
 import { notificationsFeature } from '../../messaging/notifications/feature.js';
 import { singleSignOnFeature } from '../single-sign-on/feature.js';
+import { scimActions } from './audit-actions.js';
 import { scimGroupLines, scimUserField } from './export-lines.js';
 import { scimRoutes } from './routes.js';
 import { ScimAccess } from './scim-access.js';
 import { ScimGroups } from './scim-groups.js';
 import { scimEndpoint } from './scim-requests.js';
 import { ScimUsers } from './scim-users.js';
+import { scimSecrets } from './secrets.js';
 import { scimTables } from './tables.js';
 
 export const scimFeature = defineFeature({
@@ -16,6 +18,8 @@ export const scimFeature = defineFeature({
   tables: scimTables,
   routes: scimRoutes,
   endpoints: [scimEndpoint],
+  secrets: scimSecrets,
+  auditActions: scimActions,
   exportLines: [scimUserField, scimGroupLines],
   create(parts) {
     const access = new ScimAccess(parts);

@@ -1,7 +1,7 @@
-import { endpoint } from '../../../rpc/http/endpoint.js';
 import { adminFeature } from '../../workspace/admin/feature.js';
 import { defineFeature } from '../../define-feature.js';
 import { teamsFeature } from '../../workspace/teams/feature.js';
+import { signInActions } from './audit-actions.js';
 import { breakGlassRoutes } from './break-glass-routes.js';
 import { forgetBreakGlass } from './break-glass/break-glass-grants.js';
 import { breakGlassTables } from './break-glass/break-glass-tables.js';
@@ -11,6 +11,7 @@ import { breakGlassField, signInsField, suspensionField } from './export-lines.j
 import { OutageMonitor } from './break-glass/outage-monitor.js';
 import type { IdentitySource } from './break-glass/outage-votes.js';
 import { OutageVotes } from './break-glass/outage-votes.js';
+import { signInEndpoint } from './http/sign-in-requests.js';
 import { AccountProvisioner } from './identities/account-provisioner.js';
 import type { Directory } from './identities/directory.js';
 import { directoryId } from './identities/directory.js';
@@ -32,7 +33,7 @@ import { SessionReconciler } from './oidc/session-reconciler.js';
 import { SignInFlows } from './oidc/sign-in-flows.js';
 import { SignIns } from './oidc/sign-ins.js';
 import { TokenCipher } from './oidc/token-cipher.js';
-import { handleSignIn, signInPath } from './sign-in-requests.js';
+import { signInSecrets } from './secrets.js';
 import { signInRoutes } from './sign-in-routes.js';
 import { signInTables } from './tables.js';
 
@@ -49,7 +50,9 @@ export const singleSignOnFeature = defineFeature({
   needs: [adminFeature, teamsFeature],
   tables: { ...signInTables, ...breakGlassTables },
   routes: [...breakGlassRoutes, ...signInRoutes],
-  endpoints: [endpoint(signInPath, handleSignIn)],
+  endpoints: [signInEndpoint],
+  secrets: signInSecrets,
+  auditActions: signInActions,
   exportLines: [signInsField, breakGlassField, suspensionField],
   create(core, { signIn, directory, outages }: SingleSignOnOptions) {
     const { context, guard, service, sessions } = core;

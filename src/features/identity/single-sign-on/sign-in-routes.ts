@@ -11,7 +11,7 @@ import { deviceOf } from '../../../rpc/auth/login-device.js';
 import { loginResponse, secondFactorOf } from '../../../rpc/auth/login-steps.js';
 import { anybody, session } from '../../../rpc/auth/policies.js';
 import { requireOwnOrigin } from '../../../rpc/auth/service-origin.js';
-import { signInPath } from './sign-in-requests.js';
+import { signInPath } from './http/sign-in-requests.js';
 import { networkOf } from '../../../rpc/limits/client-address.js';
 import type { RequestContext } from '../../../rpc/request-context.js';
 import { unary } from '../../../rpc/route.js';

@@ -13,6 +13,7 @@ import { BotReads } from './accounts/bot-reads.js';
 import { BotSharing } from './accounts/bot-sharing.js';
 import { BotUse } from './accounts/bot-use.js';
 import { botAdminRoutes } from './admin-routes.js';
+import { botActions } from './audit-actions.js';
 import { BotAdministration } from './bot-administration.js';
 import { botRoutes } from './bot-routes.js';
 import { Bots } from './bots.js';
@@ -36,6 +37,7 @@ import { noHookClient } from './outgoing-hooks/hook-client.js';
 import type { HookClient } from './outgoing-hooks/hook-client.js';
 import { HookJob } from './outgoing-hooks/hook-job.js';
 import { HookSender } from './outgoing-hooks/hook-sender.js';
+import { botSecrets } from './secrets.js';
 import { botTables } from './tables.js';
 
 type BotsFeatureOptions = {
@@ -48,6 +50,8 @@ export const botsFeature = defineFeature({
   tables: { ...botTables, ...botEventTables, ...interactionTables, ...webhookTables },
   routes: [...botAdminRoutes, ...botRoutes, ...interactionRoutes],
   endpoints: botEndpoints,
+  secrets: botSecrets,
+  auditActions: botActions,
   exportLines: [botField],
   create(given, { hooks }: BotsFeatureOptions) {
     const hookClient = hooks?.caller ?? noHookClient;

@@ -2,6 +2,7 @@ import type { Importer } from '../../../model/importing/importer.js';
 import { defineFeature } from '../../define-feature.js';
 import { filesFeature } from '../../messaging/files/feature.js';
 import { importsFeature } from '../imports/feature.js';
+import { importJobActions } from './audit-actions.js';
 import { ExportFolder } from './export-folder.js';
 import { exportEndpoint } from './export-requests.js';
 import { ExportUploads } from './export-uploads.js';
@@ -28,6 +29,7 @@ export const importJobsFeature = defineFeature({
   tables: importJobTables,
   routes: importJobRoutes,
   endpoints: [exportEndpoint],
+  auditActions: importJobActions,
   create: (parts, { importing }: ImportJobOptions) => {
     const folder = importing && new ExportFolder(importing.folder, importing.reserve);
     const importRunner = folder && new JobRunner(parts, folder, importing.importer);

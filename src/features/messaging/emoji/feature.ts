@@ -1,6 +1,7 @@
 import { defineFeature } from '../../define-feature.js';
 import { filesFeature } from '../files/feature.js';
 import { emojiInAccountFile } from './account-file.js';
+import { emojiActions } from './audit-actions.js';
 import { EmojiStore } from './emoji-store.js';
 import { emojiLines } from './export-lines.js';
 import { emojiRoutes } from './routes.js';
@@ -10,6 +11,7 @@ export const emojiFeature = defineFeature({
   needs: [filesFeature],
   tables: emojiTables,
   routes: emojiRoutes,
+  auditActions: emojiActions,
   exportLines: [emojiLines],
   create(parts) {
     const emoji = new EmojiStore(parts);

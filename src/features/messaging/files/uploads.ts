@@ -14,7 +14,7 @@ import { fileReasons } from './reasons.js';
 import { fileView, readFile } from './stored-file.js';
 import type { StoredFile } from './stored-file.js';
 import { finalName } from './upload-kind.js';
-import { UploadWatchdog } from '../../../rpc/http/upload-watchdog.js';
+import { UploadWatchdog } from '../../../chat/concurrency/upload-watchdog.js';
 
 /** A chunk whose bytes have all arrived. */
 type Arrived = {

@@ -1,6 +1,7 @@
 import { clearRange } from '../../../chat/store-access/clear-range.js';
 import { defineFeature } from '../../define-feature.js';
 import { quietHoursInAccountFile } from './account-file.js';
+import { mailServerActions } from './audit-actions.js';
 import { DigestMaker } from './email/digest-maker.js';
 import { MailJob } from './email/mail-job.js';
 import { MailServerStore } from './email/mail-server-store.js';
@@ -22,6 +23,7 @@ import { pushTables } from './push/push-tables.js';
 import { quietHoursRoutes } from './quiet-hours-routes.js';
 import { QuietStore } from './quiet-hours/quiet-store.js';
 import { quietTables } from './quiet-hours/quiet-tables.js';
+import { notificationSecrets } from './secrets.js';
 import { SecurityNotices } from './security-notices.js';
 import { unsubscribeEndpoint } from './unsubscribe-requests.js';
 
@@ -34,6 +36,8 @@ export const notificationsFeature = defineFeature({
   tables: { ...pushTables, ...mailTables, ...quietTables },
   routes: [...mailRoutes, ...pushRoutes, ...quietHoursRoutes],
   endpoints: [unsubscribeEndpoint],
+  secrets: notificationSecrets,
+  auditActions: mailServerActions,
   exportLines: [mailField, quietField],
   create(parts, options: NotificationsFeatureOptions) {
     const { context, isMyTurn } = parts;

@@ -1,6 +1,7 @@
 import { defineFeature } from '../../define-feature.js';
 import { noticesFeature } from '../notices/feature.js';
 import { notificationsFeature } from '../../messaging/notifications/feature.js';
+import { pagingActions } from './audit-actions.js';
 import { ContactCallbacks } from './contact-callbacks.js';
 import { ContactMethods } from './contact-methods.js';
 import { ContactPager } from './contact-pager.js';
@@ -13,6 +14,7 @@ import { PagingAdmin } from './paging-admin.js';
 import type { PagingProviders } from './paging-providers.js';
 import { ProviderHealth } from './provider-health.js';
 import { contactRoutes } from './routes.js';
+import { contactSecrets } from './secrets.js';
 import { SendLimits } from './send-limits.js';
 import { contactTables } from './tables.js';
 
@@ -34,6 +36,8 @@ export const contactMethodsFeature = defineFeature({
   needs: [noticesFeature, notificationsFeature],
   tables: contactTables,
   routes: contactRoutes,
+  secrets: contactSecrets,
+  auditActions: pagingActions,
   exportLines: [contactsField, pagingField],
   create(parts, { paging: providers = noProviders }: ContactMethodsFeatureOptions) {
     const { context, notices } = parts;

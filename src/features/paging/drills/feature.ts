@@ -7,6 +7,7 @@ import { notificationsFeature } from '../../messaging/notifications/feature.js';
 import { escalationFeature } from '../escalation/feature.js';
 import { drillsInAccountFile } from './account-file.js';
 import { acknowledgeEndpoint } from './acknowledge-requests.js';
+import { drillActions } from './audit-actions.js';
 import { DrillAnswers } from './drill-answers.js';
 import { DrillChannels } from './drill-channels.js';
 import { DrillPages } from './drill-pages.js';
@@ -29,6 +30,7 @@ export const drillsFeature = defineFeature({
   tables: drillTables,
   routes: drillRoutes,
   endpoints: [acknowledgeEndpoint],
+  auditActions: drillActions,
   exportLines: [drillLines],
   create(parts) {
     const { context } = parts;

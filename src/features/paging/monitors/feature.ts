@@ -1,19 +1,19 @@
-import { heartbeatPath } from '../../../model/content/monitors.js';
-import { endpoint } from '../../../rpc/http/endpoint.js';
 import { botsFeature } from '../../integrations/bots/feature.js';
 import { defineFeature } from '../../define-feature.js';
 import { noticesFeature } from '../notices/feature.js';
 import { notificationsFeature } from '../../messaging/notifications/feature.js';
 import { AlertWindows } from './alert-windows.js';
+import { monitorActions } from './audit-actions.js';
 import { ChannelRights } from './channel-rights.js';
 import { monitorLines } from './export-lines.js';
 import { HeartbeatAlerts } from './heartbeat-alerts.js';
 import { HeartbeatCalls } from './heartbeat-calls.js';
 import { HeartbeatJob } from './heartbeat-job.js';
-import { handleHeartbeat } from './heartbeat-requests.js';
+import { heartbeatEndpoint } from './heartbeat-requests.js';
 import { HeartbeatSender } from './heartbeat-sender.js';
 import { Heartbeats } from './heartbeats.js';
 import { monitorRoutes } from './routes.js';
+import { monitorSecrets } from './secrets.js';
 import { monitorTables } from './tables.js';
 import { Uptime } from './uptime.js';
 import { WindowJob } from './window-job.js';
@@ -29,7 +29,9 @@ export const monitorsFeature = defineFeature({
   needs: [botsFeature, noticesFeature, notificationsFeature],
   tables: monitorTables,
   routes: monitorRoutes,
-  endpoints: [endpoint(heartbeatPath, handleHeartbeat, { takesAlerts: true })],
+  endpoints: [heartbeatEndpoint],
+  secrets: monitorSecrets,
+  auditActions: monitorActions,
   exportLines: [monitorLines],
   create(given, { isReady = () => true }: MonitorsFeatureOptions) {
     const shared = { rights: new ChannelRights(given), sender: new HeartbeatSender(given) };

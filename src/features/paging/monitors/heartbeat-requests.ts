@@ -4,6 +4,7 @@ import { PayloadError, payloadOf } from '../../integrations/bots/incoming-webhoo
 import type { HeartbeatCalls } from './heartbeat-calls.js';
 import { heartbeatPath } from '../../../model/content/monitors.js';
 import type { HttpContext } from '../../../rpc/http/endpoint.js';
+import { endpoint } from '../../../rpc/http/endpoint.js';
 import { payloadIn } from '../../integrations/bots/http/webhook-body.js';
 import { send } from '../../../rpc/http/replies.js';
 import { bodyOf } from '../../../rpc/http/request-body.js';
@@ -21,8 +22,10 @@ const refusals: Partial<Record<string, readonly [status: number, text: string]>>
   ],
 };
 
+export const heartbeatEndpoint = endpoint(heartbeatPath, handleHeartbeat, { takesAlerts: true });
+
 /** Takes a call to a heartbeat monitor (docs/user/monitors.md). Never throws, and never logs the path, which is a secret. */
-export async function handleHeartbeat(
+async function handleHeartbeat(
   { call, log, hold, relay }: HeartbeatContext,
   request: IncomingMessage,
   response: ServerResponse,

@@ -1,12 +1,16 @@
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http';
 import { isRefusal } from '../../../chat/errors/chat-error.js';
 import type { HttpContext } from '../../../rpc/http/endpoint.js';
+import { endpoint } from '../../../rpc/http/endpoint.js';
 import type { CalendarFeeds } from './calendar-feeds.js';
+import { calendarPath } from './calendar-feeds.js';
 
 type Services = { readonly onCall: { readonly feeds: CalendarFeeds } };
 
+export const calendarEndpoint = endpoint(calendarPath, handleCalendar);
+
 /** Serves calendar feeds. Never throws, and never logs the path, which is a secret. */
-export async function handleCalendar(
+async function handleCalendar(
   { call, log, hold }: HttpContext<Services>,
   request: IncomingMessage,
   response: ServerResponse,

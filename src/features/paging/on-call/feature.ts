@@ -1,12 +1,12 @@
-import { endpoint } from '../../../rpc/http/endpoint.js';
 import { adminFeature } from '../../workspace/admin/feature.js';
 import { defineFeature } from '../../define-feature.js';
 import { escalationFeature } from '../escalation/feature.js';
 import { noticesFeature } from '../notices/feature.js';
 import { policyReachFeature } from '../policy-reach/feature.js';
 import { schedulesInAccountFile } from './account-file.js';
-import { CalendarFeeds, calendarPath } from './calendar-feeds.js';
-import { handleCalendar } from './calendar-requests.js';
+import { scheduleActions } from './audit-actions.js';
+import { CalendarFeeds } from './calendar-feeds.js';
+import { calendarEndpoint } from './calendar-requests.js';
 import { creatorLines, overrideLines, scheduleLines, shiftReminderField } from './export-lines.js';
 import { Overrides } from './overrides.js';
 import { PersonalSettings } from './personal-settings.js';
@@ -15,6 +15,7 @@ import { ScheduleChanges } from './schedule-changes.js';
 import { ScheduleStore } from './schedule-store.js';
 import { ScheduleViews } from './schedule-views.js';
 import { ScheduleWatch } from './schedule-watch.js';
+import { calendarSecrets } from './secrets.js';
 import { onCallTables } from './tables.js';
 import { ZoneCheck } from './zone-check.js';
 
@@ -27,7 +28,9 @@ export const onCallFeature = defineFeature({
   needs: [adminFeature, escalationFeature, noticesFeature, policyReachFeature],
   tables: onCallTables,
   routes: onCallRoutes,
-  endpoints: [endpoint(calendarPath, handleCalendar)],
+  endpoints: [calendarEndpoint],
+  secrets: calendarSecrets,
+  auditActions: scheduleActions,
   exportLines: [scheduleLines, overrideLines, creatorLines, shiftReminderField],
   create(parts, options: OnCallFeatureOptions) {
     const { context } = parts;

@@ -4,6 +4,7 @@ import { AccountOrders } from './account-orders.js';
 import { adminAccountRoutes } from './account-routes.js';
 import { setupField } from './export-lines.js';
 import { Administration } from './administration.js';
+import { adminActions } from './audit-actions.js';
 import { AuditLog } from './audit-log.js';
 import { GroupAdministration } from './group-administration.js';
 import { GroupList } from './group-list.js';
@@ -20,6 +21,7 @@ import { adminTables } from './tables.js';
 export const adminFeature = defineFeature({
   tables: adminTables,
   routes: [...adminAccountRoutes, ...adminGroupRoutes, ...adminInvitationRoutes, ...adminSettingsRoutes],
+  auditActions: adminActions,
   exportLines: [setupField],
   create(parts) {
     const orders = new AccountOrders(parts);

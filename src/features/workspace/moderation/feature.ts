@@ -1,5 +1,6 @@
 import { adminFeature } from '../admin/feature.js';
 import { defineFeature } from '../../define-feature.js';
+import { moderationActions } from './audit-actions.js';
 import { reportsField } from './export-lines.js';
 import { Moderation } from './moderation.js';
 import { Reports } from './reports.js';
@@ -11,6 +12,7 @@ export const moderationFeature = defineFeature({
   needs: [adminFeature],
   tables: moderationTables,
   routes: moderationRoutes,
+  auditActions: moderationActions,
   exportLines: [reportsField],
   create(parts) {
     const serviceReports = new ServiceReports(parts);

@@ -2,6 +2,7 @@ import { adminFeature } from '../admin/feature.js';
 import { defineFeature } from '../../define-feature.js';
 import { filesFeature } from '../../messaging/files/feature.js';
 import { stickersFeature } from '../../messaging/stickers/feature.js';
+import { holdActions } from './audit-actions.js';
 import { LegalHolds } from './legal-holds.js';
 import type { RetentionOptions } from './retention.js';
 import { Retention } from './retention.js';
@@ -17,6 +18,7 @@ export const retentionFeature = defineFeature({
   needs: [adminFeature, filesFeature, stickersFeature],
   tables: retentionTables,
   routes: retentionRoutes,
+  auditActions: holdActions,
   create(parts, options: RetentionFeatureOptions) {
     const holds = new LegalHolds(parts);
     const retention = new Retention({ ...parts, holds }, options.retention ?? {});

@@ -1,4 +1,4 @@
-import { ChatError } from '../../chat/errors/chat-error.js';
+import { ChatError } from '../errors/chat-error.js';
 
 /**
  * While the server waits for a client for this many milliseconds, at least `fewest` bytes have to arrive: 1 KiB/s, which

@@ -1,17 +1,18 @@
 import { randomBytes } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { ChatError } from '../../../chat/errors/chat-error.js';
-import type { SignIns } from './oidc/sign-ins.js';
-import { signOnReasons } from './reasons.js';
-import { serverMessages } from '../../../model/i18n/server-messages.js';
-import type { ServerLanguage } from '../../../model/i18n/server-messages.js';
-import { ownOrigin } from '../../../rpc/auth/service-origin.js';
-import type { HttpContext } from '../../../rpc/http/endpoint.js';
-import { Refusal } from '../../../rpc/refusal.js';
-import type { ServerContext } from '../../../rpc/request-context.js';
-import { escapeHtml, sendPlainPage } from '../../../rpc/http/plain-page.js';
-import { bodyOf } from '../../../rpc/http/request-body.js';
-import { securityHeaders } from '../../../rpc/http/security-headers.js';
+import { ChatError } from '../../../../chat/errors/chat-error.js';
+import type { SignIns } from '../oidc/sign-ins.js';
+import { signOnReasons } from '../reasons.js';
+import { serverMessages } from '../../../../model/i18n/server-messages.js';
+import type { ServerLanguage } from '../../../../model/i18n/server-messages.js';
+import { ownOrigin } from '../../../../rpc/auth/service-origin.js';
+import type { HttpContext } from '../../../../rpc/http/endpoint.js';
+import { endpoint } from '../../../../rpc/http/endpoint.js';
+import { Refusal } from '../../../../rpc/refusal.js';
+import type { ServerContext } from '../../../../rpc/request-context.js';
+import { escapeHtml, sendPlainPage } from '../../../../rpc/http/plain-page.js';
+import { bodyOf } from '../../../../rpc/http/request-body.js';
+import { securityHeaders } from '../../../../rpc/http/security-headers.js';
 import { detourParameter, signInDetour } from './sign-in-detour.js';
 
 type Services = { readonly signIns: SignIns };
@@ -25,8 +26,10 @@ const maxBody = 64 * 1_024;
 
 type Base = Pick<ServerContext<Services>, 'chat' | 'addresses'>;
 
+export const signInEndpoint = endpoint(signInPath, handleSignIn);
+
 /** Answers the steps of sign-ins that happen in a browser outside of the page, and the messages of providers. */
-export async function handleSignIn(
+async function handleSignIn(
   { call: base, hold }: HttpContext<Services>,
   request: IncomingMessage,
   response: ServerResponse,

@@ -1,8 +1,8 @@
-import type { ChatContext } from '../../../chat/context/chat-context.js';
-import { readRowPages } from '../../../chat/store-access/read-rows.js';
-import { transact } from '../../../chat/store-access/transaction.js';
-import { newMailSecret } from '../../messaging/notifications/email/mail-store.js';
-import { mailTables } from '../../messaging/notifications/email/mail-tables.js';
+import type { ChatContext } from '../../../../chat/context/chat-context.js';
+import { readRowPages } from '../../../../chat/store-access/read-rows.js';
+import { transact } from '../../../../chat/store-access/transaction.js';
+import { newMailSecret } from './mail-store.js';
+import { mailTables } from './mail-tables.js';
 
 const pageSize = 100;
 

@@ -1,11 +1,11 @@
-import { works } from '../../../chat/commits/groups/invitation-use.js';
-import type { ChatContext } from '../../../chat/context/chat-context.js';
-import { isGroupId } from '../../../chat/context/ids.js';
-import { conversationIds, groupRange } from '../../../chat/store-access/conversation-ids.js';
-import { read } from '../../../chat/store-access/read-rows.js';
-import { tables } from '../../../chat/tables/tables.js';
-import { changeGroup } from '../../../chat/writer/change-group.js';
-import type { ConversationWriters } from '../../../chat/writer/conversation-writers.js';
+import { works } from '../../chat/commits/groups/invitation-use.js';
+import type { ChatContext } from '../../chat/context/chat-context.js';
+import { isGroupId } from '../../chat/context/ids.js';
+import { conversationIds, groupRange } from '../../chat/store-access/conversation-ids.js';
+import { read } from '../../chat/store-access/read-rows.js';
+import { tables } from '../../chat/tables/tables.js';
+import { changeGroup } from '../../chat/writer/change-group.js';
+import type { ConversationWriters } from '../../chat/writer/conversation-writers.js';
 
 /** Ends the invitation links of all groups, whose codes are stored in clear. Returns how many were still valid. */
 export async function revokeGroupInvitations(

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { ChatError } from '../../chat/errors/chat-error.js';
-import { defaultLimits } from '../../config/limits-config.js';
-import { RequestLimits } from './request-limits.js';
+import { ChatError } from '../../src/chat/errors/chat-error.js';
+import { defaultLimits } from '../../src/config/limits-config.js';
+import { RequestLimits } from '../../src/rpc/limits/request-limits.js';
 
 it('lets an account have eight lists at a time, and others meanwhile', async () => {
   const limits = new RequestLimits(defaultLimits, Date.now);

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { parseSync } from 'vite';
+import { featureOf } from './layers/features.js';
 
 /** @typedef {{ type: string, start: number, [field: string]: unknown }} Node */
 
@@ -46,20 +47,17 @@ const sharedWords = {
   // A group's retention period is one of its settings.
   retention: ['conversations/', 'errors/', 'groups/', 'tables/group-tables.ts'],
   // The core searches the names of people and groups.
-  search: ['errors/', 'paging/', 'people/'],
+  search: ['errors/', 'pagination/', 'people/'],
   // A sticker is a kind of attached file.
   stickers: ['tables/stored-kind.ts'],
   // A send resolves the teams that it mentions.
   teams: [''],
 };
 
-/** Lists the stored names of all actions in the audit log, also those of features. */
-const auditActions = 'src/chat/service/audit-actions.ts';
-
 /** The files of a feature that may import from each of these folders. */
 const importers = [
-  { folder: 'src/server/', names: /(^|-)(routes|requests|codec)\.ts$/, who: 'routes and HTTP handlers' },
-  { folder: 'src/data/', names: /(^|-)export-lines\.ts$/, who: 'export lines' },
+  { folder: 'src/rpc/', names: /[/-](routes|requests|codec)\.ts$|\/http\//, who: 'routes and HTTP handlers' },
+  { folder: 'src/export-format/', names: /[/-]export-lines\.ts$/, who: 'export lines' },
 ];
 
 /**
@@ -69,13 +67,10 @@ const importers = [
  */
 export function featureErrors(root, tree) {
   const folders = [...tree.keys()];
-  const features = folders
-    .filter((one) => posix.dirname(one) === 'src/features')
-    .map((one) => posix.basename(one));
+  const features = folders.filter((one) => featureOf(one) === one).map((one) => posix.basename(one));
   return [...tree]
     .filter(([folder]) => /^src\/(chat(\/|$)|features\/)/.test(folder))
     .flatMap(([folder, names]) => names.map((name) => `${folder}/${name}`))
-    .filter((path) => path !== auditActions)
     .flatMap((path) => errorsIn(path, readFileSync(posix.join(root, path), 'utf8'), features));
 }
 
@@ -168,8 +163,6 @@ function wrongImport(node, path) {
   const target = posix.join(posix.dirname(path), specifier);
   if (path.startsWith('src/chat/'))
     return target.startsWith('src/features/') ? 'imports a feature: give the core a hook' : undefined;
-  const rule = importers.find(
-    ({ folder, names }) => target.startsWith(folder) && !names.test(posix.basename(path)),
-  );
+  const rule = importers.find(({ folder, names }) => target.startsWith(folder) && !names.test(path));
   return rule && `imports from ${rule.folder}, which only ${rule.who} may`;
 }

@@ -83,6 +83,19 @@ export function layoutErrors(tree) {
 }
 
 /**
+ * @param {Record<string, string[]>} arrows
+ * @returns {string[]} A line for each arrow to a higher folder. Without those, no two folders can import each other.
+ */
+export function arrowErrors(arrows = src.arrows) {
+  const order = Object.keys(arrows);
+  return order.flatMap((top, height) =>
+    (arrows[top] ?? [])
+      .filter((other) => !order.slice(0, height).includes(other.split('/')[0] ?? ''))
+      .map((other) => `src/${top} may not import src/${other}, which is not below it in scripts/layers`),
+  );
+}
+
+/**
  * @param {Tree} tree
  * @returns {{ files: string[], patterns: Pattern[] }[]} Forbidden imports. The last entry that matches a file counts.
  */

@@ -5,7 +5,7 @@ import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { featureErrors } from './feature-rules.js';
-import { importRules, layoutErrors, readTree } from './import-rules.js';
+import { arrowErrors, importRules, layoutErrors, readTree } from './import-rules.js';
 import { olderScripts, uncheckedScripts } from './older-scripts.js';
 import { root } from './setup.js';
 
@@ -124,6 +124,11 @@ const { status } = spawnSync(join(programs, 'oxlint'), ['--type-aware', ...proce
   // Where it finds the program that knows types.
   env: { ...process.env, PATH: `${programs}${delimiter}${process.env.PATH}` },
 });
-const errors = [...layoutErrors(tree), ...featureErrors(root, tree), ...uncheckedScripts(root)];
+const errors = [
+  ...arrowErrors(),
+  ...layoutErrors(tree),
+  ...featureErrors(root, tree),
+  ...uncheckedScripts(root),
+];
 for (const error of errors) process.stderr.write(`${error}\n`);
 process.exit(errors.length > 0 ? 1 : (status ?? 1));

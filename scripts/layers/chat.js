@@ -6,7 +6,7 @@ export const layers = {
     ['context'],
     ['concurrency', 'tables'],
     ['store-access'],
-    ['paging'],
+    ['pagination'],
 
     // Stored messages, who people are, and what they may see.
     ['attachments', 'message-log', 'tasks'],

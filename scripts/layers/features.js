@@ -10,36 +10,46 @@ const top = 'src/features';
  * @type {Record<string, string[][]>}
  */
 export const layers = {
-  'src/features/bots': [
-    ['reasons.ts', 'tables.ts'],
+  'src/features/integrations/bots': [
+    ['audit-actions.ts', 'reasons.ts', 'tables.ts'],
     ['accounts'],
     ['incoming-webhooks', 'interactions'],
     ['event-queue'],
     ['outgoing-hooks'],
-    ['bot-administration.ts', 'bots.ts'],
+    ['bot-administration.ts', 'bots.ts', 'http', 'secrets.ts'],
     ['account-file.ts', 'admin-routes.ts', 'bot-routes.ts', 'export-lines.ts', 'interaction-routes.ts'],
     ['feature.ts'],
   ],
-  'src/features/notifications': [['content', 'quiet-hours'], ['email', 'push'], ['.']],
-  'src/features/single-sign-on': [
-    ['reasons.ts', 'tables.ts'],
+  'src/features/messaging/notifications': [['content', 'quiet-hours'], ['email', 'push'], ['.']],
+  'src/features/identity/single-sign-on': [
+    ['audit-actions.ts', 'reasons.ts', 'tables.ts'],
     ['identities'],
     ['break-glass'],
     ['ldap', 'oidc'],
-    ['sign-in-requests.ts'],
-    ['break-glass-routes.ts', 'export-lines.ts', 'sign-in-routes.ts'],
+    ['http'],
+    ['break-glass-routes.ts', 'export-lines.ts', 'secrets.ts', 'sign-in-routes.ts'],
     ['feature.ts'],
   ],
 };
 
 /**
- * @param {string} name
+ * @param {string} folder
+ * @returns {string | undefined} The folder of the feature that it belongs to, which is in the folder of a subject.
+ */
+export function featureOf(folder) {
+  return /^src\/features\/[\w-]+\/[\w-]+/.exec(folder)?.[0];
+}
+
+/**
+ * @param {string} feature Its folder.
  * @returns {string[]} The features that this one needs, directly or through others. A cycle is another rule's error.
  */
-function needsOf(name, seen = new Set([name])) {
-  const descriptor = readFileSync(new URL(`../../${top}/${name}/feature.ts`, import.meta.url), 'utf8');
-  for (const [, other = ''] of descriptor.matchAll(/from '\.\.\/([\w-]+)\/feature\.js'/g))
+function needsOf(feature, seen = new Set([feature])) {
+  const descriptor = readFileSync(new URL(`../../${feature}/feature.ts`, import.meta.url), 'utf8');
+  for (const [, path = ''] of descriptor.matchAll(/from '([\w./-]+)\/feature\.js'/g)) {
+    const other = posix.join(feature, path);
     if (!seen.has(other)) needsOf(other, seen.add(other));
+  }
   return [...seen];
 }
 
@@ -50,6 +60,7 @@ function needsOf(name, seen = new Set([name])) {
  */
 export function unneededFeatures(folder, folders) {
   if (!folder.startsWith(`${top}/`)) return [];
-  const needed = needsOf(posix.relative(top, folder).split('/')[0] ?? '');
-  return folders.filter((other) => posix.dirname(other) === top && !needed.includes(posix.basename(other)));
+  const own = featureOf(folder);
+  const needed = own === undefined ? [] : needsOf(own);
+  return folders.filter((other) => featureOf(other) === other && !needed.includes(other));
 }

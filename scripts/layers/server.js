@@ -1,28 +1,29 @@
 /** @type {import('../import-rules.js').Layers} */
 export const layers = {
-  'src/server': [
-    ['clock', 'codec', 'config', 'health'],
-    ['limits', 'process'],
-    ['network'],
-    ['peers'],
-    ['dns'],
-    ['acme', 'blobs', 'erasure', 'forwarding', 'leadership', 'pki'],
-    ['delegation', 'enrolment', 'survivor'],
+  'src/rpc': [['codec', 'limits'], ['.'], ['auth', 'http']],
+  'src/transport': [
+    ['exchange', 'network', 'routes'],
+    ['peer-channel', 'slack'],
+    ['grpc', 'http'],
+  ],
+  'src/node': [
+    ['clock', 'conditions', 'public-url'],
+    ['erasure', 'peers'],
+    ['blobs', 'dns', 'forwarding', 'leadership', 'pki'],
+    ['acme', 'delegation', 'enrolment', 'survivor'],
     ['repair'],
     ['status'],
-    ['metrics', 'rpc'],
-    ['auth', 'operator'],
-    ['exchange'],
-    ['grpc', 'slack'],
-    ['backup', 'http'],
-    ['direct-alerts', 'public-url', 'scheduled-backups'],
-    ['backends', 'doctor', 'import-process', 'routes', 'setup'],
+    ['backends', 'routes'],
+  ],
+  'src/operations': [
+    ['direct-alerts', 'metrics', 'operator', 'routes'],
+    ['backup', 'health'],
+    ['scheduled-backups', 'setup'],
+    ['doctor', 'import-process', 'recovery'],
     ['upgrade'],
     ['support'],
-    ['.'],
-    ['recovery'],
   ],
-  'src/server/doctor': [
+  'src/operations/doctor': [
     ['finding.ts', 'probes'],
     ['causes.ts', 'check-context.ts'],
     ['condition-findings.ts'],

@@ -12,9 +12,9 @@ it.each([
   [service, "const write = { type: 'delete', key };", 'builds a write'],
   [service, "const write = { type: 'deleteRange', ...range };", 'builds a write'],
   [service, "import { encodeKey as key } from '../../storage/kv/key-codec.js';", 'handles keys'],
-  [service, "import type { Route } from '../../server/rpc/route.js';", 'only routes'],
-  [service, "await import('../../data/export/format/line.js');", 'only export lines'],
-  [feed, "import { x } from '../../features/reminders/tables.js';", 'imports a feature'],
+  [service, "import type { Route } from '../../../rpc/route.js';", 'only routes'],
+  [service, "await import('../../../export-format/line.js');", 'only export lines'],
+  [feed, "import { x } from '../../features/messaging/reminders/tables.js';", 'imports a feature'],
   [feed, 'type SavedMessageEvent = object;', 'feature saved-messages'],
   [feed, 'const reason = `${name} REMINDERS_TOO_MANY`;', 'feature reminders'],
   [feed, "if (change.type === 'draft') tell();", 'feature drafts'],
@@ -27,11 +27,8 @@ it.each([
 
 it.each([
   [service, "tx.put(place, { type: 'delete' });"],
-  ['src/features/messaging/reminders/routes.ts', "import { unary } from '../../server/rpc/route.js';"],
-  [
-    'src/features/messaging/reminders/export-lines.ts',
-    "import { x } from '../../data/export/format/line.js';",
-  ],
+  ['src/features/messaging/reminders/routes.ts', "import { unary } from '../../../rpc/route.js';"],
+  ['src/features/messaging/reminders/export-lines.ts', "import { x } from '../../../export-format/line.js';"],
   [feed, 'await store.commit(remainder); // Such as reminders.'],
   ['src/chat/commits/groups/group-log.ts', 'draft.announce();'],
   [reasons, "const all = { STORE_FULL: 'There is no space. Delete some reminders.' };"],

@@ -2,8 +2,7 @@ import type { EtcdClient } from '../../cluster/etcd-client/etcd-client.js';
 import { EtcdError } from '../../cluster/etcd-client/etcd-error.js';
 import { StoreError } from '../kv/store-error.js';
 import type { Commit, CommitResult, Revision } from '../kv/store.js';
-import { BatchDelay } from './batch-delay.js';
-import { BatchSpacing } from './batch-spacing.js';
+import { BatchPace } from './batch-pace.js';
 import { batchLimits, budgets } from './budgets.js';
 import { Effects } from './effects.js';
 import { Footprint, Footprints } from './footprint.js';
@@ -54,8 +53,7 @@ export class GroupCommit {
   /** Batches that delay the next ones. */
   private slots = 0;
   private starting = false;
-  private readonly delay = new BatchDelay();
-  private readonly spacing = new BatchSpacing();
+  private readonly pace = new BatchPace();
   private delayed: NodeJS.Timeout | undefined;
   private submitted = 0;
 
@@ -65,7 +63,7 @@ export class GroupCommit {
   submit(commit: Commit, expires = performance.now() + budgets.commit): Promise<CommitResult> {
     return new Promise((resolve, reject) => {
       this.submitted += 1;
-      this.spacing.noteCommit(this.slots > 0 || this.queue.length > 0);
+      this.pace.noteCommit(this.slots > 0 || this.queue.length > 0);
       this.queue.push({
         commit,
         number: this.submitted,
@@ -101,14 +99,10 @@ export class GroupCommit {
     this.starting = true;
     setImmediate(() => {
       this.starting = false;
-      const wait = this.slots === 0 && this.isSmall() ? this.waitingTime() : 0;
+      const wait = this.slots === 0 && this.isSmall() ? this.pace.remaining(this.queue.length) : 0;
       if (wait === 0) this.start();
       else this.delayed ??= setTimeout(() => this.start(), wait);
     });
-  }
-
-  private waitingTime(): number {
-    return this.delay.isBusy ? this.delay.remaining(this.queue.length) : this.spacing.remaining();
   }
 
   /** Whether the next batch would gain from more commits. */
@@ -188,7 +182,7 @@ export class GroupCommit {
     const { submitted } = this;
     let holdsSlot = true;
     this.slots += 1;
-    this.spacing.noteBatch();
+    this.pace.noteStart();
     const release = () => {
       if (holdsSlot) this.slots -= 1;
       holdsSlot = false;
@@ -213,7 +207,7 @@ export class GroupCommit {
       batch.forEach(({ resolve }, i) => resolve(results[i] ?? { ok: false }));
       const ended = (ok: boolean) =>
         batch.filter((_, i) => (results[i]?.ok ?? false) === ok).map(({ commit }) => commit);
-      this.delay.note(batch.length + this.queue.length, performance.now() - begun);
+      this.pace.noteEnd(batch.length + this.queue.length, performance.now() - begun);
       if (this.queue.some(({ number }) => number <= submitted))
         this.refute(new Effects(ended(true), header.revision, ended(false)), submitted, header.revision);
       ok = true;

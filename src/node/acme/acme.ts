@@ -19,7 +19,6 @@ import { AcmeStore } from './acme-store.js';
 import { createChallengeServer, whyClosed } from './challenge-server.js';
 import { DelegationWait, awaitsSwitch, lookUpNameServers } from './delegation-wait.js';
 import type { DelegationWaitOptions } from './delegation-wait.js';
-import { DnsChallenges } from './dns-challenges.js';
 import { certifiableNodeName, nodeHost } from './node-name.js';
 import { PublicCertificates } from './public-certificates.js';
 import { renewTime } from './renewal-schedule.js';
@@ -80,7 +79,6 @@ export class Acme {
   /** The service's clock from `start` on. */
   private now: () => Time = Date.now;
   private updateAnnouncement: (() => void) | undefined;
-  private dnsChallenges: DnsChallenges | undefined;
   private delegation: DelegationWait | undefined;
   private closed = false;
 
@@ -167,7 +165,6 @@ export class Acme {
     const ownName = nodeName(nodeId, settings.name);
     const delegation = new DelegationWait({ zone: settings.name, ownName, lookUp, now, elapsed });
     this.delegation = delegation;
-    this.dnsChallenges = new DnsChallenges(this.store, this.wildcard, elapsed);
     for (const name of this.names) {
       const shared = config.cluster ? 'cluster' : 'server';
       const kind = name === this.wildcard ? 'zone' : name === settings.name ? shared : 'node';
@@ -206,8 +203,8 @@ export class Acme {
 
   /** The TXT values of `_acme-challenge`. Throws while the store is unavailable. */
   async challenges(): Promise<readonly string[]> {
-    if (!this.dnsChallenges) throw new ChatError('STORE_UNAVAILABLE');
-    return this.dnsChallenges.values();
+    const { keyAuthorization } = await this.store.readOrder(this.wildcard);
+    return keyAuthorization.split(' ').filter(Boolean);
   }
 
   /** From memory, so it needs no majority. */

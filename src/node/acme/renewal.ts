@@ -10,10 +10,10 @@ import type {
 } from '../../adapters/acme/certificate-authority.js';
 import type { Time } from '../../chat/context/types.js';
 import { errorMessage } from '../../platform/text/error-message.js';
+import { challengeDelay } from '../dns/answer.js';
 import { noFailures, noHolder, noOrder } from './acme-tables.js';
 import type { OrderRecord } from './acme-tables.js';
 import type { AcmeStore, NameState } from './acme-store.js';
-import { challengeDelay } from './dns-challenges.js';
 import { parseCertificate } from './public-certificates.js';
 import type { PublicCertificate, PublicCertificates } from './public-certificates.js';
 import { RenewalAdvice } from './renewal-advice.js';

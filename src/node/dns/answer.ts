@@ -1,6 +1,7 @@
 import { isIP } from 'node:net';
 import type { Answer } from 'dns-packet';
 import type { ChallengeReader } from './challenge-reader.js';
+import { maxChallengeAge } from './challenge-reader.js';
 import type { Question } from './query.js';
 import type { Rcode, Response } from './response.js';
 import type { Zone, ZoneNode } from './zone.js';
@@ -15,6 +16,9 @@ export const ttls = {
   challenge: 1,
   negative: 10,
 };
+
+/** Milliseconds after storing a challenge, by when no node or resolver has earlier values. Resolvers round TTLs up. */
+export const challengeDelay = maxChallengeAge + (ttls.challenge + 1) * 1_000;
 
 type Challenges = Pick<ChallengeReader, 'read'>;
 

@@ -26,7 +26,7 @@ export class Responder {
     private readonly onError: (error: unknown) => void,
     now: () => number = () => performance.now(),
   ) {
-    this.challenges = new ChallengeReader(async () => source.challenges());
+    this.challenges = new ChallengeReader(async () => source.challenges(), now);
     this.limit = new ResponseLimit(now);
   }
 

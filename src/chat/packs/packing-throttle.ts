@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { WorkPace } from '../concurrency/work-pace.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import { packSize } from './pack-keys.js';
 
@@ -7,9 +8,8 @@ const lastsFor = 1_000;
 const longestRest = 2_000;
 /** So many messages of one conversation in a commit come from retention or an import, not from people. */
 const bulk = 100;
-/** Messages per second from which packing with rests may fall behind, and the milliseconds that they are averaged over. */
+/** Messages per second from which packing with rests may fall behind. */
 const busyRate = 250;
-const averagedOver = 500;
 /** Milliseconds at that rate which make a flood, and those below it which end one. */
 const floodAfter = 30_000;
 const floodPause = 5_000;
@@ -25,12 +25,9 @@ export class PackingThrottle {
   /** The store is short of space. */
   isUrgent = false;
   /** By `performance.now`. */
-  private readonly last = { message: -Infinity, bulk: -Infinity, rest: 0, busy: -Infinity };
+  private readonly last = { bulk: -Infinity, rest: 0, busy: -Infinity };
   private busySince = Infinity;
-  /** Messages per second, at the time of the last one. */
-  private rate = 0;
-  /** New messages that packing has not made up for. */
-  private debt = 0;
+  private readonly pace = new WorkPace({ maxDebt: maxLanes * packSize, longestRest });
   private lastRest: Promise<unknown> = Promise.resolve();
 
   /**
@@ -60,10 +57,8 @@ export class PackingThrottle {
   /** Call this for each message that a commit has written. `count`: how many it has written of that conversation so far. */
   note(count: number): void {
     const now = performance.now();
-    this.rate = this.mayLag ? 0 : this.rateAt(now) + 1_000 / averagedOver;
-    this.debt = Math.min(this.debt + 1, maxLanes * packSize);
-    this.last.message = now;
-    if (this.rate >= busyRate) {
+    this.pace.note(1, now);
+    if (this.isBusy(now)) {
       if (now - this.last.busy >= floodPause) this.busySince = now;
       this.last.busy = now;
     }
@@ -71,7 +66,7 @@ export class PackingThrottle {
   }
 
   notePacked(messages: number): void {
-    this.debt = Math.max(0, this.debt - messages / catchUpFactor);
+    this.pace.settle(messages / catchUpFactor);
   }
 
   /** Call this when the work begins. */
@@ -82,7 +77,7 @@ export class PackingThrottle {
   /** Milliseconds to rest for the work since the last rest. */
   due(): number {
     const now = performance.now();
-    return Math.min((now - this.last.rest) * this.share(now), longestRest);
+    return this.pace.restAfter(now - this.last.rest, this.share(now));
   }
 
   /** Lanes that are left from a busy time rest one after the other, so that their steps don't come in bursts. */
@@ -96,15 +91,15 @@ export class PackingThrottle {
   private share(now: number): number {
     // Rows arrive as fast as the store takes them, and would fill it.
     if (now - this.last.bulk < lastsFor || this.packsBehind(now) > 0) return 0;
-    if (now - this.last.message >= lastsFor) return 0;
+    if (now - this.pace.lastMessage >= lastsFor) return 0;
     return this.isUrgent ? Math.min(1, this.gentleness) : this.gentleness;
   }
 
   private packsBehind(now: number): number {
-    return this.rateAt(now) >= busyRate ? Math.floor(this.debt / packSize) : 0;
+    return this.isBusy(now) ? Math.floor(this.pace.debt / packSize) : 0;
   }
 
-  private rateAt(now: number): number {
-    return this.rate * Math.exp((this.last.message - now) / averagedOver);
+  private isBusy(now: number): boolean {
+    return !this.mayLag && this.pace.rateAt(now) >= busyRate;
   }
 }

@@ -1,5 +1,6 @@
 import { performance as eventLoop } from 'node:perf_hooks';
 import type { Core } from '../../../chat/chat-host.js';
+import { WorkPace } from '../../../chat/concurrency/work-pace.js';
 import { Job } from '../../../platform/jobs/job.js';
 import { backOffDelay } from '../../../platform/retry/back-off.js';
 import type { ChangeBatch, Revision } from '../../../storage/kv/store.js';
@@ -8,7 +9,7 @@ import { conversationIds } from '../../../chat/store-access/conversation-ids.js'
 import { importUnfinished } from '../../../chat/store-access/import-state.js';
 import type { Background } from '../../../chat/tasks/background.js';
 import { readNews, stepMessages } from './index-source.js';
-import { IndexingPace } from './indexing-pace.js';
+import { indexingLimits, indexingRest } from './indexing-rest.js';
 import type { IndexResponse, IndexQuery, SearchIndex } from './search-index.js';
 import { UnindexedMessages } from './unindexed-messages.js';
 
@@ -52,7 +53,7 @@ export class Indexer implements Background {
   /** Conversations of which older messages are missing. */
   private readonly older = new Set<string>();
   private readonly unindexed = new UnindexedMessages();
-  private readonly pace = new IndexingPace();
+  private readonly pace = new WorkPace(indexingLimits);
   /** At the end of the last step. */
   private loopUse = eventLoop.eventLoopUtilization();
   /** Number of messages that have arrived since the changed conversations were last taken up. */
@@ -114,7 +115,7 @@ export class Indexer implements Background {
   take(batch: ChangeBatch | undefined): void {
     if (!this.isStarted) return;
     const messages = this.unindexed.take(batch);
-    this.pace.note(messages);
+    this.pace.note(messages, performance.now());
     this.arrived += messages;
     // The first run, and those after a failure, keep their delays.
     if (this.arrived >= roundMessages && this.arrived - messages < roundMessages && !this.needsSurvey)
@@ -285,7 +286,12 @@ export class Indexer implements Background {
     const { utilization } = eventLoop.eventLoopUtilization(this.loopUse, before);
     // A single server reads a backlog cheaply. A cluster would have packed it by then.
     const yields = this.core.context.alone && utilization >= saturation;
-    const rest = this.pace.restAfter(result.added, begin, performance.now(), yields);
+    const rest = indexingRest(this.pace, {
+      messages: result.added,
+      began: begin,
+      ended: performance.now(),
+      yields,
+    });
     if (rest >= 1) await this.job.sleep(rest);
     return result;
   }

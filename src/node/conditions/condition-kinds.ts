@@ -2,6 +2,14 @@ const second = 1_000;
 const minute = 60 * second;
 const hour = 60 * minute;
 
+/**
+ * - `damage`: data is at risk, and a server may not start.
+ * - `halt`: a node stays down until someone acts.
+ * - `symptom`: it counts failures or slow requests, and knows no cause.
+ * - `advice`, `tip`: it is the same on a good day.
+ */
+export type Urgency = 'damage' | 'halt' | 'symptom' | 'advice' | 'tip';
+
 /** How the conditions with one ID are treated. All times are in milliseconds. */
 export type ConditionKind = {
   /** How long it has to last until it is announced. Infinity: never. Default: a minute. */
@@ -11,6 +19,10 @@ export type ConditionKind = {
   /** Its effects on the same node, and those on any node. They are left out of the list. */
   readonly hides?: readonly string[];
   readonly hidesEverywhere?: readonly string[];
+  /** Its effects on any node that stay in the list. `doctor` shows them as consequences. */
+  readonly explains?: readonly string[];
+  /** Where `doctor` lists it. Default: by its severity. */
+  readonly urgency?: Urgency | undefined;
   /** The rules in ops/alerts.yaml that report the same. */
   readonly alerts?: readonly string[];
 };
@@ -23,18 +35,21 @@ const needsStore = [
   ...['REQUESTS_FAILING', 'OUTCOMES_UNKNOWN', 'LEADER_CHANGING', 'SLOW_STORE', 'IMPORT_FAILED', ...slowness],
 ];
 
-/** In the order of the list: causes first. The conditions from counters have no delay, because their rules have one. */
+/** They have no delay, because their rules have one. */
+const fromCounters = { delay: 0, urgency: 'symptom' } as const;
+
+/** In the order of the list: causes first. */
 export const conditionKinds: Readonly<Record<string, ConditionKind>> = {
-  DISK_FAILING: {},
-  NODE_DAMAGED: { hides: ['NODE_DOWN', 'NODE_UNFIT', 'DATA_DIFFERS', 'RECORD_DAMAGED'] },
-  REPAIR_BLOCKED: {},
-  DATA_DIFFERS: { delay: 0, hides: ['NODE_DOWN'], alerts: ['HoldfastNodeDiverged'] },
+  DISK_FAILING: { urgency: 'damage' },
+  NODE_DAMAGED: { urgency: 'damage', hides: ['NODE_DOWN', 'NODE_UNFIT', 'DATA_DIFFERS', 'RECORD_DAMAGED'] },
+  REPAIR_BLOCKED: { urgency: 'halt' },
+  DATA_DIFFERS: { urgency: 'damage', delay: 0, hides: ['NODE_DOWN'], alerts: ['HoldfastNodeDiverged'] },
   DATA_DISPUTED: {},
   DATA_CONFLICT: {},
   RECORD_DAMAGED: { delay: 10 * second },
   CA_OUTDATED: {},
   CERTIFICATE_EXPIRED: { delay: 0, hides: ['CERTIFICATE_EXPIRING'], alerts: ['HoldfastCertificateExpired'] },
-  DISK_FULL: { hides: ['DISK_LOW', 'FILES_REFUSED', 'COPIES_MISSING'] },
+  DISK_FULL: { urgency: 'damage', hides: ['DISK_LOW', 'FILES_REFUSED', 'COPIES_MISSING'] },
   DATABASE_FULL: { delay: 0, hides: ['DATABASE_LOW'], alerts: ['HoldfastSpaceFull'] },
   STORE_UNAVAILABLE: { delay: 30 * second, grace: 5 * second, hidesEverywhere: needsStore },
   NO_MAJORITY: {
@@ -55,6 +70,7 @@ export const conditionKinds: Readonly<Record<string, ConditionKind>> = {
     alerts: ['HoldfastNodeDown', 'HoldfastFaultsToleratedLow'],
   },
   NO_FAULT_TOLERANCE: {
+    urgency: 'symptom',
     grace: 5 * second,
     hidesEverywhere: ['SITE_CRITICAL', 'TWO_NODES'],
     alerts: ['HoldfastNoFaultTolerated'],
@@ -77,8 +93,13 @@ export const conditionKinds: Readonly<Record<string, ConditionKind>> = {
   DELEGATION_UNCHECKED: { delay: 6 * hour },
   DELEGATION_UNUSED: { delay: 24 * hour },
   DNS_PARTLY_ON: { delay: 24 * hour },
-  SITE_CRITICAL: { delay: 15 * minute, grace: 5 * second, alerts: ['HoldfastSiteCritical'] },
-  TWO_NODES: { delay: Infinity, grace: minute },
+  SITE_CRITICAL: {
+    urgency: 'symptom',
+    delay: 15 * minute,
+    grace: 5 * second,
+    alerts: ['HoldfastSiteCritical'],
+  },
+  TWO_NODES: { urgency: 'advice', delay: Infinity, grace: minute },
   DISK_LOW: { delay: 10 * minute, alerts: ['HoldfastDiskAlmostFull'] },
   DATABASE_LOW: { delay: 10 * minute, alerts: ['HoldfastSpaceLow'] },
   FILE_STORAGE_FAILING: { delay: 2 * minute, hides: ['FILES_REFUSED'] },
@@ -105,37 +126,49 @@ export const conditionKinds: Readonly<Record<string, ConditionKind>> = {
   CA_ROTATION_WAITING: { delay: 15 * minute },
   CA_ROTATION_DUE: { delay: hour, grace: minute },
   // The next two begin only after the waits of their rules, which the stored schedule carries over a restart.
-  BACKUP_FAILED: { alerts: ['HoldfastBackupFailing'] },
-  BACKUP_OLD: { alerts: ['HoldfastBackupOld', 'HoldfastBackupNeverSucceeded'] },
+  BACKUP_FAILED: { explains: ['BACKUP_NONE', 'BACKUP_OLD'], alerts: ['HoldfastBackupFailing'] },
+  BACKUP_OLD: { urgency: 'advice', alerts: ['HoldfastBackupOld', 'HoldfastBackupNeverSucceeded'] },
   BACKUP_SKIPPED: { delay: hour },
   BACKUP_INCOMPLETE: {},
-  BACKUP_NONE: { delay: Infinity },
+  BACKUP_NONE: { urgency: 'tip', delay: Infinity },
   SNAPSHOTS_NOT_ERASED: {},
   SETTING_DIFFERS: { delay: 15 * minute },
   VERSIONS_DIFFER: { delay: hour },
-  INTERNAL_ERRORS: { delay: 0, alerts: ['HoldfastInternalErrors'] },
-  SLOW_STORE: { delay: 0, hides: slowness, alerts: ['HoldfastSlowStore'] },
-  OVERLOADED: { delay: 0, hides: ['CPU_BUSY', ...slowness], alerts: ['HoldfastOverloaded'] },
-  CPU_BUSY: { delay: 0, hides: slowness, alerts: ['HoldfastEventLoopDelay'] },
-  MEMORY_HIGH: { delay: 0, alerts: ['HoldfastMemory'] },
-  LEADER_CHANGING: { delay: 0, hidesEverywhere: ['OUTCOMES_UNKNOWN'], alerts: ['HoldfastLeaderChanges'] },
-  COMMITS_WAITING: { delay: 0, hides: ['SLOW_SENDS'], alerts: ['HoldfastCommitsWaiting'] },
-  FEED_LAGGING: { delay: 0, alerts: ['HoldfastFeedLag'] },
-  SLOW_SENDS: { delay: 0, alerts: ['HoldfastSlowSends'] },
-  OUTCOMES_UNKNOWN: { delay: 0, alerts: ['HoldfastUnknownOutcomes'] },
-  REQUESTS_FAILING: { delay: 0, alerts: ['HoldfastUnavailable'] },
-  FILES_REFUSED: { delay: 0, alerts: ['HoldfastFilesRefused'] },
-  PASSWORDS_GUESSED: { delay: 0, alerts: ['HoldfastPasswordsGuessed'] },
-  LIMITS_REACHED: { delay: 0, alerts: ['HoldfastLimitsReached'] },
-  SLOW_READERS: { delay: 0, alerts: ['HoldfastSlowReaders'] },
-  CONNECTIONS_HIGH: { delay: 0, alerts: ['HoldfastConnections'] },
-  JOB_FAILING: {},
+  INTERNAL_ERRORS: { ...fromCounters, alerts: ['HoldfastInternalErrors'] },
+  SLOW_STORE: { ...fromCounters, hides: slowness, alerts: ['HoldfastSlowStore'] },
+  OVERLOADED: { ...fromCounters, hides: ['CPU_BUSY', ...slowness], alerts: ['HoldfastOverloaded'] },
+  CPU_BUSY: { ...fromCounters, hides: slowness, alerts: ['HoldfastEventLoopDelay'] },
+  MEMORY_HIGH: { ...fromCounters, alerts: ['HoldfastMemory'] },
+  LEADER_CHANGING: {
+    ...fromCounters,
+    hidesEverywhere: ['OUTCOMES_UNKNOWN'],
+    alerts: ['HoldfastLeaderChanges'],
+  },
+  COMMITS_WAITING: { ...fromCounters, hides: ['SLOW_SENDS'], alerts: ['HoldfastCommitsWaiting'] },
+  FEED_LAGGING: { ...fromCounters, alerts: ['HoldfastFeedLag'] },
+  SLOW_SENDS: { ...fromCounters, alerts: ['HoldfastSlowSends'] },
+  OUTCOMES_UNKNOWN: { ...fromCounters, alerts: ['HoldfastUnknownOutcomes'] },
+  REQUESTS_FAILING: { ...fromCounters, alerts: ['HoldfastUnavailable'] },
+  FILES_REFUSED: { ...fromCounters, alerts: ['HoldfastFilesRefused'] },
+  PASSWORDS_GUESSED: { ...fromCounters, alerts: ['HoldfastPasswordsGuessed'] },
+  LIMITS_REACHED: { ...fromCounters, alerts: ['HoldfastLimitsReached'] },
+  SLOW_READERS: { ...fromCounters, alerts: ['HoldfastSlowReaders'] },
+  CONNECTIONS_HIGH: { ...fromCounters, alerts: ['HoldfastConnections'] },
+  JOB_FAILING: { urgency: 'symptom' },
 };
 
 const ranks = new Map(Object.keys(conditionKinds).map((id, rank) => [id, rank]));
 
 /** An ID that is not in the table gets the defaults, and comes last. */
 export function kindOf(id: string): Required<ConditionKind> & { readonly rank: number } {
-  const defaults = { delay: minute, grace: 0, hides: [], hidesEverywhere: [], alerts: [] };
+  const defaults = {
+    delay: minute,
+    grace: 0,
+    hides: [],
+    hidesEverywhere: [],
+    explains: [],
+    urgency: undefined,
+    alerts: [],
+  };
   return { ...defaults, ...conditionKinds[id], rank: ranks.get(id) ?? ranks.size };
 }

@@ -1,5 +1,5 @@
-// One fault shows in many checks. This file says which findings explain which, and puts the causes first.
-import { conditionKinds } from '../../node/conditions/condition-kinds.js';
+// One fault shows in many checks. This file says which results of probes explain which findings, and puts the causes first.
+import { conditionKinds, kindOf } from '../../node/conditions/condition-kinds.js';
 import { isProblem } from './finding.js';
 import type { CheckedFinding } from './finding.js';
 
@@ -71,26 +71,24 @@ const rules: readonly Rule[] = [
     marks: ['NAME_SERVER_UNREACHABLE', 'NAME_SERVER_NOT_READY', 'NAME_SERVER_WRONG'],
   },
   { causes: ['PUSH_UNREACHABLE', 'PUSH_FORBIDDEN'], scope: 'same', drops: ['PUSH_FAILING'] },
-  { causes: ['BACKUP_FAILED'], scope: 'any', marks: ['BACKUP_NONE', 'BACKUP_OLD'] },
+  ...Object.entries(conditionKinds).flatMap(([id, { explains }]): Rule[] =>
+    explains ? [{ causes: [id], scope: 'any', marks: explains }] : [],
+  ),
 ];
 
-/** The list of conditions ends with those that count failures or slow requests, and know no cause. */
-const kinds = Object.keys(conditionKinds);
-const symptoms = [...kinds.slice(kinds.indexOf('INTERNAL_ERRORS')), 'ALERTS_NOT_POSTED'];
-
-/** What keeps a server from starting comes before the news that it is stopped. */
+/** What keeps a server from starting comes before the news that it is stopped. A health condition has its own urgency. */
 const ranks: readonly (readonly string[])[] = [
   ['NO_PERMISSION', 'CONFIG_INVALID', ...wrongMachine],
-  ['DATABASE_DAMAGED', 'NODE_DAMAGED', 'DATA_DIFFERS', 'DISK_FULL', 'DISK_FAILING', 'DISK_UNWRITABLE'],
+  ['damage', 'DATABASE_DAMAGED', 'DISK_UNWRITABLE'],
   ['PORT_TAKEN', 'ETCD_UNUSABLE', 'CERTIFICATE_UNUSABLE', 'NODE_CERTIFICATE'],
-  ['SERVER_STOPPED', 'SERVER_SILENT', 'ETCD_DOWN', 'REPAIR_BLOCKED'],
+  ['halt', 'SERVER_STOPPED', 'SERVER_SILENT', 'ETCD_DOWN'],
   ['error'],
   ['warning'],
-  ['consequence', 'NO_FAULT_TOLERANCE', 'SITE_CRITICAL', ...symptoms],
+  ['consequence', 'symptom', 'ALERTS_NOT_POSTED'],
   // Standing advice, which is the same on a good day.
-  ['TWO_NODES', 'DISK_SLOW', 'BACKUP_OLD', 'NODE_REPAIRED'],
+  ['advice', 'DISK_SLOW', 'NODE_REPAIRED'],
   ['ALERTS_UNHEARD'],
-  ['BACKUP_NONE', 'BACKUP_LOCAL', 'ETCD_OLD', 'DATA_UNUSED', 'CERTIFICATE_PRIVATE', 'PUSH_CONTACT'],
+  ['tip', 'BACKUP_LOCAL', 'ETCD_OLD', 'DATA_UNUSED', 'CERTIFICATE_PRIVATE', 'PUSH_CONTACT'],
   ['ok', 'skipped'],
 ];
 
@@ -146,7 +144,8 @@ function asConsequence(finding: CheckedFinding, { code, check }: CheckedFinding)
 }
 
 function ownRank(finding: CheckedFinding): number {
-  const listed = rankOf(topicOf(finding));
+  const topic = topicOf(finding);
+  const listed = rankOf(kindOf(topic).urgency ?? topic);
   return listed < 0 ? rankOf(finding.level) : listed;
 }
 

@@ -97,11 +97,11 @@ export const arrows = {
 };
 
 /** Folders of src/ that every folder may import, the web app too. */
-export const everywhere = ['platform/retry'];
+export const everywhere = ['platform/retry', 'platform/time'];
 
 /** @type {import('../import-rules.js').Layers} */
 export const layers = {
-  'src/platform': [['.'], ['retry', 'text'], ['folder', 'http2', 'jobs', 'protobuf', 'tools']],
+  'src/platform': [['.'], ['retry', 'text', 'time'], ['folder', 'http2', 'jobs', 'protobuf', 'tools']],
   'src/cluster': [['certs', 'etcd-client', 'names'], ['repair'], ['etcd-supervisor'], ['launcher']],
   'src/storage': [['blobs', 'kv'], ['etcd', 'lmdb'], ['etcd-files']],
   'src/storage/blobs': [['.'], ['contract', 's3']],

@@ -11,7 +11,6 @@ import { manifestNames } from '../../src/data/repository/list-snapshots.js';
 import { localKeyFile } from '../../src/data/repository/local-folder.js';
 import { provideLocalKey } from '../../src/data/repository/local-key.js';
 import { putMarker } from '../../src/data/repository/run-marker.js';
-import { day } from '../../src/data/repository/series.js';
 import type { Target } from '../../src/data/repository/target.js';
 import { verifySnapshot } from '../../src/data/repository/verify-snapshot.js';
 import { ConfigFile } from '../../src/config/config-file.js';
@@ -28,6 +27,7 @@ import {
   requireRoomForContent,
   withinRoom,
 } from '../../src/operations/scheduled-backups/snapshot-room.js';
+import { day } from '../../src/platform/time/durations.js';
 import { newSource, objectPaths } from '../testkit/data/repository.js';
 import { openStore } from '../testkit/data/transfer.js';
 import { replaceBuiltin } from '../testkit/replace-builtin.js';

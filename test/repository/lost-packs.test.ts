@@ -10,7 +10,6 @@ import { manifestPath } from '../../src/data/repository/layout.js';
 import { manifestNames } from '../../src/data/repository/list-snapshots.js';
 import { readSnapshot } from '../../src/data/repository/read-snapshot.js';
 import { rotate } from '../../src/data/repository/rotate.js';
-import { day } from '../../src/data/repository/series.js';
 import { verifyDeep } from '../../src/data/repository/verify-deep.js';
 import { writeSnapshot } from '../../src/data/repository/write-snapshot.js';
 import { MissingContent } from '../../src/data/store-io/missing-content.js';
@@ -30,6 +29,7 @@ import { silentLogger, startChat } from '../testkit/domain/test-chat.js';
 import { itLong } from '../testkit/runner/how-often.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { readPacks } from '../../src/chat/packs/conversation-packs.js';
+import { day } from '../../src/platform/time/durations.js';
 
 /** Two channels with a pack each. */
 async function start() {

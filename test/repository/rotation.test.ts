@@ -5,8 +5,9 @@ import { manifestPath } from '../../src/data/repository/layout.js';
 import { chooseSnapshot, listSnapshots, manifestNames } from '../../src/data/repository/list-snapshots.js';
 import { RefusedDelete } from '../../src/data/repository/repository-error.js';
 import { retained } from '../../src/data/repository/retention.js';
-import { day, snapshotBefore } from '../../src/data/repository/series.js';
+import { snapshotBefore } from '../../src/data/repository/series.js';
 import { verifySnapshot } from '../../src/data/repository/verify-snapshot.js';
+import { day } from '../../src/platform/time/durations.js';
 import { MemoryTarget, newSource, objectPaths, pausable } from '../testkit/data/repository.js';
 
 type Source = Awaited<ReturnType<typeof newSource>>;

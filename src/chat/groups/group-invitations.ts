@@ -1,3 +1,4 @@
+import { day } from '../../platform/time/durations.js';
 import { readGroup, readMembers } from '../commits/groups/group-state.js';
 import type { GroupState } from '../commits/groups/group-state.js';
 import { isCreatorActive, lets, readInvitation, works } from '../commits/groups/invitation-use.js';
@@ -19,7 +20,6 @@ import { changeGroup } from '../writer/change-group.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import type { CreateInvitationRequest, RevokeInvitationRequest } from './groups.js';
 
-const day = 86_400_000;
 const usualLife = 7 * day;
 const longestLife = 30 * day;
 /** Clients name the time by their own clocks, which may be ahead by less than this many milliseconds. */

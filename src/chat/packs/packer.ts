@@ -1,5 +1,6 @@
 import { Job } from '../../platform/jobs/job.js';
 import type { JobResult } from '../../platform/jobs/job.js';
+import { hour } from '../../platform/time/durations.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import type { ChangeBatch, Store } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
@@ -21,7 +22,6 @@ import { PackingRule } from './packing-rule.js';
 import { PackingThrottle } from './packing-throttle.js';
 import type { SideUpdate } from './side-update.js';
 
-const hour = 3_600_000;
 /** Milliseconds between two updates of the totals while the work goes on. */
 const totalsEvery = 5_000;
 /** Milliseconds between two looks at the conversations that grow, while messages flood in. */

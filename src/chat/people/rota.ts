@@ -2,7 +2,7 @@
 // layer's start, so nothing drifts. Only their boundaries are converted to instants.
 import { minutesPerWeek } from '../../model/content/on-call.js';
 import type { GapReason, WeeklyWindow } from '../../model/content/on-call.js';
-import { hour, minute } from '../../model/content/durations.js';
+import { hour, minute } from '../../platform/time/durations.js';
 import type { Time } from '../context/types.js';
 import type { OverrideRecord, ScheduleRecord, StoredLayer } from '../tables/schedule-tables.js';
 import { WallClock } from './wall-clock.js';

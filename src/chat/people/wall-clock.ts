@@ -1,5 +1,5 @@
 import { Temporal } from 'temporal-polyfill';
-import { day } from '../../model/content/durations.js';
+import { day } from '../../platform/time/durations.js';
 import type { Time } from '../context/types.js';
 import { isTimeZone } from './time-zone.js';
 

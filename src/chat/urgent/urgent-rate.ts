@@ -1,6 +1,6 @@
 import { isBot } from '../../model/bots.js';
 import { urgentLimits } from '../../model/content/urgent.js';
-import { hour } from '../../model/content/durations.js';
+import { hour } from '../../platform/time/durations.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { ChatError } from '../errors/chat-error.js';
 import { callerProfile } from '../people/account-lookup.js';

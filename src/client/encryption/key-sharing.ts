@@ -1,5 +1,6 @@
 import { CollectStrategy, EncryptionSettings } from '@matrix-org/matrix-sdk-crypto-wasm';
 import { historyInbox } from '../../model/content/encryption.js';
+import { day } from '../../platform/time/durations.js';
 import type { Device } from './device.js';
 import { encryptionError, untilCurrent } from './errors.js';
 import { historyType } from './key-sources.js';
@@ -21,7 +22,6 @@ type SharedKey = {
   readonly recipients: readonly string[];
 };
 
-const day = 24 * 3_600_000;
 const keyLifetime = { time: 7 * day, messages: 1_000n };
 /** As many keys fit into one inbox item. */
 const keysPerItem = 30;

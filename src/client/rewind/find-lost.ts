@@ -1,10 +1,10 @@
+import { day } from '../../platform/time/durations.js';
 import type { ChatClient } from '../chat-client.js';
 import type { RequestOptions } from '../transport/failover.js';
 import type { Rewind, Target } from '../types.js';
 import { KeptHistory, unlessRefused } from './kept-history.js';
 import type { SentRecord, SentStorage } from './sent-storage.js';
 
-const day = 86_400_000;
 /** Milliseconds after which a lost urgent message is too old to wake people. */
 const maxUrgentAge = 3_600_000;
 

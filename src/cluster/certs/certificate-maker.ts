@@ -21,6 +21,7 @@ import {
   Time,
   TimeType,
 } from 'pkijs';
+import { day } from '../../platform/time/durations.js';
 
 /** A certificate and its key, each as PEM. */
 export type Credentials = { readonly certificate: string; readonly key: string };
@@ -38,7 +39,6 @@ type Subject = {
 export const ownMachine = ['localhost', '127.0.0.1', '::1'];
 
 const algorithm = { name: 'ECDSA', namedCurve: 'P-256' } as const;
-const day = 86_400_000;
 /** Tolerated difference between clocks in milliseconds, because new machines may not be synchronised yet. */
 const clockTolerance = 3_600_000;
 

@@ -2,9 +2,9 @@
 import { X509Certificate, createHash, createPublicKey, randomBytes } from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
 import { isIP } from 'node:net';
+import { day } from '../../platform/time/durations.js';
 import type { Credentials } from './certificate-maker.js';
 
-const day = 86_400_000;
 /** Certificates are valid from 1970 on, so that neither a fast issuer's clock nor a slow verifier's makes one too new. */
 const validFrom = new Date(3_600_000);
 /** An authority ends by rotation, not by a date. */

@@ -1,5 +1,5 @@
+import { day } from '../../platform/time/durations.js';
 import type { SnapshotInfo } from './manifest.js';
-import { day } from './series.js';
 
 /**
  * How many snapshots stay: the `last` ones, and the newest of each of the last days, weeks and months that have one. Periods

@@ -1,5 +1,6 @@
 // Removes manifests first, and then the objects that no manifest names. run-marker.ts explains why the order of the steps
 // makes this safe beside writers.
+import { day } from '../../platform/time/durations.js';
 import { manifestPath, parseManifestPath, parseObjectPath, seriesOf, timeOfName } from './layout.js';
 import { manifestNames } from './list-snapshots.js';
 import { readManifest } from './manifest.js';
@@ -9,7 +10,7 @@ import { retained, spanOf } from './retention.js';
 import type { Retention } from './retention.js';
 import { isFinal, listMarkers, liveRuns, putMarker } from './run-marker.js';
 import type { RunMarker } from './run-marker.js';
-import { day, furthest, inSeries, newestOfEachSeries, outlasts, replaces } from './series.js';
+import { furthest, inSeries, newestOfEachSeries, outlasts, replaces } from './series.js';
 import type { Target } from './target.js';
 import { TaskPool } from './task-pool.js';
 

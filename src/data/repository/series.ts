@@ -1,9 +1,9 @@
 // Several incarnations can write to one target: a rebuilt service, the old majority that has come back, or a copy for
 // practice. Each is represented here by the newest snapshot of its series. A copy beside the real service looks exactly
 // like a rebuilt service beside its old majority, so neither of two that have written side by side replaces the other.
+import { day } from '../../platform/time/durations.js';
 import type { SnapshotInfo } from './manifest.js';
 
-export const day = 86_400_000;
 /** Time for an operator to notice that the wrong service is writing. */
 const minSuccession = 30 * day;
 

@@ -3,12 +3,12 @@ import { isWildcard } from '../../adapters/acme/certificate-authority.js';
 import type { Time } from '../../chat/context/types.js';
 import { formatAddress } from '../../cluster/etcd-supervisor/peers.js';
 import type { Address } from '../../cluster/etcd-supervisor/peers.js';
+import { hour } from '../../platform/time/durations.js';
 import type { OrderRecord } from './acme-tables.js';
 
 /** All in milliseconds. */
 const lookupInterval = 10_000;
 const lookupTimeout = 3_000;
-const hour = 3_600_000;
 /** Failed attempts after which they are made daily instead of hourly. */
 const hourlyAttempts = 24;
 

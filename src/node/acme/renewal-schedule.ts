@@ -1,6 +1,7 @@
 // When to order. The reasons for the numbers are in docs/development/design/network.md#public-certificates.
 import type { Time } from '../../chat/context/types.js';
 import { backOffDelay } from '../../platform/retry/back-off.js';
+import { day, hour, minute } from '../../platform/time/durations.js';
 import type { OrderRecord } from './acme-tables.js';
 
 export type Validity = { readonly from: Time; readonly until: Time };
@@ -22,9 +23,6 @@ export type Failure = {
   readonly validity: Validity | undefined;
 };
 
-const minute = 60_000;
-const hour = 60 * minute;
-const day = 24 * hour;
 /** Let's Encrypt allows five failed validations of a name at once, and five more in each hour. */
 const validationBurst = 5;
 const validationInterval = 15 * minute;

@@ -1,6 +1,4 @@
-const second = 1_000;
-const minute = 60 * second;
-const hour = 60 * minute;
+import { hour, minute, second } from '../../platform/time/durations.js';
 
 /**
  * - `damage`: data is at risk, and a server may not start.

@@ -1,5 +1,4 @@
-const hour = 3_600_000;
-const day = 24 * hour;
+import { day, hour } from '../../platform/time/durations.js';
 
 /**
  * Milliseconds after a deletion at which erasure begins, and by which docs/admin/storage.md promises it. The wait lets

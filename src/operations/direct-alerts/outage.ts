@@ -1,7 +1,7 @@
 // When a server notifies the operators of an outage, reminds them, retries, and says that it is over. The state is saved
 // after each attempt, so a server that keeps restarting follows the same schedule as one that keeps running.
 import { z } from 'zod';
-import { hour, minute } from '../../model/content/durations.js';
+import { hour, minute } from '../../platform/time/durations.js';
 import { backOffDelay } from '../../platform/retry/back-off.js';
 
 const reminderDelays = [hour, 4 * hour, 24 * hour] as const;

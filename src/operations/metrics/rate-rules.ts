@@ -1,4 +1,4 @@
-const minute = 60_000;
+import { minute } from '../../platform/time/durations.js';
 
 /** Totals since the start of the server. */
 export type Counts = Readonly<

@@ -1,6 +1,7 @@
 // The thresholds are those of the backup alerts in ops/alerts.yaml. Errors can name a bucket, so no condition quotes one.
 import type { BackupSchedule, Time } from '../../model/types.js';
 import type { Condition } from '../../node/conditions/conditions.js';
+import { hour } from '../../platform/time/durations.js';
 import type { ScheduleRecord } from './schedule-record.js';
 
 export type ScheduleFacts = {
@@ -12,7 +13,6 @@ export type ScheduleFacts = {
   readonly dueFor: number;
 };
 
-const hour = 3_600_000;
 const maxManualAge = 7 * 24 * hour;
 const manual = 'docs/admin/scheduled-backups.md';
 const retry = 'Run "holdfast admin last-backup" to see why, fix the cause, and run "holdfast backup --now".';

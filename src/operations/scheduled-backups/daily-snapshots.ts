@@ -10,11 +10,10 @@ import type { Store } from '../../storage/kv/store.js';
 import { snapshotsFolder } from '../../config/backup-config.js';
 import type { BackupConfig } from '../../config/backup-config.js';
 import type { Config } from '../../config/config.js';
+import { hour } from '../../platform/time/durations.js';
 
 type Place = Pick<Config, 'serverData' | 'cluster'>;
 export type SnapshotDefault = { readonly enabled: boolean; readonly since: Time };
-
-const hour = 3_600_000;
 
 /** The data folder of this server alone. */
 export function ownFolder({ serverData, cluster }: Place): string {

@@ -4,6 +4,7 @@ import { defineTable } from '../../chat/tables/table.js';
 import type { BackupSchedule, Time } from '../../model/types.js';
 import { targetName } from '../../config/backup-config.js';
 import type { BackupConfig } from '../../config/backup-config.js';
+import { hour } from '../../platform/time/durations.js';
 
 /** What the nodes share about scheduled backups. '' and 0 stand for none. */
 export type ScheduleRecord = {
@@ -70,8 +71,6 @@ export const scheduleTable = defineTable({
   ),
   sinceSchema: 6,
 });
-
-const hour = 3_600_000;
 
 /** The first scheduled time after the last good backup. It is in the past if a backup was missed. */
 export function nextBackupTime(config: BackupConfig, record: ScheduleRecord, now: Time): Time {

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { serverClock } from '../../../src/client/transport/server-clock.js';
 import type { ServiceInvitation, ServiceSettings } from '../../../src/client/types.js';
+import { day } from '../../../src/platform/time/durations.js';
 import { t } from '../i18n/translate.js';
 import { Button } from '../ui/controls/button.js';
 import { RadioGroup } from '../ui/controls/radio-group.js';
@@ -16,7 +17,6 @@ type InvitationFormProps = {
   readonly onCreated: (invitation: ServiceInvitation & { readonly link: string }) => void;
 };
 
-const day = 86_400_000;
 const roles = ['member', 'guest'] as const;
 
 /** Creates an invitation to the service, within the limits of its settings. */

@@ -1,15 +1,13 @@
 import type { Time } from '../../../src/client/types.js';
+import { timeUnits, unitSeconds } from '../../../src/platform/time/time-units.js';
+import type { UnitCount } from '../../../src/platform/time/time-units.js';
 import { locale } from '../i18n/language.js';
 import { comingTime, dateAndTime } from '../ui/time/long-times.js';
 import { daysBetween } from '../ui/time/times.js';
 
-export const unitSeconds = { second: 1, minute: 60, hour: 3_600, day: 86_400 } as const;
-export type Unit = keyof typeof unitSeconds;
-export const units = ['second', 'minute', 'hour', 'day'] as const;
-
 /** In the largest unit that leaves no remainder. */
-export function inLargestUnit(seconds: number): { readonly count: number; readonly unit: Unit } {
-  const unit = units.findLast((one) => seconds % unitSeconds[one] === 0) ?? 'second';
+export function inLargestUnit(seconds: number): UnitCount {
+  const unit = timeUnits.findLast((one) => seconds % unitSeconds[one] === 0) ?? 'second';
   return { count: seconds / unitSeconds[unit], unit };
 }
 
@@ -22,7 +20,7 @@ export function spanText(seconds: number, unitDisplay: 'long' | 'short' = 'long'
 /** A unit starts at two of it, because "26 hours ago" says more about a daily job than "1 day ago". */
 export function agoText(time: Time, now: Time): string {
   const seconds = Math.max(1, (now - time) / 1_000);
-  const unit = units.findLast((one) => seconds >= 2 * unitSeconds[one]) ?? 'second';
+  const unit = timeUnits.findLast((one) => seconds >= 2 * unitSeconds[one]) ?? 'second';
   return new Intl.RelativeTimeFormat(locale).format(-Math.floor(seconds / unitSeconds[unit]), unit);
 }
 

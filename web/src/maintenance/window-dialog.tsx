@@ -3,7 +3,7 @@ import type { SubmitEvent } from 'react';
 import { windowLimits } from '../../../src/client/rpc/monitor-client.js';
 import type { AlertSource, AlertSources, MonitorClient } from '../../../src/client/rpc/monitor-client.js';
 import { serverClock } from '../../../src/client/transport/server-clock.js';
-import { hour } from '../../../src/model/content/durations.js';
+import { hour } from '../../../src/platform/time/durations.js';
 import { t } from '../i18n/translate.js';
 import { Button } from '../ui/controls/button.js';
 import { RadioGroup } from '../ui/controls/radio-group.js';

@@ -1,6 +1,5 @@
+import { hour } from '../../../src/platform/time/durations.js';
 import { t } from '../i18n/translate.js';
-
-const hour = 3_600_000;
 
 export type MuteTime = {
   readonly label: string;

@@ -1,11 +1,10 @@
 import { backOffDelay } from '../../../platform/retry/back-off.js';
+import { minute, second } from '../../../platform/time/durations.js';
 import { delayOf, dueAfter } from '../../concurrency/rate-limit.js';
 import type { Rate } from '../../concurrency/rate-limit.js';
 import type { Time } from '../../context/types.js';
 import type { LoginsRecord } from '../../tables/session-tables.js';
 
-const second = 1_000;
-const minute = 60 * second;
 /** Number of wrong passwords after which an origin has to wait. */
 const free = 5;
 /**

@@ -1,9 +1,8 @@
 import { backOffDelay } from '../../../platform/retry/back-off.js';
+import { day, minute } from '../../../platform/time/durations.js';
 import type { Time } from '../../context/types.js';
 import type { WrongCodes } from '../../tables/factor-tables.js';
 
-const minute = 60_000;
-const day = 24 * 60 * minute;
 /** Wrong codes after which a place has to wait. */
 const free = 5;
 /** Milliseconds of the wait. */

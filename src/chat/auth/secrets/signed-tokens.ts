@@ -1,5 +1,6 @@
 import { createPrivateKey, createPublicKey, sign, verify } from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
+import { day } from '../../../platform/time/durations.js';
 import { outsideRequest } from '../../../storage/kv/read-barrier.js';
 import { lruCache } from '../../concurrency/lru-cache.js';
 import type { ChatContext } from '../../context/chat-context.js';
@@ -10,7 +11,6 @@ import { hasSchema } from '../../store-access/schema.js';
 import { tryTransact } from '../../store-access/transaction.js';
 import { SharedSecret } from './shared-secret.js';
 
-const day = 86_400_000;
 /** Milliseconds for which a public key is stored. It signs for a day, and no token lasts more than 14 days. */
 const keyLifetime = 16 * day;
 /** An Ed25519 private key in PKCS #8 is this prefix and 32 random bytes (RFC 8410). */

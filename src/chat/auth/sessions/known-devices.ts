@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { day } from '../../../platform/time/durations.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import { confirmedTime } from '../../context/confirmed-time.js';
 import type { ClientKind } from '../../context/types.js';
@@ -8,7 +9,6 @@ import type { Transaction } from '../../store-access/transaction.js';
 import type { DevicesRecord } from '../../tables/session-tables.js';
 import { tables } from '../../tables/tables.js';
 
-const day = 24 * 60 * 60 * 1_000;
 /** Milliseconds after its last login for which a device is known. */
 const memory = 400 * day;
 const maxDevices = 100;

@@ -1,3 +1,4 @@
+import { day } from '../../../platform/time/durations.js';
 import { lruCache } from '../../concurrency/lru-cache.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import type { Caller, Time } from '../../context/types.js';
@@ -15,7 +16,6 @@ export const noDevice = {
   isNew: false,
 } as const;
 
-const day = 24 * 60 * 60 * 1_000;
 /** Minimum time from the last use of a session to its end, in milliseconds. */
 export const lifetime = 90 * day;
 /** Milliseconds before a failed renewal is tried again. */

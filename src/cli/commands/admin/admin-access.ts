@@ -3,6 +3,7 @@ import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
 import { serverClock } from '../../../client/transport/server-clock.js';
 import type { ServiceInvitation, ServiceRole, ServiceSettings } from '../../../client/types.js';
+import { day } from '../../../platform/time/durations.js';
 import { countFrom1, wholeNumber } from '../../arguments/whole-number.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { serviceInvitationJson, serviceSettingsJson } from '../../json/admin-json.js';
@@ -13,7 +14,6 @@ import { administrate, commandsOf } from '../../session/admin-session.js';
 import { serviceRoles } from '../import/service-roles.js';
 import { groupReference } from './admin-setup.js';
 
-const day = 86_400_000;
 /** The clocks of this machine and of the server can differ. */
 const margin = 60_000;
 /** The number of characters of an id that people have to type. */

@@ -4,6 +4,7 @@ import { deliveryText } from '../../../client/display-text/timeline-text.js';
 import { DrillClient, secondsToAnswer } from '../../../client/rpc/drill-client.js';
 import { serverClock } from '../../../client/transport/server-clock.js';
 import type { DrillSchedule } from '../../../client/rpc/drill-client.js';
+import { day } from '../../../platform/time/durations.js';
 import { duration } from '../../arguments/duration.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { snakeCase } from '../../json/content-json.js';
@@ -22,7 +23,6 @@ type ScheduleOptions = {
   readonly off?: boolean;
 };
 
-const day = 24 * 3_600_000;
 const toHelp = 'the people and teams to test (default: everyone)';
 const emailHelp = 'also send an email';
 

@@ -4,6 +4,7 @@ import { serverClock } from '../../../client/transport/server-clock.js';
 import type { Invitation } from '../../../client/types.js';
 import { programName } from '../../../platform/text/program-name.js';
 import { shellWord } from '../../../platform/text/shell-word.js';
+import { day } from '../../../platform/time/durations.js';
 import { groupFrom, groupHelp, nameOf } from '../../arguments/group-argument.js';
 import { countFrom1 } from '../../arguments/whole-number.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
@@ -12,7 +13,6 @@ import { localTime, table } from '../../output/lines.js';
 import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 
-const day = 86_400_000;
 /** The clocks of this machine and of the server can differ. */
 const margin = 60_000;
 /** The number of characters of an id that people have to type. */

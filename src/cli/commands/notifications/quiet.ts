@@ -8,6 +8,7 @@ import { quietEnd } from '../../../client/rules/quiet-hours.js';
 import type { QuietHours, WeeklyHours } from '../../../client/rules/quiet-hours.js';
 import { serverClock } from '../../../client/transport/server-clock.js';
 import type { Conversation } from '../../../client/types.js';
+import { hour } from '../../../platform/time/durations.js';
 import { duration } from '../../arguments/duration.js';
 import { findTarget, whoHelp } from '../../arguments/target.js';
 import { wordsToAdd, wordsToRemove } from '../../arguments/typed-words.js';
@@ -31,8 +32,6 @@ type AllowOptions = {
   readonly urgent?: boolean;
   readonly remove?: boolean;
 };
-
-const hour = 3_600_000;
 
 /** Commands for the hours in which messages notify the user of nothing, on all devices. */
 export function addQuietCommand(program: Command): void {

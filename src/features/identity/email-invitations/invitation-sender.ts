@@ -9,6 +9,7 @@ import { read, readRow, readRowPages } from '../../../chat/store-access/read-row
 import { deleteIfUnchanged, transact, tryTransact } from '../../../chat/store-access/transaction.js';
 import type { RowOf } from '../../../chat/tables/table.js';
 import { SingletonJob } from '../../../chat/tasks/singleton-job.js';
+import { day, hour, minute } from '../../../platform/time/durations.js';
 import type { SetupStore } from '../../workspace/admin/setup-store.js';
 import type { MailOutcome } from '../../messaging/notifications/email/mail-service.js';
 import type { Mailer } from '../../messaging/notifications/email/mailer.js';
@@ -29,9 +30,6 @@ import { verifyAddress } from './verify-address.js';
 
 const { invitee, inviteeQueue } = inviteeTables;
 
-const minute = 60_000;
-const hour = 60 * minute;
-const day = 24 * hour;
 const interval = 5_000;
 /** Days for which a link works, unless the workspace's limit is lower. */
 const linkDays = 7;

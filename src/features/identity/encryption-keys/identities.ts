@@ -8,6 +8,7 @@ import { read, readRow } from '../../../chat/store-access/read-rows.js';
 import { requireSchema } from '../../../chat/store-access/schema.js';
 import type { Transaction } from '../../../chat/store-access/transaction.js';
 import { encryptionLimits, historyInbox, maxOpaqueBytes } from '../../../model/content/encryption.js';
+import { day } from '../../../platform/time/durations.js';
 import { StoreError } from '../../../storage/kv/store-error.js';
 import type { SetupStore } from '../../workspace/admin/setup-store.js';
 import type { SecurityNotices } from '../../messaging/notifications/security-notices.js';
@@ -49,7 +50,6 @@ const requestLifetime = 10 * 60_000;
 const replacement = { items: 200, age: 7 * 24 * 3_600_000, bytes: 4_000_000 };
 
 const endedAtOnce = 20;
-const day = 24 * 3_600_000;
 
 export type OwnKeys = {
   readonly allowed: boolean;

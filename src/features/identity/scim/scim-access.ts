@@ -8,13 +8,12 @@ import { tryTransact } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { ScimStatus, ScimTrouble } from '../../../model/scim.js';
 import { Job } from '../../../platform/jobs/job.js';
+import { day, minute } from '../../../platform/time/durations.js';
 import type { Store } from '../../../storage/kv/store.js';
 import { scimLimits } from './limits.js';
 import { scimTables } from './tables.js';
 import type { ActivityRecord } from './tables.js';
 
-const minute = 60_000;
-const day = 24 * 60 * minute;
 /** How long each kind of trouble is reported, or for `quiet`, after how long. */
 const periods = { failing: day, spared: 7 * day, quiet: 30 * day };
 

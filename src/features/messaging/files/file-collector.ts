@@ -8,13 +8,13 @@ import { readPages } from '../../../chat/store-access/read-pages.js';
 import { partitions } from '../../../chat/tables/partitions.js';
 import type { RowOf } from '../../../chat/tables/table.js';
 import { tables } from '../../../chat/tables/tables.js';
+import { hour } from '../../../platform/time/durations.js';
 import type { Store } from '../../../storage/kv/store.js';
 import type { FileQuota } from './file-quota.js';
 import { FileUses } from './file-uses.js';
 import { isPicture } from './shown-pictures.js';
 import { deleteFile } from './stored-file.js';
 
-const hour = 3_600_000;
 /** How long an upload can take, and a complete file can wait for its message. */
 const unsentFor = 24 * hour;
 /**

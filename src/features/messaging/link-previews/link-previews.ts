@@ -6,9 +6,9 @@ import { RateLimit } from '../../../chat/concurrency/rate-limit.js';
 import type { Caller } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { previewFor } from '../../../chat/membership/access.js';
+import { hour } from '../../../platform/time/durations.js';
 import { linkPreviewReasons } from './reasons.js';
 
-const hour = 3_600_000;
 const longestUrl = 2_048;
 /** Bytes of memory for all previews. */
 const mostKept = 32 * 1_024 * 1_024;

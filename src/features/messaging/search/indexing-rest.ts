@@ -12,7 +12,7 @@ type Step = {
   readonly messages: number;
   readonly began: number;
   readonly ended: number;
-  readonly yields?: boolean;
+  readonly yields?: boolean | undefined;
 };
 
 /** Milliseconds to rest. Indexing never rests for as many messages as arrive, because a backlog costs more than the feed. */

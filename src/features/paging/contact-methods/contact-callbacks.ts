@@ -1,5 +1,5 @@
 import { serverMessages } from '../../../model/i18n/server-messages.js';
-import { day } from '../../../model/content/durations.js';
+import { day } from '../../../platform/time/durations.js';
 import { readAllRecipients, readContacts, readPagingSettings, updateMethod } from './contact-rows.js';
 import type { Recipient } from './contact-rows.js';
 import type { SendName } from './contact-tokens.js';

@@ -10,7 +10,7 @@ import { contactAddress, contactLimits } from '../../../model/content/contact-me
 import type { Contacts, ContactsUpdate, NewContactMethod } from '../../../model/content/contact-methods.js';
 import type { ContactKind, DeliveryResult } from '../../../model/content/urgent-timeline.js';
 import type { ServerLanguage } from '../../../model/i18n/server-messages.js';
-import { day } from '../../../model/content/durations.js';
+import { day } from '../../../platform/time/durations.js';
 import type { DevicePush } from '../../messaging/notifications/push/device-push.js';
 import { noContacts, readContacts, readPagingSettings, updateMethod } from './contact-rows.js';
 import type { Recipient } from './contact-rows.js';

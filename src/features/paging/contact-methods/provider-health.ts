@@ -6,7 +6,7 @@ import { SingletonJob } from '../../../chat/tasks/singleton-job.js';
 import type { PagingSettings, PagingStatus, ProviderState } from '../../../model/content/contact-methods.js';
 import { contactKinds } from '../../../model/content/urgent-timeline.js';
 import type { ContactKind } from '../../../model/content/urgent-timeline.js';
-import { day } from '../../../model/content/durations.js';
+import { day } from '../../../platform/time/durations.js';
 import type { ChangeBatch } from '../../../storage/kv/store.js';
 import { readAllRecipients, readPagingSettings } from './contact-rows.js';
 import type { Recipient } from './contact-rows.js';

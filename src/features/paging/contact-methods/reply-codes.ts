@@ -1,7 +1,7 @@
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import { readRows } from '../../../chat/store-access/read-rows.js';
 import { transact } from '../../../chat/store-access/transaction.js';
-import { day } from '../../../model/content/durations.js';
+import { day } from '../../../platform/time/durations.js';
 import { contactTables } from './tables.js';
 
 /** Milliseconds for which a code isn't given to another page. */

@@ -6,7 +6,7 @@ import { transact } from '../../../chat/store-access/transaction.js';
 import { contactLimits } from '../../../model/content/contact-methods.js';
 import type { PagingSettings } from '../../../model/content/contact-methods.js';
 import type { ContactKind } from '../../../model/content/urgent-timeline.js';
-import { day } from '../../../model/content/durations.js';
+import { day } from '../../../platform/time/durations.js';
 import { contactTables } from './tables.js';
 import type { StoredMethod, UsageRecord } from './tables.js';
 

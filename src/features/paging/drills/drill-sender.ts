@@ -5,7 +5,7 @@ import { importUnfinished } from '../../../chat/store-access/import-state.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
 import { deleteRows, tryTransact } from '../../../chat/store-access/transaction.js';
 import { drillLimits } from '../../../model/drill.js';
-import { day } from '../../../model/content/durations.js';
+import { day } from '../../../platform/time/durations.js';
 import { listAudience } from './drill-audience.js';
 import type { DrillChannels } from './drill-channels.js';
 import { readDrills, updateRow } from './drill-rows.js';

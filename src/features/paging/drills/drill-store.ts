@@ -8,7 +8,7 @@ import { read, readRow } from '../../../chat/store-access/read-rows.js';
 import { requireSchema } from '../../../chat/store-access/schema.js';
 import { drillLimits } from '../../../model/drill.js';
 import type { DrillList, DrillResult, DrillSchedule } from '../../../model/drill.js';
-import { day } from '../../../model/content/durations.js';
+import { day } from '../../../platform/time/durations.js';
 import type { SetupStore } from '../../workspace/admin/setup-store.js';
 import { readKeyReadiness } from '../../identity/encryption-keys/key-readiness.js';
 import { audienceNames, listAudience, resolveAudience } from './drill-audience.js';

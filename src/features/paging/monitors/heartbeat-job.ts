@@ -9,7 +9,7 @@ import type { RowOf } from '../../../chat/tables/table.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { Background } from '../../../chat/tasks/background.js';
 import { SingletonJob } from '../../../chat/tasks/singleton-job.js';
-import { hour } from '../../../model/content/durations.js';
+import { hour } from '../../../platform/time/durations.js';
 import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
 import type { ChangeBatch } from '../../../storage/kv/store.js';
 import type { HeartbeatAlerts } from './heartbeat-alerts.js';

@@ -4,17 +4,11 @@ import { zonedText } from '../../../model/content/on-call.js';
 import { literal, withEscapes } from '../../../model/markup/literal-text.js';
 import { bold } from '../../../model/markup/markup-writer.js';
 import type { AlertSource } from '../../../model/content/monitors.js';
+import { durationInWords } from '../../../platform/time/time-units.js';
 import type { WindowRecord } from '../../integrations/bots/incoming-webhooks/webhook-tables.js';
 import type { HeartbeatRecord } from './tables.js';
 
 export type MonitorChange = 'paused' | 'resumed' | 'deleted';
-
-const units = [
-  ['day', 86_400],
-  ['hour', 3_600],
-  ['minute', 60],
-  ['second', 1],
-] as const;
 
 export function downText({ name, cause, periodSeconds, lastSeenTime, downTime }: HeartbeatRecord): string {
   if (cause === 'failed')
@@ -23,11 +17,11 @@ export function downText({ name, cause, periodSeconds, lastSeenTime, downTime }:
     lastSeenTime === 0 ? 'It has never been called.' : `The last call was at ${timeText(lastSeenTime)}.`;
   const doubt =
     cause === 'unsure' ? ' Holdfast was repeatedly unavailable, so calls may have been lost.' : '';
-  return `🔴 ${heading('Heartbeat missed', name)}\nThis monitor expects a call every ${durationText(periodSeconds)}. ${last}${doubt}`;
+  return `🔴 ${heading('Heartbeat missed', name)}\nThis monitor expects a call every ${durationInWords(periodSeconds)}. ${last}${doubt}`;
 }
 
 export function upText({ name, state, downTime, upTime }: HeartbeatRecord): string {
-  const duration = `It was down for ${durationText(Math.max(1, Math.round((upTime - downTime) / 1_000)))}.`;
+  const duration = `It was down for ${durationInWords(Math.max(1, Math.round((upTime - downTime) / 1_000)))}.`;
   if (state === 'called') return `🟢 ${heading('Heartbeat recovered', name)}\n${duration}`;
   return `⚪ ${heading(state === 'deleted' ? 'Monitor deleted' : 'Monitor paused', name)}\n${duration}`;
 }
@@ -44,7 +38,7 @@ export function changeText(change: MonitorChange, name: string): string {
 
 export function startText(source: AlertSource, window: WindowRecord, now: Time, zone: string): string {
   const { startTime, endTime, reason } = window;
-  const duration = durationText(Math.ceil((endTime - startTime) / 1_000));
+  const duration = durationInWords(Math.ceil((endTime - startTime) / 1_000));
   const [verb, from] =
     startTime > now ? ['scheduled', ` from ${timeText(startTime, zone)}`] : ['started', ''];
   return (
@@ -76,17 +70,4 @@ function plain(text: string): string {
 function timeText(time: Time, zone = ''): string {
   const known = isTimeZone(zone) ? zone : 'UTC';
   return `${zonedText(time, known)} ${plain(known)}`;
-}
-
-/** The largest unit, and the next one unless it is zero. */
-function durationText(seconds: number): string {
-  const counts = units.map(([unit, size], i) => {
-    const count = Math.floor((seconds % (units[i - 1]?.[1] ?? Infinity)) / size);
-    return count === 0 ? '' : `${count} ${unit}${count === 1 ? '' : 's'}`;
-  });
-  const first = counts.findIndex((text) => text !== '');
-  return counts
-    .slice(first, first + 2)
-    .join(' ')
-    .trim();
 }

@@ -9,7 +9,7 @@ import { readAccounts } from '../../../chat/people/account-lookup.js';
 import type { RotaShift } from '../../../chat/people/rota.js';
 import { readAllSchedules, readAvailable, readRotas } from '../../../chat/people/schedule-lookup.js';
 import { readRows } from '../../../chat/store-access/read-rows.js';
-import { day } from '../../../model/content/durations.js';
+import { day } from '../../../platform/time/durations.js';
 import { Coverage } from './coverage.js';
 import { onCallTables } from './tables.js';
 

@@ -2,7 +2,7 @@ import type { Time } from '../../../chat/context/types.js';
 import type { RotaShift } from '../../../chat/people/rota.js';
 import { scheduleLimits } from '../../../model/content/on-call.js';
 import type { NoticeKind } from '../../../model/notice.js';
-import { minute } from '../../../model/content/durations.js';
+import { minute } from '../../../platform/time/durations.js';
 import type { Coverage } from './coverage.js';
 import type { FoundWarning } from './schedule-warnings.js';
 

@@ -9,7 +9,7 @@ import type { Actor } from '../../../chat/service/staff.js';
 import type { OverrideRecord } from '../../../chat/tables/schedule-tables.js';
 import { scheduleLimits } from '../../../model/content/on-call.js';
 import type { Override, ShiftPart } from '../../../model/content/on-call.js';
-import { day } from '../../../model/content/durations.js';
+import { day } from '../../../platform/time/durations.js';
 import { Coverage } from './coverage.js';
 import { onCallReasons } from './reasons.js';
 import type { ScheduleChanges } from './schedule-changes.js';

@@ -8,7 +8,7 @@ import { optimistically } from '../../../chat/store-access/optimistic.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { scheduleLimits } from '../../../model/content/on-call.js';
-import { day } from '../../../model/content/durations.js';
+import { day } from '../../../platform/time/durations.js';
 import type { Notices } from '../notices/notices.js';
 import { putNotice, tellChange } from './change-notices.js';
 import type { ChangeNotice } from './change-notices.js';

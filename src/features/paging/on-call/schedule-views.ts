@@ -17,7 +17,7 @@ import type {
   SchedulePreview,
   ScheduleSettings,
 } from '../../../model/content/on-call.js';
-import { day } from '../../../model/content/durations.js';
+import { day } from '../../../platform/time/durations.js';
 import type { Reachability } from '../escalation/reachability.js';
 import { Coverage, changesBetween } from './coverage.js';
 import { onCallReasons } from './reasons.js';

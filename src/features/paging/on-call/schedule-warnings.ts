@@ -2,7 +2,7 @@ import type { Time } from '../../../chat/context/types.js';
 import { WallClock } from '../../../chat/people/wall-clock.js';
 import { scheduleLimits } from '../../../model/content/on-call.js';
 import type { ScheduleWarning } from '../../../model/content/on-call.js';
-import { day } from '../../../model/content/durations.js';
+import { day } from '../../../platform/time/durations.js';
 import type { Reachability } from '../escalation/reachability.js';
 import type { Coverage } from './coverage.js';
 

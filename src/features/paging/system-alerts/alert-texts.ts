@@ -1,4 +1,5 @@
 import { literal, withEscapes } from '../../../model/markup/literal-text.js';
+import { durationInWords } from '../../../platform/time/time-units.js';
 import { fitText } from '../../integrations/bots/incoming-webhooks/fit-text.js';
 import type { Condition } from './health.js';
 
@@ -28,14 +29,5 @@ function plain(text: string): string {
 
 function durationText(milliseconds: number): string {
   const minutes = Math.max(1, Math.round(milliseconds / 60_000));
-  const hours = Math.floor(minutes / 60);
-  const parts =
-    hours < 24
-      ? [counted(hours, 'hour'), counted(minutes % 60, 'minute')]
-      : [counted(Math.floor(hours / 24), 'day'), counted(hours % 24, 'hour')];
-  return parts.flat().join(' ');
-}
-
-function counted(count: number, unit: string): readonly string[] {
-  return count === 0 ? [] : [`${count} ${unit}${count === 1 ? '' : 's'}`];
+  return durationInWords(minutes * 60);
 }

@@ -13,11 +13,11 @@ import type { Actor } from '../../../chat/service/staff.js';
 import { read, readRow } from '../../../chat/store-access/read-rows.js';
 import { deleteRows } from '../../../chat/store-access/transaction.js';
 import { SingletonJob } from '../../../chat/tasks/singleton-job.js';
+import { day } from '../../../platform/time/durations.js';
 
 /** Log entries per read, and the maximum to examine for one page. */
 const together = 500;
 const scanLimit = 10_000;
-const day = 86_400_000;
 /** Maximum number of sign-ins to keep, so that strangers can't fill the store. */
 const maxSignIns = 200_000;
 /** Milliseconds between searches for expired entries. */

@@ -17,11 +17,11 @@ import type { Actor } from '../../../chat/service/staff.js';
 import { isSuspended } from '../../../chat/service/suspension.js';
 import { read, readRow } from '../../../chat/store-access/read-rows.js';
 import type { RowOf } from '../../../chat/tables/table.js';
+import { day } from '../../../platform/time/durations.js';
 import type { AccountDecisions } from './account-decisions.js';
 import { noOrder, orderFor } from './account-orders.js';
 import { adminReasons } from './reasons.js';
 
-const day = 86_400_000;
 const usualDays = 7;
 const maxInvitations = 1_000;
 const ranks: readonly ServiceRole[] = ['owner', 'administrator', 'member', 'guest'];

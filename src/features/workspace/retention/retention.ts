@@ -15,6 +15,7 @@ import { importUnfinished } from '../../../chat/store-access/import-state.js';
 import { read } from '../../../chat/store-access/read-rows.js';
 import { deleteRows, tryTransact } from '../../../chat/store-access/transaction.js';
 import { SingletonJob } from '../../../chat/tasks/singleton-job.js';
+import { day } from '../../../platform/time/durations.js';
 import type { FileCollector } from '../../messaging/files/file-collector.js';
 import type { LegalHolds } from './legal-holds.js';
 import { retentionTables } from './tables.js';
@@ -41,7 +42,6 @@ type Parts = Pick<Core, 'context' | 'isMyTurn' | 'owners' | 'writers'> & {
 
 /** Number of messages per commit. */
 const together = 200;
-const day = 86_400_000;
 
 /**
  * Deletes the texts of messages that exceed the limits for age or number, as if their senders had deleted

@@ -1,6 +1,7 @@
 import { printable } from '../../../client/display-text/printable.js';
 import { serverClock } from '../../../client/transport/server-clock.js';
 import type { Invitation } from '../../../client/types.js';
+import { day } from '../../../platform/time/durations.js';
 import type { Key } from '../../input/key-parser.js';
 import { shortcut } from '../../input/shortcut.js';
 import type { Hint } from '../../input/shortcut.js';
@@ -13,7 +14,6 @@ import type { Panel, PanelOpener, View } from '../../widgets/panel.js';
 import { askHistory } from './group-panel.js';
 import type { GroupPanelDependencies } from './group-panel.js';
 
-const day = 86_400_000;
 /** Servers allow 30 days by their own clocks, which may differ from this one. */
 const month = 30 * day - 3_600_000;
 

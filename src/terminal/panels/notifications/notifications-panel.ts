@@ -7,6 +7,7 @@ import {
 import type { OwnQuietHours } from '../../../client/state/own-quiet-hours.js';
 import { serverClock } from '../../../client/transport/server-clock.js';
 import type { Conversation, Notifications } from '../../../client/types.js';
+import { hour } from '../../../platform/time/durations.js';
 import { dateAndTime } from '../../render/dates.js';
 import { ChoicePanel } from '../../widgets/choice-panel.js';
 import type { PanelOpener } from '../../widgets/panel.js';
@@ -14,7 +15,6 @@ import { ConversationQuietPanel, conversationQuietText } from './quiet-panel.js'
 
 type Level = Notifications['level'];
 
-const hour = 3_600_000;
 const levels: Readonly<Record<Level, string>> = {
   all: 'all messages',
   mentions: 'mentions',

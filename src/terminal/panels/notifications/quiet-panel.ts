@@ -7,6 +7,7 @@ import type { WeeklyHours } from '../../../client/rules/quiet-hours.js';
 import type { OwnQuietHours } from '../../../client/state/own-quiet-hours.js';
 import { serverClock } from '../../../client/transport/server-clock.js';
 import type { Conversation } from '../../../client/types.js';
+import { hour } from '../../../platform/time/durations.js';
 import { clockTime, dateAndTime, sameDay } from '../../render/dates.js';
 import { ChoicePanel } from '../../widgets/choice-panel.js';
 import type { Choice } from '../../widgets/choice-panel.js';
@@ -16,7 +17,6 @@ import type { PanelOpener } from '../../widgets/panel.js';
 
 type Parts = { readonly quiet: OwnQuietHours; readonly say: (text: string) => void };
 
-const hour = 3_600_000;
 const example = 'For example, "22:00-7:00" or "mon-fri 22:00-7:00 sat,sun 0:00-24:00".';
 
 /** When messages notify the person of nothing, on all devices, and what comes through. */

@@ -5,6 +5,7 @@ import { areLinksLocal, linkOrigin, manualOrigin } from '../../session/service-a
 import { RadioGroup } from '../../ui/controls/radio-group.js';
 import { t } from '../../i18n/translate.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
+import { day } from '../../../../src/platform/time/durations.js';
 import { usePeople, useSession } from '../../session/session-context.js';
 import { useRegistration } from '../../session/use-registration.js';
 import { Button } from '../../ui/controls/button.js';
@@ -19,7 +20,6 @@ import { EmptyState } from '../../ui/layout/empty-state.js';
 import styles from '../../ui/styles/details.module.css';
 import rowStyles from './invitations.module.css';
 
-const day = 86_400_000;
 const times = [1, 7, 30];
 /** 0: any number. */
 const uses = [1, 10, 0];

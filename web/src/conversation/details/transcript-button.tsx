@@ -3,6 +3,7 @@ import type { SubmitEvent } from 'react';
 import type { TranscriptFormat } from '../../../../src/client/transcript/formats.js';
 import { transcriptDocument } from '../../../../src/client/transcript/transcript-document.js';
 import type { Conversation } from '../../../../src/client/types.js';
+import { minute } from '../../../../src/platform/time/durations.js';
 import { downloadFile } from '../../browser/download.js';
 import { t } from '../../i18n/translate.js';
 import { useSession } from '../../session/session-context.js';
@@ -18,7 +19,6 @@ import ownStyles from './transcript-button.module.css';
 
 type Props = { readonly conversation: Conversation };
 
-const minute = 60_000;
 const formats = [
   ['html', 'HTML'],
   ['markdown', 'Markdown'],

@@ -1,5 +1,6 @@
 import { maxScheduleDelay } from '../../../../src/client/rpc/scheduled-client.js';
 import type { Time } from '../../../../src/client/types.js';
+import { hour } from '../../../../src/platform/time/durations.js';
 
 // Times are in the device's time zone. Days are counted in the calendar, because they have 23 or 25 hours when the
 // clocks change.
@@ -13,7 +14,6 @@ export type TimeFields = { readonly day: string; readonly clock: string };
 export type TimeProblem = 'incomplete' | 'skipped' | 'past' | 'far';
 
 const morning = 9;
-export const hour = 3_600_000;
 
 /** On a Sunday, tomorrow stands for Monday as well. */
 export function usualTimes(now: Time): readonly UsualTime[] {

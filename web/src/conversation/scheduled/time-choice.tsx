@@ -2,6 +2,7 @@ import { useState } from 'react';
 import type { ReactNode } from 'react';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
 import type { Time } from '../../../../src/client/types.js';
+import { hour } from '../../../../src/platform/time/durations.js';
 import { ownZone, placeOf } from '../../notifications/quiet-hours/use-quiet.js';
 import { Button } from '../../ui/controls/button.js';
 import choice from '../../ui/styles/choice.module.css';
@@ -9,7 +10,7 @@ import { TextField } from '../../ui/controls/text-field.js';
 import { clockTime } from '../../ui/time/times.js';
 import { t } from '../../i18n/translate.js';
 import styles from './scheduled.module.css';
-import { fieldsOf, hour, timeOf, usualTimes } from './send-times.js';
+import { fieldsOf, timeOf, usualTimes } from './send-times.js';
 import type { TimeFields, TimeProblem, UsualTime } from './send-times.js';
 import { dayText } from './time-text.js';
 

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import type { SubmitEvent } from 'react';
 import { nextMorning } from '../../../../src/client/input/next-morning.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
+import { hour } from '../../../../src/platform/time/durations.js';
 import { fieldValueOf } from '../../people/status/status-expiry.js';
 import { Button } from '../../ui/controls/button.js';
 import { TextField } from '../../ui/controls/text-field.js';
@@ -15,7 +16,6 @@ import { openQuietSettings } from './settings-link.js';
 import { useQuiet } from './use-quiet.js';
 import styles from './quiet-dialog.module.css';
 
-const hour = 3_600_000;
 const lengths = [
   ['quiet.forHalfHour', hour / 2],
   ['quiet.forHour', hour],

@@ -1,5 +1,6 @@
 import { nextMorning } from '../../../../src/client/input/next-morning.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
+import { hour } from '../../../../src/platform/time/durations.js';
 import { Button } from '../../ui/controls/button.js';
 import { MoonIcon } from '../../ui/icons/icons.js';
 import { Notice } from '../../ui/feedback/notice.js';
@@ -8,8 +9,6 @@ import { useAction } from '../../ui/feedback/use-action.js';
 import { t } from '../../i18n/translate.js';
 import { useQuiet } from './use-quiet.js';
 import styles from './quiet-section.module.css';
-
-const hour = 3_600_000;
 
 /** Whether it is quiet now, with buttons that change it at once. */
 export function QuietNow() {

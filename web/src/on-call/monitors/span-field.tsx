@@ -1,12 +1,13 @@
 import { useId } from 'react';
+import { unitSeconds, timeUnits } from '../../../../src/platform/time/time-units.js';
+import type { TimeUnit } from '../../../../src/platform/time/time-units.js';
 import { t } from '../../i18n/translate.js';
-import { inLargestUnit, units, unitSeconds } from '../../maintenance/time-text.js';
-import type { Unit } from '../../maintenance/time-text.js';
+import { inLargestUnit } from '../../maintenance/time-text.js';
 import fields from '../../ui/controls/text-field.module.css';
 import styles from './monitors.module.css';
 
 /** A length of time as it was typed. */
-export type Span = { readonly count: string; readonly unit: Unit };
+export type Span = { readonly count: string; readonly unit: TimeUnit };
 
 export function spanOf(seconds: number): Span {
   const { count, unit } = inLargestUnit(seconds);
@@ -48,9 +49,9 @@ export function SpanField({ label, hint, problem, value, onValue }: SpanFieldPro
           aria-label={t('monitors.unitOf', { label })}
           className={fields.input}
           value={value.unit}
-          onChange={({ target }) => onValue({ ...value, unit: target.value as Unit })}
+          onChange={({ target }) => onValue({ ...value, unit: target.value as TimeUnit })}
         >
-          {units.map((unit) => (
+          {timeUnits.map((unit) => (
             <option key={unit} value={unit}>
               {t(`monitors.units.${unit}`, { count: Number(value.count) })}
             </option>

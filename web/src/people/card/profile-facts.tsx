@@ -2,7 +2,7 @@ import { useEffect, useSyncExternalStore } from 'react';
 import type { ReactNode } from 'react';
 import { isBot, unmarked } from '../../../../src/client/display-text/people-text.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
-import { minute } from '../../../../src/model/content/durations.js';
+import { minute } from '../../../../src/platform/time/durations.js';
 import { locale } from '../../i18n/language.js';
 import { t } from '../../i18n/translate.js';
 import { formatRoute } from '../../navigation/route.js';

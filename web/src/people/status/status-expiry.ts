@@ -1,5 +1,5 @@
 import type { Time } from '../../../../src/client/types.js';
-import { minute } from '../../../../src/model/content/durations.js';
+import { minute } from '../../../../src/platform/time/durations.js';
 
 /** The choices under "Clear after". */
 export const expiries = ['halfHour', 'hour', 'today', 'week', 'custom', 'never'] as const;

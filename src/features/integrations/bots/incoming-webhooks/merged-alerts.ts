@@ -6,7 +6,8 @@ import { transact } from '../../../../chat/store-access/transaction.js';
 import type { RowOf, RowRange } from '../../../../chat/tables/table.js';
 import { stormLimits } from '../../../../model/bots.js';
 import type { UrgentState } from '../../../../model/content/urgent.js';
-import { hashOf, hour } from './post-steps.js';
+import { hour } from '../../../../platform/time/durations.js';
+import { hashOf } from './post-steps.js';
 import { webhookTables } from './webhook-tables.js';
 import type { StormId } from './webhook-tables.js';
 

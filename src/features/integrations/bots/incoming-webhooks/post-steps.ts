@@ -1,12 +1,12 @@
 import { createHash } from 'node:crypto';
 import type { Time } from '../../../../chat/context/types.js';
+import { hour } from '../../../../platform/time/durations.js';
 import type { Alert } from './incoming-post.js';
 import type { PostRecord, PostRow } from './webhook-tables.js';
 
 // Decides what a request does to the message that earlier requests about its subject have posted. Edits notify nobody, so
 // news that people must not miss also gets a short reply.
 
-export const hour = 3_600_000;
 /** Milliseconds after its last request for which a message is remembered. */
 export const postLifetime = 8 * 24 * hour;
 /** Milliseconds within which an equal request of a sender that retries is taken for a retry. */

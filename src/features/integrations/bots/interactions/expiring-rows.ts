@@ -13,11 +13,11 @@ import { tables } from '../../../../chat/tables/tables.js';
 import { DurableTimers } from '../../../../chat/tasks/durable-timers.js';
 import type { TimerOutcome } from '../../../../chat/tasks/durable-timers.js';
 import { clientIdPattern } from '../../../../model/limits.js';
+import { hour } from '../../../../platform/time/durations.js';
 import { botReasons } from '../reasons.js';
 import { interactionTables } from './interaction-tables.js';
 import type { Expiring, PressRecord } from './interaction-tables.js';
 
-const hour = 3_600_000;
 const rowsPerCommit = 50;
 
 type Item = Expiring & { readonly id: string };

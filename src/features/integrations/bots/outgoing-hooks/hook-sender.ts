@@ -7,6 +7,7 @@ import { readRow } from '../../../../chat/store-access/read-rows.js';
 import { readRewind } from '../../../../chat/store-access/rewind.js';
 import { tryTransact } from '../../../../chat/store-access/transaction.js';
 import { isBot } from '../../../../model/bots.js';
+import { minute } from '../../../../platform/time/durations.js';
 import type { Store } from '../../../../storage/kv/store.js';
 import { botCaller } from '../accounts/bot-caller.js';
 import { isEphemeralResponse, responseText } from '../incoming-webhooks/slack-post.js';
@@ -19,7 +20,6 @@ import { isTaken, problemOf } from './hook-client.js';
 import type { HookResponse, HookClient } from './hook-client.js';
 import { argumentsIn, eventId, isReported, pressRequest, requestFor } from './hook-events.js';
 
-const minute = 60_000;
 /** Milliseconds for which an event is tried. */
 const eventPatience = 24 * 60 * minute;
 /** The same for a command, from the time when it was written: nobody wants it to be carried out hours later. */

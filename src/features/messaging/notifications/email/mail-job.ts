@@ -12,6 +12,7 @@ import type { RowOf } from '../../../../chat/tables/table.js';
 import { tables } from '../../../../chat/tables/tables.js';
 import { SingletonJob } from '../../../../chat/tasks/singleton-job.js';
 import { backOffDelay } from '../../../../platform/retry/back-off.js';
+import { minute } from '../../../../platform/time/durations.js';
 import { withReadBarrier } from '../../../../storage/kv/read-barrier.js';
 import { StoreError } from '../../../../storage/kv/store-error.js';
 import type { DigestMaker } from './digest-maker.js';
@@ -21,7 +22,6 @@ import { mailTables } from './mail-tables.js';
 import type { MailBoxRecord } from './mail-tables.js';
 import type { Mailer } from './mailer.js';
 
-const minute = 60_000;
 /** Milliseconds between two looks for new messages of somebody who is away. */
 const lookPause = 10 * minute;
 /** Milliseconds between attempts to send a letter. */

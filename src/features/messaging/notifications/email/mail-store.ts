@@ -5,6 +5,7 @@ import { callerAccount, callerProfile } from '../../../../chat/people/account-lo
 import { read, readRow } from '../../../../chat/store-access/read-rows.js';
 import { firstSchemaWith, hasSchema, requireSchema } from '../../../../chat/store-access/schema.js';
 import { transact } from '../../../../chat/store-access/transaction.js';
+import { day } from '../../../../platform/time/durations.js';
 import type { Store } from '../../../../storage/kv/store.js';
 import { codeEmail, testEmail } from './email-templates.js';
 import { mailAddress } from './mail-address.js';
@@ -20,7 +21,6 @@ const codeTime = 3_600_000;
 const mostTries = 5;
 /** Codes that a person can ask for in a day, so that nobody is flooded with them. */
 const mostCodes = 5;
-const day = 86_400_000;
 
 /** What a person wants to be sent. */
 export type MailSettingsUpdate = {

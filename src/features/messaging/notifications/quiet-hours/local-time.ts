@@ -1,8 +1,7 @@
 import type { Time } from '../../../../chat/context/types.js';
 import { formatOf } from '../../../../chat/people/time-zone.js';
+import { day, minute } from '../../../../platform/time/durations.js';
 
-const minute = 60_000;
-export const day = 86_400_000;
 /** Time zones change their offset only at such times. */
 const quarter = 15 * minute;
 

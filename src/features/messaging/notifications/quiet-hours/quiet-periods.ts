@@ -1,6 +1,7 @@
 import type { Time } from '../../../../chat/context/types.js';
 import type { QuietPeriod, QuietRules } from '../../../../model/quiet/quiet-hours.js';
-import { LocalTime, day } from './local-time.js';
+import { day } from '../../../../platform/time/durations.js';
+import { LocalTime } from './local-time.js';
 import type { HoursRecord, QuietRecord } from './quiet-tables.js';
 
 /** Finds when somebody has quiet hours. */

@@ -7,6 +7,7 @@ import { read, readRow } from '../../../../chat/store-access/read-rows.js';
 import { requireSchema } from '../../../../chat/store-access/schema.js';
 import { tables } from '../../../../chat/tables/tables.js';
 import type { QuietHours } from '../../../../model/quiet/quiet-hours.js';
+import { week } from '../../../../platform/time/durations.js';
 import { changedQuiet, decodeHours } from './quiet-changes.js';
 import type { QuietChange } from './quiet-changes.js';
 import { QuietPeriods } from './quiet-periods.js';
@@ -14,7 +15,6 @@ import { neverQuiet, quietTables } from './quiet-tables.js';
 import type { QuietRecord } from './quiet-tables.js';
 
 /** Milliseconds before and after now for which clients are told when it is quiet. */
-const week = 7 * 86_400_000;
 
 /** The first schema that knows `urgent` in the record. */
 const urgentSchema = 6;

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { SubmitEvent } from 'react';
 import type { Schedule, ShiftPart } from '../../../../../src/client/rpc/on-call-client.js';
-import { hour } from '../../../../../src/model/content/durations.js';
+import { hour } from '../../../../../src/platform/time/durations.js';
 import { t } from '../../../i18n/translate.js';
 import { bareName } from '../../../people/name-search.js';
 import { PersonField } from '../../../people/person-field.js';

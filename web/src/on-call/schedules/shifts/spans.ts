@@ -1,6 +1,6 @@
 import type { Gap, ScheduleCalendar, Shift } from '../../../../../src/client/rpc/on-call-client.js';
 import type { Time } from '../../../../../src/client/types.js';
-import { hour } from '../../../../../src/model/content/durations.js';
+import { hour } from '../../../../../src/platform/time/durations.js';
 
 /** A shift, or a time without one. */
 export type Span =

@@ -3,7 +3,7 @@ import { OnCallClient } from '../../../../../src/client/rpc/on-call-client.js';
 import type { Schedule } from '../../../../../src/client/rpc/on-call-client.js';
 import { serverClock } from '../../../../../src/client/transport/server-clock.js';
 import type { Time } from '../../../../../src/client/types.js';
-import { minute } from '../../../../../src/model/content/durations.js';
+import { minute } from '../../../../../src/platform/time/durations.js';
 import { t } from '../../../i18n/translate.js';
 import { useChat, useSession } from '../../../session/session-context.js';
 import { useLiveList } from '../../../session/use-live-list.js';

@@ -84,6 +84,7 @@ export class SimulatedNode extends Process implements ServerContext<Chat> {
       },
       clock: new ServiceClock({ wall: Date.now, monotonic: elapsed }, true),
       conditions: new Conditions(this.logger, undefined, { rest }),
+      reports: { unindexedMessages: 0 },
       quotaBytes: 0,
       leaderChanges: 0,
     };

@@ -1,6 +1,5 @@
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
-import type { Logger } from 'pino';
 import { WebLinkReader } from '../adapters/link-previews/web-link-reader.js';
 import { OidcProvider } from '../adapters/oidc/oidc-provider.js';
 import { HookPost } from '../adapters/outgoing-hooks/hook-post.js';
@@ -18,7 +17,6 @@ import type { BlobReconcilerOptions } from '../chat/blob-replication/blob-reconc
 import { noHookClient } from '../features/integrations/bots/outgoing-hooks/hook-client.js';
 import { createChat } from '../features/create-chat.js';
 import type { Pictures } from '../features/messaging/files/pictures.js';
-import type { Contacts } from '../features/paging/operator-contacts/operator-contacts.js';
 import { PackFiles } from '../chat/packs/pack-files.js';
 import { Packer } from '../chat/packs/packer.js';
 import type { PacksOptions } from '../chat/packs/packs.js';
@@ -32,12 +30,10 @@ import type { BlockScheduler } from '../storage/blobs/block-scheduler.js';
 import type { Store } from '../storage/kv/store.js';
 import { Argon2Hasher } from '../adapters/passwords/argon2-hasher.js';
 import { openLdap, reportLdap } from './open-ldap.js';
-import type { Backend } from '../node/backends/backend.js';
 import type { RestoreGate } from '../operations/backup/restore-gate.js';
 import { damageConditions } from '../node/blobs/damage-condition.js';
 import { fileReserve } from '../node/blobs/files-folder.js';
 import { ScrubFile } from '../node/blobs/scrub-file.js';
-import type { Config } from '../config/config.js';
 import { DeliveryHealth } from '../operations/health/delivery-health.js';
 import { ErasingJobs } from '../node/erasure/erasing-jobs.js';
 import { indexNotErased } from '../node/erasure/erasure-conditions.js';
@@ -51,27 +47,16 @@ import { isPlannedWork } from '../node/conditions/planned-work.js';
 import { OldCopies } from '../node/erasure/old-copies.js';
 import { linkOrigins } from '../rpc/http/page-link.js';
 import { processImporter } from '../operations/import-process/run-importer.js';
-import type { JobMetrics } from '../operations/metrics/job-metrics.js';
-import type { StoreMetrics } from '../operations/metrics/store-metrics.js';
 import type { Addresses } from '../rpc/request-context.js';
+import type { ServerParts } from './server-parts.js';
 
 /** Maximum number of milliseconds between the surveys of a packer that has no feed. */
 const importSurveyInterval = 20_000;
 
-export type ChatParts = {
-  readonly config: Config;
-  readonly logger: Logger;
-  /** The PATH in which programs for pictures are found. */
-  readonly path: string | undefined;
-  /** The data folder of this server alone. */
-  readonly folder: string;
-  readonly backend: Backend;
-  readonly metrics: StoreMetrics;
-  readonly jobMetrics: JobMetrics;
+export type ChatParts = ServerParts & {
   readonly turns: BlockScheduler;
   readonly addresses: () => Addresses;
   readonly gate: () => RestoreGate | undefined;
-  readonly saveContacts?: (contacts: Contacts) => Promise<void>;
 };
 
 /** Creates the chat with the adapters that the configuration asks for. */
@@ -98,7 +83,9 @@ export class ChatWiring {
     backend.cluster.conditions.watch(() => (this.isIndexStuck ? [indexNotErased(nodeId)] : []));
     this.oldCopies = new OldCopies(nodeId, config.serverData, backend.cluster.clock.now, logger);
     backend.cluster.conditions.watch(() => this.oldCopies.conditions);
-    this.erasingJobs = new ErasingJobs(nodeId, parts.jobMetrics, () => Boolean(backend.missing?.bytes));
+    this.erasingJobs = new ErasingJobs(nodeId, parts.jobMetrics, () =>
+      Boolean(backend.cluster.reports.missing?.bytes),
+    );
     backend.cluster.conditions.watch(() => this.erasingJobs.conditions);
     this.deliveries = new DeliveryHealth(nodeId);
     backend.cluster.conditions.watch(() => this.deliveries.conditions);
@@ -248,7 +235,7 @@ export class ChatWiring {
     const { backend, folder, logger } = this.parts;
     return {
       onMissing: (missing) => {
-        backend.missing = missing;
+        backend.cluster.reports.missing = missing;
       },
       onUnrepairable: (unrepairable) => {
         this.unrepairable = unrepairable;
@@ -269,7 +256,7 @@ export class ChatWiring {
         return space === SpaceLevel.LOW || space === SpaceLevel.FULL;
       },
       onTotals: (totals) => {
-        backend.cluster.packs = totals;
+        backend.cluster.reports.packs = totals;
       },
     };
   }
@@ -284,7 +271,7 @@ export class ChatWiring {
       }),
       askOthers: async (query) => this.parts.backend.searchRemoteIndexes(query),
       onMissing: (messages) => {
-        this.parts.backend.unindexedMessages = messages;
+        this.parts.backend.cluster.reports.unindexedMessages = messages;
       },
     };
   }

@@ -1,4 +1,6 @@
-import type { Route } from '../rpc/route.js';
+import type { ConfiguredSecrets } from '../config/configured-secrets.js';
+import type { Chat } from '../features/create-chat.js';
+import type { Route, Routes } from '../rpc/route.js';
 import { authorityRoutes } from '../node/routes/authority-routes.js';
 import { backupRoutes } from '../operations/routes/backup-routes.js';
 import { certificateRoutes } from '../node/routes/certificate-routes.js';
@@ -12,6 +14,7 @@ import { leadershipRoutes } from '../node/routes/leadership-routes.js';
 import { messageChangeRoutes } from '../transport/routes/message-change-routes.js';
 import { messageRoutes } from '../transport/routes/message-routes.js';
 import { coreNodeRoutes } from '../node/routes/node-routes.js';
+import type { NodeServer } from '../node/routes/node-server.js';
 import { peopleRoutes } from '../transport/routes/people-routes.js';
 import { personalRoutes } from '../transport/routes/personal-routes.js';
 import { preferenceRoutes } from '../transport/routes/preference-routes.js';
@@ -21,10 +24,19 @@ import { streamRoutes } from '../transport/routes/stream-routes.js';
 import { supportRoutes } from '../operations/routes/support-routes.js';
 import { threadRoutes } from '../transport/routes/thread-routes.js';
 import { upgradeRoutes } from '../node/routes/upgrade-routes.js';
+import type { BackupScheduler } from '../node/status/backup-scheduler.js';
 import { secretRoutes } from '../operations/routes/secret-routes.js';
+import type { Diagnostics } from '../operations/routes/support-routes.js';
 import { urgentRoutes } from '../transport/routes/urgent-routes.js';
 
-const coreRoutes: readonly Route[] = [
+/** What the routes of the node and of operations find in `call.server`. */
+export type RouteServer = NodeServer & {
+  readonly scheduledBackups: BackupScheduler;
+  readonly configuredSecrets: ConfiguredSecrets;
+  diagnostics(): Promise<Diagnostics>;
+};
+
+const coreRoutes: Routes<Chat, RouteServer> = [
   ...authorityRoutes,
   ...backupRoutes,
   ...certificateRoutes,

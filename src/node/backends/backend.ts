@@ -1,4 +1,3 @@
-import type { MissingBlobs } from '../../chat/blob-replication/blob-reconciler.js';
 import type { LiveShare } from '../../chat/presence/live-signals.js';
 import type { IndexResponse, IndexQuery } from '../../features/messaging/search/search-index.js';
 import type { Electorate } from '../../features/identity/single-sign-on/break-glass/outage-votes.js';
@@ -10,6 +9,13 @@ import type { ZoneCluster } from '../dns/cluster-zone.js';
 import type { OwnAddresses } from '../peers/node-directory.js';
 import type { Addresses } from '../../rpc/request-context.js';
 import type { Cluster } from '../status/cluster.js';
+
+/** What a node's chat does for the other nodes. */
+export interface PeerChat {
+  readonly executeForwarded: ExecuteForwarded;
+  /** Called when another node can be reached again. */
+  repairCopies(): void;
+}
 
 /** The data of a server, which is kept alone or in a cluster. */
 export interface Backend {
@@ -37,18 +43,12 @@ export interface Backend {
   readonly verified?: Promise<void>;
   /** Where the content of files is stored. Call it once, after `start`. `turns`: of all files of this server. */
   openBlobs(turns: BlockScheduler): Promise<BlobStore>;
-  /** What this server still has to copy from others, for its status. Undefined until it has checked. */
-  missing: MissingBlobs | undefined;
   /** The IP address that the Raft port listens on; undefined for a single server. */
   readonly raftHost?: string;
   /** As `WriterOptions.remote`; undefined for a single server. */
   readonly remoteWriter?: (failed?: readonly RemoteWriter[]) => RemoteWriter | undefined;
-  /** Set once this server can execute the operations of other nodes. */
-  executeForwarded?: ExecuteForwarded;
-  /** Called when another node can be reached again. */
-  onPeerBack?: () => void;
-  /** Messages that are missing in this server's search index, for its status. */
-  unindexedMessages: number;
+  /** Call it once the chat has started. Undefined for a single server. */
+  serve?(chat: PeerChat): void;
   /** Searches the index of another node that has all of these conversations. Undefined if there is none. */
   searchRemoteIndexes(query: IndexQuery): Promise<IndexResponse | undefined>;
   /** Sets the addresses that clients and other nodes are given for this server. */

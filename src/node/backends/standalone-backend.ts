@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { Logger } from 'pino';
 import { NodeHealth, NodeRole, SpaceLevel } from '../../api/holdfast/v1/cluster_pb.js';
 import { nothingMissing } from '../../chat/blob-replication/blob-reconciler.js';
+import type { MissingBlobs } from '../../chat/blob-replication/blob-reconciler.js';
 import { tables } from '../../chat/tables/tables.js';
 import { importUnfinished } from '../../chat/store-access/import-state.js';
 import { readIncarnation } from '../../chat/store-access/incarnation.js';
@@ -40,7 +41,7 @@ import { build, version } from '../../process/version.js';
 import { announcedAddresses } from '../public-url/announced-addresses.js';
 import { DamagedRows } from '../repair/damaged-rows.js';
 import type { Addresses } from '../../rpc/request-context.js';
-import type { Cluster, ClusterStatus, NodeStatus } from '../status/cluster.js';
+import type { Cluster, ClusterStatus, NodeStatus, ChatReports } from '../status/cluster.js';
 import type { Backend } from './backend.js';
 import { isInForce, readHold } from './hold-file.js';
 import { UpgradeHold } from './upgrade-hold.js';
@@ -86,9 +87,10 @@ export class StandaloneBackend implements Backend, Cluster {
   readonly quotaBytes = 0;
   readonly requestTimeout = undefined;
   readonly leaderChanges = 0;
-  missing = nothingMissing;
-  unindexedMessages = 0;
-  packs: Cluster['packs'];
+  readonly reports: ChatReports & { missing: MissingBlobs } = {
+    missing: nothingMissing,
+    unindexedMessages: 0,
+  };
   readonly failure: Promise<Error>;
   readonly conditions: Conditions;
   private readonly erasure: DatabaseErasure;
@@ -257,16 +259,17 @@ export class StandaloneBackend implements Backend, Cluster {
       health: this.ready ? NodeHealth.HEALTHY : NodeHealth.NO_QUORUM,
       version,
       build,
-      missingFileBytes: BigInt(this.missing.bytes),
+      missingFileBytes: BigInt(this.reports.missing.bytes),
       ...this.underReplicated,
       ...encodeClock(this.clock.read()),
-      unindexedMessages: BigInt(this.unindexedMessages),
+      unindexedMessages: BigInt(this.reports.unindexedMessages),
     };
   }
 
   private get underReplicated() {
     // With a bucket, `missing` is what this server has and must move there.
-    const { files, packs } = this.options.config.files.s3?.retire === false ? nothingMissing : this.missing;
+    const { files, packs } =
+      this.options.config.files.s3?.retire === false ? nothingMissing : this.reports.missing;
     return { underReplicatedFiles: files, underReplicatedPacks: packs };
   }
 

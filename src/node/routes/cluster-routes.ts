@@ -22,7 +22,8 @@ const statusPolicy = { ...sessionOrOperator, bots: 'read', breakGlass: true, pri
 export const clusterRoutes: Routes<Chat, NodeServer> = [
   unary(method.getStatus, 'read', statusPolicy, async (call, request) => {
     const { cluster } = call.server;
-    const { quotaBytes, packs } = cluster;
+    const { quotaBytes } = cluster;
+    const { packs } = cluster.reports;
     const mayProbe = request.probeRaftPort && call.operator !== undefined;
     const [status, raftProbes = [], schedule] = await Promise.all([
       cluster.status(),

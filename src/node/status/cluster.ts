@@ -1,6 +1,7 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 
 import type { NodeSchema } from '../../api/holdfast/v1/cluster_pb.js';
+import type { MissingBlobs } from '../../chat/blob-replication/blob-reconciler.js';
 import type { PackTotals } from '../../chat/packs/pack-tables.js';
 import type { NodeView } from '../../rpc/node-view.js';
 import type { ReplicatedBlobs } from '../blobs/replicated-blobs.js';
@@ -31,6 +32,16 @@ export type ClusterStatus = Partial<SiteStatus> & {
   readonly faultsToleratedMax: number;
   /** Of all nodes and the cluster. */
   readonly conditions?: ListedCondition[];
+};
+
+/** What the chat's jobs have last reported, for the status. */
+export type ChatReports = {
+  /** What this server still has to copy from others. Undefined until it has checked. */
+  missing?: MissingBlobs;
+  /** Messages that are missing in this server's search index. */
+  unindexedMessages: number;
+  /** What all packs contain, as this node has last heard. Undefined until there is something to pack. */
+  packs?: PackTotals | undefined;
 };
 
 /** What a server knows of itself and of the other nodes. */
@@ -76,8 +87,7 @@ export interface Cluster extends NodeView {
   readonly pki?: Pick<NodePki, 'rotate' | 'progress' | 'reissue' | 'audit'> | undefined;
   /** Undefined unless this is a managed node. */
   readonly joining?: Joining | undefined;
-  /** What all packs contain, as this node has last heard. Undefined until there is something to pack. */
-  packs?: PackTotals | undefined;
+  readonly reports: ChatReports;
   /** Undefined if there are no other nodes. */
   readonly forwardingTarget?: ForwardingTarget;
   /** Undefined if there are no other nodes. Only reads while this one is starting. */

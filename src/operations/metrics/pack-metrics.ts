@@ -1,6 +1,6 @@
 import { Gauge } from 'prom-client';
 import type { Registry } from 'prom-client';
-import type { Cluster } from '../../node/status/cluster.js';
+import type { ChatReports } from '../../node/status/cluster.js';
 
 const figures = [
   { name: 'holdfast_packed_messages', of: 'messages', help: 'Old messages stored in packs' },
@@ -17,13 +17,13 @@ const figures = [
 ] as const;
 
 /** All nodes show the same figures, those of the whole service. */
-export function addPackMetrics(registry: Registry, cluster: Pick<Cluster, 'packs'>): void {
+export function addPackMetrics(registry: Registry, reports: Pick<ChatReports, 'packs'>): void {
   for (const { name, of, help } of figures) {
     const gauge: Gauge = new Gauge({
       name,
       help,
       registers: [],
-      collect: () => gauge.set(cluster.packs?.[of] ?? 0),
+      collect: () => gauge.set(reports.packs?.[of] ?? 0),
     });
     registry.registerMetric(gauge);
   }

@@ -14,8 +14,6 @@ import { QuietPeriods } from './quiet-periods.js';
 import { neverQuiet, quietTables } from './quiet-tables.js';
 import type { QuietRecord } from './quiet-tables.js';
 
-/** Milliseconds before and after now for which clients are told when it is quiet. */
-
 /** The first schema that knows `urgent` in the record. */
 const urgentSchema = 6;
 

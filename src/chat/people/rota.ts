@@ -31,7 +31,7 @@ type Claim = Period & { readonly duty?: Duty; readonly isPending?: true };
 /** A schedule with its overrides. It does no I/O. */
 export class Rota {
   readonly clock: WallClock;
-  private readonly latestFirst: readonly OverrideRecord[];
+  readonly latestFirst: readonly OverrideRecord[];
   private readonly highestFirst: readonly (readonly [index: number, layer: StoredLayer])[];
   /** The latest claims. A step in `spans` outdates about one of them, and a schedule can have 30,000 steps in 100 days. */
   private ofOverrides: readonly Claim[] = [];

@@ -105,10 +105,8 @@ function remainderOf(period: Pick<ShiftPart, 'start' | 'end'>, now: Time): Pick<
 }
 
 /** The newest override that overlaps the period, if it has the same person and remaining time. */
-function sameAs(wanted: NewOverride, { overrides }: Rota, now: Time): OverrideRecord | undefined {
-  const [newest] = overrides
-    .filter(({ start, end }) => start < wanted.end && end > wanted.start)
-    .sort((a, b) => b.number - a.number);
+function sameAs(wanted: NewOverride, { latestFirst }: Rota, now: Time): OverrideRecord | undefined {
+  const newest = latestFirst.find(({ start, end }) => start < wanted.end && end > wanted.start);
   const isSame =
     newest?.accountId === wanted.accountId &&
     Math.max(newest.start, now) === wanted.start &&

@@ -1,7 +1,7 @@
 // What users paste into their own systems. docs/user/monitors.md has the same examples.
-import { day } from '../../../../src/platform/time/durations.js';
+import { unitSeconds } from '../../../../src/platform/time/time-units.js';
 
-const hour = 3_600;
+const { hour, day } = unitSeconds;
 
 /** Without a schedule if cron can't express the period. With several URLs, each is the fallback of the one before. */
 export function cronSnippet(urls: readonly string[], periodSeconds: number): string {

@@ -994,6 +994,7 @@ async function createWorld(): Promise<World> {
       ready: false,
       quotaBytes: 0,
       leaderChanges: 0,
+      reports: { unindexedMessages: 0 },
       clock: new ServiceClock(machineClock(), true),
       peerAccess: accessWith(secret),
       forwardingTarget: {

@@ -71,6 +71,7 @@ export async function startNode(
       ready: true,
       quotaBytes: 0,
       leaderChanges: 0,
+      reports: { unindexedMessages: 0 },
     },
     addresses: { servers: [], webServers: [pageOrigin] },
     limits: new RequestLimits(defaultLimits, now),

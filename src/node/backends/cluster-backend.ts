@@ -18,7 +18,6 @@ import { ServiceClock } from '../clock/service-clock.js';
 import { peerTlsOf } from '../../config/config.js';
 import type { ZoneCluster } from '../dns/cluster-zone.js';
 import { nameConditions } from '../conditions/name-conditions.js';
-import { runsJobs } from '../leadership/job-runner.js';
 import { clusterRequestTimeout } from '../../rpc/limits/request-deadline.js';
 import type { OwnAddresses } from '../peers/node-directory.js';
 import { standsInForOlder } from '../peers/older-leader.js';

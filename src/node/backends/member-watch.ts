@@ -1,4 +1,3 @@
-import { join } from 'node:path';
 import type { Engine } from '../../cluster/etcd-supervisor/engine.js';
 import { positionOf, sameMoment } from '../../cluster/etcd-supervisor/member-status.js';
 import type { CachedRead, MemberStatus } from '../../cluster/etcd-supervisor/member-status.js';

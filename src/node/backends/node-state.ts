@@ -1,7 +1,6 @@
 import type { MemberStatus } from '../../cluster/etcd-supervisor/member-status.js';
 import type { ClusterMember } from '../../cluster/etcd-supervisor/membership.js';
 import type { EtcdStore } from '../../storage/etcd/etcd-store.js';
-import { runsJobs } from '../leadership/job-runner.js';
 import type { OwnAddresses } from '../peers/node-directory.js';
 import type { ChatReports } from '../status/cluster.js';
 import type { PeerChat } from './backend.js';

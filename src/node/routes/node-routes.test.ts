@@ -5,7 +5,8 @@ import { NodeService, ReadPieceRequestSchema } from '../../api/holdfast/internal
 import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
 import { BlobError } from '../../storage/blobs/blob-store.js';
 import { DecodedRequests } from '../../rpc/limits/decoded-requests.js';
-import type { RequestContext } from '../../rpc/request-context.js';
+import { RequestContext } from '../../rpc/request-context.js';
+import type { ServerContext } from '../../rpc/request-context.js';
 import type { StreamRoute } from '../../rpc/route.js';
 import { coreNodeRoutes } from './node-routes.js';
 
@@ -17,12 +18,12 @@ const failing = (error: Error) => () => ({
 
 async function readWith(error: Error, cluster: object = {}) {
   const localChunks = { readHere: failing(error), readFromDisk: failing(new Error('only the disk')) };
-  const call = {
-    authorization: 'Bearer s',
+  const server = {
     limits: { decoded: new DecodedRequests() },
     cluster: { peerAccess: accessWith('s'), localChunks, ...cluster },
   };
-  const { items } = await readPiece.open(call as unknown as RequestContext, create(ReadPieceRequestSchema));
+  const call = new RequestContext(server as unknown as ServerContext, 'Bearer s', undefined, () => '');
+  const { items } = await readPiece.open(call, create(ReadPieceRequestSchema));
   return items.next();
 }
 

@@ -47,7 +47,7 @@ it('costs a few callers that wait for their answers less than a tenth', () => {
   expect(simulate(3).commits).toBeGreaterThan((0.9 * 3 * 10_000) / transaction);
 });
 
-test.each([
+it.each([
   { before: 7, took: 3, commits: 1, wait: 0 },
   { before: 64, took: 3, commits: 57, wait: 6 },
   { before: 64, took: 3, commits: 58, wait: 0 },
@@ -62,7 +62,7 @@ test.each([
   expect(pace.remaining(commits)).toBe(0);
 });
 
-test('a lone caller soon stops waiting for those who have left', () => {
+it('a lone caller soon stops waiting for those who have left', () => {
   const pace = new BatchPace(() => 0);
   pace.noteEnd(64, 3);
   pace.noteEnd(1, 3);

@@ -20,6 +20,7 @@ const noCluster = {
   ready: false,
   quotaBytes: 0,
   leaderChanges: 0,
+  reports: { unindexedMessages: 0 },
   clock: new ServiceClock(machineClock(), true),
 };
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { WebLinkReader } from '../adapters/link-previews/web-link-reader.js';
 import { OidcProvider } from '../adapters/oidc/oidc-provider.js';
 import { HookPost } from '../adapters/outgoing-hooks/hook-post.js';
-import { Paging } from '../adapters/phones/paging.js';
+import { Phones } from '../adapters/phones/phones.js';
 import { FilePictures } from '../adapters/pictures/file-pictures.js';
 import { WebPictures } from '../adapters/pictures/web-pictures.js';
 import { ThreadedPost } from '../adapters/push/threaded-post.js';
@@ -62,7 +62,7 @@ export type ChatParts = ServerParts & {
 /** Creates the chat with the adapters that the configuration asks for. */
 export class ChatWiring {
   readonly providers: readonly OidcProvider[];
-  readonly paging: Paging | undefined;
+  readonly paging: Phones | undefined;
   private readonly hasher = new Argon2Hasher();
   private pictures: FilePictures | undefined;
   private webPictures: WebPictures | undefined;
@@ -74,7 +74,7 @@ export class ChatWiring {
 
   constructor(private readonly parts: ChatParts) {
     const { config, logger, backend } = parts;
-    this.paging = config.paging && new Paging(config.paging, parts.addresses);
+    this.paging = config.paging && new Phones(config.paging, parts.addresses);
     this.providers = (config.signIn?.providers ?? []).map(
       (one) => new OidcProvider(one, logger, backend.cluster.clock.now),
     );

@@ -2,7 +2,7 @@ import { mkdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
-import { Paging } from '../../src/adapters/phones/paging.js';
+import { Phones } from '../../src/adapters/phones/phones.js';
 import { PushPost } from '../../src/adapters/push/push-post.js';
 import { WebPush } from '../../src/adapters/push/web-push.js';
 import { SmtpMail } from '../../src/adapters/smtp/smtp-mail.js';
@@ -123,7 +123,7 @@ async function startPeople(isMailInFile = true) {
     mail: isMailInFile
       ? { service: new SmtpMail(mail.settings), pages: () => [], patience: Infinity }
       : undefined,
-    paging: new Paging(world.paging, () => ({ url: undefined, webServers: [] })),
+    paging: new Phones(world.paging, () => ({ url: undefined, webServers: [] })),
     openMailServer: (login) => new SmtpMail(login),
     saveContacts: async (contacts) => alerts.saveContacts(contacts).then(() => void (saves += 1)),
   });

@@ -15,7 +15,7 @@ import { encodeHead } from '../../src/chat/membership/direct-heads.js';
 import { plainMessage } from '../../src/chat/message-log/message-log.js';
 import { checkText } from '../../src/chat/message-log/message-text.js';
 import { makeToken } from '../../src/chat/pagination/checked-token.js';
-import { Paging } from '../../src/chat/pagination/paging.js';
+import { Pagination } from '../../src/chat/pagination/pagination.js';
 import { parseWildcard } from '../../src/chat/pagination/wildcard.js';
 import { plainAccount } from '../../src/chat/tables/account-tables.js';
 import { tables } from '../../src/chat/tables/tables.js';
@@ -97,7 +97,7 @@ function tokens(): Target[] {
   const resume = ResumePosition.of(cursors).token(id, id);
   const query = ['accounts', '*'];
   const request = { pageSize: 0, pageToken: '' };
-  const page = new Paging(query, request, ['text']).tokenAt(['ann']);
+  const page = new Pagination(query, request, ['text']).tokenAt(['ann']);
   const corpus = [resume, page, `hf1_${id}${'a'.repeat(43)}`, 'a*b?c'].map((text) => Buffer.from(text));
   const read = (token: string) => {
     const parsed = ResumePosition.parse(token);
@@ -105,8 +105,8 @@ function tokens(): Target[] {
     parsed?.position.find(id);
     parsed?.position.token(id, id);
     parsed?.position.within(id, 5, 7)?.find('x');
-    expecting(ChatError, () => new Paging(query, { pageSize: 5, pageToken: token }, ['text', 'number']));
-    expecting(ChatError, () => new Paging(query, { pageSize: 5, pageToken: token }, ['text']));
+    expecting(ChatError, () => new Pagination(query, { pageSize: 5, pageToken: token }, ['text', 'number']));
+    expecting(ChatError, () => new Pagination(query, { pageSize: 5, pageToken: token }, ['text']));
   };
   return [
     {

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { callbackPaths } from '../../src/adapters/phones/callback-origins.js';
-import { Paging } from '../../src/adapters/phones/paging.js';
+import { Phones } from '../../src/adapters/phones/phones.js';
 import { twilioSignature } from '../../src/adapters/phones/twilio-signature.js';
 import { recordingCallbacks } from '../testkit/server/paging-node.js';
 import { mutate } from './mutator.js';
@@ -8,7 +8,7 @@ import type { Target } from './target.js';
 
 const url = 'http://127.0.0.1:1';
 const twilio = { url, accountSid: 'AC1', authToken: 'secret', from: '+15005550006', sms: true, voice: true };
-const { receiver } = new Paging({ twilio, callbacks: true }, () => ({ webServers: [url] }));
+const { receiver } = new Phones({ twilio, callbacks: true }, () => ({ webServers: [url] }));
 const form = Buffer.from(
   'AccountSid=AC1&From=%2B15005550100&Body=a%3Cb&Digits=1&CallStatus=failed&ErrorCode=13224',
 );

@@ -7,7 +7,7 @@ import { systemAccountId } from '../context/system-ids.js';
 import { ChatError } from '../errors/chat-error.js';
 import type { DirectConversations } from '../membership/direct-conversations.js';
 import { namePosition } from '../pagination/name-scan.js';
-import { Paging } from '../pagination/paging.js';
+import { Pagination } from '../pagination/pagination.js';
 import { callerProfile, transactAs } from '../people/account-lookup.js';
 import { isTeamReservation } from '../people/team-reservation.js';
 import { foldUsername, validateAnyName } from '../people/username.js';
@@ -64,7 +64,7 @@ export class BlockStore {
   async list(caller: Caller, request: PageRequest): Promise<Page<BlockedPerson>> {
     const { store } = this.context;
     const { accountId } = caller;
-    const paging = new Paging(['blocked', accountId], request, namePosition);
+    const pagination = new Pagination(['blocked', accountId], request, namePosition);
     await callerProfile(store, accountId);
     const [blocks] = await read(store, [tables.block.range(accountId)]);
     const profiles = await read(
@@ -75,14 +75,14 @@ export class BlockStore {
       .flatMap((block, i) => blockedPerson(block, profiles[i]) ?? [])
       .map((person) => ({ person, folded: foldUsername(person.username) }))
       .sort((a, b) => (a.folded < b.folded ? -1 : 1));
-    const after = paging.position?.[0] ?? '';
+    const after = pagination.position?.[0] ?? '';
     const rest = people.filter(({ folded }) => folded > after);
-    const page = rest.slice(0, paging.size);
+    const page = rest.slice(0, pagination.size);
     const last = page.at(-1);
     const more = last !== undefined && rest.length > page.length;
     return {
       items: page.map(({ person }) => person),
-      nextPageToken: more ? paging.tokenAt([last.folded]) : '',
+      nextPageToken: more ? pagination.tokenAt([last.folded]) : '',
     };
   }
 

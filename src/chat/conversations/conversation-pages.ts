@@ -1,5 +1,5 @@
 import type { Caller, Conversation, ConversationPage } from '../context/types.js';
-import { maxPageSize } from '../pagination/paging.js';
+import { maxPageSize } from '../pagination/pagination.js';
 import type { ListRequest } from './conversations.js';
 
 export type ConversationLister = { list(caller: Caller, request: ListRequest): Promise<ConversationPage> };

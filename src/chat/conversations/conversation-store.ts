@@ -20,7 +20,7 @@ import { movedTo } from '../membership/sections.js';
 import type { Sectioned } from '../membership/sections.js';
 import { countedAfter, endedMark, markPoint, unreadFromAfter } from '../membership/unread-marks.js';
 import type { MarkedFrom } from '../membership/unread-marks.js';
-import { Paging } from '../pagination/paging.js';
+import { Pagination } from '../pagination/pagination.js';
 import { callerProfile, transactAs } from '../people/account-lookup.js';
 import { readRow } from '../store-access/read-rows.js';
 import { readIn } from '../tables/group-tables.js';
@@ -59,18 +59,18 @@ export class ConversationStore {
   async list(caller: Caller, request: ListRequest): Promise<ConversationPage> {
     const { kinds = ['direct'], pinnedFirst = false } = request;
     const query = ['conversations', caller.accountId, ...kinds.filter((kind) => kind !== 'direct')];
-    const paging = new Paging(query, request, ['number', 'text']);
-    const [time, id] = paging.position ?? [];
+    const pagination = new Pagination(query, request, ['number', 'text']);
+    const [time, id] = pagination.position ?? [];
     const after = time === undefined || id === undefined ? undefined : { time, id };
     const [, { conversations, ranks, next, moreArchived }] = await Promise.all([
       callerProfile(this.context.store, caller.accountId),
       this.orders.page(
         { accountId: caller.accountId, kinds, pinnedFirst, onlyGroup: onlyGroupOf(caller) },
         after,
-        paging.size,
+        pagination.size,
       ),
     ]);
-    const page = paging.begin<Conversation>();
+    const page = pagination.begin<Conversation>();
     await page.fill(conversations, async (some) => this.show(caller.accountId, some));
     const count = page.isFull
       ? ranks.findIndex((rank) => rank.id === page.items.at(-1)?.id) + 1
@@ -78,7 +78,7 @@ export class ConversationStore {
     const end = page.isFull ? ranks[count - 1] : next;
     return {
       items: page.items,
-      nextPageToken: end ? paging.tokenAt([end.time, end.id]) : '',
+      nextPageToken: end ? pagination.tokenAt([end.time, end.id]) : '',
       ...((moreArchived || ranks.slice(count).some(({ archived }) => archived)) && { moreArchived: true }),
     };
   }

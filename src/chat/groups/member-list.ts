@@ -4,7 +4,7 @@ import type { Caller, Member, Page } from '../context/types.js';
 import type { Accesses } from '../membership/access.js';
 import { authorize } from '../membership/group-permissions.js';
 import { namePosition, scanNames } from '../pagination/name-scan.js';
-import { Paging } from '../pagination/paging.js';
+import { Pagination } from '../pagination/pagination.js';
 import type { ScanLimiter } from '../pagination/scan-limiter.js';
 import { parseWildcard } from '../pagination/wildcard.js';
 import { anyone, requireShortText } from '../people/people-search.js';
@@ -33,7 +33,7 @@ export class MemberList {
     // Few names belong to banned people, so the scan reads many at once.
     const wildcard = banned ? { ...asked, prefixOnly: false } : asked;
     const query = ['members', groupId, pattern.toLowerCase(), banned ? 1 : 0, ...(text === '' ? [] : [text])];
-    const paging = new Paging(query, request, namePosition);
+    const pagination = new Pagination(query, request, namePosition);
     const wanted = banned ? 'banned' : 'in';
     const show = async (rows: readonly RowOf<typeof tables.member>[]) => {
       const members = rows.map(({ record }) => record);
@@ -46,7 +46,7 @@ export class MemberList {
       });
     };
     const at = (name: string) => tables.member.at(groupId, name);
-    const scan = async () => scanNames({ store, wildcard, paging, at, show });
+    const scan = async () => scanNames({ store, wildcard, pagination, at, show });
     const page = await (text === '' ? scan() : this.searches.run(scan));
     // The caller may have been removed during the search, and must not see who has joined since.
     await this.accesses.require(caller, groupId);

@@ -8,7 +8,7 @@ import { isJoinable } from '../membership/group-permissions.js';
 import { shownReceipts } from '../membership/read-receipt-settings.js';
 import { namePosition, scanNames } from '../pagination/name-scan.js';
 import type { NamePaging } from '../pagination/name-scan.js';
-import { Paging } from '../pagination/paging.js';
+import { Pagination } from '../pagination/pagination.js';
 import type { ScanLimiter } from '../pagination/scan-limiter.js';
 import { parseWildcard } from '../pagination/wildcard.js';
 import type { Wildcard } from '../pagination/wildcard.js';
@@ -28,7 +28,7 @@ type HandleRow = RowOf<typeof tables.handle>;
 
 type Scan = {
   readonly wildcard: Wildcard;
-  readonly paging: NamePaging;
+  readonly pagination: NamePaging;
   readonly isFound: (group: GroupSummary) => boolean;
 };
 
@@ -42,8 +42,8 @@ export class OpenGroupList {
 
   async matching(caller: Caller, request: PageRequest & { pattern: string }): Promise<Page<GroupSummary>> {
     const wildcard = parseWildcard(request.pattern);
-    const paging = new Paging(['groups', request.pattern.toLowerCase()], request, namePosition);
-    return this.scan(caller, { wildcard, paging, isFound: () => true });
+    const pagination = new Pagination(['groups', request.pattern.toLowerCase()], request, namePosition);
+    return this.scan(caller, { wildcard, pagination, isFound: () => true });
   }
 
   /** A private group gives the same empty page as an id that does not exist. */
@@ -61,23 +61,24 @@ export class OpenGroupList {
   async called(caller: Caller, request: PageRequest & { text: string }): Promise<Page<GroupSummary>> {
     const { text } = request;
     requireShortText(text);
-    const paging = new Paging(['groups called', text], request, textPosition);
-    const [begun, after = ''] = paging.position ?? [];
-    const partOf = (part: number, size: number): Scan['paging'] => ({
+    const pagination = new Pagination(['groups called', text], request, textPosition);
+    const [begun, after = ''] = pagination.position ?? [];
+    const partOf = (part: number, size: number): Scan['pagination'] => ({
       size,
       position: begun === part ? [after] : undefined,
-      tokenAt: ([handle]) => paging.tokenAt([part, handle]),
+      tokenAt: ([handle]) => pagination.tokenAt([part, handle]),
     });
     const beginning = foldName(text).trim();
     const isHandle = /^[a-z0-9._-]+$/.test(beginning);
     let found: readonly GroupSummary[] = [];
     if (isHandle && begun !== parts.rest) {
       const wildcard = parseWildcard(`${beginning}*`);
-      const first = partOf(parts.beginning, paging.size);
-      const page = await this.scan(caller, { wildcard, paging: first, isFound: () => true });
+      const first = partOf(parts.beginning, pagination.size);
+      const page = await this.scan(caller, { wildcard, pagination: first, isFound: () => true });
       if (page.nextPageToken !== '') return page;
       found = page.items;
-      if (found.length === paging.size) return { ...page, nextPageToken: paging.tokenAt([parts.rest, '']) };
+      if (found.length === pagination.size)
+        return { ...page, nextPageToken: pagination.tokenAt([parts.rest, '']) };
     }
     const matches = nameMatcher(text);
     const isFound = ({ handle, title }: GroupSummary) =>
@@ -86,19 +87,19 @@ export class OpenGroupList {
     const rest = await this.searches.run(async () =>
       this.scan(caller, {
         wildcard: anyone,
-        paging: partOf(parts.rest, paging.size - found.length),
+        pagination: partOf(parts.rest, pagination.size - found.length),
         isFound,
       }),
     );
     return { items: [...found, ...rest.items], nextPageToken: rest.nextPageToken };
   }
 
-  private async scan(caller: Caller, { wildcard, paging, isFound }: Scan): Promise<Page<GroupSummary>> {
+  private async scan(caller: Caller, { wildcard, pagination, isFound }: Scan): Promise<Page<GroupSummary>> {
     const show = async (handles: readonly HandleRow[]) => {
       const groups = await this.summaries(caller, handles, wildcard.literal);
       return groups.map((group) => (group && isFound(group) ? group : undefined));
     };
-    return scanNames({ store: this.store, wildcard, paging, at: (name) => tables.handle.at(name), show });
+    return scanNames({ store: this.store, wildcard, pagination, at: (name) => tables.handle.at(name), show });
   }
 
   /** Summaries of the open groups behind these handles; undefined for the others. `withArchives`: also of archived groups that have a preview. */

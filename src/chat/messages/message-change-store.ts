@@ -30,7 +30,7 @@ import { shownText } from '../message-log/to-message.js';
 import { emojiOfKey, isVoteKey, keyOfEmoji, optionIdsOf, voteKey } from '../message-log/votes.js';
 import type { MessageViews } from '../message-views/message-views.js';
 import { PageBuilder } from '../pagination/page-builder.js';
-import { Paging } from '../pagination/paging.js';
+import { Pagination } from '../pagination/pagination.js';
 import { assertNotSilenced } from '../people/restrictions.js';
 import type { Usernames, Writer } from '../people/usernames.js';
 import { LegalHoldList } from '../service/legal-hold-list.js';
@@ -255,8 +255,8 @@ export class MessageChangeStore {
     check?: (record: MessageRecord) => void,
   ): Promise<Page<Member>> {
     const { conversationId: id, seq } = request;
-    const paging = new Paging(['reactions', id, seq, key], request, ['number', 'text']);
-    const after = paging.position && tables.reaction.at(id, seq, key, ...paging.position);
+    const pagination = new Pagination(['reactions', id, seq, key], request, ['number', 'text']);
+    const after = pagination.position && tables.reaction.at(id, seq, key, ...pagination.position);
     const { access, rows } = await this.accesses.read(
       caller,
       id,
@@ -265,7 +265,7 @@ export class MessageChangeStore {
         tables.reaction
           .range(id, seq, key)
           .after(after)
-          .first(paging.size + 1),
+          .first(pagination.size + 1),
       ],
       previewFor(caller),
     );
@@ -275,7 +275,7 @@ export class MessageChangeStore {
     // The reactions of a deleted message may remain for a moment.
     if (record.text === null) return { items: [], nextPageToken: '' };
     check?.(record);
-    const page = reactions.slice(0, paging.size);
+    const page = reactions.slice(0, pagination.size);
     const numbers = page.map((reaction) => reaction.record.number);
     const people = await this.accesses.membersIn(access, [], numbers);
     const last = page.at(-1);
@@ -283,7 +283,7 @@ export class MessageChangeStore {
     const items = numbers.map(people).filter((one) => !blocked.has(one.accountId));
     if (!last || reactions.length === page.length) return { items, nextPageToken: '' };
     const [, , , order, accountId] = last.parts;
-    return { items, nextPageToken: paging.tokenAt([order, accountId]) };
+    return { items, nextPageToken: pagination.tokenAt([order, accountId]) };
   }
 
   /**

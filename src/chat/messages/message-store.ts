@@ -21,7 +21,7 @@ import { checkContent, newContent } from '../message-log/message-content.js';
 import { readMessages } from '../message-log/message-log.js';
 import { checkText } from '../message-log/message-text.js';
 import type { MessageViews } from '../message-views/message-views.js';
-import { Paging, pageSizeOf } from '../pagination/paging.js';
+import { Pagination, pageSizeOf } from '../pagination/pagination.js';
 import { assertNotSilenced } from '../people/restrictions.js';
 import type { Usernames } from '../people/usernames.js';
 import { isReadable, readableFrom, readableUpTo } from '../tables/readable-ranges.js';
@@ -269,20 +269,20 @@ export class MessageStore {
     const forward = afterSeq !== undefined;
     const bound = forward ? afterSeq : (beforeSeq ?? endOfLog);
     const query = ['messages', caller.accountId, conversationId, forward ? 1 : 0, bound];
-    const paging = new Paging(query, request, ['number']);
-    const page = paging.begin<Message>();
+    const pagination = new Pagination(query, request, ['number']);
+    const page = pagination.begin<Message>();
     // The last message that was examined. The next page starts beyond it.
-    let position = Math.min(paging.position?.[0] ?? bound, endOfLog);
+    let position = Math.min(pagination.position?.[0] ?? bound, endOfLog);
     const options = previewFor(caller, request.preview === true);
     const withoutAnswers = async (): Promise<MessagePage> => {
       this.withThreads.set(conversationId, 1);
-      const wanted = { forward, position: paging.position?.[0] ?? bound, most: paging.size };
+      const wanted = { forward, position: pagination.position?.[0] ?? bound, most: pagination.size };
       const { found, threads } = await this.threaded.read(caller, conversationId, wanted, options);
-      return { ...paging.finish(found, ({ seq }) => [seq]), threads };
+      return { ...pagination.finish(found, ({ seq }) => [seq]), threads };
     };
     if (request.threads && this.withThreads.has(conversationId)) return withoutAnswers();
     const about = await this.accesses.queries(caller.accountId, conversationId, options);
-    for (let limit = paging.size + 1; ;) {
+    for (let limit = pagination.size + 1; ;) {
       // Message numbers have no gaps, so a range of numbers is one cheap read.
       const from = forward ? Math.min(position + 1, endOfLog) : Math.max(1, position - limit);
       const to = forward ? Math.min(from + limit, endOfLog) : position;
@@ -325,7 +325,7 @@ export class MessageStore {
       // Skip to the next message that the caller may read.
       const next = forward ? readableFrom(access.readable, to) : readableUpTo(access.readable, from - 1);
       if (page.isFull || next === undefined || next < 1 || next > last) {
-        const done = paging.finish(page, ({ seq }) => [seq]);
+        const done = pagination.finish(page, ({ seq }) => [seq]);
         if (!isThreaded) return done;
         return { ...done, threads: await this.threaded.threadsOf(caller, conversationId, done.items) };
       }
@@ -338,9 +338,9 @@ export class MessageStore {
   async listUnread(caller: Caller, request: ListUnreadRequest): Promise<Page<Message>> {
     const { kinds = ['direct'] } = request;
     const query = ['unread', caller.accountId, ...kinds.filter((kind) => kind !== 'direct')];
-    const paging = new Paging(query, request, unreadPosition);
+    const pagination = new Pagination(query, request, unreadPosition);
     await this.directory.requireCaller(caller);
-    return this.unread.page(caller, kinds, paging, request);
+    return this.unread.page(caller, kinds, pagination, request);
   }
 
   async delete(caller: Caller, { conversationId, seqs, forEveryone }: DeleteMessagesRequest): Promise<void> {

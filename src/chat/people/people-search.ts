@@ -4,7 +4,7 @@ import type { Store } from '../../storage/kv/store.js';
 import type { Page, Profile, Time } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
 import { scanNames } from '../pagination/name-scan.js';
-import { Paging } from '../pagination/paging.js';
+import { Pagination } from '../pagination/pagination.js';
 import type { ScanLimiter } from '../pagination/scan-limiter.js';
 import { parseWildcard } from '../pagination/wildcard.js';
 import type { Wildcard } from '../pagination/wildcard.js';
@@ -48,7 +48,7 @@ export class PeopleSearch {
     ...request
   }: PeopleRequest): Promise<Page<Profile>> {
     requireShortText(text);
-    const paging = new Paging([withinWords ? 'people within' : 'people', text], request, position);
+    const pagination = new Pagination([withinWords ? 'people within' : 'people', text], request, position);
     const beginning = foldName(text).trim().replace(/^@/, '');
     const isName = /^[a-z0-9._-]*$/.test(beginning);
     const matches = nameMatcher(text, withinWords);
@@ -57,44 +57,45 @@ export class PeopleSearch {
       for await (const { accountId, available } of botHomes(this.store)) if (available) bots.add(accountId);
     const isListed = ({ id, username }: AccountRecord) => !isBot(username) || bots.has(id);
     let found: readonly Profile[] = [];
-    if (isName && paging.position?.[0] !== parts.rest) {
+    if (isName && pagination.position?.[0] !== parts.rest) {
       const page = await this.scan(
-        paging,
+        pagination,
         parts.beginning,
         parseWildcard(`${beginning}*`),
-        paging.size,
+        pagination.size,
         isListed,
       );
       // Every username begins with an empty text, so there are no other results.
       if (page.nextPageToken !== '' || beginning === '') return page;
       found = page.items;
-      if (found.length === paging.size) return { ...page, nextPageToken: paging.tokenAt([parts.rest, '']) };
+      if (found.length === pagination.size)
+        return { ...page, nextPageToken: pagination.tokenAt([parts.rest, '']) };
     }
     const isOther = (record: AccountRecord) =>
       isListed(record) && !(isName && record.username.toLowerCase().startsWith(beginning)) && matches(record);
     const rest = await this.searches.run(async () =>
-      this.scan(paging, parts.rest, anyone, paging.size - found.length, isOther),
+      this.scan(pagination, parts.rest, anyone, pagination.size - found.length, isOther),
     );
     return { items: [...found, ...rest.items], nextPageToken: rest.nextPageToken };
   }
 
   private async scan(
-    paging: Paging<typeof position>,
+    pagination: Pagination<typeof position>,
     part: number,
     wildcard: Wildcard,
     size: number,
     isFound: (record: AccountRecord) => boolean,
   ): Promise<Page<Profile>> {
-    const [begun, after = ''] = paging.position ?? [];
+    const [begun, after = ''] = pagination.position ?? [];
     const shown = ({ record }: RowOf<typeof tables.account>) =>
       record.state === 'active' && isFound(record) ? profileView(record, this.now()) : undefined;
     return scanNames({
       store: this.store,
       wildcard,
-      paging: {
+      pagination: {
         size,
         position: begun === part ? [after] : undefined,
-        tokenAt: ([name]) => paging.tokenAt([part, name]),
+        tokenAt: ([name]) => pagination.tokenAt([part, name]),
       },
       at: (name) => tables.account.at(name),
       show: async (rows) => Promise.resolve(rows.map(shown)),

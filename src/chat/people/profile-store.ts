@@ -4,7 +4,7 @@ import type { ChatContext } from '../context/chat-context.js';
 import { isId } from '../context/ids.js';
 import type { Caller, Page, Profile, Time } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
-import { maxPageSize } from '../pagination/paging.js';
+import { maxPageSize } from '../pagination/pagination.js';
 import type { ScanLimiter } from '../pagination/scan-limiter.js';
 import { firstSchemaWith, hasSchema, requireSchema } from '../store-access/schema.js';
 import { transact } from '../store-access/transaction.js';

@@ -8,7 +8,7 @@ import type { Feed } from '../delivery/feed.js';
 import { ChatError } from '../errors/chat-error.js';
 import type { Accesses } from '../membership/access.js';
 import { isBlocking } from '../membership/direct-heads.js';
-import { maxPageSize } from '../pagination/paging.js';
+import { maxPageSize } from '../pagination/pagination.js';
 import type { PrivacyStore } from '../people/privacy-store.js';
 import { read } from '../store-access/read-rows.js';
 import { tables } from '../tables/tables.js';

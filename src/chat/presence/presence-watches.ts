@@ -1,5 +1,5 @@
 import type { Presence } from '../context/types.js';
-import { maxPageSize } from '../pagination/paging.js';
+import { maxPageSize } from '../pagination/pagination.js';
 
 /** Milliseconds for which changes are reported to somebody who has asked. Clients ask every 2 minutes. */
 const watchedFor = 180_000;

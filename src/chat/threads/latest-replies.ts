@@ -4,7 +4,7 @@ import type { Accesses } from '../membership/access.js';
 import { readMessages } from '../message-log/message-log.js';
 import type { StoredMessage } from '../message-log/message-log.js';
 import { toMessage } from '../message-log/to-message.js';
-import { maxPageSize } from '../pagination/paging.js';
+import { maxPageSize } from '../pagination/pagination.js';
 import { isReadable } from '../tables/readable-ranges.js';
 import { tables } from '../tables/tables.js';
 import type { OwnThread, ThreadReader } from './thread-reader.js';

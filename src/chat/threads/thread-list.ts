@@ -4,7 +4,7 @@ import type { Caller, Page } from '../context/types.js';
 import type { Accesses } from '../membership/access.js';
 import { readMessages } from '../message-log/message-log.js';
 import { toMessage } from '../message-log/to-message.js';
-import { Paging } from '../pagination/paging.js';
+import { Pagination } from '../pagination/pagination.js';
 import { closedBetween, isReadable } from '../tables/readable-ranges.js';
 import { tables } from '../tables/tables.js';
 import { latestReplies } from './latest-replies.js';
@@ -29,14 +29,18 @@ export class ThreadList {
   async page(caller: Caller, request: ListThreadsRequest): Promise<Page<ListedThread>> {
     const { conversationId: id = '', unread = false, followed = false } = request;
     const kind = unread ? 'unread' : followed || id === '' ? 'followed' : 'all';
-    const paging = new Paging(['threads', caller.accountId, id, kind], request, ['number', 'text', 'number']);
+    const pagination = new Pagination(['threads', caller.accountId, id, kind], request, [
+      'number',
+      'text',
+      'number',
+    ]);
     const readers = id === '' ? await this.readers.ofAll(caller) : [await this.readers.open(caller, id)];
     if (id === '' && request.directThreads) readers.push(...(await this.readers.ofAllDirects(caller)));
     const found = await forGroups(readers, async (reader) =>
-      this.firstOf(reader, kind, paging.position, paging.size + 1),
+      this.firstOf(reader, kind, pagination.position, pagination.size + 1),
     );
     const sorted = found.flat().sort((a, b) => compare(a.at, b.at));
-    return paging.page(
+    return pagination.page(
       sorted,
       ({ at }) => at,
       async (some) => this.show(caller, some, request.latestReplies),

@@ -14,7 +14,7 @@ import { firstReplies, lastReplies } from '../message-log/reply-rows.js';
 import { decodePositions, positionQueries } from '../message-log/thread-positions.js';
 import type { MessageViews } from '../message-views/message-views.js';
 import { PageBuilder } from '../pagination/page-builder.js';
-import { maxPageSize, Paging } from '../pagination/paging.js';
+import { maxPageSize, Pagination } from '../pagination/pagination.js';
 import { callerProfile, transactAs } from '../people/account-lookup.js';
 import { assertNotSilenced } from '../people/restrictions.js';
 import type { Usernames, Writer } from '../people/usernames.js';
@@ -64,7 +64,7 @@ export class ThreadStore {
     const forward = afterSeq !== undefined;
     const bound = afterSeq ?? beforeSeq ?? Number.MAX_SAFE_INTEGER;
     const query = ['answers', caller.accountId, id, threadSeq, forward ? 1 : 0, bound];
-    const paging = new Paging(query, request, ['number']);
+    const pagination = new Pagination(query, request, ['number']);
     const options = previewFor(caller, request.preview === true);
     return this.parts.readers.using(
       caller,
@@ -74,12 +74,12 @@ export class ThreadStore {
         const [found, [root]] = await Promise.all([
           this.answers(reader, own, {
             forward,
-            position: paging.position?.[0] ?? bound,
-            most: paging.size,
+            position: pagination.position?.[0] ?? bound,
+            most: pagination.size,
           }),
           this.messages(caller, id, [own.root], options),
         ]);
-        return { ...paging.finish(found, ({ seq }) => [seq]), thread, root };
+        return { ...pagination.finish(found, ({ seq }) => [seq]), thread, root };
       },
       options,
     );

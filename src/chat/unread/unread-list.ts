@@ -14,7 +14,7 @@ import { countedAfter } from '../membership/unread-marks.js';
 import { directMembers } from '../message-log/member-lookup.js';
 import { readMessage, readMessages } from '../message-log/message-log.js';
 import { toMessage } from '../message-log/to-message.js';
-import type { Paging } from '../pagination/paging.js';
+import type { Pagination } from '../pagination/pagination.js';
 import { isReadable, readableFrom } from '../tables/readable-ranges.js';
 import { isAside } from '../tables/sender-blocks.js';
 import { tables } from '../tables/tables.js';
@@ -68,7 +68,7 @@ export class UnreadList {
   async page(
     caller: Caller,
     kinds: Kinds,
-    paging: Paging<typeof unreadPosition>,
+    pagination: Pagination<typeof unreadPosition>,
     { threads = false, directThreads = false }: ThreadSupport,
   ): Promise<Page<Message>> {
     const { accountId } = caller;
@@ -80,9 +80,9 @@ export class UnreadList {
     const blocked = kinds.includes('group') ? await readBlocked(this.context.store, accountId) : nobody;
     const groups = kinds.includes('group') ? await this.groupSources(accountId, blocked, threads) : [];
     const sources: Source[] = [...direct, ...replies, ...groups].filter(({ id }) => reaches(caller, id));
-    const after = paging.position && position(paging.position);
+    const after = pagination.position && position(pagination.position);
     if (after) await this.skip(sources, after);
-    const page = paging.begin<Message>();
+    const page = pagination.begin<Message>();
     for (;;) {
       await this.fill(accountId, direct);
       await Promise.all(replies.map(async (source) => this.fillReplies(source)));
@@ -93,7 +93,7 @@ export class UnreadList {
       );
       const message = first?.ready.shift();
       if (!message || !page.add(message))
-        return paging.finish(page, ({ createTime, conversationId, seq }) => [
+        return pagination.finish(page, ({ createTime, conversationId, seq }) => [
           createTime,
           conversationId,
           seq,

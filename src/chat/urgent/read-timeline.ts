@@ -6,7 +6,7 @@ import { ChatError } from '../errors/chat-error.js';
 import type { Access, Accesses } from '../membership/access.js';
 import type { MemberLookup } from '../message-log/member-lookup.js';
 import { urgentIn } from '../message-log/message-content.js';
-import { Paging } from '../pagination/paging.js';
+import { Pagination } from '../pagination/pagination.js';
 import { isReadable } from '../tables/readable-ranges.js';
 import type { RowOf } from '../tables/table.js';
 import type { MessageRecord } from '../tables/tables.js';
@@ -44,13 +44,18 @@ export async function readTimeline(
   { conversationId: id, seq }: UrgentTarget,
   request: PageRequest,
 ): Promise<UrgentTimelinePage> {
-  const paging = new Paging(['urgentTimeline', id, seq], request, ['number', 'number', 'number', 'number']);
+  const pagination = new Pagination(['urgentTimeline', id, seq], request, [
+    'number',
+    'number',
+    'number',
+    'number',
+  ]);
   const shown: Shown[] = [];
   let range = tables.timelineEntry
     .range(id, seq)
-    .after(paging.position && tables.timelineEntry.at(id, seq, ...paging.position));
+    .after(pagination.position && tables.timelineEntry.at(id, seq, ...pagination.position));
   // Neither a token nor a short page may reveal a withheld row.
-  for (let limit = paging.size + 1; ; limit = rowsPerRead) {
+  for (let limit = pagination.size + 1; ; limit = rowsPerRead) {
     const {
       access,
       rows: [stored, found],
@@ -60,13 +65,13 @@ export async function readTimeline(
       .map(({ record }) => record)
       .filter(({ method, recipient }) => seesAll || method === null || recipient === access.self);
     shown.push(...(await show(dependencies, caller, access, rows)));
-    const last = shown.length > paging.size ? shown[paging.size - 1] : undefined;
+    const last = shown.length > pagination.size ? shown[pagination.size - 1] : undefined;
     const lastRead = found[limit - 1];
     if (last || !lastRead)
       return {
-        entries: shown.slice(0, paging.size).map(({ entry }) => entry),
+        entries: shown.slice(0, pagination.size).map(({ entry }) => entry),
         deliveriesWithheld: !seesAll,
-        nextPageToken: last ? paging.tokenAt(positionOf(last.row)) : '',
+        nextPageToken: last ? pagination.tokenAt(positionOf(last.row)) : '',
       };
     range = range.after(lastRead);
   }

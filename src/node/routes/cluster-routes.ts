@@ -1,6 +1,6 @@
 import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { ClusterService, NodeRole } from '../../api/holdfast/v1/cluster_pb.js';
-import { maxPageSize } from '../../chat/pagination/paging.js';
+import { maxPageSize } from '../../chat/pagination/pagination.js';
 import type { Chat } from '../../features/create-chat.js';
 import { maxTextBytes } from '../../model/limits.js';
 import type { BackupSchedule } from '../../model/types.js';

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { Logger } from 'pino';
 import { requestUrl } from '../../adapters/outbound-http/request-url.js';
-import { Paging } from '../../adapters/phones/paging.js';
+import { Phones } from '../../adapters/phones/phones.js';
 import { PushPost } from '../../adapters/push/push-post.js';
 import { WebPush } from '../../adapters/push/web-push.js';
 import { SmtpMail } from '../../adapters/smtp/smtp-mail.js';
@@ -42,7 +42,7 @@ export class Recipients {
   webhookProblem: string | undefined;
   private mail: { readonly settings: string; readonly service: SmtpMail } | undefined;
   private readonly push: WebPush | undefined;
-  private readonly paging: Paging | undefined;
+  private readonly paging: Phones | undefined;
   private readonly closing = new AbortController();
 
   constructor(
@@ -54,7 +54,7 @@ export class Recipients {
     const elapsed = (): number => performance.now();
     this.push =
       push && new WebPush({ allowed: push.allowed, poster: new PushPost(push, now), elapsed, logger });
-    this.paging = config.paging && new Paging(config.paging, () => ({ url: undefined, webServers: [] }));
+    this.paging = config.paging && new Phones(config.paging, () => ({ url: undefined, webServers: [] }));
   }
 
   of({ operators, pushKeys, mailServer }: Contacts): Recipient[] {
@@ -134,7 +134,7 @@ async function sendEmail(
 
 /** Providers get only the title. Nobody can acknowledge the alert, so the method's delay would only postpone it. */
 async function sendPage(
-  paging: Paging,
+  paging: Phones,
   { kind, address }: OperatorContact['methods'][number],
   { title, tag: server, isOver }: Alert,
   signal: AbortSignal,

@@ -1,6 +1,6 @@
 import { LRUCache } from 'lru-cache';
 import type { Page } from '../../model/types.js';
-import { Paging, maxPageSize } from '../../chat/pagination/paging.js';
+import { Pagination, maxPageSize } from '../../chat/pagination/pagination.js';
 import { contactsOf } from './lookup.js';
 import type { SlackCall } from './method.js';
 import { pageOf } from './pagination.js';
@@ -21,21 +21,24 @@ const cache = new LRUCache<string, Contacts>({
  */
 export async function contactPage(request: SlackCall): Promise<Page<string>> {
   const { call, caller } = request;
-  const paging = new Paging(['slack users'], pageOf(request, maxPageSize), ['text']);
+  const pagination = new Pagination(['slack users'], pageOf(request, maxPageSize), ['text']);
   // The last id and the time of the first page. Nodes of 0.4 compare the whole text with ids, with the same result.
-  const [after = '', began = ''] = paging.position?.[0].split('.') ?? [];
+  const [after = '', began = ''] = pagination.position?.[0].split('.') ?? [];
   const now = Math.floor(call.cluster.clock.now());
   const since = Number.parseInt(began, 36) || now;
-  let contacts = paging.position && cache.get(caller.sessionId);
+  let contacts = pagination.position && cache.get(caller.sessionId);
   if (!contacts || contacts.time < since) {
     contacts = { time: Math.max(now, since), ids: await readContacts(request) };
-    if (contacts.ids.length > paging.size) cache.set(caller.sessionId, contacts);
+    if (contacts.ids.length > pagination.size) cache.set(caller.sessionId, contacts);
     else cache.delete(caller.sessionId);
   }
   const start = indexAfter(contacts.ids, after);
-  const items = contacts.ids.slice(start, start + paging.size);
-  const hasMore = start + paging.size < contacts.ids.length;
-  return { items, nextPageToken: hasMore ? paging.tokenAt([`${items.at(-1)}.${since.toString(36)}`]) : '' };
+  const items = contacts.ids.slice(start, start + pagination.size);
+  const hasMore = start + pagination.size < contacts.ids.length;
+  return {
+    items,
+    nextPageToken: hasMore ? pagination.tokenAt([`${items.at(-1)}.${since.toString(36)}`]) : '',
+  };
 }
 
 async function readContacts(request: SlackCall): Promise<string[]> {

@@ -1,4 +1,4 @@
-import { Paging } from '../../chat/pagination/paging.js';
+import { Pagination } from '../../chat/pagination/pagination.js';
 import type { Thread } from '../../model/threads.js';
 import type { Conversation, Message } from '../../model/types.js';
 import { isSet } from './arguments.js';
@@ -22,8 +22,10 @@ export async function history(request: SlackCall): Promise<object> {
   void call.chat.botReads.note(caller, conversation.id);
   const range = await rangeOf(request, conversation);
   const forward = boundOf(request, 'oldest') > 0n && boundOf(request, 'latest') === 0n;
-  const paging = new Paging(['slack history', conversation.id, Number(forward)], pageOf(request), ['number']);
-  const from = paging.position?.[0] ?? (forward ? range.after : range.before);
+  const pagination = new Pagination(['slack history', conversation.id, Number(forward)], pageOf(request), [
+    'number',
+  ]);
+  const from = pagination.position?.[0] ?? (forward ? range.after : range.before);
   const threads: Thread[] = [];
   const all = itemsOf<Message>(async (page) => {
     if (conversation.headSeq === 0) return { items: [], nextPageToken: '' };
@@ -37,8 +39,8 @@ export async function history(request: SlackCall): Promise<object> {
     });
     threads.push(...(found.threads ?? []));
     return found;
-  }, paging.size + 1);
-  const { items, more } = await take(all, range, paging, threads);
+  }, pagination.size + 1);
+  const { items, more } = await take(all, range, pagination, threads);
   return { messages: await showMessages(request, forward ? items.reverse() : items, threads), ...more };
 }
 
@@ -52,21 +54,23 @@ export async function replies(request: SlackCall): Promise<object> {
   if (named.event || !(await call.chat.threads.areReadyIn(conversation.id)))
     return { messages: await showMessages(request, [named]), has_more: false, ...nextCursor('') };
   const range = await rangeOf(request, conversation);
-  const paging = new Paging(['slack replies', conversation.id, named.seq], pageOf(request), ['number']);
+  const pagination = new Pagination(['slack replies', conversation.id, named.seq], pageOf(request), [
+    'number',
+  ]);
   const wanted = {
     conversationId: conversation.id,
     threadSeq: named.seq,
-    afterSeq: paging.position?.[0] ?? range.after,
+    afterSeq: pagination.position?.[0] ?? range.after,
   };
-  const pageSize = paging.size + 1;
+  const pageSize = pagination.size + 1;
   const first = await call.chat.threads.listAnswers(caller, { ...wanted, pageSize, pageToken: '' });
   const all = itemsOf<Message>(
     async (page) =>
       page.pageToken === '' ? first : call.chat.threads.listAnswers(caller, { ...wanted, ...page }),
     pageSize,
   );
-  const { items, more } = await take(all, range, paging, []);
-  if (first.root && !paging.position) items.unshift(first.root);
+  const { items, more } = await take(all, range, pagination, []);
+  if (first.root && !pagination.position) items.unshift(first.root);
   return { messages: await showMessages(request, items, [first.thread]), ...more };
 }
 
@@ -74,10 +78,10 @@ export async function replies(request: SlackCall): Promise<object> {
 async function take(
   messages: AsyncIterable<Message>,
   { after, before }: Range,
-  paging: Paging<readonly ['number']>,
+  pagination: Pagination<readonly ['number']>,
   threads: readonly Thread[],
 ): Promise<{ items: Message[]; more: object }> {
-  const page = paging.begin<Message>();
+  const page = pagination.begin<Message>();
   const { items } = page;
   let [last, skipped] = [0, 0];
   for await (const message of messages) {
@@ -85,7 +89,7 @@ async function take(
     if (seq <= after || seq >= before) break;
     const isSkipped = deleted && !threads.some((one) => one.seq === seq && one.answerCount > 0);
     if (isSkipped ? skipped === maxSkipped : !page.add(message))
-      return { items, more: { has_more: true, ...nextCursor(paging.tokenAt([last])) } };
+      return { items, more: { has_more: true, ...nextCursor(pagination.tokenAt([last])) } };
     if (isSkipped) skipped += 1;
     last = seq;
   }

@@ -9,7 +9,7 @@ import type {
 } from '../../features/integrations/bots/incoming-webhooks/webhooks.js';
 import { isGroupId } from '../../chat/context/ids.js';
 import { afterCommit } from '../../chat/errors/after-commit.js';
-import { maxPageSize } from '../../chat/pagination/paging.js';
+import { maxPageSize } from '../../chat/pagination/pagination.js';
 import { controlsIn } from '../../model/slack/controls.js';
 import type { Message } from '../../model/types.js';
 import { parentOf, postMessage, updateMessage } from './chat-methods.js';

@@ -1,5 +1,5 @@
 import type { PageRequest } from '../../chat/context/types.js';
-import { maxPageSize } from '../../chat/pagination/paging.js';
+import { maxPageSize } from '../../chat/pagination/pagination.js';
 import type { Page } from '../../model/types.js';
 import { SlackError } from './method.js';
 import type { SlackCall } from './method.js';

@@ -1,7 +1,7 @@
 import { isShortened, withNote } from '../../features/integrations/bots/incoming-webhooks/fit-text.js';
 import { slackText } from '../../features/integrations/bots/incoming-webhooks/slack-post.js';
 import { areValidButtons } from '../../chat/message-log/buttons.js';
-import { maxPageSize } from '../../chat/pagination/paging.js';
+import { maxPageSize } from '../../chat/pagination/pagination.js';
 import type { Button } from '../../model/content/content.js';
 import { interactionLimits } from '../../model/content/interactions.js';
 import { joined } from '../../model/markup/markup-writer.js';

@@ -1,4 +1,4 @@
-import { Paging } from '../../../src/adapters/phones/paging.js';
+import { Phones } from '../../../src/adapters/phones/phones.js';
 import type {
   OutgoingPage,
   PagingCallbacks,
@@ -52,7 +52,7 @@ export function recordingCallbacks(events: unknown[][]): PagingCallbacks {
 export async function pagingNode(settings: object) {
   const events: unknown[][] = [];
   const addresses: { url?: string; webServers: string[] } = { webServers: [] };
-  const paging = new Paging(pagingConfig(settings).paging ?? { callbacks: true }, () => addresses);
+  const paging = new Phones(pagingConfig(settings).paging ?? { callbacks: true }, () => addresses);
   const store = { isDown: false };
   const chat = (): Chat => {
     if (store.isDown) throw new Error('the store is down');

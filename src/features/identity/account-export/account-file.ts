@@ -3,7 +3,7 @@ import { yieldToEventLoop } from '../../../chat/concurrency/yield-to-event-loop.
 import { isGroupId } from '../../../chat/context/ids.js';
 import type { Caller } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
-import { Paging } from '../../../chat/pagination/paging.js';
+import { Pagination } from '../../../chat/pagination/pagination.js';
 import { callerProfile } from '../../../chat/people/account-lookup.js';
 import { foldUsername, validateUsername } from '../../../chat/people/username.js';
 import { tables } from '../../../chat/tables/tables.js';
@@ -90,10 +90,10 @@ export class AccountFileStore implements AccountFiles {
   ): Promise<FilePart> {
     const { accountId, caller } = subject;
     const query = ['account file', accountId, caller ? 1 : 0];
-    const paging = new Paging(query, { pageSize: 0, pageToken }, shape);
-    const [id, from, before, entry] = paging.position ?? ['', 0, 0, logged];
-    if (actor && paging.position) await this.requireLogged(actor, accountId, entry);
-    const lines = paging.position ? [] : toJson(await profileLines(this.core, subject));
+    const pagination = new Pagination(query, { pageSize: 0, pageToken }, shape);
+    const [id, from, before, entry] = pagination.position ?? ['', 0, 0, logged];
+    if (actor && pagination.position) await this.requireLogged(actor, accountId, entry);
+    const lines = pagination.position ? [] : toJson(await profileLines(this.core, subject));
     let size = lines.reduce((sum, line) => sum + line.length, 0);
     let position: { readonly id: string; readonly from: number } | undefined = { id, from };
     for (let looks = 0; position && looks < most && size < enough; looks += 1) {
@@ -116,7 +116,7 @@ export class AccountFileStore implements AccountFiles {
     if (!position) lines.push(JSON.stringify({ type: 'end', lines: count }));
     return {
       text: lines.map((line) => `${line}\n`).join(''),
-      nextPageToken: position ? paging.tokenAt([position.id, position.from, count, entry]) : '',
+      nextPageToken: position ? pagination.tokenAt([position.id, position.from, count, entry]) : '',
     };
   }
 

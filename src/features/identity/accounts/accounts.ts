@@ -9,7 +9,7 @@ import type { Account, Caller, Page, PageRequest } from '../../../chat/context/t
 import { afterCommit } from '../../../chat/errors/after-commit.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { namePosition, scanNames } from '../../../chat/pagination/name-scan.js';
-import { Paging } from '../../../chat/pagination/paging.js';
+import { Pagination } from '../../../chat/pagination/pagination.js';
 import { parseWildcard } from '../../../chat/pagination/wildcard.js';
 import type { Wildcard } from '../../../chat/pagination/wildcard.js';
 import { accountView, callerAccount, findAccount, seenBy } from '../../../chat/people/account-lookup.js';
@@ -129,7 +129,7 @@ export class Accounts {
 
   async list(request: PageRequest & { pattern: string }): Promise<Page<Account>> {
     const wildcard = parseWildcard(request.pattern);
-    const paging = new Paging(['accounts', request.pattern.toLowerCase()], request, namePosition);
+    const pagination = new Pagination(['accounts', request.pattern.toLowerCase()], request, namePosition);
     if (wildcard.nothing) return { items: [], nextPageToken: '' };
     if (wildcard.literal) {
       const found = await findAccount(this.parts.context.store, wildcard.prefix);
@@ -141,11 +141,14 @@ export class Accounts {
         nextPageToken: '',
       };
     }
-    if (wildcard.prefixOnly) return this.scan(wildcard, paging);
-    return this.parts.scans.run(async () => this.scan(wildcard, paging));
+    if (wildcard.prefixOnly) return this.scan(wildcard, pagination);
+    return this.parts.scans.run(async () => this.scan(wildcard, pagination));
   }
 
-  private async scan(wildcard: Wildcard, paging: Paging<typeof namePosition>): Promise<Page<Account>> {
+  private async scan(
+    wildcard: Wildcard,
+    pagination: Pagination<typeof namePosition>,
+  ): Promise<Page<Account>> {
     const show = async (rows: readonly AccountRow[]) =>
       Promise.resolve(
         rows.map(({ record }) => {
@@ -157,7 +160,7 @@ export class Accounts {
     return scanNames({
       store: this.parts.context.store,
       wildcard,
-      paging,
+      pagination,
       at: (name) => tables.account.at(name),
       show,
     });

@@ -1,6 +1,6 @@
 import type { Core } from '../../../chat/chat-host.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
-import { Paging } from '../../../chat/pagination/paging.js';
+import { Pagination } from '../../../chat/pagination/pagination.js';
 import { readAccounts } from '../../../chat/people/account-lookup.js';
 import { requireShortText } from '../../../chat/people/people-search.js';
 import { cleanLabel } from '../../../chat/people/profile-text.js';
@@ -96,23 +96,26 @@ export class EmailInvitations {
     const { context, mailer } = this.parts;
     const { state, text = '', pageSize = 0, pageToken = '' } = query;
     requireShortText(text);
-    const paging = new Paging(['invitees', state ?? '', text], { pageSize, pageToken }, ['text', 'text']);
+    const pagination = new Pagination(['invitees', state ?? '', text], { pageSize, pageToken }, [
+      'text',
+      'text',
+    ]);
     const roster = await Roster.read(context.store, actor, context.now());
     const all = roster.invitees();
     const counts: Partial<Record<InviteeState, number>> = {};
     for (const one of all) counts[one.state] = (counts[one.state] ?? 0) + 1;
-    const [part, after] = [foldName(text).trim(), paging.position?.join(' ') ?? ''];
+    const [part, after] = [foldName(text).trim(), pagination.position?.join(' ') ?? ''];
     const rest = all
       .filter((one) => (state ? one.state === state : one.state !== 'accepted'))
       .filter(({ name, username, address }) => foldName(`${name} ${username} ${address}`).includes(part))
       .map((one) => ({ one, key: positionOf(one).join(' ') }))
       .filter(({ key }) => key > after)
       .sort((a, b) => (a.key < b.key ? -1 : 1));
-    const items = rest.slice(0, paging.size).map(({ one }) => one);
+    const items = rest.slice(0, pagination.size).map(({ one }) => one);
     const last = rest.length > items.length ? items.at(-1) : undefined;
     return {
       items,
-      nextPageToken: last ? paging.tokenAt(positionOf(last)) : '',
+      nextPageToken: last ? pagination.tokenAt(positionOf(last)) : '',
       counts,
       waiting: roster.waiting(actor).length,
       mailAvailable: await mailer.check(),

@@ -2,7 +2,7 @@ import type { Core } from '../../../chat/chat-host.js';
 import { isGroupId } from '../../../chat/context/ids.js';
 import type { Caller, Page } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
-import { Paging } from '../../../chat/pagination/paging.js';
+import { Pagination } from '../../../chat/pagination/pagination.js';
 import { transactAs } from '../../../chat/people/account-lookup.js';
 import { read } from '../../../chat/store-access/read-rows.js';
 import type { RowOf } from '../../../chat/tables/table.js';
@@ -98,15 +98,18 @@ export class KeyBackup {
       if (copies.every(({ length }) => length <= copiesPerKey))
         return { items: copies.flat().map(toKey), nextPageToken: '' };
     }
-    const paging = new Paging(['key backup', accountId, id], { pageSize, pageToken }, ['text', 'text']);
-    const last = paging.position && backupKey.at(accountId, id, ...paging.position);
+    const pagination = new Pagination(['key backup', accountId, id], { pageSize, pageToken }, [
+      'text',
+      'text',
+    ]);
+    const last = pagination.position && backupKey.at(accountId, id, ...pagination.position);
     const [rows] = await read(store, [
       backupKey
         .range(accountId, id)
         .after(last)
         .first(pageSize + 1),
     ]);
-    return paging.page(
+    return pagination.page(
       rows.map(toKey),
       ({ keyId, identityId }) => [keyId, identityId],
       (some) => some,

@@ -4,7 +4,7 @@ import { decodeBlocked } from '../../../chat/blocking/ignored-senders.js';
 import type { Caller, PageRequest } from '../../../chat/context/types.js';
 import { decodeKeywords } from '../../../chat/keywords/keyword-store.js';
 import { readOwnGroups } from '../../../chat/membership/own-groups.js';
-import { Paging } from '../../../chat/pagination/paging.js';
+import { Pagination } from '../../../chat/pagination/pagination.js';
 import { read } from '../../../chat/store-access/read-rows.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { Place } from '../search/search-index.js';
@@ -32,22 +32,22 @@ export class ActivityList {
     private readonly suggest: Suggest,
   ) {}
 
-  /** Throws the errors of `Paging`. */
+  /** Throws the errors of `Pagination`. */
   async list(
     caller: Caller,
     request: PageRequest & { readonly directThreads?: boolean },
   ): Promise<ActivityPage> {
     const { accountId } = caller;
-    const paging = new Paging(['activity', accountId], request, ['number', 'text', 'number']);
+    const pagination = new Pagination(['activity', accountId], request, ['number', 'text', 'number']);
     const reader = await this.readerOf(caller, request.directThreads);
     if (reader.conversations.size === 0) return { items: [], nextPageToken: '', incomplete: false };
     // The scan leaves the cache while it is in use, so no other call sees it half updated.
     const cached = this.scans.get(accountId);
     this.scans.delete(accountId);
     const scan = cached && (await cached.catchUp(reader)) ? cached : new ActivityScan(reader, this.suggest);
-    const { position, size } = paging;
+    const { position, size } = pagination;
     let after: Place | undefined = position && { time: position[0], id: position[1], seq: position[2] };
-    const page = paging.begin<ActivityItem>();
+    const page = pagination.begin<ActivityItem>();
     do {
       const count = Math.max(size + 1 - page.items.length, minPlaces);
       const places: readonly Place[] = await scan.next(reader, after, count);
@@ -56,7 +56,7 @@ export class ActivityList {
     } while (after && !page.isFull);
     this.scans.set(accountId, scan);
     return {
-      ...paging.finish(page, ({ message }) => [message.createTime, message.conversationId, message.seq]),
+      ...pagination.finish(page, ({ message }) => [message.createTime, message.conversationId, message.seq]),
       incomplete: scan.incomplete && reader.keywords.words.length > 0,
     };
   }

@@ -3,7 +3,7 @@ import { checkConversationId, isGroupId, requireUnencrypted } from '../../../cha
 import type { Caller, Page, PageRequest } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { checkText } from '../../../chat/message-log/message-text.js';
-import { Paging } from '../../../chat/pagination/paging.js';
+import { Pagination } from '../../../chat/pagination/pagination.js';
 import { callerProfile, transactAs } from '../../../chat/people/account-lookup.js';
 import { read } from '../../../chat/store-access/read-rows.js';
 import { tables } from '../../../chat/tables/tables.js';
@@ -69,17 +69,17 @@ export class DraftStore {
 
   async list({ accountId }: Caller, request: PageRequest): Promise<DraftPage> {
     const { store } = this.core.context;
-    const paging = new Paging(['drafts', accountId], request, ['text']);
+    const pagination = new Pagination(['drafts', accountId], request, ['text']);
     await callerProfile(store, accountId);
-    const last = paging.position && draftTables.draft.at(accountId, ...paging.position);
+    const last = pagination.position && draftTables.draft.at(accountId, ...pagination.position);
     const [rows, head] = await read(store, [
       draftTables.draft
         .range(accountId)
         .after(last)
-        .first(paging.size + 1),
+        .first(pagination.size + 1),
       draftTables.head.at(accountId),
     ]);
-    const page = await paging.page(
+    const page = await pagination.page(
       rows.map(toDraft),
       ({ conversationId }) => [conversationId],
       (some) => some,

@@ -3,7 +3,7 @@ import { checkConversationId } from '../../../chat/context/ids.js';
 import type { Caller, Message, Page, PageRequest, MessageRequest } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { requireMessage } from '../../../chat/message-views/require-message.js';
-import { Paging } from '../../../chat/pagination/paging.js';
+import { Pagination } from '../../../chat/pagination/pagination.js';
 import { callerProfile, transactAs } from '../../../chat/people/account-lookup.js';
 import { read } from '../../../chat/store-access/read-rows.js';
 import { requireSchema } from '../../../chat/store-access/schema.js';
@@ -51,15 +51,15 @@ export class SavedStore {
   /** Most recently saved first. */
   async list({ accountId }: Caller, request: PageRequest): Promise<Page<SavedMessage>> {
     const { store } = this.core.context;
-    const paging = new Paging(['saved', accountId], request, ['number']);
+    const pagination = new Pagination(['saved', accountId], request, ['number']);
     await callerProfile(store, accountId);
     const [rows] = await read(store, [saved.range(accountId)]);
-    const [before = Infinity] = paging.position ?? [];
+    const [before = Infinity] = pagination.position ?? [];
     const rest = rows
       .map(({ parts: [, conversationId, seq], record }) => ({ conversationId, seq, ...record }))
       .filter(({ order }) => order < before)
       .sort((a, b) => b.order - a.order);
-    return paging.page(
+    return pagination.page(
       rest,
       ({ order }) => [order],
       async (some) => this.show(accountId, some),

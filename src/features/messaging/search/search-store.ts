@@ -13,7 +13,7 @@ import { summaryOf } from '../../../chat/groups/open-group-list.js';
 import { hasPreview, previewFor } from '../../../chat/membership/access.js';
 import { readMessages } from '../../../chat/message-log/message-log.js';
 import { PageBuilder } from '../../../chat/pagination/page-builder.js';
-import { Paging } from '../../../chat/pagination/paging.js';
+import { Pagination } from '../../../chat/pagination/pagination.js';
 import { read } from '../../../chat/store-access/read-rows.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { SearchHit, SearchResults } from '../../../model/types.js';
@@ -71,7 +71,7 @@ export class SearchStore {
     if (query.length > maxQuery) throw new ChatError(searchReasons.QUERY_TOO_LONG);
     const pageSize = request.pageSize === 0 ? defaultPage : request.pageSize;
     const about = ['search', caller.accountId, query, conversationId, since, until, bestFirst ? 1 : 0];
-    const paging = new Paging(about, { ...request, pageSize }, ['number', 'text', 'number']);
+    const pagination = new Pagination(about, { ...request, pageSize }, ['number', 'text', 'number']);
     const isLimited = conversationId !== '' || since !== 0 || until !== 0;
     const pieces = withLiteralDashes(parseSearch(query), isLimited);
     validate(pieces, isLimited);
@@ -80,7 +80,7 @@ export class SearchStore {
       async () => {
         const wanted = await this.resolve(caller, request, pieces);
         const results = await orUnavailable(
-          bestFirst ? this.best(caller, wanted, paging) : this.latest(caller, wanted, paging),
+          bestFirst ? this.best(caller, wanted, pagination) : this.latest(caller, wanted, pagination),
         );
         return { ...results, hits: await this.withUnjoinedGroups(caller, results.hits, wanted) };
       },
@@ -125,13 +125,17 @@ export class SearchStore {
   private async latest(
     caller: Caller,
     wanted: Wanted,
-    paging: Paging<['number', 'text', 'number']>,
+    pagination: Pagination<['number', 'text', 'number']>,
   ): Promise<SearchResults> {
-    const [time, id, seq] = paging.position ?? [];
+    const [time, id, seq] = pagination.position ?? [];
     const after = time === undefined || id === undefined || seq === undefined ? undefined : { time, id, seq };
-    const page = paging.begin<Found>();
-    const { isCut, missingBefore } = await this.collect(caller, wanted, page, paging.size + 1, after);
-    const { items, nextPageToken } = paging.finish(page, ({ place }) => [place.time, place.id, place.seq]);
+    const page = pagination.begin<Found>();
+    const { isCut, missingBefore } = await this.collect(caller, wanted, page, pagination.size + 1, after);
+    const { items, nextPageToken } = pagination.finish(page, ({ place }) => [
+      place.time,
+      place.id,
+      place.seq,
+    ]);
     return { hits: toHits(items, wanted), nextPageToken, isCut, missingBefore };
   }
 
@@ -139,14 +143,14 @@ export class SearchStore {
   private async best(
     caller: Caller,
     wanted: Wanted,
-    paging: Paging<['number', 'text', 'number']>,
+    pagination: Pagination<['number', 'text', 'number']>,
   ): Promise<SearchResults> {
     const found = new PageBuilder<Found>(Infinity, Infinity);
     const { isCut, missingBefore } = await this.collect(caller, wanted, found, rankedCount);
     const scored = found.items.map((one) => ({ one, score: wanted.matcher.scoreOf(one.message) }));
     const sorted = scored.sort((a, b) => b.score - a.score).map(({ one }) => one);
-    const start = paging.position?.[0] ?? 0;
-    const { items, nextPageToken } = await paging.page(
+    const start = pagination.position?.[0] ?? 0;
+    const { items, nextPageToken } = await pagination.page(
       sorted.slice(start),
       (last) => [sorted.indexOf(last) + 1, '', 0],
       (some) => toHits(some, wanted),

@@ -4,7 +4,7 @@ import type { Caller, Message, PageRequest } from '../../../chat/context/types.j
 import { unlessUnreadable } from '../../../chat/errors/unreadable-pack.js';
 import type { Access } from '../../../chat/membership/access.js';
 import { readOwnGroups } from '../../../chat/membership/own-groups.js';
-import { Paging } from '../../../chat/pagination/paging.js';
+import { Pagination } from '../../../chat/pagination/pagination.js';
 import { read } from '../../../chat/store-access/read-rows.js';
 import { isReadable } from '../../../chat/tables/readable-ranges.js';
 import { tables } from '../../../chat/tables/tables.js';
@@ -77,12 +77,12 @@ export class AlertLists {
 
   async history(caller: Caller, request: AlertFilter & PageRequest): Promise<AlertHistoryPage> {
     const { conversationId = '', since = 0, until = Number.MAX_SAFE_INTEGER } = request;
-    const paging = new Paging(['alertHistory', conversationId, since, until], request, [
+    const pagination = new Pagination(['alertHistory', conversationId, since, until], request, [
       'number',
       'text',
       'number',
     ]);
-    const { position, size } = paging;
+    const { position, size } = pagination;
     const conversations = await this.conversations(caller, conversationId);
     const period = { since: Math.max(0, since), until, position };
     const rows = await readHistory(
@@ -91,7 +91,7 @@ export class AlertLists {
       period,
       (position ? size : alertLimits.maxCounted) + 1,
     );
-    const page = await paging.page(
+    const page = await pagination.page(
       rows,
       (row) => [row.createTime, row.conversationId, row.seq] as const,
       async (some) => this.show(caller, conversations, some),

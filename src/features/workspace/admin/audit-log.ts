@@ -2,7 +2,7 @@ import type { Core } from '../../../chat/chat-host.js';
 import { yieldToEventLoop } from '../../../chat/concurrency/yield-to-event-loop.js';
 import { confirmedTime } from '../../../chat/context/confirmed-time.js';
 import type { AuditEntry, Page, PageRequest } from '../../../chat/context/types.js';
-import { Paging } from '../../../chat/pagination/paging.js';
+import { Pagination } from '../../../chat/pagination/pagination.js';
 import { foldUsername } from '../../../chat/people/username.js';
 import { staffReader } from '../../../chat/service/staff-reader.js';
 import { tables } from '../../../chat/tables/tables.js';
@@ -56,10 +56,11 @@ export class AuditLog {
     const { store } = this.parts.context;
     const { username, actsOnly } = query;
     const folded = foldUsername(username);
-    const paging = new Paging(['audit log', folded, actsOnly ? 1 : 0], query, ['number']);
+    const pagination = new Pagination(['audit log', folded, actsOnly ? 1 : 0], query, ['number']);
     const logs = actsOnly ? [tables.log] : [tables.log, tables.signInLog];
     const items: AuditEntry[] = [];
-    let before = paging.position?.[0] ?? ((await readRow(store, tables.logHead.at()))?.record.last ?? 0) + 1;
+    let before =
+      pagination.position?.[0] ?? ((await readRow(store, tables.logHead.at()))?.record.last ?? 0) + 1;
     for (let scanned = 0; scanned < scanLimit; scanned += together) {
       const from = Math.max(1, before - together);
       const ranges = logs.map((table) => table.between([from], [before]));
@@ -67,8 +68,8 @@ export class AuditLog {
       const found = rows.flat().map(({ parts: [number], record }) => ({ number, record }));
       for (const { number, record } of found.sort((a, b) => b.number - a.number)) {
         if (folded !== '' && !concerns(record, folded)) continue;
-        if (items.length === paging.size) {
-          return { items, nextPageToken: paging.tokenAt([items.at(-1)?.number ?? 1]) };
+        if (items.length === pagination.size) {
+          return { items, nextPageToken: pagination.tokenAt([items.at(-1)?.number ?? 1]) };
         }
         items.push(view(number, record));
       }
@@ -76,7 +77,7 @@ export class AuditLog {
       if (from === 1) return { items, nextPageToken: '' };
       await yieldToEventLoop();
     }
-    return { items, nextPageToken: paging.tokenAt([before]) };
+    return { items, nextPageToken: pagination.tokenAt([before]) };
   }
 
   /** Deletes entries older than the settings permit, and the oldest sign-ins beyond the maximum. */

@@ -4,7 +4,7 @@ import type { Key, Store } from '../../../storage/kv/store.js';
 import { yieldToEventLoop } from '../../../chat/concurrency/yield-to-event-loop.js';
 import { isGroupId } from '../../../chat/context/ids.js';
 import type { ManagedGroup, Page, PageRequest } from '../../../chat/context/types.js';
-import { Paging } from '../../../chat/pagination/paging.js';
+import { Pagination } from '../../../chat/pagination/pagination.js';
 import { requireShortText } from '../../../chat/people/people-search.js';
 import { partitions } from '../../../chat/tables/partitions.js';
 import { tables } from '../../../chat/tables/tables.js';
@@ -30,21 +30,21 @@ export class GroupList {
     { text, ...request }: PageRequest & { readonly text: string },
   ): Promise<Page<ManagedGroup>> {
     requireShortText(text);
-    const paging = new Paging(['managed groups', text], request, ['text']);
+    const pagination = new Pagination(['managed groups', text], request, ['text']);
     const matches = nameMatcher(text);
     const store = staffReader(this.parts.context.store, actor);
     return this.parts.scans.run(async () => {
       const holds = await LegalHoldList.read(store);
       const items: ManagedGroup[] = [];
-      const after = paging.position?.[0];
+      const after = pagination.position?.[0];
       let last = after ?? '';
       let scanned = 0;
       const start = after === undefined ? groupRange().start : partitions.conversation.of(after).end;
       for (const range of smallRanges({ start, end: groupRange().end })) {
         let id = (await firstConversation(store, range, [])).id;
         for (; id !== undefined; scanned += 1) {
-          if (items.length === paging.size || scanned === scanLimit) {
-            return { items, nextPageToken: paging.tokenAt([last]) };
+          if (items.length === pagination.size || scanned === scanLimit) {
+            return { items, nextPageToken: pagination.tokenAt([last]) };
           }
           const { group, owners = [], next }: Step = await readStep(store, id, range.end, holds);
           if (group && matches({ username: group.handle, displayName: group.title }))

@@ -2,7 +2,7 @@ import type { ManagedAccount, Page, PageRequest, Suspension, Time } from '../../
 import { afterCommit } from '../../../chat/errors/after-commit.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { namePosition, scanNames } from '../../../chat/pagination/name-scan.js';
-import { Paging } from '../../../chat/pagination/paging.js';
+import { Pagination } from '../../../chat/pagination/pagination.js';
 import { parseWildcard } from '../../../chat/pagination/wildcard.js';
 import { accountView } from '../../../chat/people/account-lookup.js';
 import type { AccountRow } from '../../../chat/people/account-lookup.js';
@@ -58,7 +58,7 @@ export async function listManagedAccounts(
 ): Promise<Page<ManagedAccount>> {
   requireShortText(text);
   const wildcard = text === '' ? parseWildcard(pattern) : { ...parseWildcard(pattern), prefixOnly: false };
-  const paging = new Paging(['managed accounts', pattern.toLowerCase(), text], request, namePosition);
+  const pagination = new Pagination(['managed accounts', pattern.toLowerCase(), text], request, namePosition);
   if (wildcard.nothing) {
     await requireAdministrator(store, actor);
     return { items: [], nextPageToken: '' };
@@ -86,7 +86,7 @@ export async function listManagedAccounts(
   return scanNames({
     store: staffReader(store, actor),
     wildcard,
-    paging,
+    pagination,
     at: (name) => tables.account.at(name),
     show,
   });

@@ -12,7 +12,7 @@ import type { MemberLookup } from '../../../chat/message-log/member-lookup.js';
 import { readMessages } from '../../../chat/message-log/message-log.js';
 import type { StoredMessage } from '../../../chat/message-log/message-log.js';
 import { toMessage } from '../../../chat/message-log/to-message.js';
-import { Paging } from '../../../chat/pagination/paging.js';
+import { Pagination } from '../../../chat/pagination/pagination.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
 import type { ReportRecord } from '../../../chat/tables/block-tables.js';
 import { isReadable } from '../../../chat/tables/readable-ranges.js';
@@ -68,13 +68,13 @@ export class Reports {
     const { conversationId: id } = request;
     const { store } = this.parts.context;
     await this.requireGroup(id);
-    const paging = new Paging(['reports', caller.accountId, id], request, ['number']);
+    const pagination = new Pagination(['reports', caller.accountId, id], request, ['number']);
     const access = await this.parts.accesses.requireGroup(caller, id);
     authorize(access.member, 'moderate');
     const reported = (await readRow(store, tables.reported.at(id)))?.record.seqs ?? [];
-    const before = paging.position?.[0] ?? Infinity;
+    const before = pagination.position?.[0] ?? Infinity;
     const rest = reported.filter((seq) => seq < before && isReadable(access.member.readable, seq)).reverse();
-    return paging.page(
+    return pagination.page(
       rest,
       (seq) => [seq],
       async (seqs) => {

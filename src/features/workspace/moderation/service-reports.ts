@@ -5,7 +5,7 @@ import { yieldToEventLoop } from '../../../chat/concurrency/yield-to-event-loop.
 import { checkConversationId } from '../../../chat/context/ids.js';
 import type { Page, PageRequest, ServiceReport } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
-import { Paging } from '../../../chat/pagination/paging.js';
+import { Pagination } from '../../../chat/pagination/pagination.js';
 import { staffReader } from '../../../chat/service/staff-reader.js';
 import type { ServiceTransaction } from '../../../chat/service/service-transaction.js';
 import type { Actor } from '../../../chat/service/staff.js';
@@ -82,12 +82,12 @@ export class ServiceReports {
 
   /** Most recently reported first. Throws ADMINISTRATORS_ONLY. */
   async list(actor: Actor, request: PageRequest): Promise<Page<ServiceReport>> {
-    const paging = new Paging(['service reports'], request, ['number']);
+    const pagination = new Pagination(['service reports'], request, ['number']);
     const store = staffReader(this.parts.context.store, actor);
-    const before = paging.position?.[0] ?? Infinity;
+    const before = pagination.position?.[0] ?? Infinity;
     const open = (await readOpen(store)).filter(({ number }) => number < before).reverse();
-    const page = paging.begin<{ readonly number: number; readonly report: ServiceReport }>();
-    const width = Math.min(together, paging.size + 1);
+    const page = pagination.begin<{ readonly number: number; readonly report: ServiceReport }>();
+    const width = Math.min(together, pagination.size + 1);
     for (let at = 0; at < open.length && !page.isFull; at += width) {
       const part = open.slice(at, at + width);
       const found = (await readReported(store, this.parts.people, part)).flatMap((stored, i) =>
@@ -101,7 +101,7 @@ export class ServiceReports {
         return reports.map((report, i) => ({ number: some[i]?.number ?? 0, report }));
       });
     }
-    const { items, nextPageToken } = paging.finish(page, ({ number }) => [number]);
+    const { items, nextPageToken } = pagination.finish(page, ({ number }) => [number]);
     return { items: items.map(({ report }) => report), nextPageToken };
   }
 

@@ -15,7 +15,7 @@ import { Pushover } from './pushover.js';
 import { Twilio } from './twilio.js';
 
 /** The configured providers of one node. */
-export class Paging implements PagingProviders {
+export class Phones implements PagingProviders {
   readonly kinds: readonly ContactKind[];
   readonly phoneNumber: string | undefined;
   readonly ntfyUrl: string | undefined;

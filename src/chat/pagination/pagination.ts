@@ -20,7 +20,7 @@ export function pageSizeOf({ pageSize }: Pick<PageRequest, 'pageSize'>): number 
  * Handles the page size and the page tokens of a list. `query`: name and arguments of the method without the
  * page size. A token is only valid for the same query.
  */
-export class Paging<const Shape extends readonly Part[] = readonly Part[]> {
+export class Pagination<const Shape extends readonly Part[] = readonly Part[]> {
   readonly size: number;
   /** The position that was passed to `tokenAt`; undefined for the first page. */
   readonly position: PositionOf<Shape> | undefined;

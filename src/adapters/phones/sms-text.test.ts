@@ -19,3 +19,21 @@ it.each([
 it('leaves out a link that leaves no room', () => {
   expect(smsText({ ...rest, text: 'я', link: rest.link.repeat(7) })).toBe('я\nReply 1');
 });
+
+it.each([
+  [
+    'Holdfast: Urgent from grafana: 🔴 Firing: disk · db1',
+    'Holdfast: Urgent from grafana: Firing: disk - db1',
+  ],
+  ['⚠️ Node down', 'Node down'],
+  ['prod ❌ staging ✅ São Paulo', 'prod ❌ staging ✅ São Paulo'],
+])('sends %s as %s', (text, sent) => {
+  expect(smsText({ text })).toBe(sent);
+});
+
+it('drops emoji and accents rather than half of a long text', () => {
+  const text = 'São Paulo 🔥 Müller. '.repeat(20);
+  expect(smsText({ text, ...rest })).toBe(
+    `${'Sao Paulo Müller. '.repeat(20).trim()}\n${rest.link}\n${rest.prompt}`,
+  );
+});

@@ -11,14 +11,39 @@ const minText = 80;
 const gsm = /^[\n -_a-~£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà€]*$/;
 const extended = /[\^{}\\[~\]|€]/g;
 
+/** The marks with which Holdfast's own alerts begin. The words after them say the same. */
+const ownMarks = /(^|: )[🔴🟢🟡🔵⚪⚠🔔🔧✅]\uFE0F? (?=\S)/gu;
+const emoji = /[\p{Extended_Pictographic}\p{Emoji_Modifier}\p{Regional_Indicator}\uFE0F\u200D\u20E3]+ ?/gu;
+
+type SmsParts = Pick<OutgoingPage, 'text' | 'link' | 'prompt'>;
+
 /** The text, the link and the prompt, in at most three segments. Only the text is shortened. */
-export function smsText({ text, link, prompt }: Pick<OutgoingPage, 'text' | 'link' | 'prompt'>): string {
-  const compose = (length: number, url?: string): string =>
-    [shorten(plain(text), length), url, prompt && plain(prompt)].filter(Boolean).join('\n');
+export function smsText({ text, link, prompt }: SmsParts): string {
+  const exact = plain(text).replace(ownMarks, '$1');
+  const rest = [link, prompt && plain(prompt)];
+  // Emoji and accents can carry meaning, so they go only to keep the text from being cut.
+  const simple = withGsmLetters(exact);
+  const isSimplified =
+    !fits(lines(exact, ...rest)) && /\p{L}/u.test(simple) && gsm.test(lines(simple, ...rest));
+  const words = isSimplified ? simple : exact;
+  const compose = (length: number, url?: string): string => lines(shorten(words, length), url, rest[1]);
   const url = fits(compose(minText, link)) ? link : undefined;
-  let length = Math.min(plain(text).length, maxSegments * segment.gsm);
+  let length = Math.min(words.length, maxSegments * segment.gsm);
   while (length > minText && !fits(compose(length, url))) length -= 1;
   return compose(length, url);
+}
+
+function lines(...parts: readonly (string | undefined)[]): string {
+  return parts.filter(Boolean).join('\n');
+}
+
+/** Without emoji, and without the accents that GSM-7 lacks. */
+function withGsmLetters(text: string): string {
+  return text
+    .replace(emoji, '')
+    .replace(/\p{Script=Latin}/gu, (letter) =>
+      gsm.test(letter) ? letter : letter.normalize('NFD').replace(/\p{M}/gu, ''),
+    );
 }
 
 function fits(body: string): boolean {
@@ -34,5 +59,7 @@ function plain(text: string): string {
     .replace(/[‘’‚`]/g, "'")
     .replace(/[–—]/g, '-')
     .replace(/[\u00A0\u202F]/g, ' ')
+    .replace(/[·•]/g, '-')
+    .replaceAll('→', '->')
     .replaceAll('…', '...');
 }

@@ -3,6 +3,8 @@ import { shorten } from './provider.js';
 
 /** Twilio takes 4,000 characters of TwiML, and escaping can make a text five times as long. */
 const maxSpoken = 400;
+/** With the space or the parentheses around them, but without the end of their sentence. */
+const urls = /\s*(\(https?:\/\/\S*\)|<?https?:\/\/\S*[^\s.,;:!?)])/gi;
 /** People need a moment to wake up, and a voicemail's greeting covers the first time. */
 const repetitions = 3;
 /** Twilio's basic voices speak only a few languages. */
@@ -31,7 +33,7 @@ export function callTwiml(
   language: string,
   question?: { readonly prompt: string; readonly url: string },
 ): string {
-  const spoken = shorten(text, maxSpoken);
+  const spoken = shorten(text.replace(urls, ''), maxSpoken);
   const sentences = question
     ? `${/[.!?。]$/.test(spoken) ? spoken : `${spoken}.`} ${question.prompt}`
     : spoken;

@@ -1,4 +1,5 @@
 import { expect, it, vi } from 'vitest';
+import { twilioState } from '../../src/adapters/phones/twilio-states.js';
 import { readRows } from '../../src/chat/store-access/read-rows.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { readAllRecipients } from '../../src/features/paging/contact-methods/contact-rows.js';
@@ -354,4 +355,50 @@ it('rings the sender when a page reaches nobody, and forgets a deleted account',
   await expect.poll(() => providers.pages[0]?.text).toContain('reached nobody');
   await chat.accounts.delete(cat, { password });
   await expect.poll(async () => readAllRecipients(store)).toEqual([]);
+});
+
+it('sends a text again that Twilio has lost for a passing reason, four times at most', async () => {
+  const { chat, store, clock, providers, add, send, settle, token } = await world();
+  await add('sms');
+  await send('@cat fire');
+  await settle();
+  const lose = async () =>
+    chat.pagingCallbacks.stateChanged(token(), { status: 'temporary', cause: 'queue overflow' });
+  const rungs = async () =>
+    (await readRows(store, contactTables.ladder.range())).flatMap(({ record }) => record.rungs);
+  for (const [i, delay] of [5_000, 30_000, 120_000, 300_000].entries()) {
+    await lose();
+    clock.now += delay;
+    await expect
+      .poll(async () => (await rungs()).map(({ send, state }) => `${send} ${state}`))
+      .toEqual([`${i + 2} accepted`]);
+  }
+  await lose();
+  expect(await rungs()).toMatchObject([{ state: 'undelivered', nextTime: 0 }]);
+  expect(providers.pages).toHaveLength(5);
+});
+
+it('follows a verification code to its end, and takes no accepted one for a recovery', async () => {
+  const { chat, cat, dan, add, token, conditions } = await world();
+  await add('sms');
+  const unregistered = { status: 'misconfigured', cause: 'the number is not registered' } as const;
+  await chat.pagingCallbacks.stateChanged(token(), unregistered, 'sms');
+  await expect.poll(conditions).toEqual(['PAGING_REJECTED']);
+  const id = await chat.contactMethods.add(dan, { kind: 'sms', address: '+15550100124' });
+  expect((await chat.contactMethods.get(cat)).methods).toMatchObject([{ providerState: 'rejected' }]);
+  // The report can also come when the method is not stored.
+  await chat.contactMethods.remove(dan, id);
+  await chat.pagingCallbacks.stateChanged(token(), { status: 'delivered' }, 'sms');
+  await expect.poll(conditions).toEqual([]);
+});
+
+it('blames one filtered text on its recipient alone, and shows admins the cause', async () => {
+  const { chat, add, send, settle, token, states } = await world();
+  await add('sms');
+  await send('@cat fire');
+  await settle();
+  await chat.pagingCallbacks.stateChanged(token(), twilioState('undelivered', 30_007));
+  const sms = (await chat.providerHealth.status()).providers.find(({ kind }) => kind === 'sms');
+  expect([await states(), sms?.state]).toEqual(['broken', 'ready']);
+  expect(sms?.lastError?.text).toContain('30007');
 });

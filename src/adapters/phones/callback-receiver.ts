@@ -109,6 +109,7 @@ async function status(
   const word = form.get('MessageStatus') ?? form.get('CallStatus');
   if (word === null) return malformed;
   const state = twilioState(word, form.get('ErrorCode'));
-  if (state.status !== 'pending') await feature.stateChanged(token, state);
+  if (state.status !== 'pending')
+    await feature.stateChanged(token, state, form.has('MessageStatus') ? 'sms' : 'voice');
   return { status: 200, text: messageTwiml(undefined), isXml: true };
 }

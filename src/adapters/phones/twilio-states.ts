@@ -18,6 +18,7 @@ const meanings: readonly Meaning[] = [
   ['bad-address', 'the phone number is not valid', 13_223, 13_224, 21_211, 21_214, 21_217, 30_005],
   ['bad-address', "the number can't receive SMS from the sender", 21_612, 21_614, 30_006],
   ['bad-address', 'the number is blocked', 13_225, 21_268, 30_004],
+  ['bad-address', "the recipient's carrier filtered the SMS as spam", 30_007],
   ['bad-address', 'the person has opted out with STOP', optedOut],
   ['not-permitted', "the account's geo permissions exclude the country", 13_227, 21_215, 21_408],
   ['not-permitted', 'the account has no approved business profile, or the number is blocked', 21_216],
@@ -26,7 +27,6 @@ const meanings: readonly Meaning[] = [
   ['misconfigured', 'the account is not active', 10_001, 20_005, 30_002],
   ['misconfigured', "the account can't use the sender's number", 21_210, 21_212, 21_606, 21_659, 21_660],
   ['misconfigured', "the sender's number is not registered for SMS", 30_032, 30_034],
-  ['misconfigured', 'the SMS was filtered as spam', 30_007],
   ['temporary', 'the rate limit was reached', 20_429, 21_611, 30_001, 30_022],
 ];
 

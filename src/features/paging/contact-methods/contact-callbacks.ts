@@ -39,14 +39,14 @@ export class ContactCallbacks implements PagingCallbacks {
     return { text: t((await this.acknowledge(name)) ? 'contact.acknowledged' : 'contact.ended'), language };
   }
 
-  async stateChanged(token: string, state: PageState): Promise<void> {
+  async stateChanged(token: string, state: PageState, reported?: ContactKind): Promise<void> {
     const { context, tokens, rows, sender } = this.dependencies;
     const name = await tokens.open(token);
     if (!name) return;
     if (name.page !== '') await rows.report(name, state);
     else if (state.status === 'acknowledged') await this.acknowledge(name);
     else {
-      await sender.noteState(name.accountId, name.methodId, state);
+      await sender.noteState(name.accountId, name.methodId, state, reported);
       await updateMethod(context.store, name.accountId, name.methodId, ({ kind, lastTest }) =>
         lastTest?.time === name.send && lastTest.result === 'accepted'
           ? { lastTest: { ...lastTest, result: sender.laterResultOf(kind, state) } }

@@ -20,7 +20,7 @@ import type { ProviderHealth } from './provider-health.js';
 import { contactReasons } from './reasons.js';
 import { randomDigits } from './reply-codes.js';
 import type { RungSenderDependencies } from './rung-sender.js';
-import { codeAllowances, sendAllowances } from './send-limits.js';
+import { codeAllowances, sendAllowances, isPhone } from './send-limits.js';
 import { contactTables } from './tables.js';
 import type { ContactsRecord, StoredMethod } from './tables.js';
 
@@ -199,11 +199,14 @@ export class ContactMethods {
   }
 
   private async sendNewCode(to: Recipient): Promise<StoredMethod['code']> {
-    const { context, sender, limits } = this.dependencies;
+    const { context, sender, limits, tokens } = this.dependencies;
     if (await limits.charge(codeAllowances(to.accountId, to.method)))
       throw new ChatError(contactReasons.CONTACT_CODES_TOO_MANY);
     const digits = randomDigits(context, 6);
-    const { status } = await sender.send(to, codeWords(to, digits));
+    // Twilio reports only later whether the code has arrived.
+    const name = { page: '', accountId: to.accountId, methodId: to.method.id, send: 0 };
+    const token = isPhone(to.method.kind) && { token: await tokens.issue(name) };
+    const { status } = await sender.send(to, { ...codeWords(to, digits), ...token });
     if (status === 'bad-address') throw new ChatError(contactReasons.CONTACT_ADDRESS_REFUSED);
     if (status !== 'accepted') throw new ChatError(contactReasons.CONTACT_NOT_SENT);
     return { digits, time: context.now(), tries: 0 };

@@ -50,7 +50,8 @@ export class ContactSender {
         await this.setState(accountId, method, result.optedOut ? 'stopped' : 'broken');
       else if (result.status === 'accepted') {
         // Twilio accepts a text that it can't deliver, and reports the failure later.
-        if (!isPhone(kind) || words.purpose !== 'page') await health.note(kind, undefined);
+        const isUnreported = words.purpose === 'test' && !providers.callsBack(kind);
+        if (!isPhone(kind) || isUnreported) await health.note(kind, undefined);
         if (!isPhone(kind) || words.purpose === 'test') await this.setState(accountId, method, 'ready');
         // A crash during an earlier recovery may have left the notice.
         if (words.purpose === 'test' && (await this.dependencies.notices.has(accountId, brokenNotice.kind)))
@@ -75,15 +76,25 @@ export class ContactSender {
     return status === 'unanswered' ? 'noAnswer' : 'undelivered';
   }
 
-  /** Takes what a provider reports later. A phone that is switched off is nobody's fault. */
-  async noteState(accountId: string, methodId: string, state: PageState): Promise<void> {
+  /**
+   * Takes what a provider reports later. A phone that is switched off is nobody's fault. `reported`: the kind of a method
+   * that may not be stored yet, because its verification code is still on its way.
+   */
+  async noteState(
+    accountId: string,
+    methodId: string,
+    state: PageState,
+    reported?: ContactKind,
+  ): Promise<void> {
     const { context, health } = this.dependencies;
     const method = (await readContacts(context.store, accountId)).methods.find(({ id }) => id === methodId);
+    const kind = method?.kind ?? reported;
+    if (kind === undefined) return;
+    if ('cause' in state) await health.note(kind, state);
+    else if (isPhone(kind)) await health.note(kind, undefined);
     if (!method) return;
     if (state.status === 'bad-address')
       await this.setState(accountId, method, state.optedOut ? 'stopped' : 'broken');
-    else if ('cause' in state) await health.note(method.kind, state);
-    else if (isPhone(method.kind)) await health.note(method.kind, undefined);
     if (state.status === 'delivered' && method.state === 'broken')
       await this.setState(accountId, method, 'ready');
   }

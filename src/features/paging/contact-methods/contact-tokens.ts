@@ -3,7 +3,7 @@ import type { ChatContext } from '../../../chat/context/chat-context.js';
 
 const purpose = 'contact method';
 
-/** One send. For a test, `page` is empty and `send` is the test's time. */
+/** One send. For a test, `page` is empty and `send` is the test's time. For a verification code, `send` is 0. */
 export type SendName = {
   readonly page: string;
   readonly accountId: string;

@@ -10,7 +10,7 @@ import { retry } from '../../../platform/retry/retry.js';
 import { outsideRequest, withReadBarrier } from '../../../storage/kv/read-barrier.js';
 import type { ContactSender } from './contact-sender.js';
 import type { SendName } from './contact-tokens.js';
-import { rungAfter, rungOf, withRung } from './ladder-rules.js';
+import { rungAfter, rungOf, withRung, withResend } from './ladder-rules.js';
 import { pageNamed } from './page-source.js';
 import type { PageName, PageSource } from './page-source.js';
 import type { PageState } from './paging-providers.js';
@@ -79,11 +79,15 @@ export class LadderRows {
     if (state.status === 'pending') return;
     if (state.status === 'acknowledged') await this.acknowledge(name);
     await this.sender.noteState(name.accountId, name.methodId, state);
-    await this.settle(name, (kind) => this.sender.laterResultOf(kind, state));
+    await this.settle(name, (kind) => this.sender.laterResultOf(kind, state), state.status === 'temporary');
   }
 
-  /** Stores the final result of a send. Only the first one changes the ladder. */
-  async settle(name: SendName, resultOf: (kind: ContactKind) => DeliveryResult): Promise<void> {
+  /** Stores the final result of a send. Only the first one changes the ladder. `isLost`: another send may arrive. */
+  async settle(
+    name: SendName,
+    resultOf: (kind: ContactKind) => DeliveryResult,
+    isLost = false,
+  ): Promise<void> {
     const time = this.context.now();
     const openRung = (ladder: LadderRecord): Rung | undefined => {
       const rung = rungOf(ladder, name.methodId);
@@ -97,7 +101,8 @@ export class LadderRows {
     await this.record(name, ladder, sent.kind, result, time, sent.time);
     await this.update(name, (before) => {
       const rung = before && openRung(before);
-      return before && rung && withRung(before, rungAfter(rung, result, time));
+      const after = rung && rungAfter(rung, result, time);
+      return before && after && withRung(before, isLost ? withResend(after, time) : after);
     });
   }
 

@@ -12,6 +12,8 @@ const sendTimeout = 15_000;
 /** Milliseconds between the calls for one page. */
 const callInterval = 5 * 60_000;
 const retryDelays = [2_000, 10_000, 30_000, 60_000, 120_000, 300_000] as const;
+/** Before each further SMS, after the provider has accepted one and then lost it. Each is billed, so there are no more. */
+const lostDelays: readonly number[] = [5_000, 30_000, 120_000, 300_000];
 const limitedDelay = 60_000;
 /** Clearing a notification takes a request, and ntfy limits those. */
 const maxEarlier = 9;
@@ -92,4 +94,10 @@ export function rungAfter(rung: Rung, result: DeliveryResult, now: Time, retryAf
     failures: result === 'failed' ? rung.failures + 1 : 0,
     nextTime: wait === undefined ? repeatTime : now + wait,
   };
+}
+
+/** For a send that the provider has accepted and then lost for a passing reason. A call is repeated anyway. */
+export function withResend(rung: Rung, now: Time): Rung {
+  const delay = rung.kind === 'sms' ? lostDelays[rung.send - 1] : undefined;
+  return delay === undefined ? rung : { ...rung, nextTime: now + delay };
 }

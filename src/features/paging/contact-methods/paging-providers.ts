@@ -28,7 +28,7 @@ export type OutgoingPage = {
 
 export type PagingFailure = {
   /**
-   * - `bad-address`: invalid, opted out or out of the provider's reach. A retry won't help.
+   * - `bad-address`: invalid, opted out, filtered by its carrier or out of the provider's reach. A retry won't help.
    * - `temporary`: an outage, a timeout or a rate limit. The page may have been sent all the same.
    * - `misconfigured`: an admin has to act, for example on the credentials, the balance or the sender's registration.
    */
@@ -94,6 +94,6 @@ export interface PagingCallbacks {
   smsReceived(from: string, text: string): Promise<string | undefined>;
   /** `key`: a digit, `*` or `#`. Empty if it was lost with a node, so the call should ask again. */
   keyPressed(token: string, key: string): Promise<SpokenReply>;
-  /** The final state of an SMS or a call. It can arrive before `send` has returned. */
-  stateChanged(token: string, state: PageState): Promise<void>;
+  /** The final state of an SMS or a call. It can arrive before `send` has returned. `kind`: if the provider names it. */
+  stateChanged(token: string, state: PageState, kind?: 'sms' | 'voice'): Promise<void>;
 }

@@ -89,7 +89,7 @@ export class ProviderHealth {
     return new Map(providers.map(({ kind, state }) => [kind, state]));
   }
 
-  /** `failure` undefined: a send has worked. */
+  /** `failure` undefined: a send has worked. One person's bad address is shown to admins, but is no outage. */
   async note(kind: ContactKind, failure: PagingFailure | undefined): Promise<void> {
     const { store, now } = this.dependencies.context;
     const place = contactTables.provider.at(kind);
@@ -98,6 +98,12 @@ export class ProviderHealth {
       tx.useReserve();
       if (!failure) {
         if (last && last.failures > 0) tx.put(place, { ...last, failures: 0, isRejected: false });
+        return;
+      }
+      if (failure.status === 'bad-address') {
+        // It must not replace the cause of an outage.
+        if (!last?.failures)
+          tx.put(place, { failures: 0, isRejected: false, cause: failure.cause, time: now() });
         return;
       }
       const age = last ? Math.abs(now() - last.time) : Infinity;

@@ -402,3 +402,19 @@ it('blames one filtered text on its recipient alone, and shows admins the cause'
   expect([await states(), sms?.state]).toEqual(['broken', 'ready']);
   expect(sms?.lastError?.text).toContain('30007');
 });
+
+it('repeats only the cancellations that have failed', async () => {
+  const { chat, store, providers, add, send, settle, token } = await world();
+  await add('ntfy');
+  await add('pushover');
+  await send('@cat fire');
+  await settle();
+  const asked: ContactKind[] = [];
+  vi.spyOn(providers, 'cancel').mockImplementation(async (kind) => {
+    asked.push(kind);
+    return Promise.resolve(kind === 'pushover' || asked.filter((one) => one === 'ntfy').length > 1);
+  });
+  await chat.pagingCallbacks.acknowledged(token(), providers.sent.at(-1)?.kind ?? 'ntfy');
+  await expect.poll(async () => readRows(store, contactTables.ladder.range())).toEqual([]);
+  expect(asked.toSorted()).toEqual(['ntfy', 'ntfy', 'pushover']);
+});

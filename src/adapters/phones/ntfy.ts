@@ -3,6 +3,7 @@ import type {
   PagingFailure,
   SendResult,
 } from '../../features/paging/contact-methods/paging-providers.js';
+import { minute } from '../../platform/time/durations.js';
 import { requestUrl } from '../outbound-http/request-url.js';
 import type { UrlRequest, UrlResponse } from '../outbound-http/request-url.js';
 import { callbackPaths } from './callback-origins.js';
@@ -16,7 +17,8 @@ import {
   notPermitted,
   shorten,
 } from './provider.js';
-import type { Provider } from './provider.js';
+import type { Provider, Fields } from './provider.js';
+import { RequestBudget } from './request-budget.js';
 
 /** ntfy takes 4,096 bytes of text, but the push services of phones take only about as much with the title and buttons. */
 const maxText = 500;
@@ -24,13 +26,29 @@ const maxTitle = 100;
 const maxButtons = 3;
 /** ntfy's codes for an invalid topic and a reserved one. */
 const topicErrors: readonly unknown[] = [40_009, 40_010];
+/** https://docs.ntfy.sh/config/#request-limits. Clearing a notification is a request too. */
+const defaultLimit = { burst: 60, perMinute: 12 };
+/** Clearing also counts against the messages of a day, and stops when this share of them is left. */
+const dailyReserve = 1 / 2;
 
 /** https://docs.ntfy.sh/publish/. A reference is the topic, a slash and the message's ID. */
 export class Ntfy implements Provider {
-  constructor(private readonly settings: NtfySettings) {}
+  private readonly budget: RequestBudget;
+  /** How many notifications may still be cleared today, as last read. */
+  private daily: { readonly time: number; readonly spare: Promise<{ count: number }> } | undefined;
+
+  /** `elapsed`: a monotonic clock. */
+  constructor(
+    private readonly settings: NtfySettings,
+    private readonly elapsed = (): number => performance.now(),
+  ) {
+    this.budget = new RequestBudget(defaultLimit, elapsed);
+  }
 
   async send(page: OutgoingPage, origins: readonly string[], signal: AbortSignal): Promise<SendResult> {
     const { address: topic, purpose, prompt, token } = page;
+    const retryAfter = this.budget.take(page.isRepeat ? 'repeat' : 'first');
+    if (retryAfter > 0) return { status: 'temporary', cause: 'the rate limit was reached', retryAfter };
     const actions =
       prompt === undefined || token === undefined
         ? []
@@ -55,6 +73,9 @@ export class Ntfy implements Provider {
 
   /** Servers before version 2.16 don't know this path. */
   async cancel(reference: string, signal: AbortSignal): Promise<boolean> {
+    const spare = await this.spareToday(signal);
+    if (spare.count < 1 || this.budget.take('cleanup') > 0) return false;
+    spare.count -= 1;
     return !isTemporary(await this.request(`/${reference}/clear`, { method: 'PUT', signal }));
   }
 
@@ -65,10 +86,29 @@ export class Ntfy implements Provider {
     return typeof role === 'string' ? { isAnonymous: role === 'anonymous' } : failureOf(response);
   }
 
+  /** Unlimited if the server doesn't tell. */
+  private async spareToday(signal: AbortSignal): Promise<{ count: number }> {
+    const read = async (): Promise<{ count: number }> => {
+      const { stats } = fieldsOf(await this.request('/v1/account', { signal }));
+      const { messages: used, messages_remaining: left } = (stats ?? {}) as Fields;
+      const isKnown = typeof used === 'number' && typeof left === 'number';
+      return { count: isKnown ? left - (used + left) * dailyReserve : Infinity };
+    };
+    const time = this.elapsed();
+    if (!this.daily || time - this.daily.time >= minute) this.daily = { time, spare: read() };
+    return this.daily.spare;
+  }
+
   private async request(path: string, request: UrlRequest): Promise<UrlResponse> {
     const { url, token, user, password = '' } = this.settings;
     const authorization =
       token === undefined ? user && basicAuthorization(user, password) : `Bearer ${token}`;
-    return requestUrl(url + path, { ...request, authorization, maxLength: maxResponseLength });
+    const response = await requestUrl(url + path, {
+      ...request,
+      authorization,
+      maxLength: maxResponseLength,
+    });
+    if (response.status === 429) this.budget.noteRefusal();
+    return response;
   }
 }

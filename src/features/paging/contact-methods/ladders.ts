@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { Semaphore } from '../../../chat/concurrency/semaphore.js';
 import type { Time } from '../../../chat/context/types.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
@@ -126,25 +127,38 @@ export class Ladders {
 
   /** The row stays until the providers have stopped ringing, so that the next leader can finish this. */
   private async close(name: LadderName): Promise<Time> {
-    const { context, providers, sender } = this.dependencies;
+    const { context, providers, rows } = this.dependencies;
     const row = await readRow(context.store, contactTables.ladder.at(name.page, name.accountId));
     if (!row) return Infinity;
     const recent = row.record.rungs.filter(
       ({ kind, time }) => providers.kinds.includes(kind) && Math.abs(context.now() - time) < cancelPeriod,
     );
-    const mayRing = ({ kind, state, reference }: Rung): boolean =>
-      reference !== '' && kind !== 'sms' && (kind !== 'voice' || state === 'accepted');
-    const cancellations = recent
-      .filter(mayRing)
-      .flatMap(({ kind, reference, earlier }) =>
-        [reference, ...earlier].map(async (one) => providers.cancel(kind, one, sender.signal)),
+    const left = await Promise.all(recent.map(async (rung) => this.cancel(name, rung)));
+    const rungs = left.filter((rung) => rung !== undefined);
+    if (rungs.length === 0) await deleteIfUnchanged(context.store, row);
+    // Each cancellation uses the provider's quota, so none that has worked is repeated.
+    else if (!isDeepStrictEqual(rungs, row.record.rungs))
+      await rows.update(name, (now) =>
+        isDeepStrictEqual(now, row.record) ? { ...row.record, rungs } : undefined,
       );
-    // After a crash or a timeout, Pushover can have accepted a send whose receipt was never stored.
-    if (recent.some(({ kind, send, reference }) => kind === 'pushover' && (send > 1 || reference === '')))
-      cancellations.push(providers.cancelRepeats(keyOf(name), sender.signal));
-    const results = await Promise.all(cancellations);
-    if (results.every(Boolean)) await deleteIfUnchanged(context.store, row);
     return Infinity;
+  }
+
+  /** Returns the rung with the sends that may still ring; undefined if there are none. */
+  private async cancel(name: LadderName, rung: Rung): Promise<Rung | undefined> {
+    const { providers, sender } = this.dependencies;
+    const { kind, state, send, reference, earlier } = rung;
+    const mayRing = reference !== '' && kind !== 'sms' && (kind !== 'voice' || state === 'accepted');
+    const references = mayRing ? [reference, ...earlier.toReversed()] : [];
+    // After a crash or a timeout, Pushover can have accepted a send whose receipt was never stored.
+    const hasUnknown = kind === 'pushover' && (send > 1 || reference === '');
+    const [areRepeatsOver, ...results] = await Promise.all([
+      !hasUnknown || providers.cancelRepeats(keyOf(name), sender.signal),
+      ...references.map(async (one) => providers.cancel(kind, one, sender.signal)),
+    ]);
+    const [newest, ...older] = references.filter((_, i) => !results[i]);
+    if (newest !== undefined) return { ...rung, reference: newest, earlier: older.toReversed() };
+    return areRepeatsOver ? undefined : rung;
   }
 
   private async reopen(ladder: LadderRecord): Promise<OpenPage | undefined> {

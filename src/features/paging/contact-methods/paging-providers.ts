@@ -22,6 +22,8 @@ export type OutgoingPage = {
   readonly language: string;
   /** Comes back in `PagingCallbacks`, and must be unforgeable. Up to 600 characters of `A-Za-z0-9._~-`. */
   readonly token?: string;
+  /** The person has already got this page by this method. It yields to first pages if the provider limits requests. */
+  readonly isRepeat?: boolean;
   /** Names the page for `cancelRepeats`. Several pages can share it. */
   readonly tag?: string;
 };

@@ -104,7 +104,12 @@ export class RungSender {
       replyCode: kind === 'sms' && callsBack ? await replyCodeFor(context, accountId, name.page) : '',
       others: this.countOthers(name),
     });
-    const sent = await sender.send(to, { ...words, token, tag: keyOf(name) });
+    const sent = await sender.send(to, {
+      ...words,
+      token,
+      tag: keyOf(name),
+      isRepeat: rung.reference !== '',
+    });
     if (sent.status === 'accepted') return { result: 'accepted', reference: sent.reference };
     // Otherwise the retries during an outage would use up the limits.
     await limits.refund(allowances, rung.time);

@@ -35,3 +35,18 @@ it('closes components together that wait for each other', async () => {
   await new Components([recorded(steps, 'store'), together(ports, { close: endStreams })]).close();
   expect(steps).toEqual(['close ports', 'close store']);
 });
+
+it('starts nothing that it has closed, and closes the rest after a failure', async () => {
+  const steps: string[] = [];
+  let finish: () => void = () => undefined;
+  const slow = {
+    start: async () => new Promise<void>((resolve) => (finish = resolve)),
+    close: () => finish(),
+  };
+  const broken = { close: async () => Promise.reject(new Error('stuck')) };
+  const components = new Components([slow, recorded(steps, 'chat'), broken]);
+  const started = components.start();
+  await expect(components.close()).rejects.toThrow('stuck');
+  await started;
+  expect(steps).toEqual(['close chat']);
+});

@@ -1,6 +1,6 @@
 /** A part of the server with a lifecycle. */
 export interface Component {
-  /** Claims ports and begins to watch. All components open before the first one starts. */
+  /** Does what needs no store, such as claiming a port. All components open before the first one starts. */
   open?(): Promise<void> | void;
   /** May wait for the store, and so for a majority of the nodes. */
   start?(): Promise<void> | void;
@@ -24,18 +24,26 @@ export class Components implements Component {
     await (this.starting ??= this.startAll());
   }
 
-  /** Idempotent. Also waits for a start that the closing makes fail. */
+  /** Idempotent. Also waits for a pending `start` to settle. Throws the first error, after closing all the rest. */
   async close(): Promise<void> {
     await (this.closing ??= this.closeAll());
   }
 
   private async startAll(): Promise<void> {
-    for (const component of this.list) await component.start?.();
+    for (const component of this.list) if (!this.closing) await component.start?.();
   }
 
   private async closeAll(): Promise<void> {
-    for (const component of this.list.toReversed()) await component.close();
+    const errors: unknown[] = [];
+    for (const component of this.list.toReversed()) {
+      try {
+        await component.close();
+      } catch (error) {
+        errors.push(error);
+      }
+    }
     await this.starting?.catch(() => undefined);
+    if (errors.length > 0) throw errors[0];
   }
 }
 
@@ -46,7 +54,9 @@ export function together(...list: readonly Component[]): Component {
     open: async () => inOrder.open(),
     start: async () => inOrder.start(),
     close: async () => {
-      await Promise.all(list.map(async (component) => component.close()));
+      const closing = list.map(async (component) => component.close());
+      await Promise.allSettled(closing);
+      await Promise.all(closing);
     },
   };
 }

@@ -54,7 +54,7 @@ export class HoldfastServer implements RouteServer, WebContext {
 
   private constructor(
     private readonly parts: ServerParts,
-    files: WebFiles,
+    webFiles: WebFiles,
     address: string,
   ) {
     const { config, logger, backend, acme } = parts;
@@ -75,17 +75,20 @@ export class HoldfastServer implements RouteServer, WebContext {
     this.configuredSecrets = configuredSecrets(config);
     this.pagingReceiver = running.wiring.paging?.receiver;
     this.requestTimeout = backend.requestTimeout;
-    const ports = new Ports({ ...parts, server: this, log, files, address });
+    const ports = new Ports({ ...parts, server: this, log, files: webFiles, address });
     this.ports = ports;
     this.readiness = new Readiness(parts, ports, running);
+    const files = { close: () => running.closeFiles() };
+    // They start from top to bottom, and close from bottom to top.
     this.components = new Components([
       { close: () => closeCertificates(parts.certificates) },
-      // A renewal may wait for the store until that is closed, so only this waits for its end.
+      // A renewal can block until the store closes. So it is stopped before the store, and awaited only here.
       { close: async () => acme?.close() },
       data,
       { start: () => acme?.start(data.store, cluster.clock.now), close: () => void acme?.close() },
       { close: () => running.wiring.close() },
-      together(running, new Components([{ close: () => running.closeFiles() }, ports])),
+      // The ports wait for the chat's streams, and the chat may wait for files, which close after the ports.
+      together(running, new Components([files, ports])),
       new Monitoring({ ...parts, log, limits: this.limits, admission: this.admission, ports, running }),
       this.readiness,
     ]);

@@ -1,4 +1,4 @@
-// A backup can't know what was revoked after it was made, and a stolen copy of the data reveals what is stored in it. So a
+// A backup can't know what was revoked after it was made, and a stolen copy of the data exposes the secrets in it. So a
 // feature declares each kind of token, link or key, and `restore` and `admin rotate-secrets` work from these declarations.
 import type { Core } from '../../chat/chat-host.js';
 import type { Time } from '../../chat/context/types.js';
@@ -15,20 +15,20 @@ import type { Store, KeyRange } from '../../storage/kv/store.js';
 /** Accounts or devices that a rotation changes at the same time. */
 export const rotationConcurrency = 50;
 
-/** `Parts`: the core, and the services that its rotation uses. */
+/** `Parts`: the core, and the services that the secret's rotation uses. */
 export type Secret<Parts = Core> = {
-  /** Names it in `--json`, so it never changes. */
+  /** The name in `--json`, which can never change. */
   readonly id: string;
-  /** Default: a restore brings it back, and doesn't mention it. */
+  /** Default: a restore silently brings the secret back. */
   readonly restore?: RestoreRule;
-  /** Default: a rotation leaves it, and doesn't mention it. */
+  /** Default: a rotation silently leaves the secret. */
   readonly rotation?: RotationRule<Parts>;
 };
 
 type Counted<T> = {
   /** In the singular, such as 'calendar link'. */
   readonly noun: string;
-  /** Whether the operator is told about the row. `time`: of the backup. Default: always. */
+  /** Whether the operator is told about the row. `time` is when the backup was made. Default: always. */
   isInForce?(record: T, time: Time): boolean;
 };
 
@@ -43,28 +43,28 @@ type Ending<T> = {
 export type RestoreRule = Counted<unknown> & Partial<Ending<unknown>> & { readonly table: AnyTable };
 
 export type RotationRun = {
-  /** Whether people lose their sessions, and every node can take new keys. */
+  /** True if sessions are being ended, and no node runs 0.4.0 or older. */
   readonly replacesKeys: boolean;
   readonly signal: AbortSignal | undefined;
 };
 
-/** Returns how many there are, or for a single secret whether it exists. */
 type Step<Parts> = {
+  /** Returns the number of secrets affected, or for a single one whether it was. */
   readonly run: (parts: Parts, run: RotationRun) => Promise<number | boolean>;
   /** For the operator. */
   readonly text: (count: number) => string;
 };
 
 export type RotationRule<Parts> = {
-  /** Replaces or revokes it. It must be safe to repeat. */
+  /** Replaces or revokes the secret. Must be safe to repeat. */
   readonly replace?: Step<Parts>;
   /** `replace` runs before the sessions end. Default: afterwards, so that no stolen session can make a new one. */
   readonly isKey?: true;
-  /** Counts what is left for the operator to do. */
+  /** Counts the secrets that the operator has to replace. */
   readonly remaining?: Step<Parts>;
 };
 
-/** For rows that let their holder in. A restore leaves them out, a rotation deletes them, and both tell the operator. */
+/** For rows that grant access. A restore leaves them out, a rotation deletes them, and both tell the operator. */
 export function revocableRows<K extends KeyPart[], T>(
   id: string,
   table: Table<K, T>,
@@ -89,8 +89,10 @@ export function keptByRestore<K extends KeyPart[], T>(table: Table<K, T>, rule: 
   return { table, ...rule };
 }
 
-/** Throws unless the table is in the partition of a user or a conversation, or in one without an id. */
+/** Throws unless the table is in the partition of a user or a conversation, or in a shared one, such as `service`. */
 export function deletedByRotation(table: AnyTable, text: (count: number) => string): RotationRule<Core> {
+  // Each of its rows is a partition of its own.
+  if (table.options.key.constant.length === 0) throw needsOwnRule(table);
   return { replace: { text, run: overRows(table, async (store, rows) => deleteRows(store, [rows])) } };
 }
 
@@ -136,9 +138,12 @@ function partitionIds({
       for await (const page of readRowPages(store, tables.account.range(), rotationConcurrency))
         yield page.map(({ record }) => [record.id]);
     };
-  if (key.partition !== partitions.conversation)
-    throw new TypeError(`the table '${name}' needs a rotation of its own`);
+  if (key.partition !== partitions.conversation) throw needsOwnRule({ name });
   return async function* (store) {
     for await (const id of conversationIds(store)) yield [[id]];
   };
+}
+
+function needsOwnRule({ name }: Pick<AnyTable, 'name'>): TypeError {
+  return new TypeError(`the table '${name}' needs a custom rotation rule`);
 }

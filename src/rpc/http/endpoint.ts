@@ -11,9 +11,9 @@ export type HttpContext<Services = object> = {
   readonly log: RequestLog;
   /** Counts the memory that the request takes. */
   readonly hold: MemoryHold;
-  /** For requests that stand for a route. */
+  /** Looks up the access policy of the equivalent API method. */
   readonly policyOf: PolicyLookup;
-  /** Passes the request to another node. Given while this one is not ready. */
+  /** Passes the request to another node. Set only while this node isn't ready. */
   readonly relay: WebhookRelay | undefined;
   /** The context for another attempt, with its own time limit. */
   readonly renewed: () => HttpContext<Services>;
@@ -26,9 +26,9 @@ type Handler<Services> = (
 ) => Promise<void>;
 
 type EndpointOptions = {
-  /** No path below it belongs to the endpoint. */
+  /** Matches only this path, with or without a trailing slash. */
   readonly isLeaf?: true;
-  /** Monitoring tools call it. They must look up the chat's name for each alert, because this node may be dead by then. */
+  /** If the nodes serve DNS, the connection closes after each response, so that senders resolve the host name again. */
   readonly takesAlerts?: true;
 };
 

@@ -8,7 +8,7 @@ export const layers = {
   ],
   'src/node': [
     ['clock', 'conditions', 'public-url'],
-    ['erasure', 'peers'],
+    ['detours', 'erasure', 'peers'],
     ['blobs', 'dns', 'forwarding', 'leadership', 'pki'],
     ['acme', 'delegation', 'enrolment', 'survivor'],
     ['repair'],

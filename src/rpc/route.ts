@@ -51,6 +51,8 @@ export interface DuplexHandler {
   leave(): void;
   /** Called after the caller's last message. Resolves when all answers were sent. */
   finish(): Promise<void>;
+  /** Called once when the stream has ended for any reason. */
+  close?(): void;
 }
 
 /** For calls between nodes, over gRPC only. */

@@ -29,6 +29,8 @@ import type { BlobStore } from '../storage/blobs/blob-store.js';
 import type { BlockScheduler } from '../storage/blobs/block-scheduler.js';
 import type { Store } from '../storage/kv/store.js';
 import { Argon2Hasher } from '../adapters/passwords/argon2-hasher.js';
+import type { SmtpSettings } from '../adapters/smtp/smtp-settings.js';
+import type { MailService } from '../features/messaging/notifications/email/mail-service.js';
 import { openLdap, reportLdap } from './open-ldap.js';
 import type { RestoreGate } from '../operations/backup/restore-gate.js';
 import { damageConditions } from '../node/blobs/damage-condition.js';
@@ -74,7 +76,8 @@ export class ChatWiring {
 
   constructor(private readonly parts: ChatParts) {
     const { config, logger, backend } = parts;
-    this.paging = config.paging && new Phones(config.paging, parts.addresses);
+    this.paging =
+      config.paging && new Phones(config.paging, parts.addresses, backend.cluster.detours?.detour);
     this.providers = (config.signIn?.providers ?? []).map(
       (one) => new OidcProvider(one, logger, backend.cluster.clock.now),
     );
@@ -151,6 +154,12 @@ export class ChatWiring {
     const elapsed = () => performance.now();
     const { alone } = this.parts.backend;
     const { webPictures } = this;
+    const { detours } = this.parts.backend.cluster;
+    const detour = detours?.detour;
+    const openMail = (settings: SmtpSettings): MailService => {
+      detours?.relay.allow(settings);
+      return this.deliveries.watchMail(new SmtpMail({ ...settings, detour }, now));
+    };
     const { now, confirmedNow } = this.parts.backend.cluster.clock;
     const context = {
       store,
@@ -171,7 +180,7 @@ export class ChatWiring {
       config.push &&
       new WebPush({
         ...config.push,
-        poster: this.deliveries.watchPush(new ThreadedPost(config.push, now)),
+        poster: this.deliveries.watchPush(new ThreadedPost({ ...config.push, detour }, now)),
         elapsed,
         logger,
       });
@@ -196,9 +205,9 @@ export class ChatWiring {
         importer: processImporter(logger),
       },
       pages: () => linkOrigins(this.parts.addresses()),
-      openMailServer: (login) => this.deliveries.watchMail(new SmtpMail(login, now)),
+      openMailServer: openMail,
       mail: config.mail && {
-        service: this.deliveries.watchMail(new SmtpMail(config.mail, now)),
+        service: openMail(config.mail),
         patience: config.mail.awayTime,
         pages: () =>
           config.mail?.page === undefined ? linkOrigins(this.parts.addresses()) : [config.mail.page],
@@ -214,7 +223,7 @@ export class ChatWiring {
         caller:
           config.bots?.outgoing === false
             ? noHookClient
-            : new HookPost(config.bots?.allowed ?? [], undefined, now),
+            : new HookPost(config.bots?.allowed ?? [], undefined, now, detour),
       },
       directory: directory && { directory },
       isReady: () => this.parts.backend.ready && this.parts.gate()?.state !== 'partial',

@@ -16,12 +16,12 @@ import { describeOnBed } from '../testkit/hosts/test-bed.js';
 const timeout = 90_000;
 const slowly = { interval: 250, timeout };
 
-/** Ann is the owner and has a phone. Ben pages her. */
-async function team(size: number) {
+/** Ann is the owner and has a phone. Ben pages her. `hasWayOut`: whether the hosts reach the push service. */
+async function team(size: number, hasWayOut = true) {
   const settings = { push: { allowed_addresses: ['127.0.0.1'] } };
   const cluster = await TestCluster.onHosts(size, settings, { delay: 10, faultyDisks: true });
   const service = await PushService.start();
-  for (const { host } of cluster.nodes) await host.reach(service.server);
+  for (const { host } of hasWayOut ? cluster.nodes : []) await host.reach(service.server);
   await cluster.start();
   const hasSchema = () => cluster.nodes.some(({ log }) => log.includes('newer schema now'));
   await eventually('there can be owners', hasSchema, timeout);
@@ -63,13 +63,25 @@ async function team(size: number) {
 
   const replaced = async () =>
     eventually('another node leads', async () => (await leaderFor(others[0])) !== leader, timeout, 250);
-  return { cluster, caller, phone, leader, others, leaderFor, page, breakLeader, replaced };
+  return { cluster, caller, service, phone, leader, others, leaderFor, page, breakLeader, replaced };
 }
 
 const readiness = async ({ webAddress }: TestNode) => (await fetch(`${webAddress}/readyz`)).status;
 const etcdOf = ({ pid }: TestNode) => processTree(pid).filter((one) => nameOf(one) === 'etcd');
 
 describeOnBed('a leader that only partly works (G19)', () => {
+  it('pages through the only node that reaches the push service, and tells the owner', async () => {
+    const { service, phone, leader, others, leaderFor, page } = await team(3, false);
+    await others[1].host.reach(service.server);
+    await page(leader);
+    await expect
+      .poll(() => phone.texts.join(), slowly)
+      .toContain(`${leader.id} can't connect to a push service`);
+    expect(await leaderFor()).toBe(leader);
+    // An open tunnel must not keep the node from stopping.
+    await others[1].stop();
+  }, 300_000);
+
   it('steps aside while its database hangs, and still votes when two nodes die right afterward', async () => {
     const { phone, leader, others, leaderFor, page, breakLeader, replaced } = await team(5);
     await breakLeader('hung-database');

@@ -14,6 +14,8 @@ import type { Chat } from '../../src/features/create-chat.js';
 import { machineClock } from '../../src/node/clock/machine-clock.js';
 import { ServiceClock } from '../../src/node/clock/service-clock.js';
 import { defaultLimits } from '../../src/config/limits-config.js';
+import { TunnelRelay } from '../../src/node/detours/tunnel-relay.js';
+import type { RelayConfig } from '../../src/node/detours/tunnel-relay.js';
 import { GrpcServer } from '../../src/transport/grpc/grpc-server.js';
 import { WebFiles } from '../../src/transport/http/web-files.js';
 import { WebServer } from '../../src/transport/http/web-server.js';
@@ -899,6 +901,7 @@ const rules: Record<string, Rule> = {
   'holdfast.v1.ClusterService.Ping': { may: everybody },
   'holdfast.internal.v1.NodeService.GetNode': { may: nodes },
   'holdfast.internal.v1.NodeService.AskReadiness': { may: nodes },
+  'holdfast.internal.v1.NodeService.Tunnel': { may: nodes },
   'holdfast.internal.v1.NodeService.GetCandidacy': { may: nodes },
   'holdfast.internal.v1.NodeService.Campaign': { may: nodes },
   'holdfast.internal.v1.NodeService.StayAside': { may: nodes },
@@ -1000,6 +1003,7 @@ async function createWorld(): Promise<World> {
       forwardingTarget: {
         commit: () => Promise.reject(new Error('nobody has proven anything')),
       },
+      detours: { relay: new TunnelRelay({} as RelayConfig) },
       rowCopies: { respond: () => Promise.resolve({ digest: new Uint8Array(), hasDamage: false }) },
       localChunks: {
         take: () => Promise.resolve(),

@@ -2,6 +2,8 @@ import { request as httpRequest } from 'node:http';
 import type { IncomingMessage } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import { timeoutSignal } from '../../platform/jobs/timeout-signal.js';
+import { detourAgent } from './detour-agent.js';
+import type { Detour } from './dial.js';
 import { retryAfter } from './retry-after.js';
 import { onSwitchedProtocol } from './switched-protocol.js';
 
@@ -14,6 +16,8 @@ export type UrlRequest = {
   /** Characters of the response that are read. Default: 1,024. */
   readonly maxLength?: number;
   readonly signal: AbortSignal;
+  /** Default: only this node connects. */
+  readonly detour?: Detour | undefined;
   /** Milliseconds for the whole request. Default: 10,000. */
   readonly timeout?: number;
 };
@@ -74,7 +78,7 @@ export async function requestUrl(
 
 async function send(
   url: string,
-  { method, json, form, authorization }: Omit<UrlRequest, 'signal'>,
+  { method, json, form, authorization, detour }: Omit<UrlRequest, 'signal'>,
   signal: AbortSignal,
 ): Promise<IncomingMessage> {
   const target = new URL(url);
@@ -86,7 +90,8 @@ async function send(
     }),
     ...(authorization !== undefined && { authorization }),
   };
-  const options = { method: method ?? (body === undefined ? 'GET' : 'POST'), headers, signal, agent: false };
+  const agent = detour ? detourAgent(target.protocol, { detour, connecting: () => signal }) : false;
+  const options = { method: method ?? (body === undefined ? 'GET' : 'POST'), headers, signal, agent };
   return new Promise((resolve, reject) => {
     const request = (target.protocol === 'https:' ? httpsRequest : httpRequest)(target, options, resolve);
     request.on('error', reject);

@@ -8,6 +8,8 @@ import type {
 } from '../../features/integrations/bots/outgoing-hooks/hook-client.js';
 import { AddressRules } from '../outbound-http/address-rules.js';
 import { ForbiddenAddress, allowedLookup } from '../outbound-http/allowed-lookup.js';
+import { detourAgent } from '../outbound-http/detour-agent.js';
+import type { Detour } from '../outbound-http/dial.js';
 import { retryAfter } from '../outbound-http/retry-after.js';
 import { onSwitchedProtocol } from '../outbound-http/switched-protocol.js';
 
@@ -25,6 +27,7 @@ export class HookPost implements HookClient {
     private readonly patience = 10_000,
     /** Milliseconds since 1970. */
     private readonly now: () => number = Date.now,
+    private readonly detour?: Detour,
   ) {
     this.rules = new AddressRules(allowed);
   }
@@ -45,17 +48,32 @@ export class HookPost implements HookClient {
 
   private async send({ url, headers, body }: HookHttpRequest, signal: AbortSignal): Promise<IncomingMessage> {
     const { protocol } = new URL(url);
+    const { detour, rules } = this;
+    const ended = new AbortController();
+    const guard = { name: 'bots', rules } as const;
     const options = {
-      ...{ method: 'POST', signal, agent: false, lookup: allowedLookup(this.rules, protocol) },
+      method: 'POST',
+      signal,
+      agent: detour ? detourAgent(protocol, { detour, guard, connecting: () => ended.signal }) : false,
+      lookup: allowedLookup(rules, protocol),
       headers: { ...headers, 'content-type': 'application/json', 'user-agent': 'Holdfast' },
     };
     return new Promise((resolve, reject) => {
       const request = (protocol === 'https:' ? httpsRequest : httpRequest)(url, options, resolve);
       const silence = () => Object.assign(new Error('the receiver timed out'), { code: 'ETIMEDOUT' });
-      const timer = setTimeout(() => request.destroy(silence()), this.patience);
+      const end = (): void => {
+        reject(silence());
+        request.destroy(silence());
+        ended.abort();
+      };
+      const timer = setTimeout(end, this.patience);
+      signal.addEventListener('abort', end);
       request.on('error', reject);
       onSwitchedProtocol(request, reject);
-      request.on('close', () => clearTimeout(timer));
+      request.on('close', () => {
+        clearTimeout(timer);
+        signal.removeEventListener('abort', end);
+      });
       request.end(body);
     });
   }

@@ -100,12 +100,13 @@ export class Ntfy implements Provider {
   }
 
   private async request(path: string, request: UrlRequest): Promise<UrlResponse> {
-    const { url, token, user, password = '' } = this.settings;
+    const { url, token, user, password = '', detour } = this.settings;
     const authorization =
       token === undefined ? user && basicAuthorization(user, password) : `Bearer ${token}`;
     const response = await requestUrl(url + path, {
       ...request,
       authorization,
+      detour,
       maxLength: maxResponseLength,
     });
     if (response.status === 429) this.budget.noteRefusal();

@@ -1,15 +1,17 @@
-/** Each `url` is without a slash at its end. */
-export type NtfySettings = {
-  readonly url: string;
+import type { Detour } from '../outbound-http/dial.js';
+
+/** `url`: without a slash at its end. `detour`: set by a node of a cluster. */
+type Service = { readonly url: string; readonly detour?: Detour | undefined };
+
+export type NtfySettings = Service & {
   readonly token?: string | undefined;
   readonly user?: string | undefined;
   readonly password?: string | undefined;
 };
 
-export type PushoverSettings = { readonly url: string; readonly token: string };
+export type PushoverSettings = Service & { readonly token: string };
 
-export type TwilioSettings = {
-  readonly url: string;
+export type TwilioSettings = Service & {
   readonly accountSid: string;
   readonly authToken: string;
   /** A phone number in E.164 form. */

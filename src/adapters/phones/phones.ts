@@ -5,6 +5,7 @@ import type {
   PagingProviders,
   SendResult,
 } from '../../features/paging/contact-methods/paging-providers.js';
+import type { Detour } from '../outbound-http/dial.js';
 import { CallbackOrigins } from './callback-origins.js';
 import type { WorkspaceAddresses } from './callback-origins.js';
 import { CallbackReceiver } from './callback-receiver.js';
@@ -27,13 +28,14 @@ export class Phones implements PagingProviders {
   constructor(
     private readonly settings: PagingSettings,
     addresses: () => WorkspaceAddresses,
+    detour?: Detour,
   ) {
     const { ntfy, twilio } = settings;
-    const pushover = settings.pushover && new Pushover(settings.pushover);
-    if (ntfy) this.providers.set('ntfy', new Ntfy(ntfy));
+    const pushover = settings.pushover && new Pushover({ ...settings.pushover, detour });
+    if (ntfy) this.providers.set('ntfy', new Ntfy({ ...ntfy, detour }));
     if (pushover) this.providers.set('pushover', pushover);
     for (const kind of ['sms', 'voice'] as const)
-      if (twilio?.[kind]) this.providers.set(kind, new Twilio(twilio, kind));
+      if (twilio?.[kind]) this.providers.set(kind, new Twilio({ ...twilio, detour }, kind));
     this.pushover = pushover;
     this.kinds = [...this.providers.keys()];
     this.phoneNumber = twilio?.from;

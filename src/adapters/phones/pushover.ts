@@ -86,10 +86,12 @@ export class Pushover implements Provider {
     signal: AbortSignal,
     form?: Record<string, string>,
   ): Promise<UrlResponse> {
-    const { url, token } = this.settings;
+    const { url, token, detour } = this.settings;
     return this.queue.run(lane, async () =>
       requestUrl(form ? url + path : `${url}${path}?token=${encodeURIComponent(token)}`, {
-        ...{ signal, maxLength: maxResponseLength },
+        signal,
+        detour,
+        maxLength: maxResponseLength,
         form: form && { ...form, token },
       }),
     );

@@ -89,9 +89,12 @@ export class Twilio implements Provider {
   }
 
   private async request(path: string, signal: AbortSignal, form?: Form): Promise<UrlResponse> {
-    const { url, accountSid, authToken } = this.settings;
+    const { url, accountSid, authToken, detour } = this.settings;
     return requestUrl(`${url}/2010-04-01/Accounts/${accountSid}${path}`, {
-      ...{ form, signal, maxLength: maxResponseLength },
+      form,
+      signal,
+      detour,
+      maxLength: maxResponseLength,
       authorization: basicAuthorization(accountSid, authToken),
     });
   }

@@ -3,13 +3,17 @@ import { Agent as HttpAgent, request as httpRequest } from 'node:http';
 import type { IncomingMessage } from 'node:http';
 import { Agent as HttpsAgent, request as httpsRequest } from 'node:https';
 import { encrypt } from 'http_ece';
+import { Semaphore } from '../../chat/concurrency/semaphore.js';
 import type {
   PushKeyPair,
   PushMessage,
   PushSubscription,
 } from '../../features/messaging/notifications/push/push-service.js';
+import { timeoutSignal } from '../../platform/jobs/timeout-signal.js';
 import { AddressRules } from '../outbound-http/address-rules.js';
 import { ForbiddenAddress, allowedLookup } from '../outbound-http/allowed-lookup.js';
+import { detourAgent } from '../outbound-http/detour-agent.js';
+import type { Detour } from '../outbound-http/dial.js';
 import { retryAfter } from '../outbound-http/retry-after.js';
 import { onSwitchedProtocol } from '../outbound-http/switched-protocol.js';
 import { takesTopics, topicOf } from './push-topic.js';
@@ -19,6 +23,8 @@ import { Vapid } from './vapid.js';
 const defaultPatience = 10_000;
 /** Number of bytes of an answer that are read. Only its status and headers matter. */
 const mostAnswer = 16_384;
+const queueTimeout = new Error('the push service is too slow');
+const pool = { keepAlive: true, maxSockets: 64, timeout: 60_000 };
 
 export type PostOptions = {
   /** `mailto:` or `https:` URL of the operator, for push services that want to complain. */
@@ -27,6 +33,8 @@ export type PostOptions = {
   readonly allowed: readonly string[];
   /** Milliseconds after which a service counts as silent. Default: 10,000. */
   readonly patience?: number;
+  /** Default: only this node connects. */
+  readonly detour?: Detour | undefined;
 };
 
 /** `wait`: milliseconds for which the service asks. `status` is 0 if there was no answer. */
@@ -47,10 +55,9 @@ export interface PushPoster {
 export class PushPost implements PushPoster {
   private readonly rules: AddressRules;
   private readonly vapid: Vapid;
-  private readonly agents = {
-    'http:': new HttpAgent({ keepAlive: true, maxSockets: 64, timeout: 60_000 }),
-    'https:': new HttpsAgent({ keepAlive: true, maxSockets: 64, timeout: 60_000 }),
-  };
+  private readonly agents: Readonly<Record<'http:' | 'https:', HttpAgent>>;
+  /** By origin. An agent doesn't count the connections that a detour is still opening. */
+  private readonly turns = new Map<string, Semaphore>();
 
   /** `now`: milliseconds since 1970. */
   constructor(
@@ -59,11 +66,21 @@ export class PushPost implements PushPoster {
   ) {
     this.rules = new AddressRules(options.allowed);
     this.vapid = new Vapid(options.contact, now);
+    const { detour, patience = defaultPatience } = options;
+    const guard = { name: 'push', rules: this.rules } as const;
+    const connecting = (): AbortSignal => timeoutSignal(patience);
+    const agentFor = (protocol: string): HttpAgent | undefined =>
+      detour && detourAgent(protocol, { ...pool, detour, guard, connecting });
+    this.agents = {
+      'http:': agentFor('http:') ?? new HttpAgent(pool),
+      'https:': agentFor('https:') ?? new HttpsAgent(pool),
+    };
   }
 
   async post(to: PushSubscription, message: PushMessage, keys: PushKeyPair): Promise<PushResponse> {
     try {
-      return await this.request(to, message, keys);
+      const send = async (): Promise<PushResponse> => this.request(to, message, keys);
+      return await (this.options.detour ? this.inTurn(new URL(to.endpoint).origin, send) : send());
     } catch (error) {
       const isForbidden = error instanceof ForbiddenAddress;
       return { status: 0, wait: 0, ...(isForbidden && { forbidden: error.message }) };
@@ -72,6 +89,16 @@ export class PushPost implements PushPoster {
 
   close(): void {
     for (const agent of Object.values(this.agents)) agent.destroy();
+  }
+
+  private async inTurn(origin: string, send: () => Promise<PushResponse>): Promise<PushResponse> {
+    const turns = this.turns.get(origin) ?? new Semaphore(pool.maxSockets);
+    this.turns.set(origin, turns);
+    try {
+      return await turns.run(send, { most: this.options.patience ?? defaultPatience, error: queueTimeout });
+    } finally {
+      if (turns.idle) this.turns.delete(origin);
+    }
   }
 
   private async request(

@@ -75,8 +75,8 @@ export class ThreadedPost implements PushPoster {
   }
 
   private start(): Worker {
-    const { contact, allowed, patience } = this.options;
-    const workerData = { contact, allowed, ...(patience !== undefined && { patience }) };
+    const { contact, allowed, patience, detour } = this.options;
+    const workerData = { contact, allowed, detour, ...(patience !== undefined && { patience }) };
     const thread = new Worker(program, { workerData });
     thread.unref();
     thread.on('message', (replies: readonly PostReply[]) => {

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import type { Socket } from 'node:net';
 import { hostname } from 'node:os';
 import { Readable } from 'node:stream';
 import { domainToASCII } from 'node:url';
@@ -47,6 +48,8 @@ export class Sending {
     private readonly settings: SmtpSettings,
     private readonly tokens: AccessTokens | undefined,
     private readonly onReady: () => Promise<void>,
+    /** Default: the library connects. */
+    socket?: Socket,
   ) {
     const { host, port, tls, from, patience = 60_000 } = settings;
     const quick = Math.min(patience, connecting);
@@ -55,6 +58,7 @@ export class Sending {
       ...{ host, port, secure: tls === 'tls', requireTLS: tls === 'starttls', ignoreTLS: tls === 'none' },
       ...{ connectionTimeout: quick, greetingTimeout: quick, dnsTimeout: quick },
       ...{ socketTimeout: patience, socketCloseTimeout: 0 },
+      ...(socket && { connection: socket }),
     });
   }
 

@@ -1,3 +1,4 @@
+import { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Semaphore } from '../../chat/concurrency/semaphore.js';
 import { withJitter } from '../../platform/retry/back-off.js';
@@ -6,6 +7,7 @@ import type {
   MailOutcome,
   MailService,
 } from '../../features/messaging/notifications/email/mail-service.js';
+import { dial } from '../outbound-http/dial.js';
 import { AccessTokens } from './access-tokens.js';
 import type { Sending } from './sending.js';
 import type { SmtpSettings } from './smtp-settings.js';
@@ -14,6 +16,8 @@ import type { SmtpSettings } from './smtp-settings.js';
 const maxConnections = 3;
 /** Milliseconds for which an email waits for a connection. */
 const queueTimeout = 10_000;
+/** Milliseconds. */
+const connectTimeout = 10_000;
 /** Exchange Online's response to a fourth connection. The other three can be those of other nodes. */
 const busy = /^432[ -]4\.3\.2\b/;
 /** Average milliseconds before each further attempt after that response. */
@@ -21,7 +25,7 @@ const busyPauses = [500, 1_000, 2_000];
 
 /** Sends letters through a mail server. Each has a connection of its own, because there are few. */
 export class SmtpMail implements MailService {
-  private readonly running = new Set<Sending>();
+  private readonly running = new Set<Pick<Sending, 'stop'>>();
   private readonly connections = new Semaphore(maxConnections);
   private readonly stopping = new AbortController();
   private readonly tokens: AccessTokens | undefined;
@@ -56,14 +60,37 @@ export class SmtpMail implements MailService {
     for (const one of this.running) one.stop();
   }
 
+  /** Undefined without a detour. */
+  private async connect(): Promise<Socket | undefined> {
+    const { host, port, detour, patience = connectTimeout } = this.settings;
+    if (!detour) return undefined;
+    const ending = new AbortController();
+    const end = (): void => ending.abort();
+    const timer = setTimeout(end, Math.min(patience, connectTimeout));
+    const pending = { stop: end };
+    this.running.add(pending);
+    try {
+      this.stopping.signal.throwIfAborted();
+      return await dial({ host, port }, undefined, detour, ending.signal);
+    } finally {
+      clearTimeout(timer);
+      this.running.delete(pending);
+    }
+  }
+
   private async attempt(
     letter: Email,
     onReady: () => Promise<void> = async () => Promise.resolve(),
   ): Promise<MailOutcome> {
     const { Sending: LetterOnItsWay } = await import('./sending.js');
     const submit = async (): Promise<MailOutcome> => {
-      if (this.stopping.signal.aborted) return { result: 'down', answer: 'this server is stopping' };
-      const sending = new LetterOnItsWay(this.settings, this.tokens, onReady);
+      const socket = await this.connect().catch((error: unknown) => error as NodeJS.ErrnoException);
+      if (this.stopping.signal.aborted) {
+        if (socket instanceof Socket) socket.destroy();
+        return { result: 'down', answer: 'this server is stopping' };
+      }
+      if (socket instanceof Error) return unreachable(socket);
+      const sending = new LetterOnItsWay(this.settings, this.tokens, onReady, socket);
       this.running.add(sending);
       return sending.run(letter, new Date(this.now())).finally(() => this.running.delete(sending));
     };
@@ -74,4 +101,9 @@ export class SmtpMail implements MailService {
       return { result: 'down', answer: (error as Error).message };
     }
   }
+}
+
+function unreachable({ name, message, syscall }: NodeJS.ErrnoException): MailOutcome {
+  const answer = name === 'AbortError' ? 'Connection timeout' : message || 'the connection failed';
+  return { result: 'down', answer, problem: syscall === 'getaddrinfo' ? 'host' : 'connection' };
 }

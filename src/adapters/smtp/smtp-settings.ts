@@ -1,4 +1,5 @@
 import type { MailLogin } from '../../features/messaging/notifications/email/mail-service.js';
+import type { Detour } from '../outbound-http/dial.js';
 
 export type OAuth2Settings = {
   readonly tokenUrl: string;
@@ -16,4 +17,6 @@ export type SmtpSettings = MailLogin & {
   readonly digestsPerMinute?: number | undefined;
   /** Milliseconds that the server has for each answer. Default: 60,000. */
   readonly patience?: number;
+  /** Default: only this node connects. */
+  readonly detour?: Detour | undefined;
 };

@@ -93,7 +93,11 @@ export class ClusterBackend implements Backend {
     });
     const stored = await readStoredTime(join(config.serverData, nodeId));
     const clock = new ServiceClock(machineClock(), Object.keys(engine.knownPeers).length === 1, stored);
-    return new ClusterBackend(options, engine, clock);
+    const backend = new ClusterBackend(options, engine, clock);
+    await backend.parts.detours
+      .listen()
+      .catch((err: unknown) => logger.warn({ err }, 'notifications cannot go through other nodes'));
+    return backend;
   }
 
   async start(beforeAnnouncing?: (store: Store) => Promise<void>): Promise<Store> {
@@ -107,6 +111,7 @@ export class ClusterBackend implements Backend {
     await repair.startEngine();
     conditions.watch(() => erasure.conditions);
     conditions.watch(() => leadership.conditions);
+    conditions.watch(() => this.parts.detours.conditions);
     erasure.start();
     ownCopy.start();
     health.start();
@@ -269,6 +274,7 @@ export class ClusterBackend implements Backend {
     const watching = this.watch.close();
     this.end.abort();
     parts.readinessLinks.close();
+    parts.detours.close();
     const { erasure, schema, ownCopy, health, repair, peers, leadership, trust, joining } = parts;
     const others = [erasure, schema.hold, ownCopy, health, repair, peers, leadership, trust, joining];
     await Promise.all([watching, ...others.map(async (part) => part?.close())]);

@@ -1,5 +1,7 @@
 import { join } from 'node:path';
 import type { Logger } from 'pino';
+import { NodeService } from '../../api/holdfast/internal/v1/node_pb.js';
+import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
 import type { Engine } from '../../cluster/etcd-supervisor/engine.js';
 import type { ClusterMember } from '../../cluster/etcd-supervisor/membership.js';
 import type { JobObserver } from '../../platform/jobs/job.js';
@@ -15,6 +17,8 @@ import { Leadership } from '../leadership/leadership.js';
 import type { NodeIdentity } from '../../rpc/node-view.js';
 import type { PortCertificates } from '../../transport/network/certificates.js';
 import type { ServiceClock } from '../clock/service-clock.js';
+import { Detours } from '../detours/detours.js';
+import type { DetourDependencies } from '../detours/detours.js';
 import { LiveSignalClient } from '../peers/live-signal-client.js';
 import type { NodeClient } from '../peers/node-client.js';
 import type { NodeDirectory } from '../peers/node-directory.js';
@@ -60,6 +64,7 @@ export class ClusterParts {
   readonly joining: Cluster['joining'];
   readonly live: LiveSignalClient;
   readonly readinessLinks: ReadinessLinks;
+  readonly detours: Detours;
   readonly leaderLink: LeaderLink;
   readonly writerLinks: WriterLinks;
   readonly schema: ClusterSchema;
@@ -110,6 +115,7 @@ export class ClusterParts {
     this.joining = createJoining({ ...linked, leadership, store: () => state.store });
     this.live = new LiveSignalClient(nodeClient, () => peers.addresses);
     this.readinessLinks = new ReadinessLinks(nodeClient, (id) => peers.addresses.get(id));
+    this.detours = new Detours({ nodeId, config, relays: () => this.relays() });
     this.leaderLink = new LeaderLink(nodeClient);
     this.writerLinks = new WriterLinks({
       nodeId,
@@ -189,6 +195,16 @@ export class ClusterParts {
     this.trust.adopt(stored);
     this.state.clusterId = stored.clusterId;
     this.state.members = stored.members;
+  }
+
+  /** Healthy nodes first. A node that is reached in plain text is left out, because the connection may be plain text too. */
+  private relays(): ReturnType<DetourDependencies['relays']> {
+    const { peers, nodeClient } = this;
+    const isHealthy = (id: string): boolean => peers.statuses.get(id)?.health === NodeHealth.HEALTHY;
+    const nodes = [...peers.addresses]
+      .filter(([, node]) => nodeClient.isPrivate(node))
+      .sort(([a], [b]) => Number(isHealthy(b)) - Number(isHealthy(a)));
+    return new Map(nodes.map(([id, node]) => [id, () => nodeClient.duplex(NodeService.method.tunnel, node)]));
   }
 
   /** Undefined if the connection would be plain text over the network. */

@@ -7,6 +7,7 @@ import type { Conditions } from '../conditions/conditions.js';
 import { isInGoodOrder } from '../leadership/job-runner.js';
 import type { NodeIdentity } from '../../rpc/node-view.js';
 import type { ServiceClock } from '../clock/service-clock.js';
+import type { Detours } from '../detours/detours.js';
 import type { Leadership } from '../leadership/leadership.js';
 import { ClusterSecrets } from '../status/cluster-secrets.js';
 import { collectClusterStatus } from '../status/cluster-status.js';
@@ -33,6 +34,7 @@ export class ClusterView implements Cluster {
   readonly quotaBytes: number;
   readonly forwardingTarget: ForwardingTarget;
   readonly reports: ChatReports;
+  readonly detours: Detours;
   readiness?: NonNullable<Cluster['readiness']>;
   private readonly state: NodeState;
   private readonly engine: Engine;
@@ -47,6 +49,7 @@ export class ClusterView implements Cluster {
     this.clock = context.clock;
     this.conditions = parts.health.conditions;
     this.leadership = parts.leadership;
+    this.detours = parts.detours;
     this.joining = parts.joining;
     this.ownCopy = parts.ownCopy;
     this.witnesses = parts.repair.witnesses;

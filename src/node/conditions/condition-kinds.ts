@@ -82,6 +82,7 @@ export const conditionKinds: Readonly<Record<string, ConditionKind>> = {
   CLOCK_OFF: { delay: 5 * minute, alerts: ['HoldfastClockWrong'] },
   CLOCK_UNCONFIRMED: { delay: 10 * minute, grace: 10 * second, alerts: ['HoldfastClockUnconfirmed'] },
   DNS_FAILING: { delay: 5 * minute },
+  OUTBOUND_BLOCKED: {},
   NAME_SERVER_FAILING: { delay: 2 * minute, hides: ['NAME_SERVER_UNREACHABLE'] },
   NAME_SERVER_UNREACHABLE: { delay: 15 * minute },
   DELEGATION_MISSING: { delay: 5 * minute },

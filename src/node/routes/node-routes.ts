@@ -98,6 +98,11 @@ export const coreNodeRoutes: Routes<object, NodeServer> = [
     return new ForwardingHandler(forwardingTarget, commitSecret, answer);
   }),
 
+  duplex(method.tunnel, { ...runningNode, openEnded: true }, ({ server: { cluster } }, answer) => {
+    if (!cluster.detours) throw new ChatError('METHOD_UNKNOWN');
+    return cluster.detours.relay.serve(answer);
+  }),
+
   unary(method.checkRows, 'read', runningNode, async ({ server: { cluster } }, request) => {
     if (!cluster.rowCopies) throw new ChatError('STORE_UNAVAILABLE');
     return cluster.rowCopies.respond(request);

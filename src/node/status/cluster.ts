@@ -9,6 +9,7 @@ import type { ServiceClock } from '../clock/service-clock.js';
 import type { Readiness } from '../dns/readiness-view.js';
 import type { ForwardingTarget } from '../forwarding/forwarding-target.js';
 import type { Conditions, ListedCondition } from '../conditions/conditions.js';
+import type { Detours } from '../detours/detours.js';
 import type { Leadership } from '../leadership/leadership.js';
 import type { Hold } from '../peers/node-directory.js';
 import type { PeerAccess } from '../peers/peer-access.js';
@@ -88,6 +89,8 @@ export interface Cluster extends NodeView {
   /** Undefined unless this is a managed node. */
   readonly joining?: Joining | undefined;
   readonly reports: ChatReports;
+  /** Undefined for a single server. */
+  readonly detours?: Pick<Detours, 'detour' | 'relay'>;
   /** Undefined if there are no other nodes. */
   readonly forwardingTarget?: ForwardingTarget;
   /** Undefined if there are no other nodes. Only reads while this one is starting. */

@@ -25,6 +25,7 @@ export class GrpcDuplex {
     call.on('error', () => this.end(() => this.running.succeed()));
     try {
       this.handler = await open(answer);
+      if (this.over) this.handler.close?.();
     } catch (error) {
       this.fail(error);
     }
@@ -64,6 +65,7 @@ export class GrpcDuplex {
   private end(how: () => void): void {
     if (this.over) return;
     this.over = true;
+    this.handler?.close?.();
     this.onOver();
     how();
   }

@@ -92,7 +92,7 @@ it.each([
   const first = await provider.send(page, [], never);
   const reference = first.status === 'accepted' ? first.reference : '';
   const results = await Promise.all(
-    Array.from({ length: 70 }, async () => provider.cancel(reference, never)),
+    Array.from({ length: 70 }, async () => provider.cancel(reference, new AbortController().signal)),
   );
   expect(results.filter(Boolean)).toHaveLength(cleared);
   for (let i = 0; i < 7; i += 1)

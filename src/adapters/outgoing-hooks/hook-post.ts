@@ -61,12 +61,12 @@ export class HookPost implements HookClient {
     return new Promise((resolve, reject) => {
       const request = (protocol === 'https:' ? httpsRequest : httpRequest)(url, options, resolve);
       const silence = () => Object.assign(new Error('the receiver timed out'), { code: 'ETIMEDOUT' });
-      const end = (): void => {
+      const end = (): void => ended.abort();
+      const timer = setTimeout(() => {
         reject(silence());
         request.destroy(silence());
-        ended.abort();
-      };
-      const timer = setTimeout(end, this.patience);
+        end();
+      }, this.patience);
       signal.addEventListener('abort', end);
       request.on('error', reject);
       onSwitchedProtocol(request, reject);

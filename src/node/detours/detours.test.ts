@@ -51,7 +51,9 @@ async function blockedNode(servicePort: number, { gammaConfig = config, isBetaSi
   onTestFinished(() => detours.close());
   const configure = () => gamma.allow({ host: '127.0.0.1', port: servicePort });
   const messages = () => detours.conditions.map(({ message }) => message);
-  return { port, detour: detours.detour, configure, messages };
+  const { detour } = detours;
+  if (!detour) throw new Error('the port is closed');
+  return { port, detour, configure, messages };
 }
 
 async function receiver() {

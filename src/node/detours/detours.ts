@@ -51,9 +51,10 @@ export class Detours {
     this.server.on('connect', (request, socket) => void this.serve(request, socket));
   }
 
-  /** For the adapters, after `listen`. */
-  get detour(): Detour {
-    return { port: (this.server.address() as AddressInfo | null)?.port ?? 0, token: this.token };
+  /** For the adapters. Undefined until `listen` has succeeded. */
+  get detour(): Detour | undefined {
+    const address = this.server.address() as AddressInfo | null;
+    return address ? { port: address.port, token: this.token } : undefined;
   }
 
   /** They name no host that a user has chosen. */

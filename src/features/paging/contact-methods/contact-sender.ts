@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import type { ContactKind, DeliveryResult } from '../../../model/content/urgent-timeline.js';
 import type { Notices } from '../notices/notices.js';
@@ -27,7 +28,10 @@ export function resultOf({ status }: SendResult): DeliveryResult {
 export class ContactSender {
   private readonly closing = new AbortController();
 
-  constructor(private readonly dependencies: Dependencies) {}
+  constructor(private readonly dependencies: Dependencies) {
+    // Each request to a provider listens.
+    setMaxListeners(0, this.closing.signal);
+  }
 
   get signal(): AbortSignal {
     return this.closing.signal;

@@ -15,7 +15,6 @@ import { machineClock } from '../../src/node/clock/machine-clock.js';
 import { ServiceClock } from '../../src/node/clock/service-clock.js';
 import { defaultLimits } from '../../src/config/limits-config.js';
 import { TunnelRelay } from '../../src/node/detours/tunnel-relay.js';
-import type { RelayConfig } from '../../src/node/detours/tunnel-relay.js';
 import { GrpcServer } from '../../src/transport/grpc/grpc-server.js';
 import { WebFiles } from '../../src/transport/http/web-files.js';
 import { WebServer } from '../../src/transport/http/web-server.js';
@@ -1003,7 +1002,7 @@ async function createWorld(): Promise<World> {
       forwardingTarget: {
         commit: () => Promise.reject(new Error('nobody has proven anything')),
       },
-      detours: { relay: new TunnelRelay({} as RelayConfig) },
+      detours: { relay: new TunnelRelay({}) },
       rowCopies: { respond: () => Promise.resolve({ digest: new Uint8Array(), hasDamage: false }) },
       localChunks: {
         take: () => Promise.resolve(),

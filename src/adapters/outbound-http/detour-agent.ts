@@ -1,7 +1,6 @@
 import { Agent as HttpAgent } from 'node:http';
 import type { AgentOptions } from 'node:http';
 import { Agent as HttpsAgent } from 'node:https';
-import type { Duplex } from 'node:stream';
 import type { AddressRules } from './address-rules.js';
 import { dial } from './dial.js';
 import type { Detour, Guard } from './dial.js';
@@ -28,7 +27,9 @@ export function detourAgent(
       guard: guard && { name: guard.name, protocol },
     };
     dial(destination, guard?.rules, detour, connecting())
-      .then((socket) => (isSecure ? (secure({ ...wanted, socket } as typeof wanted) as Duplex) : socket))
+      .then((socket) =>
+        isSecure ? (secure({ ...wanted, socket } as typeof wanted) ?? socket.destroy()) : socket,
+      )
       .then(
         (socket) => done?.(null, socket),
         (error: unknown) => done?.(error as Error, undefined as never),

@@ -112,7 +112,7 @@ it.each([
     200,
     ["alpha can't connect to an outgoing webhook's receiver, so its notifications go through other nodes."],
   ],
-  [{} as RelayConfig, 0, []],
+  [{}, 0, []],
 ])(
   "calls a hook only if the other node's rules allow its address too: %#",
   async (gammaConfig, status, expected) => {

@@ -298,8 +298,8 @@ export const mutants: readonly Mutant[] = [
     edits: [
       {
         file: 'chat/messages/message-store.js',
-        find: 'const done = paging.finish(page, ({ seq }) => [seq]);',
-        replace: 'const done = paging.finish(page, ({ seq }) => [forward ? seq + 1 : seq - 1]);',
+        find: 'const done = pagination.finish(page, ({ seq }) => [seq]);',
+        replace: 'const done = pagination.finish(page, ({ seq }) => [forward ? seq + 1 : seq - 1]);',
       },
     ],
   },

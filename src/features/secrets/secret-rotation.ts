@@ -49,6 +49,7 @@ export class SecretRotation {
     const replaced: SecretItem[] = [{ id: 'link_secret' }];
     if (await removeSecret(store, tables.backupSecret.at())) replaced.push({ id: 'backup_secret' });
     replaced.push(...(await this.each(run, ({ isKey, replace }) => isKey && replace)));
+    const remainingKeys = await this.each(run, ({ isKey, remaining }) => isKey && remaining);
     const found = await this.rotateAccounts(options);
     // Last, so that no session that has ended can have made another one.
     replaced.push(...(await this.each(run, ({ isKey, replace }) => (isKey ? undefined : replace))));
@@ -64,7 +65,8 @@ export class SecretRotation {
       remaining: [
         ...named('locked_out', resetTwoFactor ? found.onlyApp.toSorted() : []),
         ...counted({ authenticator_apps: resetTwoFactor ? 0 : found.apps, passwords: found.passwords }),
-        ...(await this.each(run, ({ remaining }) => remaining)),
+        ...remainingKeys,
+        ...(await this.each(run, ({ isKey, remaining }) => (isKey ? undefined : remaining))),
         ...counted({ bot_tokens: found.botTokens }),
       ],
     };

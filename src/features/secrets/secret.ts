@@ -58,7 +58,7 @@ type Step<Parts> = {
 export type RotationRule<Parts> = {
   /** Replaces or revokes the secret. Must be safe to repeat. */
   readonly replace?: Step<Parts>;
-  /** `replace` runs before the sessions end. Default: afterwards, so that no stolen session can make a new one. */
+  /** Its steps run before the sessions end. Default: afterwards, so that no stolen session can make a new one. */
   readonly isKey?: true;
   /** Counts the secrets that the operator has to replace. */
   readonly remaining?: Step<Parts>;

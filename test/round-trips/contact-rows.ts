@@ -13,7 +13,11 @@ async function add(f: Fixture): Promise<{ id: string; code: string }> {
 
 export const contactRows: readonly Row[] = [
   reads('getContacts'),
-  writes('addContactMethod', [3, 3], () => sms),
+  writes('addContactMethod', [3, 3], async (f) => {
+    // A workspace's first token creates the secret that signs it.
+    await add(f);
+    return { ...sms, address: '+15550100124' };
+  }),
   writes('sendContactCode', [3, 3], add),
   writes('verifyContactMethod', [2, 2], add),
   writes('updateContacts', [2, 2], () => ({ withText: false })),

@@ -8,6 +8,8 @@ import { needsOf, root } from './needs.js';
 
 /** One journey in a browser, and five nodes that lose two. */
 const samples = ['test/browser/newcomers.test.ts', 'test/robustness/files.test.ts'];
+/** Three browsers that encode video need all cores. Beside other tests, a page can stall for a minute. */
+const videoCalls = 'test/browser/calls.test.ts';
 /** What the other tests of `npm test` may need. */
 const basics = ['build', 'strace', 'script'];
 /**
@@ -72,7 +74,10 @@ export function isInTier(tier, file) {
 export function stagesOf(files) {
   const needs = (/** @type {string} */ file, /** @type {string} */ tool) => needsOf(file).includes(tool);
   const alone = files.filter(
-    (file) => file.startsWith('test/long/') || (needs(file, 'chromium') && needs(file, 'etcd')),
+    (file) =>
+      file.startsWith('test/long/') ||
+      file === videoCalls ||
+      (needs(file, 'chromium') && needs(file, 'etcd')),
   );
   const hasBrowser = (/** @type {string} */ file) => needs(file, 'chromium') || needs(file, 'webkit');
   const together = files.filter((file) => !alone.includes(file));

@@ -98,7 +98,17 @@ describeOnBed('an alert just before a handoff', () => {
     });
     // Ann's week ends in 3 to 4 minutes. Tokyo is always 9 hours ahead of UTC.
     const start = new Date(Date.now() + 4 * minute - 7 * 24 * hour + 9 * hour).toISOString().slice(0, 16);
-    await run(cleo, `oncall create primary ann ben cleo --every 1w --start ${start} --zone Asia/Tokyo`);
+    const create = `--json oncall create primary ann ben cleo --every 1w --start ${start} --zone Asia/Tokyo`;
+    // It takes eight round trips, so an overloaded machine can miss the deadline, and the outcome is unknown.
+    await eventually(
+      'the schedule exists',
+      async () => {
+        const { status, err } = await cleo.run(create.split(' '));
+        if (status !== 0) expect(err).toMatch(/OUTCOME_UNKNOWN|TEAM_NAME_TAKEN/);
+        return status === 0 || (await cleo.run(['oncall', 'show', 'primary'])).status === 0;
+      },
+      timeout,
+    );
     // Without a second step, an overloaded machine could take so long that Cleo is paged as the owner.
     await run(cleo, 'escalation #ops --step', '0s @primary', '--step', '30m @primary');
 

@@ -13,12 +13,12 @@ async function add(f: Fixture): Promise<{ id: string; code: string }> {
 
 export const contactRows: readonly Row[] = [
   reads('getContacts'),
-  writes('addContactMethod', [3, 3], async (f) => {
-    // A workspace's first token creates the secret that signs it.
+  writes('addContactMethod', [3, 4], async (f) => {
+    // A code carries a token for Twilio's report, and a node's first token stores the key that signs it.
     await add(f);
     return { ...sms, address: '+15550100124' };
   }),
-  writes('sendContactCode', [3, 3], add),
+  writes('sendContactCode', [3, 4], add),
   writes('verifyContactMethod', [2, 2], add),
   writes('updateContacts', [2, 2], () => ({ withText: false })),
   writes('testContactMethod', [5, 5], async (f) => {

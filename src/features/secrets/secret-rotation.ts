@@ -48,14 +48,17 @@ export class SecretRotation {
     await removeSecret(store, tables.linkSecret.at());
     const replaced: SecretItem[] = [{ id: 'link_secret' }];
     if (await removeSecret(store, tables.backupSecret.at())) replaced.push({ id: 'backup_secret' });
-    replaced.push(...(await this.each(run, ({ isKey, replace }) => isKey && replace)));
+    const declared = await this.each(run, ({ isKey, replace }) => isKey && replace);
     const remainingKeys = await this.each(run, ({ isKey, remaining }) => isKey && remaining);
     const found = await this.rotateAccounts(options);
     // Last, so that no session that has ended can have made another one.
-    replaced.push(...(await this.each(run, ({ isKey, replace }) => (isKey ? undefined : replace))));
+    declared.push(...(await this.each(run, ({ isKey, replace }) => (isKey ? undefined : replace))));
     return {
       replaced: [
         ...replaced,
+        // Single secrets come first, in an order that doesn't depend on that of the features.
+        ...declared.filter(({ count }) => !count).sort((a, b) => (a.id < b.id ? -1 : 1)),
+        ...declared.filter(({ count }) => count),
         ...counted({
           remembered_devices: found.remembering,
           authenticator_apps: resetTwoFactor ? found.apps : 0,

@@ -59,7 +59,7 @@ const rules: readonly Rule[] = [
     ...{ causes: ['NODE_UNREACHABLE', ...noEtcd, ...blockedPort], scope: 'any' },
     marks: ['NO_MAJORITY', ...urlDown],
   },
-  { causes: ['NODE_UNFIT'], scope: 'same', marks: [...urlDown, 'NAME_SERVER_NOT_READY'] },
+  { causes: ['NODE_UNFIT'], scope: 'same', marks: [...urlDown, 'NAME_SERVER_NOT_READY', 'RAFT_REFUSED'] },
   { causes: ['PORT_TAKEN'], scope: 'own', marks: [...urlDown, 'URL_OTHER_SERVICE'] },
   {
     ...{ causes: [...noEtcd, ...notServing], scope: 'own', marks: urlDown },

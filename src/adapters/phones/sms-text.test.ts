@@ -26,6 +26,7 @@ it.each([
     'Holdfast: Urgent from grafana: Firing: disk - db1',
   ],
   ['⚠️ Node down', 'Node down'],
+  ['db: 🟢 web: 🔴 down', 'db: 🟢 web: 🔴 down'],
   ['prod ❌ staging ✅ São Paulo', 'prod ❌ staging ✅ São Paulo'],
 ])('sends %s as %s', (text, sent) => {
   expect(smsText({ text })).toBe(sent);

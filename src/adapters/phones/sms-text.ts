@@ -19,7 +19,7 @@ type SmsParts = Pick<OutgoingPage, 'text' | 'link' | 'prompt'>;
 
 /** The text, the link and the prompt, in at most three segments. Only the text is shortened. */
 export function smsText({ text, link, prompt }: SmsParts): string {
-  const exact = plain(text).replace(ownMarks, '$1');
+  const exact = withoutOwnMarks(plain(text));
   const rest = [link, prompt && plain(prompt)];
   // Emoji and accents can carry meaning, so they go only to keep the text from being cut.
   const simple = withGsmLetters(exact);
@@ -35,6 +35,12 @@ export function smsText({ text, link, prompt }: SmsParts): string {
 
 function lines(...parts: readonly (string | undefined)[]): string {
   return parts.filter(Boolean).join('\n');
+}
+
+/** Different marks in one text tell things apart, as in "db: 🟢 web: 🔴 down", so they stay. */
+function withoutOwnMarks(text: string): string {
+  const isOneMark = new Set(text.match(/\p{Extended_Pictographic}/gu)).size === 1;
+  return isOneMark ? text.replace(ownMarks, '$1') : text;
 }
 
 /** Without emoji, and without the accents that GSM-7 lacks. */

@@ -3,7 +3,7 @@ import { Agent as HttpAgent, request as httpRequest } from 'node:http';
 import type { IncomingMessage } from 'node:http';
 import { Agent as HttpsAgent, request as httpsRequest } from 'node:https';
 import { encrypt } from 'http_ece';
-import { Semaphore } from '../../chat/concurrency/semaphore.js';
+import { KeyedSemaphore } from '../../chat/concurrency/keyed-semaphore.js';
 import type {
   PushKeyPair,
   PushMessage,
@@ -57,7 +57,7 @@ export class PushPost implements PushPoster {
   private readonly vapid: Vapid;
   private readonly agents: Readonly<Record<'http:' | 'https:', HttpAgent>>;
   /** By origin. An agent doesn't count the connections that a detour is still opening. */
-  private readonly turns = new Map<string, Semaphore>();
+  private readonly turns = new KeyedSemaphore(pool.maxSockets);
 
   /** `now`: milliseconds since 1970. */
   constructor(
@@ -92,13 +92,10 @@ export class PushPost implements PushPoster {
   }
 
   private async inTurn(origin: string, send: () => Promise<PushResponse>): Promise<PushResponse> {
-    const turns = this.turns.get(origin) ?? new Semaphore(pool.maxSockets);
-    this.turns.set(origin, turns);
-    try {
-      return await turns.run(send, { most: this.options.patience ?? defaultPatience, error: queueTimeout });
-    } finally {
-      if (turns.idle) this.turns.delete(origin);
-    }
+    return this.turns.run(origin, send, {
+      most: this.options.patience ?? defaultPatience,
+      error: queueTimeout,
+    });
   }
 
   private async request(

@@ -1,6 +1,6 @@
+import { KeyedSemaphore } from '../../chat/concurrency/keyed-semaphore.js';
 import { RateLimit } from '../../chat/concurrency/rate-limit.js';
 import type { Rate } from '../../chat/concurrency/rate-limit.js';
-import { Semaphore } from '../../chat/concurrency/semaphore.js';
 import { yieldToEventLoop } from '../../chat/concurrency/yield-to-event-loop.js';
 import type { Caller, Time } from '../../chat/context/types.js';
 import { ChatError, isRefusal } from '../../chat/errors/chat-error.js';
@@ -73,7 +73,7 @@ export class RequestLimits {
   private readonly lists = new Open();
   private readonly streams = new Open();
   private readonly connections = new Open();
-  private readonly pages = new Map<string, Semaphore>();
+  private readonly pages = new KeyedSemaphore(maxPages);
   readonly decoded = new DecodedRequests();
   readonly windows: ReceiveWindows;
 
@@ -162,17 +162,12 @@ export class RequestLimits {
   /** Further pages wait for their turn, because a client that catches up asks for many. Throws CALLS_TOO_MANY. */
   async page<T>(accountId: string, read: () => Promise<T>): Promise<T> {
     if (!this.calls) return read();
-    const turns = this.pages.get(accountId) ?? new Semaphore(maxPages);
-    this.pages.set(accountId, turns);
-    try {
-      return await turns.run(async () => {
-        // LMDB never waits, so all pages would be read before the first is sent.
-        if (turns.waiting > 0) await yieldToEventLoop();
-        return read();
-      }, pageWait);
-    } finally {
-      if (turns.idle) this.pages.delete(accountId);
-    }
+    const inTurn = async (): Promise<T> => {
+      // LMDB never waits, so all pages would be read before the first is sent.
+      if (this.pages.of(accountId)?.waiting) await yieldToEventLoop();
+      return read();
+    };
+    return this.pages.run(accountId, inTurn, pageWait);
   }
 
   /** Counts only failed logins, because many people can share an address. Throws LOGINS_TOO_MANY. */

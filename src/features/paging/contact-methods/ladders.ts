@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { Semaphore } from '../../../chat/concurrency/semaphore.js';
+import { KeyedSemaphore } from '../../../chat/concurrency/keyed-semaphore.js';
 import type { Time } from '../../../chat/context/types.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
 import { deleteIfUnchanged } from '../../../chat/store-access/transaction.js';
@@ -24,7 +24,7 @@ type Climbed = { readonly ladder: LadderRecord; readonly dueTime: Time; readonly
 
 /** The leader's work on one person's ladder. Each step can be repeated by the next leader. */
 export class Ladders {
-  private readonly turns = new Map<string, Semaphore>();
+  private readonly turns = new KeyedSemaphore(1);
 
   constructor(
     private readonly dependencies: RungSenderDependencies,
@@ -62,7 +62,7 @@ export class Ladders {
   /** Sends what is due, or closes the ladder. `page`: as it was a moment ago. Returns when to look again at the latest. */
   async advance(name: LadderName, page: OpenPage | undefined): Promise<Time> {
     const { context, rows } = this.dependencies;
-    const waited = this.turns.has(keyOf(name));
+    const waited = this.turns.of(keyOf(name)) !== undefined;
     return this.inTurn(name, async () => {
       const stored = await rows.read(name);
       if (!stored) return Infinity;
@@ -166,14 +166,7 @@ export class Ladders {
   }
 
   private async inTurn<T>(name: LadderName, work: () => Promise<T>): Promise<T> {
-    const key = keyOf(name);
-    const turns = this.turns.get(key) ?? new Semaphore(1);
-    this.turns.set(key, turns);
-    try {
-      return await turns.run(async () => withReadBarrier(work));
-    } finally {
-      if (turns.idle) this.turns.delete(key);
-    }
+    return this.turns.run(keyOf(name), async () => withReadBarrier(work));
   }
 }
 

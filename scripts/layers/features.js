@@ -20,7 +20,7 @@ export const layers = {
     ['account-file.ts', 'admin-routes.ts', 'bot-routes.ts', 'export-lines.ts', 'interaction-routes.ts'],
     ['feature.ts'],
   ],
-  'src/features/messaging/notifications': [['content', 'quiet-hours'], ['email', 'push'], ['.']],
+  'src/features/messaging/notifications': [['content', 'quiet-hours'], ['email', 'push'], ['outbox'], ['.']],
   'src/features/identity/single-sign-on': [
     ['audit-actions.ts', 'reasons.ts', 'tables.ts'],
     ['identities'],

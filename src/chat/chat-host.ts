@@ -148,8 +148,8 @@ export class ChatHost {
         breakGlass: async (attempt) => hooks.one('loginRule').breakGlass(attempt),
       },
       directoryLogin: () => hooks.all('directoryLogin')[0],
-      onNewDevice(opened) {
-        for (const hook of hooks.all('onNewDevice')) hook(opened);
+      async onNewDevice(opened) {
+        for (const hook of hooks.all('onNewDevice')) await hook(opened);
       },
       onBotRequest(botId) {
         for (const hook of hooks.all('onBotRequest')) hook(botId);

@@ -101,7 +101,7 @@ export type CoreHooks = {
   /** Returns undefined if there is no directory. */
   readonly directoryLogin: () => DirectoryAuthenticator | undefined;
   /** Must not throw. */
-  readonly onNewDevice: (opened: NewDevice) => void;
+  readonly onNewDevice: (opened: NewDevice) => Promise<void>;
   /** A bot has used one of its tokens. Must not throw. */
   readonly onBotRequest: (botId: string) => void;
   /** Identifies the store in resume tokens. Known once the chat has started. */

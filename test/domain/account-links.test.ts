@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { operator, reasonOf } from '../testkit/domain/admin.js';
 import { fakeMail, importPeople, person } from '../testkit/domain/invitations.js';
+import { deliver } from '../testkit/domain/outbox.js';
 import { start as startWithProvider } from '../testkit/domain/provider-nodes.js';
 import { scimProvider } from '../testkit/domain/scim-provider.js';
 import { password, startChat } from '../testkit/domain/test-chat.js';
@@ -43,7 +44,7 @@ it("doesn't bring an emailed reset link back when an admin enables an account", 
   const { chat, mail, invite } = await start();
   await chat.arrivals.accept({ code: await invite(), password, ...ann, displayName: '' }, '');
   await chat.resetRequests.request(address, '127.0.0.1');
-  await chat.resetRequests.settled();
+  await deliver(chat, chat.resetRequests.timers);
   const code = /#\/reset\/(\S+)/.exec(mail.emails.at(-1)?.text ?? '')?.[1] ?? '';
   expect(await chat.resets.look(code)).toMatchObject(ann);
   await chat.administration.disable(operator, ann);

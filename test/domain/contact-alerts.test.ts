@@ -10,6 +10,7 @@ import { backupText, restoreText } from '../testkit/data/backup.js';
 import { openStore } from '../testkit/data/transfer.js';
 import { operator } from '../testkit/domain/admin.js';
 import { FakeProviders } from '../testkit/domain/fake-providers.js';
+import { deliver } from '../testkit/domain/outbox.js';
 import { startPaging } from '../testkit/domain/paging-world.js';
 import { startChat } from '../testkit/domain/test-chat.js';
 import { hour, step } from '../testkit/domain/urgent-group.js';
@@ -187,7 +188,7 @@ it('records an acknowledgment after the end, but an old drill answers no new one
   });
   const drill = async (id: string, pages: string) => {
     await chat.drills.admin.start(operator, id, ['cat']);
-    await chat.drills.sender.round();
+    await deliver(chat, chat.drills.sender);
     await expect.poll(paged).toBe(pages);
     return token('ntfy');
   };

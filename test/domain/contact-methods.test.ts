@@ -11,6 +11,7 @@ import { StoreError } from '../../src/storage/kv/store-error.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { operator } from '../testkit/domain/admin.js';
 import { FakeProviders } from '../testkit/domain/fake-providers.js';
+import { deliver } from '../testkit/domain/outbox.js';
 import { startPaging } from '../testkit/domain/paging-world.js';
 import { password } from '../testkit/domain/test-chat.js';
 import { expectRefusal, hour, step } from '../testkit/domain/urgent-group.js';
@@ -338,7 +339,7 @@ it('sends drills the same way, and exports methods and settings', async () => {
   await add('ntfy');
   await chat.pagingAdmin.update(operator, { smsBurst: 3 });
   await chat.drills.admin.start(operator, 'one', ['cat']);
-  await chat.drills.sender.round();
+  await deliver(chat, chat.drills.sender);
   await expect.poll(paged).toBe('ntfy');
   await chat.pagingCallbacks.acknowledged(token(), 'ntfy');
   expect((await chat.drills.admin.results(operator, 'one')).results[0]?.answerTime).not.toBeNull();

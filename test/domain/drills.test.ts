@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Email, MailResult } from '../../src/features/messaging/notifications/email/mail-service.js';
-import { retryDelays } from '../../src/features/messaging/notifications/pager.js';
+import { notificationKinds } from '../../src/features/messaging/notifications/outbox/kinds.js';
 import type {
   PushMessage,
   PushOutcome,
@@ -9,6 +9,7 @@ import type {
 import { drillTables } from '../../src/features/paging/drills/tables.js';
 import { drillLimits } from '../../src/model/drill.js';
 import type { PushPayload } from '../../src/model/push-payload.js';
+import { deliver } from '../testkit/domain/outbox.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { setSchema } from '../testkit/store/set-schema.js';
@@ -54,7 +55,10 @@ async function start(outcomes: PushOutcome[] = [], options: Parameters<typeof st
         deliveries.map(({ method, result, count }) => `${method} ${result} ${count}`),
       ]),
     );
-  return { ...world, ...world.chat.drills, tokens, pushes, report };
+  const { chat } = world;
+  const sender = { round: async () => deliver(chat, chat.drills.sender) };
+  const warnings = { round: async () => deliver(chat, chat.drills.warnings) };
+  return { ...world, ...chat.drills, sender, warnings, tokens, pushes, report };
 }
 
 function mailServer(results: MailResult[]) {
@@ -190,13 +194,13 @@ it('sends a drill that downtime has delayed, and gives up after the retries of a
   await admin.start(operator, 'one', ['ann']);
   clock.now += day / 2;
   for (let i = 0; i < 12; i += 1, clock.now += 120_000) await sender.round();
-  expect(tokens).toHaveLength(retryDelays.length + 1);
+  expect(tokens).toHaveLength(notificationKinds.drill.methods.push.most + 1);
   expect(await report('one')).toEqual({ ann: ['push failed 1', 'push givenUp 1'] });
 });
 
 it('emails once, also with a new leader, and the link answers', async () => {
   const { emails, mail } = mailServer(['accepted', 'later']);
-  const { chat, admin, answers, sender, store, clock, ben, report } = await start([], { mail });
+  const { chat, admin, answers, store, clock, ben, report } = await start([], { mail });
   await chat.mail.set(ben, { address: 'ben@example.org', withText: false, language: 'en' });
   await chat.mail.confirm(ben, /\d{6,}/.exec(emails.pop()?.text ?? '')?.[0] ?? '');
   await admin.setSchedule(operator, {
@@ -205,11 +209,10 @@ it('emails once, also with a new leader, and the link answers', async () => {
     intervalDays: 0,
     email: true,
   });
-  const next = (await startChat({ store, clock, isMyTurn, mail })).chat.drills.sender;
-  for (const leader of [sender, sender, next]) {
+  const next = (await startChat({ store, clock, isMyTurn, mail })).chat;
+  for (const leader of [chat, chat, next]) {
     clock.now += 1_000;
-    await leader.round();
-    await leader.settled();
+    await deliver(leader, leader.drills.sender);
   }
   expect(emails).toHaveLength(2);
   const { ann: toAnn, ben: toBen } = await report((await admin.list(operator)).drills[0]?.id ?? '');
@@ -296,7 +299,7 @@ it('repeats a warning by email until the mail server accepts it', async () => {
   await chat.mail.set(ben, { address: 'ben@example.org', withText: false, language: 'en' });
   await chat.mail.confirm(ben, /\d{6,}/.exec(emails.pop()?.text ?? '')?.[0] ?? '');
   clock.now += 80 * day;
-  for (let i = 0; i < 3; i += 1) await warnings.round();
+  for (let i = 0; i < 3; i += 1, clock.now += 3_600_000) await warnings.round();
   expect(emails).toHaveLength(2);
   expect(emails[1]).toEqual(emails[0]);
   expect(emails[0]?.text).toContain('https://chat.example');

@@ -132,7 +132,7 @@ it('somebody who is connected but idle counts as connected', async () => {
 });
 
 it('retries only a failed push and hook, while the mail server hangs', async () => {
-  const { cat, dan, mail, gateway, ...world } = await startChannels();
+  const { clock, cat, dan, mail, gateway, ...world } = await startChannels();
   const [cats, dans] = [await world.addPhone(cat), await world.addPhone(dan)];
   await world.addAddress(dan, 'dan');
   await world.setPolicy({
@@ -142,7 +142,11 @@ it('retries only a failed push and hook, while the mail server hangs', async () 
   gateway.reply = () => ({ status: gateway.received.length === 1 ? 503 : 200 });
   dans.answers = [{ status: 503 }];
   await world.send('Fire @cat @dan');
-  await expect.poll(() => [heard(cats), heard(dans), gateway.received.length]).toEqual(['ring', 'ring', 2]);
+  const look = () => {
+    clock.now += 100;
+    return [heard(cats), heard(dans), gateway.received.length];
+  };
+  await expect.poll(look).toEqual(['ring', 'ring', 2]);
 });
 
 it('a hanging device and hook delay no other device, email, step or message', async () => {

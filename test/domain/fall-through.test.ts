@@ -43,6 +43,8 @@ it('goes on at once after an empty or failing step, and later steps keep their d
   ]);
   expect((await chat.urgent.get(ben, sent)).nextStepTime).toBe(clock.now + 600_000);
   outside.behaviors.clear();
+  await chat.outbox.round();
+  clock.now += 1_000;
   await settle();
   expect(outside.notified.filter((one) => one.includes('dan'))).toEqual(['push dan']);
 });
@@ -72,7 +74,7 @@ it.each([
   const sent = await send('@cat fire');
   await expect.poll(() => isOutOfDescriptors).toHaveBeenCalled();
   if (expected === 'push cat') outside.behaviors.clear();
-  else clock.now += 10_000;
+  clock.now += expected === 'push cat' ? 1_000 : 10_000;
   await expect.poll(async () => (await timeline(sent)).join()).toContain('push accepted');
   expect(outside.notified).toEqual([expected]);
   expect((await timeline(sent)).includes('step 1: stepBegun')).toBe(expected === 'push dan');

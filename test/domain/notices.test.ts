@@ -13,6 +13,7 @@ import type { PushPayload } from '../../src/model/push-payload.js';
 import { noticeConditions } from '../../src/operations/health/notice-conditions.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import { operator } from '../testkit/domain/admin.js';
+import { deliver } from '../testkit/domain/outbox.js';
 import { Subscriber, login, password, startChat } from '../testkit/domain/test-chat.js';
 import { hour, isMyTurn, startUrgent } from '../testkit/domain/urgent-group.js';
 import { storeOver } from '../testkit/store/store-over.js';
@@ -59,7 +60,8 @@ async function start(schema?: number) {
   const event: NoticeEvent = { id: 'one', kind: 'page-unreached', conversationId: id, seq };
   const round = async (wait = 0) => {
     clock.now += wait;
-    await chat.notices.job.round();
+    // The second round sees the results of the first.
+    for (let i = 0; i < 2; i += 1) await deliver(chat, chat.notices.job);
   };
   const conditions = () => noticeConditions(chat.notices.unreached).map((one) => one.id);
   return { ...world, options, services, pushes, emails, addPhone, event, round, conditions };
@@ -160,13 +162,15 @@ it('is stored on a full store, and sent by the next leader, whose push waits for
   await dying.chat.close();
   let accept: (result: MailResult) => void = () => undefined;
   services.mail = new Promise((resolve) => (accept = resolve));
-  const sending = (await startChat({ store: full, clock, isMyTurn, ...options })).chat.notices.job.round();
+  const next = (await startChat({ store: full, clock, isMyTurn, ...options })).chat;
+  const sending = deliver(next, next.notices.job);
   try {
     await expect.poll(() => pushes.length).toBe(1);
   } finally {
     accept('accepted');
   }
   await sending;
+  await next.notices.job.round();
   expect([emails.length, await store.count(noticeTables.pointer.range())]).toEqual([1, 0]);
 });
 
@@ -233,6 +237,7 @@ it('only sends notices while older nodes use the store', async () => {
   expect(await chat.notices.tell([dan.accountId], event)).toBe(false);
   expect(conditions()).toEqual(['PAGE_UNNOTICED']);
   for (const id of ['a', 'b']) expect(await chat.notices.tell([ann.accountId], { ...event, id })).toBe(true);
+  await chat.outbox.round();
   expect([pushes.length, emails.length, conditions()]).toEqual([1, 1, []]);
   expect([
     await store.count(noticeTables.notice.range(ann.accountId)),

@@ -7,6 +7,7 @@ import { restrictionPresets } from '../../src/model/content/on-call.js';
 import type { Layer, ScheduleSettings } from '../../src/model/content/on-call.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { actorOf, operator } from '../testkit/domain/admin.js';
+import { deliver } from '../testkit/domain/outbox.js';
 import { startPaging } from '../testkit/domain/paging-world.js';
 import { password, startChat } from '../testkit/domain/test-chat.js';
 import { any, expectRefusal, hour, step } from '../testkit/domain/urgent-group.js';
@@ -172,7 +173,7 @@ it('follows changes and the clock, and pushes the reminder', async () => {
   expect(await kinds()).not.toContain('shift-soon');
   clock.now += 1;
   expect(await kinds()).toContain('shift-soon');
-  await chat.notices.job.round();
+  await deliver(chat, chat.notices.job);
   expect(outside.notices).toContain('shift-soon dan');
   await settings.setReminder(dan, 0);
   await expect.poll(kinds).not.toContain('shift-soon');

@@ -12,6 +12,7 @@ import { transact } from '../../src/chat/store-access/transaction.js';
 import { mailConditions } from '../../src/operations/health/mail-conditions.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { actorOf, joinAs, operator, reasonOf } from '../testkit/domain/admin.js';
+import { deliver } from '../testkit/domain/outbox.js';
 import { login, password, startChat } from '../testkit/domain/test-chat.js';
 import { appCode } from '../testkit/external/authenticator-app.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
@@ -20,6 +21,8 @@ const minute = 60_000;
 const hour = 60 * minute;
 const chosen = 'battery staple';
 const from = '192.0.2.7';
+/** Only the test runs rounds. */
+const isMyTurn = () => false;
 
 /** Two nodes. Ann has a verified address. */
 async function world(more: ChatOptions = {}) {
@@ -36,19 +39,19 @@ async function world(more: ChatOptions = {}) {
     pages: () => ['https://chat.example'],
     patience: Infinity,
   };
-  const node = await startChat({ store, mail, resetEmailPauses: [0] });
+  const node = await startChat({ store, mail, isMyTurn });
   const { chat, clock } = node;
-  const other = (await startChat({ store, clock, mail, resetEmailPauses: [0], ...more })).chat;
+  const other = (await startChat({ store, clock, mail, isMyTurn, ...more })).chat;
   const verify = async (caller: Caller, address: string, options = {}) => {
     await chat.mail.set(caller, { address, withText: false, language: 'en' });
     await chat.mail.confirm(caller, /\d{6}/.exec(emails.pop()?.text ?? '')?.[0] ?? '', options);
   };
   /** Returns the links that were sent. */
   const request = async (account = 'ann', on = other): Promise<string[]> => {
-    await chat.resetRequests.settled();
+    await deliver(chat, chat.resetRequests.timers);
     emails.length = 0;
     await on.resetRequests.request(account, from);
-    await on.resetRequests.settled();
+    await deliver(on, on.resetRequests.timers);
     return emails.map(({ text }) => /^https:\S+$/m.exec(text)?.[0] ?? '');
   };
   const use = async (link = '') => reasonOf(chat.resets.use(link, chosen, from));
@@ -69,7 +72,7 @@ it('sends a link that works once, ends the sessions, and tells the person', asyn
 
   expect((await Promise.all([use(link), use(link)])).sort()).toEqual(['RESET_ENDED', 'none']);
   expect(await reasonOf(chat.sessions.authenticate(token))).toBe('SESSION_ENDED');
-  await chat.resetRequests.settled();
+  await deliver(chat, chat.resetRequests.timers);
   expect(emails.slice(1)).toMatchObject([
     { to: 'Ann@example.org', subject: 'Your Holdfast password was changed' },
   ]);
@@ -96,7 +99,6 @@ it('does the same before it responds, and limits a network alike, whether or not
     const keys = reads.mock.calls.flatMap(([requests]) => requests);
     for (let i = 0; i < 30; i += 1)
       outcomes.push(await reasonOf(other.resetRequests.request(account, network)));
-    await other.resetRequests.settled();
     const readKeys = JSON.stringify(
       keys.map((one) => Buffer.from('key' in one ? one.key : one.start).toString()),
     );
@@ -224,10 +226,12 @@ it('can be turned off by admins, which an export keeps', async () => {
 });
 
 it("tells the operators of an email that can't be sent, and doesn't count it against the account", async () => {
-  const { other, server, request } = await world();
+  const { other, clock, server, request } = await world();
   const conditions = () => mailConditions('alpha', other).map(({ id }) => id);
   server.result = 'later';
-  for (let i = 0; i < 3; i += 1) await request();
+  await request();
+  await Promise.all([other.resetRequests.request('ann', from), other.resetRequests.request('ann', from)]);
+  for (let i = 0; i < 5; i += 1, clock.now += 5 * minute) await deliver(other, other.resetRequests.timers);
   expect(conditions()).toEqual(['RESET_MAIL_FAILING']);
   server.result = 'accepted';
   expect(await request()).toHaveLength(1);
@@ -235,13 +239,11 @@ it("tells the operators of an email that can't be sent, and doesn't count it aga
 });
 
 it('sends the link from another node if the node that has accepted the request stops', async () => {
-  const { chat, other, store, clock, emails, use } = await world();
+  const { chat, other, store, emails, use } = await world();
   await other.resetRequests.request('ann', from);
-  await other.resetRequests.close();
+  await other.close();
   expect(emails).toEqual([]);
-  clock.now += minute;
-  await chat.resetRequests.timers.round();
-  await chat.resetRequests.settled();
+  await deliver(chat, chat.resetRequests.timers);
   expect(await store.count(passwordResetTables.pendingEmail.startingWith())).toBe(0);
   expect(await use(/^https:\S+$/m.exec(emails[0]?.text ?? '')?.[0])).toBe('none');
 });

@@ -6,6 +6,7 @@ import { reminderTables } from '../../src/features/messaging/reminders/tables.js
 import { maxReminders } from '../../src/model/reminder.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { startWithKinds } from '../testkit/domain/file-kinds.js';
+import { deliver } from '../testkit/domain/outbox.js';
 import { Subscriber, login, password, startChat } from '../testkit/domain/test-chat.js';
 import { FaultyStore } from '../testkit/store/faulty-store.js';
 
@@ -28,7 +29,7 @@ it('comes due at the time that was chosen last, and stays until it is done', asy
   await device.caughtUp();
   for (const due of [false, true, true]) {
     clock.now += hour;
-    await chat.reminderJob.round();
+    await deliver(chat, chat.reminderJob);
     expect(await chat.reminders.list(ann)).toMatchObject([{ due, message: { text: 'the secret' } }]);
   }
   await device.until(({ body }) => body.type === 'listChanged' && body.list === 'reminders');
@@ -46,10 +47,10 @@ it('is completed by another node when a commit fails', async () => {
   });
   isBroken = true;
   clock.now += hour;
-  await node.chat.reminderJob.round();
+  await deliver(node.chat, node.chat.reminderJob);
   isBroken = false;
   expect(await store.count(reminderTables.timer.range())).toBe(1);
-  await chat.reminderJob.round();
+  await deliver(chat, chat.reminderJob);
   expect(await chat.reminders.list(ann)).toMatchObject([{ due: true }]);
 });
 
@@ -61,7 +62,7 @@ it.each([1, 2])('leaves no reminder without a timer if the node dies after commi
   left = last;
   await expect(node.chat.reminders.set(ben, request)).rejects.toThrow();
   clock.now += 2 * hour;
-  await chat.reminderJob.round();
+  await deliver(chat, chat.reminderJob);
   expect(await chat.reminders.list(ben)).toMatchObject(last === 1 ? [] : [{ due: true }]);
   expect(await store.count(reminderTables.timer.range())).toBe(0);
 });
@@ -71,7 +72,7 @@ it('leaves nothing of a deleted account after its time', async () => {
   await chat.accounts.delete(ann, { password });
   await expect.poll(async () => store.count(partitions.user.of(ann.accountId))).toBe(0);
   clock.now += 2 * hour;
-  await chat.reminderJob.round();
+  await deliver(chat, chat.reminderJob);
   expect([
     await store.count(partitions.user.of(ann.accountId)),
     await store.count(reminderTables.timer.range()),
@@ -109,7 +110,7 @@ it('comes due after an export and import', async () => {
   await importText(copy, await exportText(store));
   const { chat } = await startChat({ store: copy, clock, isMyTurn });
   clock.now += hour;
-  await chat.reminderJob.round();
+  await deliver(chat, chat.reminderJob);
   expect(await chat.reminders.list(await login(chat, 'ann'))).toMatchObject([{ due: true }]);
 });
 
@@ -146,7 +147,7 @@ it('pushes nothing to a device whose login has expired', async () => {
   clock.now = (session?.expireTime ?? 0) + 1;
   await chat.reminders.set(ann, { ...request, remindTime: clock.now + hour });
   clock.now += hour;
-  await chat.reminderJob.round();
+  await deliver(chat, chat.reminderJob);
   expect(await chat.reminders.list(ann)).toMatchObject([{ due: true }]);
   expect(texts).toEqual([]);
 });
@@ -154,14 +155,16 @@ it('pushes nothing to a device whose login has expired', async () => {
 it('pushes until the push service accepts, without a text that was deleted meanwhile', async () => {
   const { chat, clock, ben, request, texts } = await startWithDevice();
   clock.now += hour;
-  await chat.reminderJob.round();
+  await deliver(chat, chat.reminderJob);
   await chat.messages.delete(ben, {
     conversationId: request.conversationId,
     seqs: [request.seq],
     forEveryone: true,
   });
-  await chat.reminderJob.round();
-  await chat.reminderJob.round();
+  for (let i = 0; i < 2; i += 1) {
+    clock.now += 60_000;
+    await deliver(chat, chat.reminderJob);
+  }
   expect(texts.map((text) => text.includes('the secret'))).toEqual([true, false]);
 });
 
@@ -170,7 +173,7 @@ it('names the author in a push, and pushes the text of a text reminder', async (
   await chat.reminders.setText(ann, { id: 'milk', text: 'Buy milk', remindTime: clock.now + 2 * hour });
   for (let i = 0; i < 2; i += 1) {
     clock.now += hour;
-    await chat.reminderJob.round();
+    await deliver(chat, chat.reminderJob);
   }
   const payloads = texts.map((text): unknown => JSON.parse(text));
   expect(payloads[0]).toMatchObject({ reminder: { sender: 'ben' }, text: 'the secret' });
@@ -194,7 +197,7 @@ it('shows a text reminder only to its owner, also after an export and import', a
   const { chat } = await startChat({ store: copy, clock, isMyTurn });
   const ann = await login(chat, 'ann');
   clock.now += hour;
-  await chat.reminderJob.round();
+  await deliver(chat, chat.reminderJob);
   expect(await chat.reminders.listTexts(ann)).toEqual([{ ...milk, due: true }]);
   await chat.reminders.setText(ann, { ...milk, remindTime: clock.now + hour });
   expect(await chat.reminders.listTexts(ann)).toMatchObject([{ due: false }]);

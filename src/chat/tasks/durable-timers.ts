@@ -1,5 +1,6 @@
 import type { KeyPart } from '../../storage/kv/key-codec.js';
 import { StoreError } from '../../storage/kv/store-error.js';
+import type { ChangeBatch } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { confirmedTime } from '../context/confirmed-time.js';
 import type { Time } from '../context/types.js';
@@ -20,8 +21,11 @@ const pageSize = 50;
 
 type TimerKey = [time: Time, ...KeyPart[]];
 
-/** 'missing': the timer's subject does not exist, or not yet. 'later': the next round fires the timer again. */
-export type TimerOutcome = 'done' | 'missing' | 'later';
+/**
+ * 'missing': the timer's subject does not exist, or not yet. 'later': the next round fires the timer again. A function
+ * continues in the background, and the timer fires again until it has called `end`.
+ */
+export type TimerOutcome = 'done' | 'missing' | 'later' | ((end: () => Promise<void>) => unknown);
 
 export type DurableTimersOptions<K extends TimerKey> = {
   readonly context: ChatContext;
@@ -35,6 +39,8 @@ export type DurableTimersOptions<K extends TimerKey> = {
   readonly fire: (...timer: K) => Promise<TimerOutcome>;
   /** Fires one timer after the other, each at its time. Default: a page of them at once, up to 5 s late. */
   readonly inOrder?: boolean;
+  /** A timer that is set for the present fires at once, whichever node has set it. */
+  readonly isPrompt?: boolean;
   /**
    * With `inOrder`: all earlier timers have fired in this round without an error. It is called before each timer, up to
    * the first one that is not due.
@@ -47,6 +53,7 @@ export type DurableTimersOptions<K extends TimerKey> = {
  * first. A round deletes the timers that have fired.
  */
 export class DurableTimers<K extends TimerKey> implements Background {
+  readonly ignoresMessages = true;
   private readonly job: SingletonJob;
   private next: Time = Infinity;
 
@@ -67,6 +74,12 @@ export class DurableTimers<K extends TimerKey> implements Background {
   start(): void {
     this.job.start();
   }
+
+  readonly take = (batch: ChangeBatch | undefined): void => {
+    const { context, table, isPrompt } = this.options;
+    for (const { type, key } of (isPrompt && batch?.changes) || [])
+      if (type === 'put' && table.has(key)) this.job.wake(Math.max(0, table.partsOf(key)[0] - context.now()));
+  };
 
   async close(): Promise<void> {
     await this.job.close();
@@ -127,10 +140,12 @@ export class DurableTimers<K extends TimerKey> implements Background {
     const { context, name, fire } = this.options;
     try {
       const outcome = await fire(...timer.parts);
-      if (outcome === 'later') return 'ok';
-      if (outcome === 'missing' && confirmedTime(context) < timer.parts[0] + missingTimeout) return 'ok';
       // If the timer was set again meanwhile, its subject may exist now.
-      await deleteIfUnchanged(context.store, timer);
+      const end = async (): Promise<void> => void (await deleteIfUnchanged(context.store, timer));
+      if (typeof outcome === 'function') outcome(end);
+      if (typeof outcome === 'function' || outcome === 'later') return 'ok';
+      if (outcome === 'missing' && confirmedTime(context) < timer.parts[0] + missingTimeout) return 'ok';
+      await end();
       return 'ok';
     } catch (error) {
       if (error instanceof StoreError && error.retryable && !isOfOneConversation(error)) throw error;

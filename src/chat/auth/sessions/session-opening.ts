@@ -46,7 +46,7 @@ export type OpenedSession = {
 };
 
 /** A session on a device on which the account was not used before. */
-export type NewDevice = { readonly accountId: string; readonly username: string; readonly sessionId: string };
+export type NewDevice = { readonly accountId: string; readonly sessionId: string };
 
 /** Opens a session for somebody who has proven who they are, once the second factor is there as well. */
 export class SessionOpening {
@@ -58,7 +58,7 @@ export class SessionOpening {
     private readonly step: Pick<SecondStep, 'pass'>,
     private readonly devices: Pick<KnownDevices, 'arrive'>,
     /** Must not throw. */
-    private readonly onNewDevice: (opened: NewDevice) => void,
+    private readonly onNewDevice: (opened: NewDevice) => Promise<void>,
   ) {}
 
   /**
@@ -109,7 +109,7 @@ export class SessionOpening {
     const { username } = opened.account;
     if (hasEnded) this.ended();
     this.log.note({ outcome: 'right', accountId, username, address });
-    if (newSessionId !== undefined) this.onNewDevice({ accountId, username, sessionId: newSessionId });
+    if (newSessionId !== undefined) await this.onNewDevice({ accountId, sessionId: newSessionId });
     return opened;
   }
 

@@ -71,7 +71,7 @@ export class SessionStore {
     passwordRule: LocalLoginRule,
     directory: () => DirectoryAuthenticator | undefined = () => undefined,
     /** Must not throw. */
-    onNewDevice: (opened: NewDevice) => void = () => undefined,
+    onNewDevice: (opened: NewDevice) => Promise<void> = () => Promise.resolve(),
     private readonly onBotRequest: (botId: string) => void = () => undefined,
   ) {
     this.devices = new KnownDevices(context);

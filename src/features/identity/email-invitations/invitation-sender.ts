@@ -1,5 +1,6 @@
-// Sends queued invitations. Before each attempt, one commit stores the hash of a new code and moves the queue's row into
-// the future. So if the node dies, another one sends the email again, and the links in both emails work.
+// Hands queued invitations to the outbox. The invitee's row has the state of the delivery, because admins see it there.
+// Before each attempt, one commit stores the hash of a new code and moves the queue's row into the future. So if the node
+// dies, another one sends the email again, and the links in both emails work.
 import { newSecretCode } from '../../../chat/auth/secrets/secret-code.js';
 import type { Core } from '../../../chat/chat-host.js';
 import { confirmedTime } from '../../../chat/context/confirmed-time.js';
@@ -10,6 +11,8 @@ import { deleteIfUnchanged, transact, tryTransact } from '../../../chat/store-ac
 import type { RowOf } from '../../../chat/tables/table.js';
 import { SingletonJob } from '../../../chat/tasks/singleton-job.js';
 import { day, hour, minute } from '../../../platform/time/durations.js';
+import { retryDelay, ruleOf } from '../../messaging/notifications/outbox/kinds.js';
+import type { Outbox } from '../../messaging/notifications/outbox/outbox.js';
 import type { SetupStore } from '../../workspace/admin/setup-store.js';
 import type { MailOutcome } from '../../messaging/notifications/email/mail-service.js';
 import type { Mailer } from '../../messaging/notifications/email/mailer.js';
@@ -35,8 +38,6 @@ const interval = 5_000;
 const linkDays = 7;
 /** Milliseconds after which an attempt without a result is repeated. */
 const attemptTimeout = 5 * minute;
-/** Milliseconds after which an email that the mail server keeps delaying has failed. */
-const retryPeriod = day;
 /** Exchange Online takes 30 a minute. */
 const defaultPerMinute = 25;
 const maxSecrets = 10;
@@ -46,6 +47,7 @@ const keptFor = 30 * day;
 
 type Dependencies = Pick<Core, 'context' | 'isMyTurn' | 'service' | 'settings'> & {
   readonly mailer: Mailer;
+  readonly outbox: Outbox;
   readonly setup: SetupStore;
 };
 
@@ -113,7 +115,7 @@ export class InvitationSender {
   }
 
   private async attempt(row: InviteeRow): Promise<void> {
-    const { context, mailer, settings, setup } = this.parts;
+    const { context, mailer, outbox, settings, setup } = this.parts;
     const { store, now, random } = context;
     const [id] = row.parts;
     const { record } = row;
@@ -141,7 +143,7 @@ export class InvitationSender {
     const outcome: MailOutcome =
       link === undefined
         ? { result: 'down', answer: 'this server has no web address to put in the link' }
-        : await mailer.send(invitationEmail(record, { ...who, workspace, link, days }));
+        : await outbox.sendEmail('invitation', invitationEmail(record, { ...who, workspace, link, days }));
     await this.finish(id, secret, outcome);
   }
 
@@ -153,10 +155,10 @@ export class InvitationSender {
         // It was accepted, revoked or resent meanwhile.
         if (row?.record.state !== 'queued' || row.record.secrets.at(-1) !== secret) return undefined;
         const { record } = row;
-        const isFinal = result === 'refused' || tx.now - record.updateTime >= retryPeriod;
-        if (result !== 'accepted' && !isFinal) {
-          const dueTime = tx.now + Math.min(hour, minute * 2 ** (record.attempts - 1));
-          putInvitee(tx, id, record, { ...record, failure, dueTime });
+        const age = tx.now - record.updateTime;
+        const delay = retryDelay(ruleOf('invitation', 'email'), record.attempts - 1, { age });
+        if (result !== 'accepted' && result !== 'refused' && delay !== undefined) {
+          putInvitee(tx, id, record, { ...record, failure, dueTime: tx.now + delay });
           return 'queued';
         }
         const next = result === 'accepted' ? 'sent' : 'failed';

@@ -9,7 +9,6 @@ import { requireSchema } from '../../../chat/store-access/schema.js';
 import type { Transaction } from '../../../chat/store-access/transaction.js';
 import { encryptionLimits, historyInbox, maxOpaqueBytes } from '../../../model/content/encryption.js';
 import { day } from '../../../platform/time/durations.js';
-import { StoreError } from '../../../storage/kv/store-error.js';
 import type { SetupStore } from '../../workspace/admin/setup-store.js';
 import type { SecurityNotices } from '../../messaging/notifications/security-notices.js';
 import {
@@ -138,9 +137,9 @@ export class Identities {
     checkOpaque(secrets, maxOpaqueBytes.document);
     checkOpaque(keyProof, maxOpaqueBytes.key);
     await requireSchema(store, identity.sinceSchema);
-    let username: string | undefined;
-    let keptUntil: Time | undefined;
-    const commit = transactAs(store, accountId, async (tx) => {
+    let isAnnounced = false;
+    await transactAs(store, accountId, async (tx) => {
+      let keptUntil: Time | undefined;
       const [stored, kept] = await Promise.all([
         tx.readRow(identity.at(accountId)),
         keptIdentities(context, tx, accountId),
@@ -166,19 +165,12 @@ export class Identities {
       tx.put(change.at(accountId), {});
       if (!current) return;
       tx.useReserve();
-      // The log is in another partition. It comes first, so that no replacement can go unrecorded.
-      username ??= await this.logReplacement(accountId, address);
+      if (isAnnounced) return;
+      // The log and the notice are in another partition. They come first, so that no replacement can go unnoticed.
+      await this.logReplacement(accountId, address);
+      await securityNotices.tellKeysReset({ accountId, sessionId, address, keptUntil });
+      isAnnounced = true;
     });
-    const tell = (): void => {
-      if (username !== undefined)
-        securityNotices.tellKeysReset({ accountId, username, sessionId, address, keptUntil });
-    };
-    await commit.catch((error: unknown) => {
-      // It may have been applied, and a retry would then change nothing.
-      if (error instanceof StoreError && error.code === 'UNKNOWN_OUTCOME') tell();
-      throw error;
-    });
-    tell();
   }
 
   async putSecrets(
@@ -310,14 +302,12 @@ export class Identities {
     return expireTime;
   }
 
-  /** Returns the username. */
-  private async logReplacement(accountId: string, address: string): Promise<string> {
+  private async logReplacement(accountId: string, address: string): Promise<void> {
     const { username } = await this.keysOf(accountId);
     await this.core.service.log(
       { kind: 'account', accountId, address },
       { action: 'encryption.replace', actor: username, subjectId: accountId, subject: username },
     );
-    return username;
   }
 
   private async keysOf(accountId: string): Promise<AccountKeys> {

@@ -10,27 +10,22 @@ import { ResetRequests } from './reset-requests.js';
 import { passwordResetRoutes } from './routes.js';
 import { passwordResetTables } from './tables.js';
 
-type PasswordResetOptions = {
-  /** Milliseconds before each further attempt to send a reset email. Default: three, over six minutes. */
-  readonly resetEmailPauses?: readonly number[];
-};
-
 export const passwordResetFeature = defineFeature({
   needs: [adminFeature, notificationsFeature, singleSignOnFeature],
   tables: passwordResetTables,
   routes: passwordResetRoutes,
   auditActions: passwordResetActions,
   exportLines: [passwordResetField],
-  create(parts, { resetEmailPauses }: PasswordResetOptions) {
+  create(parts) {
     const { context, mailer, resets } = parts;
     const links = new EmailedLinks(parts);
-    const emails = new ResetEmails(context, mailer, resetEmailPauses);
-    const resetRequests = new ResetRequests({ ...parts, links, emails });
+    const emails = new ResetEmails(context, mailer, links);
+    const resetRequests = new ResetRequests({ ...parts, emails });
     resets.addSource(links);
-    resets.onReset((accountId, username) => resetRequests.announce(accountId, username));
+    resets.onReset(async (accountId, username) => resetRequests.announce(accountId, username));
     return {
       services: { resetRequests },
-      jobs: [resetRequests, resetRequests.timers],
+      jobs: [resetRequests.timers],
       hooks: {
         accountState: async (accountId) => links.endAll(accountId),
         forgetAccount: async (accountId) => links.endAll(accountId),

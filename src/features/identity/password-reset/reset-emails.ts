@@ -1,25 +1,25 @@
-import { randomUUID } from 'node:crypto';
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import { serverMessages } from '../../../model/i18n/server-messages.js';
-import type { Email } from '../../messaging/notifications/email/mail-service.js';
-import { readMailBox } from '../../messaging/notifications/email/mail-store.js';
 import type { Mailer } from '../../messaging/notifications/email/mailer.js';
-import type { EmailedLink } from './emailed-links.js';
+import { hashOf } from '../../messaging/notifications/outbox/deliveries.js';
+import type { Dispatch, EmailContent, PersonResult } from '../../messaging/notifications/outbox/dispatch.js';
+import type { Notification } from '../../messaging/notifications/outbox/outbox.js';
+import type { EmailedLink, EmailedLinks } from './emailed-links.js';
 
-/** Milliseconds before each further attempt. */
-const defaultPauses = [5_000, 60_000, 300_000];
 /** Milliseconds after which a failure says nothing about the present. */
 const failureExpiry = 6 * 3_600_000;
 
-/** Sends the emails about password resets. The person can't be told of a failure, so the operators are. */
+/** A notification without the parts that come from its timer. */
+export type ResetEmail = Pick<Notification, 'kind' | 'send' | 'onEnd'>;
+
+/** The emails about password resets. The person can't be told of a failure, so the operators are. */
 export class ResetEmails {
   private failureTime = -Infinity;
 
   constructor(
     private readonly context: ChatContext,
     private readonly mailer: Mailer,
-    private readonly pauses: readonly number[] = defaultPauses,
+    private readonly links: EmailedLinks,
   ) {}
 
   /** The last attempt on this node has failed. */
@@ -27,44 +27,66 @@ export class ResetEmails {
     return this.context.elapsed() < this.failureTime + failureExpiry;
   }
 
-  /** Returns false if the mail server has not accepted it. */
-  async sendLink({ username, box, code }: EmailedLink, signal: AbortSignal): Promise<boolean> {
-    const link = this.mailer.link(`reset/${code}`);
-    if (link === undefined) {
-      this.noteFailure("the web app's address is unknown; set url in the configuration");
-      return false;
-    }
-    const { t } = serverMessages[box.language];
-    const text = t('reset.link', { name: username, link });
-    return this.send({ to: box.address, subject: t('reset.linkSubject'), text }, signal);
+  /** A node makes one link for each account, and its retries send the same one. `address`: the client's. */
+  link(findAccounts: () => Promise<readonly string[]>, address: string): ResetEmail {
+    const { links, mailer } = this;
+    const unsent = new Map<string, EmailedLink>();
+    let accountIds: readonly string[] | undefined;
+    const content: EmailContent = async (_, accountId) => {
+      const earlier = unsent.get(accountId);
+      if (earlier && !(await links.find(accountId, earlier.id))) return undefined;
+      const made = earlier ?? (await links.create(accountId, address));
+      if (!made) return undefined;
+      unsent.set(accountId, made);
+      const link = mailer.link(`reset/${made.code}`);
+      if (link === undefined) {
+        this.noteFailure("the web app's address is unknown; set url in the configuration");
+        return undefined;
+      }
+      const { t } = serverMessages[made.box.language];
+      const text = t('reset.link', { name: made.username, link });
+      // Another node would send another link, which a mail app must not take for a copy.
+      return { id: hashOf(made.id), to: made.box.address, subject: t('reset.linkSubject'), text };
+    };
+    return {
+      kind: 'password-reset',
+      send: async (dispatch) => {
+        accountIds ??= await findAccounts();
+        await this.send(dispatch, accountIds, content, (accountId) => unsent.delete(accountId));
+      },
+      async onEnd() {
+        for (const link of unsent.values()) await links.withdraw(link);
+      },
+    };
   }
 
-  async sendNotice(accountId: string, username: string, signal: AbortSignal): Promise<void> {
-    const box = (await this.mailer.check()) && (await readMailBox(this.context.store, accountId));
-    if (!box) return;
-    const { t } = serverMessages[box.language];
-    const text = t('reset.done', { name: username });
-    await this.send({ to: box.address, subject: t('reset.doneSubject'), text }, signal);
+  /** Tells the person that a link has changed their password. */
+  notice(accountId: string, username: string): ResetEmail {
+    const content: EmailContent = ({ id, address, language }) => {
+      const { t } = serverMessages[language];
+      return { id, to: address, subject: t('reset.doneSubject'), text: t('reset.done', { name: username }) };
+    };
+    return { kind: 'security', send: async (dispatch) => this.send(dispatch, [accountId], content) };
   }
 
-  noteFailure(reason: string): void {
-    this.failureTime = this.context.elapsed();
-    this.context.logger.warn({ reason }, 'could not send an email about a password reset');
-  }
-
-  private async send(email: Email, signal: AbortSignal): Promise<boolean> {
-    const id = randomUUID();
-    for (let attempt = 0; ; attempt += 1) {
-      const { result, answer } = await this.mailer.send({ ...email, id });
+  private async send(
+    dispatch: Dispatch,
+    accountIds: readonly string[],
+    content: EmailContent,
+    onAccepted?: (accountId: string) => void,
+  ): Promise<void> {
+    const onResult = ({ accountId, result, cause }: PersonResult): void => {
       if (result === 'accepted') {
         this.failureTime = -Infinity;
-        return true;
-      }
-      signal.throwIfAborted();
-      this.noteFailure(answer.replaceAll(email.to, '…'));
-      const pause = this.pauses[attempt];
-      if (result === 'refused' || pause === undefined) return false;
-      await sleep(pause, undefined, { signal, ref: false });
-    }
+        onAccepted?.(accountId);
+      } else if (result !== 'noAddress' && result !== 'noMailServer') this.noteFailure(cause);
+    };
+    await this.mailer.check();
+    await dispatch.email({ accountIds, onResult }, content);
+  }
+
+  private noteFailure(reason: string): void {
+    this.failureTime = this.context.elapsed();
+    this.context.logger.warn({ reason }, 'could not send an email about a password reset');
   }
 }

@@ -12,7 +12,8 @@ import { Mailer } from './email/mailer.js';
 import type { MailerOptions } from './email/mailer.js';
 import { mailField, quietField } from './export-lines.js';
 import { mailRoutes } from './mail-routes.js';
-import { Pager } from './pager.js';
+import { Outbox } from './outbox/outbox.js';
+import { outboxTables } from './outbox/tables.js';
 import { pushRoutes } from './push-routes.js';
 import { AlertMaker } from './push/alert-maker.js';
 import { DevicePush } from './push/device-push.js';
@@ -25,6 +26,7 @@ import { QuietStore } from './quiet-hours/quiet-store.js';
 import { quietTables } from './quiet-hours/quiet-tables.js';
 import { notificationSecrets } from './secrets.js';
 import { SecurityNotices } from './security-notices.js';
+import { securityTables } from './security-tables.js';
 import { unsubscribeEndpoint } from './unsubscribe-requests.js';
 
 type NotificationsFeatureOptions = MailerOptions & {
@@ -33,7 +35,7 @@ type NotificationsFeatureOptions = MailerOptions & {
 };
 
 export const notificationsFeature = defineFeature({
-  tables: { ...pushTables, ...mailTables, ...quietTables },
+  tables: { ...pushTables, ...mailTables, ...quietTables, ...outboxTables, ...securityTables },
   routes: [...mailRoutes, ...pushRoutes, ...quietHoursRoutes],
   endpoints: [unsubscribeEndpoint],
   secrets: notificationSecrets,
@@ -45,7 +47,8 @@ export const notificationsFeature = defineFeature({
     const mailer = new Mailer(context, options);
     const push = new PushStore(context, pushServices);
     const devicePush = new DevicePush(context, push, pushServices);
-    const securityNotices = new SecurityNotices(context, devicePush, mailer);
+    const outbox = new Outbox({ ...parts, devicePush, pushServices, mailer });
+    const securityNotices = new SecurityNotices({ context, isMyTurn, outbox, mailer });
     const isInUse = (accountId: string): boolean => parts.live.isInUse(accountId);
     return {
       services: {
@@ -54,7 +57,7 @@ export const notificationsFeature = defineFeature({
         mail: new MailStore(context, mailer, parts.sessions.secondFactor),
         mailServers: new MailServerStore(parts, mailer),
         quiet: new QuietStore(context),
-        pager: new Pager({ ...parts, devicePush, pushServices, mailer }),
+        outbox,
         pushServices,
         mailer,
         securityNotices,
@@ -69,7 +72,8 @@ export const notificationsFeature = defineFeature({
             interval: options.mail?.interval,
           },
         }),
-        securityNotices,
+        outbox,
+        securityNotices.timers,
       ],
       hooks: {
         accountFile: quietHoursInAccountFile(context),
@@ -78,7 +82,7 @@ export const notificationsFeature = defineFeature({
           await clearRange(context.store, mailTables.box.startingWith(accountId));
           await clearRange(context.store, mailTables.code.startingWith(accountId));
         },
-        onNewDevice: (opened) => securityNotices.tellNewDevice(opened),
+        onNewDevice: async (opened) => securityNotices.tellNewDevice(opened),
       },
     };
   },

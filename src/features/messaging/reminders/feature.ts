@@ -1,7 +1,6 @@
 import { defineFeature } from '../../define-feature.js';
 import { notificationsFeature } from '../notifications/feature.js';
 import { reminderLines, textReminderLines } from './export-lines.js';
-import { ReminderPush } from './reminder-push.js';
 import { Reminders } from './reminders.js';
 import { reminderRoutes } from './routes.js';
 import { reminderTables } from './tables.js';
@@ -12,8 +11,7 @@ export const remindersFeature = defineFeature({
   routes: reminderRoutes,
   exportLines: [reminderLines, textReminderLines],
   create(parts) {
-    const push = parts.pushServices && new ReminderPush(parts, parts.devicePush);
-    const reminders = new Reminders(parts, push);
+    const reminders = new Reminders(parts);
     return { services: { reminders, reminderJob: reminders.timers }, jobs: [reminders.timers] };
   },
 });

@@ -1,5 +1,4 @@
 import type { Core } from '../../../chat/chat-host.js';
-import { confirmedTime } from '../../../chat/context/confirmed-time.js';
 import { checkConversationId } from '../../../chat/context/ids.js';
 import type { Caller, Time } from '../../../chat/context/types.js';
 import { afterCommit } from '../../../chat/errors/after-commit.js';
@@ -24,26 +23,26 @@ import type {
 } from '../../../model/reminder.js';
 import { maxScheduleDelay } from '../../../model/scheduled.js';
 import type { KeyPart } from '../../../storage/kv/key-codec.js';
+import type { Dispatch } from '../notifications/outbox/dispatch.js';
+import type { Outbox } from '../notifications/outbox/outbox.js';
 import { reminderReasons } from './reasons.js';
-import type { ReminderPush } from './reminder-push.js';
+import { ReminderPush } from './reminder-push.js';
 import { reminderTables } from './tables.js';
 import type { ReminderRecord } from './tables.js';
-
-/** Milliseconds after a reminder's time until which a failed push is retried. */
-const pushTimeout = 3_600_000;
 
 const { reminder, textReminder, head, timer } = reminderTables;
 
 type TimerKey = Parameters<typeof timer.key>;
 
+type Dependencies = Pick<Core, 'context' | 'views' | 'profiles' | 'isMyTurn'> & { readonly outbox: Outbox };
+
 /** Reminders about messages, and reminders with their own text. When its timer fires, a reminder is marked as due and pushed. Devices drop repeated pushes. */
 export class Reminders {
   readonly timers: DurableTimers<TimerKey>;
+  private readonly push: ReminderPush;
 
-  constructor(
-    private readonly core: Pick<Core, 'context' | 'views' | 'isMyTurn'>,
-    private readonly push: ReminderPush | undefined,
-  ) {
+  constructor(private readonly core: Dependencies) {
+    this.push = new ReminderPush(core);
     const fire = this.fire.bind(this);
     this.timers = new DurableTimers({ ...core, name: 'reminders', table: timer, fire });
   }
@@ -133,15 +132,20 @@ export class Reminders {
     await afterCommit(setTimer);
   }
 
-  private async fire(...[time, accountId, id, seq]: TimerKey): Promise<TimerOutcome> {
-    const due = await (seq === 0
-      ? this.markDue(accountId, textReminder.at(accountId, id), time)
-      : this.markDue(accountId, reminder.at(accountId, id, seq), time));
-    if (!due) return 'missing';
-    const isPushed =
-      !this.push ||
-      (await this.push.send(accountId, 'id' in due ? due : await this.withMessage(accountId, due)));
-    return isPushed || confirmedTime(this.core.context) >= time + pushTimeout ? 'done' : 'later';
+  private async fire(...timerKey: TimerKey): Promise<TimerOutcome> {
+    const [time, accountId, id, seq] = timerKey;
+    const markDue = async () =>
+      seq === 0
+        ? this.markDue(accountId, textReminder.at(accountId, id), time)
+        : this.markDue(accountId, reminder.at(accountId, id, seq), time);
+    const send = async (dispatch: Dispatch): Promise<void> => {
+      const due = await markDue();
+      if (due)
+        await this.push.send(dispatch, accountId, 'id' in due ? due : await this.withMessage(accountId, due));
+    };
+    if (!(await markDue())) return 'missing';
+    return async (onEnd) =>
+      this.core.outbox.add({ kind: 'reminder', id: `reminder ${timerKey.join(' ')}`, time, send, onEnd });
   }
 
   /** Undefined if the reminder was removed, or has another time. */

@@ -6,6 +6,7 @@ import { SingletonJob } from '../../../chat/tasks/singleton-job.js';
 import type { AttemptLabel, ContactKind } from '../../../model/content/urgent-timeline.js';
 import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
 import type { Change, ChangeBatch } from '../../../storage/kv/store.js';
+import { allOf } from '../../messaging/notifications/outbox/attempts.js';
 import { verifiedIn } from './contact-rows.js';
 import { keyOf } from './ladder-rows.js';
 import type { LadderName } from './ladder-rows.js';
@@ -123,8 +124,7 @@ export class ContactPager {
       const name = { page: pageKey(fresh), accountId };
       await this.ladders.begin(name, page, fresh, (kind) => onReached?.(accountId, kind));
     });
-    await Promise.allSettled(begun);
-    await Promise.all(begun);
+    await allOf(begun);
   }
 
   /** Call this when pages may have ended for somebody. Otherwise that is noticed at the next look. */

@@ -101,7 +101,7 @@ export class LadderRows {
     await this.record(name, ladder, sent.kind, result, time, sent.time);
     await this.update(name, (before) => {
       const rung = before && openRung(before);
-      const after = rung && rungAfter(rung, result, time);
+      const after = rung && rungAfter(before, rung, result, time);
       return before && after && withRung(before, isLost ? withResend(after, time) : after);
     });
   }

@@ -1,20 +1,17 @@
 // When each of a person's methods is due for one page. Methods with the same delay begin together. They begin early if
-// one of those before them has failed, or if they are the first and nothing else has reached the person.
+// one of those before them has failed, or if they are the first and nothing else has reached the person. A rung is the
+// stored delivery of its method, and follows the outbox's rules for retries.
 import type { Time } from '../../../chat/context/types.js';
 import { contactLimits } from '../../../model/content/contact-methods.js';
 import type { DeliveryResult } from '../../../model/content/urgent-timeline.js';
-import { backOffDelay } from '../../../platform/retry/back-off.js';
-import { callGap } from './send-limits.js';
+import { afterLoss, retryDelay, ruleOf } from '../../messaging/notifications/outbox/kinds.js';
+import { callGap, limitedDelay } from './send-limits.js';
 import type { LadderRecord, Rung, StoredMethod } from './tables.js';
 
 /** Milliseconds after which a send without a result is repeated, because its node has probably died. */
 const sendTimeout = 15_000;
 /** Milliseconds between the calls for one page. */
 const callInterval = 5 * 60_000;
-const retryDelays = [2_000, 10_000, 30_000, 60_000, 120_000, 300_000] as const;
-/** Before each further SMS, after the provider has accepted one and then lost it. Each is billed, so there are no more. */
-const lostDelays: readonly number[] = [5_000, 30_000, 120_000, 300_000];
-const limitedDelay = 60_000;
 /** Clearing a notification takes a request, and ntfy limits those. */
 const maxEarlier = 9;
 /** Only a wrong clock has set a time that is further ahead. */
@@ -77,11 +74,18 @@ export function withReference(rung: Rung, reference: string): Rung {
 }
 
 /** `retryAfter`: milliseconds for which the provider asks to wait. */
-export function rungAfter(rung: Rung, result: DeliveryResult, now: Time, retryAfter = 0): Rung {
+export function rungAfter(
+  { source }: LadderRecord,
+  rung: Rung,
+  result: DeliveryResult,
+  now: Time,
+  retryAfter = 0,
+): Rung {
   // Pushover has stopped repeating, so the page is sent again.
   if (rung.kind === 'pushover' && result === 'noAnswer') return { ...rung, state: 'queued', nextTime: now };
-  const waits: Partial<Record<DeliveryResult, number>> = {
-    failed: Math.max(backOffDelay(rung.failures, retryDelays), Math.min(retryAfter, callInterval)),
+  const rule = ruleOf(source === 'drill' ? 'drill' : 'page', rung.kind);
+  const waits: Partial<Record<DeliveryResult, number | undefined>> = {
+    failed: retryDelay(rule, rung.failures, { retryAfter }),
     limited: limitedDelay,
     queued: callGap,
     notConfigured: callInterval,
@@ -98,6 +102,6 @@ export function rungAfter(rung: Rung, result: DeliveryResult, now: Time, retryAf
 
 /** For a send that the provider has accepted and then lost for a passing reason. A call is repeated anyway. */
 export function withResend(rung: Rung, now: Time): Rung {
-  const delay = rung.kind === 'sms' ? lostDelays[rung.send - 1] : undefined;
+  const delay = rung.kind === 'sms' ? retryDelay(afterLoss, rung.send - 1) : undefined;
   return delay === undefined ? rung : { ...rung, nextTime: now + delay };
 }

@@ -5,6 +5,7 @@ import { readRow } from '../../../chat/store-access/read-rows.js';
 import { deleteIfUnchanged } from '../../../chat/store-access/transaction.js';
 import type { ContactKind } from '../../../model/content/urgent-timeline.js';
 import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
+import { allOf, followPeriod } from '../../messaging/notifications/outbox/attempts.js';
 import { readContacts, recipientsIn, verifiedIn } from './contact-rows.js';
 import { keyOf } from './ladder-rows.js';
 import type { LadderName } from './ladder-rows.js';
@@ -14,8 +15,6 @@ import type { RungSender, RungSenderDependencies } from './rung-sender.js';
 import { contactTables } from './tables.js';
 import type { LadderRecord, Rung } from './tables.js';
 
-/** Milliseconds after a send for which the state of an SMS or a call is polled. Some carriers never report one. */
-const pollPeriod = 10 * 60_000;
 /** Milliseconds after a send for which a failed cancellation is repeated. Pushover repeats for 3 hours at most. */
 const cancelPeriod = 3 * 3_600_000;
 
@@ -85,7 +84,7 @@ export class Ladders {
     const isPolled = ({ kind, state, reference, time }: Rung): boolean =>
       state === 'accepted' &&
       reference !== '' &&
-      (kind === 'pushover' || (kind !== 'ntfy' && context.now() - time < pollPeriod));
+      (kind === 'pushover' || (kind !== 'ntfy' && context.now() - time < followPeriod));
     for (const { kind, reference, methodId, send } of rungs.filter(isPolled)) {
       const state = await providers.state(kind, reference, sender.signal);
       if (state) await withReadBarrier(async () => rows.report({ ...name, methodId, send }, state));
@@ -116,12 +115,13 @@ export class Ladders {
       const page = tried.size === 0 ? given : await this.reopen(ladder);
       if (!page?.waiting.has(name.accountId)) return undefined;
       if (!(await page.mayRing(name.accountId))) return { ladder, dueTime, isQuiet: true };
-      const sends = due.map(async ({ to }) => {
-        tried.add(to.method.id);
-        if (await this.rungs.send(name, page, to, rungOf(ladder, to.method.id))) onAccepted?.(to.method.kind);
-      });
-      await Promise.allSettled(sends);
-      await Promise.all(sends);
+      await allOf(
+        due.map(async ({ to }) => {
+          tried.add(to.method.id);
+          if (await this.rungs.send(name, page, to, rungOf(ladder, to.method.id)))
+            onAccepted?.(to.method.kind);
+        }),
+      );
     }
   }
 

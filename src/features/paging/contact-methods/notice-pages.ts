@@ -1,39 +1,31 @@
-import { lruCache } from '../../../chat/concurrency/lru-cache.js';
 import { outsideRequest } from '../../../storage/kv/read-barrier.js';
+import { allOf } from '../../messaging/notifications/outbox/attempts.js';
+import type { Destination } from '../../messaging/notifications/outbox/attempts.js';
+import type { Dispatch } from '../../messaging/notifications/outbox/dispatch.js';
 import type { NoticePager, PagedNotice } from '../notices/notice-sender.js';
 import { readContacts, readPagingSettings, recipientsIn } from './contact-rows.js';
 import type { Recipient } from './contact-rows.js';
 import { noticeWords } from './contact-texts.js';
 import type { RungSenderDependencies } from './rung-sender.js';
-import { sendAllowances } from './send-limits.js';
+import { isPhone, limitedDelay, sendAllowances } from './send-limits.js';
 
-/** Sends an urgent notice once by a person's first methods. It names no channel, and can't be acknowledged. */
+/** Sends an urgent notice by a person's first methods. It names no channel, and can't be acknowledged. */
 export class NoticePages implements NoticePager {
-  /** Keeps the retries of a push from ringing the phone again. */
-  private readonly sent = lruCache<string, number>(10_000);
-
   constructor(private readonly dependencies: RungSenderDependencies) {}
 
   async canPage(accountId: string): Promise<boolean> {
     return (await this.firstMethods(accountId)).length > 0;
   }
 
-  async page(accountId: string, { id, kind, summary }: PagedNotice): Promise<boolean> {
-    const { context, sender, limits } = this.dependencies;
-    const sends = (await this.firstMethods(accountId)).map(async (to) => {
-      const name = `${id} ${to.method.id}`;
-      if (this.sent.has(name)) return true;
-      const settings = await readPagingSettings(context.store);
-      const [allowances, time] = [sendAllowances(settings, accountId, to.method.kind, false), context.now()];
-      if (await limits.charge(allowances, time)) return false;
-      const words = noticeWords(to, summary(to.language));
-      const { status } = await sender.send(to, { ...words, tag: tagOf(accountId, kind) });
-      if (status === 'accepted') this.sent.set(name, 1);
-      // Otherwise the retries during an outage would use up half of the limits.
-      else await limits.refund(allowances, time);
-      return status === 'accepted';
-    });
-    return (await Promise.all(sends)).includes(true);
+  async page(dispatch: Dispatch, accountId: string, notice: PagedNotice): Promise<void> {
+    const methods = await this.firstMethods(accountId);
+    await allOf(
+      [...new Set(methods.map(({ method }) => method.kind))].map(async (kind) =>
+        dispatch.toPeople({ accountIds: [accountId] }, kind, () =>
+          methods.filter(({ method }) => method.kind === kind).map((to) => this.destinationOf(to, notice)),
+        ),
+      ),
+    );
   }
 
   /** If this fails, the repeats go on until the person acknowledges them in Pushover. */
@@ -45,6 +37,33 @@ export class NoticePages implements NoticePager {
         await providers.cancelRepeats(tagOf(accountId, kind), sender.signal);
     };
     if (providers.kinds.includes('pushover')) outsideRequest(cancel).catch(() => undefined);
+  }
+
+  private destinationOf(to: Recipient, notice: PagedNotice): Destination {
+    const { context, providers, sender, limits } = this.dependencies;
+    const { accountId, language, method } = to;
+    const { id, kind } = method;
+    return {
+      name: id,
+      async send() {
+        const settings = await readPagingSettings(context.store);
+        const [allowances, time] = [sendAllowances(settings, accountId, kind, false), context.now()];
+        if (await limits.charge(allowances, time)) return { result: 'failed', retryAfter: limitedDelay };
+        const words = noticeWords(to, notice.summary(language));
+        const sent = await sender.send(to, { ...words, tag: tagOf(accountId, notice.kind) });
+        if (sent.status === 'accepted')
+          return { result: 'accepted', ...(isPhone(kind) && { reference: sent.reference }) };
+        // Otherwise the retries during an outage would use up half of the limits.
+        await limits.refund(allowances, time);
+        return { result: sent.status === 'bad-address' ? 'refused' : 'failed', retryAfter: sent.retryAfter };
+      },
+      async follow(reference) {
+        const state = await providers.state(kind, reference, sender.signal);
+        if (!state || state.status === 'pending') return 'pending';
+        await sender.noteState(accountId, id, state);
+        return state.status === 'temporary' ? 'lost' : 'ended';
+      },
+    };
   }
 
   private async firstMethods(accountId: string): Promise<readonly Recipient[]> {

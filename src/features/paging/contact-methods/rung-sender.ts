@@ -59,7 +59,7 @@ export class RungSender {
       const current = before && rungOf(before, id);
       if (!before || current?.send !== rung.send) return undefined;
       const next =
-        current.state === 'sending' ? rungAfter(current, result, context.now(), retryAfter) : current;
+        current.state === 'sending' ? rungAfter(before, current, result, context.now(), retryAfter) : current;
       const state = isPostponed && seen && seen.state !== 'sending' ? seen.state : next.state;
       const after = withRung(before, {
         ...(reference === undefined ? next : withReference(next, reference)),

@@ -13,6 +13,8 @@ import type { StoredMethod, UsageRecord } from './tables.js';
 const burst = 15 * 60_000;
 /** Milliseconds between two calls to one person, so that a call doesn't find the line busy with another page. */
 export const callGap = 60_000;
+/** Milliseconds after which a send that a limit has held back is tried again. */
+export const limitedDelay = 60_000;
 /** The workspace's counters have one entry for so many milliseconds, which keeps their rows small. */
 const workspaceSlot = 10 * 60_000;
 

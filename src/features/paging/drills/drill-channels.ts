@@ -1,6 +1,6 @@
 import type { Core } from '../../../chat/chat-host.js';
 import { Semaphore } from '../../../chat/concurrency/semaphore.js';
-import { isSuspended } from '../../../chat/service/suspension.js';
+import { readSuspensions } from '../../../chat/service/suspension.js';
 import { hasSchema } from '../../../chat/store-access/schema.js';
 import { DeliveryLog } from '../../../chat/urgent/delivery-log.js';
 import type { DeliveryResult } from '../../../model/content/urgent-timeline.js';
@@ -10,8 +10,7 @@ import { acknowledgePath, drillTag } from '../../../model/push-payload.js';
 import type { ContactPager } from '../contact-methods/contact-pager.js';
 import { drillEmail } from '../../messaging/notifications/email/email-templates.js';
 import type { Mailer } from '../../messaging/notifications/email/mailer.js';
-import type { PageResult, PageRound, Pager } from '../../messaging/notifications/pager.js';
-import { mayRing } from '../../messaging/notifications/quiet-hours/may-ring.js';
+import type { Dispatch, People, PersonResult } from '../../messaging/notifications/outbox/dispatch.js';
 import type { DrillAnswers } from './drill-answers.js';
 import type { DrillPages } from './drill-pages.js';
 import { updateRow } from './drill-rows.js';
@@ -39,19 +38,18 @@ export type DrillAttempt = {
   readonly channel: DrillChannel;
   /** From 1. */
   readonly number: number;
-  /** No retry follows. */
-  readonly isLast: boolean;
+  /** The people whose contact methods have begun. */
+  readonly contacted: Set<string>;
 };
 
 type Dependencies = Pick<Core, 'context'> & {
-  readonly pager: Pager;
   readonly contactPager: ContactPager;
   readonly drillPages: DrillPages;
   readonly answers: DrillAnswers;
   readonly mailer: Mailer;
 };
 
-/** Hands drills to the pager of urgent messages, and records its results. */
+/** Sends drills as urgent messages are sent, and records the results. */
 export class DrillChannels {
   private readonly log: DeliveryLog;
   private readonly writes = new Semaphore(maxWrites);
@@ -60,62 +58,45 @@ export class DrillChannels {
     this.log = new DeliveryLog(parts.context.store);
   }
 
-  /** Returns the people to try again. */
-  async send(
-    attempt: DrillAttempt,
-    people: readonly string[],
-    signal: AbortSignal,
-  ): Promise<readonly string[]> {
+  async send(dispatch: Dispatch, attempt: DrillAttempt, accountIds: readonly string[]): Promise<void> {
     const { context } = this.parts;
-    const { drill, channel, number } = attempt;
+    const { drill, channel } = attempt;
     const recording: Promise<void>[] = [];
-    const tried: string[] = [];
     const alerted = new Set<string>();
-    const onResult = (one: PageResult): void => {
+    const onResult = (one: PersonResult): void => {
       if (one.result === 'accepted') alerted.add(one.accountId);
-      // Somebody with an accepted push can have another device that failed.
-      if (one.method === channel && ['failed', 'accepted'].includes(one.result)) tried.push(one.accountId);
       const recorded = this.writes.run(async () => this.record(attempt, one));
       // The failure is thrown below.
       recorded.catch(() => undefined);
       recording.push(recorded);
     };
-    const suspended = await Promise.all(people.map(async (id) => isSuspended(context.store, id)));
-    for (const accountId of people.filter((_, i) => suspended[i] === true && channel === 'push'))
-      onResult({ accountId, method: 'push', result: 'noDevice' });
-    const round: PageRound = {
-      id: `drill ${drill.id} ${drill.createTime} ${number}`,
-      accountIds: people.filter((_, i) => suspended[i] === false),
-      mayRing: async (accountId) => mayRing(context, accountId),
-      onResult,
-    };
-    let isDone: boolean;
+    const suspended = await readSuspensions(context.store, accountIds);
+    const people = { accountIds: accountIds.filter((id) => !suspended.has(id)), onResult };
     try {
-      isDone = await (channel === 'push' ? this.push(attempt, round) : this.email(drill, round, signal));
-      if (channel === 'push') await this.contact(attempt, round.accountIds, alerted);
+      if (channel === 'email') await this.email(dispatch, drill, people);
+      else {
+        const absent = { accountIds: [...suspended.keys()], mayRing: () => Promise.resolve(true), onResult };
+        await dispatch.toPeople(absent, 'push', () => 'noDevice');
+        await this.push(dispatch, attempt, people);
+        await this.contact(attempt, people.accountIds, alerted);
+      }
     } finally {
       await Promise.allSettled(recording);
     }
     await Promise.all(recording);
-    return isDone ? [] : tried;
   }
 
-  /** Takes the notification off the devices of people who have answered. False if it needs a retry. */
-  async silence(drill: Drill, accountIds: readonly string[]): Promise<boolean> {
+  /** Takes the notification off the devices of people who have answered. */
+  async silence(dispatch: Dispatch, drill: Drill, accountIds: readonly string[]): Promise<void> {
     const payload = { id: drillTag(drill), seq: 0, check: { kind: 'drill', token: '' } } as const;
-    return this.parts.pager.silence(
-      `end of ${payload.id}`,
-      accountIds,
-      payload,
-      drillLimits.answerPeriod / 1_000,
-    );
+    await dispatch.withdraw(accountIds, payload, drillLimits.answerPeriod / 1_000);
   }
 
-  private async push({ drill, number }: DrillAttempt, round: PageRound): Promise<boolean> {
-    const { context, pager, answers } = this.parts;
+  private async push(dispatch: Dispatch, { drill, number }: DrillAttempt, people: People): Promise<void> {
+    const { context, answers } = this.parts;
     const endTime = drill.createTime + drillLimits.answerPeriod;
-    await pager.app(round);
-    return pager.push(round, {
+    await dispatch.app(people);
+    await dispatch.push(people, {
       lifetime: Math.max(60, Math.round((endTime - context.now()) / 1_000)),
       payload: async (to) => ({
         ...fallback,
@@ -128,12 +109,13 @@ export class DrillChannels {
 
   /** `alerted`: the people whom a push or an open app has reached. */
   private async contact(
-    { drill, number }: DrillAttempt,
-    people: readonly string[],
+    { drill, number, contacted }: DrillAttempt,
+    accountIds: readonly string[],
     alerted: ReadonlySet<string>,
   ): Promise<void> {
     const { contactPager, drillPages } = this.parts;
-    const page = await drillPages.open(drill.id);
+    const people = accountIds.filter((id) => !contacted.has(id));
+    const page = people.length > 0 && (await drillPages.open(drill.id));
     if (!page) return;
     await contactPager.page({
       source: 'drill',
@@ -143,31 +125,26 @@ export class DrillChannels {
       page: { ...page, waiting: new Map(people.flatMap((id) => (page.waiting.has(id) ? [[id, 0]] : []))) },
       isAlerted: (accountId) => Promise.resolve(alerted.has(accountId)),
     });
+    for (const id of people) contacted.add(id);
   }
 
-  private async email({ createTime }: Drill, round: PageRound, signal: AbortSignal): Promise<boolean> {
-    const { pager, answers, mailer } = this.parts;
-    return pager.email(
-      round,
-      async (accountId, to) => {
-        const token = await answers.token(
-          { accountId, sessionId: '' },
-          createTime + drillLimits.answerPeriod,
-        );
-        const path = `${acknowledgePath}${token}?language=${to.language}`;
-        return drillEmail(
-          to,
-          mailer.pages().map((page) => new URL(path, page).href),
-        );
-      },
-      signal,
-    );
+  private async email(dispatch: Dispatch, { createTime }: Drill, people: People): Promise<void> {
+    const { answers, mailer } = this.parts;
+    await dispatch.email(people, async (to, accountId) => {
+      const token = await answers.token({ accountId, sessionId: '' }, createTime + drillLimits.answerPeriod);
+      const path = `${acknowledgePath}${token}?language=${to.language}`;
+      return drillEmail(
+        to,
+        mailer.pages().map((page) => new URL(path, page).href),
+      );
+    });
   }
 
-  private async record({ drill, number, isLast }: DrillAttempt, one: PageResult): Promise<void> {
+  private async record(
+    { drill, number }: DrillAttempt,
+    { accountId, method, result }: PersonResult,
+  ): Promise<void> {
     const { store, now } = this.parts.context;
-    const { accountId, method } = one;
-    const result = isLast && one.result === 'failed' ? 'givenUp' : one.result;
     const table = drillTables.delivery;
     const guard = drillTables.result.at(drill.id, accountId);
     const label = { attempt: number, stage: number === 1 ? 'send' : 'repeat', step: 0 } as const;

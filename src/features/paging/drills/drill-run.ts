@@ -3,7 +3,9 @@ import { findProfile } from '../../../chat/people/account-lookup.js';
 import { readRowPages } from '../../../chat/store-access/read-rows.js';
 import { defaultPolicy } from '../../../model/content/urgent.js';
 import { drillLimits } from '../../../model/drill.js';
-import { retryDelays } from '../../messaging/notifications/pager.js';
+import { hashOf } from '../../messaging/notifications/outbox/deliveries.js';
+import type { Dispatch } from '../../messaging/notifications/outbox/dispatch.js';
+import type { Outbox } from '../../messaging/notifications/outbox/outbox.js';
 import type { DrillChannel, DrillChannels } from './drill-channels.js';
 import { forgetResult, readDeliveries } from './drill-rows.js';
 import { drillTables } from './tables.js';
@@ -13,84 +15,72 @@ const repeatInterval = defaultPolicy.repeatSeconds * 1_000;
 const lastAttempt = Math.ceil(drillLimits.ringPeriod / repeatInterval);
 const pageSize = 500;
 
-/** The latest attempt by one channel. `retry`: the people for whom it failed. */
-type Progress = {
-  readonly number: number;
-  readonly failures: number;
-  readonly retry: ReadonlySet<string>;
-  readonly retryTime: number;
+type Dependencies = {
+  readonly context: ChatContext;
+  readonly channels: DrillChannels;
+  readonly outbox: Outbox;
 };
 
-const notBegun: Progress = { number: 0, failures: 0, retry: new Set(), retryTime: 0 };
-
 /**
- * One drill on the leader. As for an urgent message, the push is repeated, the email is sent once, and each channel has
- * its own retries. The attempt follows from the drill's age, so the next leader needs no stored progress.
+ * One drill on the leader. As for an urgent message, the push is repeated and the email is sent once. The attempt follows
+ * from the drill's age, so the next leader needs no stored progress.
  */
 export class DrillRun {
-  private readonly progress: Record<DrillChannel, Progress> = { push: notBegun, email: notBegun };
+  /** The numbers of the latest attempts that the outbox has got, and that it has finished. */
+  private readonly begun: Record<DrillChannel, number> = { push: 0, email: 0 };
+  private readonly ended: Record<DrillChannel, number> = { push: 0, email: 0 };
   private readonly silenced = new Set<string>();
 
   constructor(
-    private readonly context: ChatContext,
-    private readonly channels: DrillChannels,
+    private readonly dependencies: Dependencies,
     private readonly drill: DrillRecord,
   ) {}
 
   get isOver(): boolean {
-    const { push, email } = this.progress;
-    const isMailed = !this.drill.email || (email.number > 0 && email.retry.size === 0);
-    return !this.isRinging && push.number === lastAttempt && push.retry.size === 0 && isMailed;
-  }
-
-  /** Infinity if nothing waits for a retry. */
-  get retryTime(): number {
-    return Math.min(
-      ...Object.values(this.progress).map((one) => (one.retry.size > 0 ? one.retryTime : Infinity)),
-    );
+    return !this.isRinging && this.ended.push === lastAttempt && (!this.drill.email || this.ended.email > 0);
   }
 
   private get isRinging(): boolean {
-    return this.context.now() < this.drill.createTime + drillLimits.ringPeriod;
+    return this.dependencies.context.now() < this.drill.createTime + drillLimits.ringPeriod;
   }
 
-  /** Sends the attempt or the retry that is due, if any. */
-  async advance(channel: DrillChannel, isWanted: () => boolean, signal: AbortSignal): Promise<void> {
-    const { context, channels, drill } = this;
-    const last = this.progress[channel];
+  /** Adds the attempt that is due to the outbox, if any. It replaces the retries of the one before. */
+  advance(channel: DrillChannel): void {
+    const { context, channels, outbox } = this.dependencies;
+    const { drill, begun, ended } = this;
     const repeats = channel === 'push' ? Math.floor((context.now() - drill.createTime) / repeatInterval) : 0;
-    const number = Math.max(1, last.number, Math.min(1 + repeats, lastAttempt));
-    const isNew = number > last.number;
-    if (!isNew && (last.retry.size === 0 || context.now() < last.retryTime)) return;
-    const failures = isNew ? 0 : last.failures;
-    const delay = retryDelays[failures];
-    const retry = new Set<string>();
-    for await (const rows of this.rows()) {
-      if (!isWanted()) return;
-      const due = isNew
-        ? await this.addressed(channel, rows)
-        : rows.filter(({ accountId, answerTime }) => last.retry.has(accountId) && answerTime === null);
-      const attempt = { drill, channel, number, isLast: delay === undefined };
-      const failed = await channels.send(attempt, await this.withAccounts(due), signal);
-      if (delay !== undefined) for (const id of failed) retry.add(id);
-    }
-    this.progress[channel] = {
-      number,
-      failures: failures + 1,
-      retry,
-      retryTime: context.now() + (delay ?? 0),
+    const number = Math.max(1, Math.min(1 + repeats, lastAttempt));
+    if (number <= begun[channel]) return;
+    begun[channel] = number;
+    const attempt = { drill, channel, number, contacted: new Set<string>() };
+    const send = async (dispatch: Dispatch): Promise<void> => {
+      for await (const rows of this.rows()) {
+        if (number < begun[channel]) return;
+        const open = rows.filter(({ accountId }) => dispatch.isOpen(accountId, channel));
+        await channels.send(dispatch, attempt, await this.withAccounts(await this.addressed(channel, open)));
+      }
     };
+    const id = `drill ${drill.id} ${drill.createTime} ${channel} ${number}`;
+    void outbox.add({ kind: 'drill', id, send }).then((hasEnded) => {
+      if (hasEnded) ended[channel] = Math.max(ended[channel], number);
+      else if (begun[channel] === number) begun[channel] -= 1;
+    });
   }
 
   async silenceAnswered(): Promise<void> {
+    const { channels, outbox } = this.dependencies;
+    const { drill, silenced } = this;
     for await (const rows of this.rows()) {
       const ids = rows
-        .filter(
-          (row) => row.reach === 'pushed' && row.answerTime !== null && !this.silenced.has(row.accountId),
-        )
+        .filter((row) => row.reach === 'pushed' && row.answerTime !== null && !silenced.has(row.accountId))
         .map(({ accountId }) => accountId);
-      if (ids.length > 0 && (await this.channels.silence(this.drill, ids)))
-        for (const id of ids) this.silenced.add(id);
+      if (ids.length === 0) continue;
+      for (const id of ids) silenced.add(id);
+      const id = `end of drill ${drill.id} ${drill.createTime} ${hashOf(ids.join())}`;
+      const send = async (dispatch: Dispatch): Promise<void> => channels.silence(dispatch, drill, ids);
+      void outbox.add({ kind: 'withdrawal', id, send }).then((hasEnded) => {
+        if (!hasEnded) for (const one of ids) silenced.delete(one);
+      });
     }
   }
 
@@ -104,7 +94,7 @@ export class DrillRun {
         ({ reach, answerTime }) =>
           reach === 'pending' || (answerTime === null && (this.isRinging || reach === 'unreachable')),
       );
-    const deliveries = await readDeliveries(this.context.store, this.drill.id, rows);
+    const deliveries = await readDeliveries(this.dependencies.context.store, this.drill.id, rows);
     return rows.filter(
       ({ accountId }) =>
         !deliveries.get(accountId)?.some(({ method, result }) => method === 'email' && result !== 'failed'),
@@ -113,7 +103,7 @@ export class DrillRun {
 
   /** An account's deletion may have come before its row was written. */
   private async withAccounts(rows: readonly DrillResultRecord[]): Promise<readonly string[]> {
-    const { store } = this.context;
+    const { store } = this.dependencies.context;
     const ids = await Promise.all(
       rows.map(async ({ accountId }) => {
         if (await findProfile(store, accountId)) return [accountId];
@@ -126,7 +116,7 @@ export class DrillRun {
 
   private async *rows(): AsyncGenerator<readonly DrillResultRecord[]> {
     const range = drillTables.result.range(this.drill.id);
-    for await (const page of readRowPages(this.context.store, range, pageSize))
+    for await (const page of readRowPages(this.dependencies.context.store, range, pageSize))
       yield page.map(({ record }) => record);
   }
 }

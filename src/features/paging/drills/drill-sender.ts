@@ -6,6 +6,7 @@ import { readRow } from '../../../chat/store-access/read-rows.js';
 import { deleteRows, tryTransact } from '../../../chat/store-access/transaction.js';
 import { drillLimits } from '../../../model/drill.js';
 import { day } from '../../../platform/time/durations.js';
+import type { Outbox } from '../../messaging/notifications/outbox/outbox.js';
 import { listAudience } from './drill-audience.js';
 import type { DrillChannels } from './drill-channels.js';
 import { readDrills, updateRow } from './drill-rows.js';
@@ -16,45 +17,27 @@ import type { DrillRecord } from './tables.js';
 /** Starts scheduled drills, sends drills, and deletes old ones. The next leader can repeat every step. */
 export class DrillSender {
   private readonly runs = new Map<string, DrillRun>();
-  /** Emails can queue for minutes, so no round waits for them. By the drill's id. */
-  private readonly mailing = new Map<string, Promise<void>>();
-  private readonly closing = new AbortController();
 
   constructor(
     private readonly context: ChatContext,
     private readonly channels: DrillChannels,
+    private readonly outbox: Outbox,
   ) {}
 
-  /** Milliseconds until the next retry. Infinity: none is ahead. */
-  get retryDelay(): number {
-    const delays = [...this.runs.values()].map(({ retryTime }) => retryTime - this.context.now());
-    return Math.min(...delays.filter((delay) => delay > 0));
-  }
-
-  async round(isWanted: () => boolean = () => true): Promise<void> {
+  async round(): Promise<void> {
     const { store } = this.context;
     await this.startScheduled();
     const drills = await readDrills(store);
     const open = drills.slice(0, drillLimits.kept).filter(({ state }) => state !== 'sent');
     for (const id of this.runs.keys()) if (!open.some((drill) => drill.id === id)) this.runs.delete(id);
-    // Sessions are restored last, so an earlier attempt would find no device.
+    // The people of a drill may still be missing.
     if (open.length > 0 && (await importUnfinished(store))) return;
-    for (const drill of open) await this.send(drill, isWanted);
+    for (const drill of open) await this.send(drill);
     for (const { id } of drills.slice(drillLimits.kept)) {
       await clearRange(store, drillTables.result.range(id));
       await clearRange(store, drillTables.delivery.range(id));
       await deleteRows(store, [drillTables.drill.at(id)]);
     }
-  }
-
-  /** Waits for the emails that are under way. */
-  async settled(): Promise<void> {
-    await Promise.all(this.mailing.values());
-  }
-
-  async close(): Promise<void> {
-    this.closing.abort();
-    await this.settled();
   }
 
   /** One commit starts the drill and moves the schedule past all missed times. */
@@ -76,24 +59,15 @@ export class DrillSender {
     });
   }
 
-  private async send(drill: DrillRecord, isWanted: () => boolean): Promise<void> {
-    const { store } = this.context;
+  private async send(drill: DrillRecord): Promise<void> {
+    const { context, channels, outbox } = this;
+    const { store } = context;
     await listAudience(store, drill);
     if (confirmedTime(this.context) < drill.createTime + drillLimits.answerPeriod) {
-      const run = this.runs.get(drill.id) ?? new DrillRun(this.context, this.channels, drill);
+      const run = this.runs.get(drill.id) ?? new DrillRun({ context, channels, outbox }, drill);
       this.runs.set(drill.id, run);
-      if (drill.email && !this.mailing.has(drill.id) && isWanted())
-        this.mailing.set(
-          drill.id,
-          run
-            .advance('email', isWanted, this.closing.signal)
-            .catch((error: unknown) => {
-              if (isWanted())
-                this.context.logger.warn({ err: error }, "could not send a drill's emails; will retry");
-            })
-            .finally(() => this.mailing.delete(drill.id)),
-        );
-      await run.advance('push', isWanted, this.closing.signal);
+      run.advance('push');
+      if (drill.email) run.advance('email');
       await run.silenceAnswered();
       if (!run.isOver) return;
     }

@@ -6,12 +6,12 @@ import { read, readRow, readRows } from '../../../chat/store-access/read-rows.js
 import { hasSchema } from '../../../chat/store-access/schema.js';
 import { deleteIfUnchanged, transact } from '../../../chat/store-access/transaction.js';
 import type { SessionRecord } from '../../../chat/tables/session-tables.js';
+import type { RowOf } from '../../../chat/tables/table.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { expiryEmail } from '../../messaging/notifications/email/email-templates.js';
 import type { Mailer } from '../../messaging/notifications/email/mailer.js';
-import { readMailBox } from '../../messaging/notifications/email/mail-store.js';
-import type { DevicePush } from '../../messaging/notifications/push/device-push.js';
-import { isQuiet } from '../../messaging/notifications/quiet-hours/is-quiet.js';
+import type { Dispatch } from '../../messaging/notifications/outbox/dispatch.js';
+import type { Outbox } from '../../messaging/notifications/outbox/outbox.js';
 import type { DrillAnswers } from './drill-answers.js';
 import { activePeople } from './drill-audience.js';
 import { drillTables } from './tables.js';
@@ -32,7 +32,7 @@ type Login = SessionRecord & {
 
 type Dependencies = Pick<Core, 'context'> & {
   readonly answers: DrillAnswers;
-  readonly devicePush: DevicePush;
+  readonly outbox: Outbox;
   readonly mailer: Mailer;
 };
 
@@ -58,44 +58,62 @@ export class ExpiryWarnings {
   }
 
   private async warn(login: Login): Promise<void> {
-    const { context } = this.parts;
-    const { store } = context;
+    const { context, outbox } = this.parts;
     const { accountId, sessionId, expireTime } = login;
-    const left = expireTime - confirmedTime(context);
-    const due = leads.filter((lead) => left <= lead).length;
-    if (due === 0 || left <= 0 || login.breakGlass) return;
+    const number = this.dueNumber(login);
+    if (number === 0) return;
     const place = expiryWarning.at(accountId, sessionId);
-    const stored = (await readRow(store, place))?.record;
-    const last = stored?.expireTime === expireTime ? stored : { pushed: 0, mailed: 0 };
-    if (Math.min(last.pushed, last.mailed) >= due || (await isSuspended(store, accountId))) return;
-    const pushed = last.pushed < due && (await this.push(login, due)) ? due : last.pushed;
-    const mailed = last.mailed < due && (await this.email(login, due)) ? due : last.mailed;
-    await transact(store, (tx) => {
-      tx.put(place, { expireTime, pushed, mailed });
-      tx.useReserve();
-    });
+    const progressIn = (stored: RowOf<typeof expiryWarning> | undefined) =>
+      stored?.record.expireTime === expireTime ? stored.record : { expireTime, pushed: 0, mailed: 0 };
+    const last = progressIn(await readRow(context.store, place));
+    if (Math.min(last.pushed, last.mailed) >= number || (await isSuspended(context.store, accountId))) return;
+    for (const field of (['pushed', 'mailed'] as const).filter((one) => last[one] < number))
+      void outbox.add({
+        kind: 'expiry-warning',
+        id: `expiry ${sessionId} ${expireTime} ${number} ${field}`,
+        send: async (dispatch) => {
+          const session = await readRow(context.store, tables.session.at(accountId, sessionId));
+          const isOver = expireTime <= confirmedTime(context) || this.dueNumber(login) > number;
+          if (session?.record.expireTime !== expireTime || isOver) return;
+          await (field === 'pushed' ? this.push(dispatch, login, number) : this.email(dispatch, login));
+        },
+        onEnd: async () =>
+          transact(context.store, async (tx) => {
+            const progress = progressIn(await tx.readRow(place));
+            tx.put(place, { ...progress, [field]: Math.max(progress[field], number) });
+            tx.useReserve();
+          }),
+      });
   }
 
-  /** False if it has to be tried again, as in quiet hours. */
-  private async push({ accountId, sessionId, expireTime }: Login, number: number): Promise<boolean> {
-    const { context, answers, devicePush } = this.parts;
-    const device = (await devicePush.devices(accountId)).find((one) => one.sessionId === sessionId);
-    if (!device) return true;
-    if (await isQuiet(context, accountId, { isUrgent: false })) return false;
-    const now = context.now();
-    const check = { kind: 'expiry', token: await answers.token(device, expireTime) } as const;
-    const payload = { ...fallback, id: 'expiry', seq: expireTime + number, check };
-    const lifetime = Math.max(60, Math.round((expireTime - now) / 1_000));
-    return typeof (await devicePush.send(device, payload, { urgent: false, lifetime })) !== 'number';
+  /** From 1; 0: no warning is due. */
+  private dueNumber({ expireTime, breakGlass }: Login): number {
+    const left = expireTime - confirmedTime(this.parts.context);
+    return breakGlass || left <= 0 ? 0 : leads.filter((lead) => left <= lead).length;
   }
 
-  /** False if it has to be tried again. */
-  private async email(login: Login, number: number): Promise<boolean> {
-    const { context, mailer } = this.parts;
-    const box = mailer.isAvailable && (await readMailBox(context.store, login.accountId));
-    if (!box) return true;
-    const id = `${login.sessionId.slice(0, 16)}-${login.expireTime}-${number}`;
-    const { result } = await mailer.send(expiryEmail(login, { ...box, id }, mailer.pages()));
-    return result === 'accepted' || result === 'refused';
+  private async push(
+    dispatch: Dispatch,
+    { accountId, sessionId, expireTime }: Login,
+    number: number,
+  ): Promise<void> {
+    const { context, answers } = this.parts;
+    await dispatch.push(
+      { accountIds: [accountId] },
+      {
+        lifetime: Math.max(60, Math.round((expireTime - context.now()) / 1_000)),
+        only: (device) => device.sessionId === sessionId,
+        payload: async (device) => {
+          const check = { kind: 'expiry', token: await answers.token(device, expireTime) } as const;
+          return { ...fallback, id: 'expiry', seq: expireTime + number, check };
+        },
+      },
+    );
+  }
+
+  private async email(dispatch: Dispatch, login: Login): Promise<void> {
+    await dispatch.email({ accountIds: [login.accountId] }, (to) =>
+      expiryEmail(login, to, this.parts.mailer.pages()),
+    );
   }
 }

@@ -37,12 +37,16 @@ export const drillsFeature = defineFeature({
     const answers = new DrillAnswers(context);
     const drillPages = new DrillPages(context, answers);
     parts.contactPager.addSource('drill', drillPages);
-    const sender = new DrillSender(context, new DrillChannels({ ...parts, answers, drillPages }));
+    const sender = new DrillSender(
+      context,
+      new DrillChannels({ ...parts, answers, drillPages }),
+      parts.outbox,
+    );
     const warnings = new ExpiryWarnings({ ...parts, answers });
-    const drillJob: SingletonJob = new SingletonJob(parts, {
+    const drillJob = new SingletonJob(parts, {
       name: 'drills',
-      interval: () => Math.min(5_000, sender.retryDelay),
-      run: async () => sender.round(() => drillJob.mayContinue),
+      interval: 5_000,
+      run: async () => sender.round(),
     });
     const warningJob: SingletonJob = new SingletonJob(parts, {
       name: 'expiry_warnings',
@@ -53,7 +57,7 @@ export const drillsFeature = defineFeature({
       services: {
         drills: { admin: new DrillStore(context, parts.service, parts.setup), answers, sender, warnings },
       },
-      jobs: [drillJob, warningJob, sender],
+      jobs: [drillJob, warningJob],
       hooks: {
         accountFile: drillsInAccountFile(context),
         forgetAccount: async (accountId) => forgetDrills(context.store, accountId),

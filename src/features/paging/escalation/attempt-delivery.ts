@@ -4,6 +4,8 @@ import { contactKinds } from '../../../model/content/urgent-timeline.js';
 import type { ContactKind, DeliveryMethod } from '../../../model/content/urgent-timeline.js';
 import type { UrgentTarget } from '../../../model/content/urgent.js';
 import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
+import type { Dispatch } from '../../messaging/notifications/outbox/dispatch.js';
+import type { Outbox } from '../../messaging/notifications/outbox/outbox.js';
 import { AttemptResults } from './attempt-results.js';
 import type { Report } from './attempt-results.js';
 import type { Aim } from './audience.js';
@@ -18,6 +20,8 @@ import type { UrgentChannels } from './urgent-channels.js';
 const resultsInterval = 250;
 /** Milliseconds that delayed contact methods wait for a push, before they take its place. */
 const pushTimeout = 4_000;
+/** A timeline that can't be written holds back the end of an attempt for about four minutes. */
+const maxRecordTries = 160;
 
 type Channel = Exclude<DeliveryMethod, ContactKind>;
 
@@ -27,26 +31,26 @@ export class AttemptDelivery {
     private readonly parts: Pick<Core, 'context'> & {
       readonly escalations: Escalations;
       readonly channels: UrgentChannels;
+      readonly outbox: Outbox;
     },
     private readonly tasks: EscalationTasks,
     private readonly silencer: Silencer,
   ) {}
 
-  /** Each method has its own retries, so that a hanging one delays no other. True if the message has ended. */
+  /** Each method is a notification of its own, so that a hanging one delays no other. True if the message has ended. */
   async notify(target: UrgentTarget, attempt: Attempt, isReplaced: () => boolean): Promise<boolean> {
-    const { context, escalations, channels } = this.parts;
-    const { signal } = this.tasks.job;
+    const { context, escalations, channels, outbox } = this.parts;
     const methods: Channel[] = ['push', 'app'];
     if (attempt.email) methods.push('email');
     if (attempt.hook !== undefined) methods.push('hook');
     const results = new AttemptResults([...methods, ...contactKinds]);
     const seen = { isOver: false };
     let first: readonly number[] | undefined;
-    const send = async (method: Channel | 'contact', isLast: boolean): Promise<boolean> => {
-      if (isReplaced()) return true;
+    const send = async (method: Channel | 'contact', dispatch: Dispatch): Promise<void> => {
+      if (isReplaced()) return;
       const audience = await escalations.audience(target, attempt, first);
       seen.isOver ||= !audience;
-      if (!audience) return true;
+      if (!audience) return;
       // A retry must not ring the people of later steps once more.
       first ??= [...audience.numbers.values()];
       results.begin(context.elapsed());
@@ -56,25 +60,26 @@ export class AttemptDelivery {
           onReached: (accountId, kind) => results.notify(kind, accountId),
         });
         for (const kind of contactKinds) results.tried(kind);
-        return true;
+        return;
       }
       // All get the time of the try, because the moment of a result could reveal a block.
       const common = { ...labelOf(attempt), time: context.now() };
-      const report = ({ result, ...rest }: Report): void =>
-        results.add({ ...common, ...rest, result: isLast && result === 'failed' ? 'givenUp' : result });
-      const one = { attempt, audience, signal, report };
-      const isDone = await (method === 'push' ? this.silencer.push(one) : channels[method](one));
+      const one = {
+        attempt,
+        audience,
+        dispatch,
+        report: (report: Report) => results.add({ ...common, ...report }),
+      };
+      await (method === 'push' ? this.silencer.push(one) : channels[method](one));
       results.tried(method);
-      if (isLast && !isDone)
-        context.logger.warn(
-          { attempt: attempt.id, channel: method },
-          'gave up delivering an urgent notification',
-        );
-      return isDone || isLast;
     };
     const sends = Promise.all(
       [...methods, 'contact' as const].map(async (method) =>
-        this.tasks.retry(async (isLast) => send(method, isLast)),
+        outbox.add({
+          kind: 'page',
+          id: `page ${attempt.id} ${method}`,
+          send: async (to) => send(method, to),
+        }),
       ),
     );
     const isFollowed = await this.follow(target, attempt, results, sends);
@@ -123,7 +128,12 @@ export class AttemptDelivery {
       const hasEnded = await Promise.race([ended, this.tasks.job.sleep(resultsInterval)]);
       // Without news, a look costs no read.
       if ((hasEnded || this.tasks.job.closed || isNews()) && !(await this.tasks.retry(judge))) return false;
-      if (hasEnded) return this.tasks.retry(async (isLast) => (await this.record(target, results)) || isLast);
+      if (hasEnded) {
+        let tries = 0;
+        return this.tasks.retry(
+          async () => (await this.record(target, results)) || (tries += 1) >= maxRecordTries,
+        );
+      }
       await withReadBarrier(async () => this.record(target, results));
     }
   }

@@ -6,6 +6,7 @@ import type { UrgentTarget } from '../../../model/content/urgent.js';
 import { urgentTag } from '../../../model/push-payload.js';
 import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
 import type { ChangeBatch } from '../../../storage/kv/store.js';
+import type { Outbox } from '../../messaging/notifications/outbox/outbox.js';
 import { AttemptDelivery } from './attempt-delivery.js';
 import { EscalationTasks, runInterval } from './escalation-tasks.js';
 import type { Escalations } from './escalations.js';
@@ -27,6 +28,7 @@ type EscalationJobDependencies = Pick<Core, 'context' | 'isMyTurn'> & {
   readonly escalations: Escalations;
   readonly reopenings: Reopenings;
   readonly channels: UrgentChannels;
+  readonly outbox: Outbox;
 };
 
 /** Keeps G14 and G16. One node loads the open escalations, follows their changes, and starts a task for all that is due. */

@@ -2,7 +2,6 @@ import type { ChatContext } from '../../../chat/context/chat-context.js';
 import { importUnfinished } from '../../../chat/store-access/import-state.js';
 import type { SingletonJob } from '../../../chat/tasks/singleton-job.js';
 import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
-import { retryDelays } from '../../messaging/notifications/pager.js';
 
 /** Milliseconds between the runs of the escalation job. */
 export const runInterval = 500;
@@ -23,7 +22,7 @@ export class EscalationTasks {
   }
 
   /** False if the task is running already. */
-  spawn(name: string, work: (isLast: boolean) => Promise<boolean>): boolean {
+  spawn(name: string, work: () => Promise<boolean>): boolean {
     if (this.running.has(name)) return false;
     this.running.set(
       name,
@@ -32,20 +31,16 @@ export class EscalationTasks {
     return true;
   }
 
-  /** False if this node stops leading first. Only a channel's failures use up retries; the store's do not. */
-  async retry(work: (isLast: boolean) => Promise<boolean>): Promise<boolean> {
+  /** Repeats `work` while it returns false or the store fails. False if this node stops leading first. */
+  async retry(work: () => Promise<boolean>): Promise<boolean> {
     const { context } = this;
     let hasWarned = false;
-    for (let failures = 0; this.job.mayContinue;) {
-      const delay = retryDelays[failures];
+    while (this.job.mayContinue) {
       try {
-        // Sessions are restored last, so an earlier attempt would find no device.
-        const isDone = await withReadBarrier(async () =>
-          (await importUnfinished(context.store)) ? undefined : work(delay === undefined),
-        );
-        if (isDone === true) return true;
-        if (isDone === false) failures += 1;
-        await this.job.sleep(delay ?? runInterval);
+        // During an import, a message's people may still be missing.
+        if (await withReadBarrier(async () => !(await importUnfinished(context.store)) && work()))
+          return true;
+        await this.job.sleep(runInterval);
       } catch (error) {
         if (!hasWarned && !this.job.signal.aborted)
           context.logger.warn({ err: error }, 'an escalation failed; will retry');

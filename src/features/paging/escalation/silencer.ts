@@ -1,6 +1,9 @@
+import { randomUUID } from 'node:crypto';
 import type { Core } from '../../../chat/chat-host.js';
 import type { UrgentTarget } from '../../../model/content/urgent.js';
 import { urgentTag } from '../../../model/push-payload.js';
+import type { Dispatch } from '../../messaging/notifications/outbox/dispatch.js';
+import type { Outbox } from '../../messaging/notifications/outbox/outbox.js';
 import type { EscalationTasks } from './escalation-tasks.js';
 import type { Escalations } from './escalations.js';
 import { NotifiedPeople } from './notified-people.js';
@@ -13,12 +16,12 @@ export class Silencer {
   private readonly toSilence = new Map<string, UrgentTarget>();
   /** The task that is silencing a person, by `personKey`. */
   private readonly silencing = new Map<string, string>();
-  private silencings = 0;
 
   constructor(
     private readonly parts: Pick<Core, 'context'> & {
       readonly escalations: Escalations;
       readonly channels: UrgentChannels;
+      readonly outbox: Outbox;
     },
     private readonly tasks: EscalationTasks,
   ) {
@@ -43,19 +46,18 @@ export class Silencer {
   }
 
   /** Like `UrgentChannels.push`, and remembers the people. */
-  async push(one: Try): Promise<boolean> {
+  async push(one: Try): Promise<void> {
     const target = one.audience.message;
     const ids: string[] = [];
-    const isDone = await this.parts.channels.push(one, async (accountIds) => {
+    await this.parts.channels.push(one, async (accountIds) => {
       ids.push(...accountIds);
       if (ids.length > 0) await this.notified.add(target, ids);
     });
-    if (ids.length === 0) return isDone;
+    if (ids.length === 0) return;
     // A silencing push may have overtaken these.
     for (const id of ids) this.silencing.delete(personKey(target, id));
     if (!this.tasks.job.closed) await this.notified.add(target, ids);
     this.review(target);
-    return isDone;
   }
 
   /** Starts a task for the notified people for whom the message no longer waits. */
@@ -72,15 +74,16 @@ export class Silencer {
   }
 
   private silence(target: UrgentTarget, ids: readonly string[]): void {
-    const name = `silencing ${(this.silencings += 1)}`;
+    const name = `silencing ${randomUUID()}`;
     const own = () => ids.filter((id) => this.silencing.get(personKey(target, id)) === name);
     for (const id of ids) this.silencing.set(personKey(target, id), name);
-    this.tasks.spawn(name, async (isLast) => {
-      if (!(await this.parts.channels.silence(name, target, own())) && !isLast) return false;
+    const send = async (dispatch: Dispatch): Promise<void> =>
+      this.parts.channels.silence(dispatch, target, own());
+    const onEnd = async (): Promise<void> => {
       await this.notified.remove(target, own());
       for (const id of own()) this.silencing.delete(personKey(target, id));
-      return true;
-    });
+    };
+    this.tasks.spawn(name, async () => this.parts.outbox.add({ kind: 'withdrawal', id: name, send, onEnd }));
   }
 }
 

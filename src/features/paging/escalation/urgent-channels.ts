@@ -5,7 +5,6 @@ import { readRow } from '../../../chat/store-access/read-rows.js';
 import { readRewind } from '../../../chat/store-access/rewind.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { labelOf } from '../../../chat/tables/urgent-tables.js';
-import type { DeliveryResult } from '../../../model/content/urgent-timeline.js';
 import type { UrgentTarget } from '../../../model/content/urgent.js';
 import { permalink } from '../../../model/permalink.js';
 import { acknowledgePath, urgentTag } from '../../../model/push-payload.js';
@@ -20,7 +19,8 @@ import { mentionNames } from '../../messaging/notifications/content/mention-name
 import { senderName } from '../../messaging/notifications/content/sender-name.js';
 import { urgentEmail } from '../../messaging/notifications/email/email-templates.js';
 import type { Mailer } from '../../messaging/notifications/email/mailer.js';
-import type { EmailContent, PageRound, Pager } from '../../messaging/notifications/pager.js';
+import type { SendOutcome } from '../../messaging/notifications/outbox/attempts.js';
+import type { Dispatch, EmailContent, People } from '../../messaging/notifications/outbox/dispatch.js';
 import { pushContent, wordedIn } from '../../messaging/notifications/push/push-content.js';
 import { pushPlace, pushThread } from '../../messaging/notifications/push/push-thread.js';
 import { mayRing } from '../../messaging/notifications/quiet-hours/may-ring.js';
@@ -33,7 +33,7 @@ import type { Attempt } from './open-escalation.js';
 
 /** Seconds for which a push service keeps a notification. */
 const lifetime = 86_400;
-const hookResults: Readonly<Record<HookOutcome, DeliveryResult>> = {
+const hookResults: Readonly<Record<HookOutcome, SendOutcome['result']>> = {
   sent: 'accepted',
   failed: 'failed',
   dropped: 'refused',
@@ -43,12 +43,11 @@ const hookResults: Readonly<Record<HookOutcome, DeliveryResult>> = {
 export type Try = {
   readonly attempt: Attempt;
   readonly audience: Audience;
-  readonly signal: AbortSignal;
+  readonly dispatch: Dispatch;
   readonly report: (report: Report) => void;
 };
 
 type UrgentChannelsDependencies = Pick<Core, 'context' | 'profiles'> & {
-  readonly pager: Pager;
   readonly contactPager: ContactPager;
   readonly messagePages: MessagePages;
   readonly escalations: Escalations;
@@ -57,17 +56,17 @@ type UrgentChannelsDependencies = Pick<Core, 'context' | 'profiles'> & {
   readonly mailer: Mailer;
 };
 
-/** Sends the pushes, emails and hooks of urgent messages. Methods return false if something needs a retry. */
+/** Sends the pushes, emails and hooks of urgent messages. */
 export class UrgentChannels {
   constructor(private readonly parts: UrgentChannelsDependencies) {}
 
-  async app(one: Try): Promise<boolean> {
-    return this.parts.pager.app(this.roundOf(one));
+  async app(one: Try): Promise<void> {
+    await one.dispatch.app(this.peopleOf(one));
   }
 
   /** `before`: gets the people whose devices are about to be notified. */
-  async push(one: Try, before: (accountIds: readonly string[]) => Promise<void>): Promise<boolean> {
-    const { profiles, acknowledgeTokens, pager } = this.parts;
+  async push(one: Try, before: (accountIds: readonly string[]) => Promise<void>): Promise<void> {
+    const { profiles, acknowledgeTokens } = this.parts;
     const { message } = one.audience;
     const { conversationId, seq, createTime } = message;
     const group = await groupTitle(this.parts.context.store, message.conversationId);
@@ -79,7 +78,7 @@ export class UrgentChannels {
       ...pushThread(message),
     };
     const names = await mentionNames(message, async (person) => senderName(profiles, person));
-    return pager.push(this.roundOf(one), {
+    await one.dispatch.push(this.peopleOf(one), {
       lifetime,
       before,
       payload: async ({ accountId, withText }) => {
@@ -108,17 +107,16 @@ export class UrgentChannels {
     this.parts.messagePages.review(target);
   }
 
-  /** `id`: the same for each retry. */
-  async silence(id: string, target: UrgentTarget, accountIds: readonly string[]): Promise<boolean> {
+  async silence(dispatch: Dispatch, target: UrgentTarget, accountIds: readonly string[]): Promise<void> {
     const urgent = { conversationId: target.conversationId, seq: target.seq, token: '' };
     const payload = { ...(await this.subjectOf(target)), seq: 0, urgent };
-    return this.parts.pager.silence(id, accountIds, payload, lifetime);
+    await dispatch.withdraw(accountIds, payload, lifetime);
   }
 
-  async hook({ attempt, audience, signal, report }: Try): Promise<boolean> {
-    const { context, pager, escalationHooks } = this.parts;
-    const { id, hook: hookId, step } = attempt;
-    if (hookId === undefined) return true;
+  async hook({ attempt, audience, dispatch, report }: Try): Promise<void> {
+    const { context, escalationHooks } = this.parts;
+    const { hook: hookId, step } = attempt;
+    if (hookId === undefined) return;
     const { message, waiting } = audience;
     const { conversationId, seq } = message;
     // The sender may own the hook, so a missing person would reveal a block.
@@ -127,18 +125,21 @@ export class UrgentChannels {
     );
     const people = waiting.filter((_, i) => rings[i] === true);
     const call = { conversationId, seq, hookId, step, people, link: this.linkTo(message) };
-    const result = await pager.once(id, async () => hookResults[await escalationHooks.send(call, signal)]);
-    report({ recipient: hookId, method: 'hook', result, accountIds: people.map((one) => one.accountId) });
-    return result !== 'failed';
+    const accountIds = people.map((one) => one.accountId);
+    await dispatch.toHook(
+      hookId,
+      async () => ({ result: hookResults[await escalationHooks.send(call, dispatch.signal)] }),
+      (result) => report({ recipient: hookId, method: 'hook', result, accountIds }),
+    );
   }
 
-  async email(one: Try): Promise<boolean> {
-    const { pager, mailer, acknowledgeTokens } = this.parts;
+  async email(one: Try): Promise<void> {
+    const { mailer, acknowledgeTokens } = this.parts;
     const { message } = one.audience;
     const isWaiting = this.waitingCheck(message);
     // Read now: somebody who is removed while the email queues must not get a later title.
     const group = await groupTitle(this.parts.context.store, message.conversationId);
-    const content: EmailContent = async (accountId, to) => {
+    const content: EmailContent = async (to, accountId) => {
       if (!(await isWaiting(accountId))) return undefined;
       const token = await acknowledgeTokens.issue(accountId, message);
       const links = mailer
@@ -149,15 +150,14 @@ export class UrgentChannels {
       const text = wordedIn(to.language, pushContent(message, withText));
       return urgentEmail({ sender: message.sender, group, text, link: this.linkTo(message) }, to, links);
     };
-    return pager.email(this.roundOf(one), content, one.signal);
+    await one.dispatch.email(this.peopleOf(one), content);
   }
 
-  private roundOf({ attempt, audience, report }: Try): PageRound {
+  private peopleOf({ audience, report }: Try): People {
     const { message, numbers, recipients } = audience;
     const muted = new Set(numbers.keys());
     for (const { accountId } of recipients) muted.delete(accountId);
     return {
-      id: attempt.id,
       accountIds: [...numbers.keys()],
       muted,
       mayRing: async (accountId) => mayRing(this.parts.context, accountId, message),

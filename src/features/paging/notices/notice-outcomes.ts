@@ -11,7 +11,7 @@ import type { NoticeOutcomeRecord, NoticeRecord } from './tables.js';
 /** Milliseconds for which one notification covers the further events of its subject. */
 export const mergePeriod = 300_000;
 /** Milliseconds that a notice may take to reach somebody. */
-const sendTimeout = 60_000;
+export const sendTimeout = 60_000;
 /** Milliseconds for which a notice that has reached nobody is reported. */
 export const reportPeriod = 86_400_000;
 

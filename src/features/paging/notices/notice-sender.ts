@@ -1,6 +1,4 @@
-import { createHash } from 'node:crypto';
 import type { Core } from '../../../chat/chat-host.js';
-import { lruCache } from '../../../chat/concurrency/lru-cache.js';
 import { isSuspended } from '../../../chat/service/suspension.js';
 import { serverMessages } from '../../../model/i18n/server-messages.js';
 import type { ServerLanguage } from '../../../model/i18n/server-messages.js';
@@ -9,20 +7,22 @@ import type { Notice } from '../../../model/notice.js';
 import { permalink } from '../../../model/permalink.js';
 import type { PushPayload } from '../../../model/push-payload.js';
 import { oneLine } from '../../messaging/notifications/content/one-line.js';
+import type { Email } from '../../messaging/notifications/email/mail-service.js';
 import type { Mailer } from '../../messaging/notifications/email/mailer.js';
 import { readMailBox } from '../../messaging/notifications/email/mail-store.js';
 import type { MailBoxRecord } from '../../messaging/notifications/email/mail-tables.js';
-import type { DevicePush } from '../../messaging/notifications/push/device-push.js';
+import { allOf } from '../../messaging/notifications/outbox/attempts.js';
+import { hashOf } from '../../messaging/notifications/outbox/deliveries.js';
+import type { Dispatch } from '../../messaging/notifications/outbox/dispatch.js';
+import type { NotificationKind } from '../../messaging/notifications/outbox/kinds.js';
+import type { DevicePush, PushDevice } from '../../messaging/notifications/push/device-push.js';
 import { pushContent, wordedIn } from '../../messaging/notifications/push/push-content.js';
 import { pushThread } from '../../messaging/notifications/push/push-thread.js';
 import { isQuiet } from '../../messaging/notifications/quiet-hours/is-quiet.js';
-import { isUrgentKind } from './notice-rows.js';
+import { isUrgentKind, subjectOf } from './notice-rows.js';
 import { summaryOf } from './notice-views.js';
 import type { NoticeViews } from './notice-views.js';
 import type { NoticeMethod, NoticeRecord } from './tables.js';
-
-/** `isReached`: a service has accepted it. `isDone`: nothing is left to try again. */
-export type SendResult = { readonly isReached: boolean; readonly isDone: boolean };
 
 /** Notices of one kind, the most important first. */
 export type SameKind = readonly [NoticeRecord, ...NoticeRecord[]];
@@ -44,9 +44,7 @@ export type NoticeSenderDependencies = Pick<Core, 'context'> & {
   readonly mailer: Mailer;
 };
 
-/** `id`: the same for each retry. */
 export type PagedNotice = {
-  readonly id: string;
   readonly kind: string;
   readonly summary: (language: ServerLanguage) => string;
 };
@@ -54,17 +52,24 @@ export type PagedNotice = {
 /** Another way of waking people, for urgent notices. */
 export interface NoticePager {
   canPage(accountId: string): Promise<boolean>;
-  /** Returns whether a provider has accepted it. */
-  page(accountId: string, notice: PagedNotice): Promise<boolean>;
+  page(dispatch: Dispatch, accountId: string, notice: PagedNotice): Promise<void>;
   /** Stops the repeats of the person's notices of this kind, without waiting for the provider. */
   cancel(accountId: string, kind: string): void;
+}
+
+export function notificationKindOf(kind: string): NotificationKind {
+  return isUrgentKind(kind) ? 'urgent-notice' : 'notice';
+}
+
+/** Changes with each further event. */
+export function digestId(accountId: string, rows: SameKind): string {
+  const events = rows.map((row) => [subjectOf(row), row.total, row.time]);
+  return hashOf([accountId, events].join());
 }
 
 /** Sends one push or email about several notices. */
 export class NoticeSender {
   pager: NoticePager | undefined;
-  /** Keeps the retries for one device from reaching the others. */
-  private readonly pushed = lruCache<string, string>(10_000);
 
   constructor(
     private readonly dependencies: NoticeSenderDependencies,
@@ -73,60 +78,39 @@ export class NoticeSender {
 
   /** Whether a notice of this kind would be sent to the person now. */
   async canNotify(accountId: string, kind: string): Promise<boolean> {
-    const { context, devicePush } = this.dependencies;
-    if ((await isSuspended(context.store, accountId)) || (await this.isQuiet(accountId, kind))) return false;
-    if (isUrgentKind(kind) && (await this.pager?.canPage(accountId))) return true;
-    return (await devicePush.devices(accountId)).length > 0 || (await this.boxOf(accountId)) !== undefined;
+    const { context, devicePush, mailer } = this.dependencies;
+    const isUrgent = isUrgentKind(kind);
+    if ((await isSuspended(context.store, accountId)) || (await isQuiet(context, accountId, { isUrgent })))
+      return false;
+    if (isUrgent && (await this.pager?.canPage(accountId))) return true;
+    if ((await devicePush.devices(accountId)).length > 0) return true;
+    return mailer.isAvailable && (await readMailBox(context.store, accountId)) !== undefined;
   }
 
-  async isQuiet(accountId: string, kind: string): Promise<boolean> {
-    return isQuiet(this.dependencies.context, accountId, { isUrgent: isUrgentKind(kind) });
-  }
-
-  async send(accountId: string, method: NoticeMethod, rows: SameKind): Promise<SendResult> {
-    if (await isSuspended(this.dependencies.context.store, accountId))
-      return { isReached: false, isDone: true };
-    const show = async (row: NoticeRecord) => this.views.show(accountId, row);
-    const first = await show(rows[0]);
-    const events = rows.map(({ conversationId, step, total, time }) => [conversationId, step, total, time]);
-    const digest: Digest = {
-      id: createHash('sha256').update([accountId, first.kind, events].join()).digest('hex').slice(0, 32),
-      first,
-      listed: [first, ...(await Promise.all(rows.slice(1, maxListed).map(show)))],
-      count: rows.reduce((sum, { total, dismissed }) => sum + total - dismissed, 0),
+  async send(dispatch: Dispatch, accountId: string, method: NoticeMethod, rows: SameKind): Promise<void> {
+    const { store, now } = this.dependencies.context;
+    if (await isSuspended(store, accountId)) return;
+    const people = { accountIds: [accountId] };
+    const count = rows.reduce((sum, { total, dismissed }) => sum + total - dismissed, 0);
+    const digest = async (): Promise<Digest> => {
+      const show = async (row: NoticeRecord) => this.views.show(accountId, row);
+      const first = await show(rows[0]);
+      const listed = [first, ...(await Promise.all(rows.slice(1, maxListed).map(show)))];
+      return { id: digestId(accountId, rows), first, listed, count };
     };
-    if (method === 'email') return this.email(accountId, digest);
-    const summary = (language: ServerLanguage): string => summaryOf(first.kind, digest.count, language);
-    const [{ isReached, isDone }, isPaged = false] = await Promise.all([
-      this.push(accountId, digest),
-      first.urgent ? this.pager?.page(accountId, { id: digest.id, kind: first.kind, summary }) : undefined,
+    if (method === 'email') return dispatch.email(people, async (box) => this.email(box, await digest()));
+    const { kind } = rows[0];
+    const summary = (language: ServerLanguage): string => summaryOf(kind, count, language);
+    const payload = async ({ withText }: PushDevice) => payloadOf(await digest(), withText, now());
+    await allOf([
+      dispatch.push(people, { lifetime, payload }),
+      ...(this.pager && isUrgentKind(kind) ? [this.pager.page(dispatch, accountId, { kind, summary })] : []),
     ]);
-    return { isReached: isReached || isPaged, isDone };
+    return undefined;
   }
 
-  private async push(accountId: string, digest: Digest): Promise<SendResult> {
-    const { context, devicePush } = this.dependencies;
-    const options = { urgent: digest.first.urgent, skipsBackoff: digest.first.urgent, lifetime };
-    const outcomes = await Promise.all(
-      (await devicePush.devices(accountId)).map(async (to) => {
-        const name = `${digest.id} ${to.sessionId}`;
-        const outcome =
-          this.pushed.get(name) ??
-          (await devicePush.send(to, payloadOf(digest, to.withText, context.now()), options));
-        if (typeof outcome === 'string') this.pushed.set(name, outcome);
-        return outcome;
-      }),
-    );
-    return {
-      isReached: outcomes.includes('accepted'),
-      isDone: outcomes.every((outcome) => typeof outcome === 'string'),
-    };
-  }
-
-  private async email(accountId: string, { id, first, listed, count }: Digest): Promise<SendResult> {
+  private email(box: MailBoxRecord, { id, first, listed, count }: Digest): Email {
     const { mailer } = this.dependencies;
-    const box = await this.boxOf(accountId);
-    if (!box) return { isReached: false, isDone: true };
     const { t } = serverMessages[box.language];
     const [page] = mailer.pages();
     const summary = summaryOf(first.kind, count, box.language);
@@ -145,18 +129,7 @@ export class NoticeSender {
       .map((lines) => lines.filter(Boolean).join('\n'))
       .filter(Boolean)
       .join('\n\n');
-    const { result } = await mailer.send({
-      to: box.address,
-      id,
-      subject: `Holdfast: ${summary}`,
-      text,
-    });
-    return { isReached: result === 'accepted', isDone: result === 'accepted' || result === 'refused' };
-  }
-
-  private async boxOf(accountId: string): Promise<MailBoxRecord | undefined> {
-    const { context, mailer } = this.dependencies;
-    return mailer.isAvailable ? readMailBox(context.store, accountId) : undefined;
+    return { to: box.address, id, subject: `Holdfast: ${summary}`, text };
   }
 }
 

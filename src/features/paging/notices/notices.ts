@@ -1,5 +1,4 @@
 import type { Core } from '../../../chat/chat-host.js';
-import { lruCache } from '../../../chat/concurrency/lru-cache.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import type { Caller } from '../../../chat/context/types.js';
 import { afterCommit } from '../../../chat/errors/after-commit.js';
@@ -12,18 +11,19 @@ import { transact } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { activePeople, membersNumbered } from '../../../chat/urgent/recipients.js';
 import type { Notice } from '../../../model/notice.js';
+import type { Outbox } from '../../messaging/notifications/outbox/outbox.js';
 import { NoticeJob, isUnsent } from './notice-job.js';
-import { NoticeOutcomes, mergePeriod, reportPeriod } from './notice-outcomes.js';
+import { NoticeOutcomes, mergePeriod, reportPeriod, sendTimeout } from './notice-outcomes.js';
 import type { UnreachedKinds } from './notice-outcomes.js';
 import { NoticeRows, isShown, isUrgentKind, subjectOf, withEvent } from './notice-rows.js';
 import type { NoticeEvent, NoticeSubject } from './notice-rows.js';
-import { NoticeSender } from './notice-sender.js';
+import { NoticeSender, notificationKindOf } from './notice-sender.js';
 import type { NoticePager, NoticeSenderDependencies } from './notice-sender.js';
 import { NoticeViews } from './notice-views.js';
 import { noticeMethods, noticeTables } from './tables.js';
 
 type NoticesDependencies = Pick<Core, 'views' | 'blockCache'> &
-  NoticeSenderDependencies & { readonly isMyTurn: () => boolean };
+  NoticeSenderDependencies & { readonly isMyTurn: () => boolean; readonly outbox: Outbox };
 
 /** Tells people of problems that they are responsible for: by push, by email, and in their clients until they dismiss it. */
 export class Notices {
@@ -33,21 +33,20 @@ export class Notices {
   private readonly views: NoticeViews;
   private readonly sender: NoticeSender;
   private readonly outcomes: NoticeOutcomes;
-  /** Before schema 7, by the monotonic clock: when a person was told of a subject, and when a kind reached nobody. */
-  private readonly unstored = {
-    told: lruCache<string, { readonly time: number; readonly isReached: Promise<boolean> }>(10_000),
-    unreached: new Map<string, number>(),
-  };
+  private readonly outbox: Outbox;
+  /** Before schema 7: the kinds that have reached nobody yet, and from when that is reported, by the monotonic clock. */
+  private readonly unstored = new Map<string, number>();
 
   constructor(dependencies: NoticesDependencies) {
-    const { context, isMyTurn } = dependencies;
+    const { context, isMyTurn, outbox } = dependencies;
+    this.outbox = outbox;
     this.context = context;
     this.rows = new NoticeRows(context);
     this.views = new NoticeViews(dependencies);
     this.sender = new NoticeSender(dependencies, this.views);
     this.outcomes = new NoticeOutcomes(context);
     const { rows, sender, outcomes } = this;
-    this.job = new NoticeJob({ context, rows, sender, outcomes, isMyTurn });
+    this.job = new NoticeJob({ context, outbox, rows, sender, outcomes, isMyTurn });
   }
 
   /** Call it while the features are created. */
@@ -57,9 +56,8 @@ export class Notices {
 
   /** For the health conditions. */
   get unreached(): UnreachedKinds {
-    const recent = [...this.unstored.unreached].filter(
-      ([, time]) => this.context.elapsed() - time < reportPeriod,
-    );
+    const now = this.context.elapsed();
+    const recent = [...this.unstored].filter(([, time]) => now >= time && now - time < reportPeriod);
     return new Set([...this.job.unreached, ...recent.map(([kind]) => kind)]);
   }
 
@@ -156,32 +154,27 @@ export class Notices {
     return changed.length;
   }
 
-  /** Older nodes must not meet the rows. So during an upgrade a notice is sent once, and no client lists it. */
+  /** Older nodes must not meet the rows. So during an upgrade only this node knows of a notice, and no client lists it. */
   private async tellUnstored(accountIds: readonly string[], event: NoticeEvent): Promise<boolean> {
     const { now, elapsed } = this.context;
-    const { told, unreached } = this.unstored;
-    const send = async (id: string): Promise<boolean> => {
-      if (!(await this.sender.canNotify(id, event.kind))) return false;
-      const row = withEvent(undefined, event, now());
-      const results = await Promise.all(
-        noticeMethods.map(async (method) => this.sender.send(id, method, [row])),
-      );
-      return results.some(({ isReached }) => isReached);
-    };
-    const results = await Promise.all(
-      accountIds.map(async (id) => {
-        const name = `${id} ${subjectOf(event)}`;
-        const known = told.get(name);
-        const isCovered = known && elapsed() - known.time < mergePeriod;
-        const { time, isReached } = isCovered ? known : { time: elapsed(), isReached: send(id) };
-        told.set(name, { time, isReached });
-        if (!(await isReached.catch(() => false))) told.delete(name);
-        return isReached;
-      }),
-    );
-    if (results.includes(true)) unreached.delete(event.kind);
-    else if (!event.isPersonal) unreached.set(event.kind, elapsed());
-    return results.includes(true);
+    const { kind, isPersonal } = event;
+    const reachable = await Promise.all(accountIds.map(async (id) => this.sender.canNotify(id, kind)));
+    const canNotify = reachable.includes(true);
+    if (!isPersonal && !this.unreached.has(kind))
+      this.unstored.set(kind, elapsed() + (canNotify ? sendTimeout : 0));
+    const row = withEvent(undefined, event, now());
+    for (const accountId of accountIds.filter((_, i) => reachable[i]))
+      for (const method of noticeMethods)
+        void this.outbox.add({
+          kind: notificationKindOf(kind),
+          id: `notice ${method} ${accountId} ${subjectOf(event)} ${Math.floor(now() / mergePeriod)}`,
+          isUnstored: true,
+          send: async (dispatch) => {
+            await this.sender.send(dispatch, accountId, method, [row]);
+            if (dispatch.isReached) this.unstored.delete(kind);
+          },
+        });
+    return canNotify;
   }
 
   private async notSuspended(people: readonly { readonly accountId: string }[]): Promise<readonly string[]> {

@@ -35,7 +35,7 @@ export interface ResetLinkSource {
   find(accountId: string, id: string): Promise<FoundLink | undefined>;
 }
 
-type ResetListener = (accountId: string, username: string) => void;
+type ResetListener = (accountId: string, username: string) => Promise<void>;
 
 /** Lets people choose a new password through a link, from an administrator or from another source. */
 export class PasswordResets {
@@ -112,7 +112,7 @@ export class PasswordResets {
       tx.log(undefined, { action: 'account.reset', ...who, address });
       return orderFor(account, { passwordHash, endSessions: true });
     });
-    if (old.passwordHash !== '') for (const listener of this.listeners) listener(accountId, username);
+    if (old.passwordHash !== '') for (const listener of this.listeners) await listener(accountId, username);
     return username;
   }
 

@@ -15,7 +15,9 @@ const unrehearsed = {
   escalations: 'urgent-escalation',
   interactions: 'button-press',
   notices: 'urgent-unreached',
+  outbox: 'outbox-notice-push',
   reset_emails: 'reset-email',
+  security_notices: 'outbox-security-push',
   tasks: 'account-deletion',
 };
 

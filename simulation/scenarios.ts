@@ -11,6 +11,7 @@ import { importStories } from './stories/imports.js';
 import { messageStories } from './stories/messages.js';
 import { notificationStories } from './stories/notifications.js';
 import { onCallStories } from './stories/on-call.js';
+import { outboxStories } from './stories/outbox.js';
 import { pagingStories } from './stories/paging.js';
 import { alerts } from './workloads/alerts.js';
 import { counts } from './workloads/counts.js';
@@ -33,6 +34,7 @@ export const stories: readonly Scenario[] = [
   ...messageStories,
   ...notificationStories,
   ...onCallStories,
+  ...outboxStories,
   ...pagingStories,
 ];
 

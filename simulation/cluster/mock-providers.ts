@@ -9,6 +9,8 @@ import type {
 import type { ChatOptions } from '../../src/features/create-chat.js';
 import type { Email, MailService } from '../../src/features/messaging/notifications/email/mail-service.js';
 import type { PushServices } from '../../src/features/messaging/notifications/push/push-service.js';
+import { contactKinds } from '../../src/model/content/urgent-timeline.js';
+import type { DeliveryMethod } from '../../src/model/content/urgent-timeline.js';
 import type { PushPayload } from '../../src/model/push-payload.js';
 import { withReadBarrier } from '../../src/storage/kv/read-barrier.js';
 import { world } from '../world/world.js';
@@ -17,6 +19,9 @@ import { publicUrl } from './simulated-node.js';
 
 /** `unanswered`: the provider has done it, but its response is lost. */
 type Fate = 'accepted' | 'down' | 'throttled' | 'unanswered';
+
+/** Decides about a request in place of the faults. `sent`: its content as JSON. */
+export type Script = (method: DeliveryMethod, sent: string) => Fate | undefined;
 
 /** Milliseconds for which a provider that throttles asks to wait, and by which a report can be late. */
 const retryAfter = 20_000;
@@ -31,6 +36,7 @@ export class MockProviders {
   readonly repeating = new Map<string, OutgoingPage>();
   readonly emails: Email[] = [];
   readonly hookRequests: HookHttpRequest[] = [];
+  script: Script = () => undefined;
 
   constructor(private readonly cluster: SimulatedCluster) {}
 
@@ -49,8 +55,10 @@ export class MockProviders {
       close: () => undefined,
       send: async ({ endpoint }, { text }) => {
         const [device, payload] = [endpoint.replace(/.*\//, ''), JSON.parse(text) as PushPayload];
-        const fate = await this.request(`push of message ${payload.seq} to ${device}`, () =>
-          this.pushes.push({ device, payload, time: Date.now() }),
+        const fate = await this.request(
+          `push of message ${payload.seq} to ${device}`,
+          () => this.pushes.push({ device, payload, time: Date.now() }),
+          ['push', payload],
         );
         return fate === 'accepted' ? fate : fate === 'throttled' ? retryAfter : 1_000;
       },
@@ -64,18 +72,22 @@ export class MockProviders {
           if (matches(reference, page)) this.repeating.delete(reference);
       })) === 'accepted';
     return {
-      kinds: ['pushover', 'sms'],
+      kinds: contactKinds,
       callsBack: () => true,
       state: () => Promise.resolve({ status: 'pending' }),
       cancel: async (_, wanted) => cancel((reference) => reference === wanted),
       cancelRepeats: async (tag) => cancel((_, page) => page.tag === tag),
       send: async (page) => {
         let reference = '';
-        const fate = await this.request(`${page.kind} ${page.purpose} to ${page.address}`, () => {
-          reference = String(this.pages.push(page));
-          if (page.kind === 'pushover' && page.purpose === 'page') this.repeating.set(reference, page);
-          if (page.kind === 'sms' && page.token) this.reportDelivery(page.token);
-        });
+        const fate = await this.request(
+          `${page.kind} ${page.purpose} to ${page.address}`,
+          () => {
+            reference = String(this.pages.push(page));
+            if (page.kind === 'pushover' && page.purpose === 'page') this.repeating.set(reference, page);
+            if (page.kind === 'sms' && page.token) this.reportDelivery(page.token);
+          },
+          [page.kind, page],
+        );
         if (fate === 'accepted') return { status: fate, reference };
         return { status: 'temporary', cause: fate, ...(fate === 'throttled' && { retryAfter }) };
       },
@@ -91,8 +103,10 @@ export class MockProviders {
         } catch {
           return { result: 'later', answer: 'withdrawn' };
         }
-        const fate = await this.request(`email "${email.subject}" to ${email.to}`, () =>
-          this.emails.push(email),
+        const fate = await this.request(
+          `email "${email.subject}" to ${email.to}`,
+          () => this.emails.push(email),
+          ['email', email],
         );
         return { result: fate === 'accepted' || fate === 'down' ? fate : 'later', answer: fate };
       },
@@ -104,7 +118,10 @@ export class MockProviders {
     return {
       accepts: () => true,
       call: async (request) => {
-        const fate = await this.request(`hook ${request.url}`, () => this.hookRequests.push(request));
+        const fate = await this.request(`hook ${request.url}`, () => this.hookRequests.push(request), [
+          'hook',
+          request,
+        ]);
         return {
           status: statuses[fate],
           problem: fate,
@@ -133,14 +150,14 @@ export class MockProviders {
     );
   }
 
-  private async request(name: string, effect: () => unknown): Promise<Fate> {
+  private async request(name: string, effect: () => unknown, sent?: [DeliveryMethod, object]): Promise<Fate> {
     const { environment } = this.cluster;
     const { random } = environment;
     const trip = (): Promise<void> => world.sleep(10 + 300 * random.next() * random.next());
     await trip();
-    const fate = environment.meets('providers')
-      ? random.pick<Fate>(['down', 'throttled', 'unanswered'])
-      : 'accepted';
+    const fate =
+      (sent && this.script(sent[0], JSON.stringify(sent[1]))) ??
+      (environment.meets('providers') ? random.pick<Fate>(['down', 'throttled', 'unanswered']) : 'accepted');
     environment.trace?.add('step', `  ${name}: ${fate}`);
     if (fate === 'accepted' || fate === 'unanswered') effect();
     await trip();

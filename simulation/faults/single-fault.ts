@@ -17,6 +17,10 @@ export class SingleFault implements FaultSource {
   /** `point`: counts through the faults of each call. Undefined: there is no fault. */
   constructor(private readonly point: number | undefined) {}
 
+  get isRehearsal(): boolean {
+    return this.point === undefined;
+  }
+
   begin(cluster: SimulatedCluster): () => void {
     const { environment } = cluster;
     environment.onStoreCall = (process, call) => {

@@ -48,6 +48,11 @@ export class Stage {
     this.providers = new MockProviders(cluster);
   }
 
+  /** `withFaults` has no fault in this run. */
+  get isRehearsal(): boolean {
+    return this.faults.isRehearsal === true;
+  }
+
   /** `optionsOf`: called at each start of a node. */
   async start(optionsOf?: (node: SimulatedNode) => ChatOptions): Promise<void> {
     await this.cluster.start((node) => ({ ...this.providers.options, ...optionsOf?.(node) }));

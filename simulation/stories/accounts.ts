@@ -259,7 +259,11 @@ async function requestReset(stage: Stage): Promise<void> {
 }
 
 /** The server can't read keys, so made-up ones are enough. */
-async function setUpKeys(person: Person, identityId: string, previousIdentityId: string): Promise<void> {
+export async function setUpKeys(
+  person: Person,
+  identityId: string,
+  previousIdentityId: string,
+): Promise<void> {
   const device = { deviceId: 'laptop', keys: '{}', fallbackKey: '{}' };
   const dehydrated = { device: { ...device, deviceId: identityId }, data: '{}' };
   await person.call(putIdentity, {

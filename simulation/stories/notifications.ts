@@ -30,11 +30,21 @@ export async function noticesOf(person: Person): Promise<string[]> {
 
 /** Returns the ID of the verified method. */
 export async function addPushover(stage: Stage, person: Person): Promise<string> {
-  const { id } = await person.call(addContactMethod, {
-    kind: ContactKind.PUSHOVER,
-    address: person.username.padEnd(30, '0'),
+  return addContact(stage, person, ContactKind.PUSHOVER, person.username.padEnd(30, '0'));
+}
+
+export async function addContact(
+  stage: Stage,
+  person: Person,
+  kind: ContactKind,
+  address: string,
+): Promise<string> {
+  const { id } = await person.call(addContactMethod, { kind, address });
+  // A call speaks the digits one by one.
+  await person.call(verifyContactMethod, {
+    id,
+    code: codeIn(stage.providers.pages.pop()?.text.replaceAll(', ', '')),
   });
-  await person.call(verifyContactMethod, { id, code: codeIn(stage.providers.pages.pop()?.text) });
   return id;
 }
 

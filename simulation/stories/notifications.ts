@@ -60,7 +60,7 @@ function codeIn(text = ''): string {
 function drillStory(name: string, begin: (ann: Person, stage: Stage) => Promise<unknown>): Scenario {
   return {
     name,
-    jobs: ['drills'],
+    jobs: name === 'scheduled-drill' ? ['drills'] : [],
     async play(stage) {
       await stage.start();
       const ann = await stage.owner('ann');

@@ -1,6 +1,7 @@
 // The API's data as clients use it: plain objects that can be compared, stored as JSON and shown.
 
 import type { PersonalChanged } from '../api/holdfast/v1/message_pb.js';
+import type { ConditionDelivery } from '../model/content/condition-delivery.js';
 import type {
   BackupSchedule,
   Conversation,
@@ -307,6 +308,8 @@ export type ClusterCondition = {
   readonly remedy: string;
   /** It has lasted long enough for operators to be told, and is not caused by planned maintenance. */
   readonly announced: boolean;
+  /** How far its system alert has got. Missing if it isn't announced, or the server can't tell. */
+  readonly delivery?: ConditionDelivery;
 };
 
 export type ClusterSite = {

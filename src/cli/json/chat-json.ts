@@ -90,10 +90,12 @@ export function statusJson(status: ClusterStatus) {
     })),
     site_loss_survived: status.siteLossSurvived ?? null,
     site_loss_survived_now: status.siteLossSurvivedNow ?? null,
-    conditions: (status.conditions ?? []).map(({ id, severity, nodeId, message, remedy, announced }) => ({
-      ...{ id, severity, node_id: nodeId || null },
-      ...{ message, remedy, announced },
-    })),
+    conditions: (status.conditions ?? []).map(
+      ({ id, severity, nodeId, message, remedy, announced, delivery = null }) => ({
+        ...{ id, severity, node_id: nodeId || null },
+        ...{ message, remedy, announced, delivery },
+      }),
+    ),
   };
 }
 

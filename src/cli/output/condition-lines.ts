@@ -24,9 +24,17 @@ export function conditionLines({ conditions = [], nodes, backupSchedule }: Clust
     conditions.length > 0
       ? conditions
       : nodes.flatMap((node) => (node.conditions ?? []).map((one) => ({ ...one, nodeId: node.id })));
-  return all
+  const lines = all
     .filter(({ id, nodeId }) => !isExplained(id, nodeId))
     .map(({ severity, message, remedy }) =>
       printable(`${severity === 'critical' ? 'Critical' : 'Warning'}: ${message} ${remedy}`),
     );
+  const undelivered = conditions.filter(({ delivery }) => delivery === 'undelivered').map(({ id }) => id);
+  if (undelivered.length > 0)
+    lines.push(
+      printable(
+        `Warning: No owner or admin has been reached about ${[...new Set(undelivered)].join(', ')}. Run "holdfast admin alerts" to see who can be notified.`,
+      ),
+    );
+  return lines;
 }

@@ -14,6 +14,7 @@ import { ConversationKind } from '../../api/holdfast/v1/conversation_pb.js';
 import type * as conversation from '../../api/holdfast/v1/conversation_pb.js';
 import type * as api from '../../api/holdfast/v1/message_pb.js';
 import type * as session from '../../api/holdfast/v1/session_pb.js';
+import { conditionDeliveries } from '../../model/content/condition-delivery.js';
 import { legacyContent, legacyFileKind } from '../../model/content/legacy.js';
 import { isEncrypted } from '../../model/content/encryption.js';
 import { decodeContent, decodeFileKind } from '../../wire/content.js';
@@ -125,7 +126,9 @@ function decodeNode(node: cluster.Node): ClusterNode {
 }
 
 function decodeCondition(condition: cluster.Condition): ClusterCondition {
+  const delivery = conditionDeliveries[condition.delivery - 1];
   return {
+    ...(delivery && { delivery }),
     ...pick(condition, 'id', 'nodeId', 'message', 'remedy', 'announced'),
     severity: condition.severity === ConditionSeverity.WARNING ? 'warning' : 'critical',
   };

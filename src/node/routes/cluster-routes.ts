@@ -1,7 +1,10 @@
 import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { ClusterService, NodeRole } from '../../api/holdfast/v1/cluster_pb.js';
+import type { ConditionDelivery } from '../../api/holdfast/v1/cluster_pb.js';
+import { within } from '../../chat/concurrency/within.js';
 import { maxPageSize } from '../../chat/pagination/pagination.js';
 import type { Chat } from '../../features/create-chat.js';
+import { conditionDeliveries } from '../../model/content/condition-delivery.js';
 import { maxTextBytes } from '../../model/limits.js';
 import type { BackupSchedule } from '../../model/types.js';
 import { authenticate } from '../../rpc/auth/authenticate.js';
@@ -10,11 +13,16 @@ import { encodeBackupSchedule } from '../../rpc/codec/encode-backup.js';
 import type { RequestContext } from '../../rpc/request-context.js';
 import { unary } from '../../rpc/route.js';
 import type { Routes } from '../../rpc/route.js';
+import { withLocalReads } from '../../storage/kv/read-barrier.js';
+import type { ListedCondition } from '../conditions/conditions.js';
 import type { NodeStatus } from '../status/cluster.js';
 import { publicClusterId } from '../status/public-cluster-id.js';
 import type { NodeServer } from './node-server.js';
 
 const { method } = ClusterService;
+
+/** Milliseconds. */
+const deliveryTimeout = 300;
 
 /** Operators have to see the status when nobody can sign in, too. */
 const statusPolicy = { ...sessionOrOperator, bots: 'read', breakGlass: true, priority: 'exempt' } as const;
@@ -32,6 +40,7 @@ export const clusterRoutes: Routes<Chat, NodeServer> = [
     ]);
     return {
       ...status,
+      ...(status.conditions && { conditions: await withDeliveries(call, status.conditions) }),
       raftProbes,
       nodes: withMaintenance(call, status.nodes),
       url: call.addresses.url ?? '',
@@ -65,6 +74,23 @@ export const clusterRoutes: Routes<Chat, NodeServer> = [
     };
   }),
 ];
+
+/** The status must also work without the store, so it waits only briefly. */
+async function withDeliveries(
+  call: RequestContext<Chat, NodeServer>,
+  conditions: readonly ListedCondition[],
+): Promise<(ListedCondition & { delivery: ConditionDelivery })[]> {
+  const announced = conditions.filter((one) => one.announced);
+  let found: readonly string[] = [];
+  const read = async (): Promise<void> => {
+    found = await withLocalReads(async () => call.chat.systemAlerts.deliveries(announced));
+  };
+  if (announced.length > 0 && call.server.cluster.ready) await within(deliveryTimeout, read());
+  return conditions.map((one) => ({
+    ...one,
+    delivery: conditionDeliveries.findIndex((name) => name === found[announced.indexOf(one)]) + 1,
+  }));
+}
 
 function withMaintenance(call: RequestContext<Chat, NodeServer>, nodes: readonly NodeStatus[]): NodeStatus[] {
   try {

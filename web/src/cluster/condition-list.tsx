@@ -14,7 +14,14 @@ export function ConditionList({ conditions }: { readonly conditions: readonly Cl
     <ul className={styles.list} aria-label={t('overview.titles.conditions')}>
       {conditions.map((condition) => (
         <li key={conditionKey(condition)} className={styles.condition} data-severity={condition.severity}>
-          <p className={styles.severity}>{t(`overview.states.${condition.severity}`)}</p>
+          <p className={styles.heading}>
+            <span className={styles.severity}>{t(`overview.states.${condition.severity}`)}</span>
+            {condition.delivery && (
+              <span className={styles.delivery} data-delivery={condition.delivery}>
+                {t(`overview.delivery.${condition.delivery}`)}
+              </span>
+            )}
+          </p>
           <p className={styles.message} lang="en" dir="ltr">
             <ManualText text={condition.message} origin={origin} />
           </p>

@@ -33,7 +33,7 @@ export const channelConditions = {
   },
 } as const satisfies Record<string, Condition>;
 
-export function isAboutChannel({ id }: Condition): boolean {
+export function isAboutChannel({ id }: Pick<Condition, 'id'>): boolean {
   return Object.values(channelConditions).some((one) => one.id === id);
 }
 

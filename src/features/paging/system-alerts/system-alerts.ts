@@ -3,6 +3,7 @@ import { ChatError } from '../../../chat/errors/chat-error.js';
 import { requireAdministrator } from '../../../chat/service/staff-reader.js';
 import type { Actor } from '../../../chat/service/staff.js';
 import { readSuspensions } from '../../../chat/service/suspension.js';
+import type { ConditionDelivery } from '../../../model/content/condition-delivery.js';
 import { clientIdPattern } from '../../../model/limits.js';
 import type { WebhookDependencies } from '../../integrations/bots/incoming-webhooks/tracked-posts.js';
 import type { Mailer } from '../../messaging/notifications/email/mailer.js';
@@ -10,10 +11,12 @@ import { readMailBox } from '../../messaging/notifications/email/mail-store.js';
 import type { DevicePush } from '../../messaging/notifications/push/device-push.js';
 import { AlertChannel } from './alert-channel.js';
 import type { Person } from './alert-channel.js';
+import { readDelivery } from './alert-delivery.js';
 import { AlertJob } from './alert-job.js';
 import type { AlertJobOptions } from './alert-job.js';
-import { AlertPosts } from './alert-posts.js';
+import { AlertPosts, isOpen, isRowOf } from './alert-posts.js';
 import type { Condition } from './health.js';
+import { isAboutChannel } from './health.js';
 
 /** `push` and `email`: whether the person can be notified that way. */
 export type AlertRecipient = Person & { readonly push: boolean; readonly email: boolean };
@@ -57,6 +60,19 @@ export class SystemAlerts {
   /** The channel's ID, if it exists. Checks no permission. */
   async find(): Promise<string | undefined> {
     return this.channel.find();
+  }
+
+  /** How far the alert about each of these conditions has got. Checks no permission. */
+  async deliveries(conditions: readonly Pick<Condition, 'id' | 'nodeId'>[]): Promise<ConditionDelivery[]> {
+    const [groupId = '', rows] = await Promise.all([this.channel.find(), this.posts.rows()]);
+    return Promise.all(
+      conditions.map(async (condition) => {
+        const post = rows.find((row) => isOpen(row) && isRowOf(row, condition))?.record;
+        return isAboutChannel(condition)
+          ? 'undelivered'
+          : readDelivery(this.parts.context.store, groupId, post);
+      }),
+    );
   }
 
   /** Creates the channel if needed, and returns its ID. Throws ADMINISTRATORS_ONLY or SYSTEM_CHANNEL_NO_OWNER. */

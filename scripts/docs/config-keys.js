@@ -70,6 +70,7 @@ export const configKeys = {
     ],
     calls: ['[voice and video calls](calls.md)', 'on'],
     link_previews: ['[link previews](configuration.md#link-previews)', 'off'],
+    outgoing_proxy: ['[a proxy for requests to outside services](configuration.md#outgoing-proxy)', 'none'],
     bots: ['[outgoing requests from bots](configuration.md#bots)', 'on'],
   },
   dns: {
@@ -261,6 +262,14 @@ export const configKeys = {
     turn_secret:
       "the TURN servers' shared secret (in coturn: `use-auth-secret` and `static-auth-secret`). Variable: `HOLDFAST_TURN_SECRET`",
     relay_only: "relay every call, so that participants cannot see each other's IP addresses",
+  },
+  outgoing_proxy: {
+    url: [
+      '`http://HOST:PORT` or `https://HOST:PORT`, with `USER:PASSWORD@` if the proxy needs them. Variable: `HOLDFAST_PROXY_URL`',
+      'required',
+    ],
+    url_file: 'file that contains the URL',
+    except: 'host names (with their subdomains), addresses and networks to connect to directly',
   },
   link_previews: {
     enabled: 'fetch link previews',

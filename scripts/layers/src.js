@@ -101,7 +101,12 @@ export const everywhere = ['platform/retry', 'platform/time'];
 
 /** @type {import('../import-rules.js').Layers} */
 export const layers = {
-  'src/platform': [['.'], ['retry', 'text', 'time'], ['folder', 'http2', 'jobs', 'protobuf', 'tools']],
+  'src/platform': [
+    ['.'],
+    ['retry', 'text', 'time'],
+    ['folder', 'http2', 'jobs', 'protobuf', 'tools'],
+    ['proxy'],
+  ],
   'src/cluster': [['certs', 'etcd-client', 'names'], ['repair'], ['etcd-supervisor'], ['launcher']],
   'src/storage': [['blobs', 'kv'], ['etcd', 'lmdb'], ['etcd-files']],
   'src/storage/blobs': [['.'], ['contract', 's3']],

@@ -6,6 +6,8 @@ import type { RetentionLimits } from '../features/workspace/retention/retention.
 import { pkiFiles } from '../cluster/certs/pki-files.js';
 import type { PeerTls } from '../cluster/etcd-supervisor/peer-client.js';
 import { isNodeId, nodeIdProblem } from '../cluster/etcd-supervisor/peers.js';
+import { useProxy } from '../platform/proxy/outgoing-proxy.js';
+import type { ProxySettings } from '../platform/proxy/outgoing-proxy.js';
 import { withPeriod } from '../platform/text/with-period.js';
 import type { LimitsConfig } from '../rpc/limits/request-limits.js';
 import { acmeSchema, readAcme } from './acme-config.js';
@@ -34,6 +36,7 @@ import type { PackingConfig } from './packing-config.js';
 import { pagingSchema, readPaging } from './paging-config.js';
 import { previewsSchema } from './previews-config.js';
 import type { PreviewsConfig } from './previews-config.js';
+import { proxySchema, readProxy } from './proxy-config.js';
 import { pushSchema, readPush } from './push-config.js';
 import type { PushConfig } from './push-config.js';
 import { withRecoveredNode } from './recovered-node.js';
@@ -119,6 +122,8 @@ export type Config = AlertConfig & {
   readonly calls?: CallOptions | undefined;
   /** Undefined: links have no previews. */
   readonly linkPreviews?: PreviewsConfig | undefined;
+  /** Undefined: requests to outside services go directly. */
+  readonly outgoingProxy?: ProxySettings | undefined;
   /** Undefined: no mail is sent. */
   readonly mail?: MailConfig | undefined;
   /** Undefined: no ntfy, Pushover, SMS or calls. */
@@ -222,6 +227,7 @@ export const fileSchema = section(
     bots: botsSchema.optional(),
     calls: callsSchema.optional(),
     link_previews: previewsSchema.optional(),
+    outgoing_proxy: proxySchema.optional(),
     mail: mailSchema.optional(),
     paging: pagingSchema.optional(),
     ...alertKeys,
@@ -234,8 +240,8 @@ export const fileSchema = section(
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /**
- * Reads the configuration file and the environment. `path`: undefined for the defaults. `nodeId`: this node's id among
- * the configured peers. `ignored`: top-level keys to leave out. Throws ConfigError.
+ * Reads the configuration file and the environment, and makes this process use its proxy. `path`: undefined for the
+ * defaults. `nodeId`: this node's id among the configured peers. `ignored`: top-level keys to leave out. Throws ConfigError.
  */
 export function readConfig(
   path: string | undefined,
@@ -243,7 +249,9 @@ export function readConfig(
   nodeId?: string,
   ignored: readonly string[] = [],
 ): Config {
-  return parseConfig(ConfigFile.read(path).without(ignored), env, nodeId);
+  const config = parseConfig(ConfigFile.read(path).without(ignored), env, nodeId);
+  useProxy(config.outgoingProxy);
+  return config;
 }
 
 /** Like `readConfig`, for a file that need not be written yet. */
@@ -283,6 +291,7 @@ export function parseConfig(source: ConfigFile, env: Environment, nodeId?: strin
     bots: file.bots && { outgoing: file.bots.outgoing, allowed: file.bots.allowed_addresses },
     calls: file.calls && readCalls(source, file.calls, env),
     linkPreviews: file.link_previews?.enabled ? { allowed: file.link_previews.allowed_addresses } : undefined,
+    outgoingProxy: file.outgoing_proxy && readProxy(source, file.outgoing_proxy, env),
     mail: file.mail && readMail(source, file.mail, env),
     paging: file.paging && readPaging(source, file.paging, file.insecure, env),
     ...readAlerts(source, file, env),

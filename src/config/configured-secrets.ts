@@ -24,6 +24,7 @@ export function configuredSecrets(config: Config): ConfiguredSecrets {
       'files.s3': files.s3 !== undefined,
       'backup.s3': backup !== undefined && 's3' in backup.target,
       'calls.turn_secret': calls?.turn !== undefined,
+      outgoing_proxy: config.outgoingProxy?.url.includes('@') === true,
       alert_webhook: config.alertWebhook !== undefined,
       heartbeat_url: config.heartbeatUrl !== undefined,
     }),

@@ -65,7 +65,7 @@ export const proxiesSchema = z.array(z.string({ error: proxyForm }).refine(isNet
   error: 'must be a list of addresses',
 });
 
-function isNetwork(text: string): boolean {
+export function isNetwork(text: string): boolean {
   const [address = '', bits, ...rest] = text.split('/');
   const version = isIP(address);
   if (version === 0 || rest.length > 0) return false;

@@ -157,7 +157,7 @@ export class ChatWiring {
     const { detours } = this.parts.backend.cluster;
     const detour = detours?.detour;
     const openMail = (settings: SmtpSettings): MailService => {
-      detours?.relay.allow(settings);
+      detours?.relay.allow({ host: settings.host, port: settings.port, isMail: true });
       return this.deliveries.watchMail(new SmtpMail({ ...settings, detour }, now));
     };
     const { now, confirmedNow } = this.parts.backend.cluster.clock;

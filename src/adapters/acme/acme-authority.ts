@@ -1,7 +1,7 @@
-import { Agent } from 'node:https';
 import { setTimeout as sleep } from 'node:timers/promises';
 import acme from 'acme-client';
 import type { Client, Order } from 'acme-client';
+import { proxyAgent } from '../../platform/proxy/proxy-agent.js';
 import { backOffDelay } from '../../platform/retry/back-off.js';
 import { retry } from '../../platform/retry/retry.js';
 import { acmeSessions, detailOf } from './acme-http.js';
@@ -63,7 +63,7 @@ export class AcmeAuthority implements CertificateAuthority {
     work: (client: Client, session: AcmeSession) => Promise<T>,
   ): Promise<T> {
     const { directory, email, ca, now } = this.settings;
-    const session = { agent: new Agent({ ca, keepAlive: true }), signal, now, retryAfter: 0 };
+    const session = { agent: proxyAgent('https:', { ca, keepAlive: true }), signal, now, retryAfter: 0 };
     const client = new acme.Client({ directoryUrl: directory, accountKey });
     const contact = email === undefined ? [] : [`mailto:${email}`];
     try {

@@ -1,7 +1,7 @@
 // acme-client sends all requests through one axios instance. Its own interceptors wait out any Retry-After without a way to
 // abort, and its errors lose the problem's type. These take their place.
 import { AsyncLocalStorage } from 'node:async_hooks';
-import type { Agent } from 'node:https';
+import type { Agent } from 'node:http';
 import acme from 'acme-client';
 import { retryAfter } from '../outbound-http/retry-after.js';
 import { AcmeError } from './certificate-authority.js';

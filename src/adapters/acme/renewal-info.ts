@@ -7,6 +7,7 @@ import { get } from 'node:https';
 import { Constructed, Integer, ObjectIdentifier, OctetString, Primitive, fromBER } from 'asn1js';
 import type { AsnType } from 'asn1js';
 import { z } from 'zod';
+import { proxyAgent } from '../../platform/proxy/proxy-agent.js';
 import { retryAfter } from '../outbound-http/retry-after.js';
 import type { AcmeSettings } from './certificate-authority.js';
 
@@ -89,7 +90,12 @@ async function getJson(
   url: string,
   signal: AbortSignal,
 ): Promise<{ readonly json?: unknown; readonly retryAfter: number }> {
-  const request = get(url, { ca, signal, agent: false, headers: { 'user-agent': 'Holdfast' } });
+  const request = get(url, {
+    ca,
+    signal,
+    agent: proxyAgent('https:'),
+    headers: { 'user-agent': 'Holdfast' },
+  });
   // An error in the middle of the body also ends the loop below.
   request.on('error', () => undefined);
   const timer = setTimeout(

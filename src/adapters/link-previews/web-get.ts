@@ -4,6 +4,7 @@ import { request as httpsRequest } from 'node:https';
 import { pipeline } from 'node:stream';
 import type { Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
+import { proxyAgent } from '../../platform/proxy/proxy-agent.js';
 import type { AddressRules } from '../outbound-http/address-rules.js';
 import { allowedLookup } from '../outbound-http/allowed-lookup.js';
 import { onSwitchedProtocol } from '../outbound-http/switched-protocol.js';
@@ -58,7 +59,9 @@ async function send(url: URL, { rules, signal }: WebRequest): Promise<IncomingMe
   if (!rules.mayCallUrl(url.href) || !rules.mayCallUrl(url.href.replace(url.protocol, strictness)))
     return undefined;
   const options = {
-    ...{ signal, agent: false, lookup: allowedLookup(rules, strictness) },
+    signal,
+    agent: proxyAgent(url.protocol),
+    lookup: allowedLookup(rules, strictness),
     headers: {
       // Many sites have their tags in the first answer only for programs that call themselves a bot.
       'user-agent': 'Mozilla/5.0 (compatible; Holdfast link preview bot)',

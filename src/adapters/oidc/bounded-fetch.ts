@@ -1,4 +1,5 @@
 import { timeoutSignal } from '../../platform/jobs/timeout-signal.js';
+import { proxyFetch } from '../../platform/proxy/proxy-agent.js';
 
 /** The other end did not answer in time, or not with anything that makes sense of it. It may later. */
 class OutageError extends Error {
@@ -34,7 +35,7 @@ type Fetch = (url: string, options: RequestInit) => Promise<Response>;
  * A `fetch` that reads the whole answer within limits, so that a provider can keep no memory and no call for long. Throws
  * OutageError, also for a status that says that the server has failed or is busy.
  */
-export function boundedFetch({ time, bytes }: FetchLimits, send: Fetch = fetch): Fetch {
+export function boundedFetch({ time, bytes }: FetchLimits, send: Fetch = proxyFetch): Fetch {
   return async (url, options) => {
     const signal = timeoutSignal(time, options.signal);
     try {

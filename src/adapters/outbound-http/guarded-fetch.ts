@@ -1,6 +1,7 @@
 import { get as httpGet } from 'node:http';
 import type { IncomingMessage } from 'node:http';
 import { get as httpsGet } from 'node:https';
+import { proxyAgent } from '../../platform/proxy/proxy-agent.js';
 import type { AddressRules } from './address-rules.js';
 import { ForbiddenAddress, allowedLookup } from './allowed-lookup.js';
 import { onSwitchedProtocol } from './switched-protocol.js';
@@ -23,7 +24,7 @@ export function guardedFetch(rules: AddressRules, silence = 20_000) {
       headers: { 'user-agent': 'Holdfast', ...headers },
       signal,
       lookup,
-      agent: false,
+      agent: proxyAgent(protocol),
       timeout: silence,
     };
     return new Promise((resolve, reject) => {

@@ -18,6 +18,8 @@ export type UrlRequest = {
   readonly signal: AbortSignal;
   /** Default: only this node connects. */
   readonly detour?: Detour | undefined;
+  /** The URL leads to a node, so the proxy doesn't apply. */
+  readonly isNode?: boolean;
   /** Milliseconds for the whole request. Default: 10,000. */
   readonly timeout?: number;
 };
@@ -78,7 +80,7 @@ export async function requestUrl(
 
 async function send(
   url: string,
-  { method, json, form, authorization, detour }: Omit<UrlRequest, 'signal'>,
+  { method, json, form, authorization, detour, isNode }: Omit<UrlRequest, 'signal'>,
   signal: AbortSignal,
 ): Promise<IncomingMessage> {
   const target = new URL(url);
@@ -90,7 +92,7 @@ async function send(
     }),
     ...(authorization !== undefined && { authorization }),
   };
-  const agent = detour ? detourAgent(target.protocol, { detour, connecting: () => signal }) : false;
+  const agent = isNode ? false : detourAgent(target.protocol, { detour, connecting: () => signal });
   const options = { method: method ?? (body === undefined ? 'GET' : 'POST'), headers, signal, agent };
   return new Promise((resolve, reject) => {
     const request = (target.protocol === 'https:' ? httpsRequest : httpRequest)(target, options, resolve);

@@ -54,7 +54,7 @@ export class HookPost implements HookClient {
     const options = {
       method: 'POST',
       signal,
-      agent: detour ? detourAgent(protocol, { detour, guard, connecting: () => ended.signal }) : false,
+      agent: detourAgent(protocol, { detour, guard, connecting: () => ended.signal }),
       lookup: allowedLookup(rules, protocol),
       headers: { ...headers, 'content-type': 'application/json', 'user-agent': 'Holdfast' },
     };

@@ -76,7 +76,7 @@ export class CallbackOrigins {
     const [key, time] = [`${origin} ${timeout}`, performance.now()];
     let probe = this.probes.get(key);
     if (!probe || time - probe.time > probeLifetime) {
-      const request = { signal: new AbortController().signal, timeout };
+      const request = { signal: new AbortController().signal, timeout, isNode: true };
       probe = { time, isReady: requestUrl(`${origin}/readyz`, request).then(({ status }) => status === 200) };
       this.probes.set(key, probe);
     }

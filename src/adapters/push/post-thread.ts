@@ -1,6 +1,8 @@
 // Runs in a thread of its own (threaded-post.ts): encrypts and sends messages.
 import { getPriority, setPriority } from 'node:os';
 import { parentPort, workerData } from 'node:worker_threads';
+import { useProxy } from '../../platform/proxy/outgoing-proxy.js';
+import type { ProxySettings } from '../../platform/proxy/outgoing-proxy.js';
 import { PushPost } from './push-post.js';
 import type { PostOptions } from './push-post.js';
 import { gathering } from './threaded-post.js';
@@ -20,7 +22,9 @@ if (process.platform === 'linux') {
 
 /** The server's time minus the monotonic time. */
 let offset = 0;
-const poster = new PushPost(workerData as PostOptions, () => Math.round(offset + performance.now()));
+const { options, proxy } = workerData as { options: PostOptions; proxy: ProxySettings | undefined };
+useProxy(proxy);
+const poster = new PushPost(options, () => Math.round(offset + performance.now()));
 let replies: PostReply[] = [];
 
 function reply(one: PostReply): void {

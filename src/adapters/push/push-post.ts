@@ -1,7 +1,7 @@
 import { createECDH } from 'node:crypto';
-import { Agent as HttpAgent, request as httpRequest } from 'node:http';
-import type { IncomingMessage } from 'node:http';
-import { Agent as HttpsAgent, request as httpsRequest } from 'node:https';
+import { request as httpRequest } from 'node:http';
+import type { Agent as HttpAgent, IncomingMessage } from 'node:http';
+import { request as httpsRequest } from 'node:https';
 import { encrypt } from 'http_ece';
 import { KeyedSemaphore } from '../../chat/concurrency/keyed-semaphore.js';
 import type {
@@ -10,6 +10,7 @@ import type {
   PushSubscription,
 } from '../../features/messaging/notifications/push/push-service.js';
 import { timeoutSignal } from '../../platform/jobs/timeout-signal.js';
+import { proxySettings } from '../../platform/proxy/outgoing-proxy.js';
 import { AddressRules } from '../outbound-http/address-rules.js';
 import { ForbiddenAddress, allowedLookup } from '../outbound-http/allowed-lookup.js';
 import { detourAgent } from '../outbound-http/detour-agent.js';
@@ -56,7 +57,7 @@ export class PushPost implements PushPoster {
   private readonly rules: AddressRules;
   private readonly vapid: Vapid;
   private readonly agents: Readonly<Record<'http:' | 'https:', HttpAgent>>;
-  /** By origin. An agent doesn't count the connections that a detour is still opening. */
+  /** By origin. An agent doesn't count the connections that a detour or the proxy is still opening. */
   private readonly turns = new KeyedSemaphore(pool.maxSockets);
 
   /** `now`: milliseconds since 1970. */
@@ -69,18 +70,16 @@ export class PushPost implements PushPoster {
     const { detour, patience = defaultPatience } = options;
     const guard = { name: 'push', rules: this.rules } as const;
     const connecting = (): AbortSignal => timeoutSignal(patience);
-    const agentFor = (protocol: string): HttpAgent | undefined =>
-      detour && detourAgent(protocol, { ...pool, detour, guard, connecting });
-    this.agents = {
-      'http:': agentFor('http:') ?? new HttpAgent(pool),
-      'https:': agentFor('https:') ?? new HttpsAgent(pool),
-    };
+    const agentFor = (protocol: string): HttpAgent =>
+      detourAgent(protocol, { ...pool, detour, guard, connecting });
+    this.agents = { 'http:': agentFor('http:'), 'https:': agentFor('https:') };
   }
 
   async post(to: PushSubscription, message: PushMessage, keys: PushKeyPair): Promise<PushResponse> {
     try {
       const send = async (): Promise<PushResponse> => this.request(to, message, keys);
-      return await (this.options.detour ? this.inTurn(new URL(to.endpoint).origin, send) : send());
+      const isIndirect = this.options.detour ?? proxySettings();
+      return await (isIndirect ? this.inTurn(new URL(to.endpoint).origin, send) : send());
     } catch (error) {
       const isForbidden = error instanceof ForbiddenAddress;
       return { status: 0, wait: 0, ...(isForbidden && { forbidden: error.message }) };

@@ -5,6 +5,7 @@ import type {
   PushSubscription,
 } from '../../features/messaging/notifications/push/push-service.js';
 import { packagePath } from '../../platform/package-path.js';
+import { proxySettings } from '../../platform/proxy/outgoing-proxy.js';
 import type { PostOptions, PushResponse, PushPoster } from './push-post.js';
 
 const program = packagePath('dist/program/push-post.js');
@@ -76,7 +77,8 @@ export class ThreadedPost implements PushPoster {
 
   private start(): Worker {
     const { contact, allowed, patience, detour } = this.options;
-    const workerData = { contact, allowed, detour, ...(patience !== undefined && { patience }) };
+    const options = { contact, allowed, detour, ...(patience !== undefined && { patience }) };
+    const workerData = { options, proxy: proxySettings() };
     const thread = new Worker(program, { workerData });
     thread.unref();
     thread.on('message', (replies: readonly PostReply[]) => {

@@ -1,4 +1,5 @@
 import { timeoutSignal } from '../../platform/jobs/timeout-signal.js';
+import { proxyFetch } from '../../platform/proxy/proxy-agent.js';
 import type { OAuth2Settings } from './smtp-settings.js';
 
 /** Milliseconds for a request. */
@@ -76,7 +77,7 @@ export class AccessTokens {
     });
     const signal = timeoutSignal(timeout, this.signal);
     // A redirect would carry the secrets elsewhere.
-    const response = await fetch(tokenUrl, { method: 'POST', body, redirect: 'manual', signal });
+    const response = await proxyFetch(tokenUrl, { method: 'POST', body, redirect: 'manual', signal });
     return { status: response.status, fields: await readFields(response) };
   }
 

@@ -71,7 +71,7 @@ export class SmtpMail implements MailService {
     this.running.add(pending);
     try {
       this.stopping.signal.throwIfAborted();
-      return await dial({ host, port }, undefined, detour, ending.signal);
+      return await dial({ host, port, isMail: true }, undefined, detour, ending.signal);
     } finally {
       clearTimeout(timer);
       this.running.delete(pending);

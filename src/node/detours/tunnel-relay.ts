@@ -17,7 +17,8 @@ export type RelayConfig = Pick<Config, 'paging' | 'push' | 'bots'>;
 
 /** Opens connections for other nodes, but only those that this node would also open for itself. */
 export class TunnelRelay {
-  private readonly configured = new Set<string>();
+  /** By host and port: whether it is a mail server. */
+  private readonly configured = new Map<string, boolean>();
   private readonly rules: Readonly<Record<string, AddressRules | undefined>>;
 
   constructor({ paging, push, bots }: RelayConfig) {
@@ -36,16 +37,16 @@ export class TunnelRelay {
   }
 
   /** For the mail server, which an owner can change while the node runs. */
-  allow({ host, port }: Destination): void {
-    this.configured.add(`${host} ${port}`);
+  allow({ host, port, isMail = false }: Destination): void {
+    this.configured.set(`${host} ${port}`, isMail);
   }
 
   /** Throws if the destination is not allowed, or can't be reached. */
   async connect(destination: Destination, signal: AbortSignal): Promise<Socket> {
     const { host, port, guard } = destination;
-    if (!guard && !this.configured.has(`${host} ${port}`))
-      throw new Error('the destination is not configured');
-    return dialDirectly(destination, guard && this.rules[guard.name], signal);
+    const isMail = guard ? false : this.configured.get(`${host} ${port}`);
+    if (isMail === undefined) throw new Error('the destination is not configured');
+    return dialDirectly({ host, port, guard, isMail }, guard && this.rules[guard.name], signal);
   }
 
   /** The handler of one stream. */

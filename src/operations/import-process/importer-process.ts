@@ -6,6 +6,7 @@ import { runTask } from '../../data/importers/run-task.js';
 import type { ImportStep } from '../../model/importing/import-job.js';
 import type { ImporterTask } from '../../model/importing/importer.js';
 import type { ImportTarget } from '../../model/imports.js';
+import { useProxy } from '../../platform/proxy/outgoing-proxy.js';
 import { giveWay } from '../scheduled-backups/pacing.js';
 import type { ToImporter, ToNode } from './process-messages.js';
 
@@ -64,7 +65,10 @@ async function work(task: ImporterTask): Promise<void> {
 }
 
 process.on('message', (message: ToImporter) => {
-  if (message.type === 'task') return void work(message.task);
+  if (message.type === 'task') {
+    useProxy(message.proxy);
+    return void work(message.task);
+  }
   const call = pending.get(message.id);
   pending.delete(message.id);
   if (message.type === 'result') call?.resolve(message.result as never);

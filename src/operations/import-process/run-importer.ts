@@ -5,6 +5,7 @@ import type { ImportFailure } from '../../model/importing/import-job.js';
 import type { Importer, ImporterOutcome } from '../../model/importing/importer.js';
 import { machineMemory } from '../../platform/machine-memory.js';
 import { packagePath } from '../../platform/package-path.js';
+import { proxySettings } from '../../platform/proxy/outgoing-proxy.js';
 import { Refusal } from '../../rpc/refusal.js';
 import { patientTarget } from './patient-target.js';
 import type { ToImporter, ToNode } from './process-messages.js';
@@ -73,7 +74,7 @@ export function processImporter(logger: Pick<Logger, 'error'>, heapBytes = defau
         );
       });
       // A process that could not be started has no channel.
-      if (child.connected) send({ type: 'task', task });
+      if (child.connected) send({ type: 'task', task, proxy: proxySettings() });
     });
   };
 }

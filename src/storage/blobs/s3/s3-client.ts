@@ -1,8 +1,7 @@
-import { Agent as HttpAgent } from 'node:http';
-import type { IncomingMessage } from 'node:http';
-import { Agent as HttpsAgent } from 'node:https';
+import type { Agent as HttpAgent, IncomingMessage } from 'node:http';
 import type { Readable } from 'node:stream';
 import { AwsV4Signer } from 'aws4fetch';
+import { proxyAgent } from '../../../platform/proxy/proxy-agent.js';
 import { S3Credentials } from './s3-credentials.js';
 import { ForeignResponse, S3Error } from './s3-error.js';
 import { sendHttp, textOf } from './s3-http.js';
@@ -53,7 +52,7 @@ export class S3Client {
     private readonly limits: HttpLimits = { timeout: 10_000 },
   ) {
     const options = { keepAlive: true, maxFreeSockets: 16 };
-    this.agent = settings.endpoint.startsWith('https:') ? new HttpsAgent(options) : new HttpAgent(options);
+    this.agent = proxyAgent(settings.endpoint.startsWith('https:') ? 'https:' : 'http:', options);
     this.credentials = new S3Credentials(settings, limits);
   }
 

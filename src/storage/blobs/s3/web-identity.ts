@@ -1,4 +1,5 @@
 import { Readable } from 'node:stream';
+import { proxyAgent } from '../../../platform/proxy/proxy-agent.js';
 import { CredentialsError, messageOf } from './s3-error.js';
 import { sendHttp, textOf } from './s3-http.js';
 import type { HttpLimits } from './s3-http.js';
@@ -24,8 +25,9 @@ export async function assumeRole(
   }).toString();
   const headers = { 'content-type': 'application/x-www-form-urlencoded', 'content-length': form.length };
   try {
-    const options = { ...limits, method: 'POST', headers, agent: false };
-    const response = await sendHttp(new URL(stsEndpoint), options, Readable.from([form]));
+    const url = new URL(stsEndpoint);
+    const options = { ...limits, method: 'POST', headers, agent: proxyAgent(url.protocol) };
+    const response = await sendHttp(url, options, Readable.from([form]));
     const xml = await textOf(response);
     const field = (name: string): string => element(xml, name)?.trim() ?? '';
     if (field('Code') !== '') throw new Error(`${field('Code')}: ${field('Message')}`);

@@ -1,5 +1,6 @@
 import type { Rate } from '../../chat/concurrency/rate-limit.js';
-import { hour, minute } from '../../platform/time/durations.js';
+import { delayOf, dueAfter } from '../../chat/concurrency/rate-limit.js';
+import { hour } from '../../platform/time/durations.js';
 
 /** From the most to the least important. */
 export type RequestKind = 'first' | 'repeat' | 'cleanup';
@@ -12,39 +13,33 @@ const reserves = { repeat: 1 / 4, cleanup: 1 / 2 };
  * back a first page, and holds back repeats only within an hour of a refusal.
  */
 export class RequestBudget {
-  private left: number;
-  private time: number;
+  private due = -Infinity;
   private refusalTime = -Infinity;
 
   /** `rate`: the provider's documented limit. `elapsed`: a monotonic clock. */
   constructor(
     private readonly rate: Rate,
     private readonly elapsed: () => number,
-  ) {
-    this.left = rate.burst;
-    this.time = elapsed();
-  }
+  ) {}
 
   /** Counts the request and returns 0, or returns the milliseconds for which it has to wait. */
   take(kind: RequestKind): number {
-    this.refill();
-    const isFree = kind === 'first' || (kind === 'repeat' && this.time - this.refusalTime >= hour);
-    const missing = isFree ? 0 : this.rate.burst * reserves[kind] + 1 - this.left;
-    if (missing > 0) return Math.ceil((missing * minute) / this.rate.perMinute);
-    this.left = Math.max(0, this.left - 1);
-    return 0;
+    const { rate } = this;
+    const now = this.now();
+    const isFree = kind === 'first' || (kind === 'repeat' && now - this.refusalTime >= hour);
+    const delay = isFree ? 0 : Math.ceil(delayOf(rate, this.due, now, rate.burst * reserves[kind]));
+    if (delay === 0) this.due = dueAfter(rate, this.due, now);
+    return delay;
   }
 
   /** The provider has refused a request because of its limit. */
   noteRefusal(): void {
-    this.refill();
-    this.left = 0;
-    this.refusalTime = this.time;
+    this.refusalTime = this.now();
+    this.due = dueAfter(this.rate, this.due, this.refusalTime, this.rate.burst);
   }
 
-  private refill(): void {
-    const now = this.elapsed();
-    this.left = Math.min(this.rate.burst, this.left + ((now - this.time) * this.rate.perMinute) / minute);
-    this.time = now;
+  /** In whole milliseconds, because a rounding error would look like a clock that was set back. */
+  private now(): number {
+    return Math.floor(this.elapsed());
   }
 }

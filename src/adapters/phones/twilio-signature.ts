@@ -1,4 +1,5 @@
-import { createHmac, timingSafeEqual } from 'node:crypto';
+import { createHmac } from 'node:crypto';
+import { isSameBytes } from '../../platform/same-bytes.js';
 
 /** https://www.twilio.com/docs/usage/security#validating-requests. `url`: with its query, without a fragment. */
 export function twilioSignature(authToken: string, url: string, form: URLSearchParams): string {
@@ -23,7 +24,7 @@ export function signedOrigin(
     return ['', `:${port || (protocol === 'https:' ? 443 : 80)}`].some((suffix) => {
       const url = `${protocol}//${hostname}${suffix}${request.target}`;
       const expected = Buffer.from(twilioSignature(authToken, url, request.form));
-      return expected.length === given.length && timingSafeEqual(expected, given);
+      return isSameBytes(expected, given);
     });
   });
 }

@@ -13,12 +13,12 @@ function interval({ perMinute }: Rate): number {
 /**
  * Milliseconds until one more unit is allowed; 0: now. Uses the generic cell rate algorithm (ITU-T I.371):
  * its only state is `due`, the time at which the full burst is available again. If the clock was set back,
- * the delay is never longer than the rate itself allows.
+ * the delay is never longer than the rate itself allows. `reserve`: units that must stay available.
  */
-export function delayOf(rate: Rate, due: Time, now: Time): number {
+export function delayOf(rate: Rate, due: Time, now: Time, reserve = 0): number {
   const ahead = due - now;
   if (ahead > rate.burst * interval(rate)) return 0;
-  return Math.max(0, ahead - (rate.burst - 1) * interval(rate));
+  return Math.max(0, ahead - (rate.burst - 1 - reserve) * interval(rate));
 }
 
 /** The new `due` after using more units. */

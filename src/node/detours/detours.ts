@@ -1,6 +1,6 @@
 // The adapters ask this node's loopback port for a connection, as they would ask an HTTP proxy. That gives them a real
 // socket, also in the thread that sends push notifications.
-import { randomBytes, timingSafeEqual } from 'node:crypto';
+import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { IncomingMessage } from 'node:http';
@@ -11,6 +11,7 @@ import { headStart } from '../../adapters/outbound-http/dial.js';
 import type { Destination, Detour } from '../../adapters/outbound-http/dial.js';
 import { firstConnection } from '../../adapters/outbound-http/first-connection.js';
 import { timeoutSignal } from '../../platform/jobs/timeout-signal.js';
+import { isSameBytes } from '../../platform/same-bytes.js';
 import { hour, second } from '../../platform/time/durations.js';
 import type { Condition } from '../conditions/conditions.js';
 import { Tunnel } from './tunnel.js';
@@ -93,12 +94,7 @@ export class Detours {
     });
     try {
       const [shown, expected] = [Buffer.from(headers.authorization ?? ''), Buffer.from(this.token)];
-      if (
-        shown.length !== expected.length ||
-        !timingSafeEqual(shown, expected) ||
-        this.sockets.size > maxTunnels
-      )
-        throw new Error('refused');
+      if (!isSameBytes(shown, expected) || this.sockets.size > maxTunnels) throw new Error('refused');
       const destination = JSON.parse(decodeURIComponent(String(headers.destination))) as Destination;
       const tunnel = await this.open(destination, left.signal);
       socket.write('HTTP/1.1 200 OK\r\n\r\n');

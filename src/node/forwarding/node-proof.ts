@@ -1,4 +1,5 @@
-import { createHmac, timingSafeEqual } from 'node:crypto';
+import { createHmac } from 'node:crypto';
+import { isSameBytes } from '../../platform/same-bytes.js';
 
 /** `giver`: the node that opens a stream and forwards commits. `taker`: the node that executes them. */
 export type Side = 'giver' | 'taker';
@@ -15,5 +16,5 @@ export function proofOf(secret: string, side: Side, giver: Uint8Array, taker: Ui
 }
 
 export function isProof(shown: Uint8Array, expected: Buffer): boolean {
-  return shown.length === expected.length && timingSafeEqual(shown, expected);
+  return isSameBytes(shown, expected);
 }

@@ -1,6 +1,6 @@
-import { timingSafeEqual } from 'node:crypto';
 import { constants } from 'node:http2';
 import type { Http2Stream } from 'node:http2';
+import { isSameBytes } from '../../platform/same-bytes.js';
 import type { PeerCaller, PeerGate, SecretPair } from '../../rpc/node-view.js';
 import type { NodeDirectory } from './node-directory.js';
 import type { NodeSecrets } from './node-secrets.js';
@@ -84,6 +84,6 @@ function pairOf({ authorization }: PeerCaller, pairs: readonly SecretPair[]): Se
   const shown = Buffer.from(authorization ?? '');
   return pairs.find(({ secret }) => {
     const expected = Buffer.from(`Bearer ${secret}`);
-    return shown.length === expected.length && timingSafeEqual(shown, expected);
+    return isSameBytes(shown, expected);
   });
 }

@@ -1,4 +1,5 @@
-import { createHmac, timingSafeEqual } from 'node:crypto';
+import { createHmac } from 'node:crypto';
+import { isSameBytes } from '../../../platform/same-bytes.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import type { RandomBytes } from '../../context/ids.js';
 import type { Time } from '../../context/types.js';
@@ -196,7 +197,7 @@ function readDevice(key: Uint8Array, text: string): RememberedDevice | undefined
   if (key.length === 0 || !/^\d{1,15}$/.test(time)) return undefined;
   const given = Buffer.from(signature);
   const right = Buffer.from(sign(key, `${id}.${time}`));
-  if (given.length !== right.length || !timingSafeEqual(given, right)) return undefined;
+  if (!isSameBytes(given, right)) return undefined;
   return { id, expireTime: Number(time) };
 }
 

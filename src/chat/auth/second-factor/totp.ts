@@ -1,4 +1,5 @@
-import { createHmac, timingSafeEqual } from 'node:crypto';
+import { createHmac } from 'node:crypto';
+import { isSameBytes } from '../../../platform/same-bytes.js';
 import type { Time } from '../../context/types.js';
 
 /** Milliseconds for which an app shows a code. */
@@ -39,8 +40,7 @@ export function findStep(
   for (let away = 0; away <= farthest; away += 1) {
     for (const step of away === 0 ? [current] : [current - away, current + away]) {
       const right = Buffer.from(codeOf(secret, step));
-      if (given.length === right.length && timingSafeEqual(given, right))
-        return { step, isNow: away <= slack };
+      if (isSameBytes(given, right)) return { step, isNow: away <= slack };
     }
   }
   return undefined;

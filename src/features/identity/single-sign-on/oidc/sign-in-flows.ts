@@ -1,4 +1,4 @@
-import { timingSafeEqual } from 'node:crypto';
+import { isSameBytes } from '../../../../platform/same-bytes.js';
 import type { Revision } from '../../../../storage/kv/store.js';
 import { idOfCode, newSecretCode } from '../../../../chat/auth/secrets/secret-code.js';
 import type { ChatContext } from '../../../../chat/context/chat-context.js';
@@ -174,5 +174,5 @@ function newWord(random: RandomBytes): string {
 /** Compares secrets, or their hashes, without telling by the time how much of them is right. */
 export function isSame(one: string, other: string): boolean {
   const [a, b] = [Buffer.from(one), Buffer.from(other)];
-  return one !== '' && a.length === b.length && timingSafeEqual(a, b);
+  return one !== '' && isSameBytes(a, b);
 }

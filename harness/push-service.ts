@@ -13,6 +13,9 @@ export type Pushed = {
   readonly time: number;
 };
 
+/** Of a message (RFC 8030, section 7.2). */
+const maxBytes = 4_096;
+
 type Answer = { readonly status: number; readonly headers?: Record<string, string> } | 'silence';
 
 /**
@@ -64,7 +67,10 @@ export class PushService {
       return;
     }
     const device = this.devices.get(request.url ?? '');
-    const answer = device ? (device.answers.shift() ?? { status: 201 }) : { status: 404 };
+    const usual = {
+      status: request.headers.ttl === undefined ? 400 : Buffer.concat(parts).length > maxBytes ? 413 : 201,
+    };
+    const answer: Answer = device ? (device.answers.shift() ?? usual) : { status: 404 };
     this.requests += 1;
     if (answer !== 'silence') {
       if (answer.status === 201) device?.take(request.headers, Buffer.concat(parts), this.url);

@@ -36,6 +36,8 @@ export class MailServer {
   oauth2: { readonly accepts: string; readonly challenges: boolean } | undefined;
   /** The highest number of connections that had not finished their email at the same time. */
   maxConcurrent = 0;
+  /** As at Exchange Online. */
+  connectionLimit = 3;
   private readonly submitting = new Set<Socket>();
   private readonly sockets = new Set<Socket>();
   readonly server = createServer((socket) => {
@@ -92,6 +94,7 @@ export class MailServer {
       else if (trouble.closes) socket.destroy();
       return trouble?.at !== at;
     };
+    const isBusy = this.submitting.size > this.connectionLimit;
     answer('greeting', '220 mail.test ESMTP');
     let to = '';
     let lines: string[] | undefined;
@@ -104,6 +107,8 @@ export class MailServer {
         this.submitting.delete(socket);
         this.ids.push(letter.headers['message-id'] ?? '');
         if (answer('end', '250 2.0.0 queued')) this.letters.push(letter);
+      } else if (isBusy && /^MAIL/i.test(line)) {
+        socket.end('432 4.3.2 Concurrent connections limit exceeded\r\n');
       } else if (/^EHLO/i.test(line)) {
         this.client = line.slice(5);
         socket.write('250-mail.test\r\n250 AUTH PLAIN XOAUTH2\r\n');

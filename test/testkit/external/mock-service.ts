@@ -25,6 +25,9 @@ export abstract class MockService {
   readonly requests: MockRequest[] = [];
   /** Replaces every response while it is set. */
   trouble: MockResponse | undefined;
+  /** Further requests at the same time get status 429. */
+  protected readonly maxConcurrent: number = Infinity;
+  private concurrent = 0;
   /** Sends callbacks. A test can replace it, for example to act as a proxy. */
   fetch: (url: string, init: RequestInit) => Promise<Response> = fetch;
   /** For `host.reach` on the test bed. */
@@ -70,7 +73,8 @@ export abstract class MockService {
 
   private async serve(incoming: IncomingMessage): Promise<MockResponse> {
     const { pathname: path, searchParams } = new URL(incoming.url ?? '', this.url);
-    const body = await text(incoming);
+    const isBusy = (this.concurrent += 1) > this.maxConcurrent;
+    const body = await text(incoming).finally(() => (this.concurrent -= 1));
     const isForm = incoming.headers['content-type']?.startsWith('application/x-www-form-urlencoded');
     const fields = new URLSearchParams([...searchParams, ...new URLSearchParams(isForm ? body : '')]);
     const request = {
@@ -80,6 +84,6 @@ export abstract class MockService {
       authorization: incoming.headers.authorization ?? '',
     };
     this.requests.push(request);
-    return this.trouble ?? this.respond(request);
+    return this.trouble ?? (isBusy ? { status: 429 } : this.respond(request));
   }
 }

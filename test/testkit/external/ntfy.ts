@@ -39,6 +39,7 @@ const password = 'ntfy-password';
 /** Of `password`, with bcrypt. */
 const hash = '$2a$10$YsXUdaWlVNKVEpUXIqo5bugdjO5ugPcvX5gqf7WR0euT0E3k3.kni';
 const token = `tk_${'a'.repeat(29)}`;
+const phoneAddress = '127.0.0.2';
 const phoneToken = `tk_${'b'.repeat(29)}`;
 
 /** Starts a real ntfy server with access control. It ends as `lifetime` tells. `options`: more keys of its server.yml. */
@@ -49,7 +50,9 @@ export async function startNtfy(options: object = {}, host = '127.0.0.1'): Promi
   const url = `http://${host}:${port}`;
   // Its own file and environment have no upstream server, Firebase, web push or SMTP, so it talks only to the tests.
   const config = {
-    ...{ 'listen-http': `${host}:${port}`, 'upstream-base-url': '', 'visitor-request-limit-burst': 10_000 },
+    ...{ 'listen-http': `${host}:${port}`, 'upstream-base-url': '' },
+    // The default limits apply, but the phone doesn't share them.
+    ...{ 'behind-proxy': true, 'visitor-request-limit-exempt-hosts': phoneAddress },
     ...{ 'auth-file': join(folder, 'users.db'), 'auth-default-access': 'deny-all' },
     'auth-startup-queries': 'pragma synchronous = off;',
     'auth-users': [`holdfast:${hash}:user`, `phone:${hash}:user`],
@@ -81,7 +84,7 @@ export async function startNtfy(options: object = {}, host = '127.0.0.1'): Promi
   return {
     ...{ url, settings: { url, token }, login: { user: 'holdfast', password } },
     received: async (topic) => {
-      const headers = { authorization: `Bearer ${phoneToken}` };
+      const headers = { authorization: `Bearer ${phoneToken}`, 'x-forwarded-for': phoneAddress };
       const lines = await (await fetch(`${url}/${topic}/json?poll=1`, { headers })).text();
       return lines.split('\n').flatMap((line) => (line === '' ? [] : (JSON.parse(line) as NtfyEvent)));
     },

@@ -22,6 +22,8 @@ export class MockPushover extends MockService {
   /** The number of devices, by user key. */
   readonly users = new Map<string, number>();
 
+  protected override readonly maxConcurrent = 2;
+
   static async start(host = '127.0.0.1'): Promise<MockPushover> {
     return new MockPushover().listen(host);
   }

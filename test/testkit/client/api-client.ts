@@ -6,6 +6,7 @@ import { ActivityService } from '../../../src/api/holdfast/v1/activity_pb.js';
 import { BotService } from '../../../src/api/holdfast/v1/bot_pb.js';
 import { CallService } from '../../../src/api/holdfast/v1/call_pb.js';
 import { ClusterService } from '../../../src/api/holdfast/v1/cluster_pb.js';
+import { ContactService } from '../../../src/api/holdfast/v1/contact_pb.js';
 import { ConversationService } from '../../../src/api/holdfast/v1/conversation_pb.js';
 import { EmojiService } from '../../../src/api/holdfast/v1/emoji_pb.js';
 import { FileService } from '../../../src/api/holdfast/v1/file_pb.js';
@@ -50,6 +51,7 @@ export function connect(address: string, ca?: Buffer, ends = lifetime()) {
     scheduled: createClient(ScheduledService, transport),
     bots: createClient(BotService, transport),
     calls: createClient(CallService, transport),
+    contacts: createClient(ContactService, transport),
     security: createClient(SecurityService, transport),
     cluster: createClient(ClusterService, transport),
   };

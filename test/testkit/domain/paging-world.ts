@@ -2,6 +2,7 @@ import { expect, onTestFinished } from 'vitest';
 import type { Caller } from '../../../src/chat/context/types.js';
 import type { ChatOptions } from '../../../src/features/create-chat.js';
 import { newestSchema } from '../../../src/chat/store-access/schema.js';
+import type { Email } from '../../../src/features/messaging/notifications/email/mail-service.js';
 import type { UrgentTarget } from '../../../src/model/content/urgent.js';
 import type { PushPayload } from '../../../src/model/push-payload.js';
 import { joinAs } from './admin.js';
@@ -20,6 +21,7 @@ class Outside {
   /** 'KIND NAME' for each pushed notice. */
   readonly notices: string[] = [];
   readonly codes = new Map<string, string>();
+  onEmail: (email: Email) => unknown = () => undefined;
   hanging = 0;
   release = (): void => undefined;
   private readonly released = new Promise<void>((resolve) => (this.release = resolve));
@@ -32,7 +34,9 @@ class Outside {
       interval: hour,
       service: {
         close: () => undefined,
-        send: async ({ to, text }) => {
+        send: async (email) => {
+          const { to, text } = email;
+          this.onEmail(email);
           const name = to.split('@')[0] ?? '';
           this.codes.set(name, /Your verification code is (\d+)/.exec(text)?.[1] ?? '');
           const behavior = text.includes('/acknowledge') ? await this.take(`email ${name}`) : 'works';

@@ -9,6 +9,7 @@ import { changeCosts } from './figures/change-costs.js';
 import { checkedStart } from './figures/checked-start.js';
 import { clusterBackups } from './figures/cluster-backups.js';
 import { clusterCapacity } from './figures/cluster-capacity.js';
+import { pageLatency } from './figures/page-latency.js';
 import { quietCapacity } from './figures/quiet-capacity.js';
 import { clusterLatency } from './figures/cluster-latency.js';
 import { clusterSends } from './figures/cluster-sends.js';
@@ -83,6 +84,7 @@ export const figures: readonly Figure[] = [
   keywords,
   push,
   escalations,
+  pageLatency,
   files,
   longLink,
   longRelay,

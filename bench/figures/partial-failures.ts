@@ -7,7 +7,6 @@ import type { Heal, PartialFaultName } from '../../harness/partial-faults.js';
 import type { Pushed } from '../../harness/push-service.js';
 import { chooseCases } from '../figure.js';
 import type { Figure } from '../figure.js';
-import { EtcdMembers } from '../floors/etcd-members.js';
 import { usageOf } from '../load/usage.js';
 import { durations, firstRecovered } from '../report/recovery.js';
 import type { Probe } from '../report/recovery.js';
@@ -15,7 +14,7 @@ import { Row, limits } from '../report/row.js';
 import { median } from '../report/statistics.js';
 import { number } from '../report/text.js';
 import type { MeasuredCluster } from '../testbed/cluster.js';
-import { unfitNodes, withFaultyCluster } from '../testbed/faulty-cluster.js';
+import { leaderOf, unfitNodes, withFaultyCluster } from '../testbed/faulty-cluster.js';
 import { PagingTeam } from '../testbed/paging-team.js';
 import { turn } from '../testbed/turn.js';
 
@@ -165,15 +164,5 @@ class Series {
 
   private since(time: number): Probe[] {
     return this.probes.filter(({ start }) => start >= time);
-  }
-}
-
-async function leaderOf({ nodes }: MeasuredCluster): Promise<number> {
-  const members = await EtcdMembers.open(nodes.map(({ dataFolder }) => dataFolder));
-  try {
-    const statuses = await Promise.all(nodes.map(async (_, i) => members.status(i)));
-    return statuses.findIndex(({ leads }) => leads);
-  } finally {
-    await members.close();
   }
 }

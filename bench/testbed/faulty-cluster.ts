@@ -2,6 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { noLimits } from '../../harness/no-limits.js';
 import { nodeFlags } from '../../src/cluster/launcher/node-flags.js';
+import { EtcdMembers } from '../floors/etcd-members.js';
 import { root } from '../root.js';
 import { MeasuredCluster } from './cluster.js';
 import type { Hosts } from './cluster.js';
@@ -36,4 +37,14 @@ export async function withFaultyCluster<T>(
 export function unfitNodes({ nodes }: MeasuredCluster): string[] {
   const verdicts = nodes.flatMap(({ log }) => [...log.matchAll(/"condition":"NODE_UNFIT","node":"(.*?)"/g)]);
   return [...new Set(verdicts.map(([, id = '']) => id))].sort();
+}
+
+export async function leaderOf({ nodes }: MeasuredCluster): Promise<number> {
+  const members = await EtcdMembers.open(nodes.map(({ dataFolder }) => dataFolder));
+  try {
+    const statuses = await Promise.all(nodes.map(async (_, i) => members.status(i)));
+    return statuses.findIndex(({ leads }) => leads);
+  } finally {
+    await members.close();
+  }
 }

@@ -23,19 +23,22 @@ export async function startServer({
   data,
   search = true,
   push = {},
+  mail,
   program: path = measured.program,
 }: {
   readonly data?: string;
   readonly search?: boolean;
   readonly push?: object;
+  readonly mail?: object;
   readonly program?: string;
-} = {}): Promise<Listening & { readonly webAddress: string }> {
+} = {}): Promise<Listening & { readonly webAddress: string; readonly configPath: string }> {
   const folder = mkdtempSync(join(tmpdir(), 'holdfast-bench-'));
   const config = {
     host: '127.0.0.1',
     limits: noLimits,
     search,
     push,
+    mail,
     ...(data !== undefined && { server_data: data }),
   };
   const program = new Server({ ...measured, program: path, folder, config });
@@ -45,7 +48,8 @@ export async function startServer({
   };
   try {
     await program.start();
-    return { address: program.address, webAddress: program.webAddress, program, stop };
+    const { address, webAddress, configPath } = program;
+    return { address, webAddress, configPath, program, stop };
   } catch (error) {
     await stop();
     throw error;

@@ -126,7 +126,7 @@ async function withoutWayOut(run: Run): Promise<Row> {
   run.closers.push(async () => cluster.close());
   if (!(cluster.network instanceof BedNetwork)) throw new Error('the cluster is not on a test bed');
   const { bed } = cluster.network;
-  const provider = await bed.addHost('provider');
+  const provider = await bed.addHost('provider', { realClock: true });
   await provider.reach(run.service.server);
   const relay = `const net = require('node:net');
     net.createServer((a) => a.on('error', () => {}).pipe(net.connect(${new URL(run.service.url).port}).on('error', () => {})).pipe(a))

@@ -308,7 +308,7 @@ export type ClusterCondition = {
   readonly remedy: string;
   /** It has lasted long enough for operators to be told, and is not caused by planned maintenance. */
   readonly announced: boolean;
-  /** How far its system alert has got. Missing if it isn't announced, or the server can't tell. */
+  /** The progress of its system alert. Missing if it isn't announced, or the server can't tell. */
   readonly delivery?: ConditionDelivery;
 };
 

@@ -1,4 +1,5 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
+import type { Dispatch } from '../../src/features/messaging/notifications/outbox/dispatch.js';
 import { outboxTables } from '../../src/features/messaging/notifications/outbox/tables.js';
 import { SendQueues } from '../../src/features/messaging/notifications/outbox/send-queues.js';
 import type { NotificationKind } from '../../src/features/messaging/notifications/outbox/kinds.js';
@@ -117,4 +118,20 @@ it('keeps a connection to the mail server free for pages, and sends the other em
   await expect.poll(() => (ends.shift()?.(), begun.slice(3))).toEqual(['security', 'drill', 'invitation']);
   for (const end of ends) end();
   await Promise.all(sends);
+});
+
+it('leaves a notification to the next node once its turn has ended', async () => {
+  let leads = true;
+  const { chat, clock, cat, addPhone } = await startPaging({ leads: () => leads });
+  await addPhone('cat', 'fails');
+  const payload = { id: 'page', seq: 1, urgent: { conversationId: 'c', seq: 1, token: 't' } };
+  const send = vi.fn(async (dispatch: Dispatch) =>
+    dispatch.push({ accountIds: [cat.accountId] }, { lifetime: 60, payload: () => payload }),
+  );
+  const ended = chat.outbox.add({ kind: 'page', id: 'early', send });
+  await chat.outbox.round();
+  leads = false;
+  clock.now += minute;
+  expect([await ended, await chat.outbox.add({ kind: 'page', id: 'late', send })]).toEqual([false, false]);
+  expect(send).toHaveBeenCalledOnce();
 });

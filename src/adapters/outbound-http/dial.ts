@@ -6,6 +6,7 @@ import { connectDirectly, openConnection, openTunnel } from '../../platform/prox
 import type { AddressRules } from './address-rules.js';
 import { ForbiddenAddress, allowedLookup } from './allowed-lookup.js';
 import { firstConnection } from './first-connection.js';
+import { relayTurn } from './ways.js';
 
 /** Milliseconds that this node has to connect by itself before the others try too. */
 export const headStart = 1_000;
@@ -20,6 +21,8 @@ export type Destination = {
   readonly guard?: Guard | undefined;
   /** SMTP never goes through the proxy. */
   readonly isMail?: boolean;
+  /** See `relayTurn`. Default: the node that has last connected goes first. */
+  readonly turn?: number | undefined;
 };
 
 /** The loopback port at which this node passes connections to the others. Plain data, so that a thread can use it. */
@@ -45,17 +48,21 @@ export async function dial(
   detour: Detour,
   signal: AbortSignal,
 ): Promise<Socket> {
-  let refusal: ForbiddenAddress | undefined;
+  const turn = relayTurn(destination);
+  let ownError: unknown;
   const direct = async (own: AbortSignal): Promise<Socket> =>
     dialDirectly(destination, rules, own).catch((error: unknown) => {
-      if (error instanceof ForbiddenAddress) refusal = error;
+      ownError = error;
       throw error;
     });
   const indirect = async (own: AbortSignal): Promise<Socket> => {
-    if (refusal) throw refusal;
-    return dialDetour(destination, detour, own);
+    if (ownError instanceof ForbiddenAddress) throw ownError;
+    return dialDetour({ ...destination, turn }, detour, own);
   };
-  return firstConnection([direct, indirect], headStart, signal);
+  const attempts = turn === undefined ? [direct, indirect] : [indirect, direct];
+  return firstConnection(attempts, headStart, signal).catch((error: unknown) => {
+    throw ownError ?? error;
+  });
 }
 
 async function dialDetour(

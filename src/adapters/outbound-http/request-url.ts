@@ -6,6 +6,7 @@ import { detourAgent } from './detour-agent.js';
 import type { Detour } from './dial.js';
 import { retryAfter } from './retry-after.js';
 import { onSwitchedProtocol } from './switched-protocol.js';
+import { noteFailure, serviceOf } from './ways.js';
 
 export type UrlRequest = {
   /** Default: POST with `json` or `form`, otherwise GET. */
@@ -42,6 +43,8 @@ export async function requestUrl(
   { signal, timeout = 10_000, maxLength = 1_024, ...content }: UrlRequest,
 ): Promise<UrlResponse> {
   const deadline = timeoutSignal(timeout);
+  const beginTime = performance.now();
+  const changeWay = (): void => content.detour && noteFailure(serviceOf(url), beginTime);
   const ending = new AbortController();
   // `AbortSignal.any` would leave a reference in the caller's long-lived signal for each request.
   const end = (): void => ending.abort();
@@ -57,6 +60,7 @@ export async function requestUrl(
     }
     const isAccepted = status >= 200 && status < 300;
     if (isAccepted) return { status, body };
+    if (status === 403) changeWay();
     const wait = retryAfter(response.headers, Date.now());
     return {
       status,
@@ -65,6 +69,7 @@ export async function requestUrl(
       ...(wait > 0 && { retryAfter: wait }),
     };
   } catch (error) {
+    changeWay();
     // The error's message can contain the host.
     const { code = 'unknown error' } = error as NodeJS.ErrnoException;
     return {

@@ -12,6 +12,7 @@ import { detourAgent } from '../outbound-http/detour-agent.js';
 import type { Detour } from '../outbound-http/dial.js';
 import { retryAfter } from '../outbound-http/retry-after.js';
 import { onSwitchedProtocol } from '../outbound-http/switched-protocol.js';
+import { noteFailure, serviceOf } from '../outbound-http/ways.js';
 
 /** Number of bytes of an answer that are read. */
 const mostAnswer = 65_536;
@@ -37,11 +38,13 @@ export class HookPost implements HookClient {
   }
 
   async call(call: HookHttpRequest, signal: AbortSignal): Promise<HookResponse> {
+    const beginTime = performance.now();
     try {
       // The address may have been allowed before the configuration changed.
       if (!this.accepts(call.url)) throw new ForbiddenAddress();
       return await read(await this.send(call, signal), this.now());
     } catch (error) {
+      if (!(error instanceof ForbiddenAddress)) noteFailure(serviceOf(call.url), beginTime);
       return { status: 0, problem: problemOf(error), wait: 0, type: '', body: '' };
     }
   }

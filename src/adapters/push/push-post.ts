@@ -17,6 +17,7 @@ import { detourAgent } from '../outbound-http/detour-agent.js';
 import type { Detour } from '../outbound-http/dial.js';
 import { retryAfter } from '../outbound-http/retry-after.js';
 import { onSwitchedProtocol } from '../outbound-http/switched-protocol.js';
+import { noteFailure, serviceOf } from '../outbound-http/ways.js';
 import { takesTopics, topicOf } from './push-topic.js';
 import { Vapid } from './vapid.js';
 
@@ -76,12 +77,14 @@ export class PushPost implements PushPoster {
   }
 
   async post(to: PushSubscription, message: PushMessage, keys: PushKeyPair): Promise<PushResponse> {
+    const beginTime = performance.now();
     try {
       const send = async (): Promise<PushResponse> => this.request(to, message, keys);
       const isIndirect = this.options.detour ?? proxySettings();
       return await (isIndirect ? this.inTurn(new URL(to.endpoint).origin, send) : send());
     } catch (error) {
       const isForbidden = error instanceof ForbiddenAddress;
+      if (!isForbidden && URL.canParse(to.endpoint)) noteFailure(serviceOf(to.endpoint), beginTime);
       return { status: 0, wait: 0, ...(isForbidden && { forbidden: error.message }) };
     }
   }

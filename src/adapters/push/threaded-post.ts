@@ -34,6 +34,7 @@ export class ThreadedPost implements PushPoster {
   private readonly running = new Map<number, (answer: PushResponse) => void>();
   private jobs: PostJob[] = [];
   private keys: { readonly given: PushKeyPair; readonly own: PushKeyPair } | undefined;
+  private isHurried = false;
   private last = 0;
   private idle: NodeJS.Timeout | undefined;
   private closed = false;
@@ -52,6 +53,9 @@ export class ThreadedPost implements PushPoster {
     return new Promise((resolve) => {
       this.running.set(number, resolve);
       if (this.jobs.length === 0) setTimeout(() => this.pass(), gathering);
+      // A page waits only for the others that are ready now.
+      if (message.skipsBackoff && !this.isHurried) setImmediate(() => this.pass());
+      this.isHurried ||= message.skipsBackoff === true;
       this.jobs.push({ number, to: alone(to), message, keys: this.ownKeys(keys) });
     });
   }
@@ -70,6 +74,7 @@ export class ThreadedPost implements PushPoster {
   private pass(): void {
     const { jobs } = this;
     this.jobs = [];
+    this.isHurried = false;
     if (jobs.length === 0) return;
     this.thread ??= this.start();
     this.thread.postMessage({ jobs, time: this.now() } satisfies PostBatch);

@@ -8,6 +8,7 @@ import type {
   MailService,
 } from '../../features/messaging/notifications/email/mail-service.js';
 import { dial } from '../outbound-http/dial.js';
+import { noteFailure } from '../outbound-http/ways.js';
 import { AccessTokens } from './access-tokens.js';
 import type { Sending } from './sending.js';
 import type { SmtpSettings } from './smtp-settings.js';
@@ -20,6 +21,8 @@ const queueTimeout = 10_000;
 const connectTimeout = 10_000;
 /** Exchange Online's response to a fourth connection. The other three can be those of other nodes. */
 const busy = /^432[ -]4\.3\.2\b/;
+/** A refusal by policy, such as "Relay access denied" (RFC 3463). */
+const notPermitted = /^5\d\d[ -]5\.7\./;
 /** Average milliseconds before each further attempt after that response. */
 const busyPauses = [500, 1_000, 2_000];
 
@@ -44,6 +47,7 @@ export class SmtpMail implements MailService {
   }
 
   async send(letter: Email, onReady?: () => Promise<void>): Promise<MailOutcome> {
+    const beginTime = performance.now();
     let outcome = await this.attempt(letter, onReady);
     // `onReady` must run once at most, so its caller does the repeating.
     for (const pause of onReady ? [] : busyPauses) {
@@ -52,6 +56,8 @@ export class SmtpMail implements MailService {
       await sleep(withJitter(pause), undefined, { signal }).catch(() => undefined);
       outcome = await this.attempt(letter);
     }
+    // Other delays may be greylisting, which another address would start over.
+    if (outcome.result === 'down' || notPermitted.test(outcome.answer)) noteFailure(this.settings, beginTime);
     return outcome;
   }
 

@@ -23,9 +23,9 @@ type TimerKey = [time: Time, ...KeyPart[]];
 
 /**
  * 'missing': the timer's subject does not exist, or not yet. 'later': the next round fires the timer again. A function
- * continues in the background, and the timer fires again until it has called `end`.
+ * continues in the background, and must not reject. The timer fires again afterward, unless the function has called `end`.
  */
-export type TimerOutcome = 'done' | 'missing' | 'later' | ((end: () => Promise<void>) => unknown);
+export type TimerOutcome = 'done' | 'missing' | 'later' | ((end: () => Promise<void>) => Promise<unknown>);
 
 export type DurableTimersOptions<K extends TimerKey> = {
   readonly context: ChatContext;
@@ -56,6 +56,8 @@ export class DurableTimers<K extends TimerKey> implements Background {
   readonly ignoresMessages = true;
   private readonly job: SingletonJob;
   private next: Time = Infinity;
+  /** The timers whose work continues in the background. */
+  private readonly continuing = new Set<string>();
 
   constructor(private readonly options: DurableTimersOptions<K>) {
     const { context, name } = options;
@@ -138,11 +140,16 @@ export class DurableTimers<K extends TimerKey> implements Background {
   /** 'unknown': the outcome of a commit is unknown. */
   private async fire(timer: Row<K, object>): Promise<'ok' | 'failed' | 'unknown'> {
     const { context, name, fire } = this.options;
+    const id = JSON.stringify(timer.parts);
+    if (this.continuing.has(id)) return 'ok';
     try {
       const outcome = await fire(...timer.parts);
       // If the timer was set again meanwhile, its subject may exist now.
       const end = async (): Promise<void> => void (await deleteIfUnchanged(context.store, timer));
-      if (typeof outcome === 'function') outcome(end);
+      if (typeof outcome === 'function') {
+        this.continuing.add(id);
+        void outcome(end).finally(() => this.continuing.delete(id));
+      }
       if (typeof outcome === 'function' || outcome === 'later') return 'ok';
       if (outcome === 'missing' && confirmedTime(context) < timer.parts[0] + missingTimeout) return 'ok';
       await end();

@@ -154,3 +154,14 @@ it("checks the service's certificate itself, so that the other node can read not
   expect(await lengthWith({ ca })).toBe(200_000);
   await expect(lengthWith({})).rejects.toThrow(/certificate/);
 });
+
+it("takes another way after a service has refused this node's address, and its own again if that fails too", async () => {
+  const [forOthers, forThisNode] = [await UrlReceiver.start(), await UrlReceiver.start()];
+  const { detour, configure } = await blockedNode(Number(new URL(forOthers.url).port));
+  configure();
+  const status = async () => (await requestUrl(forThisNode.url, { signal: never, detour })).status;
+  forThisNode.response = { status: 403 };
+  expect([await status(), await status(), await status()]).toEqual([403, 200, 200]);
+  [forOthers.response, forThisNode.response] = [{ status: 403 }, { status: 204 }];
+  expect([await status(), await status()]).toEqual([403, 204]);
+});

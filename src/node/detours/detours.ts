@@ -106,9 +106,10 @@ export class Detours {
   }
 
   private async open(destination: Destination, signal: AbortSignal): Promise<Tunnel> {
-    const relays = [...this.dependencies.relays()].sort(
-      ([a], [b]) => Number(b === this.favorite) - Number(a === this.favorite),
-    );
+    const all = [...this.dependencies.relays()];
+    const { turn } = destination;
+    const first = turn === undefined ? this.favorite : all[turn % all.length]?.[0];
+    const relays = all.sort(([a], [b]) => Number(b === first) - Number(a === first));
     const attempts = relays.map(([nodeId, call]) => async (own: AbortSignal) => {
       const tunnel = await Tunnel.open(call(), destination, own);
       this.favorite = nodeId;

@@ -2,6 +2,7 @@ import type { Socket } from 'node:net';
 import { AddressRules } from '../../adapters/outbound-http/address-rules.js';
 import { dialDirectly } from '../../adapters/outbound-http/dial.js';
 import type { Destination } from '../../adapters/outbound-http/dial.js';
+import { serviceOf } from '../../adapters/outbound-http/ways.js';
 import { TunnelRequestSchema, TunnelResponseSchema } from '../../api/holdfast/internal/v1/node_pb.js';
 import type { TunnelRequest } from '../../api/holdfast/internal/v1/node_pb.js';
 import type { Config } from '../../config/config.js';
@@ -22,14 +23,8 @@ export class TunnelRelay {
   private readonly rules: Readonly<Record<string, AddressRules | undefined>>;
 
   constructor({ paging, push, bots }: RelayConfig) {
-    for (const provider of [paging?.ntfy, paging?.pushover, paging?.twilio]) {
-      if (!provider) continue;
-      const { hostname, port, protocol } = new URL(provider.url);
-      this.allow({
-        host: hostname.replace(/^\[|\]$/g, ''),
-        port: Number(port) || (protocol === 'https:' ? 443 : 80),
-      });
-    }
+    for (const provider of [paging?.ntfy, paging?.pushover, paging?.twilio])
+      if (provider) this.allow(serviceOf(provider.url));
     this.rules = {
       push: push && new AddressRules(push.allowed),
       bots: bots?.outgoing === false ? undefined : new AddressRules(bots?.allowed ?? []),

@@ -9,7 +9,7 @@ import type { LookupFunction, Socket } from 'node:net';
 import { unescape } from 'node:querystring';
 import { proxyFor } from './outgoing-proxy.js';
 
-/** `lookup`: finds only the addresses that may be called. */
+/** `lookup`: returns only allowed addresses. */
 export type Endpoint = {
   readonly host: string;
   readonly port: number;

@@ -55,7 +55,7 @@ export async function startChat(
       ...options.context,
     },
     // Most tests give their people no devices, and expect no warnings about that.
-    { policyDelay: Infinity, ...options },
+    { policyDelay: Infinity, sendsOutOfTurn: options.isMyTurn?.() === false, ...options },
   );
   await chat.start();
   onTestFinished(async () => {

@@ -149,7 +149,7 @@ export type Condition = Message<"holdfast.v1.Condition"> & {
   announced: boolean;
 
   /**
-   * Whether that has worked. Set only in GetStatusResponse.conditions.
+   * Whether the announcement has reached anybody. Set only in GetStatusResponse.conditions.
    *
    * @generated from field: holdfast.v1.ConditionDelivery delivery = 7;
    */
@@ -1093,7 +1093,7 @@ export const ConditionSeveritySchema: GenEnum<ConditionSeverity> = /*@__PURE__*/
   enumDesc(file_holdfast_v1_cluster, 6);
 
 /**
- * How far the system alert about a condition has got.
+ * The progress of the system alert about a condition.
  *
  * @generated from enum holdfast.v1.ConditionDelivery
  */
@@ -1127,7 +1127,7 @@ export enum ConditionDelivery {
   DELIVERED = 3,
 
   /**
-   * Nobody has got its page so far.
+   * Its page has reached nobody so far.
    *
    * @generated from enum value: CONDITION_DELIVERY_UNDELIVERED = 4;
    */

@@ -13,6 +13,7 @@ import type { MailerOptions } from './email/mailer.js';
 import { mailField, quietField } from './export-lines.js';
 import { mailRoutes } from './mail-routes.js';
 import { Outbox } from './outbox/outbox.js';
+import type { OutboxOptions } from './outbox/outbox.js';
 import { outboxTables } from './outbox/tables.js';
 import { pushRoutes } from './push-routes.js';
 import { AlertMaker } from './push/alert-maker.js';
@@ -29,10 +30,11 @@ import { SecurityNotices } from './security-notices.js';
 import { securityTables } from './security-tables.js';
 import { unsubscribeEndpoint } from './unsubscribe-requests.js';
 
-type NotificationsFeatureOptions = MailerOptions & {
-  /** Default: no notifications are sent to devices. */
-  readonly push?: PushServices | undefined;
-};
+type NotificationsFeatureOptions = MailerOptions &
+  OutboxOptions & {
+    /** Default: no notifications are sent to devices. */
+    readonly push?: PushServices | undefined;
+  };
 
 export const notificationsFeature = defineFeature({
   tables: { ...pushTables, ...mailTables, ...quietTables, ...outboxTables, ...securityTables },
@@ -43,11 +45,11 @@ export const notificationsFeature = defineFeature({
   exportLines: [mailField, quietField],
   create(parts, options: NotificationsFeatureOptions) {
     const { context, isMyTurn } = parts;
-    const { push: pushServices } = options;
+    const { push: pushServices, sendsOutOfTurn = false } = options;
     const mailer = new Mailer(context, options);
     const push = new PushStore(context, pushServices);
     const devicePush = new DevicePush(context, push, pushServices);
-    const outbox = new Outbox({ ...parts, devicePush, pushServices, mailer });
+    const outbox = new Outbox({ ...parts, devicePush, pushServices, mailer, sendsOutOfTurn });
     const securityNotices = new SecurityNotices({ context, isMyTurn, outbox, mailer });
     const isInUse = (accountId: string): boolean => parts.live.isInUse(accountId);
     return {

@@ -26,7 +26,7 @@ type Dependencies = {
  * from the drill's age, so the next leader needs no stored progress.
  */
 export class DrillRun {
-  /** The numbers of the latest attempts that the outbox has got, and that it has finished. */
+  /** The numbers of the latest attempts that were added to the outbox, and that have ended there. */
   private readonly begun: Record<DrillChannel, number> = { push: 0, email: 0 };
   private readonly ended: Record<DrillChannel, number> = { push: 0, email: 0 };
   private readonly silenced = new Set<string>();
@@ -53,12 +53,18 @@ export class DrillRun {
     if (number <= begun[channel]) return;
     begun[channel] = number;
     const attempt = { drill, channel, number, contacted: new Set<string>() };
+    let isRetry = false;
     const send = async (dispatch: Dispatch): Promise<void> => {
+      if (isRetry && number < begun[channel]) return;
       for await (const rows of this.rows()) {
-        if (number < begun[channel]) return;
-        const open = rows.filter(({ accountId }) => dispatch.isOpen(accountId, channel));
+        if (dispatch.stopsEarly()) return;
+        const open = rows.filter(
+          ({ accountId, answerTime }) =>
+            dispatch.isOpen(accountId, channel) && (!isRetry || answerTime === null),
+        );
         await channels.send(dispatch, attempt, await this.withAccounts(await this.addressed(channel, open)));
       }
+      isRetry = true;
     };
     const id = `drill ${drill.id} ${drill.createTime} ${channel} ${number}`;
     void outbox.add({ kind: 'drill', id, send }).then((hasEnded) => {

@@ -75,6 +75,7 @@ export class ExpiryWarnings {
           const session = await readRow(context.store, tables.session.at(accountId, sessionId));
           const isOver = expireTime <= confirmedTime(context) || this.dueNumber(login) > number;
           if (session?.record.expireTime !== expireTime || isOver) return;
+          if (await isSuspended(context.store, accountId)) return;
           await (field === 'pushed' ? this.push(dispatch, login, number) : this.email(dispatch, login));
         },
         onEnd: async () =>

@@ -53,7 +53,7 @@ export class EscalationJob {
       name: 'escalations',
       interval: runInterval,
       firstDelay: 0,
-      cooldown: 100,
+      cooldown: 20,
       run: async () => this.run(),
       hasPlans: () => this.open.size + this.planned.size > 0,
       onSkip: () => (this.changes = undefined),

@@ -64,7 +64,7 @@ export class NoticeJob {
     await this.job.close();
   }
 
-  /** Adds what is due to the outbox. */
+  /** Adds the due notices to the outbox. */
   async round(): Promise<void> {
     const { context, outcomes } = this.dependencies;
     const pointers = await readIntactRows(context.store, noticeTables.pointer.range());

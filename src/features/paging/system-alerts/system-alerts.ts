@@ -62,7 +62,7 @@ export class SystemAlerts {
     return this.channel.find();
   }
 
-  /** How far the alert about each of these conditions has got. Checks no permission. */
+  /** The progress of the alert about each of these conditions. Checks no permission. */
   async deliveries(conditions: readonly Pick<Condition, 'id' | 'nodeId'>[]): Promise<ConditionDelivery[]> {
     const [groupId = '', rows] = await Promise.all([this.channel.find(), this.posts.rows()]);
     return Promise.all(

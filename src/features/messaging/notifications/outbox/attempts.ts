@@ -7,12 +7,12 @@ import type { Deliveries, Delivery } from './deliveries.js';
 import { afterLoss, retryDelay, ruleOf } from './kinds.js';
 import type { NotificationKind } from './kinds.js';
 
-/** Milliseconds between two questions about the state of an accepted send. */
+/** Milliseconds between two polls for the state of an accepted send. */
 const followInterval = 10_000;
-/** Milliseconds after which the questions end. Some carriers never report a state. */
+/** Milliseconds after which polling ends. Some carriers never report a state. */
 export const followPeriod = 10 * minute;
 
-/** What a provider has said. `cause`: of a failure, for operators. `retryAfter`: milliseconds for which it asks to wait. */
+/** A provider's response. `cause`: of a failure, for operators. `retryAfter`: milliseconds for which it asks to wait. */
 export type SendOutcome = {
   readonly result: 'accepted' | 'refused' | 'failed';
   readonly cause?: string;
@@ -73,7 +73,7 @@ export class Attempts {
     this.progress.set(`${recipient} ${method}`, 'ended');
   }
 
-  /** Reads what another node has stored. `deliver` waits for it, so an earlier call saves time. */
+  /** Reads the deliveries that another node has stored. `deliver` waits for it, so an earlier call saves time. */
   async load(): Promise<void> {
     if (this.isFirst) await (this.loading ??= this.dependencies.deliveries.load(this.subject.id));
   }

@@ -20,8 +20,8 @@ export function hashOf(text: string): string {
 }
 
 /**
- * The state of each delivery. It is stored in the background, so that another node continues without repeating what has
- * arrived. A notification that ends at its first attempt needs no rows, and before schema 8 there are none.
+ * The state of each delivery. It is stored in the background, so that another node continues without repeating a
+ * delivery that has ended. A notification that ends at its first attempt needs no rows, and before schema 8 there are none.
  */
 export class Deliveries {
   /** Also has ended notifications, because their causes can be read once more before they are gone. */
@@ -38,7 +38,7 @@ export class Deliveries {
     return this.unstored.size > 0 || this.ended.size > 0;
   }
 
-  /** Takes over what another node has stored. Its failures may have been its own, so they are due at once. */
+  /** Takes over the rows that another node has stored. Its failures may have been its own, so they are due at once. */
   async load(id: string): Promise<void> {
     for (const { parts, record } of await readIntactRows(this.context.store, delivery.range(hashOf(id)))) {
       this.stored.set(parts[0], 1);

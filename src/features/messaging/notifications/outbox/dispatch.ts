@@ -15,7 +15,7 @@ import { hashOf } from './deliveries.js';
 import { notificationKinds, ruleOf } from './kinds.js';
 import type { SendQueues } from './send-queues.js';
 
-/** `cause`: what a mail server has said about a failure. */
+/** `cause`: the mail server's response to a failed attempt. */
 export type PersonResult = {
   readonly accountId: string;
   readonly method: DeliveryMethod;
@@ -83,6 +83,13 @@ export class Dispatch {
     return this.attempts.isOpen(accountId, method);
   }
 
+  /** Ask before each part of a long job. True: this node closes or its turn has ended, so the rest is left to another node. */
+  stopsEarly(): boolean {
+    if (this.mayContinue()) return false;
+    this.attempts.isPostponed = true;
+    return true;
+  }
+
   /** Sends nothing, because an open app rings by itself. Reveals no more than presence does. */
   async app(people: People): Promise<void> {
     for (const accountId of await this.dependencies.live.connected(people.accountIds))
@@ -122,10 +129,7 @@ export class Dispatch {
     const { context, mailer, queues } = this.dependencies;
     const { kind, id } = this.attempts.subject;
     const send = async (accountId: string): Promise<SendOutcome | undefined> => {
-      if (!this.mayContinue()) {
-        this.attempts.isPostponed = true;
-        return undefined;
-      }
+      if (this.stopsEarly()) return undefined;
       // The address can have changed while the email was queued.
       const box = await readMailBox(context.store, accountId);
       const email = box && (await content({ ...box, id: hashOf(`${id} ${accountId}`) }, accountId));

@@ -11,7 +11,7 @@ export type Retries = {
   readonly expiry?: number;
 };
 
-/** `quietHours`: what the recipient's quiet hours do to the delivery. */
+/** `quietHours`: the effect of the recipient's quiet hours on the delivery. */
 export type MethodRule = Retries & { readonly quietHours: 'ignored' | 'skip' | 'delay' };
 
 type Kind = {
@@ -30,7 +30,7 @@ const page = {
 /** Slower, because each request uses a provider's quota. */
 const phone = {
   delays: [2_000, 10_000, 30_000, minute, 2 * minute, 5 * minute],
-  quietHours: 'skip',
+  quietHours: 'delay',
 } as const;
 const notice = { delays: [1_000, 5_000, 15_000, 30_000, minute], most: 360, quietHours: 'delay' } as const;
 const security = { delays: [5_000, minute, 10 * minute], expiry: day, quietHours: 'ignored' } as const;
@@ -48,7 +48,7 @@ export const notificationKinds = {
   'urgent-notice': {
     priority: 1,
     urgency: 'page',
-    methods: { push: notice, email: notice, ...phones({ ...phone, most: 12, quietHours: 'delay' }) },
+    methods: { push: notice, email: notice, ...phones({ ...phone, most: 12 }) },
   },
   /** A sign-in from a new device, a reset of encryption keys, or a changed password. */
   security: { priority: 2, urgency: 'prompt', methods: { push: security, email: security } },

@@ -16,9 +16,12 @@ import type { DispatchDependencies } from './dispatch.js';
 import type { NotificationKind } from './kinds.js';
 import { SendQueues } from './send-queues.js';
 
-/** Milliseconds: at most between two looks at open notifications, and before a try that the store has failed is repeated. */
+/** Milliseconds between two runs while notifications are open. */
 const interval = 500;
+/** Milliseconds before a retry after the store has failed. */
 const storeDelay = 1_000;
+/** Beyond this many open notifications, those without a stored cause are dropped. */
+const maxEntries = 10_000;
 
 export type Notification = {
   readonly kind: NotificationKind;
@@ -35,6 +38,11 @@ export type Notification = {
   send(dispatch: Dispatch): Promise<void>;
   /** Removes the cause once no delivery is left. It is repeated if it throws. */
   onEnd?(): Promise<void>;
+};
+
+export type OutboxOptions = {
+  /** Sends on every node, for tests that run the jobs by hand. Default: false. */
+  readonly sendsOutOfTurn?: boolean;
 };
 
 type Entry = {
@@ -60,14 +68,14 @@ export class Outbox {
   private readonly entries = new Map<string, Entry>();
   private sweepTime: number;
 
-  constructor(private readonly dependencies: DispatchDependencies & Pick<Core, 'isMyTurn'>) {
+  constructor(private readonly dependencies: DispatchDependencies & Pick<Core, 'isMyTurn'> & OutboxOptions) {
     const { context } = dependencies;
     this.deliveries = new Deliveries(context);
     this.sweepTime = context.elapsed() + hour;
     this.job = new Job({
       name: 'outbox',
       observer: context.jobObserver,
-      interval: () => this.nextLook(),
+      interval: () => this.nextDelay(),
       run: async () => this.run(),
       onError: (err) => context.logger.warn({ err }, 'could not store the state of deliveries'),
     });
@@ -88,10 +96,17 @@ export class Outbox {
    * false if it must be added again later: quiet hours delay it, or this node's turn has ended.
    */
   async add(notification: Notification): Promise<boolean> {
-    const { isMyTurn } = this.dependencies;
+    const { context, isMyTurn, sendsOutOfTurn = false } = this.dependencies;
     const known = this.entries.get(notification.id);
     if (known) return known.ended;
-    const needsTurn = !notification.isUnstored && isMyTurn();
+    if (notification.isUnstored && this.entries.size >= maxEntries) {
+      context.logger.warn(
+        { kind: notification.kind },
+        'dropped a notification, because too many are waiting',
+      );
+      return false;
+    }
+    const needsTurn = !notification.isUnstored && !sendsOutOfTurn;
     let resolve: Entry['resolve'] = () => undefined;
     const ended = new Promise<boolean>((done) => (resolve = done));
     const entry: Entry = {
@@ -122,7 +137,7 @@ export class Outbox {
     return this.queues.email(kind, kind, async () => this.dependencies.mailer.send(email));
   }
 
-  /** Makes the attempts that are due, and waits for them. */
+  /** For tests: makes the attempts that are due, and waits for them. */
   async round(): Promise<void> {
     await this.settled();
     this.beginDue();
@@ -134,7 +149,7 @@ export class Outbox {
     await Promise.all([...this.entries.values()].flatMap(({ running }) => running ?? []));
   }
 
-  private nextLook(): number {
+  private nextDelay(): number {
     if (this.entries.size === 0 && !this.deliveries.needsFlush) return hour;
     const now = this.dependencies.context.elapsed();
     let delay = interval;

@@ -5,7 +5,7 @@ import { defineTable } from '../../../../chat/tables/table.js';
 
 const { text, number, oneOf } = kinds;
 
-/** How far a notification has got to one device, mailbox, phone or hook. */
+/** The progress of a notification to one device, mailbox, phone or hook. */
 export type DeliveryRecord = {
   readonly result: 'accepted' | 'refused' | 'failed' | 'givenUp';
   /** Of the latest attempt. */

@@ -673,6 +673,7 @@ export type MessageArguments = {
   'notices.page-stalled': { count: number };
   'notices.page-unanswered': { count: number };
   'notices.page-unresolved': { count: number };
+  'notices.alert-refused': { count: number };
   'notices.monitor-unpaged': { count: number };
   'notices.step-incomplete': { count: number };
   'notices.shift-soon': { count: number };
@@ -747,6 +748,7 @@ export type MessageArguments = {
   'push.page-stalled': { count: number };
   'push.page-unanswered': { count: number };
   'push.page-unresolved': { count: number };
+  'push.alert-refused': { count: number };
   'push.monitor-unpaged': { count: number };
   'push.step-incomplete': { count: number };
   'push.shift-soon': { count: number };
@@ -779,6 +781,7 @@ export type MessageArguments = {
   'notice.page-stalled': { count: number };
   'notice.page-unanswered': { count: number };
   'notice.page-unresolved': { count: number };
+  'notice.alert-refused': { count: number };
   'notice.monitor-unpaged': { count: number };
   'notice.step-incomplete': { count: number };
   'notice.shift-soon': { count: number };

@@ -13,10 +13,10 @@ export const layers = {
   'src/features/integrations/bots': [
     ['audit-actions.ts', 'reasons.ts', 'tables.ts'],
     ['accounts'],
-    ['incoming-webhooks', 'interactions'],
+    ['interactions', 'payloads'],
     ['event-queue'],
     ['outgoing-hooks'],
-    ['bot-administration.ts', 'bots.ts', 'http', 'secrets.ts'],
+    ['bot-administration.ts', 'bots.ts', 'secrets.ts'],
     ['account-file.ts', 'admin-routes.ts', 'bot-routes.ts', 'export-lines.ts', 'interaction-routes.ts'],
     ['feature.ts'],
   ],

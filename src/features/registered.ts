@@ -1,8 +1,10 @@
 // One line for each feature. Their order does not matter.
+
 export { accountExportFeature } from './identity/account-export/feature.js';
 export { accountsFeature } from './identity/accounts/feature.js';
 export { activityFeature } from './messaging/activity/feature.js';
 export { adminFeature } from './workspace/admin/feature.js';
+export { alertsFeature } from './paging/alerts/feature.js';
 export { botsFeature } from './integrations/bots/feature.js';
 export { callsFeature } from './messaging/calls/feature.js';
 export { contactMethodsFeature } from './paging/contact-methods/feature.js';
@@ -37,3 +39,4 @@ export { singleSignOnFeature } from './identity/single-sign-on/feature.js';
 export { stickersFeature } from './messaging/stickers/feature.js';
 export { systemAlertsFeature } from './paging/system-alerts/feature.js';
 export { teamsFeature } from './workspace/teams/feature.js';
+export { webhooksFeature } from './integrations/webhooks/feature.js';

@@ -9,6 +9,9 @@ export const maxBotName = 27;
 /** A slash command without its slash. */
 export const commandPattern = /^[a-z][a-z0-9_-]{0,31}$/;
 
+/** Followed by a bot's token, and for an edit or a deletion by a slash and the number of a message. */
+export const webhookPath = '/hooks/';
+
 export function isBot(username: string): boolean {
   return username.toLowerCase().endsWith(botMark);
 }

@@ -16,6 +16,8 @@ export const noticeKinds = {
   'monitor-unpaged': { urgent: true },
   /** An acknowledged or snoozed message is still unresolved, and won't page again by itself. */
   'page-unresolved': { urgent: true },
+  /** An alert with a valid token was refused, or was posted without the page that it needed. */
+  'alert-refused': { urgent: true },
   /** A step of an escalation policy reaches nobody. */
   'step-emptied': { urgent: false },
   /** A step reaches somebody, but not everybody in one of its schedules, or it names a deleted team or schedule. */

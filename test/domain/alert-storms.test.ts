@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import type { Message } from '../../src/chat/context/types.js';
-import { webhookTables } from '../../src/features/integrations/bots/incoming-webhooks/webhook-tables.js';
+import { alertTables } from '../../src/features/paging/alerts/tables.js';
 import type { Chat } from '../../src/features/create-chat.js';
 import { hour, minute, startBotWorld, titled } from '../testkit/domain/bots.js';
 import { allPages, startChat } from '../testkit/domain/test-chat.js';
@@ -156,9 +156,9 @@ it('the job pages by itself, and leaves nothing behind', async () => {
   await chat.bots.remove(ann, named);
   clock.now += hour;
   for (let i = 0; i < 2; i += 1) await chat.stormJob.advance();
-  expect(
-    (await store.read([webhookTables.storm.range(), webhookTables.merged.range()])).results.flat(),
-  ).toEqual([]);
+  expect((await store.read([alertTables.storm.range(), alertTables.merged.range()])).results.flat()).toEqual(
+    [],
+  );
 });
 
 it.each([
@@ -208,7 +208,7 @@ it.each(['before', 'while'])(
     await after(0);
     await acknowledge();
     if (when === 'before') await recover('a');
-    const slow = hangingAt(store, webhookTables.covered, async () => recover('a'));
+    const slow = hangingAt(store, alertTables.covered, async () => recover('a'));
     await (await startChat({ store: slow, clock, isMyTurn })).chat.stormJob.advance();
     expect(await after(0)).toEqual(['resolved: 1 alert']);
   },
@@ -222,7 +222,7 @@ it('resolves an acknowledged page if the last recovery is retried after an unkno
   await acknowledge();
   await after(0);
   const unsure = new FaultyStore(store, (_, { writes }) =>
-    writes.some((write) => 'key' in write && webhookTables.covered.has(write.key)) ? 'applied' : 'done',
+    writes.some((write) => 'key' in write && alertTables.covered.has(write.key)) ? 'applied' : 'done',
   );
   const { chat: node } = await startChat({ store: unsure, clock, isMyTurn });
   await expect(recover('a', node)).rejects.toMatchObject({ code: 'UNKNOWN_OUTCOME' });
@@ -233,7 +233,7 @@ it('resolves an acknowledged page if the last recovery is retried after an unkno
 it('pages nobody if a node merges an alert after its recovery', async () => {
   const { store, clock, fire, recover, after, useOwnPages } = await world();
   await useOwnPages();
-  const slow = hangingAt(store, webhookTables.merged, async () => recover('a'));
+  const slow = hangingAt(store, alertTables.merged, async () => recover('a'));
   await fire('a', (await startChat({ store: slow, clock, isMyTurn })).chat);
   expect(await after(minute)).toEqual([]);
 });
@@ -242,7 +242,7 @@ it('an idle leader resolves a page that the previous one sends late', async () =
   const { store, clock, fire, recover, stormPages, useOwnPages } = await world();
   await useOwnPages();
   await fire('a');
-  const slow = hangingAt(store, webhookTables.storm, async () => {
+  const slow = hangingAt(store, alertTables.storm, async () => {
     await recover('a');
     const advance = vi.spyOn((await startChat({ store, clock })).chat.stormJob, 'advance');
     await expect.poll(() => advance.mock.settledResults.at(-1)?.value as unknown).toBe(false);

@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
-import { pagerDutyEvent } from '../../src/features/integrations/bots/incoming-webhooks/pagerduty-event.js';
-import { webhookTables } from '../../src/features/integrations/bots/incoming-webhooks/webhook-tables.js';
+import { pagerDutyEvent } from '../../src/features/integrations/webhooks/formats/pagerduty-event.js';
+import { alertTables } from '../../src/features/paging/alerts/tables.js';
 import type { NewMaintenanceWindow } from '../../src/model/content/monitors.js';
 import { operator } from '../testkit/domain/admin.js';
 import { hour, minute, titled } from '../testkit/domain/bots.js';
@@ -58,8 +58,8 @@ it('alerts are marked during a window, and those that still fire page at its end
   await post('[RESOLVED] Disk');
   expect(await after(0)).toEqual([`resolved ${released}`]);
   expect([
-    await store.count(webhookTables.window.range()),
-    await store.count(webhookTables.held.range()),
+    await store.count(alertTables.window.range()),
+    await store.count(alertTables.held.range()),
   ]).toEqual([0, 0]);
 });
 
@@ -162,7 +162,7 @@ it('an alert pages if the windows cannot be read', async () => {
   const { id, store, start, post, after } = await world();
   await start();
   await post('[FIRING:1] Held');
-  const key = webhookTables.window.key(id, 'w');
+  const key = alertTables.window.key(id, 'w');
   await store.commit({ checks: [], writes: [{ type: 'put', key, value: Uint8Array.of(1) }] });
   await post('[FIRING:1] Disk');
   expect(await after(0)).toEqual([expect.stringMatching(/^open .*Disk/), `open ${released}`]);

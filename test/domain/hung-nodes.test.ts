@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { readRow } from '../../src/chat/store-access/read-rows.js';
 import { tables } from '../../src/chat/tables/tables.js';
-import { webhookTables } from '../../src/features/integrations/bots/incoming-webhooks/webhook-tables.js';
+import { alertTables } from '../../src/features/paging/alerts/tables.js';
 import { operator } from '../testkit/domain/admin.js';
 import { runJobs, startMonitorWorld, stateOf } from '../testkit/domain/monitors.js';
 import { password } from '../testkit/domain/test-chat.js';
@@ -14,7 +14,7 @@ it("a leader that wakes up doesn't resolve the page of a monitor's next outage (
   await call('failed');
   await after(0);
   await call('alive');
-  const slow = hangingAt(store, webhookTables.post, async () => {
+  const slow = hangingAt(store, alertTables.post, async () => {
     await after(0);
     await call('failed');
     await after(0);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { pagerDutyEvent } from '../../src/features/integrations/bots/incoming-webhooks/pagerduty-event.js';
-import { postIn } from '../../src/features/integrations/bots/incoming-webhooks/webhooks.js';
+import { pagerDutyEvent } from '../../src/features/integrations/webhooks/formats/pagerduty-event.js';
+import { postIn } from '../../src/features/integrations/webhooks/webhooks.js';
 import { hour, minute, startBotWorld } from '../testkit/domain/bots.js';
 
 /** What a tool sends about the check with this name. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { pagerDutyEvent } from '../../src/features/integrations/bots/incoming-webhooks/pagerduty-event.js';
-import type { WebhookRequest } from '../../src/features/integrations/bots/incoming-webhooks/webhooks.js';
+import { pagerDutyEvent } from '../../src/features/integrations/webhooks/formats/pagerduty-event.js';
+import type { WebhookRequest } from '../../src/features/integrations/webhooks/webhooks.js';
 import { tables } from '../../src/chat/tables/tables.js';
-import { webhookTables } from '../../src/features/integrations/bots/incoming-webhooks/webhook-tables.js';
+import { alertTables } from '../../src/features/paging/alerts/tables.js';
 import { hour, minute, startBotWorld, titled } from '../testkit/domain/bots.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
 import { startChat } from '../testkit/domain/test-chat.js';
@@ -169,8 +169,8 @@ it('a webhook for urgent alerts tells the channel once that other posts do not p
   await Promise.all([post({ text: 'one' }), post({ text: 'one' })]);
   clock.now += 30 * 24 * hour;
   // As the sweep does.
-  const [rows = []] = (await store.read([webhookTables.post.range(caller.accountId)])).results;
-  const old = rows.filter(({ value }) => webhookTables.post.decode(value).time < clock.now);
+  const [rows = []] = (await store.read([alertTables.post.range(caller.accountId)])).results;
+  const old = rows.filter(({ value }) => alertTables.post.decode(value).time < clock.now);
   await store.commit({ checks: [], writes: old.map(({ key }) => ({ type: 'delete', key })) });
   await post({ text: 'two' });
   expect((await texts()).sort()).toEqual([

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { WebhookRequest } from '../../src/features/integrations/bots/incoming-webhooks/webhooks.js';
+import type { WebhookRequest } from '../../src/features/integrations/webhooks/webhooks.js';
 import { hour, minute, startBotWorld, titled } from '../testkit/domain/bots.js';
 import { startChat } from '../testkit/domain/test-chat.js';
 import { dyingAfter } from '../testkit/store/faulty-store.js';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { webhookTables } from '../../src/features/integrations/bots/incoming-webhooks/webhook-tables.js';
-import type { WebhookRequest } from '../../src/features/integrations/bots/incoming-webhooks/webhooks.js';
+import { alertTables } from '../../src/features/paging/alerts/tables.js';
+import type { WebhookRequest } from '../../src/features/integrations/webhooks/webhooks.js';
 import { hour, minute, startBotWorld, titled } from '../testkit/domain/bots.js';
 import { write } from '../testkit/domain/group-requests.js';
 import { startChat } from '../testkit/domain/test-chat.js';
@@ -39,7 +39,7 @@ it('an alert that is repeated or resolved keeps its message, also after days, an
   await post(titled('[FIRING:1] Hot (a)'));
   expect(await firstLines()).toEqual(['[RESOLVED] Other', '[RESOLVED] Hot (a)', '[FIRING:1] Hot (a)']);
   // Deleting a message must leave no copy of its text.
-  const [rows = []] = (await store.read([webhookTables.post.range(caller.accountId)])).results;
+  const [rows = []] = (await store.read([alertTables.post.range(caller.accountId)])).results;
   expect(rows.map(({ value }) => Buffer.from(value).includes('Hot'))).toEqual([false, false]);
 });
 

@@ -44,7 +44,7 @@ export function pageAgainTime(
 }
 
 /** All of these are written in the commits that change the message's summary. */
-export const alertTables = {
+export const pageTables = {
   alert: defineTable({
     key: keyIn.conversation<[seq: number]>('us'),
     record: defineRecord<AlertRecord>('alert', 1, {

@@ -1,4 +1,4 @@
-import { alertTables } from './alert-tables.js';
+import { pageTables } from './alert-tables.js';
 import { urgentTables } from './urgent-tables.js';
 import type { GroupEvent, NotificationLevel, Section, Time } from '../context/types.js';
 import { accountTables } from './account-tables.js';
@@ -149,7 +149,7 @@ export const tables = {
   ...teamTables,
   ...scheduleTables,
   ...urgentTables,
-  ...alertTables,
+  ...pageTables,
   ...policyTables,
   entry: defineTable({
     key: keyIn.user<[conversationId: string]>('c'),

@@ -35,6 +35,9 @@ export type HeartbeatSettings = {
   readonly name: string;
   readonly periodSeconds: number;
   readonly graceSeconds: number;
+  /** A crontab's line, in place of the period. */
+  readonly cron?: string | undefined;
+  readonly timeZone?: string | undefined;
 };
 
 /** What is left out stays as it is. */
@@ -42,6 +45,8 @@ export type HeartbeatChange = {
   readonly name?: string | undefined;
   readonly periodSeconds?: number | undefined;
   readonly graceSeconds?: number | undefined;
+  readonly cron?: string | undefined;
+  readonly timeZone?: string | undefined;
   readonly paused?: boolean | undefined;
 };
 
@@ -56,6 +61,7 @@ export type HeartbeatMonitor = MonitorTarget &
     readonly lastCallTime?: number;
     readonly deadline?: number;
     readonly downTime?: number;
+    readonly startTime?: number;
     readonly failed: boolean;
     readonly excusedCount: number;
     readonly problem?: HeartbeatProblem;

@@ -21,7 +21,7 @@ import { OutageFile } from './outage-file.js';
 import { isDue, withDeliveries, withProblems, withRecovery } from './outage.js';
 import type { Delivery, Outage } from './outage.js';
 import { Recipients } from './recipients.js';
-import type { Alert, Recipient } from './recipients.js';
+import type { OutageAlert, Recipient } from './recipients.js';
 
 /** These conditions say themselves that nothing can be committed. */
 const outageIds: readonly string[] = ['NO_MAJORITY', 'STORE_UNAVAILABLE'];
@@ -235,7 +235,7 @@ export class DirectAlerts {
     );
   }
 
-  private async send(recipient: Recipient, alert: Alert, failures: number): Promise<Delivery> {
+  private async send(recipient: Recipient, alert: OutageAlert, failures: number): Promise<Delivery> {
     const { logger } = this.options;
     const { delivery, reason } = await recipient
       .send(alert)

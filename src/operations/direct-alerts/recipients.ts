@@ -25,7 +25,11 @@ const pushLifetime = 86_400;
 const maxPushText = 600;
 
 /** `tag`: the same for all alerts of one server. `seq`: grows with each of them. */
-export type Alert = AlertText & { readonly tag: string; readonly seq: number; readonly isOver: boolean };
+export type OutageAlert = AlertText & {
+  readonly tag: string;
+  readonly seq: number;
+  readonly isOver: boolean;
+};
 
 /** `reason`: for the log, so it names no address. */
 export type SendResult = { readonly delivery: Delivery; readonly reason: string };
@@ -33,7 +37,7 @@ export type SendResult = { readonly delivery: Delivery; readonly reason: string 
 export interface Recipient {
   /** The method, and for a person an id. It is stored, so it is not an address. */
   readonly id: string;
-  send(alert: Alert): Promise<SendResult>;
+  send(alert: OutageAlert): Promise<SendResult>;
 }
 
 /** The addresses, devices, phones and webhook that direct alerts go to. Its connections are its own, because the chat may not run. */
@@ -102,7 +106,7 @@ export class Recipients {
     return this.mail.service;
   }
 
-  private async post(url: string, { title, paragraphs }: Alert): Promise<SendResult> {
+  private async post(url: string, { title, paragraphs }: OutageAlert): Promise<SendResult> {
     // Slack reads these three characters as markup.
     const text = [title, ...paragraphs]
       .join('\n\n')
@@ -118,7 +122,7 @@ export class Recipients {
 async function sendEmail(
   mail: SmtpMail,
   to: string,
-  { title, paragraphs, tag, seq }: Alert,
+  { title, paragraphs, tag, seq }: OutageAlert,
 ): Promise<SendResult> {
   const id = createHash('sha256').update(`${tag} ${seq} ${to}`).digest('hex').slice(0, 32);
   const footer = 'You are receiving this email because you are an owner or admin of this workspace.';
@@ -136,7 +140,7 @@ async function sendEmail(
 async function sendPage(
   paging: Phones,
   { kind, address }: OperatorContact['methods'][number],
-  { title, tag: server, isOver }: Alert,
+  { title, tag: server, isOver }: OutageAlert,
   signal: AbortSignal,
 ): Promise<SendResult> {
   const tag = `${server} ${address}`;
@@ -154,7 +158,7 @@ async function sendPush(
   push: WebPush,
   to: PushSubscription,
   keys: PushKeyPair,
-  alert: Alert,
+  alert: OutageAlert,
 ): Promise<SendResult> {
   const { tag, seq, title, paragraphs, isOver } = alert;
   // Workers of 0.4 show `sender` above `text`. Newer ones do the same for a kind of notice that they don't know.

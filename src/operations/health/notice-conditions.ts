@@ -1,13 +1,10 @@
 import type { Condition } from '../../node/conditions/conditions.js';
+import { isNoticeKind, noticeKinds } from '../../model/notice.js';
 
 /** `kinds`: of the notices that have reached nobody. Everybody can read a condition, so it names no channel. */
 export function noticeConditions(kinds: ReadonlySet<string>): Condition[] {
   const conditions: Condition[] = [];
-  if (
-    ['page-unreached', 'page-stalled', 'page-unanswered', 'monitor-unpaged', 'page-unresolved'].some((kind) =>
-      kinds.has(kind),
-    )
-  )
+  if ([...kinds].some((kind) => isNoticeKind(kind) && noticeKinds[kind].urgent))
     conditions.push({
       ...{ id: 'PAGE_UNNOTICED', severity: 'critical', nodeId: '' },
       message:

@@ -1,12 +1,9 @@
 // chat.postMessage and chat.update are also how monitoring tools report. A token that only posts, or whose alerts page, gets
 // what its webhook would do.
 
-import { isShortened } from '../../features/integrations/bots/incoming-webhooks/fit-text.js';
-import { PayloadError } from '../../features/integrations/bots/incoming-webhooks/incoming-post.js';
-import type {
-  Inspection,
-  WebhookRequest,
-} from '../../features/integrations/bots/incoming-webhooks/webhooks.js';
+import { isShortened } from '../../features/integrations/bots/payloads/fit-text.js';
+import { PayloadError } from '../../features/integrations/bots/payloads/payload.js';
+import type { Inspection, WebhookRequest } from '../../features/integrations/webhooks/webhooks.js';
 import { isGroupId } from '../../chat/context/ids.js';
 import { afterCommit } from '../../chat/errors/after-commit.js';
 import { maxPageSize } from '../../chat/pagination/pagination.js';

@@ -1,5 +1,5 @@
-import { isShortened, withNote } from '../../features/integrations/bots/incoming-webhooks/fit-text.js';
-import { slackText } from '../../features/integrations/bots/incoming-webhooks/slack-post.js';
+import { isShortened, withNote } from '../../features/integrations/bots/payloads/fit-text.js';
+import { slackText } from '../../features/integrations/bots/payloads/slack-text.js';
 import { areValidButtons } from '../../chat/message-log/buttons.js';
 import { maxPageSize } from '../../chat/pagination/pagination.js';
 import type { Button } from '../../model/content/content.js';

@@ -17,7 +17,7 @@ import { Warnings } from './warnings.js';
 import { jsonReply, send, sendHeld } from '../../rpc/http/replies.js';
 import type { Reply } from '../../rpc/http/replies.js';
 import { takeUpload } from './slack-upload.js';
-import { postBodyOf } from '../../features/integrations/bots/http/webhook-requests.js';
+import { postBodyOf } from '../../features/integrations/webhooks/http/webhook-requests.js';
 import type { HttpContext } from '../../rpc/http/endpoint.js';
 
 export const slackApiPath = '/slack/api/';

@@ -37,6 +37,7 @@ export type Notice = Message<"holdfast.v1.Notice"> & {
    * - "page-stalled": an urgent message reached someone, but couldn't be escalated further.
    * - "monitor-unpaged": a heartbeat monitor is down, but couldn't send its urgent message.
    * - "page-unresolved": an acknowledged or snoozed urgent message is still unresolved, and won't page again by itself.
+   * - "alert-refused": a monitoring tool sent an alert that was refused, or that couldn't be sent as urgent.
    * - "step-emptied": an escalation step reaches no one.
    * - "step-incomplete": an escalation step misses someone in one of its schedules, or names a deleted team or schedule.
    * - "shift-soon": the caller's on-call shift starts soon.

@@ -168,7 +168,7 @@ export type AnswerUrgent = Omit<ClosePoll, 'type'> & {
   readonly action: 'acknowledge' | 'acknowledgeAtSource' | 'cancel' | 'resolve' | 'supersede' | AlertChange;
   /** The `openTime` that the person or the source saw, or any earlier time if it had none. Undefined: any opening is meant. */
   readonly seenTime?: Time | undefined;
-  /** The schema permits the rows of `alertTables`. */
+  /** The schema permits the rows of `pageTables`. */
   readonly hasAlerts: boolean;
   /** Numbers of recipients who have left. */
   readonly departed: readonly number[];

@@ -6,13 +6,13 @@ import type { Caller } from '../../../chat/context/types.js';
 import type { Bot, BotToken, Hook } from '../../../model/bots.js';
 import { session } from '../../../rpc/auth/policies.js';
 import { linkOrigins } from '../../../rpc/http/page-link.js';
-import { webhookPath } from './http/webhook-requests.js';
 import type { RequestContext } from '../../../rpc/request-context.js';
 import { unary } from '../../../rpc/route.js';
 import type { Routes } from '../../../rpc/route.js';
 import { eventNames, reachNames, scopeNames } from '../../../wire/bot-names.js';
 import type { BotOwner } from './accounts/bot-audit-log.js';
 import type { Bots } from './bots.js';
+import { webhookPath } from '../../../model/bots.js';
 
 type Services = { readonly bots: Bots };
 

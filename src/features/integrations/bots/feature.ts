@@ -21,10 +21,6 @@ import { botEventTables } from './event-queue/bot-event-tables.js';
 import { BotEvents } from './event-queue/bot-events.js';
 import { EventLosses } from './event-queue/event-losses.js';
 import { botField } from './export-lines.js';
-import { botEndpoints } from './http/endpoints.js';
-import { StormJob } from './incoming-webhooks/storm-job.js';
-import { webhookTables } from './incoming-webhooks/webhook-tables.js';
-import { Webhooks } from './incoming-webhooks/webhooks.js';
 import { interactionRoutes } from './interaction-routes.js';
 import { ButtonPresses } from './interactions/button-presses.js';
 import { EphemeralReplies } from './interactions/ephemeral-replies.js';
@@ -47,9 +43,8 @@ type BotsFeatureOptions = {
 
 export const botsFeature = defineFeature({
   needs: [adminFeature, filesFeature, noticesFeature, notificationsFeature],
-  tables: { ...botTables, ...botEventTables, ...interactionTables, ...webhookTables },
+  tables: { ...botTables, ...botEventTables, ...interactionTables },
   routes: [...botAdminRoutes, ...botRoutes, ...interactionRoutes],
-  endpoints: botEndpoints,
   secrets: botSecrets,
   auditActions: botActions,
   exportLines: [botField],
@@ -73,7 +68,6 @@ export const botsFeature = defineFeature({
     const presses = new ButtonPresses(parts, timers, ephemeral);
     const sender = new HookSender({ ...parts, ephemeral, presses });
     const hookJob = hooks && new HookJob(parts, sender, new BotSweep(parts, timers), hooks.interval);
-    const stormJob = new StormJob(parts);
     return {
       services: {
         bots,
@@ -87,10 +81,8 @@ export const botsFeature = defineFeature({
         eventLosses,
         hookClient,
         presses,
-        stormJob,
-        webhooks: new Webhooks({ ...parts, botGuard }),
       },
-      jobs: [hookJob, stormJob],
+      jobs: [hookJob],
       hooks: {
         accountFile: repliesInAccountFile(ephemeral),
         forgetAccount: async (accountId) => retireBotId(parts.context, accountId),

@@ -21,9 +21,9 @@ import type {
 } from '../../../model/content/monitors.js';
 import type { BotOwner } from '../../integrations/bots/accounts/bot-audit-log.js';
 import { groupBots } from '../../integrations/bots/accounts/group-bots.js';
-import { webhookTables } from '../../integrations/bots/incoming-webhooks/webhook-tables.js';
-import type { WindowRecord } from '../../integrations/bots/incoming-webhooks/webhook-tables.js';
-import { isActive } from '../../integrations/bots/incoming-webhooks/window-cover.js';
+import { alertTables } from '../alerts/tables.js';
+import type { WindowRecord } from '../alerts/tables.js';
+import { isActive } from '../alerts/window-cover.js';
 import { announce } from './announce.js';
 import { audit } from './audit.js';
 import type { Channel, ChannelRights } from './channel-rights.js';
@@ -34,7 +34,7 @@ import { monitorTables } from './tables.js';
 
 type Dependencies = Pick<Core, 'context' | 'messages' | 'service'> & { readonly rights: ChannelRights };
 
-const { window } = webhookTables;
+const { window } = alertTables;
 
 /** What people do with the maintenance windows of alert sources. See MonitorService in proto/holdfast/v1/monitor.proto. */
 export class AlertWindows {

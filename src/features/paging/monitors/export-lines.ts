@@ -13,7 +13,7 @@ import {
   windowLimits,
 } from '../../../model/content/monitors.js';
 import type { NewEntry } from '../../../storage/kv/store.js';
-import { webhookTables } from '../../integrations/bots/incoming-webhooks/webhook-tables.js';
+import { alertTables } from '../alerts/tables.js';
 import { noOutage } from './heartbeat-rules.js';
 import { monitorTables } from './tables.js';
 
@@ -87,7 +87,7 @@ async function* readLines(reader: RowReader): AsyncGenerator<MonitorLine> {
       expect_time: isoTime(record.expectTime),
     };
   }
-  for await (const { parts, record } of reader.rows(webhookTables.window.range())) {
+  for await (const { parts, record } of reader.rows(alertTables.window.range())) {
     if (record.endTime === 0 || !(await exists(parts[0]))) continue;
     yield {
       type: 'maintenance_window',
@@ -105,7 +105,7 @@ async function* readLines(reader: RowReader): AsyncGenerator<MonitorLine> {
 
 function rowOf(line: MonitorLine): NewEntry {
   if (line.type === 'maintenance_window')
-    return webhookTables.window.at(line.group_id, line.window_id).with({
+    return alertTables.window.at(line.group_id, line.window_id).with({
       ...{
         sourceKind: line.source_kind,
         sourceId: line.source_id,

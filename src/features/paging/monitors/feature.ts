@@ -18,6 +18,8 @@ import { monitorTables } from './tables.js';
 import { Uptime } from './uptime.js';
 import { WindowJob } from './window-job.js';
 import { WindowSnoozes } from './window-snoozes.js';
+import { webhooksFeature } from '../../integrations/webhooks/feature.js';
+import { alertsFeature } from '../alerts/feature.js';
 
 type MonitorsFeatureOptions = {
   /** Whether this node can store a call now. Default: always. */
@@ -26,7 +28,7 @@ type MonitorsFeatureOptions = {
 
 /** Heartbeat monitors, and the maintenance windows of alert sources. Those of nodes are in ../maintenance. */
 export const monitorsFeature = defineFeature({
-  needs: [botsFeature, noticesFeature, notificationsFeature],
+  needs: [alertsFeature, botsFeature, noticesFeature, notificationsFeature, webhooksFeature],
   tables: monitorTables,
   routes: monitorRoutes,
   endpoints: [heartbeatEndpoint],

@@ -1,8 +1,8 @@
 import type { Caller } from '../../../chat/context/types.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
-import type { Alert } from '../../integrations/bots/incoming-webhooks/incoming-post.js';
-import { TrackedPosts } from '../../integrations/bots/incoming-webhooks/tracked-posts.js';
-import type { Poster, WebhookDependencies } from '../../integrations/bots/incoming-webhooks/tracked-posts.js';
+import type { Alert } from '../alerts/alert-event.js';
+import { TrackedPosts } from '../alerts/tracked-posts.js';
+import type { Poster, WebhookDependencies } from '../alerts/tracked-posts.js';
 import type { Notices } from '../notices/notices.js';
 import type { HeartbeatSender } from './heartbeat-sender.js';
 import type { StoredMonitor } from './heartbeats.js';

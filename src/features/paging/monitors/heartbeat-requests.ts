@@ -1,11 +1,11 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { isAlertmanagers } from '../../integrations/bots/incoming-webhooks/alertmanager-post.js';
-import { PayloadError, payloadOf } from '../../integrations/bots/incoming-webhooks/incoming-post.js';
+import { isAlertmanagers } from '../../integrations/webhooks/formats/alertmanager-post.js';
+import { PayloadError, payloadOf } from '../../integrations/bots/payloads/payload.js';
 import type { HeartbeatCalls } from './heartbeat-calls.js';
 import { heartbeatPath } from '../../../model/content/monitors.js';
 import type { HttpContext } from '../../../rpc/http/endpoint.js';
 import { endpoint } from '../../../rpc/http/endpoint.js';
-import { payloadIn } from '../../integrations/bots/http/webhook-body.js';
+import { payloadIn } from '../../integrations/webhooks/http/webhook-body.js';
 import { send } from '../../../rpc/http/replies.js';
 import { bodyOf } from '../../../rpc/http/request-body.js';
 

@@ -17,8 +17,8 @@ import type {
 } from '../../../model/content/monitors.js';
 import type { Store } from '../../../storage/kv/store.js';
 import type { BotOwner } from '../../integrations/bots/accounts/bot-audit-log.js';
-import { webhookTables } from '../../integrations/bots/incoming-webhooks/webhook-tables.js';
-import { coveredUntil } from '../../integrations/bots/incoming-webhooks/window-cover.js';
+import { alertTables } from '../alerts/tables.js';
+import { coveredUntil } from '../alerts/window-cover.js';
 import { announce } from './announce.js';
 import { audit } from './audit.js';
 import type { Channel, ChannelRights } from './channel-rights.js';
@@ -239,7 +239,7 @@ export class Heartbeats {
     channels: ReadonlyMap<string, Channel>,
   ): Promise<readonly ShownMonitor[]> {
     const { context, sender } = this.parts;
-    const windows = await readRows(context.store, webhookTables.window.range());
+    const windows = await readRows(context.store, alertTables.window.range());
     const senders = new Map<string, SenderState>();
     const shown: ShownMonitor[] = [];
     for (const monitor of monitors) {

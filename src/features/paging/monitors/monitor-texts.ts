@@ -5,7 +5,7 @@ import { literal, withEscapes } from '../../../model/markup/literal-text.js';
 import { bold } from '../../../model/markup/markup-writer.js';
 import type { AlertSource } from '../../../model/content/monitors.js';
 import { durationInWords } from '../../../platform/time/time-units.js';
-import type { WindowRecord } from '../../integrations/bots/incoming-webhooks/webhook-tables.js';
+import type { WindowRecord } from '../alerts/tables.js';
 import type { HeartbeatRecord } from './tables.js';
 
 export type MonitorChange = 'paused' | 'resumed' | 'deleted';

@@ -9,6 +9,10 @@ export const monitorReasons = defineReasons({
     'INVALID_ARGUMENT',
     'Choose a period between 10 seconds and 366 days, and a grace time between 10 seconds and 7 days.',
   ],
+  HEARTBEAT_CRON_INVALID: [
+    'INVALID_ARGUMENT',
+    "This schedule isn't valid. Enter a cron line with five fields that runs at least once a year, such as 30 2 * * 1-5, and a time zone such as Europe/Berlin.",
+  ],
   HEARTBEAT_NAME_TAKEN: [
     'ALREADY_EXISTS',
     'This channel already has a monitor with this name. Choose another one.',

@@ -84,9 +84,23 @@ function urlsOf(addresses: Addresses, token: string): string[] {
 }
 
 function encodeMonitor(monitor: ShownMonitor) {
-  const { state, problem, lastCallTime, deadline, downTime, maintenanceEndTime, ...rest } = monitor;
+  const {
+    state,
+    problem,
+    lastCallTime,
+    deadline,
+    downTime,
+    maintenanceEndTime,
+    startTime,
+    cron = '',
+    timeZone = '',
+    ...rest
+  } = monitor;
   return {
     ...rest,
+    cron,
+    timeZone,
+    ...(startTime !== undefined && { startTime: timestampFromMs(startTime) }),
     state: heartbeatStates.valueOf(state),
     problem: problem ? heartbeatProblems.valueOf(problem) : HeartbeatProblem.UNSPECIFIED,
     ...(lastCallTime !== undefined && { lastCallTime: timestampFromMs(lastCallTime) }),

@@ -19,7 +19,7 @@ export type Outage = {
   readonly report: 'due' | 'posted' | 'refused';
 };
 
-export type HeartbeatRecord = HeartbeatSettings &
+export type HeartbeatRecord = Omit<HeartbeatSettings, 'cron' | 'timeZone'> &
   Outage & {
     readonly groupId: string;
     /** The bot that posts its alerts. */

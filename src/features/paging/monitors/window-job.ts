@@ -11,11 +11,11 @@ import type { Background } from '../../../chat/tasks/background.js';
 import { SingletonJob } from '../../../chat/tasks/singleton-job.js';
 import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
 import type { ChangeBatch } from '../../../storage/kv/store.js';
-import { TrackedPosts } from '../../integrations/bots/incoming-webhooks/tracked-posts.js';
-import type { WebhookDependencies } from '../../integrations/bots/incoming-webhooks/tracked-posts.js';
-import { webhookTables } from '../../integrations/bots/incoming-webhooks/webhook-tables.js';
-import type { WindowRecord } from '../../integrations/bots/incoming-webhooks/webhook-tables.js';
-import { coveredUntil, isActive } from '../../integrations/bots/incoming-webhooks/window-cover.js';
+import { TrackedPosts } from '../alerts/tracked-posts.js';
+import type { WebhookDependencies } from '../alerts/tracked-posts.js';
+import { alertTables } from '../alerts/tables.js';
+import type { WindowRecord } from '../alerts/tables.js';
+import { coveredUntil, isActive } from '../alerts/window-cover.js';
 import type { Notices } from '../notices/notices.js';
 import type { HeartbeatSender } from './heartbeat-sender.js';
 import { isPassing } from './is-passing.js';
@@ -37,7 +37,7 @@ type Dependencies = WebhookDependencies &
 type WindowRow = RowOf<typeof window>;
 type HeldRow = RowOf<typeof held>;
 
-const { window, held, post } = webhookTables;
+const { window, held, post } = alertTables;
 
 /**
  * Quiets the pages that a maintenance window covers, and pages the held alerts that none covers anymore. It decides by the

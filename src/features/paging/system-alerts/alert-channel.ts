@@ -18,7 +18,7 @@ import { tables } from '../../../chat/tables/tables.js';
 import { activePeople } from '../../../chat/urgent/recipients.js';
 import { changeGroup } from '../../../chat/writer/change-group.js';
 import { isBot } from '../../../model/bots.js';
-import { webhookTables } from '../../integrations/bots/incoming-webhooks/webhook-tables.js';
+import { alertTables } from '../alerts/tables.js';
 import { provideSender } from './provide-sender.js';
 import { systemAlertReasons } from './reasons.js';
 
@@ -68,8 +68,7 @@ export class AlertChannel {
     await requireSchema(store, tables.bot.sinceSchema);
     const sender = { accountId: systemAccountId, username: await provideSender(context) };
     // These rows refer to messages in the deleted channel.
-    if (!exists && id !== systemGroupId(1))
-      await clearRange(store, webhookTables.post.range(systemAccountId));
+    if (!exists && id !== systemGroupId(1)) await clearRange(store, alertTables.post.range(systemAccountId));
     const members = new Map<string, MemberRecord>();
     for await (const page of memberPages(store, id)) for (const one of page) members.set(one.accountId, one);
     // The channel has room for only as many owners as the workspace has for staff, so former staff leave first.

@@ -5,8 +5,8 @@ import { tables } from '../../../chat/tables/tables.js';
 import type { TimelineRecord } from '../../../chat/tables/timeline-records.js';
 import type { ConditionDelivery } from '../../../model/content/condition-delivery.js';
 import type { Store } from '../../../storage/kv/store.js';
-import { webhookTables } from '../../integrations/bots/incoming-webhooks/webhook-tables.js';
-import type { PostRecord } from '../../integrations/bots/incoming-webhooks/webhook-tables.js';
+import { alertTables } from '../alerts/tables.js';
+import type { PostRecord } from '../alerts/tables.js';
 
 /** Reads from the page's timeline whether a condition's alert has reached anybody. `post`: the condition's open row. */
 export async function readDelivery(
@@ -20,7 +20,7 @@ export async function readDelivery(
   const own = await readPage(store, groupId, urgentSeq);
   if (own) return own;
   // The alert shares the page of a storm.
-  const storms = await readRows(store, webhookTables.storm.range(groupId, systemAccountId));
+  const storms = await readRows(store, alertTables.storm.range(groupId, systemAccountId));
   const { pageSeq = 0 } = storms.find(({ record }) => record.lastSeq >= urgentSeq)?.record ?? {};
   return (await readPage(store, groupId, pageSeq)) ?? 'pending';
 }

@@ -6,8 +6,8 @@ import { tables } from '../../../chat/tables/tables.js';
 import { SingletonJob } from '../../../chat/tasks/singleton-job.js';
 import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
 import type { ChangeBatch, Key } from '../../../storage/kv/store.js';
-import { webhookTables } from '../../integrations/bots/incoming-webhooks/webhook-tables.js';
-import type { PostRow } from '../../integrations/bots/incoming-webhooks/webhook-tables.js';
+import { alertTables } from '../alerts/tables.js';
+import type { PostRow } from '../alerts/tables.js';
 import type { AlertChannel } from './alert-channel.js';
 import { isAboutNode, isOpen, isRowOf } from './alert-posts.js';
 import type { AlertPosts } from './alert-posts.js';
@@ -205,7 +205,7 @@ function hasEnded(row: PostRow, { all, announced, isSettled }: Health): boolean 
 }
 
 function isOwnPost(key: Key): boolean {
-  return webhookTables.post.has(key) && webhookTables.post.partsOf(key)[0] === systemAccountId;
+  return alertTables.post.has(key) && alertTables.post.partsOf(key)[0] === systemAccountId;
 }
 
 /** Whether a change to this row may call for a repair. The end of an import or a restore counts too. */

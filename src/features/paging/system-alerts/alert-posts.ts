@@ -5,11 +5,11 @@ import { hasSchema, requireSchema } from '../../../chat/store-access/schema.js';
 import { deleteIfUnchanged } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { hour } from '../../../platform/time/durations.js';
-import { hashOf } from '../../integrations/bots/incoming-webhooks/post-steps.js';
-import { TrackedPosts } from '../../integrations/bots/incoming-webhooks/tracked-posts.js';
-import type { Poster, WebhookDependencies } from '../../integrations/bots/incoming-webhooks/tracked-posts.js';
-import { webhookTables } from '../../integrations/bots/incoming-webhooks/webhook-tables.js';
-import type { PostRecord, PostRow } from '../../integrations/bots/incoming-webhooks/webhook-tables.js';
+import { hashOf } from '../alerts/post-steps.js';
+import { TrackedPosts } from '../alerts/tracked-posts.js';
+import type { Poster, WebhookDependencies } from '../alerts/tracked-posts.js';
+import { alertTables } from '../alerts/tables.js';
+import type { PostRecord, PostRow } from '../alerts/tables.js';
 import { conditionText, resolvedText, resolvedWithoutText, testText } from './alert-texts.js';
 import type { Condition } from './health.js';
 
@@ -44,7 +44,7 @@ export class AlertPosts {
   }
 
   async rows(): Promise<readonly PostRow[]> {
-    return readRows(this.parts.context.store, webhookTables.post.range(systemAccountId));
+    return readRows(this.parts.context.store, alertTables.post.range(systemAccountId));
   }
 
   /** Completes the step in which a node was interrupted, if any. */
@@ -109,7 +109,7 @@ export class AlertPosts {
   /** Schema 6 can't merge pages, and older schemas have none. If there is no room, a critical condition is only posted. */
   private async hasRoomForPage(groupId: string): Promise<boolean> {
     const { store } = this.parts.context;
-    if (await hasSchema(store, webhookTables.storm.sinceSchema)) return true;
+    if (await hasSchema(store, alertTables.storm.sinceSchema)) return true;
     if (!(await hasSchema(store, tables.escalation.sinceSchema))) return false;
     return (await store.count(tables.escalation.range(groupId))) < ownPages.most;
   }

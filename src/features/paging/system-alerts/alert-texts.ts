@@ -1,6 +1,6 @@
 import { literal, withEscapes } from '../../../model/markup/literal-text.js';
 import { durationInWords } from '../../../platform/time/time-units.js';
-import { fitText } from '../../integrations/bots/incoming-webhooks/fit-text.js';
+import { fitText } from '../../integrations/bots/payloads/fit-text.js';
 import type { Condition } from './health.js';
 
 const headings = { critical: '🔴 Critical:', warning: '🟡 Warning:' } as const;

@@ -4,6 +4,7 @@ import { notificationsFeature } from '../../messaging/notifications/feature.js';
 import type { AlertJobOptions } from './alert-job.js';
 import { systemAlertRoutes } from './routes.js';
 import { SystemAlerts } from './system-alerts.js';
+import { alertsFeature } from '../alerts/feature.js';
 
 type SystemAlertsFeatureOptions = {
   /** Default: no job runs, so nothing is posted but tests. */
@@ -11,7 +12,7 @@ type SystemAlertsFeatureOptions = {
 };
 
 export const systemAlertsFeature = defineFeature({
-  needs: [botsFeature, notificationsFeature],
+  needs: [alertsFeature, botsFeature, notificationsFeature],
   routes: systemAlertRoutes,
   create(parts, { health }: SystemAlertsFeatureOptions) {
     const systemAlerts = new SystemAlerts(parts, health);

@@ -5,7 +5,7 @@ import type { Actor } from '../../../chat/service/staff.js';
 import { readSuspensions } from '../../../chat/service/suspension.js';
 import type { ConditionDelivery } from '../../../model/content/condition-delivery.js';
 import { clientIdPattern } from '../../../model/limits.js';
-import type { WebhookDependencies } from '../../integrations/bots/incoming-webhooks/tracked-posts.js';
+import type { WebhookDependencies } from '../alerts/tracked-posts.js';
 import type { Mailer } from '../../messaging/notifications/email/mailer.js';
 import { readMailBox } from '../../messaging/notifications/email/mail-store.js';
 import type { DevicePush } from '../../messaging/notifications/push/device-push.js';

@@ -11,8 +11,8 @@ import { tables } from '../../../../chat/tables/tables.js';
 import type { KeyPart } from '../../../../storage/kv/key-codec.js';
 import type { Entry } from '../../../../storage/kv/store.js';
 import { botEventTables } from '../event-queue/bot-event-tables.js';
-import { postLifetime } from '../incoming-webhooks/post-steps.js';
-import { webhookTables } from '../incoming-webhooks/webhook-tables.js';
+import { postLifetime } from '../../../paging/alerts/post-steps.js';
+import { alertTables } from '../../../paging/alerts/tables.js';
 import type { InteractionTimers } from '../interactions/expiring-rows.js';
 import { botTables } from '../tables.js';
 
@@ -76,7 +76,7 @@ export class BotSweep {
 
   private async forgetPosts(accountId: string): Promise<void> {
     const { context } = this.core;
-    for await (const rows of readRowPages(context.store, webhookTables.post.range(accountId), 200))
+    for await (const rows of readRowPages(context.store, alertTables.post.range(accountId), 200))
       await this.delete(rows.filter(({ record }) => confirmedTime(context) - record.time > postLifetime));
   }
 

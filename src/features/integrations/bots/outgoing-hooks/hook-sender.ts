@@ -10,7 +10,7 @@ import { isBot } from '../../../../model/bots.js';
 import { minute } from '../../../../platform/time/durations.js';
 import type { Store } from '../../../../storage/kv/store.js';
 import { botCaller } from '../accounts/bot-caller.js';
-import { isEphemeralResponse, responseText } from '../incoming-webhooks/slack-post.js';
+import { isEphemeralResponse, responseText } from '../payloads/slack-text.js';
 import type { ButtonPresses } from '../interactions/button-presses.js';
 import type { EphemeralReplies } from '../interactions/ephemeral-replies.js';
 import { botReasons } from '../reasons.js';

@@ -35,7 +35,7 @@ const before = 20;
 const nameTime = 60_000;
 
 /** What a device shows of a conversation, and what it should show. */
-export type Alert = {
+export type ShownPush = {
   readonly subscription: PushSubscriptionRecord;
   readonly shown: AlertRecord | undefined;
   /** Undefined: nothing. */
@@ -74,7 +74,7 @@ export class AlertMaker {
    * person wants to be told. If that was deleted, it should show an earlier one, which it may never have received. Undefined
    * if the subscription or its session has ended.
    */
-  async alert(device: Device, conversationId: string, news: News): Promise<Alert | undefined> {
+  async alert(device: Device, conversationId: string, news: News): Promise<ShownPush | undefined> {
     let isWhole = false;
     for (let seqs = [...news.keys()]; ;) {
       const found = await this.read(device, conversationId, seqs);
@@ -150,7 +150,7 @@ export class AlertMaker {
     };
   }
 
-  private async choose({ accountId }: Device, id: string, found: Snapshot): Promise<Alert> {
+  private async choose({ accountId }: Device, id: string, found: Snapshot): Promise<ShownPush> {
     const { subscription, shown, access, blocked, title, quiet } = found;
     const nothing = { subscription, shown, message: undefined, payload: { id, seq: 0 } };
     const settings = this.settings(found);

@@ -1,0 +1,84 @@
+import type { ChatContext } from '../../../chat/context/chat-context.js';
+import type { Message } from '../../../chat/context/types.js';
+import { read, readRows } from '../../../chat/store-access/read-rows.js';
+import { hasSchema } from '../../../chat/store-access/schema.js';
+import { transact } from '../../../chat/store-access/transaction.js';
+import type { RowOf, RowRange } from '../../../chat/tables/table.js';
+import { stormLimits } from '../../../model/bots.js';
+import type { UrgentState } from '../../../model/content/urgent.js';
+import { hour } from '../../../platform/time/durations.js';
+import { hashOf } from './post-steps.js';
+import { alertTables } from './tables.js';
+import type { StormId } from './tables.js';
+
+export type Storm = RowOf<typeof alertTables.storm>;
+
+const { ended } = alertTables;
+/** Number of messages after which the end of an alert is forgotten. */
+const endMemory = 10_000;
+
+/** The fields of a storm between two pages. */
+export const noPage = { knownSeq: 0, pageSeq: 0, lastSeq: 0, count: 0, firing: 0 } as const;
+
+/** The storm's alerts with after < seq <= last. */
+export function mergedBetween(
+  id: StormId,
+  after = 0,
+  last = Number.MAX_SAFE_INTEGER - 1,
+): RowRange<[...StormId, seq: number], object> {
+  return alertTables.merged.between([...id, after + 1], [...id, last + 1]);
+}
+
+/**
+ * The alerts that share a page. Each is an ordinary message with a row, which stays until the alert recovers or its page
+ * ends. `StormJob` pages for the rows. Each method can be repeated.
+ */
+export class MergedAlerts {
+  constructor(private readonly context: ChatContext) {}
+
+  /** Alerts that mention other people join another storm, so that one team can't acknowledge for another. */
+  async add({ conversationId, senderId, seq, mentions = [] }: Message): Promise<void> {
+    const { store, now } = this.context;
+    const people = mentions.flatMap(({ accountId }) => accountId || []).sort();
+    const wanted = people.length > 0 ? hashOf(people.join()) : '';
+    await transact(store, async (tx) => {
+      if (await tx.readRow(ended.at(conversationId, senderId, seq))) return;
+      const storms = await this.storms(conversationId, senderId);
+      const stormFor = (audience: string): Storm | undefined =>
+        storms.find(({ parts }) => parts[2] === audience);
+      const audience = storms.length < stormLimits.maxAudiences || stormFor(wanted) ? wanted : '';
+      const storm = stormFor(audience);
+      const place = alertTables.storm.at(conversationId, senderId, audience);
+      tx.check(place, storm);
+      tx.put(alertTables.merged.at(conversationId, senderId, audience, seq), {});
+      // The job may be about to delete a storm that has been idle for days.
+      if (!storm || now() - storm.record.time > 24 * hour)
+        tx.put(place, { ...noPage, pageTime: 0, expiredSeq: 0, ...storm?.record, time: now() });
+      tx.useReserve();
+    });
+  }
+
+  /** 'open': the alert's page rings or is about to. Undefined: the page was acknowledged, or the alert is not merged. */
+  async stateOf(groupId: string, botId: string, seq: number): Promise<UrgentState | undefined> {
+    const storms = await this.storms(groupId, botId);
+    const places = storms.map(({ parts }) => alertTables.merged.at(...parts, seq));
+    if ((await read(this.context.store, places)).some(Boolean)) return 'open';
+    return storms.some(({ record }) => seq <= record.expiredSeq) ? 'expired' : undefined;
+  }
+
+  async remove(groupId: string, botId: string, seq: number): Promise<void> {
+    const { store } = this.context;
+    const storms = await this.storms(groupId, botId);
+    if (storms.length === 0) return;
+    await transact(store, async (tx) => {
+      for (const { parts } of storms) tx.delete(alertTables.merged.at(...parts, seq));
+      if (seq > endMemory) tx.delete(ended.between([groupId, botId, 0], [groupId, botId, seq - endMemory]));
+      if (await hasSchema(store, ended.sinceSchema)) tx.put(ended.at(groupId, botId, seq), {});
+      tx.useReserve();
+    });
+  }
+
+  private async storms(groupId: string, botId: string): Promise<readonly Storm[]> {
+    return readRows(this.context.store, alertTables.storm.range(groupId, botId));
+  }
+}

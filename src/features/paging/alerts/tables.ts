@@ -1,0 +1,169 @@
+import type { Time } from '../../../chat/context/types.js';
+import { keyIn } from '../../../chat/tables/partitions.js';
+import { defineRecord, kinds } from '../../../chat/tables/record.js';
+import { defineTable } from '../../../chat/tables/table.js';
+import type { RowOf } from '../../../chat/tables/table.js';
+import { alertSourceKinds } from '../../../model/content/monitors.js';
+import type { AlertSourceKind } from '../../../model/content/monitors.js';
+
+const { text, number, flag, listOf, oneOf } = kinds;
+
+/** Of a subject whose alerts are urgent. */
+export type AlertUrgency = {
+  /** What the record's step has yet to do: make its message or reply urgent, or resolve `urgentSeq`. */
+  readonly urgentAction: '' | 'ring' | 'resolve';
+  /** The latest urgent or merged message; 0: none. No earlier one is open. */
+  readonly urgentSeq: number;
+  /** The alerts that need not ring again: hashes of their ids or, if the sender has none, their number. */
+  readonly urgentIds: readonly string[];
+  readonly urgentCount: number;
+};
+
+/** A message of a bot's webhook that later requests can concern. */
+export type PostRecord = Partial<AlertUrgency> & {
+  /** Names the steps of this record in the ids of messages and edits. */
+  readonly id: string;
+  /** Increases with each step. */
+  readonly step: number;
+  /** Number of the message; 0: not sent yet. */
+  readonly seq: number;
+  /** The group's last message before this step. */
+  readonly knownSeq: number;
+  /** The first message of its thread; 0: none. */
+  readonly thread: number;
+  /** The text that this step has yet to send or to edit in, and a reply that it has yet to send; '': none. */
+  readonly text: string;
+  readonly reply: string;
+  /** Hash of the latest text. */
+  readonly hash: string;
+  readonly resolved: boolean;
+  /** See `Alert` in incoming-post.ts. */
+  readonly labels: readonly string[];
+  readonly count: number;
+  /** Of all alerts that the message has reported as firing. */
+  readonly known: readonly string[];
+  /** Time of the last request that was noted, and of the last message or reply. */
+  readonly time: Time;
+  readonly wakeTime: Time;
+};
+
+/** The page that a bot's merged alerts share. */
+export type StormRecord = {
+  /** The group's last message when the page was planned. */
+  readonly knownSeq: number;
+  /** Number of the page; 0: not sent yet. */
+  readonly pageSeq: number;
+  /** The page stands for the merged alerts up to this message; 0: no page is planned or open. */
+  readonly lastSeq: number;
+  /** The numbers that the page shows: all its alerts, and those that have not recovered. */
+  readonly count: number;
+  readonly firing: number;
+  /** The `lastSeq` of the latest page that nobody answered. */
+  readonly expiredSeq: number;
+  /** Time of the latest page, and of the last change to this record. */
+  readonly pageTime: Time;
+  readonly time: Time;
+};
+
+/** A maintenance window. Its alerts are posted without a page. */
+export type WindowRecord = {
+  readonly sourceKind: AlertSourceKind;
+  /** Of the bot's account or the heartbeat monitor; '' for the whole channel. */
+  readonly sourceId: string;
+  readonly startTime: Time;
+  /** 0: it was ended early. */
+  readonly endTime: Time;
+  readonly reason: string;
+  readonly creatorId: string;
+};
+
+/** `audience`: a hash of the people whom the storm's alerts mention; '': nobody. */
+export type StormId = [groupId: string, botId: string, audience: string];
+
+export type PostRow = RowOf<typeof alertTables.post>;
+
+export const alertTables = {
+  /** `subject`, `id`: hashes (tracked-posts.ts). */
+  post: defineTable({
+    key: keyIn.user<[subject: string, id: string]>('wa'),
+    record: defineRecord<PostRecord>(
+      'post of a webhook',
+      2,
+      {
+        id: text,
+        step: number,
+        seq: number,
+        knownSeq: number,
+        thread: number,
+        text,
+        reply: text,
+        hash: text,
+        resolved: flag,
+        labels: listOf(text),
+        count: number,
+        known: listOf(text),
+        time: number,
+        wakeTime: number,
+        urgentAction: oneOf('', 'ring', 'resolve'),
+        urgentSeq: number,
+        urgentIds: listOf(text),
+        urgentCount: number,
+      },
+      {
+        urgentAction: { since: 2, before: undefined },
+        urgentSeq: { since: 2, before: undefined },
+        urgentIds: { since: 2, before: undefined },
+        urgentCount: { since: 2, before: undefined },
+      },
+    ),
+    sinceSchema: 4,
+    export: false,
+  }),
+  storm: defineTable({
+    key: keyIn.bots<StormId>('s'),
+    record: defineRecord<StormRecord>('storm of alerts', 1, {
+      ...{ knownSeq: number, pageSeq: number, lastSeq: number, count: number, firing: number },
+      ...{ expiredSeq: number, pageTime: number, time: number },
+    }),
+    sinceSchema: 7,
+  }),
+  /** An alert that waits for a storm's page, or whose page is open. */
+  merged: defineTable({
+    key: keyIn.bots<[...StormId, seq: number]>('m'),
+    record: defineRecord<object>('merged alert', 1, {}),
+    sinceSchema: 7,
+  }),
+  /** A merged alert that no longer needs a page. It keeps a slow node from merging the alert again. */
+  ended: defineTable({
+    key: keyIn.bots<[groupId: string, botId: string, seq: number]>('me'),
+    record: defineRecord<object>('ended alert', 1, {}),
+    sinceSchema: 8,
+    backup: false,
+  }),
+  /** Written by the feature `monitors`, and declared here because webhooks obey it. */
+  window: defineTable({
+    key: keyIn.bots<[groupId: string, id: string]>('mw'),
+    record: defineRecord<WindowRecord>('maintenance window', 1, {
+      ...{ sourceKind: oneOf(...alertSourceKinds), sourceId: text, startTime: number, endTime: number },
+      ...{ reason: text, creatorId: text },
+    }),
+    sinceSchema: 7,
+  }),
+  /** An alert that pages once no window covers it. The key ends with that of its `post` row. `monitorId`: '' for none. */
+  held: defineTable({
+    key: keyIn.bots<[groupId: string, botId: string, subject: string, id: string]>('mh'),
+    record: defineRecord<{ readonly monitorId: string }>('held alert', 1, { monitorId: text }),
+    sinceSchema: 7,
+  }),
+  /** An alert that still fires after its storm's page has stopped ringing. That page covers `firstSeq` to `lastSeq`. */
+  covered: defineTable({
+    key: keyIn.bots<[...StormId, seq: number]>('mc'),
+    record: defineRecord<{
+      readonly pageSeq: number;
+      readonly firstSeq: number;
+      readonly lastSeq: number;
+      readonly time: Time;
+    }>('covered alert', 1, { pageSeq: number, firstSeq: number, lastSeq: number, time: number }),
+    sinceSchema: 7,
+  }),
+};

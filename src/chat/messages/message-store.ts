@@ -160,6 +160,7 @@ export class MessageStore {
       request.content?.type === 'urgent' && !('unavailable' in content)
         ? await this.urgent.prepare(caller, conversationId, {
             ...request.content,
+            isFiring: request.isFiring,
             ...mentions,
             opening,
             clientMessageId,

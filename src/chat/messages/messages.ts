@@ -38,6 +38,8 @@ export type SendRequest = {
   readonly alsoToGroup?: boolean;
   /** In a group: begins a thread with this title. */
   readonly title?: string;
+  /** An urgent message's sender will report a recovery, so the message stays listed as unresolved until then. */
+  readonly isFiring?: boolean;
   readonly limit?: TimeLimit;
   readonly turn?: SendTurn;
 };

@@ -155,7 +155,7 @@ function haveSameSource(a: RotaSpan, b: RotaSpan): boolean {
 }
 
 /** Whether a reading is inside a layer's restrictions, and the nearest readings at which a window opens or closes. */
-function windowAt(
+export function windowAt(
   windows: readonly WeeklyWindow[],
   reading: Reading,
 ): Period & { readonly isInside: boolean } {

@@ -8,7 +8,7 @@ import { defineTable } from './table.js';
 const { text, number, flag, listOf } = kinds;
 
 /** What an urgent message keeps from one opening to the next. */
-export type AlertRecord = {
+export type PageRecord = {
   /** Of the last opening that has ended. Devices and the timeline need numbers that never decrease. */
   readonly lastAttempt: number;
   /** The teams and schedules that the send and hand-overs have addressed. */
@@ -38,7 +38,7 @@ export function unresolvedSince({ state, endTime }: StoredUrgent): Time | undefi
 /** When the policy pages again for an acknowledged message, unless its source postpones that. Undefined if it doesn't. */
 export function pageAgainTime(
   { snoozed, reopenTime, endTime = 0 }: StoredUrgent,
-  alert: AlertRecord | undefined,
+  alert: PageRecord | undefined,
 ): Time | undefined {
   return alert && !snoozed && reopenTime !== undefined ? endTime + alert.pageAgainSeconds * 1_000 : undefined;
 }
@@ -47,7 +47,7 @@ export function pageAgainTime(
 export const pageTables = {
   alert: defineTable({
     key: keyIn.conversation<[seq: number]>('us'),
-    record: defineRecord<AlertRecord>('alert', 1, {
+    record: defineRecord<PageRecord>('alert', 1, {
       lastAttempt: number,
       teams: listOf(text),
       pageAgainSeconds: number,
@@ -68,6 +68,12 @@ export const pageTables = {
     key: keyIn.conversation<[endTime: Time, seq: number]>('uu'),
     record: defineRecord<{ readonly until: Time }>('unresolved alert', 1, { until: number }),
     sinceSchema: 7,
+  }),
+  /** The message's source will report a recovery. Until then, or until a person resolves it, it is listed as unresolved. */
+  firing: defineTable({
+    key: keyIn.conversation<[seq: number]>('uf'),
+    record: defineRecord<object>('firing alert', 1, {}),
+    sinceSchema: 8,
   }),
   alertHistory: defineTable({
     key: keyIn.conversation<[createTime: Time, seq: number]>('uh'),

@@ -79,7 +79,7 @@ export class DurableTimers<K extends TimerKey> implements Background {
 
   readonly take = (batch: ChangeBatch | undefined): void => {
     const { context, table, isPrompt } = this.options;
-    for (const { type, key } of (isPrompt && batch?.changes) || [])
+    for (const { type, key } of (isPrompt ? batch?.changes : undefined) ?? [])
       if (type === 'put' && table.has(key)) this.job.wake(Math.max(0, table.partsOf(key)[0] - context.now()));
   };
 
@@ -145,7 +145,9 @@ export class DurableTimers<K extends TimerKey> implements Background {
     try {
       const outcome = await fire(...timer.parts);
       // If the timer was set again meanwhile, its subject may exist now.
-      const end = async (): Promise<void> => void (await deleteIfUnchanged(context.store, timer));
+      const end = async (): Promise<void> => {
+        await deleteIfUnchanged(context.store, timer);
+      };
       if (typeof outcome === 'function') {
         this.continuing.add(id);
         void outcome(end).finally(() => this.continuing.delete(id));

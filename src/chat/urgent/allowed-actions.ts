@@ -18,6 +18,8 @@ type Subject = {
   readonly sender: string;
   readonly row: EscalationRecord | undefined;
   readonly isRecipient: boolean;
+  /** It has a `firing` row. */
+  readonly isFiring: boolean;
 };
 
 /** What one reader can do with the urgent messages of a conversation. Only a hint: the commit decides. */
@@ -53,16 +55,17 @@ export class AllowedActions {
     return this.facts.owners.some((one) => one !== sender);
   }
 
-  of({ seq, urgent, sender, row, isRecipient }: Subject): readonly UrgentAction[] {
+  of({ seq, urgent, sender, row, isRecipient, isFiring }: Subject): readonly UrgentAction[] {
     const { access, facts } = this;
     const [accountId, username] =
       access.kind === 'group'
         ? [access.member.accountId, access.member.username]
         : [access.info.memberIds[access.self], access.info.memberNames[access.self] ?? ''];
-    if (facts.isClosed || !isUnresolved(urgent)) return [];
+    if (facts.isClosed || !(isUnresolved(urgent) || isFiring)) return [];
     const [isOwn, isAny, isOpen] = [sender === accountId, urgent.mode === 'any', urgent.state === 'open'];
     const moderates = access.kind === 'group' && access.member.role !== 'member';
     const works = facts.hasAlerts && (isOwn || (!isBot(username) && (isAny || isRecipient || moderates)));
+    if (urgent.state === 'cancelled') return works ? ['resolve'] : [];
     const isActive = isOpen || urgent.reopenTime !== undefined;
     const reopens = works && (isActive || seq > facts.lastInBucket);
     const hasStep = (row?.steps.length ?? facts.stepCount) > urgent.stepsBegun;

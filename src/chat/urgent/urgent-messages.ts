@@ -140,11 +140,12 @@ export class UrgentMessages {
     checkConversationId(id);
     const {
       access,
-      rows: [stored, open, lists],
+      rows: [stored, open, lists, firing],
     } = await accesses.read(caller, id, [
       tables.message.at(id, seq),
       tables.escalation.at(id, seq),
       tables.urgentRecipients.range(id, seq),
+      tables.firing.at(id, seq),
     ]);
     const record = readableUrgent(access, seq, stored);
     const steps = stepsIn(lists);
@@ -171,7 +172,11 @@ export class UrgentMessages {
     return {
       message,
       waitingFor: open ? waitingIn(open.record).flatMap((one) => people(one).username || []) : [],
-      actions: allowed.of({ ...subject, isRecipient: steps.has(access.self) }),
+      actions: allowed.of({
+        ...subject,
+        isRecipient: steps.has(access.self),
+        isFiring: firing !== undefined,
+      }),
       urgent: message.content,
       recipients,
       seesDeliveries: seesDeliveries(access, record),

@@ -27,7 +27,7 @@ import { activePeople, membersNamed, membersNumbered, membersOfStep } from './re
 import { chargeUrgentSend, urgentSendName } from './urgent-rate.js';
 
 type Send = Pick<Append, 'clientMessageId' | 'mentioned' | 'teams' | 'opening'> &
-  UrgentInput & { readonly knownSeq: number | undefined };
+  UrgentInput & { readonly knownSeq: number | undefined; readonly isFiring?: boolean | undefined };
 
 /** `isFromStep`: the text names nobody, and a step of the policy has supplied the people. */
 type Addressed = {
@@ -70,7 +70,8 @@ export class UrgentSends {
         isPersonal: !isBot(await this.usernames.of(caller.accountId)),
       };
       const hasAlerts = await hasSchema(store, tables.alert.sinceSchema);
-      const escalation = { addressed, steps, repeatSeconds, ...(hasAlerts && { alert }) };
+      const isFiring = send.isFiring === true && (await hasSchema(store, tables.firing.sinceSchema));
+      const escalation = { addressed, steps, repeatSeconds, isFiring, ...(hasAlerts && { alert }) };
       const addressedCount = addressed.length;
       const isChannel = isGroupId(id) && !isEncryptedDirect(id);
       if (addressedCount === 0 && !(isChannel && (await this.fallsThrough())))

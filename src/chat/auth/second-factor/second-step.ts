@@ -1,5 +1,5 @@
 import { createHmac } from 'node:crypto';
-import { isSameBytes } from '../../../platform/same-bytes.js';
+import { isSameBytes } from '../../../platform/text/same-bytes.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import type { RandomBytes } from '../../context/ids.js';
 import type { Time } from '../../context/types.js';

@@ -1,5 +1,5 @@
 import { createHmac } from 'node:crypto';
-import { isSameBytes } from '../../../platform/same-bytes.js';
+import { isSameBytes } from '../../../platform/text/same-bytes.js';
 import type { Time } from '../../context/types.js';
 
 /** Milliseconds for which an app shows a code. */

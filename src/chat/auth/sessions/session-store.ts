@@ -206,6 +206,15 @@ export class SessionStore {
     return this.requireLive(caller, session, '');
   }
 
+  /** Whether this node's own copy of the store has the token. That needs no majority, and is no authentication. */
+  async isKnownHere(token: string): Promise<boolean> {
+    const ids = parseSessionToken(token);
+    return (
+      ids !== undefined &&
+      (await this.reads.local(tables.session.key(ids.accountId, ids.sessionId))) !== undefined
+    );
+  }
+
   /** The caller that a session's token would give now. Throws SESSION_ENDED or SESSION_EXPIRED. */
   async current(ids: Caller): Promise<Caller> {
     const session = await this.read(ids.accountId, ids.sessionId);

@@ -45,7 +45,8 @@ export class AlertChanges {
   resolve({ seq, hasAlerts }: AnswerUrgent, person: number): void {
     const { rows } = this;
     const urgent = rows.summary(seq);
-    if (hasAlerts ? !isUnresolved(urgent) : urgent.state !== 'open') return;
+    if (hasAlerts ? !isUnresolved(urgent) && !rows.isFiring(seq) : urgent.state !== 'open') return;
+    rows.setFiring(seq, false);
     if (hasAlerts) {
       rows.changeAlert(seq);
       rows.putAction(seq, { event: 'resolved', by: person });
@@ -58,11 +59,13 @@ export class AlertChanges {
     const { rows } = this;
     const urgent = rows.summary(seq);
     const { reopenTime, ...rest } = urgent;
+    const wasFiring = rows.isFiring(seq);
+    rows.setFiring(seq, false);
     if (urgent.state === 'open') rows.end(seq, 'resolved', sender);
     else if (urgent.snoozed) rows.end(seq, 'cancelled', sender);
     else if (rows.alert(seq)) {
       rows.unlist(seq, urgent);
-      if (reopenTime !== undefined) rows.update(seq, {}, rest);
+      if (reopenTime !== undefined || wasFiring) rows.update(seq, {}, rest);
     }
   }
 

@@ -1,4 +1,4 @@
-import type { AlertRecord } from '../../tables/alert-tables.js';
+import type { PageRecord } from '../../tables/alert-tables.js';
 import type { Reach } from '../../tables/urgent-tables.js';
 import type { PolicyRecord } from '../../tables/policy-tables.js';
 import type { ContentInput } from '../../../model/content/content.js';
@@ -32,7 +32,9 @@ export type MentionedTeam = {
 export type NewEscalation = Pick<PolicyRecord, 'steps' | 'repeatSeconds'> & {
   readonly addressed: readonly number[];
   /** Missing before schema 7. */
-  readonly alert?: Pick<AlertRecord, 'teams' | 'pageAgainSeconds' | 'isPersonal'>;
+  readonly alert?: Pick<PageRecord, 'teams' | 'pageAgainSeconds' | 'isPersonal'>;
+  /** As in `SendRequest`. Needs schema 8. */
+  readonly isFiring?: boolean;
 };
 
 /** What a message needs to open again: the conversation's current policy, and people by their numbers. */

@@ -7,7 +7,7 @@ import { isVoteKey } from '../../message-log/votes.js';
 import type { PinsRecord, AnnotationRecord } from '../../tables/change-tables.js';
 import { tables } from '../../tables/tables.js';
 import { readAll } from '../../store-access/read-all.js';
-import type { AlertRecord } from '../../tables/alert-tables.js';
+import type { PageRecord } from '../../tables/alert-tables.js';
 import { changesUrgent } from './message-operations.js';
 import type { LogOperation } from './message-operations.js';
 
@@ -20,7 +20,9 @@ export type ReferencedMessages = {
   readonly pins: PinsRecord;
   /** All of the conversation, if an operation opens another one. */
   readonly escalations: ReadonlyMap<number, EscalationRecord>;
-  readonly alerts: ReadonlyMap<number, AlertRecord>;
+  readonly alerts: ReadonlyMap<number, PageRecord>;
+  /** Numbers of the messages with a `firing` row. */
+  readonly firing: ReadonlySet<number>;
   /** The earlier acknowledgements of the people who acknowledge, by `acknowledgementName`. */
   readonly acknowledged: ReadonlySet<string>;
 };
@@ -34,6 +36,7 @@ export const nothingReferenced: ReferencedMessages = {
   pins: noPins,
   escalations: new Map(),
   alerts: new Map(),
+  firing: new Set(),
   acknowledged: new Set(),
 };
 
@@ -137,6 +140,7 @@ export async function readReferenced(
       escalations.map(({ key, value }) => [Number(decodeKey(key)[3]), tables.escalation.decode(value)]),
     ),
     alerts: new Map(alerts.map(({ key, value }) => [Number(decodeKey(key)[3]), tables.alert.decode(value)])),
+    firing: new Set(rows.flatMap(({ key }) => (tables.firing.has(key) ? tables.firing.partsOf(key)[1] : []))),
     acknowledged: new Set(
       answers.filter((_, i) => found[i]?.[0]).map(({ seq, number }) => acknowledgementName(seq, number)),
     ),
@@ -150,5 +154,8 @@ function escalationRequests(id: string, operations: readonly LogOperation[]): re
   return [
     ...(opens ? [tables.escalation.range(id)] : []),
     ...seqs.flatMap((seq) => [{ key: tables.escalation.key(id, seq) }, { key: tables.alert.key(id, seq) }]),
+    ...operations.flatMap((one) =>
+      one.type === 'answerUrgent' ? { key: tables.firing.key(id, one.seq) } : [],
+    ),
   ];
 }

@@ -46,7 +46,10 @@ export class UrgentChanges {
       throw new ChatError('URGENT_OPEN_TOO_MANY');
   }
 
-  open({ seq, createTime }: Message, { addressed, steps, repeatSeconds, alert }: NewEscalation): void {
+  open(
+    { seq, createTime }: Message,
+    { addressed, steps, repeatSeconds, alert, isFiring }: NewEscalation,
+  ): void {
     const { now } = this.base;
     // A step without delay notifies the same people.
     const begun = steps[0]?.afterSeconds === 0 ? [] : [{ number: 1, step: 0, dueTime: now }];
@@ -69,6 +72,7 @@ export class UrgentChanges {
     const pagesLeft = alert.pageAgainSeconds > 0 ? urgentLimits.maxPagesAgain : 0;
     this.rows.changeAlert(seq, () => ({ ...alert, pagesLeft, lastAttempt: 0 }));
     this.rows.putHistory(seq, createTime);
+    if (isFiring) this.rows.setFiring(seq, true);
   }
 
   answer(operation: AnswerUrgent, person: number, moderates: boolean): void {

@@ -18,6 +18,7 @@ export function alertKeys(id: string, seq: number, createTime: number, urgent: S
   return [
     (urgent.reopenTime === undefined ? tables.escalation : tables.reopening).key(id, seq),
     tables.alert.key(id, seq),
+    tables.firing.key(id, seq),
     tables.alertHistory.key(id, createTime, seq),
     ...(since === undefined ? [] : [tables.unresolved.key(id, since, seq)]),
   ];

@@ -6,7 +6,7 @@ import type { Time } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
 import { urgentIn } from '../../message-log/message-content.js';
 import { historyOf, unresolvedSince } from '../../tables/alert-tables.js';
-import type { AlertRecord } from '../../tables/alert-tables.js';
+import type { PageRecord } from '../../tables/alert-tables.js';
 import type { StoredUrgent } from '../../tables/stored-content.js';
 import { tables } from '../../tables/tables.js';
 import { eventRecord, timelinePosition } from '../../tables/timeline-records.js';
@@ -29,7 +29,7 @@ const phaseFields = ['endedBy', 'endTime', 'snoozed', 'reopenTime'];
 const maxNamed = 10;
 
 /** For a message that was imported, or sent before schema 7. No opening of it had this many attempts. */
-const untracked: AlertRecord = {
+const untracked: PageRecord = {
   lastAttempt: 100,
   teams: [],
   pageAgainSeconds: 0,
@@ -42,7 +42,8 @@ const untracked: AlertRecord = {
 export class UrgentRows {
   /** Those that this commit has changed; undefined: ended. */
   private readonly escalations = new Map<number, EscalationRecord | undefined>();
-  private readonly alerts = new Map<number, AlertRecord>();
+  private readonly alerts = new Map<number, PageRecord>();
+  private readonly firing = new Map<number, boolean>();
   /** The acknowledgements that this commit writes. */
   private readonly acknowledged = new Set<string>();
 
@@ -113,6 +114,18 @@ export class UrgentRows {
     if (urgent.reopenTime !== undefined) this.messages.remove(tables.reopening.key(id, seq));
   }
 
+  isFiring(seq: number): boolean {
+    return this.firing.get(seq) ?? this.base.named.firing.has(seq);
+  }
+
+  setFiring(seq: number, isSo: boolean): void {
+    if (this.isFiring(seq) === isSo) return;
+    const key = tables.firing.key(this.base.conversationId, seq);
+    this.firing.set(seq, isSo);
+    if (isSo) this.messages.put(key, tables.firing.encode({}));
+    else this.messages.remove(key);
+  }
+
   setReachedNobody(seq: number, isSo: boolean): void {
     const { reachedNobody = false, ...rest } = this.summary(seq);
     if (reachedNobody !== isSo) this.update(seq, isSo ? { reachedNobody: true } : {}, rest);
@@ -129,12 +142,12 @@ export class UrgentRows {
     else this.messages.remove(key);
   }
 
-  alert(seq: number): AlertRecord | undefined {
+  alert(seq: number): PageRecord | undefined {
     return this.alerts.get(seq) ?? this.base.named.alerts.get(seq);
   }
 
   /** Creates the message's `alert` row if it has none, and changes it. Needs schema 7. */
-  changeAlert(seq: number, change: (before: AlertRecord) => Partial<AlertRecord> = () => ({})): void {
+  changeAlert(seq: number, change: (before: PageRecord) => Partial<PageRecord> = () => ({})): void {
     const before = this.alert(seq) ?? untracked;
     this.setAlert(seq, { ...before, ...change(before) });
   }
@@ -183,7 +196,7 @@ export class UrgentRows {
     this.messages.put(key, tables.acknowledgement.encode({ time: this.base.now }));
   }
 
-  private setAlert(seq: number, record: AlertRecord): void {
+  private setAlert(seq: number, record: PageRecord): void {
     this.alerts.set(seq, record);
     this.messages.put(tables.alert.key(this.base.conversationId, seq), tables.alert.encode(record));
   }

@@ -1,36 +1,57 @@
-/** What a request says about an alert, or about a group of alerts that are reported together. */
-export type Alert = {
-  /** The same in all requests about it. */
-  readonly subject: string;
+import type { Time } from '../../../chat/context/types.js';
+
+/** What a source says about an alert, or about a group of alerts that it reports together. */
+export type AlertEvent = {
+  /** 'acknowledge': somebody has taken it in the monitoring tool. 'note': a comment on it. Neither starts a page. */
+  readonly action: 'trigger' | 'acknowledge' | 'resolve' | 'note';
+  /** The same in all events about the alert. */
+  readonly key: string;
   /**
-   * Labels that all its alerts have, if `subject` alone may not tell it from others. They become fewer when an alert joins,
-   * and more when one ends.
+   * Labels that all of a group's alerts have, if `key` alone may not tell it from other groups. They become fewer when an
+   * alert joins, and more when one ends.
    */
-  readonly labels: readonly string[];
-  readonly resolved: boolean;
-  /** Somebody has acknowledged it in the monitoring tool. This ends its page, and never starts one. */
-  readonly acknowledged?: boolean;
-  /** The sender rates it below an error, so it is posted without a page. */
-  readonly quiet?: boolean;
-  /** What looks like a repeat can be another outage: the key is a guess, or the sender does not retry a lost recovery. */
-  readonly uncertain?: boolean;
-  /** The sender rates it above an error. An alert that becomes critical pages again. */
-  readonly critical?: boolean;
-  /** Number of alerts that fire. */
-  readonly count: number;
-  /** Ids of those that fire, if the sender has any. An alert that fires again later has another one. */
-  readonly ids: readonly string[];
-  /** The same of those that have ended, once all have. */
-  readonly ended?: readonly string[];
+  readonly sharedLabels?: readonly string[];
+  /** Number of alerts that fire. Default: 1. */
+  readonly count?: number;
+  /** IDs of the alerts that fire, or that a recovery ends. An alert that fires again usually has another one. */
+  readonly ids?: readonly string[];
+  /** No later outage has these IDs, so a trigger that follows their recovery is a late copy. */
+  readonly hasUniqueIds?: boolean;
+  /** Like `ids`, but the same in each outage. */
+  readonly names?: readonly string[];
+  /** When the latest of its alerts began and ended, by the source's clock. */
+  readonly startTime?: Time;
+  readonly endTime?: Time;
+  /** What looks like a repeat can be another outage: the key is a guess, or the source doesn't retry a lost recovery. */
+  readonly isUncertain?: boolean;
+  /** An alert that becomes critical pages again. */
+  readonly isCritical?: boolean;
+  /** A recovery is ignored unless the alert is firing. Otherwise, it is posted. */
+  readonly needsTrigger?: boolean;
+  /** A new text is posted as a reply, and doesn't replace the earlier one. */
+  readonly addsText?: boolean;
 };
 
-/** A request to a webhook, whatever its form was. */
-export type IncomingPost = {
-  /** In Holdfast's markup, and short enough for a message. */
-  readonly text: string;
-  readonly alert?: Alert | undefined;
-  /** Its sender or payload shows that a monitoring tool sent it. Without `alert`, it pages as an alert without a key. */
-  readonly monitoring?: boolean;
-  /** Number of the message in whose thread it belongs; 0: none. */
-  readonly thread: number;
+/** What the rules make of a trigger. */
+export type Plan = {
+  /** When to page. 'quiet': not at all, and the next trigger that pages is news. 'unchanged': the sender can't page. */
+  readonly page: Time | 'quiet' | 'unchanged';
+  /** When to resolve the alert unless another trigger comes first. */
+  readonly resolveTime?: Time | undefined;
 };
+
+/** An event with its message. A plain post has no event, and needs a `messageKey`. */
+export type Report = {
+  readonly event?: AlertEvent | undefined;
+  /** In Holdfast's markup, and short enough for a message. Can be empty for an acknowledgment or a recovery. */
+  readonly text: string;
+  /** Number of the message in whose thread a new message belongs. */
+  readonly thread?: number;
+  /** Finds the message in place of the event's key. `once`: milliseconds for which further reports with it do nothing. */
+  readonly messageKey?: { readonly key: string; readonly once?: number } | undefined;
+  readonly plan: Plan;
+};
+
+export function singleAlert(key: string, hasRecovered: boolean): AlertEvent {
+  return { action: hasRecovered ? 'resolve' : 'trigger', key };
+}

@@ -9,19 +9,18 @@ import { tables } from '../../../chat/tables/tables.js';
 import { isUrgencyRefused } from '../../../chat/urgent/urgent-messages.js';
 import { chargeUrgentSend, urgentSendName } from '../../../chat/urgent/urgent-rate.js';
 import { stormLimits } from '../../../model/bots.js';
-import { isUnresolved } from '../../../model/content/urgent-actions.js';
 import type { UrgentState } from '../../../model/content/urgent.js';
 import { CoveredAlerts } from './covered-alerts.js';
 import { MergedAlerts } from './merged-alerts.js';
 import { alertTables } from './tables.js';
+import type { AlertSender, PageLimit } from './alert-sender.js';
+import { readRow } from '../../../chat/store-access/read-rows.js';
+import { alertLimits } from '../../../model/content/alert-limits.js';
 
 export type AlertRequest = SendRequest & { readonly target: { readonly conversationId: string } };
 
 /** `pages`: the message is urgent, or merged into a storm's page. */
 export type SentAlert = { readonly message: Message; readonly pages: boolean };
-
-/** A bot's alerts beyond `most` within so many milliseconds are merged. */
-export type PageLimit = { readonly most: number; readonly within: number };
 
 const warning = "⚠️ This alert couldn't be sent as urgent, so it won't ring or escalate.";
 const causes: Partial<Record<string, string>> = {
@@ -33,30 +32,30 @@ const causes: Partial<Record<string, string>> = {
 };
 
 /**
- * Sends and ends the pages of webhooks. An alert is known by the number of its message, whether that is urgent or merged into
+ * Sends and ends the pages of alerts. An alert is known by the number of its message, whether that is urgent or merged into
  * a storm's page. Each method can be repeated.
  */
-export class UrgentAlerts {
+export class AlertPages {
   private readonly merged: MergedAlerts;
   private readonly covered: CoveredAlerts;
   /** By bot: the sends that are being counted on this node. */
   private readonly charging = new Map<string, Set<string>>();
 
-  constructor(
-    private readonly core: Pick<Core, 'context' | 'messages' | 'changes' | 'urgent'>,
-    private readonly ownPages: PageLimit = stormLimits.ownPages,
-  ) {
+  constructor(private readonly core: Pick<Core, 'context' | 'messages' | 'changes' | 'urgent'>) {
     this.merged = new MergedAlerts(core.context);
     this.covered = new CoveredAlerts(core.context);
   }
 
   /** In a storm, merges the alert. If its urgency is refused for another reason, a warning follows the ordinary message. */
-  async send(bot: Caller, request: AlertRequest): Promise<SentAlert> {
+  async send(
+    { caller: bot, ownPages = stormLimits.ownPages }: AlertSender,
+    request: AlertRequest,
+  ): Promise<SentAlert> {
     const { context, messages } = this.core;
     const canMerge = await hasSchema(context.store, alertTables.storm.sinceSchema);
     let message: Message;
     try {
-      const isAlone = !canMerge || (await this.reservePage(bot, request));
+      const isAlone = !canMerge || (await this.reservePage(bot, request, ownPages));
       message = await messages.send(
         bot,
         isAlone ? { ...request, content: { type: 'urgent', mode: 'any' } } : request,
@@ -86,34 +85,49 @@ export class UrgentAlerts {
     return { message, pages: true };
   }
 
-  /** Undefined if the message is gone, or `seq` is 0. One in an unreadable pack counts as expired, so its alert rings again. */
-  async stateOf(bot: Caller, conversationId: string, seq: number): Promise<UrgentState | undefined> {
+  /**
+   * Undefined if the message is gone, or `seq` is 0. A page that is in an unreadable pack, or has dropped off the list of
+   * unresolved alerts, counts as expired. So its alert rings again.
+   */
+  async stateOf(sender: AlertSender, seq: number): Promise<UrgentState | undefined> {
     if (seq === 0) return undefined;
-    const found = await this.find(bot, conversationId, seq);
+    const { caller: bot, groupId } = sender;
+    const found = await this.find(bot, groupId, seq);
     if (!found) return 'expired';
     const [message] = found;
     if (!message || message.deleted) return undefined;
-    if (message.content?.type === 'urgent') return message.content.state;
-    const state = await this.merged.stateOf(conversationId, bot.accountId, seq);
-    const covered =
-      state === 'open' ? undefined : await this.covered.find(conversationId, bot.accountId, seq);
-    return covered ? ((await this.stateOf(bot, conversationId, covered.record.pageSeq)) ?? state) : state;
+    if (message.content?.type === 'urgent') {
+      const { state, endTime = Infinity, reopenTime } = message.content;
+      const isOld = this.core.context.now() - endTime > alertLimits.botListedSeconds * 1_000;
+      const isForgotten =
+        isOld && reopenTime === undefined && !(await this.isListed(groupId, bot.accountId, seq));
+      return isForgotten && state !== 'resolved' ? 'expired' : state;
+    }
+    const state = await this.merged.stateOf(groupId, bot.accountId, seq);
+    const covered = state === 'open' ? undefined : await this.covered.find(groupId, bot.accountId, seq);
+    return covered ? ((await this.stateOf(sender, covered.record.pageSeq)) ?? state) : state;
   }
 
-  async resolve(bot: Caller, conversationId: string, seq: number): Promise<void> {
-    await this.end(bot, conversationId, seq, 'resolve');
+  /** Whether the alert's own page, or its storm's, stays on the list of unresolved alerts until the alert recovers. */
+  async isListed(groupId: string, botId: string, seq: number): Promise<boolean> {
+    const pageSeq = (await this.covered.find(groupId, botId, seq))?.record.pageSeq ?? seq;
+    return (await readRow(this.core.context.store, tables.firing.at(groupId, pageSeq))) !== undefined;
   }
 
-  /** A newer message pages for the alert, so no later request can resolve this one. */
-  async supersede(bot: Caller, conversationId: string, seq: number): Promise<void> {
-    await this.end(bot, conversationId, seq, 'supersede');
+  async resolve({ caller, groupId }: AlertSender, seq: number): Promise<void> {
+    await this.end(caller, groupId, seq, 'resolve');
   }
 
-  async acknowledge(bot: Caller, conversationId: string, seq: number): Promise<void> {
-    await this.end(bot, conversationId, seq, 'acknowledgeAtSource');
+  /** A newer message pages for the alert, so no later event can resolve this one. */
+  async supersede({ caller, groupId }: AlertSender, seq: number): Promise<void> {
+    await this.end(caller, groupId, seq, 'supersede');
   }
 
-  /** Does nothing if the page is resolved, stopped or gone. A storm's page goes on for its other alerts. */
+  async acknowledge({ caller, groupId }: AlertSender, seq: number): Promise<void> {
+    await this.end(caller, groupId, seq, 'acknowledgeAtSource');
+  }
+
+  /** Does nothing if the page is resolved or gone. A storm's page goes on for its other alerts. */
   private async end(
     bot: Caller,
     conversationId: string,
@@ -128,7 +142,7 @@ export class UrgentAlerts {
       await this.covered.remove(conversationId, bot.accountId, seq, async (pageSeq) =>
         this.end(bot, conversationId, pageSeq, action),
       );
-    } else if (isUnresolved(message.content) && !message.deleted)
+    } else if (message.content.state !== 'resolved' && !message.deleted)
       await unlessUnreadable(this.core.urgent[action](bot, { conversationId, seq }));
   }
 
@@ -141,7 +155,11 @@ export class UrgentAlerts {
   }
 
   /** Whether the alert gets a page of its own. Throws URGENT_RATE_EXCEEDED if other sends have used up the bot's pages. */
-  private async reservePage({ accountId }: Caller, request: AlertRequest): Promise<boolean> {
+  private async reservePage(
+    { accountId }: Caller,
+    request: AlertRequest,
+    ownPages: PageLimit,
+  ): Promise<boolean> {
     const { context } = this.core;
     const { conversationId } = request.target;
     if ((await context.store.count(tables.escalation.range(conversationId))) >= stormLimits.maxOpen)
@@ -149,10 +167,10 @@ export class UrgentAlerts {
     const name = urgentSendName(conversationId, request);
     const names = this.charging.get(accountId) ?? new Set<string>();
     // These will use up the pages, and a whole burst would contend for one record.
-    if (names.size >= this.ownPages.most && !names.has(name)) return false;
+    if (names.size >= ownPages.most && !names.has(name)) return false;
     this.charging.set(accountId, names.add(name));
     try {
-      await chargeUrgentSend(context, accountId, name, this.ownPages);
+      await chargeUrgentSend(context, accountId, name, ownPages);
       return true;
     } finally {
       if (names.delete(name) && names.size === 0) this.charging.delete(accountId);

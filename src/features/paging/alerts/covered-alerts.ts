@@ -4,8 +4,10 @@ import { deleteRows, transact } from '../../../chat/store-access/transaction.js'
 import type { RowOf } from '../../../chat/tables/table.js';
 import { mergedBetween } from './merged-alerts.js';
 import type { Storm } from './merged-alerts.js';
-import { postLifetime } from './post-steps.js';
+import { alertLifetime } from './alert-record.js';
 import { alertTables } from './tables.js';
+import type { StormId } from './tables.js';
+import { tables } from '../../../chat/tables/tables.js';
 
 const { covered, merged } = alertTables;
 const rowsPerCommit = 100;
@@ -21,9 +23,11 @@ export class CoveredAlerts {
   async add({ parts: id, record: { pageSeq, lastSeq } }: Storm): Promise<boolean> {
     const { store, now } = this.context;
     const [oldest] = await read(store, [covered.range(...id)]);
+    const old = oldest.filter(({ record }) => now() - record.time > alertLifetime);
+    const listed = await this.listedPages(id, old);
     await deleteRows(
       store,
-      oldest.filter(({ record }) => now() - record.time > postLifetime),
+      old.filter(({ record }) => !listed.has(record.pageSeq)),
     );
     const seqs = (await readRows(store, mergedBetween(id, 0, lastSeq))).map(({ parts }) => parts[3]);
     const record = { pageSeq, firstSeq: seqs[0] ?? 0, lastSeq, time: now() };
@@ -34,6 +38,11 @@ export class CoveredAlerts {
         tx.useReserve();
       });
     return (await readRows(store, covered.range(...id))).some((row) => row.record.pageSeq === pageSeq);
+  }
+
+  /** Whether one of the storm's pages is still listed as firing. */
+  async hasListed({ parts: id }: Storm): Promise<boolean> {
+    return (await this.listedPages(id, await readRows(this.context.store, covered.range(...id)))).size > 0;
   }
 
   async find(groupId: string, botId: string, seq: number): Promise<RowOf<typeof covered> | undefined> {
@@ -72,5 +81,15 @@ export class CoveredAlerts {
       tx.delete(row);
       tx.useReserve();
     });
+  }
+
+  private async listedPages(
+    [groupId]: StormId,
+    rows: readonly RowOf<typeof covered>[],
+  ): Promise<ReadonlySet<number>> {
+    const places = [...new Set(rows.map(({ record }) => record.pageSeq))].map((seq) =>
+      tables.firing.at(groupId, seq),
+    );
+    return new Set((await read(this.context.store, places)).flatMap((row) => row?.parts[1] ?? []));
   }
 }

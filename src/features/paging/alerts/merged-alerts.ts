@@ -7,7 +7,7 @@ import type { RowOf, RowRange } from '../../../chat/tables/table.js';
 import { stormLimits } from '../../../model/bots.js';
 import type { UrgentState } from '../../../model/content/urgent.js';
 import { hour } from '../../../platform/time/durations.js';
-import { hashOf } from './post-steps.js';
+import { hashOf } from './alert-record.js';
 import { alertTables } from './tables.js';
 import type { StormId } from './tables.js';
 

@@ -13,16 +13,16 @@ import { stormLimits } from '../../../model/bots.js';
 import { urgentLimits } from '../../../model/content/urgent.js';
 import type { UrgentState } from '../../../model/content/urgent.js';
 import type { KeyRange } from '../../../storage/kv/store.js';
-import type { Notices } from '../notices/notices.js';
 import { botCaller } from '../../integrations/bots/accounts/bot-caller.js';
 import { CoveredAlerts } from './covered-alerts.js';
 import { mergedBetween, noPage } from './merged-alerts.js';
 import type { Storm } from './merged-alerts.js';
-import { postLifetime } from './post-steps.js';
+import { alertLifetime } from './alert-record.js';
 import { isLimit, sendWarning } from './alert-pages.js';
 import { alertTables } from './tables.js';
 import type { StormRecord } from './tables.js';
 import { isCovered } from './window-cover.js';
+import type { OwnerNotices } from './owner-notices.js';
 
 /** Milliseconds between edits of a new page. The interval grows with the page's age, so that it never runs out of edits. */
 const editInterval = 2_000;
@@ -30,7 +30,7 @@ const editInterval = 2_000;
 const lockedOut = ['CONVERSATION_NOT_FOUND', 'CONVERSATION_CLOSED', 'GROUP_ARCHIVED', 'SILENCED'];
 
 export type StormDependencies = Pick<Core, 'context' | 'accesses' | 'messages' | 'changes' | 'urgent'> & {
-  readonly notices: Notices;
+  readonly ownerNotices: OwnerNotices;
 };
 
 /** Pages for merged alerts. */
@@ -42,7 +42,8 @@ export class StormPages {
     const { context } = this.parts;
     const { parts: id, record } = storm;
     if (record.lastSeq === 0 && (await context.store.count(mergedBetween(id))) === 0) {
-      if (confirmedTime(context) - record.time > postLifetime) await this.drop(storm);
+      const isOld = confirmedTime(context) - record.time > alertLifetime;
+      if (isOld && !(await new CoveredAlerts(context).hasListed(storm))) await this.drop(storm);
       return false;
     }
     const bot = await botCaller(context.store, id[1]);
@@ -85,7 +86,7 @@ export class StormPages {
       replyTo: first && !first.threadSeq ? first.seq : 0,
     };
     const page = async (to: readonly string[]): Promise<Message> =>
-      messages.send(bot, { ...request, content: { type: 'urgent', mode: 'any', to } });
+      messages.send(bot, { ...request, isFiring: true, content: { type: 'urgent', mode: 'any', to } });
     const named = audience !== '' && first ? namesIn(first) : [];
     try {
       const { seq } = await page(named).catch(async (error: unknown) => {
@@ -106,7 +107,9 @@ export class StormPages {
         : "won't ring or escalate";
       const text = `⚠️ The latest alerts couldn't be sent as urgent. They ${outcome}.`;
       await sendWarning(messages, bot, { ...request, text }, error.reason);
-      if (!isLimit(error)) await this.close(storm, 'expired');
+      if (isLimit(error)) return;
+      await this.parts.ownerNotices.tellRefused(bot.accountId, conversationId);
+      await this.close(storm, 'expired');
     }
   }
 
@@ -120,9 +123,9 @@ export class StormPages {
       // A person who resolves the page has dealt with its alerts until they fire again.
       const isByHand =
         state === 'resolved' && page?.content?.type === 'urgent' && page.content.endedBy !== page.sender;
-      if (isByHand || state === 'acknowledged' || state === 'expired') {
+      if (isByHand || state !== 'resolved') {
         const isFiring = await new CoveredAlerts(context).add(storm);
-        if (!isFiring && state === 'acknowledged') {
+        if (!isFiring && !isByHand && page && !page.deleted) {
           await urgent.resolve(bot, target);
           return this.close(storm, 'resolved');
         }
@@ -190,14 +193,13 @@ export class StormPages {
 
   /** Reports the alerts that no page has covered. */
   private async tellOwners({ parts: id, record }: Storm): Promise<void> {
-    const { context, notices } = this.parts;
+    const { context, ownerNotices } = this.parts;
     const waiting = mergedBetween(id, record.pageSeq === 0 ? 0 : record.lastSeq);
     const [[first]] = await read(context.store, [waiting.first(1)]);
     if (!first) return;
     const [conversationId, , , seq] = first.parts;
-    const owners = [...(await notices.channelOwners(conversationId)), ...(await notices.workspaceOwners())];
     const notice = { id: `storm-${conversationId}-${seq}`, conversationId, seq, isPersonal: false };
-    await notices.tell(owners, { ...notice, kind: 'page-unreached' });
+    await ownerNotices.tell({ ...notice, kind: 'page-unreached' });
   }
 
   private async drop(storm: Storm): Promise<void> {

@@ -5,47 +5,9 @@ import { defineTable } from '../../../chat/tables/table.js';
 import type { RowOf } from '../../../chat/tables/table.js';
 import { alertSourceKinds } from '../../../model/content/monitors.js';
 import type { AlertSourceKind } from '../../../model/content/monitors.js';
+import { alertRecord } from './alert-record.js';
 
-const { text, number, flag, listOf, oneOf } = kinds;
-
-/** Of a subject whose alerts are urgent. */
-export type AlertUrgency = {
-  /** What the record's step has yet to do: make its message or reply urgent, or resolve `urgentSeq`. */
-  readonly urgentAction: '' | 'ring' | 'resolve';
-  /** The latest urgent or merged message; 0: none. No earlier one is open. */
-  readonly urgentSeq: number;
-  /** The alerts that need not ring again: hashes of their ids or, if the sender has none, their number. */
-  readonly urgentIds: readonly string[];
-  readonly urgentCount: number;
-};
-
-/** A message of a bot's webhook that later requests can concern. */
-export type PostRecord = Partial<AlertUrgency> & {
-  /** Names the steps of this record in the ids of messages and edits. */
-  readonly id: string;
-  /** Increases with each step. */
-  readonly step: number;
-  /** Number of the message; 0: not sent yet. */
-  readonly seq: number;
-  /** The group's last message before this step. */
-  readonly knownSeq: number;
-  /** The first message of its thread; 0: none. */
-  readonly thread: number;
-  /** The text that this step has yet to send or to edit in, and a reply that it has yet to send; '': none. */
-  readonly text: string;
-  readonly reply: string;
-  /** Hash of the latest text. */
-  readonly hash: string;
-  readonly resolved: boolean;
-  /** See `Alert` in incoming-post.ts. */
-  readonly labels: readonly string[];
-  readonly count: number;
-  /** Of all alerts that the message has reported as firing. */
-  readonly known: readonly string[];
-  /** Time of the last request that was noted, and of the last message or reply. */
-  readonly time: Time;
-  readonly wakeTime: Time;
-};
+const { text, number, oneOf } = kinds;
 
 /** The page that a bot's merged alerts share. */
 export type StormRecord = {
@@ -80,42 +42,13 @@ export type WindowRecord = {
 /** `audience`: a hash of the people whom the storm's alerts mention; '': nobody. */
 export type StormId = [groupId: string, botId: string, audience: string];
 
-export type PostRow = RowOf<typeof alertTables.post>;
+export type AlertRow = RowOf<typeof alertTables.post>;
 
 export const alertTables = {
-  /** `subject`, `id`: hashes (tracked-posts.ts). */
+  /** `subject`, `id`: hashes (find-alert.ts). */
   post: defineTable({
     key: keyIn.user<[subject: string, id: string]>('wa'),
-    record: defineRecord<PostRecord>(
-      'post of a webhook',
-      2,
-      {
-        id: text,
-        step: number,
-        seq: number,
-        knownSeq: number,
-        thread: number,
-        text,
-        reply: text,
-        hash: text,
-        resolved: flag,
-        labels: listOf(text),
-        count: number,
-        known: listOf(text),
-        time: number,
-        wakeTime: number,
-        urgentAction: oneOf('', 'ring', 'resolve'),
-        urgentSeq: number,
-        urgentIds: listOf(text),
-        urgentCount: number,
-      },
-      {
-        urgentAction: { since: 2, before: undefined },
-        urgentSeq: { since: 2, before: undefined },
-        urgentIds: { since: 2, before: undefined },
-        urgentCount: { since: 2, before: undefined },
-      },
-    ),
+    record: alertRecord,
     sinceSchema: 4,
     export: false,
   }),
@@ -140,7 +73,7 @@ export const alertTables = {
     sinceSchema: 8,
     backup: false,
   }),
-  /** Written by the feature `monitors`, and declared here because webhooks obey it. */
+  /** Written by the feature `monitors`, and declared here because all alerts obey it. */
   window: defineTable({
     key: keyIn.bots<[groupId: string, id: string]>('mw'),
     record: defineRecord<WindowRecord>('maintenance window', 1, {

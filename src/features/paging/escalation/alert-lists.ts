@@ -24,7 +24,7 @@ const maxNamed = 5;
 export class AlertLists {
   constructor(private readonly parts: Pick<Core, 'context' | 'accesses' | 'views'>) {}
 
-  /** Those that ring, will page again, or were acknowledged or expired lately. Leaves out archived channels. */
+  /** Those that ring, will page again, still fire, or were acknowledged or expired lately. Leaves out archived channels. */
   async unresolved(caller: Caller, conversationId?: string): Promise<UnresolvedAlerts> {
     const { store, now } = this.parts.context;
     const { maxUnresolved, botListedSeconds } = alertLimits;
@@ -39,16 +39,19 @@ export class AlertLists {
             tables.escalation.range(id).last(maxUnresolved + 1),
             tables.reopening.range(id).last(maxUnresolved + 1),
             tables.unresolved.between([id, since], [id, Number.MAX_SAFE_INTEGER]).last(maxUnresolved + 1),
+            tables.firing.range(id).last(maxUnresolved + 1),
           ] as const,
       ),
     );
     // Ringing ones first, and those that will ring again next. Only the rest can be in a bucket.
     const found = conversations.flatMap(({ id, readable }, i) => {
-      const [group, open = [], waiting = [], ended = []] = rows[i] ?? [];
+      const [group, open = [], waiting = [], ended = [], firing = []] = rows[i] ?? [];
       const ranked = [
         ...ended.flatMap(({ parts: [, time, seq], record }) =>
           record.until > now() ? { seq, time, rank: 2 } : [],
         ),
+        // No number of newer alerts that have ended may hide one that still fires.
+        ...firing.map(({ parts: [, seq] }) => ({ seq, time: Number.MAX_SAFE_INTEGER, rank: 2 })),
         ...waiting.map(({ parts: [, seq] }) => ({ seq, time: 0, rank: 1 })),
         ...open.map(({ parts: [, seq], record }) => ({ seq, time: record.startTime, rank: 0 })),
       ];
@@ -132,6 +135,7 @@ export class AlertLists {
         return [
           tables.escalation.at(access.id, seq),
           isEach ? tables.urgentRecipients.range(access.id, seq) : undefined,
+          tables.firing.at(access.id, seq),
         ] as const;
       }),
     );
@@ -144,7 +148,7 @@ export class AlertLists {
     return messages.flatMap((message, i) => {
       const { content: urgent, senderId: sender, createTime } = message;
       if (urgent?.type !== 'urgent') return [];
-      const [[open, lists = []] = [], numbers = []] = [rows[i], waiting[i]];
+      const [[open, lists = [], firing] = [], numbers = []] = [rows[i], waiting[i]];
       const { acknowledgedBy, acknowledgeTime = 0 } = firstAcknowledgement(urgent);
       const holder = urgent.state === 'acknowledged' ? urgent.endedBy : open ? undefined : acknowledgedBy;
       const secondsToAcknowledge = secondsUntil(acknowledgeTime, createTime);
@@ -162,7 +166,14 @@ export class AlertLists {
         ...(next !== undefined && { nextStepTime: next }),
         ...(secondsToAcknowledge !== undefined && { secondsToAcknowledge }),
         ...(secondsToResolve !== undefined && { secondsToResolve }),
-        actions: allowed.of({ seq: message.seq, urgent, sender, row: open?.record, isRecipient }),
+        actions: allowed.of({
+          seq: message.seq,
+          urgent,
+          sender,
+          row: open?.record,
+          isRecipient,
+          isFiring: firing !== undefined,
+        }),
       };
     });
   }

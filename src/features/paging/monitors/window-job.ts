@@ -11,15 +11,14 @@ import type { Background } from '../../../chat/tasks/background.js';
 import { SingletonJob } from '../../../chat/tasks/singleton-job.js';
 import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
 import type { ChangeBatch } from '../../../storage/kv/store.js';
-import { TrackedPosts } from '../alerts/tracked-posts.js';
-import type { WebhookDependencies } from '../alerts/tracked-posts.js';
 import { alertTables } from '../alerts/tables.js';
 import type { WindowRecord } from '../alerts/tables.js';
 import { coveredUntil, isActive } from '../alerts/window-cover.js';
-import type { Notices } from '../notices/notices.js';
 import type { HeartbeatSender } from './heartbeat-sender.js';
 import { isPassing } from './is-passing.js';
 import type { WindowSnoozes } from './window-snoozes.js';
+import type { Alerts } from '../alerts/alerts.js';
+import type { OwnerNotices } from '../alerts/owner-notices.js';
 
 /** Milliseconds between runs, and between runs that fail. */
 const interval = 1_000;
@@ -27,12 +26,12 @@ const retryDelay = 5_000;
 /** Alerts that are paged at a time. */
 const width = 20;
 
-type Dependencies = WebhookDependencies &
-  Pick<Core, 'isMyTurn'> & {
-    readonly notices: Notices;
-    readonly sender: HeartbeatSender;
-    readonly snoozes: WindowSnoozes;
-  };
+type Dependencies = Pick<Core, 'context' | 'isMyTurn'> & {
+  readonly alerts: Alerts;
+  readonly ownerNotices: OwnerNotices;
+  readonly sender: HeartbeatSender;
+  readonly snoozes: WindowSnoozes;
+};
 
 type WindowRow = RowOf<typeof window>;
 type HeldRow = RowOf<typeof held>;
@@ -46,7 +45,6 @@ const { window, held, post } = alertTables;
 export class WindowJob implements Background {
   readonly ignoresMessages = true;
   private readonly job: SingletonJob;
-  private readonly tracked: TrackedPosts;
   /** Nothing is due while the time is in this range. */
   private idle: { readonly from: Time; readonly until: Time } | undefined;
   private changes = 0;
@@ -54,7 +52,6 @@ export class WindowJob implements Background {
   private covered = new Set<string>();
 
   constructor(private readonly parts: Dependencies) {
-    this.tracked = new TrackedPosts(parts);
     this.job = new SingletonJob(parts, {
       name: 'maintenance_windows',
       interval: (failures) => (failures > 0 ? retryDelay : interval),
@@ -158,7 +155,7 @@ export class WindowJob implements Background {
     }
     try {
       const { monitorId } = alert.record;
-      await this.tracked.pageHeld({ caller: bot, groupId, resolves: true, pages: true, monitorId }, row);
+      await this.parts.alerts.pageHeld({ caller: bot, groupId, monitorId }, row);
     } catch (error) {
       if (!isPassing(error)) await this.tellOwners(alert, row.record.seq);
       throw error;
@@ -166,11 +163,8 @@ export class WindowJob implements Background {
   }
 
   private async tellOwners({ parts, revision }: HeldRow, seq: number | undefined): Promise<void> {
-    const { context, notices } = this.parts;
     const [conversationId] = parts;
-    if ((await readRow(context.store, tables.groupHead.at(conversationId)))?.record.closed) return;
-    const owners = [...(await notices.channelOwners(conversationId)), ...(await notices.workspaceOwners())];
-    await notices.tell(owners, {
+    await this.parts.ownerNotices.tell({
       kind: 'page-unreached',
       id: `${parts.join()} ${revision}`,
       conversationId,

@@ -6,16 +6,16 @@ import type { TimelineRecord } from '../../../chat/tables/timeline-records.js';
 import type { ConditionDelivery } from '../../../model/content/condition-delivery.js';
 import type { Store } from '../../../storage/kv/store.js';
 import { alertTables } from '../alerts/tables.js';
-import type { PostRecord } from '../alerts/tables.js';
+import type { AlertRecord } from '../alerts/alert-record.js';
 
 /** Reads from the page's timeline whether a condition's alert has reached anybody. `post`: the condition's open row. */
 export async function readDelivery(
   store: Store,
   groupId: string,
-  post: PostRecord | undefined,
+  post: AlertRecord | undefined,
 ): Promise<ConditionDelivery> {
   if (!post?.seq || post.urgentAction === 'ring') return 'pending';
-  const { urgentSeq = 0, urgentCount = 0 } = post;
+  const { urgentSeq, urgentCount } = post;
   if (urgentCount === 0) return 'posted';
   const own = await readPage(store, groupId, urgentSeq);
   if (own) return own;

@@ -7,7 +7,7 @@ import { SingletonJob } from '../../../chat/tasks/singleton-job.js';
 import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
 import type { ChangeBatch, Key } from '../../../storage/kv/store.js';
 import { alertTables } from '../alerts/tables.js';
-import type { PostRow } from '../alerts/tables.js';
+import type { AlertRow } from '../alerts/tables.js';
 import type { AlertChannel } from './alert-channel.js';
 import { isAboutNode, isOpen, isRowOf } from './alert-posts.js';
 import type { AlertPosts } from './alert-posts.js';
@@ -198,7 +198,7 @@ function isSame(one: Condition, other: Condition): boolean {
 }
 
 /** A node that is down can't say whether its other problems have ended. */
-function hasEnded(row: PostRow, { all, announced, isSettled }: Health): boolean {
+function hasEnded(row: AlertRow, { all, announced, isSettled }: Health): boolean {
   const keepsOpen = (one: Condition): boolean =>
     isRowOf(row, one) || (one.id === 'NODE_DOWN' && isAboutNode(row, one.nodeId));
   return isSettled && !all.some(keepsOpen) && !announced.some(keepsOpen);

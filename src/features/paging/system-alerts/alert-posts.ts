@@ -5,13 +5,16 @@ import { hasSchema, requireSchema } from '../../../chat/store-access/schema.js';
 import { deleteIfUnchanged } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { hour } from '../../../platform/time/durations.js';
-import { hashOf } from '../alerts/post-steps.js';
-import { TrackedPosts } from '../alerts/tracked-posts.js';
-import type { Poster, WebhookDependencies } from '../alerts/tracked-posts.js';
+import { hashOf, isUnfinished } from '../alerts/alert-record.js';
 import { alertTables } from '../alerts/tables.js';
-import type { PostRecord, PostRow } from '../alerts/tables.js';
+import type { AlertRow } from '../alerts/tables.js';
 import { conditionText, resolvedText, resolvedWithoutText, testText } from './alert-texts.js';
 import type { Condition } from './health.js';
+import type { AlertRecord } from '../alerts/alert-record.js';
+import type { Core } from '../../../chat/chat-host.js';
+import type { Alerts } from '../alerts/alerts.js';
+import { singleAlert } from '../alerts/alert-event.js';
+import type { AlertSender } from '../alerts/alert-sender.js';
 
 /** Further critical conditions share one page. `within` is in milliseconds. */
 const ownPages = { most: 3, within: 10 * 60_000 };
@@ -23,50 +26,45 @@ const refreshInterval = 24 * hour;
 const sender = { accountId: systemAccountId, sessionId: '' };
 
 /** Whether the row belongs to a condition that has not ended. */
-export function isOpen({ record }: PostRow): boolean {
+export function isOpen({ record }: AlertRow): boolean {
   return !record.resolved && record.count > 0;
 }
 
-export function isRowOf({ record }: PostRow, condition: Pick<Condition, 'id' | 'nodeId'>): boolean {
+export function isRowOf({ record }: AlertRow, condition: Pick<Condition, 'id' | 'nodeId'>): boolean {
   return record.labels.join() === labelsOf(condition).map(hashOf).join();
 }
 
-export function isAboutNode({ record }: PostRow, nodeId: string): boolean {
+export function isAboutNode({ record }: AlertRow, nodeId: string): boolean {
   return record.labels.includes(hashOf(`node ${nodeId}`));
 }
 
-/** Posts conditions as an incoming webhook posts alerts. Its rows make each step happen once, on whichever node. */
+/** Turns conditions into the events of alerts, whose records make each step happen once, on whichever node. */
 export class AlertPosts {
-  private readonly tracked: TrackedPosts;
+  constructor(private readonly parts: Pick<Core, 'context' | 'changes'> & { readonly alerts: Alerts }) {}
 
-  constructor(private readonly parts: WebhookDependencies) {
-    this.tracked = new TrackedPosts(parts, ownPages);
-  }
-
-  async rows(): Promise<readonly PostRow[]> {
+  async rows(): Promise<readonly AlertRow[]> {
     return readRows(this.parts.context.store, alertTables.post.range(systemAccountId));
   }
 
   /** Completes the step in which a node was interrupted, if any. */
-  async resume(groupId: string, row: PostRow): Promise<void> {
-    await this.tracked.finish(posterIn(groupId, false), row);
+  async resume(groupId: string, row: AlertRow): Promise<void> {
+    if (isUnfinished(row.record)) await this.parts.alerts.reconcile(senderIn(groupId), row);
   }
 
   /** Posts a condition, or updates its message if that is due. `open`: the condition's row. */
-  async show(groupId: string, condition: Condition, open: PostRecord | undefined): Promise<void> {
+  async show(groupId: string, condition: Condition, open: AlertRecord | undefined): Promise<void> {
     const text = conditionText(condition);
     const quiet = condition.severity === 'warning';
     const hasPaged = (open?.urgentCount ?? 0) > 0;
     if (open && !this.isDue(open, text, quiet === hasPaged)) return;
-    // A quiet alert never pages, but it lets the next critical one page again.
-    const pages = quiet || (!hasPaged && (await this.hasRoomForPage(groupId)));
-    const labels = labelsOf(condition);
-    const alert = { subject: labels.join(), labels, resolved: false, quiet, count: 1, ids: [] };
-    await this.tracked.post(posterIn(groupId, pages), { text, alert, thread: 0 }, { kind: 'alert', alert });
+    const page = quiet ? 'quiet' : !hasPaged && (await this.hasRoomForPage(groupId)) ? 0 : 'unchanged';
+    const sharedLabels = labelsOf(condition);
+    const event = { action: 'trigger', key: sharedLabels.join(), sharedLabels } as const;
+    await this.parts.alerts.report(senderIn(groupId), { event, text, plan: { page } });
   }
 
   /** Marks a condition's message as resolved, and ends its page. `age`: milliseconds since the condition ended. */
-  async resolve(groupId: string, row: PostRow, age: number): Promise<void> {
+  async resolve(groupId: string, row: AlertRow, age: number): Promise<void> {
     const { changes, context } = this.parts;
     const request = { conversationId: groupId, seqs: [row.record.seq] };
     const [message] = (await unlessUnreadable(changes.get(sender, request))) ?? [];
@@ -74,32 +72,36 @@ export class AlertPosts {
       message && !message.deleted
         ? resolvedText(message.text, context.now() - age - message.createTime)
         : resolvedWithoutText;
-    const alert = { subject: '', labels: [], resolved: true, count: 0, ids: [] };
-    const tracking = { kind: 'alert', alert, place: row } as const;
-    await this.tracked.post(posterIn(groupId, false), { text, alert, thread: 0 }, tracking);
+    const report = { event: singleAlert('', true), text, plan: { page: 'unchanged' } } as const;
+    await this.parts.alerts.report(senderIn(groupId), report, { place: row });
   }
 
   /** Reports an outage that is over, unless a node has reported one since it began. Times are in milliseconds. */
   async showOutage(groupId: string, outage: Condition, duration: number, age: number): Promise<void> {
-    const post = { text: resolvedText(conditionText(outage), duration), thread: 0, monitoring: true };
-    await this.tracked.post(posterIn(groupId, false), post, { kind: 'once', subject: 'outage', within: age });
+    const text = resolvedText(conditionText(outage), duration);
+    const messageKey = { key: 'outage', once: age };
+    await this.parts.alerts.report(senderIn(groupId), { text, messageKey, plan: { page: 'unchanged' } });
   }
 
   /** Pages once for each ID. Returns the number of the message. */
   async test(groupId: string, id: string, requester: string): Promise<number> {
     await requireSchema(this.parts.context.store, tables.escalation.sinceSchema);
-    const tracking = { kind: 'once', subject: `test ${id}`, within: hour } as const;
-    return this.tracked.post(posterIn(groupId, true), { text: testText(requester), thread: 0 }, tracking);
+    const report = {
+      text: testText(requester),
+      messageKey: { key: `test ${id}`, once: hour },
+      plan: { page: 0 },
+    };
+    return this.parts.alerts.report(senderIn(groupId), report);
   }
 
   /** Deletes the rows that no retry needs anymore. */
-  async prune(rows: readonly PostRow[]): Promise<void> {
+  async prune(rows: readonly AlertRow[]): Promise<void> {
     const { store, now } = this.parts.context;
     for (const row of rows)
       if (!isOpen(row) && now() - row.record.time > hour) await deleteIfUnchanged(store, row);
   }
 
-  private isDue({ hash, time, wakeTime }: PostRecord, text: string, isOtherSeverity: boolean): boolean {
+  private isDue({ hash, time, wakeTime }: AlertRecord, text: string, isOtherSeverity: boolean): boolean {
     const now = this.parts.context.now();
     const wait = Math.max(editInterval, Math.abs(now - wakeTime) / 8);
     if (hashOf(text) === hash) return Math.abs(now - time) >= refreshInterval;
@@ -115,8 +117,8 @@ export class AlertPosts {
   }
 }
 
-function posterIn(groupId: string, pages: boolean): Poster {
-  return { caller: sender, groupId, resolves: true, pages };
+function senderIn(groupId: string): AlertSender {
+  return { caller: sender, groupId, ownPages };
 }
 
 function labelsOf({ id, nodeId }: Pick<Condition, 'id' | 'nodeId'>): readonly string[] {

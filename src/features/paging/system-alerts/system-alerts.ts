@@ -5,7 +5,6 @@ import type { Actor } from '../../../chat/service/staff.js';
 import { readSuspensions } from '../../../chat/service/suspension.js';
 import type { ConditionDelivery } from '../../../model/content/condition-delivery.js';
 import { clientIdPattern } from '../../../model/limits.js';
-import type { WebhookDependencies } from '../alerts/tracked-posts.js';
 import type { Mailer } from '../../messaging/notifications/email/mailer.js';
 import { readMailBox } from '../../messaging/notifications/email/mail-store.js';
 import type { DevicePush } from '../../messaging/notifications/push/device-push.js';
@@ -17,12 +16,15 @@ import type { AlertJobOptions } from './alert-job.js';
 import { AlertPosts, isOpen, isRowOf } from './alert-posts.js';
 import type { Condition } from './health.js';
 import { isAboutChannel } from './health.js';
+import type { Alerts } from '../alerts/alerts.js';
 
 /** `push` and `email`: whether the person can be notified that way. */
 export type AlertRecipient = Person & { readonly push: boolean; readonly email: boolean };
 
-type Dependencies = WebhookDependencies &
-  Pick<Core, 'handles' | 'members' | 'writers'> & {
+type Dependencies = { readonly alerts: Alerts } & Pick<
+  Core,
+  'context' | 'changes' | 'handles' | 'members' | 'writers'
+> & {
     readonly devicePush: DevicePush;
     readonly mailer: Mailer;
     readonly isMyTurn: () => boolean;

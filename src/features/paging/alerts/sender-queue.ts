@@ -7,7 +7,7 @@ const width = 32;
 const slow = 3_000;
 
 /** Takes a bot's burst in order of arrival. All at once, its first alerts would page no sooner than its last. Refuses nothing. */
-export class PostQueue {
+export class SenderQueue {
   private readonly slots = lruCache<string, Semaphore>(1_000);
 
   async run<T>(botId: string, work: () => Promise<T>): Promise<T> {

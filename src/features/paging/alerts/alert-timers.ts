@@ -1,0 +1,173 @@
+import type { Core } from '../../../chat/chat-host.js';
+import { confirmedTime } from '../../../chat/context/confirmed-time.js';
+import { systemAccountId } from '../../../chat/context/system-ids.js';
+import type { Time } from '../../../chat/context/types.js';
+import { Semaphore } from '../../../chat/concurrency/semaphore.js';
+import { ChatError } from '../../../chat/errors/chat-error.js';
+import { importUnfinished } from '../../../chat/store-access/import-state.js';
+import { readIntactRows } from '../../../chat/store-access/read-rows.js';
+import { tryTransact } from '../../../chat/store-access/transaction.js';
+import { tables } from '../../../chat/tables/tables.js';
+import type { Background } from '../../../chat/tasks/background.js';
+import { SingletonJob } from '../../../chat/tasks/singleton-job.js';
+import { hour } from '../../../platform/time/durations.js';
+import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
+import type { ChangeBatch } from '../../../storage/kv/store.js';
+import { botCaller } from '../../integrations/bots/accounts/bot-caller.js';
+import { alertLifetime, isUnfinished } from './alert-record.js';
+import type { Alerts } from './alerts.js';
+import { isPassing } from './is-passing.js';
+import type { OwnerNotices } from './owner-notices.js';
+import { alertTables } from './tables.js';
+import type { AlertRow } from './tables.js';
+
+type Dependencies = Pick<Core, 'context' | 'isMyTurn'> & {
+  readonly alerts: Alerts;
+  readonly ownerNotices: OwnerNotices;
+};
+type Timer = { readonly row: AlertRow; time: Time };
+
+/** Milliseconds that a node has to finish its own step, and before an alert that was refused is tried again. */
+const stepTimeout = 10_000;
+const retryDelay = 60_000;
+/** Alerts that are worked on at a time, and rows that one commit deletes. */
+const width = 20;
+const rowsPerCommit = 100;
+
+const { post } = alertTables;
+
+/**
+ * Does what alerts need without a further event: the waits and automatic resolutions of rules, and the steps of nodes that
+ * have died. It reads all records once an hour, when it also deletes the old ones, and follows the feed in between.
+ */
+export class AlertTimers implements Background {
+  readonly ignoresMessages = true;
+  private readonly job: SingletonJob;
+  private readonly sweeps: ((botId: string) => Promise<void>)[] = [];
+  /** By the row's key. Undefined until they are loaded. */
+  private timers: Map<string, Timer> | undefined;
+  /** By the monotonic clock. */
+  private loadTime = -Infinity;
+
+  constructor(private readonly parts: Dependencies) {
+    this.job = new SingletonJob(parts, {
+      name: 'alert_timers',
+      interval: 1_000,
+      run: async () => this.advance(),
+      hasPlans: () => this.timers?.size !== 0,
+      onSkip: () => (this.timers = undefined),
+      onError: (err, failures) => {
+        if (failures === 1) parts.context.logger.warn({ err }, 'waiting alerts could not be checked yet');
+      },
+    });
+  }
+
+  start(): void {
+    this.job.start();
+  }
+
+  async close(): Promise<void> {
+    await this.job.close();
+  }
+
+  /** Adds to the hourly sweep of each bot. Call it while the features are created. */
+  onSweep(sweep: (botId: string) => Promise<void>): void {
+    this.sweeps.push(sweep);
+  }
+
+  /** Undefined: the feed has missed changes. */
+  take(batch: ChangeBatch | undefined): void {
+    if (!batch) this.timers = undefined;
+    if (!batch || !this.timers) return;
+    for (const change of batch.changes) {
+      if (!post.has(change.key)) continue;
+      if (change.type === 'put') note(this.timers, post.row({ ...change, revision: batch.revision }));
+      else this.timers.delete(post.partsOf(change.key).join());
+    }
+  }
+
+  /** Does what is due for each alert, even if another one fails. */
+  async advance(): Promise<void> {
+    const { store, now, elapsed, prioritize = async (work) => work() } = this.parts.context;
+    const isFresh = this.timers !== undefined && elapsed() - this.loadTime < hour;
+    const bots = isFresh ? [] : await withReadBarrier(async () => this.load());
+    const due = [...(this.timers?.values() ?? [])].filter(({ time }) => time <= now());
+    if (due.length + bots.length === 0 || (await importUnfinished(store))) return;
+    const turns = new Semaphore(width);
+    const visits = due.map(async (timer) =>
+      turns.run(async () => withReadBarrier(async () => prioritize(async () => this.visit(timer)))),
+    );
+    await Promise.allSettled(visits);
+    for (const { botId, old } of bots) await withReadBarrier(async () => this.sweep(botId, old));
+    await Promise.all(visits);
+  }
+
+  /** Returns the bots, each with the records that may no longer be needed. */
+  private async load(): Promise<readonly { readonly botId: string; readonly old: readonly AlertRow[] }[]> {
+    const { context } = this.parts;
+    const timers = new Map<string, Timer>();
+    this.timers = timers;
+    this.loadTime = -Infinity;
+    const bots = [];
+    for (const { record: bot } of await readIntactRows(context.store, tables.bot.range())) {
+      if (bot.external) continue;
+      const rows = await readIntactRows(context.store, post.range(bot.accountId));
+      // The feed may have brought a newer one meanwhile.
+      for (const row of rows) if (!timers.has(row.parts.join())) note(timers, row);
+      const isOld = ({ record }: AlertRow): boolean =>
+        confirmedTime(context) - record.time > alertLifetime && record.pageTime + record.resolveTime === 0;
+      bots.push({ botId: bot.accountId, old: rows.filter(isOld) });
+    }
+    this.loadTime = context.elapsed();
+    return bots;
+  }
+
+  private async visit(timer: Timer): Promise<void> {
+    const { context, alerts, ownerNotices } = this.parts;
+    const { row } = timer;
+    const [botId] = row.parts;
+    const { groupId, id, seq, pageTime, urgentAction } = row.record;
+    try {
+      const caller = await botCaller(context.store, botId);
+      if (!caller) throw new ChatError('CONVERSATION_NOT_FOUND');
+      await alerts.reconcile({ caller, groupId }, row);
+    } catch (error) {
+      if (isPassing(error)) throw error;
+      if (urgentAction === 'ring' || pageTime > 0)
+        await ownerNotices.tell({ kind: 'alert-refused', id, conversationId: groupId, seq });
+    }
+    // If the row has changed, the feed replaces this timer.
+    timer.time = context.now() + retryDelay;
+  }
+
+  private async sweep(botId: string, old: readonly AlertRow[]): Promise<void> {
+    const { context, alerts } = this.parts;
+    const unused: AlertRow[] = [];
+    for (const row of old) {
+      const { groupId, urgentSeq, urgentCount } = row.record;
+      const isListed =
+        groupId !== '' && urgentCount > 0 && (await alerts.pages.isListed(groupId, botId, urgentSeq));
+      if (!isListed) unused.push(row);
+    }
+    // If a row has changed, its commit deletes nothing. The next sweep looks again.
+    for (let at = 0; at < unused.length && this.job.mayContinue; at += rowsPerCommit)
+      await tryTransact(context.store, (tx) => {
+        for (const row of unused.slice(at, at + rowsPerCommit)) {
+          tx.check(row, row);
+          tx.delete(row);
+        }
+        tx.useReserve();
+      });
+    for (const sweep of this.sweeps) await sweep(botId);
+  }
+}
+
+/** System alerts have a job of their own, and records from before schema 8 don't name their channel. */
+function note(timers: Map<string, Timer>, row: AlertRow): void {
+  const { record, parts } = row;
+  const time = isUnfinished(record)
+    ? record.time + stepTimeout
+    : Math.min(record.pageTime || Infinity, record.resolveTime || Infinity);
+  if (time === Infinity || record.groupId === '' || parts[0] === systemAccountId) timers.delete(parts.join());
+  else timers.set(parts.join(), { row, time });
+}

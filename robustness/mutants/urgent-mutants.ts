@@ -85,8 +85,8 @@ export const urgentMutants: readonly Mutant[] = [
     faults: ['restart'],
     edits: [
       {
-        file: 'features/messaging/notifications/pager.js',
-        find: "typeof outcome === 'number' ? 'failed' : outcome === 'accepted' ? outcome : 'refused'",
+        file: 'features/messaging/notifications/outbox/dispatch.js',
+        find: "outcome === 'accepted' ? outcome : 'refused'",
         replace: "'accepted'",
       },
     ],

@@ -20,6 +20,14 @@ export const layers = {
     ['account-file.ts', 'admin-routes.ts', 'bot-routes.ts', 'export-lines.ts', 'interaction-routes.ts'],
     ['feature.ts'],
   ],
+  'src/features/integrations/webhooks': [
+    ['formats', 'reasons.ts', 'tables.ts'],
+    ['request-log.ts', 'rules.ts', 'token-settings.ts'],
+    ['export-lines.ts', 'integrations.ts', 'refusals.ts'],
+    ['webhooks.ts'],
+    ['http', 'routes.ts'],
+    ['feature.ts'],
+  ],
   'src/features/messaging/notifications': [['content', 'quiet-hours'], ['email', 'push'], ['outbox'], ['.']],
   'src/features/identity/single-sign-on': [
     ['audit-actions.ts', 'reasons.ts', 'tables.ts'],

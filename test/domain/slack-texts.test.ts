@@ -6,7 +6,7 @@ import { fromMattermostMarkup } from '../../src/data/importers/mattermost/matter
 import { readSlackMessage } from '../../src/data/importers/slack/slack-message.js';
 import { fromTypedText } from '../../src/data/importers/slack/typed-text.js';
 import { withCards } from '../../src/data/importers/source/cards.js';
-import { postIn } from '../../src/features/integrations/webhooks/webhooks.js';
+import { postIn } from '../../src/features/integrations/webhooks/formats/read-post.js';
 import { loadEmojiNames } from '../../src/model/slack/emoji-names.js';
 
 // What readers see of a message in Slack's form, whether an import or a webhook has brought it.

@@ -7,7 +7,7 @@ import { pack } from 'msgpackr';
 import { onTestFinished } from 'vitest';
 import { parseSessionToken } from '../../src/chat/auth/sessions/session-token.js';
 import { PayloadError } from '../../src/features/integrations/bots/payloads/payload.js';
-import { postIn } from '../../src/features/integrations/webhooks/webhooks.js';
+import { postIn } from '../../src/features/integrations/webhooks/formats/read-post.js';
 import { decodeChange } from '../../src/chat/delivery/feed-change.js';
 import { ResumePosition } from '../../src/chat/delivery/resume-position.js';
 import { ChatError } from '../../src/chat/errors/chat-error.js';

@@ -51,8 +51,10 @@ it("checks the service's certificate through the tunnel", async () => {
   onTestFinished(() => void server.close());
   const { port } = server.address() as AddressInfo;
   const fetch = async (host: string) => {
-    const [response] = await once(get({ host, port, ca, agent: proxyAgent('https:') }), 'response');
-    return text(response as IncomingMessage);
+    const [response] = (await once(get({ host, port, ca, agent: proxyAgent('https:') }), 'response')) as [
+      IncomingMessage,
+    ];
+    return text(response);
   };
   expect(await fetch('service.test')).toBe('OK');
   await expect(fetch('other.test')).rejects.toMatchObject({ code: 'ERR_TLS_CERT_ALTNAME_INVALID' });

@@ -1,5 +1,5 @@
 import { createHmac } from 'node:crypto';
-import { isSameBytes } from '../../platform/same-bytes.js';
+import { isSameBytes } from '../../platform/text/same-bytes.js';
 
 /** https://www.twilio.com/docs/usage/security#validating-requests. `url`: with its query, without a fragment. */
 export function twilioSignature(authToken: string, url: string, form: URLSearchParams): string {

@@ -11,7 +11,7 @@ import { headStart } from '../../adapters/outbound-http/dial.js';
 import type { Destination, Detour } from '../../adapters/outbound-http/dial.js';
 import { firstConnection } from '../../adapters/outbound-http/first-connection.js';
 import { timeoutSignal } from '../../platform/jobs/timeout-signal.js';
-import { isSameBytes } from '../../platform/same-bytes.js';
+import { isSameBytes } from '../../platform/text/same-bytes.js';
 import { hour, second } from '../../platform/time/durations.js';
 import type { Condition } from '../conditions/conditions.js';
 import { Tunnel } from './tunnel.js';

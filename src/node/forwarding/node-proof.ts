@@ -1,5 +1,5 @@
 import { createHmac } from 'node:crypto';
-import { isSameBytes } from '../../platform/same-bytes.js';
+import { isSameBytes } from '../../platform/text/same-bytes.js';
 
 /** `giver`: the node that opens a stream and forwards commits. `taker`: the node that executes them. */
 export type Side = 'giver' | 'taker';

@@ -1,6 +1,6 @@
 import { constants } from 'node:http2';
 import type { Http2Stream } from 'node:http2';
-import { isSameBytes } from '../../platform/same-bytes.js';
+import { isSameBytes } from '../../platform/text/same-bytes.js';
 import type { PeerCaller, PeerGate, SecretPair } from '../../rpc/node-view.js';
 import type { NodeDirectory } from './node-directory.js';
 import type { NodeSecrets } from './node-secrets.js';

@@ -79,6 +79,9 @@ const screening = createContextKey<Screening | undefined>(undefined);
 const slowReader = createContextKey(new AbortController().signal);
 
 /** The API over Connect, gRPC-Web and WebSockets, the page, health and metrics. */
+const unsupportedPath =
+  "this path isn't supported; send alerts to /hooks/TOKEN, /v2/enqueue, /generic/2010-04-15/create_event.json or /v2/alerts";
+
 export class WebServer {
   private readonly server: Server | Http2SecureServer;
   /** The sessions of HTTP/2. Each has to be closed, so that its client sends no more requests. */
@@ -354,7 +357,8 @@ export class WebServer {
     const { method } = request;
     if (method !== 'GET' && method !== 'HEAD') {
       response.setHeader('allow', 'GET, HEAD');
-      sendText(response, 405, 'use GET');
+      if (/^\/(?:healthz|readyz|metrics|assets\/.*)?$/.test(path)) sendText(response, 405, 'use GET');
+      else sendText(response, 404, unsupportedPath);
     } else if (path === '/healthz') sendText(response, 200, 'ok');
     else if (path === '/readyz') {
       // The sign-in page of a node that is cut off looks for one that is ready.

@@ -39,7 +39,8 @@ export async function handleSlackApi(
   } else {
     const name = path.slice(slackApiPath.length);
     let body: Promise<Buffer> | undefined;
-    const read = async () => (body ??= postBodyOf(request, context.hold));
+    const token = request.headers.authorization?.replace(/^Bearer +/i, '') ?? '';
+    const read = async () => (body ??= postBodyOf(context, request, token));
     await sendHeld(context, request, response, async (current) =>
       replyOf(
         current,

@@ -6,6 +6,7 @@ export const botActions = {
   'bot.dismiss': 'a bot was removed from another channel',
   'bot.remove': 'a bot was removed',
   'bot.token': 'a bot token was created',
+  'bot.rules': "an integration's rules or its fields for JSON were changed",
   'bot.token-revoke': 'a bot token was revoked',
   'bot.revoke-all': 'all bot tokens and outgoing webhooks that a person created were revoked',
   'bot.hook': 'an outgoing webhook was created',

@@ -8,18 +8,23 @@ import { requireSchema } from '../../../chat/store-access/schema.js';
 import { tryTransact } from '../../../chat/store-access/transaction.js';
 import type { RowOf } from '../../../chat/tables/table.js';
 import { tables } from '../../../chat/tables/tables.js';
-import type { BotToken } from '../../../model/bots.js';
-import { alertmanagerPost, isAlertmanagers } from './formats/alertmanager-post.js';
-import { payloadOf } from '../bots/payloads/payload.js';
-import type { Alert, IncomingPost } from '../../paging/alerts/alert-event.js';
-import { resolvedText } from './formats/pagerduty-event.js';
-import type { PagerDutyEvent } from './formats/pagerduty-event.js';
-import { retryTime } from '../../paging/alerts/post-steps.js';
-import type { Tracking } from '../../paging/alerts/post-steps.js';
-import { slackPost } from './formats/slack-post.js';
-import { TrackedPosts, requestLifetime } from '../../paging/alerts/tracked-posts.js';
-import type { Poster, WebhookDependencies } from '../../paging/alerts/tracked-posts.js';
-import { isUptimeKumas, uptimeKumaPost } from './formats/uptime-kuma-post.js';
+import { retryTime } from '../../paging/alerts/alert-record.js';
+import type { Core } from '../../../chat/chat-host.js';
+import type { Plan, Report } from '../../paging/alerts/alert-event.js';
+import type { AlertSender } from '../../paging/alerts/alert-sender.js';
+import { requestLifetime } from '../../paging/alerts/alerts.js';
+import type { Alerts } from '../../paging/alerts/alerts.js';
+import type { BotGuard } from '../bots/accounts/bot-guard.js';
+import { withNote } from '../bots/payloads/fit-text.js';
+import { withoutPage } from './formats/alert-text.js';
+import type { IncomingPost, KeyedPost } from './formats/incoming-post.js';
+import { fieldsIn } from './formats/json-post.js';
+import { alertsIn, postIn } from './formats/read-post.js';
+import type { Refusals } from './refusals.js';
+import type { RequestLog } from './request-log.js';
+import { judge } from './rules.js';
+import { pagesEveryPost, readSettings } from './token-settings.js';
+import type { TokenSettings } from './token-settings.js';
 
 const noPageWarning =
   "⚠️ The last post from this webhook didn't page anyone, because it wasn't recognized as an alert from a monitoring tool. " +
@@ -27,8 +32,9 @@ const noPageWarning =
   'or run `holdfast bot token CHANNEL NAME --urgent`. This notice appears only once.';
 
 export type WebhookRequest = {
-  /** The parsed JSON. */
+  /** The parsed JSON, and the text that it was parsed from. */
   readonly payload: unknown;
+  readonly body?: () => string;
   /** Requests with the same key share one message; '': none. */
   readonly key?: string;
   /** Repeating a request with the same id does nothing for a day; '': none. */
@@ -43,7 +49,12 @@ export type WebhookRequest = {
   readonly conversationId?: string;
 };
 
-type UrgentSettings = Pick<BotToken, 'urgent' | 'urgentAlerts'>;
+type Dependencies = Pick<Core, 'context' | 'accesses' | 'messages' | 'changes'> & {
+  readonly alerts: Alerts;
+  readonly botGuard: BotGuard;
+  readonly refusals: Refusals;
+  readonly requestLog: RequestLog;
+};
 
 /** What `Webhooks.post` would make of a request. */
 export type Inspection = {
@@ -53,7 +64,7 @@ export type Inspection = {
   readonly isTracked: boolean;
   /** The token has an urgent setting. */
   readonly mayPage: boolean;
-  readonly settings: UrgentSettings;
+  readonly settings: TokenSettings;
   /** Undefined if the payload is invalid. */
   readonly post: IncomingPost | undefined;
 };
@@ -66,61 +77,50 @@ type Webhook = {
   readonly headSeq: number;
 };
 
-/** Incoming webhooks (docs/api/webhooks.md). Methods take the caller of a bot's token, and throw PayloadError or ChatError. */
+/** Incoming webhooks and integrations (docs/api/webhooks.md). Methods take the caller of a bot's token, and throw PayloadError or ChatError. */
 export class Webhooks {
-  private readonly tracked: TrackedPosts;
-
-  constructor(private readonly parts: WebhookDependencies) {
-    this.tracked = new TrackedPosts(parts);
-  }
+  constructor(private readonly parts: Dependencies) {}
 
   /** Returns the number of the message that the request has posted or changed. `inspected`: saves a read and the parsing. */
   async post(caller: Caller, request: WebhookRequest, inspected?: Inspection): Promise<number> {
-    const webhook = await this.begin(caller, request.conversationId);
-    const { urgent = false, urgentAlerts = false } = inspected?.settings ?? (await this.settingsOf(caller));
-    const parsed = inspected?.post ?? (await postIn(request.payload, request.userAgent));
-    const { thread = 0, requestId = '' } = request;
-    const post = thread > 0 ? { ...parsed, thread } : parsed;
-    const { alert, monitoring = false } = post;
-    const mayPage = urgent || (urgentAlerts && (alert !== undefined || monitoring));
-    const poster = await this.posterOf(webhook, mayPage && !alert?.acknowledged, alert);
-    const tracking = trackingOf(post, request) ?? (mayPage ? this.unique() : undefined);
-    const work = async () => {
-      if (!tracking) return this.send(webhook, post);
-      if (alert?.acknowledged) await this.tracked.acknowledge(poster, tracking);
-      return this.tracked.post(poster, post, tracking);
-    };
-    const isRemembered = requestId !== '' && tracking?.kind !== 'once';
-    const seq = await this.runFor(poster, async () =>
-      isRemembered ? this.tracked.once(poster, requestId, work) : work(),
-    );
-    if (urgentAlerts && !mayPage) await this.warnOnce(poster);
-    return seq;
+    const { payload: json, userAgent, body = () => JSON.stringify(json) } = request;
+    const settings = inspected?.settings ?? (await readSettings(this.parts.context.store, caller));
+    let post = inspected?.post;
+    try {
+      post ??= await postIn(json, userAgent, settings.jsonFields);
+      const isAlert = isFromTool(post);
+      const pages = pagesEveryPost(settings) || (settings.paging === 'recognized' && isAlert);
+      return await this.take(await this.begin(caller, request.conversationId), settings, post, {
+        ...request,
+        pages,
+      });
+    } catch (error) {
+      const isAlert = post !== undefined && isFromTool(post) && settings.paging !== 'events';
+      await this.parts.refusals.report(caller, { error, format: post?.format ?? '', isAlert, body, json });
+      throw error;
+    }
   }
 
-  /** Applies an event of PagerDuty's Events API. Its severity decides whether it pages, whatever the token's settings. */
-  async enqueue(caller: Caller, { alert: sent, text }: PagerDutyEvent): Promise<void> {
-    const webhook = await this.begin(caller);
-    await requireSchema(this.parts.context.store, tables.escalation.sinceSchema);
+  /** Applies an event of PagerDuty's or Opsgenie's API, which pages whatever the token's settings are. */
+  async enqueue(caller: Caller, post: KeyedPost): Promise<void> {
+    const { store } = this.parts.context;
+    const [webhook, settings] = await Promise.all([this.begin(caller), readSettings(store, caller)]);
+    await requireSchema(store, tables.escalation.sinceSchema);
     // Two tools can use the same key, so a key belongs to its token, as in PagerDuty.
-    const alert = { ...sent, subject: `pagerduty ${caller.sessionId} ${sent.subject}` };
-    const poster = await this.posterOf(webhook, true, alert);
-    const tracking = { kind: 'alert', alert } as const;
-    if (alert.acknowledged) return this.tracked.acknowledge(poster, tracking);
-    return this.runFor(poster, async () => {
-      const current = alert.resolved ? await this.tracked.textOfOpen(poster, tracking) : '';
-      if (current === undefined) return;
-      await this.tracked.post(poster, { text: text || resolvedText(current), alert, thread: 0 }, tracking);
-    });
+    const event = {
+      ...post.event,
+      key: `${post.format.toLowerCase()} ${settings.keyScope} ${post.event.key}`,
+    };
+    await this.take(webhook, settings, { ...post, event }, { payload: undefined, pages: true });
   }
 
   async inspect(caller: Caller, request: WebhookRequest): Promise<Inspection> {
-    const settings = await this.settingsOf(caller);
+    const settings = await readSettings(this.parts.context.store, caller);
     // The method that takes the request reports what is wrong with it.
-    const post = await postIn(request.payload, request.userAgent).catch(() => undefined);
-    const isTracked = post?.alert !== undefined;
-    const { urgent = false, urgentAlerts: mayPage = false } = settings;
-    return { isAlert: urgent || isTracked || post?.monitoring === true, isTracked, mayPage, settings, post };
+    const post = await postIn(request.payload, request.userAgent, settings.jsonFields).catch(() => undefined);
+    const isAlert = pagesEveryPost(settings) || (post !== undefined && isFromTool(post));
+    const mayPage = settings.paging !== 'events' || settings.rules.rules.length > 0;
+    return { isAlert, isTracked: post?.event !== undefined, mayPage, settings, post };
   }
 
   /** Replaces the text of one of the bot's messages. */
@@ -138,16 +138,53 @@ export class Webhooks {
     await this.parts.messages.delete(caller, { conversationId, seqs: [seq], forEveryone: true });
   }
 
-  /** A request that may page looks up earlier messages first, and must not wait for their bucket. */
-  private async runFor<T>({ pages }: Poster, work: () => Promise<T>): Promise<T> {
-    const { prioritize } = this.parts.context;
-    return pages && prioritize ? prioritize(work) : work();
+  /** `pages`: unless a rule matches. */
+  private async take(
+    webhook: Webhook,
+    settings: TokenSettings,
+    post: IncomingPost,
+    request: WebhookRequest & { readonly pages: boolean },
+  ): Promise<number> {
+    const { context, alerts, botGuard, requestLog } = this.parts;
+    const { caller, groupId } = webhook;
+    const { event, format, isMinor, snsUrl } = post;
+    const { pages, requestId: given = '' } = request;
+    const requestId = given || (post.requestId ?? '');
+    const thread = request.thread ? request.thread : (post.thread ?? 0);
+    const isAlert = pages || isFromTool(post);
+    const fires = isAlert && !post.isComment && (event?.action ?? 'trigger') === 'trigger';
+    const { plan, text } = fires
+      ? planFor(post, settings, pages, context.now())
+      : { plan: { page: 'unchanged' } as Plan, text: post.text };
+    const mayPage = typeof plan.page === 'number' || (pages && event !== undefined);
+    const messageKey =
+      messageKeyOf(post, { ...request, requestId }) ??
+      (mayPage && !event ? { key: this.newId(), once: 0 } : undefined);
+    if (snsUrl !== undefined) await requestLog.setSnsUrl(caller, settings.keyScope, snsUrl);
+    const sender = await this.senderOf(webhook, event?.action === 'resolve');
+    const beforeMessage = async (): Promise<void> =>
+      isAlert ? undefined : botGuard.requireNoLoop(caller, groupId, '');
+    const report = async (): Promise<number> =>
+      (event ?? messageKey)
+        ? alerts.report(sender, { event, text, thread, messageKey, plan }, { beforeMessage })
+        : this.send(webhook, { ...post, text, thread, monitoring: isAlert });
+    const work = async (): Promise<number> =>
+      requestId !== '' && messageKey?.once === undefined ? alerts.once(sender, requestId, report) : report();
+    // A request that may page looks up earlier messages first, and must not wait for their bucket.
+    const seq = await (mayPage && context.prioritize ? context.prioritize(work) : work());
+    if (settings.paging === 'recognized' && !isAlert) await this.warnOnce(sender);
+    if (isAlert || settings.paging !== 'events') {
+      const shown = groupId === caller.homeId && { seq, isMinor, alerts: fires ? alertsIn(post) : [] };
+      const example = format === 'JSON' || !isFromTool(post) ? fieldsIn(request.payload) : [];
+      await requestLog.add(caller, settings.keyScope, { format, example, ...shown });
+    }
+    return seq;
   }
 
   /** Posts an ordinary message that no later request concerns. */
   private async send(
     { caller, groupId, headSeq }: Webhook,
-    { text, thread, monitoring }: IncomingPost,
+    { text, thread = 0, monitoring }: IncomingPost,
   ): Promise<number> {
     const { messages, botGuard } = this.parts;
     if (!monitoring) await botGuard.requireNoLoop(caller, groupId, '');
@@ -162,12 +199,16 @@ export class Webhooks {
   }
 
   /** Tells the channel that a post on a webhook for urgent alerts has not paged. After a failure, the next such post does. */
-  private async warnOnce(poster: Poster): Promise<void> {
-    const subject = `no page ${poster.caller.sessionId}`;
-    const tracking = { kind: 'once', subject, within: requestLifetime } as const;
-    const warn = async () => this.tracked.post(poster, { text: noPageWarning, thread: 0 }, tracking);
+  private async warnOnce(sender: AlertSender): Promise<void> {
+    const { alerts } = this.parts;
+    const key = `no page ${sender.caller.sessionId}`;
+    const report = {
+      text: noPageWarning,
+      messageKey: { key, once: requestLifetime },
+      plan: { page: 'unchanged' },
+    } as const;
     try {
-      await this.tracked.once(poster, subject, warn, true);
+      await alerts.once(sender, key, async () => alerts.report(sender, report), true);
     } catch (error) {
       // The post itself is stored, and an error would make the sender repeat it.
       this.parts.context.logger.warn(
@@ -178,19 +219,15 @@ export class Webhooks {
   }
 
   /** Also notes that the bot reports resolutions, if this request is its first. */
-  private async posterOf(
-    { caller, groupId, bot }: Webhook,
-    pages: boolean,
-    alert: Alert | undefined,
-  ): Promise<Poster> {
+  private async senderOf({ caller, groupId, bot }: Webhook, isRecovery: boolean): Promise<AlertSender> {
     const { resolves } = bot.record;
-    if (alert?.resolved && !resolves) {
+    if (isRecovery && !resolves) {
       await tryTransact(this.parts.context.store, (tx) => {
         tx.check(bot, bot);
         tx.put(bot, { ...bot.record, resolves: true });
       });
     }
-    return { caller, groupId, resolves, pages };
+    return { caller, groupId, isWithoutRecoveries: !resolves };
   }
 
   /** Checks and counts the request, and finds the bot's group. */
@@ -208,30 +245,41 @@ export class Webhooks {
     return { caller, groupId, bot, headSeq: head.seq };
   }
 
-  private async settingsOf({ accountId, sessionId }: Caller): Promise<UrgentSettings> {
-    return (await readRow(this.parts.context.store, tables.session.at(accountId, sessionId)))?.record ?? {};
-  }
-
-  /** For a page that no other request concerns. */
-  private unique(): Tracking {
-    return { kind: 'once', subject: this.newId(), within: 0 };
-  }
-
   private newId(): string {
     return `hook:${Buffer.from(this.parts.context.random(12)).toString('base64url')}`;
   }
 }
 
-export async function postIn(payload: unknown, userAgent = ''): Promise<IncomingPost> {
-  const part = payloadOf(payload);
-  if (isAlertmanagers(part)) return alertmanagerPost(part);
-  return isUptimeKumas(part) ? uptimeKumaPost(part) : slackPost(part, userAgent);
+function isFromTool({ event, monitoring = false }: IncomingPost): boolean {
+  return event !== undefined || monitoring;
 }
 
-function trackingOf({ alert, text }: IncomingPost, request: WebhookRequest): Tracking | undefined {
+/** Applies the rules to a trigger, and says in its text if it doesn't page. `pages`: unless a rule matches. */
+function planFor(
+  post: IncomingPost,
+  settings: TokenSettings,
+  pages: boolean,
+  now: number,
+): Pick<Report, 'plan' | 'text'> {
+  const isMinor = post.isMinor === true && !settings.pagesAll;
+  const { rule, pageTime, ...verdict } = judge(settings.rules, alertsIn(post), now, pages && !isMinor);
+  const resolveTime = verdict.resolveTime === Infinity ? undefined : verdict.resolveTime;
+  if (pageTime < Infinity) return { plan: { page: pageTime, resolveTime }, text: post.text };
+  if (rule > 0)
+    return {
+      plan: { page: 'quiet', resolveTime },
+      text: withNote(post.text, '🔕 Not paged, because of a rule.'),
+    };
+  return pages
+    ? { plan: { page: 'quiet' }, text: withoutPage(post.text) }
+    : { plan: { page: 'unchanged' }, text: post.text };
+}
+
+/** Undefined if the event's key finds the message, or nothing does. */
+function messageKeyOf({ event, text }: IncomingPost, request: WebhookRequest): Report['messageKey'] {
   const { key = '', requestId = '', retries = false } = request;
-  if (key !== '') return { kind: 'key', subject: key };
-  if (alert) return { kind: 'alert', alert };
-  if (requestId !== '') return { kind: 'once', subject: `id ${requestId}`, within: requestLifetime };
-  return retries ? { kind: 'once', subject: `text ${text}`, within: retryTime } : undefined;
+  if (key !== '') return { key };
+  if (event) return undefined;
+  if (requestId !== '') return { key: `id ${requestId}`, once: requestLifetime };
+  return retries ? { key: `text ${text}`, once: retryTime } : undefined;
 }

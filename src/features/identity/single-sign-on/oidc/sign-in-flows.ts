@@ -1,4 +1,4 @@
-import { isSameBytes } from '../../../../platform/same-bytes.js';
+import { isSameBytes } from '../../../../platform/text/same-bytes.js';
 import type { Revision } from '../../../../storage/kv/store.js';
 import { idOfCode, newSecretCode } from '../../../../chat/auth/secrets/secret-code.js';
 import type { ChatContext } from '../../../../chat/context/chat-context.js';

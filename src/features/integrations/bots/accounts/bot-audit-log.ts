@@ -17,6 +17,7 @@ export type BotAction =
   | 'dismiss'
   | 'remove'
   | 'token-revoke'
+  | 'rules'
   | 'hook-delete';
 
 /**

@@ -11,8 +11,6 @@ import { tables } from '../../../../chat/tables/tables.js';
 import type { KeyPart } from '../../../../storage/kv/key-codec.js';
 import type { Entry } from '../../../../storage/kv/store.js';
 import { botEventTables } from '../event-queue/bot-event-tables.js';
-import { postLifetime } from '../../../paging/alerts/post-steps.js';
-import { alertTables } from '../../../paging/alerts/tables.js';
 import type { InteractionTimers } from '../interactions/expiring-rows.js';
 import { botTables } from '../tables.js';
 
@@ -21,7 +19,7 @@ const creationTime = 3_600_000;
 /** Milliseconds for which an event queue remembers a deletion. It needs that only until its cursor has passed it. */
 const deletionLifetime = 7 * 86_400_000;
 
-/** Deletes the bots of deleted groups, the hooks of deleted bots, expired interactions, and what webhooks remember of old messages. */
+/** Deletes the bots of deleted groups, the hooks of deleted bots, and expired interactions. */
 export class BotSweep {
   /** The groups that have or had bots, as far as this node has seen. */
   readonly groups = new Set<string>();
@@ -52,7 +50,7 @@ export class BotSweep {
     // The head of a deleted group stays.
     const isGroupGone = head?.record.closed === true;
     if (!isGroupGone && (exists || confirmedTime(context) - createTime < creationTime)) {
-      if (!external) await Promise.all([this.forgetPosts(accountId), this.forgetEvents(accountId, folded)]);
+      if (!external) await this.forgetEvents(accountId, folded);
       return;
     }
     if (await importUnfinished(store)) return;
@@ -72,12 +70,6 @@ export class BotSweep {
       [row],
       hooks.filter(({ record }) => record.accountId === accountId),
     );
-  }
-
-  private async forgetPosts(accountId: string): Promise<void> {
-    const { context } = this.core;
-    for await (const rows of readRowPages(context.store, alertTables.post.range(accountId), 200))
-      await this.delete(rows.filter(({ record }) => confirmedTime(context) - record.time > postLifetime));
   }
 
   /** Deletes the event queues of revoked tokens, and what the others remember of former groups and old deletions. */

@@ -1,8 +1,8 @@
 import { circleOf } from '../../../../model/slack/colours.js';
 import type { PayloadPart } from '../../../../model/slack/payload-part.js';
-import type { Alert } from '../../../paging/alerts/alert-event.js';
-import { isGreen, singleAlert, startOf, threadNote } from './tool-request.js';
+import { isGreen, uncertainAlert, startOf, threadNote } from './tool-request.js';
 import type { Reading, ToolRequest } from './tool-request.js';
+import { singleAlert } from '../../../paging/alerts/alert-event.js';
 
 // Alertmanager and Grafana report a group of alerts in one card. Slack's format has no field for the group's key, so the
 // key comes from their default title: `[FIRING:2] labels of the group (other labels that all alerts have)`. With any other
@@ -60,11 +60,11 @@ function isKey({ name }: Title, line: string): boolean {
   return name !== '' || line.endsWith(']  ');
 }
 
-function groupAlert(payload: PayloadPart, { resolved, count, name }: Title): Alert {
+function groupAlert(payload: PayloadPart, { resolved, count, name }: Title): Reading {
   const at = lastBracket(name);
   const labels = at < 0 ? [] : name.slice(at + 1, -1).split(/\s+/);
   const subject = `${payload.text('channel')} ${(at < 0 ? name : name.slice(0, at)).trim()}`;
-  return { subject, labels, resolved, count, ids: [] };
+  return { event: { ...singleAlert(subject, resolved), sharedLabels: labels, count } };
 }
 
 /** Where the brackets open with which a title ends; -1: it ends otherwise. The name of a rule can have brackets, too. */
@@ -78,7 +78,7 @@ function lastBracket(title: string): number {
 }
 
 /** Grafana's default text lists the labels of each alert: first of those that fire, then of those that have ended. */
-function listedAlert(subject: string, text: string): Alert | undefined {
+function listedAlert(subject: string, text: string): Reading {
   if (!/^\*\*(?:Firing|Resolved)\*\*\n/.test(text)) return undefined;
   const labelsIn = (part: string) =>
     Array.from(part.matchAll(/^Labels:\n((?: - .*\n)+)Annotations:/gm), ([, lines = '']) =>
@@ -89,11 +89,11 @@ function listedAlert(subject: string, text: string): Alert | undefined {
   const resolved = text.startsWith('**Resolved**');
   const count = resolved ? 0 : Math.max(1, labelsIn(text.split('\n**Resolved**\n')[0] ?? '').length);
   const labels = first.filter((label) => others.every((other) => other.includes(label)));
-  return { subject, labels, resolved, count, ids: [] };
+  return { event: { ...singleAlert(subject, resolved), sharedLabels: labels, count } };
 }
 
 /** Takes all that a custom card says for its key, except its state. Two alerts must never share a key. */
-function guessedAlert({ payload, card }: ToolRequest, resolved: boolean): Alert {
+function guessedAlert({ payload, card }: ToolRequest, resolved: boolean): Reading {
   // The default title in another language: `[AUSGELÖST:2]` and `[BEHOBEN]`.
   const status = resolved ? /^\[[\p{Lu}\p{Lo} ]{1,40}\]/u : /^\[[\p{L} ]{1,40}:\d{1,6}\]/u;
   const texts = [
@@ -107,5 +107,5 @@ function guessedAlert({ payload, card }: ToolRequest, resolved: boolean): Alert 
     .replace(/(?<!\S):[a-z_]{1,40}:(?!\S)|\b(?:firing|resolved)\b(?::\d+)?/gi, ' ')
     .match(/[\p{L}\p{N}]+/gu);
   const subject = `custom ${payload.text('channel')} ${card.text('title_link')} ${words?.join(' ') ?? ''}`;
-  return { ...singleAlert(subject, resolved), uncertain: true };
+  return uncertainAlert(subject, resolved);
 }

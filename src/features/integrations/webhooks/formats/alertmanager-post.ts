@@ -3,7 +3,11 @@ import { bold, joined, linked } from '../../../../model/markup/markup-writer.js'
 import type { PayloadPart } from '../../../../model/slack/payload-part.js';
 import { fitText } from '../../bots/payloads/fit-text.js';
 import { PayloadError } from '../../bots/payloads/payload.js';
-import type { IncomingPost } from '../../../paging/alerts/alert-event.js';
+import { singleAlert } from '../../../paging/alerts/alert-event.js';
+import type { AlertEvent } from '../../../paging/alerts/alert-event.js';
+import type { IncomingPost } from './incoming-post.js';
+import type { AlertFields } from '../../../../model/content/integrations.js';
+import { labelsIn, severityNamed } from './alert-fields.js';
 
 /** Number of alerts that a message lists. */
 const mostListed = 20;
@@ -29,41 +33,88 @@ export function alertmanagerPost(payload: PayloadPart): IncomingPost {
   const count = resolved ? 0 : firing.length + Math.min(Math.max(truncated, 0), 1_000_000);
   const [group, common] = [payload.part('groupLabels'), payload.part('commonLabels')];
   const name = group.names.map((label) => group.text(label)).join(' ') || common.text('alertname');
+  const summaries = new Set(all.map((alert) => alert.part('annotations').text('summary')));
+  // The first line is what a phone shows.
+  const [title = ''] = summaries.size === 1 ? summaries : [];
+  const state = joined([resolved ? '[RESOLVED]' : `[FIRING:${count}]`, literal(name)], ' ');
   const text = joined([
-    `${resolved ? '🟢' : '🔴'} ${bold(joined([resolved ? '[RESOLVED]' : `[FIRING:${count}]`, literal(name)], ' '))}`,
+    `${resolved ? '🟢' : '🔴'} ${joined([title && bold(withPaths(title)), title ? state : bold(state)], ' · ')}`,
     labelsText(common, group),
-    ...listed.map((alert) => alertText(alert, common, all.length > 1)),
+    ...listed.map((alert) => alertText(alert, common, all.length > 1, title === '')),
     more > 0 ? `… and ${more} more` : '',
     linked('', payload.text('externalURL')),
   ]);
-  const idOf = (alert: PayloadPart) =>
-    `${alert.text('fingerprint') || labelsText(alert.part('labels'))} ${alert.text('startsAt')}`;
-  // Grafana can overwrite the start of an alert with its end. The id is then unknown.
-  const keepsIds = all.every((alert) => alert.text('startsAt') !== alert.text('endsAt'));
-  const [ids, ended] = [firing.map(idOf), resolved && keepsIds ? all.map(idOf) : []];
-  const subject = `${payload.text('receiver')} ${payload.text('groupKey')}`;
+  const event = eventOf(
+    `${payload.text('receiver')} ${payload.text('groupKey')}`,
+    resolved,
+    resolved ? all : firing,
+  );
+  // Alerts that a truncated list leaves out may need a page.
+  const unlisted = truncated > 0 ? [{ title: name, labels: labelsIn(common), links: [] }] : [];
   return {
+    format: 'Alertmanager',
     text: fitText(withEscapes(text)),
-    alert: { subject, labels: [], resolved, count, ids, ended },
-    thread: 0,
+    event: { ...event, count },
+    alerts: [...firing.map((alert) => fieldsOf(alert, name)), ...unlisted],
   };
 }
 
-function alertText(alert: PayloadPart, common: PayloadPart, isOneOfSeveral: boolean): string {
+function eventOf(key: string, resolved: boolean, alerts: readonly PayloadPart[]): AlertEvent {
+  const nameOf = (alert: PayloadPart): string =>
+    alert.text('fingerprint') || labelsText(alert.part('labels'));
+  const latest = (field: string): number =>
+    alerts.reduce((time, alert) => Math.max(time, Date.parse(alert.text(field)) || 0), 0);
+  // Grafana can overwrite the start of an alert with its end. The ID is then unknown.
+  const keepsIds = !resolved || alerts.every((alert) => alert.text('startsAt') !== alert.text('endsAt'));
+  return {
+    ...singleAlert(key, resolved),
+    ids: keepsIds ? alerts.map((alert) => `${nameOf(alert)} ${alert.text('startsAt')}`) : [],
+    names: alerts.map(nameOf),
+    startTime: latest('startsAt'),
+    endTime: resolved ? latest('endsAt') : 0,
+  };
+}
+
+function fieldsOf(alert: PayloadPart, groupName: string): AlertFields {
+  const [labels, notes] = [alert.part('labels'), alert.part('annotations')];
+  return {
+    title: notes.text('summary') || labels.text('alertname') || groupName,
+    severity: severityNamed(labels.lenient().text('severity')),
+    labels: labelsIn(labels),
+    links: [
+      { title: 'Runbook', url: notes.text('runbook_url') },
+      { title: 'Source', url: alert.text('generatorURL') },
+    ],
+  };
+}
+
+function alertText(
+  alert: PayloadPart,
+  common: PayloadPart,
+  isOneOfSeveral: boolean,
+  withSummary: boolean,
+): string {
   const notes = alert.part('annotations');
-  // Annotations can have markup, but their backslashes belong to paths and regular expressions.
-  const note = (name: string): string => notes.text(name).replaceAll('\\', literal);
+  const note = (name: string): string => withPaths(notes.text(name));
   const isOver = alert.text('status') === 'resolved';
   const [start, end] = [timeText(alert.text('startsAt')), isOver ? timeText(alert.text('endsAt')) : ''];
   const when = end === '' ? start && `since ${start}` : joined([start, end], ' to ');
   const circle = isOneOfSeveral ? (isOver ? '🟢' : '🔴') : '';
-  const first = joined([note('summary'), labelsText(alert.part('labels'), common), when], ' · ');
+  const first = joined(
+    [withSummary ? note('summary') : '', labelsText(alert.part('labels'), common), when],
+    ' · ',
+  );
   return joined([
     joined([circle, first], ' '),
     note('description') || note('message'),
     linked('Runbook', notes.text('runbook_url')),
     linked('Source', alert.text('generatorURL')),
   ]);
+}
+
+/** Annotations can have markup, but their backslashes belong to paths and regular expressions. */
+function withPaths(annotation: string): string {
+  return annotation.replaceAll('\\', literal);
 }
 
 /** As code, so that no sign in them means anything. `shown`: labels to leave out. */

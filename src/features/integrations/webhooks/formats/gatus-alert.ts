@@ -1,5 +1,6 @@
-import { isGreen, singleAlert, startOf } from './tool-request.js';
+import { isGreen, uncertainAlert, startOf } from './tool-request.js';
 import type { Reading, ToolRequest } from './tool-request.js';
+import { singleAlert } from '../../../paging/alerts/alert-event.js';
 
 const colors = ['#DD0000', '#36A64F'];
 
@@ -10,6 +11,6 @@ export function gatusAlert({ card }: ToolRequest): Reading {
   // The first line has the endpoint in bold. The alert's description follows.
   const [first = '', ...description] = startOf(card, 'text').split('\n');
   const endpoint = first.slice(first.indexOf('*') + 1, Math.max(0, first.lastIndexOf('*')));
-  if (endpoint === '') return resolved ? singleAlert(`gatus ${first}`, true) : 'unkeyed';
-  return { ...singleAlert(`gatus ${endpoint}\n${description.join('\n')}`, resolved), uncertain: true };
+  if (endpoint === '') return resolved ? { event: singleAlert(`gatus ${first}`, true) } : {};
+  return uncertainAlert(`gatus ${endpoint}\n${description.join('\n')}`, resolved);
 }

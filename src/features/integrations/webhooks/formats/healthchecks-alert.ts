@@ -1,9 +1,9 @@
-import { isGreen, singleAlert } from './tool-request.js';
+import { isGreen, uncertainAlert } from './tool-request.js';
 import type { Reading, ToolRequest } from './tool-request.js';
 
 /** Healthchecks links each card to its check. It sends no reminders, so "down" after "down" means that "up" was lost. */
 export function healthchecksAlert({ card }: ToolRequest): Reading {
   const [, check] = /\/cloaked\/([\da-f]{40})\/$/.exec(card.text('title_link')) ?? [];
   if (check === undefined) return undefined;
-  return { ...singleAlert(`healthchecks ${check}`, isGreen(card)), uncertain: true };
+  return uncertainAlert(`healthchecks ${check}`, isGreen(card));
 }

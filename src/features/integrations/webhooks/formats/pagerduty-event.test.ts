@@ -2,7 +2,8 @@ import { expect, it } from 'vitest';
 import { shownText } from '../../../../model/markup/markup-node.js';
 import { mentionedIn } from '../../../../model/markup/mentions.js';
 import { parseMarkup } from '../../../../model/markup/parse-markup.js';
-import { pagerDutyEvent, resolvedText } from './pagerduty-event.js';
+import { recoveredText } from '../../../paging/alerts/alert-notes.js';
+import { pagerDutyEvent } from './pagerduty-event.js';
 
 const trigger = (payload: object, more: object = {}) =>
   pagerDutyEvent({ event_action: 'trigger', payload, ...more });
@@ -59,15 +60,13 @@ it.each([
   [{ summary: 'x'.repeat(50_000), severity: '', source: null }],
   [{ summary: { a: 1 }, severity: 'CRITICAL', custom_details: ['y'.repeat(500_000)] }],
 ])('pages for a trigger that PagerDuty would refuse (%#)', (payload) => {
-  const { alert, text } = trigger(payload, { dedup_key: 'k'.repeat(300), links: 'none' });
-  expect(alert).toMatchObject({ resolved: false, quiet: false });
+  const { event, isMinor, text } = trigger(payload, { dedup_key: 'k'.repeat(300), links: 'none' });
+  expect([event.action, isMinor]).toEqual(['trigger', false]);
   expect(text.length).toBeLessThan(6_000);
 });
 
 it('gives each trigger without a key its own', () => {
-  const keys = ['', undefined, null].map(
-    (key) => trigger({ summary: 'a' }, { dedup_key: key }).alert.subject,
-  );
+  const keys = ['', undefined, null].map((key) => trigger({ summary: 'a' }, { dedup_key: key }).event.key);
   expect(new Set(keys).size).toBe(3);
 });
 
@@ -80,5 +79,5 @@ it.each([
 });
 
 it('resolves an alert whose message was deleted', () => {
-  expect(resolvedText('')).toBe('🟢 Resolved:');
+  expect(recoveredText('')).toBe('🟢 Resolved:');
 });

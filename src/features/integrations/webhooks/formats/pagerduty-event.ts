@@ -1,125 +1,81 @@
+// Reads events of PagerDuty's Events API. PagerDuty refuses a trigger with an empty summary or source, an unknown severity or
+// an overlong field. Templates produce these in the middle of an outage, so here such a trigger pages.
+
 import { randomUUID } from 'node:crypto';
-import { literal, withEscapes } from '../../../../model/markup/literal-text.js';
-import { bold, fenced, joined, linked, outside } from '../../../../model/markup/markup-writer.js';
-import { named } from '../../../../model/markup/mentions.js';
+import type { AlertEvent } from '../../../paging/alerts/alert-event.js';
+import { alertSeverities } from '../../../../model/content/integrations.js';
+import type { AlertFields, AlertLink } from '../../../../model/content/integrations.js';
 import type { PayloadPart } from '../../../../model/slack/payload-part.js';
-import { fitText } from '../../bots/payloads/fit-text.js';
 import { PayloadError, payloadOf } from '../../bots/payloads/payload.js';
-import type { Alert } from '../../../paging/alerts/alert-event.js';
+import { labelsIn } from './alert-fields.js';
+import { alertText } from './alert-text.js';
+import type { KeyedPost } from './incoming-post.js';
 
-// Reads events of PagerDuty's Events API v2. PagerDuty refuses a trigger with an empty summary or source, an unknown severity
-// or an overlong field. Templates produce these in the middle of an outage, so here such a trigger pages.
+const facts = ['source', 'component', 'group', 'class'];
 
-/** `text`: '' for an acknowledgement, and for a resolution without a summary. The alert's subject is the `dedup_key`. */
-export type PagerDutyEvent = { readonly alert: Alert; readonly text: string };
-
-/** In characters. The first is PagerDuty's limit. */
-const maxSummary = 1_024;
-const maxField = 255;
-const maxDetails = 4_000;
-const maxLinks = 20;
-/** Levels of `custom_details` that are shown. */
-const maxDepth = 6;
-
-const headings = new Map([
-  ['critical', '🔴 Critical:'],
-  ['error', '🔴 Error:'],
-  ['warning', '🟡 Warning (no page):'],
-  ['info', '🔵 Info (no page):'],
-]);
-const resolvedHeading = '🟢 Resolved:';
-
-/** Makes up a key for a trigger that has none. Throws PayloadError. */
-export function pagerDutyEvent(json: unknown): PagerDutyEvent {
-  const event = payloadOf(json);
-  const action = event.text('event_action');
-  if (action !== 'trigger' && action !== 'acknowledge' && action !== 'resolve')
-    throw new PayloadError('event_action must be trigger, acknowledge or resolve');
-  const key = event.exact('dedup_key');
-  if (key === '' && action !== 'trigger') throw new PayloadError(`dedup_key is required to ${action}`);
-  const alert = { subject: key || randomUUID(), labels: [], ids: [], resolved: false, count: 1 };
-  if (action === 'acknowledge') return { alert: { ...alert, acknowledged: true }, text: '' };
-  const payload = event.lenient().part('payload');
-  if (action === 'resolve') {
-    const text = payload.text('summary') === '' ? '' : eventText(resolvedHeading, event.lenient());
-    return { alert: { ...alert, resolved: true, count: 0 }, text };
-  }
-  if (payload.names.length === 0)
+/** Version 2. Makes up a key for a trigger that has none. Throws PayloadError. */
+export function pagerDutyEvent(json: unknown): KeyedPost {
+  const request = payloadOf(json);
+  const event = eventOf(request, 'event_action', 'dedup_key');
+  const payload = request.lenient().part('payload');
+  if (event.action === 'trigger' && payload.names.length === 0)
     throw new PayloadError('payload is required, with summary, source and severity');
   const given = payload.text('severity').toLowerCase();
   // Uptime Kuma reports only outages here, and calls them warnings by default.
-  const severity = given === 'warning' && key.startsWith('Uptime Kuma/') ? 'error' : given;
-  const quiet = severity === 'warning' || severity === 'info';
+  const isKumas = given === 'warning' && event.key.startsWith('Uptime Kuma/');
+  const severity = isKumas ? 'error' : alertSeverities.find((one) => one === given);
+  const links = linksIn(request.lenient(), 'links', 'images');
+  const fields = { title: payload.text('summary'), severity, labels: labelsIn(payload, facts), links };
+  return postOf(event, fields, payload, 'custom_details');
+}
+
+/** Version 1, which has no severity. Like `pagerDutyEvent` otherwise. */
+export function pagerDutyV1Event(json: unknown): KeyedPost {
+  const event = eventOf(payloadOf(json), 'event_type', 'incident_key');
+  const request = payloadOf(json).lenient();
+  const fields = { title: request.text('description'), labels: [], links: linksIn(request, 'contexts') };
+  return postOf(event, fields, request, 'details');
+}
+
+function eventOf(request: PayloadPart, actionField: string, keyField: string): AlertEvent {
+  const action = request.text(actionField);
+  if (action !== 'trigger' && action !== 'acknowledge' && action !== 'resolve')
+    throw new PayloadError(`${actionField} must be trigger, acknowledge or resolve`);
+  const key = request.exact(keyField);
+  if (key === '' && action !== 'trigger') throw new PayloadError(`${keyField} is required to ${action}`);
+  return { action, key: key || randomUUID(), needsTrigger: true };
+}
+
+/** `detailsField`: the field of `part` that has the details. */
+function postOf(event: AlertEvent, fields: AlertFields, part: PayloadPart, detailsField: string): KeyedPost {
+  const format = 'PagerDuty';
+  const hasRecovered = event.action === 'resolve';
+  if (event.action === 'acknowledge' || (hasRecovered && fields.title === ''))
+    return { format, event, text: '' };
+  const { severity, labels } = fields;
+  const details = part.part(detailsField);
+  const shown = labels.map(({ name, value }) => ({
+    name: name.charAt(0).toUpperCase() + name.slice(1),
+    value,
+  }));
   // Alertmanager and Grafana send a whole group of alerts under one key.
-  const count = Math.min(payload.part('custom_details').number('num_firing'), 1_000_000) || 1;
+  const count = Math.min(details.number('num_firing'), 1_000_000) || 1;
   return {
-    alert: { ...alert, count: quiet ? 1 : count, quiet, critical: severity === 'critical' },
-    text: eventText(headings.get(severity) ?? '🔴 Alert:', event.lenient()),
+    format,
+    text: alertText({ ...fields, labels: shown }, { hasRecovered, details: part.raw(detailsField) }),
+    event: { ...event, count, isCritical: severity === 'critical' },
+    alerts: [{ ...fields, labels: [...labels, ...labelsIn(details)] }],
+    isMinor: severity === 'warning' || severity === 'info',
   };
 }
 
-/** The text of a trigger, with the heading of a resolution. */
-export function resolvedText(text: string): string {
-  return fitText(text.replace(/^(?:[^:\n]*:)?/, resolvedHeading));
-}
-
-function eventText(heading: string, event: PayloadPart): string {
-  const payload = event.part('payload');
-  const field = (name: string): string => plain(payload.text(name), maxField);
-  const facts = ['Source', 'Component', 'Group', 'Class'].map((label) => {
-    const value = field(label.toLowerCase());
-    return value && `${label}: ${value}`;
-  });
-  const link = (label: string, address: string): string => linked(plain(label, maxField), address);
-  const links = [
-    link(event.text('client'), event.text('client_url')),
-    ...event
-      .parts('links')
-      .slice(0, maxLinks)
-      .map((one) => link(one.text('text'), one.text('href'))),
-    ...event
-      .parts('images')
-      .slice(0, maxLinks)
-      .map((one) => link(one.text('alt') || 'Image', one.text('src'))),
+function linksIn(request: PayloadPart, ...lists: readonly string[]): readonly AlertLink[] {
+  const linkOf = (one: PayloadPart): AlertLink =>
+    one.has('src')
+      ? { title: one.text('alt') || 'Image', url: one.text('src') }
+      : { title: one.text('text'), url: one.text('href') };
+  return [
+    { title: request.text('client'), url: request.text('client_url') },
+    ...lists.flatMap((list) => request.parts(list).slice(0, 20).map(linkOf)),
   ];
-  const summary = plain(payload.text('summary'), maxSummary) || 'No summary';
-  const text = joined([
-    // Around three backticks, the stars would be shown.
-    `${heading} ${summary.includes(literal('```')) ? summary : bold(summary)}`,
-    joined(facts, ' · '),
-    joined(links, ' · '),
-  ]);
-  const details = shortened(detailLines(payload.raw('custom_details'), 0).join('\n'), maxDetails);
-  return fitText(joined([withEscapes(text), fenced(details)]));
-}
-
-/** One line in which no sign has a meaning. A mention would take the page away from the people on call. */
-function plain(text: string, maxLength: number): string {
-  const line = literal(shortened(text, maxLength).replace(/\s+/g, ' '));
-  return outside(line, /https?:\/\/\S+/g, (words) => words.replace(named, (_, name: string) => `\\@${name}`));
-}
-
-function shortened(text: string, maxLength: number): string {
-  return text.length > maxLength ? `${text.slice(0, maxLength)}…` : text;
-}
-
-/** Any JSON value as indented `name: value` lines, without empty values. */
-function detailLines(value: unknown, depth: number): readonly string[] {
-  if (typeof value === 'string')
-    return value.trim() === ''
-      ? []
-      : value
-          .trim()
-          .slice(0, maxDetails + 1)
-          .split(/\r?\n/);
-  if (typeof value === 'number' || typeof value === 'boolean') return [String(value)];
-  if (typeof value !== 'object' || value === null) return [];
-  if (depth >= maxDepth) return ['…'];
-  return Object.entries(value).flatMap(([name, inner]) => {
-    const label = Array.isArray(value) ? '-' : `${name}:`;
-    const lines = detailLines(inner, depth + 1);
-    if (lines.length === 0) return [];
-    const fits = lines.length === 1 && (typeof inner !== 'object' || Array.isArray(value));
-    return fits ? [`${label} ${lines.join('')}`] : [label, ...lines.map((line) => `  ${line}`)];
-  });
 }

@@ -1,8 +1,8 @@
 import type { PayloadPart } from '../../../../model/slack/payload-part.js';
 import { PayloadError } from '../../bots/payloads/payload.js';
-import type { IncomingPost } from '../../../paging/alerts/alert-event.js';
 import { alertIn, toolNamedBy } from './monitoring-tools.js';
 import { textWithoutButtons } from '../../bots/payloads/slack-text.js';
+import type { IncomingPost } from './incoming-post.js';
 
 /**
  * Reads a request in the form of Slack's incoming webhooks. Ignores `channel`, `username` and icons: a bot has one group and

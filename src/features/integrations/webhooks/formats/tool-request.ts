@@ -1,6 +1,7 @@
 import { circleOf } from '../../../../model/slack/colours.js';
 import type { PayloadPart } from '../../../../model/slack/payload-part.js';
-import type { Alert } from '../../../paging/alerts/alert-event.js';
+import { singleAlert } from '../../../paging/alerts/alert-event.js';
+import type { IncomingPost } from './incoming-post.js';
 
 /** Number of characters of a title or text that are searched. */
 const maxSearched = 20_000;
@@ -14,19 +15,19 @@ export type ToolRequest = {
   readonly sender: string;
 };
 
-/** `unkeyed`: the tool has sent the request, but nothing in it identifies an alert. Undefined: it is not from this tool. */
-export type Reading = Alert | 'unkeyed' | undefined;
+/** What an adapter has found out. Without `event`, nothing in the request identifies an alert. Undefined: it isn't from this tool. */
+export type Reading = Pick<IncomingPost, 'event' | 'alerts' | 'isComment'> | undefined;
 
-/** One alert, as opposed to a group. */
-export function singleAlert(subject: string, resolved: boolean): Alert {
-  return { subject, labels: [], resolved, count: resolved ? 0 : 1, ids: [] };
+/** An alert whose key is a guess, or whose tool doesn't retry a lost recovery. */
+export function uncertainAlert(key: string, hasRecovered: boolean): NonNullable<Reading> {
+  return { event: { ...singleAlert(key, hasRecovered), isUncertain: true } };
 }
 
 /** A comment or image that a tool posts in the thread of an alert. It gets its own message and pages nobody. */
-export function threadNote(payload: PayloadPart, content: string): Alert {
-  const subject = `note ${payload.text('thread_ts')} ${content}`;
-  // With an id, a copy of the note is never announced as an alert that fires again.
-  return { ...singleAlert(subject, false), ids: [subject], quiet: true };
+export function threadNote(payload: PayloadPart, content: string): Reading {
+  const key = `note ${payload.text('thread_ts')} ${content}`;
+  // With an ID, a copy of the note is never announced as an alert that fires again.
+  return { event: { action: 'trigger', key, ids: [key] }, isComment: true };
 }
 
 export function isGreen(card: PayloadPart): boolean {

@@ -1,9 +1,10 @@
 import { literal, withEscapes } from '../../../../model/markup/literal-text.js';
 import type { PayloadPart } from '../../../../model/slack/payload-part.js';
 import { fitText } from '../../bots/payloads/fit-text.js';
-import type { IncomingPost } from '../../../paging/alerts/alert-event.js';
-import { isGreen, singleAlert, startOf } from './tool-request.js';
+import { isGreen, uncertainAlert, startOf } from './tool-request.js';
 import type { Reading, ToolRequest } from './tool-request.js';
+import { singleAlert } from '../../../paging/alerts/alert-event.js';
+import type { IncomingPost } from './incoming-post.js';
 
 const [down, up] = ['🔴 Down', '✅ Up'];
 /** Uptime Kuma does not translate this line. */
@@ -22,12 +23,21 @@ export function uptimeKumaPost(strict: PayloadPart): IncomingPost {
   const payload = strict.lenient();
   const [heartbeat, monitor] = [payload.part('heartbeat'), payload.part('monitor')];
   const text = fitText(withEscapes(literal(startOf(payload, 'msg')))) || 'Uptime Kuma Alert';
-  if (!heartbeat.has('status') || !monitor.has('id')) return { text, monitoring: true, thread: 0 };
+  if (!heartbeat.has('status') || !monitor.has('id'))
+    return { format: 'Uptime Kuma', text, monitoring: true };
   const resolved = heartbeat.text('status') === statusUp;
   // Only a change of state is important, so an outage is told from a reminder even if the last recovery was lost.
   const ids = !resolved && heartbeat.text('important') === 'true' ? [heartbeat.text('time')] : [];
-  const alert = { ...singleAlert(`monitor ${monitor.text('id')} ${monitor.text('name')}`, resolved), ids };
-  return { text, alert, monitoring: true, thread: 0 };
+  const key = `monitor ${monitor.text('id')} ${monitor.text('name')}`;
+  const tags = monitor.parts('tags').map((tag) => ({ name: tag.text('name'), value: tag.text('value') }));
+  const labels = [{ name: 'monitor', value: monitor.text('name') }, ...tags];
+  return {
+    format: 'Uptime Kuma',
+    text,
+    event: { ...singleAlert(key, resolved), ids, hasUniqueIds: true },
+    alerts: [{ title: payload.text('msg'), labels, links: [] }],
+    monitoring: true,
+  };
 }
 
 /** Uptime Kuma in Slack's format: `[monitor] [🔴 Down] reason`, which can follow a line with its groups and a title. */
@@ -44,12 +54,12 @@ export function uptimeKumaAlert({ payload, card, sender }: ToolRequest): Reading
   const groups = at === 2 ? lines[0] : elements.find((one) => one.text('type') === 'mrkdwn')?.text('text');
   const place = page ?? (groups?.startsWith('_') ? groups : '');
   const resolved = card.has('color') ? isGreen(card) : state === up;
-  return { ...singleAlert(`monitor ${name}${place && `\n${place}`}`, resolved), uncertain: true };
+  return uncertainAlert(`monitor ${name}${place && `\n${place}`}`, resolved);
 }
 
 /** A custom template can have the state anywhere, or nowhere. */
 function templateAlert(text: string): Reading {
   const [isDown, isUp] = [text.includes(down), text.includes(up)];
-  if (isDown === isUp) return 'unkeyed';
-  return { ...singleAlert(`monitor ${text.replaceAll(isUp ? up : down, '')}`, isUp), uncertain: true };
+  if (isDown === isUp) return {};
+  return uncertainAlert(`monitor ${text.replaceAll(isUp ? up : down, '')}`, isUp);
 }

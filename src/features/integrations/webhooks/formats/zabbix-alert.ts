@@ -1,6 +1,7 @@
 import { blocksText } from '../../../../model/slack/blocks.js';
-import { singleAlert, threadNote } from './tool-request.js';
+import { threadNote } from './tool-request.js';
 import type { Reading, ToolRequest } from './tool-request.js';
+import { singleAlert } from '../../../paging/alerts/alert-event.js';
 
 const recoveryColor = '#009900';
 /** From "Not classified" to "Disaster". The action in Zabbix decides which severities are sent, so all of them fire. */
@@ -26,8 +27,8 @@ export function zabbixAlert({ payload, card }: ToolRequest): Reading {
 
   // The links of services and of internal problems are all alike.
   const event = isOfTrigger ? '' : /^Original problem ID: (\d+)$/m.exec(text)?.[1];
-  if (event === undefined) return resolved ? singleAlert(`zabbix ${link} ${text}`, true) : 'unkeyed';
-  const subject = `zabbix ${link} ${event}`;
+  if (event === undefined) return resolved ? { event: singleAlert(`zabbix ${link} ${text}`, true) } : {};
+  const key = `zabbix ${link} ${event}`;
   // Each outage is another event, so its key also serves as its id.
-  return { ...singleAlert(subject, resolved), ids: resolved ? [] : [subject] };
+  return { event: { ...singleAlert(key, resolved), ids: resolved ? [] : [key], hasUniqueIds: true } };
 }

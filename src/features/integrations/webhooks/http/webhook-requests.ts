@@ -3,18 +3,17 @@ import { PayloadError } from '../../bots/payloads/payload.js';
 import { ChatError } from '../../../../chat/errors/chat-error.js';
 import type { StatusCode } from '../../../../chat/errors/chat-error.js';
 import type { HttpContext } from '../../../../rpc/http/endpoint.js';
-import type { Webhooks } from '../webhooks.js';
-import type { MemoryHold } from '../../../../rpc/limits/request-memory.js';
 import { isRetrying } from '../../../../rpc/http/retrying-senders.js';
 import { AlertBody } from './alert-body.js';
 import { jsonReply, send, sendHeld } from '../../../../rpc/http/replies.js';
 import type { Reply } from '../../../../rpc/http/replies.js';
 import { bodyOf, maxBodyBytes } from '../../../../rpc/http/request-body.js';
 import { payloadIn } from './webhook-body.js';
-
-type Services = { readonly webhooks: Webhooks };
-
-export type WebhookContext = HttpContext<Services>;
+import type { Caller } from '../../../../chat/context/types.js';
+import { toolNamedBy } from '../formats/monitoring-tools.js';
+import type { WebhookRequest } from '../webhooks.js';
+import { authenticateSender } from './authenticate-sender.js';
+import type { WebhookContext } from './authenticate-sender.js';
 
 type Post = {
   readonly request: IncomingMessage;
@@ -54,42 +53,40 @@ export async function handleWebhook(
 ): Promise<void> {
   const [path = '', query = ''] = (request.url ?? '').split(/\?(.*)/s);
   const [, token = '', seq] = /^\/hooks\/([\w-]+)(?:\/(\d{1,15}))?\/?$/.exec(path) ?? [];
-  const methods = seq === undefined ? ['POST'] : ['PUT', 'PATCH', 'DELETE'];
-  if (!methods.includes(request.method ?? '')) {
-    send(response, 405, `invalid_method: use ${methods.join(' or ')}`, { allow: methods.join(', ') });
-    return;
-  }
   let body: Promise<Buffer> | undefined;
-  const post = { request, token, seq, query, body: async () => (body ??= postBodyOf(request, context.hold)) };
+  const post = {
+    request,
+    token,
+    seq,
+    query,
+    body: async () => (body ??= postBodyOf(context, request, token)),
+  };
   await sendHeld(context, request, response, async (current) => replyTo(post, current));
 }
 
-async function replyTo(post: Post, { call, log, relay }: WebhookContext): Promise<Reply> {
-  const { request, token, seq, query } = post;
+async function replyTo(post: Post, context: WebhookContext): Promise<Reply> {
+  const { call, log, relay } = context;
+  const { request, token, seq } = post;
   const userAgent = request.headers['user-agent'] ?? '';
   const retries = isRetrying(userAgent);
   const running = log.begin('Webhook');
+  const methods = seq === undefined ? ['POST'] : ['PUT', 'PATCH', 'DELETE'];
+  const problem = `use ${methods.join(' or ')}`;
+  const wrongMethod = methods.includes(request.method ?? '')
+    ? undefined
+    : { status: 405, text: `invalid_method: ${problem}`, headers: { allow: methods.join(', ') } };
   try {
-    const target = token === '' ? undefined : await relay?.targetFor(request);
+    const target = token === '' || wrongMethod ? undefined : await relay?.targetFor(request);
     if (relay && target !== undefined) {
       const relayed = await relay.send(target, request, await post.body());
       running.succeed();
       return relayed;
     }
-    const { sessions, webhooks } = call.chat;
-    const caller = await call.time.apply('read', async () => sessions.authenticate(token));
-    const body = await post.body();
-    const payload = (): unknown => payloadIn(body, request.headers['content-type']);
-    const number = await call.time.apply('change', async () => {
-      if (request.method === 'DELETE') await webhooks.delete(caller, Number(seq));
-      else if (seq !== undefined) await webhooks.edit(caller, Number(seq), payload());
-      else {
-        const requestId = String(request.headers['idempotency-key'] ?? '');
-        const options = { ...optionsIn(query), requestId, userAgent, retries };
-        return webhooks.post(caller, { payload: payload(), ...options });
-      }
-      return Number(seq);
-    });
+    const caller = await authenticateSender(context, token, toolNamedBy(userAgent) !== '');
+    // A browser or a link preview opens the URL without having an alert to send.
+    if (wrongMethod && (seq !== undefined || !['PUT', 'PATCH'].includes(request.method ?? '')))
+      throw new PayloadError(problem);
+    const number = await apply(context, caller, post, wrongMethod && new PayloadError(problem));
     running.succeed();
     // Alertmanager takes nothing but exactly this text for success.
     if (request.headers.accept !== 'application/json')
@@ -101,6 +98,7 @@ async function replyTo(post: Post, { call, log, relay }: WebhookContext): Promis
       isPayload ? new ChatError('REQUEST_MALFORMED') : cause,
       () => call.address,
     );
+    if (wrongMethod) return wrongMethod;
     const { status, word } = byReason[error.reason] ?? byCode[error.code] ?? prohibited;
     const why =
       word === removed.word ? 'this webhook does not exist, or its token was revoked' : error.message;
@@ -113,17 +111,64 @@ async function replyTo(post: Post, { call, log, relay }: WebhookContext): Promis
   }
 }
 
-function optionsIn(query: string) {
+/** Returns the number of the message. `refusal`: the request can't be carried out, whatever its body is. */
+async function apply(
+  { call }: WebhookContext,
+  caller: Caller,
+  post: Post,
+  refusal?: PayloadError,
+): Promise<number> {
+  const { webhooks, refusals } = call.chat;
+  const { request, seq, query } = post;
+  const {
+    'user-agent': userAgent = '',
+    'content-type': type,
+    'idempotency-key': requestId = '',
+  } = request.headers;
+  let bytes: Buffer = Buffer.alloc(0);
+  const body = (): string => bytes.toString();
+  let parsed: WebhookRequest;
+  try {
+    bytes = await post.body();
+    if (refusal) throw refusal;
+    const payload = request.method === 'DELETE' ? undefined : payloadIn(bytes, type);
+    parsed = {
+      payload,
+      body,
+      ...optionsIn(query),
+      requestId: String(requestId),
+      userAgent,
+      retries: isRetrying(userAgent),
+    };
+  } catch (error) {
+    const refused = { error, format: toolNamedBy(userAgent), isAlert: false, body };
+    if (seq === undefined) await call.time.apply('change', async () => refusals.report(caller, refused));
+    throw error;
+  }
+  return call.time.apply('change', async () => {
+    if (seq === undefined) return webhooks.post(caller, parsed);
+    if (request.method === 'DELETE') await webhooks.delete(caller, Number(seq));
+    else await webhooks.edit(caller, Number(seq), parsed.payload);
+    return Number(seq);
+  });
+}
+
+function optionsIn(query: string): Pick<WebhookRequest, 'key' | 'thread'> {
   const fields = new URLSearchParams(query);
   const thread = fields.get('thread') ?? '';
   if (!/^\d{0,15}$/.test(thread)) throw new PayloadError('thread must be a message number');
   return { key: fields.get('key') ?? '', thread: Number(thread) };
 }
 
-/** Like `bodyOf`, but shortens a large group of alerts instead of refusing it. */
-export async function postBodyOf(request: IncomingMessage, hold: MemoryHold): Promise<Buffer> {
+/** Like `bodyOf`, but shortens a large group of alerts instead of refusing it, if the token is valid. */
+export async function postBodyOf(
+  { call, hold }: HttpContext,
+  request: IncomingMessage,
+  token: string,
+): Promise<Buffer> {
   const fits = Number(request.headers['content-length']) <= maxBodyBytes;
-  if (fits || !isRetrying(request.headers['user-agent'])) return bodyOf(request, hold);
+  if (fits || !isRetrying(request.headers['user-agent']) || !(await call.chat.sessions.isKnownHere(token)))
+    return bodyOf(request, hold);
   const alerts = new AlertBody();
   return alerts.withCount(await bodyOf(request, hold, maxBodyBytes, (chunk) => alerts.take(chunk)));
 }

@@ -1,0 +1,28 @@
+import type { AlertEvent } from '../../../paging/alerts/alert-event.js';
+import type { AlertFields } from '../../../../model/content/integrations.js';
+
+/** A request to a webhook or an integration, whatever its format was. */
+export type IncomingPost = {
+  /** The name of its format, for people. */
+  readonly format: string;
+  /** In Holdfast's markup, and short enough for a message. */
+  readonly text: string;
+  readonly event?: AlertEvent | undefined;
+  /** The alerts that fire, for the rules. Default: one with the text's first line as its title. */
+  readonly alerts?: readonly AlertFields[] | undefined;
+  /** Its sender or payload shows that a monitoring tool sent it. Without `event`, it pages as an alert without a key. */
+  readonly monitoring?: boolean;
+  /** It comments on an alert, or on the integration itself, and never pages. */
+  readonly isComment?: boolean;
+  /** Unless a rule matches, it pages only on an integration. */
+  readonly isMinor?: boolean;
+  /** Number of the message in whose thread it belongs. */
+  readonly thread?: number;
+  /** The sender's own ID of the request, which its retries repeat. */
+  readonly requestId?: string;
+  /** The link that starts a subscription to Amazon SNS. Empty if the request shows that one is running. */
+  readonly snsUrl?: string;
+};
+
+/** A request to an API that has a key for every alert. */
+export type KeyedPost = IncomingPost & { readonly event: AlertEvent };

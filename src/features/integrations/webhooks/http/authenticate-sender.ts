@@ -1,0 +1,23 @@
+import type { Caller } from '../../../../chat/context/types.js';
+import { isRefusal } from '../../../../chat/errors/chat-error.js';
+import type { HttpContext } from '../../../../rpc/http/endpoint.js';
+import type { Refusals } from '../refusals.js';
+import type { Webhooks } from '../webhooks.js';
+
+export type WebhookContext = HttpContext<{ readonly webhooks: Webhooks; readonly refusals: Refusals }>;
+
+/** If the token belonged to a bot that is now disabled, the owners are told. `isAlert`: the request is surely about one. */
+export async function authenticateSender(
+  { call }: WebhookContext,
+  token: string,
+  isAlert: boolean,
+): Promise<Caller> {
+  const { sessions, refusals } = call.chat;
+  try {
+    return await call.time.apply('read', async () => sessions.authenticate(token));
+  } catch (error) {
+    if (isRefusal(error, 'SESSION_ENDED'))
+      await call.time.apply('change', async () => refusals.reportRevoked(token, isAlert));
+    throw error;
+  }
+}

@@ -1,0 +1,131 @@
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { Caller } from '../../../../chat/context/types.js';
+import { ChatError } from '../../../../chat/errors/chat-error.js';
+import { screenBody } from '../../../../rpc/auth/screen-request.js';
+import { jsonReply, sendHeld } from '../../../../rpc/http/replies.js';
+import type { Reply } from '../../../../rpc/http/replies.js';
+import { bodyOf } from '../../../../rpc/http/request-body.js';
+import { PayloadError } from '../../bots/payloads/payload.js';
+import type { KeyedPost } from '../formats/incoming-post.js';
+import { authenticateSender } from './authenticate-sender.js';
+import type { WebhookContext } from './authenticate-sender.js';
+import { payloadIn } from './webhook-body.js';
+
+/** Why a request has failed. 'busy' and 'unavailable' are worth a retry. */
+export type Failure = 'invalid' | 'unauthenticated' | 'unsupported' | 'busy' | 'unavailable' | 'internal';
+
+/** Another pager's API for events. */
+export type EventApi = {
+  readonly format: string;
+  readonly onlyPost?: true;
+  /** '' if the request has none. `json` is undefined if the body can't be parsed. Throws PayloadError. */
+  tokenOf(request: IncomingMessage, json: unknown): string;
+  /** Returns the reply to a request that changes nothing, or a problem if its path isn't supported. Throws PayloadError. */
+  read(
+    request: IncomingMessage,
+    json: () => unknown,
+  ): KeyedPost | { readonly reply: Reply } | { readonly problem: string };
+  accepted(post: KeyedPost): Reply;
+  refused(failure: Failure, problem: string): readonly [status: number, body: object];
+};
+
+const failures: Partial<Record<string, Failure>> = {
+  UNAUTHENTICATED: 'unauthenticated',
+  RESOURCE_EXHAUSTED: 'busy',
+  UNAVAILABLE: 'unavailable',
+  DEADLINE_EXCEEDED: 'unavailable',
+  CANCELLED: 'unavailable',
+  INTERNAL: 'internal',
+};
+
+/** The handler never throws, and never logs the request, which has the token. */
+export function eventHandler(
+  api: EventApi,
+): (context: WebhookContext, request: IncomingMessage, response: ServerResponse) => Promise<void> {
+  return async (context, request, response) => {
+    let body: Promise<Buffer> | undefined;
+    const read = async (): Promise<Buffer> => (body ??= bodyOf(request, context.hold));
+    await sendHeld(context, request, response, async (current) => replyTo(api, current, request, read));
+  };
+}
+
+async function replyTo(
+  api: EventApi,
+  context: WebhookContext,
+  request: IncomingMessage,
+  read: () => Promise<Buffer>,
+): Promise<Reply> {
+  const { call, log, relay } = context;
+  if (api.onlyPost && request.method !== 'POST')
+    return jsonReply(405, api.refused('invalid', 'use POST')[1], { allow: 'POST' });
+  const running = log.begin('PagerDutyEvent');
+  try {
+    const target = await relay?.targetFor(request);
+    const reply =
+      relay && target !== undefined
+        ? await relay.send(target, request, await read())
+        : await apply(api, context, request, read);
+    running.succeed();
+    return reply;
+  } catch (cause) {
+    const isPayload = cause instanceof PayloadError;
+    const { error } = running.fail(
+      isPayload ? new ChatError('REQUEST_MALFORMED') : cause,
+      () => call.address,
+    );
+    const failure = (error.reason === 'REQUEST_TOO_LARGE' ? undefined : failures[error.code]) ?? 'invalid';
+    const [status, body] = api.refused(failure, isPayload ? cause.message : error.message);
+    const isFinal = failure === 'invalid' || failure === 'unauthenticated';
+    return jsonReply(
+      status,
+      body,
+      isFinal ? {} : { 'retry-after': String(Math.ceil((error.retryDelay ?? 1_000) / 1_000)) },
+    );
+  }
+}
+
+async function apply(
+  api: EventApi,
+  context: WebhookContext,
+  request: IncomingMessage,
+  read: () => Promise<Buffer>,
+): Promise<Reply> {
+  const { call } = context;
+  const { webhooks, refusals } = call.chat;
+  const { format } = api;
+  let [body, json, fault]: [Buffer, unknown, unknown] = [Buffer.alloc(0), undefined, undefined];
+  try {
+    body = await read();
+    await screenBody(call, body, `${request.url} ${request.headers.authorization}`);
+    json = payloadIn(body);
+  } catch (error) {
+    // Without a body that can be parsed, the request may still show who has sent it.
+    fault = error;
+  }
+  const text = (): string => body.toString();
+  const token = api.tokenOf(request, json) || (fault === undefined ? '' : tokenIn(text()));
+  if (token === '') throw fault ?? new ChatError('TOKEN_MISSING');
+  const caller: Caller = await authenticateSender(context, token, true);
+  return call.time.apply('change', async () => {
+    try {
+      const post = api.read(request, () => {
+        if (fault !== undefined) throw fault as Error;
+        return json;
+      });
+      if ('reply' in post) return post.reply;
+      if ('problem' in post) {
+        await refusals.note(caller, format, post.problem);
+        return jsonReply(...api.refused('unsupported', post.problem));
+      }
+      await webhooks.enqueue(caller, post);
+      return api.accepted(post);
+    } catch (error) {
+      await refusals.report(caller, { error, format, isAlert: true, body: text });
+      throw error;
+    }
+  });
+}
+
+function tokenIn(body: string): string {
+  return /(?:routing|service)_key\W{1,10}(hf1_[\w-]{65})/.exec(body)?.[1] ?? '';
+}

@@ -52,6 +52,7 @@ import { subscriberCost } from './figures/subscriber-cost.js';
 import { subscriberMemory } from './figures/subscriber-memory.js';
 import { threads } from './figures/threads.js';
 import { throughput } from './figures/throughput.js';
+import { alertStorms } from './figures/alert-storms.js';
 
 export const figures: readonly Figure[] = [
   sends,
@@ -85,6 +86,7 @@ export const figures: readonly Figure[] = [
   push,
   escalations,
   pageLatency,
+  alertStorms,
   files,
   longLink,
   longRelay,

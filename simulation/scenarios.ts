@@ -19,6 +19,8 @@ import { crowd } from './workloads/crowd.js';
 import { members } from './workloads/members.js';
 import { outboxes } from './workloads/outboxes.js';
 import { signIns } from './workloads/sign-ins.js';
+import { alertEvents } from './workloads/alert-events.js';
+import { integrationStories } from './stories/integrations.js';
 
 /** Each run of a story has one fault. */
 export const stories: readonly Scenario[] = [
@@ -31,6 +33,7 @@ export const stories: readonly Scenario[] = [
   ...historyStories,
   ...identityStories,
   ...importStories,
+  ...integrationStories,
   ...messageStories,
   ...notificationStories,
   ...onCallStories,
@@ -39,4 +42,12 @@ export const stories: readonly Scenario[] = [
 ];
 
 /** Each seed picks its own actions and faults. */
-export const workloads: readonly Scenario[] = [alerts, counts, crowd, members, outboxes, signIns];
+export const workloads: readonly Scenario[] = [
+  alertEvents,
+  alerts,
+  counts,
+  crowd,
+  members,
+  outboxes,
+  signIns,
+];

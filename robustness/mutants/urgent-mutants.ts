@@ -86,8 +86,8 @@ export const urgentMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'features/messaging/notifications/outbox/dispatch.js',
-        find: "outcome === 'accepted' ? outcome : 'refused'",
-        replace: "'accepted'",
+        find: "{ result: 'failed', retryAfter: options.skipsBackoff ? 0 : outcome }",
+        replace: "{ result: 'accepted' }",
       },
     ],
   },

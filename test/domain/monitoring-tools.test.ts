@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { pagerDutyEvent } from '../../src/features/integrations/webhooks/formats/pagerduty-event.js';
-import { postIn } from '../../src/features/integrations/webhooks/webhooks.js';
+import { postIn } from '../../src/features/integrations/webhooks/formats/read-post.js';
 import { hour, minute, startBotWorld } from '../testkit/domain/bots.js';
 
 /** What a tool sends about the check with this name. */
@@ -205,7 +205,7 @@ it.each([
   ['7', 'warning', true],
 ])("Uptime Kuma's default priority for PagerDuty pages: %s, %s", (key, severity, quiet) => {
   const event = { event_action: 'trigger', dedup_key: key, payload: { summary: 'Down', severity } };
-  expect(pagerDutyEvent(event).alert.quiet).toBe(quiet);
+  expect(pagerDutyEvent(event).isMinor).toBe(quiet);
 });
 
 it.each([am, 'Grafana', ''])(
@@ -249,8 +249,8 @@ it.each<readonly [userAgent: string, payload: object]>([
   ['', card({ text: 'Ausfall', short: false, color: '#DD0000' })],
   ['', card({ title: 'Discovery', color: '#97AAB3', fields: [{ title: 'Event time' }] })],
 ])('a request from %s without a usable key or state fires: %j', async (userAgent, payload) => {
-  const { alert, monitoring } = await postIn(payload, userAgent);
-  expect({ monitoring, resolved: alert?.resolved ?? false }).toEqual({ monitoring: true, resolved: false });
+  const { event, monitoring } = await postIn(payload, userAgent);
+  expect([monitoring, event?.action ?? 'trigger']).toEqual([true, 'trigger']);
 });
 
 it.each<readonly [userAgent: string, payload: object]>([
@@ -264,7 +264,7 @@ it.each<readonly [userAgent: string, payload: object]>([
     },
   ],
 ])("a tool's note in the thread of an alert is quiet: %s %j", async (userAgent, payload) => {
-  expect((await postIn(payload, userAgent)).alert).toMatchObject({ quiet: true });
+  expect(await postIn(payload, userAgent)).toMatchObject({ isComment: true });
 });
 
 it.each([
@@ -272,6 +272,6 @@ it.each([
   card({ title: 'Build failed', title_link: 'https://ci.example/1', color: '#DD0000' }),
   card({ title: 'Deployed', fallback: 'Deployed', title_link: 'https://ci.example/1', color: '#009900' }),
 ])('other senders are not taken for a monitoring tool: %j', async (payload) => {
-  const { alert, monitoring } = await postIn(payload, 'curl/8.0');
-  expect({ alert, monitoring }).toEqual({ alert: undefined, monitoring: false });
+  const { event, monitoring } = await postIn(payload, 'curl/8.0');
+  expect({ event, monitoring }).toEqual({ event: undefined, monitoring: false });
 });

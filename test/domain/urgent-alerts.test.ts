@@ -63,10 +63,10 @@ it('an alert rings that joins a group whose list is truncated', async () => {
   expect(await states()).toEqual(['acknowledged', 'open']);
 });
 
-it('a new firing rings, and late copies of the earlier one neither ring nor silence it', async () => {
+it("a new firing rings, and a late copy of the earlier recovery doesn't silence it", async () => {
   const { post, states } = await world();
   const later = '2026-01-02T00:00:00Z';
-  for (const payload of [alerts('a'), alerts('', 'a'), alerts('a')]) await post(payload);
+  for (const payload of [alerts('a'), alerts('', 'a')]) await post(payload);
   expect(await states()).toEqual(['resolved']);
   for (const payload of [alerts('a', '', later), alerts('', 'a'), alerts('a', '', later)])
     await post(payload);

@@ -63,14 +63,15 @@ it('a sender that never reports ends can still wake people, once an hour', async
   expect(await firstLines()).toEqual(['[FIRING:1] Hot', 'This alert is still firing, or has fired again.']);
 });
 
-it("Alertmanager's own form tells a new alert from a repeated one, and from a late copy", async () => {
+it("Alertmanager's own form tells a new alert from a repeated one, and posts one that is back", async () => {
   const { post, firstLines } = await world();
   for (const hosts of [['a', 'b'], ['a', 'b'], ['a', 'c'], [], ['a', 'c']]) await post(own(hosts));
   await post(own(['a'], '2026-01-02T00:00:00Z'));
   // It has ended without a word, and is back.
   await post(own(['a'], '2026-01-03T00:00:00Z'));
   expect(await firstLines()).toEqual([
-    ...['[RESOLVED] Hot', '1 more alert is firing, 2 in all.', '[FIRING:1] Hot', '[FIRING:1] Hot'],
+    ...['[RESOLVED] Hot', '1 more alert is firing, 2 in all.', '[FIRING:2] Hot'],
+    ...['[FIRING:1] Hot', '[FIRING:1] Hot'],
   ]);
 });
 

@@ -24,6 +24,7 @@ import { encryptionRows } from './encryption-rows.js';
 import { byId, byName, createSeed, kinds, message, startFixture } from './fixture.js';
 import type { Fixture } from './fixture.js';
 import { interactionRows } from './interaction-rows.js';
+import { integrationRows } from './integration-rows.js';
 import { monitorRows } from './monitor-rows.js';
 import { onCallRows } from './on-call-rows.js';
 import { publicRoutes, routeClient } from './route-client.js';
@@ -49,6 +50,7 @@ const rows = [
   ...adminRows,
   ...interactionRows,
   ...onCallRows,
+  ...integrationRows,
   ...monitorRows,
   ...encryptionRows,
 ];

@@ -25,6 +25,7 @@ import type { PasswordResetService } from '../../src/api/holdfast/v1/password_re
 import type { MailService } from '../../src/api/holdfast/v1/mail_pb.js';
 import type { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
 import { SubscribeResponseSchema } from '../../src/api/holdfast/v1/message_pb.js';
+import type { IntegrationService } from '../../src/api/holdfast/v1/integration_pb.js';
 import type { MonitorService } from '../../src/api/holdfast/v1/monitor_pb.js';
 import type { PeopleService } from '../../src/api/holdfast/v1/people_pb.js';
 import type { PersonalService } from '../../src/api/holdfast/v1/personal_pb.js';
@@ -72,6 +73,7 @@ type Methods = typeof AccountService.method &
   typeof MailServerService.method &
   typeof PasswordResetService.method &
   typeof MessageService.method &
+  typeof IntegrationService.method &
   typeof MonitorService.method &
   typeof PeopleService.method &
   typeof PersonalService.method &

@@ -47,10 +47,10 @@ export type AlertRecord = {
   readonly urgentCount: number;
   /** Empty before schema 8, when none of the following is stored. */
   readonly groupId: string;
-  /** The `names` in this outage, and its latest `startTime`. */
+  /** The `names` in this outage. */
   readonly names: readonly string[];
+  /** The latest `startTime` and `endTime` of any outage. */
   readonly startTime: Time;
-  /** The latest `endTime` of any outage. */
   readonly endTime: Time;
   /** When a rule pages, and when it resolves; 0: never. */
   readonly pageTime: Time;

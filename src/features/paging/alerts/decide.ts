@@ -114,13 +114,10 @@ function subjectOfRecovery(before: AlertRecord, event: AlertEvent): 'this' | 'ea
   const ended = hashes(event.ids);
   const hasId = ended.length === 0 || firing.length === 0 || overlap(ended, firing);
   if (!hasId && !overlap(hashes(event.names), before.names)) return 'other';
-  if (
-    endTime > 0 &&
-    (endTime <= before.endTime || ((!hasId || ended.length === 0) && endTime < before.startTime))
-  )
-    return 'earlier';
+  const isDated = endTime > 0 && endTime >= startTime;
+  if (isDated && (endTime <= before.endTime || endTime < before.startTime)) return 'earlier';
   // An alert that has flapped between two notifications ends with a start that no trigger had.
-  return hasId || startTime > before.startTime ? 'this' : 'earlier';
+  return hasId || startTime >= before.startTime ? 'this' : 'earlier';
 }
 
 function isLateTrigger(
@@ -145,9 +142,9 @@ function isDue(before: AlertRecord, { event, messageKey, plan }: Report, { now, 
   return before.isUnpaged || isResolvedByHand || plan.page < before.pageTime;
 }
 
-/** Begins another message. The page and the time of the last recovery outlast it. */
+/** Begins another message. The page and the source's times outlast it. */
 function begun(before: AlertRecord, text: string, { newId }: Facts): AlertRecord {
-  return { ...before, id: newId, seq: 0, text, hash: hashOf(text), known: [], names: [], startTime: 0 };
+  return { ...before, id: newId, seq: 0, text, hash: hashOf(text), known: [], names: [] };
 }
 
 function edited(before: AlertRecord, text: string): AlertRecord {
@@ -181,7 +178,7 @@ function withEvent(before: AlertRecord, event: AlertEvent, text: string, facts: 
     // Without IDs, this remembers that the group has had several alerts.
     known: joined(message.known, ids.length === 0 && count > 1 ? ['several'] : ids),
     names: joined(message.names, hashes(event.names)),
-    startTime: Math.max(message.startTime, event.startTime ?? 0),
+    startTime: latest(message.startTime, event.startTime, now),
   };
   if (isNew || resolved) return after;
   if (event.addsText) return { ...after, text: '', reply: after.text };
@@ -199,17 +196,12 @@ function withNote(before: AlertRecord, text: string, facts: Facts): AlertRecord 
   return asStep(before, { ...before, reply: text, known: joined(before.known, [id]) }, facts);
 }
 
-function recovered(
-  told: AlertRecord,
-  { endTime = 0 }: Pick<AlertEvent, 'endTime'>,
-  { now }: Facts,
-): AlertRecord {
+function recovered(told: AlertRecord, { endTime }: Pick<AlertEvent, 'endTime'>, { now }: Facts): AlertRecord {
   return {
     ...told,
     ...unannounced,
     urgentAction: told.urgentSeq > 0 ? 'resolve' : '',
-    // A source's clock that was far ahead must not make all later recoveries look late.
-    endTime: endTime > now + hour ? told.endTime : Math.max(told.endTime, endTime),
+    endTime: latest(told.endTime, endTime, now),
     pageTime: 0,
     resolveTime: 0,
   };
@@ -269,6 +261,11 @@ function announce(
   };
 }
 
+/** A source's clock that was far ahead must not make all later recoveries look late. */
+function latest(known: Time, given: Time | undefined, now: Time): Time {
+  return given === undefined || given > now + hour ? known : Math.max(known, given);
+}
+
 function hashes(ids: readonly string[] = []): readonly string[] {
   return ids.slice(0, maxIds).map(hashOf);
 }
@@ -279,7 +276,7 @@ function overlap(some: readonly string[], others: readonly string[]): boolean {
 }
 
 /** The latest IDs go to the end, so those that keep firing are never dropped. */
-function joined(earlier: readonly string[], latest: readonly string[]): readonly string[] {
-  const moved = new Set(latest);
+function joined(earlier: readonly string[], newest: readonly string[]): readonly string[] {
+  const moved = new Set(newest);
   return [...earlier.filter((id) => !moved.has(id)), ...moved].slice(-2 * maxIds);
 }

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { mentionedIn } from '../../../model/markup/mentions.js';
-import { circleOf } from '../../../model/slack/colours.js';
-import { checkText } from '../../../chat/message-log/message-text.js';
-import { PayloadError } from '../bots/payloads/payload.js';
-import { isEphemeralResponse, responseText } from '../bots/payloads/slack-text.js';
-import { postIn } from './webhooks.js';
+import { mentionedIn } from '../../../../model/markup/mentions.js';
+import { circleOf } from '../../../../model/slack/colours.js';
+import { checkText } from '../../../../chat/message-log/message-text.js';
+import { PayloadError } from '../../bots/payloads/payload.js';
+import { isEphemeralResponse, responseText } from '../../bots/payloads/slack-text.js';
+import { postIn } from './read-post.js';
 
 const textOf = async (payload: unknown) => (await postIn(payload)).text;
 
@@ -117,7 +117,7 @@ it("Alertmanager's own form lists what fires first", async () => {
     },
     ...{ startsAt: '2026-01-02T03:04:05Z', endsAt, fingerprint: host },
   });
-  const { text, alert: about } = await postIn({
+  const { text, event } = await postIn({
     ...{
       version: '4',
       status: 'firing',
@@ -136,7 +136,7 @@ it("Alertmanager's own form lists what fires first", async () => {
       'http://am.example',
     ],
   ]);
-  expect(about).toMatchObject({ resolved: false, count: 3 });
+  expect(event).toMatchObject({ action: 'trigger', count: 3 });
 });
 
 it.each([

@@ -30,6 +30,11 @@ it.each([
   ['comes back and recovers', [alert(0), alert(0, 5), alert(0), alert(0, 9)], ['resolved', 'resolved']],
   ['has flapped between two notifications', [alert(0), alert(7, 9)], ['resolved']],
   ['gets the recovery of an outage that it never saw', [alert(7), alert(0, 5)], ['open']],
+  [
+    'has had a clock that was far ahead',
+    [alert(9e7), alert(9e7, 9e7 + 1), alert(0), alert(0, 5)],
+    ['resolved', 'resolved'],
+  ],
   ['gets an earlier outage late', [alert(7), alert(0), alert(0, 5)], ['resolved', 'open']],
   ['gets an earlier trigger late, and recovers', [alert(7), alert(0), alert(7, 9)], ['resolved', 'resolved']],
 ])('an alert that %s', async (_, payloads, expected) => {
@@ -41,7 +46,7 @@ it.each([
 it("begins with the alert's summary", async () => {
   const { post, texts } = await startIntegrationWorld();
   await post(alert(0));
-  expect((await texts())[0]).toMatch(/^🔴 \*db1 is down\* · \[FIRING:1]\n/u);
+  expect((await texts())[0]).toMatch(/^🔴 \*db1 is down\* · \[FIRING:1\]\n/u);
 });
 
 it.each(['cancel', 'acknowledge'] as const)(

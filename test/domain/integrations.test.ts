@@ -192,7 +192,8 @@ it.each(['archived', 'not urgent'])(
   'the owners get one notice about the alerts of a channel that is %s',
   async (cause) => {
     const { chat, ann, id, post } = await startIntegrationWorld();
-    if (cause === 'archived') await chat.groupAdministration.setReadOnly(operator, id, true);
+    if (cause === 'archived')
+      await chat.groupAdministration.setReadOnly(operator, { conversationId: id }, true);
     else await chat.escalationPolicies.set(ann, id, { senders: 'nobody', repeatSeconds: 120, steps: [] });
     for (const name of ['a', 'b']) await post(titled(`[FIRING:1] ${name}`)).catch(() => undefined);
     expect(await chat.notices.list(ann)).toMatchObject([

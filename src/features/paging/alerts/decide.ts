@@ -58,8 +58,7 @@ export function decide(
   const isNews =
     told.id !== before.id || told.text !== '' || told.reply !== '' || isDue(before, report, facts);
   if (!isNews) return undefined;
-  const after =
-    event?.action === 'resolve' ? recovered(told, event, facts) : paged(before, told, report, facts);
+  const after = event?.action === 'resolve' ? recovered(told) : paged(before, told, report, facts);
   const waits = after.pageTime > 0 && after.text !== '';
   return asStep(
     before,
@@ -94,7 +93,7 @@ export function afterTime(before: AlertRecord, facts: Facts): AlertRecord | unde
     resolved: true,
     count: 0,
   };
-  return asStep(before, recovered({ ...before, ...message }, {}, facts), facts);
+  return asStep(before, recovered({ ...before, ...message }), facts);
 }
 
 function asStep(before: AlertRecord, after: AlertRecord, { now }: Facts): AlertRecord {
@@ -178,7 +177,7 @@ function withEvent(before: AlertRecord, event: AlertEvent, text: string, facts: 
     // Without IDs, this remembers that the group has had several alerts.
     known: joined(message.known, ids.length === 0 && count > 1 ? ['several'] : ids),
     names: joined(message.names, hashes(event.names)),
-    startTime: latest(message.startTime, event.startTime, now),
+    ...sourceTimes(before, event, now),
   };
   if (isNew || resolved) return after;
   if (event.addsText) return { ...after, text: '', reply: after.text };
@@ -196,12 +195,11 @@ function withNote(before: AlertRecord, text: string, facts: Facts): AlertRecord 
   return asStep(before, { ...before, reply: text, known: joined(before.known, [id]) }, facts);
 }
 
-function recovered(told: AlertRecord, { endTime }: Pick<AlertEvent, 'endTime'>, { now }: Facts): AlertRecord {
+function recovered(told: AlertRecord): AlertRecord {
   return {
     ...told,
     ...unannounced,
     urgentAction: told.urgentSeq > 0 ? 'resolve' : '',
-    endTime: latest(told.endTime, endTime, now),
     pageTime: 0,
     resolveTime: 0,
   };
@@ -261,9 +259,16 @@ function announce(
   };
 }
 
-/** A source's clock that was far ahead must not make all later recoveries look late. */
-function latest(known: Time, given: Time | undefined, now: Time): Time {
-  return given === undefined || given > now + hour ? known : Math.max(known, given);
+/** Once a source's clock that was far ahead is right again, its times must not make all later recoveries look late. */
+function sourceTimes(
+  before: AlertRecord,
+  event: AlertEvent,
+  now: Time,
+): Pick<AlertRecord, 'startTime' | 'endTime'> {
+  const { startTime = 0, endTime = 0 } = event;
+  const limit = Math.max(startTime, endTime) > now + hour ? Infinity : now + hour;
+  const latest = (known: Time, given: Time): Time => Math.max(known > limit ? 0 : known, given);
+  return { startTime: latest(before.startTime, startTime), endTime: latest(before.endTime, endTime) };
 }
 
 function hashes(ids: readonly string[] = []): readonly string[] {

@@ -129,7 +129,7 @@ it('alerts, storms, monitors and system alerts survive mixed nodes, a hold, a ro
       kind: 'CONTACT_KIND_PUSHOVER',
       address: pushover.addUser(),
     });
-  pushover.trouble = { status: 400, body: { status: 0, token: 'invalid' } };
+  pushover.trouble = { status: 400, json: { status: 0, token: 'invalid' } };
   await addPhone();
   const { conversationId: system } = await rpc<{ conversationId: string }>('AdminService/OpenSystemChannel');
   await expectStates('Pushover', ['posted'], system);

@@ -124,6 +124,7 @@ function decodeMonitor(given: api.HeartbeatMonitor | undefined): HeartbeatMonito
     ...pick(monitor, 'id', 'conversationId', 'channelTitle', 'name', 'periodSeconds', 'graceSeconds'),
     ...pick(monitor, 'failed', 'excusedCount', 'canManage', 'canStartMaintenance'),
     ...pickIfSet(monitor, 'lastCallTime', 'deadline', 'downTime', 'maintenanceEndTime'),
+    ...pickIfSet(monitor, 'cron', 'timeZone', 'startTime'),
     state: heartbeatStates.nameOf(monitor.state) ?? 'waiting',
     ...(problem && { problem }),
   };

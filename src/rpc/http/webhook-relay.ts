@@ -57,7 +57,11 @@ export class WebhookRelay {
   }
 
   /** Sends the request once. Throws STORE_UNAVAILABLE or OUTCOME_UNKNOWN. */
-  async send(target: Target, request: IncomingMessage, body: Buffer): Promise<Reply> {
+  async send(
+    target: Target,
+    request: Pick<IncomingMessage, 'method' | 'url' | 'headers'>,
+    body: Buffer,
+  ): Promise<Reply> {
     if (this.running >= maxConcurrent) throw new ChatError('STORE_UNAVAILABLE');
     const headers = { ...pick(request, requestHeaders), [relayedHeader]: '1', 'content-length': body.length };
     this.running += 1;
@@ -104,6 +108,6 @@ function lookupAmong(addresses: readonly string[]): LookupFunction | undefined {
     process.nextTick(() => (options.all ? done(null, all) : done(null, first.address, first.family)));
 }
 
-function pick({ headers }: IncomingMessage, names: readonly string[]): OutgoingHttpHeaders {
+function pick({ headers }: Pick<IncomingMessage, 'headers'>, names: readonly string[]): OutgoingHttpHeaders {
   return Object.fromEntries(Object.entries(headers).filter(([name]) => names.includes(name)));
 }

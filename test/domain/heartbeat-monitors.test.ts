@@ -4,7 +4,7 @@ import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js'
 import { bodyOf, exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { operator } from '../testkit/domain/admin.js';
 import { hour, minute } from '../testkit/domain/bots.js';
-import { runJobs, startMonitorWorld } from '../testkit/domain/monitors.js';
+import { callMonitor, runJobs, startMonitorWorld } from '../testkit/domain/monitors.js';
 import { startChat } from '../testkit/domain/test-chat.js';
 import { FaultyStore, dyingAfter } from '../testkit/store/faulty-store.js';
 
@@ -171,7 +171,7 @@ it('a request that arrives after its retry leaves the new URL alone', async () =
   await expect(chat.heartbeats.replaceUrl(ann, request)).rejects.toMatchObject({
     reason: 'HEARTBEAT_URL_CHANGED',
   });
-  await expect(chat.heartbeatCalls.take(token, () => 'alive')).resolves.toBeUndefined();
+  await expect(callMonitor(chat, token)).resolves.toBeUndefined();
 });
 
 it('of two overlapping replacements without a version, only one returns a URL', async () => {
@@ -221,7 +221,7 @@ it.each(['restore', 'import'])(
     ).chat;
     await runJobs(next);
     expect(await next.heartbeats.list(ann)).toMatchObject([{ state: 'late', excusedCount: 1 }]);
-    await next.heartbeatCalls.take(token, () => 'alive');
+    await callMonitor(next, token);
     expect(await next.alertWindows.list(ann)).toMatchObject([{ id: 'w', creator: 'ann', active: false }]);
   },
 );

@@ -12,6 +12,13 @@ export const heartbeatLimits = {
   defaultGraceSeconds: 300,
   /** Deadlines in a row that Holdfast's own downtime can excuse. */
   maxExcuses: 2,
+  maxCronLength: 200,
+  /** Of a call's body, and the time in which it must arrive. */
+  maxBodyBytes: 100 * 1_024 * 1_024,
+  maxBodySeconds: 20,
+  /** Of the end of a failure's log that its alert shows. */
+  maxLogLines: 20,
+  maxLogLength: 2_000,
 };
 
 export const windowLimits = {
@@ -25,7 +32,7 @@ export const windowLimits = {
 export const heartbeatNamePattern = /^[\p{L}\p{N}](?:[\p{L}\p{M}\p{N} ._-]{0,58}[\p{L}\p{M}\p{N}._-])?$/u;
 export const windowIdPattern = /^[\w-]{1,32}$/;
 
-/** Followed by a monitor's token, and optionally by `/fail`. */
+/** Followed by a monitor's token, and optionally by a suffix such as `/fail`. */
 export const heartbeatPath = '/hooks/heartbeat/';
 
 export type HeartbeatState = 'waiting' | 'up' | 'late' | 'down' | 'paused';

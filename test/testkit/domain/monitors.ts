@@ -1,5 +1,7 @@
 import type { Message } from '../../../src/chat/context/types.js';
 import type { Chat } from '../../../src/features/create-chat.js';
+import type { HeartbeatCall } from '../../../src/features/paging/monitors/heartbeat-rules.js';
+import type { HeartbeatSettings } from '../../../src/model/content/monitors.js';
 import type { Store } from '../../../src/storage/kv/store.js';
 import { startBotWorld } from './bots.js';
 import { allPages, startChat } from './test-chat.js';
@@ -18,6 +20,14 @@ export async function runJobs({ monitorJobs, stormJob }: Chat): Promise<void> {
     await monitorJobs.windows.advance();
     await stormJob.advance();
   }
+}
+
+export async function callMonitor(
+  { heartbeatCalls }: Chat,
+  token: string,
+  call: HeartbeatCall = { kind: 'alive' },
+): Promise<void> {
+  await heartbeatCalls.take(await heartbeatCalls.authenticate(token), call);
 }
 
 /** Ann owns a channel, in which ben is a member. Tests run the jobs by hand. */
@@ -56,11 +66,11 @@ export async function startMonitorWorld(store?: Store) {
       return pages();
     },
     /** A monitor that expects a call every hour, give or take five minutes. */
-    addMonitor: async (name = 'backup') => {
-      const settings = { conversationId, name, periodSeconds: 3_600, graceSeconds: 300 };
+    addMonitor: async (name = 'backup', other: Partial<HeartbeatSettings> = {}) => {
+      const settings = { conversationId, name, periodSeconds: 3_600, graceSeconds: 300, ...other };
       const { monitor, token } = await chat.heartbeats.create(ann, settings);
-      const call = async (kind: 'alive' | 'failed' = 'alive', node = chat) =>
-        node.heartbeatCalls.take(token, () => kind);
+      const call = async (given: HeartbeatCall | HeartbeatCall['kind'] = 'alive', node = chat) =>
+        callMonitor(node, token, typeof given === 'string' ? { kind: given } : given);
       const shown = async () => (await chat.heartbeats.list(world.ben)).find(({ id }) => id === monitor.id);
       return { target: { conversationId, id: monitor.id }, settings, token, call, shown };
     },

@@ -14,6 +14,7 @@ import {
 } from '../../../model/content/monitors.js';
 import type { NewEntry } from '../../../storage/kv/store.js';
 import { alertTables } from '../alerts/tables.js';
+import { cronPeriodOf } from './cron-schedule.js';
 import { noOutage } from './heartbeat-rules.js';
 import { monitorTables } from './tables.js';
 
@@ -32,6 +33,9 @@ const schemas = [
     state: z.enum(['waiting', 'called', 'paused']),
     last_call_time: time.nullable(),
     expect_time: time,
+    /** Since version 8. */
+    cron: z.string().min(1).optional(),
+    time_zone: z.string().min(1).optional(),
   }),
   z.strictObject({
     type: z.literal('maintenance_window'),
@@ -51,13 +55,19 @@ type MonitorLine = z.infer<(typeof schemas)[number]>;
 export const monitorLines = section({
   position: 60,
   version: 7,
+  laterVersions: { 8: (line) => line.type === 'heartbeat_monitor' && line.cron !== undefined },
   title: 'the monitors',
   schemas,
   read: readLines,
   toRows: (line) => [rowOf(line)],
   problem(line, previous) {
     if (previous && orderOf(line) <= orderOf(previous)) return 'is out of order';
-    if (line.type === 'heartbeat_monitor') return undefined;
+    if (line.type === 'heartbeat_monitor') {
+      const { cron, time_zone: zone } = line;
+      const isValid =
+        cron === undefined ? zone === undefined : cronPeriodOf(cron, zone ?? '') === line.period_seconds;
+      return isValid ? undefined : 'has an invalid schedule';
+    }
     const duration = Date.parse(line.end_time) - Date.parse(line.start_time);
     return duration > windowLimits.maxSeconds * 1_000 ? 'has a window that is too long' : undefined;
   },
@@ -85,6 +95,8 @@ async function* readLines(reader: RowReader): AsyncGenerator<MonitorLine> {
       state: record.state,
       last_call_time: record.lastCallTime === 0 ? null : isoTime(record.lastCallTime),
       expect_time: isoTime(record.expectTime),
+      ...(record.cron !== '' && { cron: record.cron }),
+      ...(record.timeZone !== '' && { time_zone: record.timeZone }),
     };
   }
   for await (const { parts, record } of reader.rows(alertTables.window.range())) {
@@ -119,5 +131,8 @@ function rowOf(line: MonitorLine): NewEntry {
     ...{ periodSeconds: line.period_seconds, graceSeconds: line.grace_seconds, secretHash: line.secret_hash },
     lastCallTime: line.last_call_time === null ? 0 : Date.parse(line.last_call_time),
     ...{ expectTime: Date.parse(line.expect_time), excuses: 0, outages: 0 },
+    cron: line.cron ?? '',
+    timeZone: line.time_zone ?? '',
+    startTime: 0,
   });
 }

@@ -5,6 +5,7 @@ import { notificationsFeature } from '../../messaging/notifications/feature.js';
 import { AlertWindows } from './alert-windows.js';
 import { monitorActions } from './audit-actions.js';
 import { ChannelRights } from './channel-rights.js';
+import { ExcuseReports } from './excuse-reports.js';
 import { monitorLines } from './export-lines.js';
 import { HeartbeatAlerts } from './heartbeat-alerts.js';
 import { HeartbeatCalls } from './heartbeat-calls.js';
@@ -12,6 +13,8 @@ import { HeartbeatJob } from './heartbeat-job.js';
 import { heartbeatEndpoint } from './heartbeat-requests.js';
 import { HeartbeatSender } from './heartbeat-sender.js';
 import { Heartbeats } from './heartbeats.js';
+import { opsgenieHeartbeatEndpoint } from './http/opsgenie-requests.js';
+import { NamedHeartbeats } from './named-heartbeats.js';
 import { monitorRoutes } from './routes.js';
 import { monitorSecrets } from './secrets.js';
 import { monitorTables } from './tables.js';
@@ -31,7 +34,7 @@ export const monitorsFeature = defineFeature({
   needs: [alertsFeature, botsFeature, noticesFeature, notificationsFeature, webhooksFeature],
   tables: monitorTables,
   routes: monitorRoutes,
-  endpoints: [heartbeatEndpoint],
+  endpoints: [heartbeatEndpoint, opsgenieHeartbeatEndpoint],
   secrets: monitorSecrets,
   auditActions: monitorActions,
   exportLines: [monitorLines],
@@ -40,12 +43,13 @@ export const monitorsFeature = defineFeature({
     const parts = { ...given, ...shared };
     const uptime = new Uptime(parts.context.now, isReady, parts.context.jobObserver?.rest);
     const alerts = new HeartbeatAlerts(parts);
-    const heartbeats = new HeartbeatJob({ ...parts, uptime, alerts });
+    const heartbeats = new HeartbeatJob({ ...parts, uptime, alerts, excuses: new ExcuseReports(parts) });
     const windows = new WindowJob({ ...parts, snoozes: new WindowSnoozes({ ...parts, alerts }) });
     return {
       services: {
         heartbeats: new Heartbeats(parts),
         heartbeatCalls: new HeartbeatCalls(parts.context),
+        namedHeartbeats: new NamedHeartbeats(parts),
         alertWindows: new AlertWindows(parts),
         monitorJobs: { uptime, heartbeats, windows },
       },

@@ -4,58 +4,83 @@ import { Semaphore } from '../../../chat/concurrency/semaphore.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
+import { hasSchema } from '../../../chat/store-access/schema.js';
 import { transact } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { heartbeatLimits } from '../../../model/content/monitors.js';
 import { afterCall, isDown } from './heartbeat-rules.js';
+import type { HeartbeatCall } from './heartbeat-rules.js';
 import { parseHeartbeatToken } from './heartbeat-token.js';
+import type { StoredMonitor } from './heartbeats.js';
 import { monitorReasons } from './reasons.js';
-import { monitorTables } from './tables.js';
+import { detailsSchema, monitorTables, putMonitor } from './tables.js';
 import type { HeartbeatRecord } from './tables.js';
 
 /** Of each monitor on each node. A job that flaps faster stays down, so it costs few writes and messages. */
 const recoveries = { burst: 10, perMinute: 1 };
+/** Further starts aren't stored, because each one costs two writes. A job with the shortest period stays below this. */
+const starts = { burst: 10, perMinute: 12 };
 
-/** Takes the calls to monitors' secret URLs. */
+/** Takes the calls to monitors. */
 export class HeartbeatCalls {
   /** By monitor. In turn, a flood's first call is stored, and the others find that they add nothing. */
   private readonly turns = lruCache<string, Semaphore>(heartbeatLimits.perWorkspace);
   private readonly recoveries: RateLimit;
+  private readonly starts: RateLimit;
 
   constructor(private readonly context: ChatContext) {
     this.recoveries = new RateLimit(recoveries, context.elapsed);
+    this.starts = new RateLimit(starts, context.elapsed);
   }
 
-  /** Resolves once the call is stored. `read` is called only for a valid token. Throws HEARTBEAT_NOT_FOUND or BOT_TOO_FAST. */
-  async take(token: string, read: () => 'alive' | 'failed' | 'ignored'): Promise<void> {
-    const { store, now } = this.context;
-    const { id = '', secretHash } = parseHeartbeatToken(token) ?? {};
-    const place = monitorTables.heartbeat.at(id);
-    const valid = (monitor: HeartbeatRecord | undefined): HeartbeatRecord => {
-      if (monitor && monitor.secretHash === secretHash && monitor.state !== 'deleted') return monitor;
-      throw new ChatError(monitorReasons.HEARTBEAT_NOT_FOUND);
-    };
-    const found = valid(id === '' ? undefined : (await readRow(store, place))?.record);
+  /** The monitor of a secret URL. Throws HEARTBEAT_NOT_FOUND. */
+  async authenticate(token: string): Promise<StoredMonitor> {
+    const { store } = this.context;
+    const { id = '', secretHash = '' } = parseHeartbeatToken(token) ?? {};
+    const row = id === '' ? undefined : await readRow(store, monitorTables.heartbeat.at(id));
+    const found = withSecret(row?.record, secretHash);
     if ((await readRow(store, tables.groupHead.at(found.groupId)))?.record.closed)
       throw new ChatError(monitorReasons.HEARTBEAT_NOT_FOUND);
-    const call = read();
-    if (call === 'ignored' || !afterCall(found, now(), call === 'failed')) return;
+    return { ...found, id };
+  }
+
+  /** Resolves once the call is stored. `found`: as this request has read it. Throws HEARTBEAT_NOT_FOUND or BOT_TOO_FAST. */
+  async take(found: StoredMonitor, given: HeartbeatCall): Promise<void> {
+    const { store, now } = this.context;
+    const { id, secretHash } = found;
+    const call = await this.storable(given);
+    if (!afterCall(found, now(), call)) return;
+    if (call.kind === 'started') {
+      if (this.starts.delay(id) > 0) return;
+      this.starts.take(id);
+    }
     const turn = this.turns.get(id) ?? new Semaphore(1);
     this.turns.set(id, turn);
     await turn.run(async () => {
       const hasRecovered = await transact(store, async (tx) => {
-        const before = valid((await tx.readRow(place))?.record);
-        const after = afterCall(before, now(), call === 'failed');
+        const before = withSecret((await tx.readRow(monitorTables.heartbeat.at(id)))?.record, secretHash);
+        const after = afterCall(before, now(), call);
         if (!after) return false;
         const recovers = isDown(before) && !isDown(after);
         const retryDelay = recovers ? Math.ceil(this.recoveries.delay(id)) : 0;
         if (retryDelay > 0) throw new ChatError('BOT_TOO_FAST', { retryDelay });
-        tx.put(place, after);
-        // A full store must not make every monitor page.
-        tx.useReserve();
+        putMonitor(tx, id, before, after);
         return recovers;
       });
       if (hasRecovered) this.recoveries.take(id);
     });
   }
+
+  /** During an upgrade, a failure pages without its details, and a start is ignored. */
+  private async storable(call: HeartbeatCall): Promise<HeartbeatCall> {
+    const { kind } = call;
+    if (kind === 'alive' || kind === 'ignored' || (await hasSchema(this.context.store, detailsSchema)))
+      return call;
+    return { kind: kind === 'started' ? 'ignored' : kind };
+  }
+}
+
+function withSecret(monitor: HeartbeatRecord | undefined, secretHash: string): HeartbeatRecord {
+  if (monitor?.secretHash === secretHash && monitor.state !== 'deleted') return monitor;
+  throw new ChatError(monitorReasons.HEARTBEAT_NOT_FOUND);
 }

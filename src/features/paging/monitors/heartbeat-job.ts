@@ -12,11 +12,12 @@ import { SingletonJob } from '../../../chat/tasks/singleton-job.js';
 import { hour } from '../../../platform/time/durations.js';
 import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
 import type { ChangeBatch } from '../../../storage/kv/store.js';
+import type { ExcuseReports } from './excuse-reports.js';
 import type { HeartbeatAlerts } from './heartbeat-alerts.js';
 import { afterTime, isDown, noOutage } from './heartbeat-rules.js';
 import type { StoredMonitor } from './heartbeats.js';
 import { isPassing } from './is-passing.js';
-import { monitorTables } from './tables.js';
+import { monitorTables, putMonitor } from './tables.js';
 import type { HeartbeatRecord } from './tables.js';
 import type { Uptime } from './uptime.js';
 
@@ -29,6 +30,7 @@ const width = 20;
 type Dependencies = Pick<Core, 'context' | 'isMyTurn'> & {
   readonly uptime: Uptime;
   readonly alerts: HeartbeatAlerts;
+  readonly excuses: ExcuseReports;
 };
 
 /** `notBefore`: by the monotonic clock. `isOrphan`: its channel was deleted. */
@@ -134,7 +136,8 @@ export class HeartbeatJob implements Background {
         const isToPost = monitor.report === 'due' || (monitor.report === 'refused' && !isOver);
         const report = !isToPost ? monitor.report : (await alerts.open(monitor)) ? 'posted' : 'refused';
         if (isOver) await alerts.resolve(monitor);
-        if (isOver || report !== monitor.report) await this.note(monitor, isOver ? noOutage : { report });
+        if (isOver || report !== monitor.report)
+          await this.note(monitor, isOver ? noOutage : { report, ...(report === 'posted' && { log: '' }) });
         if (report === 'refused') known.notBefore = notBefore;
       }
       if (!monitor && this.known?.get(id) === known) this.known.delete(id);
@@ -146,7 +149,7 @@ export class HeartbeatJob implements Background {
 
   /** Stores what time has done to the monitor. The commit fails if a call comes first. Undefined if the monitor is gone. */
   private async judge(id: string): Promise<StoredMonitor | undefined> {
-    const { context, uptime, alerts } = this.parts;
+    const { context, uptime, alerts, excuses } = this.parts;
     const { store, now } = context;
     return transact(store, async (tx) => {
       const row = await tx.readRow(heartbeat.at(id));
@@ -159,20 +162,27 @@ export class HeartbeatJob implements Background {
         return undefined;
       }
       const reopenedAt = Math.min((await readRewind(store))?.reopenedAt ?? 0, now());
-      let after = afterTime(row.record, now(), Math.max(uptime.since(), reopenedAt));
+      const upSince = Math.max(uptime.since(), reopenedAt);
+      let after = afterTime(row.record, now(), upSince);
+      // The report comes first, so that no crash leaves an excuse that nobody knows of.
+      if (after && after.excuses > row.record.excuses)
+        await excuses.report({ ...row.record, id }, upSince, () => this.monitors());
       if (after?.report === 'posted' && isDown(after) && (await alerts.needsPage({ ...after, id })))
         after = { ...after, report: 'due' };
-      if (after) tx.put(row, after);
+      if (after) putMonitor(tx, id, row.record, after);
       return { ...(after ?? row.record), id };
     });
+  }
+
+  private monitors(): readonly StoredMonitor[] {
+    return [...(this.known ?? [])].map(([id, { row }]) => ({ ...row.record, id }));
   }
 
   /** Does nothing if another outage has begun. */
   private async note({ id, outages }: StoredMonitor, change: Partial<HeartbeatRecord>): Promise<void> {
     await transact(this.parts.context.store, async (tx) => {
       const row = await tx.readRow(heartbeat.at(id));
-      if (row?.record.outages === outages) tx.put(row, { ...row.record, ...change });
-      tx.useReserve();
+      if (row?.record.outages === outages) putMonitor(tx, id, row.record, { ...row.record, ...change });
     });
   }
 }

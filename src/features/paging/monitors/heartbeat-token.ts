@@ -13,6 +13,11 @@ export function parseHeartbeatToken(token: string): { id: string; secretHash: st
   return id === undefined || secret === undefined ? undefined : { id, secretHash: hashOf(secret) };
 }
 
+/** A script that prints its commands has its monitor's URL in its log. */
+export function withoutHeartbeatTokens(text: string): string {
+  return text.replace(/hb1_[\w-]{65}/g, 'hb1_…');
+}
+
 /** Identifies a monitor's current URL without revealing the secret's hash. */
 export function urlVersionOf({ secretHash }: { readonly secretHash: string }): string {
   return hashOf(secretHash).slice(0, 16);

@@ -25,10 +25,11 @@ import type { Channel, ChannelRights } from './channel-rights.js';
 import {
   afterEdit,
   deadlineOf,
+  firstExpectTime,
   isDown,
   noOutage,
+  scheduleAfter,
   stateOf,
-  waitOf,
   withoutOutage,
 } from './heartbeat-rules.js';
 import type { HeartbeatSender, SenderState } from './heartbeat-sender.js';
@@ -37,7 +38,7 @@ import { isPassing } from './is-passing.js';
 import { changeText } from './monitor-texts.js';
 import type { MonitorChange } from './monitor-texts.js';
 import { monitorReasons } from './reasons.js';
-import { monitorTables } from './tables.js';
+import { detailsSchema, monitorTables, putMonitor } from './tables.js';
 import type { HeartbeatRecord } from './tables.js';
 
 export type StoredMonitor = HeartbeatRecord & { readonly id: string };
@@ -75,17 +76,17 @@ export class Heartbeats {
     request: HeartbeatSettings & { readonly conversationId: string },
   ): Promise<{ readonly monitor: ShownMonitor; readonly token: string }> {
     const { store, now, random } = this.parts.context;
-    const { conversationId: groupId, name, periodSeconds } = request;
-    const settings = {
-      name,
-      periodSeconds,
-      graceSeconds: request.graceSeconds || heartbeatLimits.defaultGraceSeconds,
-    };
+    const { conversationId: groupId, name } = request;
     assertNotSilenced(caller);
     const channel = await this.requireOwner(caller, groupId);
     requireWritable(channel.group);
+    const settings = {
+      name,
+      ...scheduleAfter({ periodSeconds: 0, cron: '', timeZone: '' }, request),
+      graceSeconds: request.graceSeconds || heartbeatLimits.defaultGraceSeconds,
+    };
     checkSettings(settings);
-    await requireSchema(store, heartbeat.sinceSchema);
+    await requireSchema(store, settings.cron === '' ? heartbeat.sinceSchema : detailsSchema);
     const botId = await this.parts.sender.provide(caller, groupId);
     const id = Buffer.from(random(16)).toString('base64url');
     const { token, secretHash } = newHeartbeatToken(id, random);
@@ -96,10 +97,11 @@ export class Heartbeats {
       botId,
       secretHash,
       lastCallTime: 0,
+      startTime: 0,
       excuses: 0,
       outages: 0,
     };
-    const record: HeartbeatRecord = { ...fresh, state: 'waiting', expectTime: now() + waitOf(fresh) };
+    const record: HeartbeatRecord = { ...fresh, state: 'waiting', expectTime: firstExpectTime(fresh, now()) };
     requireRoom(await this.othersOf(id, record), groupId);
     await audit(this.parts, caller, channel, { action: 'monitor.create', what: summaryOf(record) });
     await transact(store, async (tx) => {
@@ -117,6 +119,7 @@ export class Heartbeats {
     const found = required(await this.find(request));
     const planned = afterEdit(found, request, context.now());
     checkSettings(planned);
+    if (planned.cron !== '') await requireSchema(context.store, detailsSchema);
     const [wasPaused, isPaused] = [found.state === 'paused', planned.state === 'paused'];
     if (planned.name !== found.name) await this.othersOf(id, planned);
     const what = summaryOf(planned);
@@ -134,8 +137,7 @@ export class Heartbeats {
       const before = required(await this.find(request, tx));
       const after = { ...afterEdit(before, request, context.now()), ...repair };
       if (after.name !== before.name) await this.claimName(tx, id, after);
-      tx.put(heartbeat.at(id), after);
-      tx.useReserve();
+      putMonitor(tx, id, before, after);
       return after;
     });
     if (wasPaused && !isPaused) await this.announce(caller, channel, { ...record, id }, 'resumed');
@@ -157,8 +159,7 @@ export class Heartbeats {
     await transact(store, async (tx) => {
       const before = required(await this.find(target, tx));
       if (before.secretHash !== found.secretHash) throw new ChatError(monitorReasons.HEARTBEAT_URL_CHANGED);
-      tx.put(heartbeat.at(target.id), { ...before, secretHash });
-      tx.useReserve();
+      putMonitor(tx, target.id, before, { ...before, secretHash });
     });
     return token;
   }
@@ -174,7 +175,7 @@ export class Heartbeats {
       const before = await this.find(target, tx);
       if (!before) return;
       if (before.cause === '') tx.delete(heartbeat.at(target.id));
-      else tx.put(heartbeat.at(target.id), { ...withoutOutage(before, now()), state: 'deleted' });
+      else putMonitor(tx, target.id, before, { ...withoutOutage(before, now()), state: 'deleted' });
       tx.useReserve();
     });
   }
@@ -243,7 +244,18 @@ export class Heartbeats {
     const senders = new Map<string, SenderState>();
     const shown: ShownMonitor[] = [];
     for (const monitor of monitors) {
-      const { id, groupId, botId, name, periodSeconds, graceSeconds, lastCallTime } = monitor;
+      const {
+        id,
+        groupId,
+        botId,
+        name,
+        periodSeconds,
+        graceSeconds,
+        lastCallTime,
+        cron,
+        timeZone,
+        startTime,
+      } = monitor;
       const channel = channels.get(groupId);
       if (!channel) continue;
       const state = senders.get(botId) ?? (await sender.inspect(groupId, botId));
@@ -266,6 +278,8 @@ export class Heartbeats {
         urlVersion: urlVersionOf(monitor),
         canManage: channel.isOwner,
         canStartMaintenance: channel.canStartMaintenance,
+        ...(cron !== '' && { cron, timeZone }),
+        ...(startTime > 0 && { startTime }),
         ...(lastCallTime > 0 && { lastCallTime }),
         ...(deadline !== undefined && { deadline }),
         ...(isDown(monitor) && { downTime: monitor.downTime }),
@@ -289,8 +303,9 @@ function requireRoom(others: readonly StoredMonitor[], groupId: string): void {
 }
 
 /** For the audit log. */
-function summaryOf({ name, periodSeconds, graceSeconds }: HeartbeatSettings): string {
-  return `${name} (period ${periodSeconds}s, grace ${graceSeconds}s)`;
+function summaryOf({ name, periodSeconds, graceSeconds, cron, timeZone }: HeartbeatRecord): string {
+  const schedule = cron === '' ? `period ${periodSeconds}s` : `cron ${cron} ${timeZone || 'UTC'}`;
+  return `${name} (${schedule}, grace ${graceSeconds}s)`;
 }
 
 function checkSettings({ name, periodSeconds, graceSeconds }: HeartbeatSettings): void {

@@ -2,7 +2,7 @@ import type { Time } from '../../../chat/context/types.js';
 import { isTimeZone } from '../../../chat/people/time-zone.js';
 import { zonedText } from '../../../model/content/on-call.js';
 import { literal, withEscapes } from '../../../model/markup/literal-text.js';
-import { bold } from '../../../model/markup/markup-writer.js';
+import { bold, codeSpan, fenced, joined } from '../../../model/markup/markup-writer.js';
 import type { AlertSource } from '../../../model/content/monitors.js';
 import { durationInWords } from '../../../platform/time/time-units.js';
 import type { WindowRecord } from '../alerts/tables.js';
@@ -10,14 +10,47 @@ import type { HeartbeatRecord } from './tables.js';
 
 export type MonitorChange = 'paused' | 'resumed' | 'deleted';
 
-export function downText({ name, cause, periodSeconds, lastSeenTime, downTime }: HeartbeatRecord): string {
-  if (cause === 'failed')
-    return `🔴 ${heading('Heartbeat failed', name)}\nThe job reported a failure at ${timeText(downTime)}.`;
+/** Of the monitors that a message lists. */
+const maxNames = 20;
+
+export function downText(monitor: HeartbeatRecord): string {
+  const { name, cause, downTime, exitCode, log } = monitor;
+  const [title, reason] =
+    cause === 'failed'
+      ? ['Heartbeat failed', `The job reported a failure at ${timeText(downTime)}.`]
+      : ['Heartbeat missed', missedText(monitor)];
+  return joined([
+    `🔴 ${heading(title, name)}`,
+    reason,
+    exitCode > 0 ? `Last exit code: ${exitCode}` : '',
+    fenced(log),
+  ]);
+}
+
+function missedText({ cause, periodSeconds, cron, timeZone, lastSeenTime }: HeartbeatRecord): string {
+  if (cause === 'unfinished')
+    return `The job started at ${timeText(lastSeenTime)}, and didn't report its end in time.`;
+  const when =
+    cron === ''
+      ? `every ${durationInWords(periodSeconds)}`
+      : `on the schedule ${codeSpan(cron)} (${plain(timeZone || 'UTC')})`;
   const last =
-    lastSeenTime === 0 ? 'It has never been called.' : `The last call was at ${timeText(lastSeenTime)}.`;
+    lastSeenTime === 0
+      ? 'It has never been called.'
+      : `The last call was at ${timeText(lastSeenTime, timeZone)}.`;
   const doubt =
     cause === 'unsure' ? ' Holdfast was repeatedly unavailable, so calls may have been lost.' : '';
-  return `🔴 ${heading('Heartbeat missed', name)}\nThis monitor expects a call every ${durationInWords(periodSeconds)}. ${last}${doubt}`;
+  return `This monitor expects a call ${when}. ${last}${doubt}`;
+}
+
+/** `upSince`: the end of Holdfast's downtime. */
+export function excuseText(names: readonly string[], upSince: Time): string {
+  const more = names.length > maxNames ? ` and ${names.length - maxNames} more` : '';
+  return (
+    `⚪ ${heading('Heartbeat excused', names.slice(0, maxNames).join(', ') + more)}\n` +
+    `Holdfast was unavailable until ${timeText(upSince)}, so calls may have been lost. ` +
+    `Nobody is paged for these calls. Check that ${names.length === 1 ? 'the job' : 'the jobs'} ran.`
+  );
 }
 
 export function upText({ name, state, downTime, upTime }: HeartbeatRecord): string {

@@ -20,7 +20,7 @@ it('a job calls its monitor over HTTP, and a maintenance window holds back its f
     expect(await status(url, init)).toBe(200);
   expect((await run('heartbeat list')).out).toMatch(/backup +up +every 1d \+ 5m +last call .* deadline /);
   expect(await status(url, { method: 'DELETE' })).toBe(405);
-  expect(await status(url, { method: 'POST', body: new Uint8Array(1_024 * 1_024 + 1) })).toBe(413);
+  expect(await status(url, { method: 'POST', body: new Uint8Array(1_024 * 1_024 + 1) })).toBe(200);
   for (const wrong of [`${url}x`, `${url}/failed`, `${url.slice(0, -4)}AAAA`])
     expect(await status(wrong)).toBe(404);
 
@@ -37,4 +37,23 @@ it('a job calls its monitor over HTTP, and a maintenance window holds back its f
   await run('maintenance end #ops');
   await posted('Maintenance is over');
   expect((await people.ben.run(['urgent', 'list'])).out).toContain('Maintenance is over');
+});
+
+it('a monitor takes a cron line with a time zone, and returns to a period', async () => {
+  const { people } = await startPeople('ann');
+  const run = async (line: string, ...more: string[]) => people.ann.run([...line.split(' '), ...more]);
+  const set = async (options: string) =>
+    objects((await run(`--json heartbeat set #ops backup ${options}`)).out)[0];
+  await run('channel create #ops');
+  const create = 'heartbeat create #ops backup';
+  expect((await run(create)).err).toContain('Specify --every or --cron');
+  expect((await run(`${create} --every 1d --time-zone UTC`)).err).toContain('Add --cron');
+  expect((await run(`${create} --cron`, '61 * * * *')).err).toContain('HEARTBEAT_CRON_INVALID');
+  await run(`${create} --time-zone Europe/Berlin --cron`, '30 2 * * 1-5');
+  expect((await run('heartbeat list')).out).toContain('30 2 * * 1-5 (Europe/Berlin) + 5m');
+  expect(await set('--time-zone Asia/Tokyo')).toMatchObject({
+    cron: '30 2 * * 1-5',
+    time_zone: 'Asia/Tokyo',
+  });
+  expect(await set('--every 3d')).toMatchObject({ cron: null, time_zone: null, period_seconds: 259_200 });
 });

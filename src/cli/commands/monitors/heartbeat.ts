@@ -1,3 +1,4 @@
+import { Option } from 'commander';
 import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
 import { MonitorClient } from '../../../client/rpc/monitor-client.js';
@@ -13,6 +14,8 @@ import type { CliSession } from '../../session/session.js';
 
 type HeartbeatOptions = {
   readonly every?: number;
+  readonly cron?: string;
+  readonly timeZone?: string;
   readonly grace?: number;
   readonly name?: string;
   readonly yes?: boolean;
@@ -25,7 +28,9 @@ type Work = (
 ) => Promise<void>;
 
 const everyHelp = 'the time between two calls, such as 5m or 1d';
-const graceHelp = 'how late a call may be';
+const graceHelp = 'how late a call may be, and how long a run may take';
+const cronOption = (): Option =>
+  new Option('--cron <line>', "the job's schedule, such as '30 2 * * *'").conflicts('every');
 const problems: Readonly<Record<HeartbeatProblem, string>> = {
   archived: "can't page: the channel is archived",
   urgentOff: "can't page: the channel doesn't allow urgent messages",
@@ -46,18 +51,24 @@ export function addHeartbeatCommands(program: Command): void {
       .addHelpText('after', examples(`holdfast heartbeat ${name} '#ops' backup ${example}`.trim()));
 
   command('create', 'create a monitor, and print its secret URL', '--every 1d --grace 1h')
-    .requiredOption('--every <time>', everyHelp, period)
+    .option('--every <time>', everyHelp, period)
+    .addOption(cronOption())
+    .option('--time-zone <zone>', 'the time zone of the cron line, such as Europe/Berlin (default: UTC)')
     .option('--grace <time>', `${graceHelp} (default: 5m)`, period)
     .action(
-      act<HeartbeatOptions>(async (session, [channel = '', name = ''], { every = 0, grace = 0 }) => {
-        const { monitors, conversationId } = await monitorsIn(session, channel);
-        const settings = { name, periodSeconds: every, graceSeconds: grace };
-        const { monitor, urls } = await monitors.createHeartbeat(conversationId, settings);
-        printUrl(session, monitor, urls);
-        if (monitor.deadline)
-          session.output.note(`Without a call, it pages at ${localTime(monitor.deadline)}.`);
-        if (monitor.problem) session.output.note(`This monitor ${problems[monitor.problem]}.`);
-      }),
+      act<HeartbeatOptions>(
+        async (session, [channel = '', name = ''], { every = 0, cron = '', timeZone, grace = 0 }) => {
+          if (every === 0 && cron === '') throw new CliError(exitStatus.usage, 'Specify --every or --cron.');
+          checkTimeZone(cron, timeZone);
+          const { monitors, conversationId } = await monitorsIn(session, channel);
+          const settings = { name, periodSeconds: every, graceSeconds: grace, cron, timeZone };
+          const { monitor, urls } = await monitors.createHeartbeat(conversationId, settings);
+          printUrl(session, monitor, urls);
+          if (monitor.deadline)
+            session.output.note(`Without a call, it pages at ${localTime(monitor.deadline)}.`);
+          if (monitor.problem) session.output.note(`This monitor ${problems[monitor.problem]}.`);
+        },
+      ),
     );
 
   heartbeat
@@ -78,15 +89,20 @@ export function addHeartbeatCommands(program: Command): void {
   command('set', "change a monitor's name or times", '--grace 2h')
     .option('--name <name>', 'a new name')
     .option('--every <time>', everyHelp, period)
+    .addOption(cronOption())
+    .option('--time-zone <zone>', 'the time zone of the cron line, such as Europe/Berlin')
     .option('--grace <time>', graceHelp, period)
     .action(
-      withMonitor(async (monitors, monitor, session, { name, every, grace }) => {
-        if ((name ?? every ?? grace) === undefined)
-          throw new CliError(exitStatus.usage, 'Specify --name, --every or --grace.');
-        print(
-          session,
-          await monitors.updateHeartbeat(monitor, { name, periodSeconds: every, graceSeconds: grace }),
-        );
+      withMonitor(async (monitors, monitor, session, { name, every, cron: line, timeZone, grace }) => {
+        if ((name ?? every ?? line ?? timeZone ?? grace) === undefined)
+          throw new CliError(exitStatus.usage, 'Specify --name, --every, --cron, --time-zone or --grace.');
+        const cron = every === undefined ? line : '';
+        checkTimeZone(cron ?? monitor.cron ?? '', timeZone);
+        const change = { name, periodSeconds: every, graceSeconds: grace, cron, timeZone };
+        const changed = await monitors.updateHeartbeat(monitor, change);
+        if (cron && changed.cron === undefined)
+          throw new CliError(exitStatus.refused, 'This server does not support --cron. Upgrade it first.');
+        print(session, changed);
       }),
     );
 
@@ -128,6 +144,11 @@ export async function monitorsIn(
   return { monitors: MonitorClient.of(client), conversationId };
 }
 
+function checkTimeZone(cron: string, timeZone: string | undefined): void {
+  if (cron === '' && timeZone !== undefined)
+    throw new CliError(exitStatus.usage, '--time-zone applies only to a cron line. Add --cron.');
+}
+
 function withMonitor(work: Work) {
   return act<HeartbeatOptions>(async (session, [channel = '', name = ''], options) => {
     const { monitors, conversationId } = await monitorsIn(session, channel);
@@ -160,7 +181,10 @@ function print({ output }: CliSession, monitor: HeartbeatMonitor): void {
 
 function columnsOf(monitor: HeartbeatMonitor): string[] {
   const { lastCallTime, deadline, downTime, maintenanceEndTime, excusedCount, problem } = monitor;
+  const { cron, timeZone = 'UTC', startTime, periodSeconds, graceSeconds } = monitor;
+  const schedule = cron ? printable(`${cron} (${timeZone})`) : `every ${shortTime(periodSeconds)}`;
   const notes = [
+    startTime && `running since ${localTime(startTime)}`,
     deadline && `deadline ${localTime(deadline)}`,
     downTime && `${monitor.failed ? 'failed at' : 'down since'} ${localTime(downTime)}`,
     deadline && excusedCount > 0 && 'extended because Holdfast was unavailable',
@@ -170,7 +194,7 @@ function columnsOf(monitor: HeartbeatMonitor): string[] {
   return [
     ...[monitor.channelTitle, monitor.name].map((text) => printable(text)),
     monitor.state,
-    `every ${shortTime(monitor.periodSeconds)} + ${shortTime(monitor.graceSeconds)}`,
+    `${schedule} + ${shortTime(graceSeconds)}`,
     lastCallTime ? `last call ${localTime(lastCallTime)}` : 'never called',
     notes.filter(Boolean).join(', '),
   ];
@@ -199,5 +223,8 @@ function monitorJson(monitor: HeartbeatMonitor): object {
     excused_count: monitor.excusedCount,
     problem: monitor.problem ?? null,
     maintenance_end_time: timeOf(monitor.maintenanceEndTime),
+    cron: monitor.cron ?? null,
+    time_zone: monitor.cron ? (monitor.timeZone ?? 'UTC') : null,
+    start_time: timeOf(monitor.startTime),
   };
 }

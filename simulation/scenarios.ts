@@ -5,6 +5,7 @@ import { botStories } from './stories/bots.js';
 import { channelStories } from './stories/channels.js';
 import { credentialStories } from './stories/credentials.js';
 import { eventQueueStory } from './stories/event-queue.js';
+import { heartbeatStories } from './stories/heartbeats.js';
 import { historyStories } from './stories/history.js';
 import { identityStories } from './stories/identity-providers.js';
 import { importStories } from './stories/imports.js';
@@ -30,6 +31,7 @@ export const stories: readonly Scenario[] = [
   ...channelStories,
   ...credentialStories,
   eventQueueStory,
+  ...heartbeatStories,
   ...historyStories,
   ...identityStories,
   ...importStories,

@@ -8,7 +8,7 @@ import { heartbeatLimits } from '../../../model/content/monitors.js';
 import { deadlineOf, isExcusable } from './heartbeat-rules.js';
 import type { HeartbeatSender } from './heartbeat-sender.js';
 import type { StoredMonitor } from './heartbeats.js';
-import { isPassing } from './is-passing.js';
+import { isPassing } from '../alerts/is-passing.js';
 import { excuseText } from './monitor-texts.js';
 
 type Dependencies = Pick<Core, 'context' | 'messages'> & { readonly sender: HeartbeatSender };

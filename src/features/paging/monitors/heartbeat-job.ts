@@ -16,7 +16,7 @@ import type { ExcuseReports } from './excuse-reports.js';
 import type { HeartbeatAlerts } from './heartbeat-alerts.js';
 import { afterTime, isDown, noOutage } from './heartbeat-rules.js';
 import type { StoredMonitor } from './heartbeats.js';
-import { isPassing } from './is-passing.js';
+import { isPassing } from '../alerts/is-passing.js';
 import { monitorTables, putMonitor } from './tables.js';
 import type { HeartbeatRecord } from './tables.js';
 import type { Uptime } from './uptime.js';

@@ -34,7 +34,7 @@ import {
 } from './heartbeat-rules.js';
 import type { HeartbeatSender, SenderState } from './heartbeat-sender.js';
 import { newHeartbeatToken, urlVersionOf } from './heartbeat-token.js';
-import { isPassing } from './is-passing.js';
+import { isPassing } from '../alerts/is-passing.js';
 import { changeText } from './monitor-texts.js';
 import type { MonitorChange } from './monitor-texts.js';
 import { monitorReasons } from './reasons.js';

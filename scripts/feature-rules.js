@@ -18,6 +18,8 @@ const sharedWords = {
   accounts: [''],
   // A thread's last activity orders the list of threads.
   activity: ['commits/threads/', 'packs/', 'tables/thread-tables.ts'],
+  // An urgent message is called an alert while people work on it.
+  alerts: ['commits/messages/', 'packs/', 'tables/', 'urgent/'],
   // A bot is a kind of account, whose scope the core enforces.
   bots: [''],
   // A message can announce a call, older errors say "call" for a request, and a schedule says who is on call.

@@ -9,7 +9,14 @@ import type { Reply } from './replies.js';
 
 /** Marks a request that was relayed, and is not relayed again. */
 const relayedHeader = 'holdfast-relayed';
-const requestHeaders = ['accept', 'content-type', 'idempotency-key', 'user-agent', 'x-twilio-signature'];
+const requestHeaders = [
+  'accept',
+  'authorization',
+  'content-type',
+  'idempotency-key',
+  'user-agent',
+  'x-twilio-signature',
+];
 const responseHeaders = ['content-type', 'holdfast-seq', 'retry-after'];
 /** All in milliseconds. */
 const probeTimeout = 1_500;

@@ -51,7 +51,7 @@ export class Refusals {
   async report(bot: Caller, request: RefusedRequest): Promise<void> {
     const { context, ownerNotices, requestLog } = this.parts;
     const { error, format, isAlert, json } = request;
-    if (bot.homeId === undefined || isPassing(error)) return;
+    if (bot.homeId === undefined || isRetried(error)) return;
     const settings = await readSettings(context.store, bot);
     const isUnreadable =
       error instanceof PayloadError ||
@@ -109,8 +109,14 @@ export class Refusals {
       await this.parts.botGuard.countPost(bot);
       return await this.parts.alerts.report({ caller: bot, groupId: bot.homeId ?? '' }, report);
     } catch (error) {
-      if (isPassing(error)) throw error;
+      if (isRetried(error)) throw error;
       return 0;
     }
   }
+}
+
+/** Whether the sender is told to try again, and is likely to succeed within seconds. */
+function isRetried(error: unknown): boolean {
+  const codes = ['UNAVAILABLE', 'DEADLINE_EXCEEDED', 'CANCELLED'];
+  return isPassing(error) || (error instanceof ChatError && codes.includes(error.code));
 }

@@ -94,13 +94,11 @@ export class RequestLog {
     const scopes = new Set([...tokens, ...live.map(({ record }) => record.keyScope)]);
     const unused: (RequestRow | (typeof settings)[number])[] = settings.filter((row) => !live.includes(row));
     const groupId = (await findBotHome(store, botId))?.groupId ?? '';
-    for (const row of rows) {
-      const { seq } = row.record;
-      const [message] =
-        seq > 0 ? ((await unlessUnreadable(read(store, [tables.message.at(groupId, seq)]))) ?? []) : [];
-      if (!scopes.has(row.parts[1]) || (seq > 0 && typeof message?.record.text !== 'string'))
+    const places = rows.map(({ record: { seq } }) => (seq > 0 ? tables.message.at(groupId, seq) : undefined));
+    const messages = (await unlessUnreadable(read(store, places))) ?? [];
+    for (const [i, row] of rows.entries())
+      if (!scopes.has(row.parts[1]) || (places[i] && typeof messages[i]?.record.text !== 'string'))
         unused.push(row);
-    }
     for (const row of unused) await deleteIfUnchanged(store, row);
   }
 

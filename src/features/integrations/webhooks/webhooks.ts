@@ -264,7 +264,8 @@ function planFor(
   const isMinor = post.isMinor === true && !settings.pagesAll;
   const { rule, pageTime, ...verdict } = judge(settings.rules, alertsIn(post), now, pages && !isMinor);
   const resolveTime = verdict.resolveTime === Infinity ? undefined : verdict.resolveTime;
-  if (pageTime < Infinity) return { plan: { page: pageTime, resolveTime }, text: post.text };
+  if (pageTime < Infinity)
+    return { plan: { page: pageTime > now ? pageTime : 0, resolveTime }, text: post.text };
   if (rule > 0)
     return {
       plan: { page: 'quiet', resolveTime },

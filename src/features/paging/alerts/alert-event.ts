@@ -28,13 +28,13 @@ export type AlertEvent = {
   readonly isCritical?: boolean;
   /** A recovery is ignored unless the alert is firing. Otherwise, it is posted. */
   readonly needsTrigger?: boolean;
-  /** A new text is posted as a reply, and doesn't replace the earlier one. */
+  /** A new text gets a message of its own, and doesn't replace the earlier one. */
   readonly addsText?: boolean;
 };
 
 /** What the rules make of a trigger. */
 export type Plan = {
-  /** When to page. 'quiet': not at all, and the next trigger that pages is news. 'unchanged': the sender can't page. */
+  /** When to page; 0: at once. 'quiet': not at all, and the next trigger that pages is news. 'unchanged': the sender can't page. */
   readonly page: Time | 'quiet' | 'unchanged';
   /** When to resolve the alert unless another trigger comes first. */
   readonly resolveTime?: Time | undefined;

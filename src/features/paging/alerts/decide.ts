@@ -166,7 +166,9 @@ function withEvent(before: AlertRecord, event: AlertEvent, text: string, facts: 
   const unknown = ids.filter((id) => !before.known.includes(id));
   // Without a known ID, all earlier alerts have ended without a word, or this recovery's trigger was lost.
   const isUnrelated = ids.length > 0 && unknown.length === ids.length && (before.resolved || !resolved);
-  const isOver = before.resolved ? !resolved : shown === undefined;
+  const isOver = before.resolved
+    ? !resolved
+    : shown === undefined || (event.addsText === true && hashOf(text) !== before.hash);
   const isNew = before.id === '' || isOver || isUnrelated || now - before.time > alertLifetime;
   const message = isNew ? begun(before, text, facts) : edited(before, text);
   const after = {
@@ -180,7 +182,6 @@ function withEvent(before: AlertRecord, event: AlertEvent, text: string, facts: 
     ...sourceTimes(before, event, now),
   };
   if (isNew || resolved) return after;
-  if (event.addsText) return { ...after, text: '', reply: after.text };
   const added = Math.max(unknown.length, count - before.count);
   if (added > 0) return { ...after, reply: headings.joined(added, count) };
   const repeatTime = event.isUncertain ? retryTime : resolves ? Infinity : hour;
@@ -235,7 +236,7 @@ function paged(
   const isNew = told.id !== before.id;
   if (!needsPage || (!isNew && page === 'open' && before.pageTime === 0)) return after;
   if (plan.page > now) return { ...after, pageTime: Math.min(plan.page, before.pageTime || Infinity) };
-  const reply = isNew ? '' : event?.addsText ? text : fitText(`${told.reply}\n${text}`.trimStart());
+  const reply = isNew ? '' : fitText(`${told.reply}\n${text}`.trimStart());
   return { ...after, reply, urgentAction: 'ring', pageTime: 0 };
 }
 

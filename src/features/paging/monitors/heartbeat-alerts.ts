@@ -2,7 +2,7 @@ import type { Caller } from '../../../chat/context/types.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
 import type { HeartbeatSender } from './heartbeat-sender.js';
 import type { StoredMonitor } from './heartbeats.js';
-import { isPassing } from './is-passing.js';
+import { isPassing } from '../alerts/is-passing.js';
 import { downText, upText } from './monitor-texts.js';
 import { monitorTables } from './tables.js';
 import type { Core } from '../../../chat/chat-host.js';

@@ -15,7 +15,7 @@ import { alertTables } from '../alerts/tables.js';
 import type { WindowRecord } from '../alerts/tables.js';
 import { coveredUntil, isActive } from '../alerts/window-cover.js';
 import type { HeartbeatSender } from './heartbeat-sender.js';
-import { isPassing } from './is-passing.js';
+import { isPassing } from '../alerts/is-passing.js';
 import type { WindowSnoozes } from './window-snoozes.js';
 import type { Alerts } from '../alerts/alerts.js';
 import type { OwnerNotices } from '../alerts/owner-notices.js';

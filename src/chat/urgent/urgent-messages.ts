@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { isBot } from '../../model/bots.js';
 import type { UrgentTimelinePage } from '../../model/content/urgent-timeline.js';
 import { urgentLimits } from '../../model/content/urgent.js';
 import type { UrgentDetails, UrgentRecipient, UrgentTarget } from '../../model/content/urgent.js';
@@ -31,6 +32,7 @@ import { isOutdated } from './is-outdated.js';
 import { readTimeline, readableUrgent, seesDeliveries } from './read-timeline.js';
 import { departedAmong } from './recipients.js';
 import { planReopening } from './reopening-plan.js';
+import type { StandIns } from './stand-ins.js';
 
 /** An acknowledgement looks for leavers among so many recipients. The next attempt looks at all. */
 const checkedForLeavers = 50;
@@ -44,6 +46,7 @@ type Dependencies = {
   readonly accesses: Accesses;
   readonly blockCache: BlockCache;
   readonly ignored: IgnoredReactions;
+  readonly standIns: StandIns;
   readonly usernames: Usernames;
   readonly views: MessageViews;
   readonly writers: ConversationWriters;
@@ -122,7 +125,7 @@ export class UrgentMessages {
     const { access, record, plan } = await this.planOf(caller, request);
     if (access.kind !== 'group') throw new ChatError('NOT_A_GROUP');
     const target = await handOverTarget(
-      this.parts.context,
+      this.parts,
       caller,
       access,
       { ...request, sender: record.sender },
@@ -244,9 +247,14 @@ export class UrgentMessages {
       // The pointer may have been dropped since the message ended.
       await writePointer(context.store, id);
     }
+    const isRecovery =
+      action === 'resolve' &&
+      isBot(await usernames.of(caller.accountId)) &&
+      (await hasSchema(context.store, tables.recovery.sinceSchema));
+    if (isRecovery) await writePointer(context.store, id);
     const message = await writers
       .get(id)
-      .edit({ type: 'answerUrgent', sender, seq, action, seenTime, hasAlerts, ...people });
+      .edit({ type: 'answerUrgent', sender, seq, action, seenTime, hasAlerts, isRecovery, ...people });
     return afterCommit(async () => (await ignored.without(caller.accountId, id, [message]))[0] ?? message);
   }
 

@@ -83,7 +83,7 @@ export class AlertChanges {
       throw new ChatError('URGENT_NEEDS_EVERYONE');
     if (requests.length >= urgentLimits.maxActions) throw new ChatError('URGENT_ACTIONS_TOO_MANY');
     if (change.type === 'escalate') this.requireNext(seq, change);
-    if (change.type === 'handOver' && change.people.length === 0)
+    if (change.type === 'handOver' && change.people.length === 0 && !change.hasOutsider)
       throw new ChatError('URGENT_HAND_OVER_NOBODY');
     rows.changeAlert(seq, () => ({ requests: [...requests, change.request] }));
     if (change.type === 'snooze') this.snooze(seq, this.now + change.seconds * 1_000, person);

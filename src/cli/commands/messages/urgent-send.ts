@@ -49,7 +49,7 @@ export async function printSentUrgent(
   const note = unreachableNote(people);
   if (note !== undefined) output.note(note);
   if (message.content.addressedCount === 0)
-    output.note('There was no one to alert in the channel, so the message is being escalated right away.');
+    output.note("No one has been alerted yet. The message follows the channel's escalation policy.");
 }
 
 /** Waits for the acknowledgement, and prints it. Throws CliError if none comes. */

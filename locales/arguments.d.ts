@@ -672,6 +672,7 @@ export type MessageArguments = {
   'notices.page-unreached': { count: number };
   'notices.page-stalled': { count: number };
   'notices.page-unanswered': { count: number };
+  'notices.page-unreadable': { count: number };
   'notices.page-unresolved': { count: number };
   'notices.alert-refused': { count: number };
   'notices.monitor-unpaged': { count: number };
@@ -750,6 +751,8 @@ export type MessageArguments = {
   'push.page-unresolved': { count: number };
   'push.alert-refused': { count: number };
   'push.monitor-unpaged': { count: number };
+  'push.page-unreadable': { count: number };
+  'push.recovered': { count: number };
   'push.step-incomplete': { count: number };
   'push.shift-soon': { count: number };
   'push.shifts-changed': { count: number };
@@ -783,6 +786,9 @@ export type MessageArguments = {
   'notice.page-unresolved': { count: number };
   'notice.alert-refused': { count: number };
   'notice.monitor-unpaged': { count: number };
+  'notice.page-unreadable': { count: number };
+  'notice.ask': { schedule: string; name: string };
+  'notice.askAdmin': { schedule: string };
   'notice.step-incomplete': { count: number };
   'notice.shift-soon': { count: number };
   'notice.shifts-changed': { count: number };
@@ -793,6 +799,7 @@ export type MessageArguments = {
   'signIn.question': { who: string; address: string };
   'signIn.goOn': { provider: string };
   'signIn.failed': { message: string; reason: string };
+  'urgent.recovered': { count: number };
   'urgent.subject': { name: string };
   'notice.contact-broken': { count: number };
   'contact.code': { code: string };

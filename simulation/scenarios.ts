@@ -14,6 +14,7 @@ import { notificationStories } from './stories/notifications.js';
 import { onCallStories } from './stories/on-call.js';
 import { outboxStories } from './stories/outbox.js';
 import { pagingStories } from './stories/paging.js';
+import { standInStories } from './stories/stand-ins.js';
 import { alerts } from './workloads/alerts.js';
 import { counts } from './workloads/counts.js';
 import { crowd } from './workloads/crowd.js';
@@ -41,6 +42,7 @@ export const stories: readonly Scenario[] = [
   ...onCallStories,
   ...outboxStories,
   ...pagingStories,
+  ...standInStories,
 ];
 
 /** Each seed picks its own actions and faults. */

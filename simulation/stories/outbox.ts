@@ -20,7 +20,7 @@ import type { Scenario, Stage } from '../stage/stage.js';
 import { setUpKeys } from './accounts.js';
 import { addContact, addEmail, addPushover, pushesTo } from './notifications.js';
 
-const { acknowledgeMessage, setEscalationPolicy } = UrgentService.method;
+const { acknowledgeMessage, resolveUrgent, setEscalationPolicy } = UrgentService.method;
 
 const urgent = { content: { type: { case: 'urgent', value: {} } } } as const;
 /** Rounds of waiting. Together they are shorter than the time after which a page or a drill is repeated anyway. */
@@ -88,6 +88,15 @@ const causes: Record<NotificationKind, Cause> = {
       const sent = await page(cast);
       await stage.eventually('the page rings', () => pushesTo(stage, ben).some((push) => push.urgent), true);
       await ben.call(acknowledgeMessage, sent);
+    },
+  },
+  recovery: {
+    pattern: /"recovered":true/,
+    async begin({ stage, ann, ben }) {
+      const conversationId = await stage.channel(ann, ben);
+      const bot = await stage.bot(ann, conversationId, 'monitor');
+      const { seq } = await bot.say(conversationId, '@ben The site is down', urgent);
+      await bot.call(resolveUrgent, { conversationId, seq });
     },
   },
   'expiry-warning': {

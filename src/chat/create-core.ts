@@ -59,6 +59,7 @@ import { DirectUnreadCounts } from './unread/direct-unread-counts.js';
 import { GroupUnreadCounts } from './unread/group-unread-counts.js';
 import { ReadReceiptStore } from './unread/read-receipt-store.js';
 import { UnreadList } from './unread/unread-list.js';
+import { StandIns } from './urgent/stand-ins.js';
 import { UrgentMessages } from './urgent/urgent-messages.js';
 import { UrgentSends } from './urgent/urgent-sends.js';
 import { ConversationWriters } from './writer/conversation-writers.js';
@@ -124,11 +125,14 @@ export type CoreHooks = {
 export function createCore(context: ChatContext, options: CoreOptions, hooks: CoreHooks) {
   const foundation = createFoundation(context, options, hooks);
   const reading = { ...foundation, ...createReading(foundation, options, hooks) };
+  const groups = createGroups(reading, hooks);
+  const standIns = new StandIns(context, groups.members);
   return {
     ...reading,
-    ...createGroups(reading, hooks),
-    ...createMessages(reading, hooks),
-    urgent: new UrgentMessages(reading),
+    ...groups,
+    ...createMessages(reading, standIns, hooks),
+    standIns,
+    urgent: new UrgentMessages({ ...reading, standIns }),
   };
 }
 
@@ -276,7 +280,7 @@ function createGroups(reading: Reading, { memberRows, deletedGroupRows }: CoreHo
   };
 }
 
-function createMessages(reading: Reading, { isShortcode }: CoreHooks) {
+function createMessages(reading: Reading, standIns: StandIns, { isShortcode }: CoreHooks) {
   const { context, accesses, attachments, directs, ignored } = reading;
   const { live, threadReaders, unread, usernames, views, writers } = reading;
   const mentions = new MentionResolver(context.store, accesses, live, views, context.now);
@@ -292,7 +296,7 @@ function createMessages(reading: Reading, { isShortcode }: CoreHooks) {
       mentions,
       attachments,
       new ThreadedPages(context.store, accesses, views, threadReaders),
-      new UrgentSends(context, accesses, usernames),
+      new UrgentSends(context, accesses, usernames, standIns),
     ),
     changes: new MessageChangeStore(
       context,

@@ -18,6 +18,8 @@ export const noticeKinds = {
   'page-unresolved': { urgent: true },
   /** An alert with a valid token was refused, or was posted without the page that it needed. */
   'alert-refused': { urgent: true },
+  /** The person is on call for an urgent message that they can't read. It has `onCall`, and no conversation. */
+  'page-unreadable': { urgent: true },
   /** A step of an escalation policy reaches nobody. */
   'step-emptied': { urgent: false },
   /** A step reaches somebody, but not everybody in one of its schedules, or it names a deleted team or schedule. */
@@ -65,7 +67,7 @@ export type Notice = {
   readonly step?: number;
   /** The message of the latest event, if the person may read it. */
   readonly message?: Message;
-  /** `startTime`: of the shift, change or gap. `username`: who can't be reached. `timeZone`: UTC for a deleted schedule. */
+  /** `startTime`: of the shift, change, gap or page. `username`: who can't be reached, or whom to ask. `timeZone`: UTC for a deleted schedule. */
   readonly onCall?: {
     readonly schedule: string;
     readonly timeZone: string;

@@ -50,6 +50,8 @@ export type PushPayload = {
     readonly count: number;
     readonly message?: { readonly conversationId: string; readonly seq: number };
   };
+  /** With `notice`: `count` alerts have recovered. It is shown without a sound. */
+  readonly recovered?: true;
   /**
    * A drill, or a warning that this login expires. `token` is for DrillService.AnswerDrill. For a drill, `id` is its
    * `drillTag`, and `seq` is as for an urgent message.

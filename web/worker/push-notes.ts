@@ -43,7 +43,7 @@ async function show(payload: PushPayload): Promise<void> {
     const data: unknown = later?.data ?? { seq, hash: hashOf(payload), check: payload.check };
     if (isApple) for (const note of shown) note.close();
     // A phone makes a sound for each message, but not for one that it has shown before.
-    const silent = !isNew;
+    const silent = !isNew || payload.recovered === true;
     const look = {
       icon: '/icon-192.png',
       badge: '/icon-badge.png',
@@ -83,6 +83,7 @@ export function textOf(payload: PushPayload): { title: string; body: string } {
   if (payload.check) return { title: t('push.expiry'), body: '' };
   if (payload.notice) {
     const { kind, count } = payload.notice;
+    if (payload.recovered) return { title: t('push.recovered', { count }), body: payload.text ?? '' };
     const title = isNoticeKind(kind) ? t(`push.${kind}`, { count }) : (payload.sender ?? '');
     return { title, body: payload.text ?? '' };
   }

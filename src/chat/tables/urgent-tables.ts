@@ -164,6 +164,12 @@ export const urgentTables = {
     record: defineRecord<{ readonly time: Time }>('acknowledgement', 1, { time: number }),
     sinceSchema: 6,
   }),
+  /** The bot that sent the message has resolved it, and the people who were paged haven't been told yet. */
+  recovery: defineTable({
+    key: keyIn.conversation<[seq: number]>('uv'),
+    record: defineRecord<object>('untold recovery', 1, {}),
+    sinceSchema: 8,
+  }),
   /** The recent urgent sends, each with a name by which its repetition is recognised. */
   urgentRate: defineTable({
     key: keyIn.user('ug'),
@@ -175,7 +181,7 @@ export const urgentTables = {
     sinceSchema: 6,
     export: false,
   }),
-  /** The conversation may have escalations or reopenings. `idleSince`: when it was seen without any, or 0. */
+  /** The conversation may have escalations, reopenings or untold recoveries. `idleSince`: when it was seen without any, or 0. */
   escalationPointer: defineTable({
     key: keyIn.service<[id: string]>('ug'),
     record: defineRecord<{ readonly idleSince: Time }>('pointer to escalations', 1, {

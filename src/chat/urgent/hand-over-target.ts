@@ -7,15 +7,22 @@ import { readTeams } from '../people/team-lookup.js';
 import { foldUsername } from '../people/username.js';
 import { isReadable } from '../tables/readable-ranges.js';
 import { membersNamed } from './recipients.js';
+import { findStandIns } from './stand-ins.js';
+import type { StandIns } from './stand-ins.js';
 
-/** The members whom a name stands for now and who can acknowledge the message, without the caller. */
+type Target = { readonly people: readonly number[]; readonly team?: string; readonly hasOutsider?: true };
+
+/**
+ * The members whom a name stands for now and who can acknowledge the message, without the caller. A person who is on call
+ * joins the channel first, if they can.
+ */
 export async function handOverTarget(
-  context: ChatContext,
+  { context, standIns }: { readonly context: ChatContext; readonly standIns: StandIns },
   { guest }: Caller,
   { id, self, member }: GroupAccess,
   { seq, sender }: { readonly seq: number; readonly sender: number },
   name: string,
-): Promise<{ readonly people: readonly number[]; readonly team?: string }> {
+): Promise<Target> {
   if (name.length > maxNameLength || !namePattern.test(name)) return { people: [] };
   // A guest could find out who is in any team by addressing it.
   const teams = await readTeams(
@@ -23,8 +30,13 @@ export async function handOverTarget(
     guest && !isBot(member.username) ? [] : [foldUsername(name)],
     context.now(),
   );
+  const outside = await standIns.admit(id, await findStandIns(context.store, id, teams, seq));
   const people = (await membersNamed(context.store, id, [name], teams))
     .filter(({ number, readable }) => number !== self && number !== sender && isReadable(readable, seq))
     .map(({ number }) => number);
-  return { people, ...(teams[0] && { team: teams[0].name }) };
+  return {
+    people,
+    ...(teams[0] && { team: teams[0].name }),
+    ...(outside.length > 0 && { hasOutsider: true }),
+  };
 }

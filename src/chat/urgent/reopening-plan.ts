@@ -5,6 +5,7 @@ import type { Time } from '../context/types.js';
 import { readPolicy } from '../membership/read-policy.js';
 import { readRotas } from '../people/schedule-lookup.js';
 import { readTeams } from '../people/team-lookup.js';
+import type { FoundTeam } from '../people/team-lookup.js';
 import { read } from '../store-access/read-rows.js';
 import type { PolicyStep } from '../tables/policy-tables.js';
 import { isReadable } from '../tables/readable-ranges.js';
@@ -23,7 +24,7 @@ export async function onDutyFor(
 ): Promise<readonly number[]> {
   const { conversationId: id, seq, sender } = subject;
   if (!isGroupId(id)) return [];
-  const teams = await readTeams(context.store, await addressedNames(context, subject, steps), context.now());
+  const teams = await addressedTeams(context, subject, steps);
   const members = await membersNamed(
     context.store,
     id,
@@ -67,9 +68,17 @@ export async function planReopening(context: ChatContext, subject: Subject): Pro
 }
 
 /** The teams and schedules of the send, the hand-overs, and the steps that have begun. */
+export async function addressedTeams(
+  context: ChatContext,
+  subject: Omit<Subject, 'sender'>,
+  steps: readonly PolicyStep[],
+): Promise<readonly FoundTeam[]> {
+  return readTeams(context.store, await addressedNames(context, subject, steps), context.now());
+}
+
 async function addressedNames(
   { store }: ChatContext,
-  { conversationId, seq, stepsBegun }: Subject,
+  { conversationId, seq, stepsBegun }: Omit<Subject, 'sender'>,
   steps: readonly PolicyStep[],
 ): Promise<readonly string[]> {
   const [alert] = await read(store, [tables.alert.at(conversationId, seq)]);

@@ -20,6 +20,8 @@ class Outside {
   readonly notified: string[] = [];
   /** 'KIND NAME' for each pushed notice. */
   readonly notices: string[] = [];
+  /** Each push that is no page, with the name of its recipient. */
+  readonly pushes: (PushPayload & { readonly to: string })[] = [];
   readonly codes = new Map<string, string>();
   onEmail: (email: Email) => unknown = () => undefined;
   hanging = 0;
@@ -57,9 +59,11 @@ class Outside {
         pause: () => 0,
         close: () => undefined,
         send: async ({ endpoint }, { text }) => {
-          const { urgent, notice } = JSON.parse(text) as PushPayload;
+          const payload = JSON.parse(text) as PushPayload;
+          const { urgent, notice } = payload;
           const name = new URL(endpoint).pathname.slice(1);
           if (notice) this.notices.push(`${notice.kind} ${name}`);
+          if (!urgent) this.pushes.push({ ...payload, to: name });
           if (!urgent?.token) return 'accepted';
           const behavior = await this.take(`push ${name}`);
           return ({ works: 'accepted', refuses: 'refused', fails: 1_000 } as const)[behavior];

@@ -38,6 +38,7 @@ export type Notice = Message<"holdfast.v1.Notice"> & {
    * - "monitor-unpaged": a heartbeat monitor is down, but couldn't send its urgent message.
    * - "page-unresolved": an acknowledged or snoozed urgent message is still unresolved, and won't page again by itself.
    * - "alert-refused": a monitoring tool sent an alert that was refused, or that couldn't be sent as urgent.
+   * - "page-unreadable": the caller is on call for an urgent message that they can't read. `on_call` says whom to ask.
    * - "step-emptied": an escalation step reaches no one.
    * - "step-incomplete": an escalation step misses someone in one of its schedules, or names a deleted team or schedule.
    * - "shift-soon": the caller's on-call shift starts soon.
@@ -143,14 +144,14 @@ export type OnCallNotice = Message<"holdfast.v1.OnCallNotice"> & {
   timeZone: string;
 
   /**
-   * When the shift, the change or the gap starts.
+   * When the shift, the change, the gap or the page starts.
    *
    * @generated from field: google.protobuf.Timestamp start_time = 3;
    */
   startTime?: Timestamp | undefined;
 
   /**
-   * The person who can't be reached.
+   * The person who can't be reached. For "page-unreadable", the person to ask about the page.
    *
    * @generated from field: string username = 4;
    */

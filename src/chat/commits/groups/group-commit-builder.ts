@@ -7,6 +7,7 @@ import { authorize, requireWritable, mayMentionAll } from '../../membership/grou
 import type { GroupAction } from '../../membership/group-permissions.js';
 import { membersIn } from '../../message-log/member-lookup.js';
 import { editedMentionRows, mentionRows } from '../../message-log/mention-rows.js';
+import { urgentIn } from '../../message-log/message-content.js';
 import { plainMessage } from '../../message-log/message-log.js';
 import type { StoredMessage } from '../../message-log/message-log.js';
 import { toMessage } from '../../message-log/to-message.js';
@@ -36,7 +37,15 @@ import {
 import type { Senders } from '../../tables/sender-blocks.js';
 import { LogCommitBuilder } from '../messages/log-commit-builder.js';
 import type { CommitBase } from '../messages/log-commit-builder.js';
-import type { Append, Delete, LogOperation, Edit, MessageOperation } from '../messages/message-operations.js';
+import { takesAlert } from '../messages/message-operations.js';
+import type {
+  AnswerUrgent,
+  Append,
+  Delete,
+  LogOperation,
+  Edit,
+  MessageOperation,
+} from '../messages/message-operations.js';
 import { noThreads } from '../threads/thread-base.js';
 import type { ThreadNeed } from '../threads/thread-base.js';
 import { ThreadCommitBuilder } from '../threads/thread-commit-builder.js';
@@ -354,6 +363,15 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
 
   protected override moderates(sender: Writer): boolean {
     return this.actor(sender).role !== 'member';
+  }
+
+  /** The person who handles an alert follows its thread. The readers of an announcement to everyone don't. */
+  protected override answerUrgent(operation: AnswerUrgent, person: number): void {
+    super.answerUrgent(operation, person);
+    const { seq, record } = this.messages.get(operation.seq);
+    if (!takesAlert(operation) || urgentIn(record)?.mode !== 'any') return;
+    if (record.thread === 0) this.threads.seed(seq, record);
+    this.threads.follow(record.thread || seq, person);
   }
 
   protected editMentions(

@@ -327,7 +327,7 @@ export abstract class LogCommitBuilder<
     this.tellChanged(operation);
   }
 
-  private answerUrgent(operation: AnswerUrgent, person: number): void {
+  protected answerUrgent(operation: AnswerUrgent, person: number): void {
     this.urgent.answer(operation, person, this.moderates(operation.sender));
     this.tellChanged(operation);
   }

@@ -31,6 +31,8 @@ export type MentionedTeam = {
 /** `addressed`: the people's numbers in the conversation. */
 export type NewEscalation = Pick<PolicyRecord, 'steps' | 'repeatSeconds'> & {
   readonly addressed: readonly number[];
+  /** Nobody is paged before the first step. A 0.5.0 writer ignores this, and the first step then begins at once. */
+  readonly waits?: true;
   /** Missing before schema 7. */
   readonly alert?: Pick<PageRecord, 'teams' | 'pageAgainSeconds' | 'isPersonal'>;
   /** As in `SendRequest`. Needs schema 8. */
@@ -61,6 +63,8 @@ export type AlertChange =
       readonly plan: Reopening;
       readonly people: readonly number[];
       readonly team?: string;
+      /** The schedule's person on call can't read the message, and is paged by a notice. */
+      readonly hasOutsider?: true;
     };
 
 export type Append = {
@@ -172,11 +176,18 @@ export type AnswerUrgent = Omit<ClosePoll, 'type'> & {
   readonly seenTime?: Time | undefined;
   /** The schema permits the rows of `pageTables`. */
   readonly hasAlerts: boolean;
+  /** A bot resolves the message, and the schema permits a `recovery` row. */
+  readonly isRecovery?: boolean;
   /** Numbers of recipients who have left. */
   readonly departed: readonly number[];
   /** Of the person who acts. `step`: the one that has addressed the person, if any; 0: the send. */
   readonly reader?: { readonly number: number; readonly step: number | undefined };
 };
+
+/** Whether the person says that they are handling the message. */
+export function takesAlert({ action }: AnswerUrgent): boolean {
+  return action === 'acknowledge' || (typeof action !== 'string' && action.type === 'snooze');
+}
 
 /** Begins what is due at `time` or pages new people on call, unless an attempt after `lastAttempt` has begun meanwhile. */
 export type Advance = Pick<AnswerUrgent, 'departed'> & {

@@ -4,6 +4,7 @@ import type { UrgentState } from '../../../model/content/urgent.js';
 import type { Message } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
 import { urgentIn } from '../../message-log/message-content.js';
+import { tables } from '../../tables/tables.js';
 import {
   dueTimeOf,
   isExhausted,
@@ -46,13 +47,12 @@ export class UrgentChanges {
       throw new ChatError('URGENT_OPEN_TOO_MANY');
   }
 
-  open(
-    { seq, createTime }: Message,
-    { addressed, steps, repeatSeconds, alert, isFiring }: NewEscalation,
-  ): void {
+  open({ seq, createTime }: Message, escalation: NewEscalation): void {
+    const { addressed, steps, repeatSeconds, alert, isFiring, waits } = escalation;
     const { now } = this.base;
+    const delay = steps[0]?.afterSeconds;
     // A step without delay notifies the same people.
-    const begun = steps[0]?.afterSeconds === 0 ? [] : [{ number: 1, step: 0, dueTime: now }];
+    const begun = delay === 0 || waits ? [] : [{ number: 1, step: 0, dueTime: now }];
     this.opened += 1;
     this.rows.putRecipients(seq, 0, addressed);
     this.rows.setEscalation(seq, {
@@ -61,7 +61,8 @@ export class UrgentChanges {
       stepsBegun: 0,
       repeatSeconds,
       repeatsLeft: urgentLimits.maxRepeats,
-      repeatTime: now + repeatSeconds * 1_000,
+      // An earlier repeat would reach nobody, and fall through.
+      repeatTime: now + ((waits && delay) || repeatSeconds) * 1_000,
       lastAttempt: begun.length,
       begun,
       addressed,
@@ -82,8 +83,16 @@ export class UrgentChanges {
       return;
     }
     this.alerts.authorize(operation, person, moderates);
-    if (action === 'resolve') this.alerts.resolve(operation, person);
+    if (action === 'resolve') this.resolve(operation, person);
     else if (!this.hasReopened(operation)) this.alerts.apply(seq, action, person);
+  }
+
+  private resolve(operation: AnswerUrgent, person: number): void {
+    const { seq, isRecovery } = operation;
+    const before = this.rows.summary(seq).state;
+    this.alerts.resolve(operation, person);
+    if (isRecovery && this.rows.summary(seq).state !== before)
+      this.messages.put(tables.recovery.key(this.base.conversationId, seq), tables.recovery.encode({}));
   }
 
   /** Whether the message rings in a later opening than the one that the request is about. */

@@ -29,6 +29,8 @@ export type ThreadNeed = {
   readonly peopleOf?: number;
   /** The message may leave its thread. */
   readonly leaves?: boolean;
+  /** The first message of another thread isn't read, because it may be in a bucket that is down. */
+  readonly skipsRoot?: boolean;
   /** The message may get another thread or title. */
   readonly rewrites?: boolean;
 };
@@ -95,7 +97,7 @@ export async function readThreadBase(
       ...roots.map((root) => ({ key: tables.thread.key(id, root) })),
       ...pairs.map(({ root, number }) => ({ key: tables.follow.key(id, number, root) })),
     ]),
-    load(needs.filter(({ leaves }) => !leaves).map(({ seq }) => rootOf(seq))),
+    load(needs.filter(({ leaves, skipsRoot }) => !leaves && !skipsRoot).map(({ seq }) => rootOf(seq))),
   ]);
   const rows = new Map<number, ThreadRecord>();
   roots.forEach((root, i) => {

@@ -29,8 +29,11 @@ export function testWords(to: Recipient, callsBack: boolean): PageWords {
   return { purpose: 'test', title: 'Holdfast', text, ...(hasPrompt && { prompt: promptOf(to, '') }) };
 }
 
-export function noticeWords({ method, language }: Recipient, title: string): PageWords {
-  const advice = serverMessages[language].t('notice.advice');
+export function noticeWords(
+  { method, language }: Recipient,
+  title: string,
+  advice: string = serverMessages[language].t('notice.advice'),
+): PageWords {
   return { purpose: 'page', title, text: isPhone(method.kind) ? `Holdfast: ${title}. ${advice}` : advice };
 }
 

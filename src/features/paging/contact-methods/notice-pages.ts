@@ -47,9 +47,10 @@ export class NoticePages implements NoticePager {
       name: id,
       async send() {
         const settings = await readPagingSettings(context.store);
+        const advice = settings.withText ? await notice.advice(language) : undefined;
         const [allowances, time] = [sendAllowances(settings, accountId, kind, false), context.now()];
         if (await limits.charge(allowances, time)) return { result: 'failed', retryAfter: limitedDelay };
-        const words = noticeWords(to, notice.summary(language));
+        const words = noticeWords(to, notice.summary(language), advice);
         const sent = await sender.send(to, { ...words, tag: tagOf(accountId, notice.kind) });
         if (sent.status === 'accepted')
           return { result: 'accepted', ...(isPhone(kind) && { reference: sent.reference }) };

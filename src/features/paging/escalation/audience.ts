@@ -85,12 +85,15 @@ export async function aimOf(
   // Only a schedule, which is listed among the teams, depends on the time.
   const members = [...(await membersAt(now())), ...(step?.teams.length ? await membersAt(dueTime) : [])];
   const named = new Set(kind === 'owners' ? owners : members.map(({ number }) => number));
-  const meant = waitingIn(row).filter((one) => named.has(one) || (!hasNames && kind !== 'owners'));
+  // The sender needs no page, so such a step must reach the people whom the sender has asked for help.
+  const isSenderOnly = named.size === 1 && named.has(state.record.sender);
+  const hasOwnPeople = kind === 'owners' || (hasNames && !isSenderOnly);
+  const meant = waitingIn(row).filter((one) => named.has(one) || !hasOwnPeople);
   return {
     accountIds: (await presentAmong(store, state, meant)).map(({ accountId }) => accountId),
     // A step without names exists only for its email or its hook.
     methods: step && !hasNames ? ['email', 'hook'] : deliveryMethods,
-    isAnswered: hasNames && row.acknowledged.some((one) => named.has(one)),
+    isAnswered: hasNames && row.acknowledged.some((one) => named.has(one) || isSenderOnly),
   };
 }
 

@@ -6,12 +6,13 @@ import type { UrgentTarget } from '../../../model/content/urgent.js';
 import { urgentTag } from '../../../model/push-payload.js';
 import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
 import type { ChangeBatch } from '../../../storage/kv/store.js';
-import type { Outbox } from '../../messaging/notifications/outbox/outbox.js';
 import { AttemptDelivery } from './attempt-delivery.js';
 import { EscalationTasks, runInterval } from './escalation-tasks.js';
 import type { Escalations } from './escalations.js';
 import { escalationChange } from './open-escalation.js';
 import type { Attempt, EscalationChange, OpenEscalation } from './open-escalation.js';
+import { Recoveries } from './recoveries.js';
+import type { RecoveriesDependencies } from './recoveries.js';
 import { reopeningChange } from './reopenings.js';
 import type { PlannedReopening, Reopenings } from './reopenings.js';
 import { Silencer } from './silencer.js';
@@ -24,12 +25,12 @@ const repeatsPerRun = 10;
 /** Their rows decide who is on call. A schedule's row also changes with its overrides. */
 const shiftTables = [tables.schedule, tables.suspension, tables.profile];
 
-type EscalationJobDependencies = Pick<Core, 'context' | 'isMyTurn'> & {
-  readonly escalations: Escalations;
-  readonly reopenings: Reopenings;
-  readonly channels: UrgentChannels;
-  readonly outbox: Outbox;
-};
+type EscalationJobDependencies = RecoveriesDependencies &
+  Pick<Core, 'isMyTurn'> & {
+    readonly escalations: Escalations;
+    readonly reopenings: Reopenings;
+    readonly channels: UrgentChannels;
+  };
 
 /** Keeps G14 and G16. One node loads the open escalations, follows their changes, and starts a task for all that is due. */
 export class EscalationJob {
@@ -37,6 +38,7 @@ export class EscalationJob {
   private readonly job: SingletonJob;
   private readonly tasks: EscalationTasks;
   private readonly silencer: Silencer;
+  private readonly recoveries: Recoveries;
   private readonly delivery: AttemptDelivery;
   private readonly open = new Map<string, OpenEscalation>();
   private readonly planned = new Map<string, PlannedReopening>();
@@ -55,7 +57,7 @@ export class EscalationJob {
       firstDelay: 0,
       cooldown: 20,
       run: async () => this.run(),
-      hasPlans: () => this.open.size + this.planned.size > 0,
+      hasPlans: () => this.open.size + this.planned.size > 0 || this.recoveries.hasPlans,
       onSkip: () => (this.changes = undefined),
       onError: (error, failures) => {
         this.changes = undefined;
@@ -65,6 +67,7 @@ export class EscalationJob {
     // The node may lead again before the job's next run.
     this.tasks = new EscalationTasks(context, this.job, () => (this.changes = undefined));
     this.silencer = new Silencer(parts, this.tasks);
+    this.recoveries = new Recoveries(parts, this.tasks);
     this.delivery = new AttemptDelivery(parts, this.tasks, this.silencer);
   }
 
@@ -83,8 +86,10 @@ export class EscalationJob {
       const found = escalationChange(change) ?? reopeningChange(change);
       if (found) this.changes.push(found);
       else if (shiftTables.some((table) => table.has(change.key))) this.handoffs.clear();
+      else if (tables.member.has(change.key)) this.reviewShiftsIn(tables.member.partsOf(change.key)[0]);
+      else this.recoveries.take(change);
     }
-    if (this.changes.length > 0) this.job.wake();
+    if (this.changes.length > 0 || this.recoveries.hasPlans) this.job.wake();
   }
 
   async close(): Promise<void> {
@@ -100,6 +105,7 @@ export class EscalationJob {
     this.reopenDue();
     this.followShifts();
     this.silencer.startDue();
+    this.recoveries.startDue();
     if (context.elapsed() - this.lastSweep >= sweepInterval) {
       this.lastSweep = context.elapsed();
       this.tasks.spawn('sweep', async () => escalations.dropIdlePointers().then(() => true));
@@ -150,6 +156,12 @@ export class EscalationJob {
     }
   }
 
+  /** A new member may be on call for a message that is ringing. */
+  private reviewShiftsIn(groupId: string): void {
+    for (const [tag, { conversationId }] of this.open)
+      if (conversationId === groupId) this.handoffs.delete(tag);
+  }
+
   private async load(): Promise<void> {
     this.changes = [];
     this.open.clear();
@@ -158,6 +170,7 @@ export class EscalationJob {
     for (const one of await this.parts.reopenings.list()) this.planned.set(urgentTag(one), one);
     for (const one of await this.parts.escalations.list()) this.open.set(urgentTag(one), one);
     await this.silencer.load();
+    await this.recoveries.load();
   }
 
   private startDue(): void {

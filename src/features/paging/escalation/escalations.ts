@@ -23,7 +23,6 @@ import { departedAmong, membersOfStep } from '../../../chat/urgent/recipients.js
 import { nextHandoffFor, onDutyFor } from '../../../chat/urgent/reopening-plan.js';
 import { urgentLimits } from '../../../model/content/urgent.js';
 import type { UrgentTarget } from '../../../model/content/urgent.js';
-import type { Notices } from '../notices/notices.js';
 import { aimOf, audienceOf, presentAmong } from './audience.js';
 import type { Aim, Audience } from './audience.js';
 import { loadEscalation, loadOpenEscalation } from './escalation-state.js';
@@ -31,12 +30,13 @@ import type { EscalationState, StateDependencies } from './escalation-state.js';
 import { tellAbout } from './page-notices.js';
 import { toOpen } from './open-escalation.js';
 import type { Attempt, OpenEscalation } from './open-escalation.js';
+import { admitStandIns, pageOutsiders } from './stand-in-pages.js';
+import type { StandInDependencies } from './stand-in-pages.js';
 
 /** Far longer than a send can take after its pointer was written. */
 const idleLife = 3_600_000;
 
-type EscalationsDependencies = StateDependencies &
-  Pick<Core, 'blockCache' | 'writers'> & { readonly notices: Notices };
+type EscalationsDependencies = StateDependencies & StandInDependencies & Pick<Core, 'writers'>;
 
 /** The open urgent messages, for the job that notifies people (G14, G16). Several nodes may call it at once. */
 export class Escalations {
@@ -76,7 +76,7 @@ export class Escalations {
     return after && toOpen(target, after.record);
   }
 
-  /** Pages the people who have come on call. Returns when to call this again, unless a schedule is edited or a step begins. */
+  /** Pages the people who have come on call. Returns when to call this again, unless schedules or members change, or a step begins. */
   async followShifts(target: UrgentTarget): Promise<Time> {
     const { context } = this.parts;
     const state = await loadOpenEscalation(this.parts, target);
@@ -86,6 +86,7 @@ export class Escalations {
     // In this order, so that a handoff between the two isn't missed.
     const next = await nextHandoffFor(context, subject, row.steps);
     if (next === undefined) return Infinity;
+    await pageOutsiders(this.parts, state, await admitStandIns(this.parts, state, row.stepsBegun));
     if (newcomersAmong(row, await onDutyFor(context, subject, row.steps)).length === 0) return next;
     await this.commit(target, await this.advanceOf(state));
     // Another attempt may have come first.
@@ -168,6 +169,7 @@ export class Escalations {
       const active = await read(store, [
         tables.escalation.range(id).first(1),
         tables.reopening.range(id).first(1),
+        tables.recovery.range(id).first(1),
       ]);
       if (active.some((rows) => rows.length > 0)) continue;
       await tryTransact(store, (tx) => {
@@ -184,6 +186,7 @@ export class Escalations {
     const { conversationId: id, seq, row, record } = state;
     const time = context.now();
     const step = (nextStepTime(row) ?? Infinity) <= time ? row.steps[row.stepsBegun] : undefined;
+    await admitStandIns(this.parts, state, row.stepsBegun + Number(step !== undefined));
     const members = step && (await membersOfStep(context.store, id, step, time));
     const dropsLeavers = isGroupId(id) && urgentIn(record)?.mode === 'each';
     const hasTimeline = await this.hasTimeline();

@@ -47,6 +47,8 @@ export type NoticeSenderDependencies = Pick<Core, 'context'> & {
 export type PagedNotice = {
   readonly kind: string;
   readonly summary: (language: ServerLanguage) => string;
+  /** Replaces the general advice. It has names, so it is left out if pages have no text. */
+  readonly advice: (language: ServerLanguage) => Promise<string | undefined>;
 };
 
 /** Another way of waking people, for urgent notices. */
@@ -101,10 +103,14 @@ export class NoticeSender {
     if (method === 'email') return dispatch.email(people, async (box) => this.email(box, await digest()));
     const { kind } = rows[0];
     const summary = (language: ServerLanguage): string => summaryOf(kind, count, language);
+    const advice = async (language: ServerLanguage): Promise<string | undefined> =>
+      kind === 'page-unreadable' ? whomToAsk((await digest()).first, language) : undefined;
     const payload = async ({ withText }: PushDevice) => payloadOf(await digest(), withText, now());
     await allOf([
       dispatch.push(people, { lifetime, payload }),
-      ...(this.pager && isUrgentKind(kind) ? [this.pager.page(dispatch, accountId, { kind, summary })] : []),
+      ...(this.pager && isUrgentKind(kind)
+        ? [this.pager.page(dispatch, accountId, { kind, summary, advice })]
+        : []),
     ]);
     return undefined;
   }
@@ -122,9 +128,9 @@ export class NoticeSender {
       const said = saidIn(notice, box.withText, box.language);
       return [oneLine(place), said && `    ${said}`, message && page && permalink(page, message)];
     });
-    const advice = t(
-      first.urgent ? 'notice.pageAdvice' : first.onCall ? 'notice.onCallAdvice' : 'notice.advice',
-    );
+    const advice =
+      whomToAsk(first, box.language) ??
+      t(first.urgent ? 'notice.pageAdvice' : first.onCall ? 'notice.onCallAdvice' : 'notice.advice');
     const text = [[`${summary}.`], ...items, [advice, ...mailer.pages()]]
       .map((lines) => lines.filter(Boolean).join('\n'))
       .filter(Boolean)
@@ -147,6 +153,15 @@ function payloadOf({ first, listed, count }: Digest, withText: boolean, now: num
     text: [titles, said].filter(Boolean).join(' · '),
     ...(urgent && { rings: true }),
   };
+}
+
+function whomToAsk({ kind, onCall }: Notice, language: ServerLanguage): string | undefined {
+  if (kind !== 'page-unreadable' || !onCall) return undefined;
+  const { t } = serverMessages[language];
+  const schedule = `@${onCall.schedule}`;
+  return onCall.username
+    ? t('notice.ask', { schedule, name: onCall.username })
+    : t('notice.askAdmin', { schedule });
 }
 
 function saidIn({ message }: Notice, withText: boolean, language: ServerLanguage): string {

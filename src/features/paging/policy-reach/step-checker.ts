@@ -2,13 +2,14 @@ import type { Core } from '../../../chat/chat-host.js';
 import { memberPages } from '../../../chat/membership/member-pages.js';
 import { findProfile } from '../../../chat/people/account-lookup.js';
 import { readWholeTeams, teamInGroup, toTeam } from '../../../chat/people/team-lookup.js';
+import type { FoundTeam } from '../../../chat/people/team-lookup.js';
 import { foldUsername } from '../../../chat/people/username.js';
 import { read, readRow } from '../../../chat/store-access/read-rows.js';
-import type { MemberRecord } from '../../../chat/tables/group-tables.js';
 import type { PolicyStep } from '../../../chat/tables/policy-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { TeamRecord } from '../../../chat/tables/team-tables.js';
 import { activePeople, membersNamed } from '../../../chat/urgent/recipients.js';
+import { findStandIns } from '../../../chat/urgent/stand-ins.js';
 import type { EscalationStep } from '../../../model/content/urgent.js';
 import { maxPreviewed } from '../../../model/policy-reach.js';
 import type { HookState, StepReach } from '../../../model/policy-reach.js';
@@ -31,6 +32,8 @@ export type StepCheckerDependencies = Pick<Core, 'context'> & {
 export type NamedStep = Pick<EscalationStep, 'people' | 'teams' | 'email' | 'hookId'> & {
   readonly hasNames: boolean;
 };
+
+type Person = { readonly accountId: string; readonly username: string };
 
 /** Finds out whom the steps of one channel would notify now. Checks no permission. */
 export class StepChecker {
@@ -59,13 +62,13 @@ export class StepChecker {
    * Stops at the first way to reach somebody. The hook of a step with names counts only if one of them is a member.
    * `known`: the step's teams, if they have been read.
    */
-  async reachesNobody(step: NamedStep, known?: readonly TeamRecord[]): Promise<boolean> {
+  async reachesNobody(step: NamedStep, known?: readonly FoundTeam[]): Promise<boolean> {
     const { store } = this.dependencies.context;
     const hasHook = ((await this.hookOf(step)) ?? 'gone') !== 'gone';
     if (!step.hasNames) return !(hasHook || (step.email && (await this.hasAnyAddress())));
     const teams = known ?? (await readWholeTeams(store, step.teams, this.dependencies.context.now()));
     for (const { members } of teams) for (const [accountId] of members) this.accountIds.add(accountId);
-    for (const { accountId } of await membersNamed(store, this.groupId, step.people, teams))
+    for (const { accountId } of await this.readers(step.people, teams))
       if (hasHook || (await this.canNotify(accountId, step))) return false;
     return true;
   }
@@ -81,7 +84,7 @@ export class StepChecker {
     const schedules = teams.filter(({ isSchedule }) => isSchedule);
     if (schedules.length === 0) return false;
     const hasHook = ((await this.hookOf(step)) ?? 'gone') !== 'gone';
-    const members = await membersNamed(store, this.groupId, [], schedules);
+    const members = await this.readers([], schedules);
     for (const [accountId] of schedules.flatMap((one) => one.members)) {
       if (!members.some((one) => one.accountId === accountId)) return true;
       if (!hasHook && !(await this.canNotify(accountId, step))) return true;
@@ -95,7 +98,7 @@ export class StepChecker {
     const step = withTeams ? whole : { ...whole, teams: [] };
     const allTeams = await readWholeTeams(context.store, whole.teams, context.now());
     const teams = withTeams ? allTeams : [];
-    const members = await membersNamed(context.store, this.groupId, step.people, teams);
+    const members = await this.readers(step.people, teams);
     // A schedule pages its people only while they are on call, and then quiet hours don't apply.
     const inSchedules = new Set(
       teams.flatMap((one) => (one.isSchedule ? one.members.map(([id]) => id) : [])),
@@ -131,8 +134,16 @@ export class StepChecker {
     };
   }
 
+  /** The members among these people, and the people in the schedules who would join for any message. */
+  private async readers(people: readonly string[], teams: readonly FoundTeam[]): Promise<readonly Person[]> {
+    const { store } = this.dependencies.context;
+    const members = await membersNamed(store, this.groupId, people, teams);
+    const standIns = await findStandIns(store, this.groupId, teams, Infinity);
+    return [...members, ...standIns.filter(({ mayJoin }) => mayJoin)];
+  }
+
   /** A name without an account counts as absent, so that a preview does not tell who has one. */
-  private async missingIn(step: NamedStep, teams: readonly TeamRecord[], members: readonly MemberRecord[]) {
+  private async missingIn(step: NamedStep, teams: readonly TeamRecord[], members: readonly Person[]) {
     const { store } = this.dependencies.context;
     const [absent, inactive] = [new Map<string, string>(), [] as string[]];
     const active = new Set(members.map(({ username }) => foldUsername(username)));
@@ -145,7 +156,8 @@ export class StepChecker {
     for (const record of teams) {
       const team = await teamInGroup(store, await toTeam(store, record), this.groupId);
       const outside = [...team.absent, ...team.banned];
-      for (const { username } of outside) absent.set(foldUsername(username), username);
+      for (const { username } of outside)
+        if (!active.has(foldUsername(username))) absent.set(foldUsername(username), username);
       if (team.present.length + outside.length > 0) staffed.add(record.name);
     }
     return {

@@ -67,6 +67,12 @@ export const notificationKinds = {
   drill: { priority: 4, urgency: 'page', methods: { push: page, email: page, ...phones(phone) } },
   /** Takes a page or a drill off a device. */
   withdrawal: { priority: 4, urgency: 'page', methods: { push: { ...page, quietHours: 'ignored' } } },
+  /** An alert that paged the person is over. The device shows it without a sound. */
+  recovery: {
+    priority: 5,
+    urgency: 'ordinary',
+    methods: { push: { delays: [5_000, 15_000, minute], most: 5, quietHours: 'skip' } },
+  },
   /** A session will soon expire. */
   'expiry-warning': {
     priority: 5,

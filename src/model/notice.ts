@@ -18,7 +18,7 @@ export const noticeKinds = {
   'page-unresolved': { urgent: true },
   /** An alert with a valid token was refused, or was posted without the page that it needed. */
   'alert-refused': { urgent: true },
-  /** The person is on call for an urgent message that they can't read. It has `onCall`, and no conversation. */
+  /** The person is on call for an urgent message that they can't read. It has `onCall`, and neither a title nor a message. */
   'page-unreadable': { urgent: true },
   /** A step of an escalation policy reaches nobody. */
   'step-emptied': { urgent: false },

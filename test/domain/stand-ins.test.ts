@@ -78,9 +78,10 @@ describe.each(Object.entries(ways))('a person on call from outside the channel, 
     await page(all);
     await expect.poll(all.texts).toContain("You're on call for @primary. Ask ann what happened.");
     const notices = await all.chat.notices.list(all.eve);
-    expect(notices).toMatchObject([{ kind: 'page-unreadable', urgent: true, count: 1, conversationId: '' }]);
-    const seen = JSON.stringify([notices, all.providers.pages]);
-    for (const secret of [all.id, 'Ops', 'fire', 'ben']) expect(seen).not.toMatch(new RegExp(`\\b${secret}`));
+    expect(notices).toMatchObject([{ kind: 'page-unreadable', urgent: true, count: 1, isMember: false }]);
+    expect(JSON.stringify(all.providers.pages)).not.toContain(all.id);
+    const seen = JSON.stringify([notices, all.providers.pages]).replaceAll(all.id, '');
+    for (const secret of ['Ops', 'fire', 'ben']) expect(seen).not.toMatch(new RegExp(`\\b${secret}`));
     expect(await all.isMember()).toBe(false);
   });
 });

@@ -113,7 +113,7 @@ export type Notice = Message<"holdfast.v1.Notice"> & {
   message?: Message$1 | undefined;
 
   /**
-   * Set for notices about on-call schedules, which have no conversation.
+   * Set for notices about on-call schedules. Except for "page-unreadable", they have no conversation.
    *
    * @generated from field: holdfast.v1.OnCallNotice on_call = 12;
    */

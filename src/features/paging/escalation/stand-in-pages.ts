@@ -27,8 +27,8 @@ export async function admitStandIns(
 }
 
 /**
- * Pages people who can't read the message, once for each opening. The notice refers neither to the channel nor to the
- * message, so no version can show them (G11). It can't be acknowledged, so it doesn't count as reaching anybody.
+ * Pages people who can't read the message, once for each opening. The notice doesn't refer to the message, and
+ * the channel's ID opens nothing (G11). It can't be acknowledged, so it doesn't count as reaching anybody.
  */
 export async function pageOutsiders(
   { blockCache, notices }: StandInDependencies,
@@ -44,7 +44,7 @@ export async function pageOutsiders(
     await notices.tell([accountId], {
       kind: 'page-unreadable',
       id: `${conversationId}-${seq}-${row.startTime}`,
-      conversationId: '',
+      conversationId,
       schedule,
       // A guest may not know of people outside their channels.
       personId: isGuest ? '' : (owners.find((one) => one !== accountId) ?? ''),

@@ -145,7 +145,7 @@ function payloadOf({ first, listed, count }: Digest, withText: boolean, now: num
   const titles = [...new Set(listed.flatMap((one) => one.title ?? onCallFacts(one) ?? []))].join(', ');
   const said = listed.length === 1 ? saidIn(first, withText, 'en') : '';
   return {
-    id: `${conversationId}/${kind}`,
+    id: `${first.onCall ? '' : conversationId}/${kind}`,
     seq: now,
     notice: { kind, count, ...(message && { message: { conversationId, seq: message.seq } }) },
     ...(message && pushThread(message)),

@@ -32,7 +32,7 @@ export class NoticeViews {
       id: `${subjectOf(row)}-${total}`,
       ...{ kind, summary: summaryOf(kind, count), urgent: isUrgentKind(kind), count, time, conversationId },
       isMember: messages !== undefined,
-      ...(group && knowsTitle && { title: group.record.title }),
+      ...(group && knowsTitle && row.schedule === '' && { title: group.record.title }),
       ...(step > 0 && { step }),
       ...(message && { message }),
       ...(row.schedule !== '' && { onCall: await this.onCallOf(row) }),

@@ -1,7 +1,7 @@
 // One story for each kind and method in the outbox's table. The provider fails twice. Then the sending node dies twice:
 // before its request arrives, and after the provider has accepted one.
 import { timestampFromMs } from '@bufbuild/protobuf/wkt';
-import { BotService, HookEvent } from '../../src/api/holdfast/v1/bot_pb.js';
+import { BotScope, BotService, HookEvent } from '../../src/api/holdfast/v1/bot_pb.js';
 import { ContactKind } from '../../src/api/holdfast/v1/contact_pb.js';
 import { DrillService } from '../../src/api/holdfast/v1/drill_pb.js';
 import { EmailInvitationService } from '../../src/api/holdfast/v1/email_invitation_pb.js';
@@ -94,7 +94,10 @@ const causes: Record<NotificationKind, Cause> = {
     pattern: /"recovered":true/,
     async begin({ stage, ann, ben }) {
       const conversationId = await stage.channel(ann, ben);
-      const bot = await stage.bot(ann, conversationId, 'monitor');
+      const named = { conversationId, name: 'monitor' };
+      await ann.attempt(BotService.method.createBot, named);
+      const { token } = await ann.call(BotService.method.createBotToken, { ...named, scope: BotScope.WRITE });
+      const bot = stage.device('monitor[bot]', token);
       const { seq } = await bot.say(conversationId, '@ben The site is down', urgent);
       await bot.call(resolveUrgent, { conversationId, seq });
     },

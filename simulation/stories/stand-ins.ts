@@ -45,8 +45,8 @@ function joining(name: string, afterSeconds: number): Scenario {
         await stage.eventually('the phone rings', () => stage.providers.repeating.size > 0, true);
         await ben.call(acknowledgeMessage, { conversationId, seq });
       });
-      const joins = (await ann.messages(conversationId)).filter(({ sender }) => sender === 'ben');
-      stage.expect('Ben has joined once', joins.length, 1);
+      const texts = (await ben.messages(conversationId)).map(({ text }) => text);
+      stage.expect('Ben can read the message', texts, ['The site is down']);
     },
   };
 }

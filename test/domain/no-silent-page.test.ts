@@ -66,6 +66,10 @@ async function run(given: Scenario): Promise<string> {
   }
   const stay = names.filter((name) => given.people[name].change === 'none');
   const withApp = stay.filter((name) => given.people[name].hasApp);
+  // The policy's owner has chosen the first step's delay, so "at once" counts from its end.
+  const [open] = await chat.escalations.list();
+  const mayWait = given.content === any && given.steps.length > 0 && open?.begun.length === 0;
+  if (mayWait) clock.now += given.firstDelay * 1_000;
   const sendTime = clock.now;
   checks = 0;
 

@@ -23,7 +23,7 @@ it('addresses those named, else those mentioned, else the first step, else every
   const { chat, ben, send, setPolicy, notified } = await startUrgent();
   await chat.teams.create(operator, { name: 'oncall', usernames: ['ben', 'cat'] });
   expect(await notified(await send('fire'))).toBe('ann,cat,dan');
-  await setPolicy({ steps: [step] });
+  await setPolicy({ steps: [{ ...step, afterSeconds: 0 }] });
   expect(await notified(await send('fire'))).toBe('dan');
   expect(await notified(await send('@ann @oncall fire'))).toBe('ann,cat');
   const toTeam = { content: { ...any, to: ['OnCall'] } };
@@ -40,7 +40,7 @@ it('addresses those named, else those mentioned, else the first step, else every
 it('previews the people whom a send addresses', async () => {
   const { chat, id, ben, send, setPolicy, notified } = await startUrgent();
   await chat.teams.create(operator, { name: 'oncall', usernames: ['ben', 'cat'] });
-  await setPolicy({ steps: [step] });
+  await setPolicy({ steps: [{ ...step, afterSeconds: 0 }] });
   for (const text of ['fire', '@timestamp', '@ben', '@ann @oncall @typo', '@channel', '`@ann`']) {
     const { people } = await chat.messages.previewUrgent(ben, id, text);
     const names = people.map(({ username }) => username);
@@ -121,7 +121,7 @@ it('two nodes begin a step once, and none after an acknowledgement', async () =>
 it('expires after the last repeat, once every step is delivered, and its pointer goes later', async () => {
   const { chat, store, clock, send, setPolicy, summary } = await startUrgent();
   await setPolicy({ steps: [{ ...step, afterSeconds: 86_400 }] });
-  const sent = await send('fire');
+  const sent = await send('@dan fire');
   const last = urgentLimits.maxRepeats + 2;
   for (let i = 0; i < last + 3; i += 1) {
     clock.now = (await chat.escalations.begin(sent))?.dueTime ?? clock.now;

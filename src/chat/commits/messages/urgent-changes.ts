@@ -89,9 +89,9 @@ export class UrgentChanges {
 
   private resolve(operation: AnswerUrgent, person: number): void {
     const { seq, isRecovery } = operation;
-    const before = this.rows.summary(seq).state;
+    const before = this.rows.summary(seq).version;
     this.alerts.resolve(operation, person);
-    if (isRecovery && this.rows.summary(seq).state !== before)
+    if (isRecovery && this.rows.summary(seq).version !== before)
       this.messages.put(tables.recovery.key(this.base.conversationId, seq), tables.recovery.encode({}));
   }
 

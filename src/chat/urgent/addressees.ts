@@ -92,8 +92,8 @@ export class Addressees {
     // A word that names no other member is just text. A team without members here must not wake the whole group.
     if (named.length + schedules.length > 0 || (isPerson && mentionedTeams)) {
       const joining = await this.joiningFrom(schedules);
-      const onCall = await membersNamed(store, id, [], schedules);
-      return { addressed: this.othersAmong([...members, ...onCall]), joining, teams };
+      const onDuty = await membersNamed(store, id, [], schedules);
+      return { addressed: this.othersAmong([...members, ...onDuty]), joining, teams };
     }
     const byPolicy = await this.byPolicy(steps, mode);
     if (byPolicy) return { ...byPolicy, teams: [...teams, ...(byPolicy.teams ?? [])] };

@@ -82,7 +82,7 @@ export class StandIns {
       await this.members.join({ accountId, sessionId: '' }, groupId);
       return true;
     } catch (err) {
-      this.context.logger.warn({ err, accountId, groupId }, 'a person on call could not join a channel');
+      this.context.logger.warn({ err, accountId, groupId }, 'a stand-in could not join a channel');
       return false;
     }
   }

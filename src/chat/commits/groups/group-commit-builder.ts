@@ -37,7 +37,7 @@ import {
 import type { Senders } from '../../tables/sender-blocks.js';
 import { LogCommitBuilder } from '../messages/log-commit-builder.js';
 import type { CommitBase } from '../messages/log-commit-builder.js';
-import { takesAlert } from '../messages/message-operations.js';
+import { isHandling } from '../messages/message-operations.js';
 import type {
   AnswerUrgent,
   Append,
@@ -369,7 +369,7 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
   protected override answerUrgent(operation: AnswerUrgent, person: number): void {
     super.answerUrgent(operation, person);
     const { seq, record } = this.messages.get(operation.seq);
-    if (!takesAlert(operation) || urgentIn(record)?.mode !== 'any') return;
+    if (!isHandling(operation) || urgentIn(record)?.mode !== 'any') return;
     if (record.thread === 0) this.threads.seed(seq, record);
     this.threads.follow(record.thread || seq, person);
   }

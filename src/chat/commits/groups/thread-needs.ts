@@ -1,4 +1,4 @@
-import { takesAlert } from '../messages/message-operations.js';
+import { isHandling } from '../messages/message-operations.js';
 import type { ReferencedMessages } from '../messages/referenced-messages.js';
 import type { MemberMention } from '../threads/blocked-mentions.js';
 import type { ThreadBase, ThreadNeed } from '../threads/thread-base.js';
@@ -30,7 +30,7 @@ export function threadNeeds(
     const { seq, mentioned } = operation;
     return (messages.get(seq)?.record.thread ?? 0) > 0 ? [{ seq, people: numbers(mentioned) }] : [];
   }
-  if (operation.type === 'answerUrgent' && takesAlert(operation) && messages.has(operation.seq))
+  if (operation.type === 'answerUrgent' && isHandling(operation) && messages.has(operation.seq))
     return [{ seq: operation.seq, people: numbers([operation.sender.folded]), skipsRoot: true }];
   if (operation.type !== 'change') return [];
   const people = numbers(operation.names);

@@ -185,7 +185,7 @@ export type AnswerUrgent = Omit<ClosePoll, 'type'> & {
 };
 
 /** Whether the person says that they are handling the message. */
-export function takesAlert({ action }: AnswerUrgent): boolean {
+export function isHandling({ action }: AnswerUrgent): boolean {
   return action === 'acknowledge' || (typeof action !== 'string' && action.type === 'snooze');
 }
 

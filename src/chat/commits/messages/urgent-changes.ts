@@ -50,7 +50,7 @@ export class UrgentChanges {
   open({ seq, createTime }: Message, escalation: NewEscalation): void {
     const { addressed, steps, repeatSeconds, alert, isFiring, waits } = escalation;
     const { now } = this.base;
-    const delay = steps[0]?.afterSeconds;
+    const delay = steps[0]?.afterSeconds ?? repeatSeconds;
     // A step without delay notifies the same people.
     const begun = delay === 0 || waits ? [] : [{ number: 1, step: 0, dueTime: now }];
     this.opened += 1;
@@ -62,7 +62,7 @@ export class UrgentChanges {
       repeatSeconds,
       repeatsLeft: urgentLimits.maxRepeats,
       // An earlier repeat would reach nobody, and fall through.
-      repeatTime: now + ((waits && delay) || repeatSeconds) * 1_000,
+      repeatTime: now + (waits ? delay : repeatSeconds) * 1_000,
       lastAttempt: begun.length,
       begun,
       addressed,

@@ -30,8 +30,8 @@ export const helpTopics: readonly HelpTopic[] = [
   },
   {
     name: 'channels',
-    summary: 'channels, teams, bots, webhooks and monitors',
-    commands: ['channel', 'team', 'bot', 'press', 'ephemeral', 'heartbeat', 'maintenance'],
+    summary: 'channels, teams, bots, webhooks, integrations and monitors',
+    commands: ['channel', 'team', 'bot', 'press', 'ephemeral', 'integration', 'heartbeat', 'maintenance'],
   },
   {
     name: 'notifications',

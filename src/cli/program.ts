@@ -36,6 +36,7 @@ import { addScheduledCommands } from './commands/messages/scheduled.js';
 import { addSearchCommand } from './commands/messages/search.js';
 import { addMessageCommands } from './commands/messages/send-delete.js';
 import { addThreadCommands } from './commands/messages/thread.js';
+import { addIntegrationCommands } from './commands/integrations/integration.js';
 import { addHeartbeatCommands } from './commands/monitors/heartbeat.js';
 import { addMaintenanceCommands } from './commands/monitors/maintenance.js';
 import { addActivityCommands } from './commands/notifications/activity.js';
@@ -135,6 +136,7 @@ export function createProgram(output: { readonly json: boolean }): Command {
   addEscalationCommand(program);
   addOnCallCommands(program);
   addBotCommands(program);
+  addIntegrationCommands(program);
   addHeartbeatCommands(program);
   addMaintenanceCommands(program);
   addThreadCommands(program);

@@ -251,6 +251,19 @@ it('every command prints one object a line with --json, and nothing else', async
   await walkHere('bot set', ['#lab', 'helper', '--available'], ['available']);
   await walkHere('bot available', ['#"Again"'], ['username']);
   await walkHere('bot add', ['#"Again"', 'helper', '--yes'], ['username', 'external']);
+  const integration = ['id', 'conversation_id', 'name', 'paging', 'rules', 'last_accepted', 'last_refused'];
+  const tool = ['#lab', 'grafana'];
+  await walkHere('integration create', tool, [...integration, 'urls', 'token']);
+  await walkHere('integration list', [], integration);
+  await walkHere('integration show', tool, integration);
+  await walkHere('integration rules', [...tool, '--rule', 'info post'], integration);
+  await walkHere(
+    'integration fields',
+    [...tool, '--title', 'name'],
+    [...integration, 'json_fields', 'example'],
+  );
+  await walkHere('integration replace-url', tool, [...integration, 'urls', 'token']);
+  await walkHere('integration delete', [...tool, '--yes'], ['deleted']);
   const monitor = ['id', 'conversation_id', 'name', 'state', 'period_seconds', 'last_call_time', 'deadline'];
   await walkHere('heartbeat create', ['#lab', 'backup', '--every', '1d'], [...monitor, 'urls']);
   await walkHere('heartbeat list', [], monitor);

@@ -7,7 +7,7 @@ import { terminalOr } from '../../output/terminal-or.js';
 // Bots for people and for programs.
 
 /** Short, and without a hyphen that would make it an option. */
-export function shortId({ id }: BotToken): string {
+export function shortId({ id }: Pick<BotToken, 'id'>): string {
   return shortTokenId(id);
 }
 

@@ -3,7 +3,7 @@ import { urgentSummary } from '../../../client-node/urgent-text.js';
 import type { ChatClient } from '../../../client/chat-client.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { UrgentClient } from '../../../client/rpc/urgent-client.js';
-import type { AlertStatistics, UrgentAlert } from '../../../client/rpc/urgent-client.js';
+import type { AlertStatistics, Urgent, UrgentAlert } from '../../../client/rpc/urgent-client.js';
 import { partOf, withListOptions } from '../../arguments/list-options.js';
 import type { ListOptions } from '../../arguments/list-options.js';
 import { collect } from '../../arguments/pages.js';
@@ -26,10 +26,17 @@ type HistoryOptions = ListOptions & {
 export async function listUnresolved(session: CliSession): Promise<void> {
   const { client } = await session.loggedIn();
   const { alerts, incomplete } = await UrgentClient.of(client).listUnresolved();
-  await printAlerts(session, client, alerts);
+  await printAlerts(session, client, alerts, unresolvedState);
+  if (alerts.some(({ message: { content } }) => content?.type === 'urgent' && content.state === 'cancelled'))
+    session.output.note('To remove a stopped alert from this list, run "holdfast urgent resolve".');
   if (incomplete)
     session.output.note('Some alerts are not shown. To see more, run "holdfast urgent history".');
   else if (alerts.length === 0) session.output.note('No unresolved alerts.');
+}
+
+/** A stopped alert is unresolved only while its tool reports it. */
+function unresolvedState(urgent: Urgent): string {
+  return urgent.state === 'cancelled' ? 'stopped, still firing' : urgentSummary(urgent);
 }
 
 export function addHistoryCommand(urgent: Command): void {
@@ -85,6 +92,7 @@ async function printAlerts(
   { output, options }: CliSession,
   client: ChatClient,
   alerts: readonly UrgentAlert[],
+  stateText: (urgent: Urgent) => string = urgentSummary,
 ): Promise<void> {
   if (options.json) for (const alert of alerts) output.print('', alertJson(alert));
   if (options.json || alerts.length === 0) return;
@@ -96,7 +104,7 @@ async function printAlerts(
     printable(names[i] ?? ''),
     String(message.seq),
     localTime(message.createTime),
-    message.content?.type === 'urgent' ? urgentSummary(message.content) : '',
+    message.content?.type === 'urgent' ? stateText(message.content) : '',
     printable(holder),
     elapsed(secondsToAcknowledge),
     elapsed(secondsToResolve),

@@ -13,8 +13,9 @@ import { forNames } from '../ui/input/typing.js';
 import { useAction } from '../ui/feedback/use-action.js';
 import { t } from '../i18n/translate.js';
 import { ChannelMaintenance } from '../maintenance/channel-maintenance.js';
-import { AddIntegrationDialog } from './add-integration-dialog.js';
-import type { Addition } from './add-integration-dialog.js';
+import { formatRoute } from '../navigation/route.js';
+import { AdditionDialog } from './addition-dialog.js';
+import type { Addition } from './addition-dialog.js';
 import { AvailableBots } from './available-bots.js';
 import { BotCard } from './bot-card.js';
 import { BotProfileDialog } from './bot-profile-dialog.js';
@@ -86,6 +87,11 @@ export function GroupBots({ id, group }: { readonly id: string; readonly group: 
   return (
     <div className={details.form}>
       {isOwner && <p className={details.note}>{t('bots.lead')}</p>}
+      {isOwner && !group.readOnly && (
+        <p className={details.note}>
+          <a href={formatRoute({ page: 'on-call', part: 'integrations' })}>{t('integrations.fromBots')}</a>
+        </p>
+      )}
       {!isOwner && bots?.length === 0 && (
         <EmptyState icon={<BotIcon size={24} />} title={t('empty.bots')} text={t('empty.groupBotsText')} />
       )}
@@ -147,7 +153,7 @@ export function GroupBots({ id, group }: { readonly id: string; readonly group: 
         />
       )}
       {addition && (
-        <AddIntegrationDialog
+        <AdditionDialog
           {...addition}
           calls={calls}
           onClose={() => setAddition(undefined)}

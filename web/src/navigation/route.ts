@@ -41,7 +41,7 @@ export const settingsParts = [
   'password',
   'data',
 ] as const;
-export const onCallParts = ['schedules', 'alerts', 'monitors'] as const;
+export const onCallParts = ['schedules', 'alerts', 'integrations', 'monitors'] as const;
 const parts = [
   'details',
   'members',
@@ -72,7 +72,7 @@ export type ListRoute = { readonly id?: string | undefined } & Omit<Within, 'par
 
 const lists = ['activity', 'saved', 'threads', 'unread'] as const;
 
-/** Default `part`: the overview. `name`: the schedule that is open. */
+/** Default `part`: the overview. `name`: the schedule that is open, or the integration's ID. */
 export type OnCallRoute = {
   readonly page: 'on-call';
   readonly part?: (typeof onCallParts)[number] | undefined;
@@ -148,7 +148,8 @@ function threadBeside([name = '', word, ...seqs]: readonly string[]): Omit<ListR
 
 function onCallRoute(word: string, name: string): OnCallRoute {
   const part = onCallParts.find((one) => one === word);
-  return { page: 'on-call', ...(part && { part }), ...(part === 'schedules' && name !== '' && { name }) };
+  const hasName = (part === 'schedules' || part === 'integrations') && name !== '';
+  return { page: 'on-call', ...(part && { part }), ...(hasName && { name }) };
 }
 
 function seqIn(text = ''): number | undefined {

@@ -6,13 +6,14 @@ import type { OnCallRoute } from '../navigation/route.js';
 import { TabbedPage } from '../ui/layout/tabbed-page.js';
 import { AlertsTab } from './alerts/alerts-tab.js';
 import { OpenAlerts } from './alerts/open-alerts.js';
+import { IntegrationsTab } from './integrations/integrations-tab.js';
 import { CurrentMaintenance } from './monitors/current-maintenance.js';
 import { MonitorsTab } from './monitors/monitors-tab.js';
 import { Overview } from './schedules/overview.js';
 import { SchedulePage } from './schedules/schedule-page.js';
 import { SchedulesTab } from './schedules/schedules-tab.js';
 
-/** Who is on call, and the alerts and monitors of the user's channels. */
+/** Who is on call, and the alerts, integrations and monitors of the user's channels. */
 export function OnCallPage({ route: { part, name } }: { readonly route: OnCallRoute }) {
   const tabs = [undefined, ...onCallParts].map((one) => ({
     href: formatRoute({ page: 'on-call', part: one }),
@@ -22,6 +23,7 @@ export function OnCallPage({ route: { part, name } }: { readonly route: OnCallRo
   return (
     <TabbedPage header={<PageHeader title={t('app.onCall')} />} label={t('app.onCall')} tabs={tabs} isWide>
       {part === 'alerts' && <AlertsTab />}
+      {part === 'integrations' && <IntegrationsTab id={name} />}
       {part === 'monitors' && <MonitorsTab />}
       {part === undefined && (
         <Overview

@@ -126,7 +126,16 @@ function NoticeRow({ notice, onEdit, onDismiss }: NoticeRowProps) {
           {t('schedules.view')}
         </Button>
       )}
-      {message && (
+      {kind === 'alert-refused' && (
+        <Button
+          className={styles.action}
+          aria-describedby={textId}
+          onClick={() => go({ page: 'on-call', part: 'integrations' })}
+        >
+          {t('integrations.view')}
+        </Button>
+      )}
+      {message && kind !== 'alert-refused' && (
         <Button
           className={styles.action}
           aria-describedby={textId}

@@ -40,7 +40,9 @@ function LiveCard({ message, loaded, onOpen, children }: UrgentCardProps & { rea
       {t('urgent.timeline')}
     </button>
   );
-  const space = <ControlsSpace message={message} isOpen={urgent.state === 'open'} />;
+  const space = urgent.state !== 'cancelled' && (
+    <ControlsSpace message={message} isOpen={urgent.state === 'open'} />
+  );
   const controls = onOpen && needsWork(message, urgent) && (
     <LazyBoundary waiting={space} failed={() => space}>
       <UrgentControls
@@ -72,6 +74,8 @@ function ControlsSpace({ message, isOpen }: { readonly message: Message; readonl
 /** As in the list of open alerts, a message that nobody has resolved is taken to be over after a while. */
 function needsWork({ sender }: Message, { state, reopenTime, endTime = 0 }: Urgent): boolean {
   if (state === 'open' || reopenTime !== undefined) return true;
+  // Its tool may still report it.
+  if (state === 'cancelled') return isBot(sender);
   const seconds = isBot(sender) ? alertLimits.botListedSeconds : alertLimits.personListedSeconds;
   return (state === 'acknowledged' || state === 'expired') && endTime + seconds * 1_000 > serverClock.time();
 }

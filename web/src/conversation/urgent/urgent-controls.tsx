@@ -24,7 +24,7 @@ type ControlsProps = UrgentControlsProps & { readonly isReplacement: boolean };
 export function UrgentControls(props: UrgentControlsProps) {
   const { state, version } = props.urgent;
   const [firstVersion] = useState(version);
-  const Controls = state === 'open' ? OpenControls : EndedControls;
+  const Controls = state === 'open' ? OpenControls : state === 'cancelled' ? StoppedControls : EndedControls;
   return <Controls {...props} isReplacement={version !== firstVersion} />;
 }
 
@@ -92,6 +92,18 @@ function EndedControls(props: ControlsProps) {
       {reopenTime !== undefined && (
         <p>{t('urgent.pagesAgain', { time: comingTime(reopenTime, serverClock.time()) })}</p>
       )}
+      <Buttons {...props} actions={actions} />
+    </div>
+  );
+}
+
+/** Only the server knows whether the tool of a stopped alert still reports it. If so, the alert can be resolved. */
+function StoppedControls(props: ControlsProps) {
+  const { actions = [] } = useDetails(props.message, props.urgent.version).value ?? {};
+  if (!actions.includes('resolve')) return null;
+  return (
+    <div className={styles.controls} data-ended>
+      <p>{t('urgent.stillFiring')}</p>
       <Buttons {...props} actions={actions} />
     </div>
   );

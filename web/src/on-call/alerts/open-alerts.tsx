@@ -91,10 +91,13 @@ function AlertRow({ alert, reload, onHandOver }: AlertRowProps) {
   if (!urgent) return null;
   const { tone, state } = urgentLook(urgent);
   const isOpen = urgent.state === 'open';
+  // A stopped alert is unresolved only while its tool reports it.
+  const isStopped = urgent.state === 'cancelled';
+  const isPaging = isOpen && !urgent.reachedNobody;
   return (
     <StatusRow
-      status={isOpen && !urgent.reachedNobody ? t('alerts.paging') : state}
-      tone={tones[tone]}
+      status={isStopped ? t('alerts.stillFiring') : isPaging ? t('alerts.paging') : state}
+      tone={isStopped ? 'warn' : tones[tone]}
       href={linkTo(message)}
       title={
         <bdi id={titleId} className={styles.text}>

@@ -78,12 +78,26 @@ export function HeartbeatRow({ monitor, now, isStale, onAction }: HeartbeatRowPr
 }
 
 function factsOf(monitor: HeartbeatMonitor, now: Time): string[] {
-  const { state, lastCallTime, deadline, downTime, failed, excusedCount } = monitor;
+  const {
+    state,
+    lastCallTime,
+    deadline,
+    downTime,
+    startTime,
+    failed,
+    excusedCount,
+    cron,
+    timeZone = '',
+  } = monitor;
   const { count, unit } = inLargestUnit(monitor.periodSeconds);
-  const facts = [t(`monitors.every.${unit}`, { count })];
+  const facts = [
+    cron ? `\u2066${cron} (${timeZone || 'UTC'})\u2069` : t(`monitors.every.${unit}`, { count }),
+  ];
+  if (startTime !== undefined) facts.push(t('monitors.started', { ago: agoText(startTime, now) }));
   if (failed && downTime !== undefined) facts.push(t('monitors.failed', { ago: agoText(downTime, now) }));
-  else if (lastCallTime === undefined) facts.push(t('monitors.neverCalled'));
-  else facts.push(t('monitors.lastCall', { ago: agoText(lastCallTime, now) }));
+  else if (lastCallTime !== undefined)
+    facts.push(t('monitors.lastCall', { ago: agoText(lastCallTime, now) }));
+  else if (startTime === undefined) facts.push(t('monitors.neverCalled'));
   if (excusedCount > 0) facts.push(t('monitors.excused', { count: excusedCount }));
   if (deadline !== undefined && state !== 'up')
     facts.push(t('monitors.deadline', { time: momentText(deadline, now) }));

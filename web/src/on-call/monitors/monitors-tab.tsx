@@ -17,7 +17,8 @@ import { EmptyState } from '../../ui/layout/empty-state.js';
 import { PaneLoading } from '../../ui/layout/pane-loading.js';
 import { Section } from '../../ui/layout/section.js';
 import { StatusRows } from '../../ui/layout/status-row.js';
-import { ConfirmDialog } from './confirm-dialog.js';
+import { isolated } from '../../ui/text/bidi-isolate.js';
+import { ConfirmDialog } from '../confirm-dialog.js';
 import { HeartbeatDialog } from './heartbeat-dialog.js';
 import { HeartbeatRow } from './heartbeat-row.js';
 import type { HeartbeatAction } from './heartbeat-row.js';
@@ -50,6 +51,12 @@ export function MonitorsTab() {
     if (action === 'resume')
       void attempt(client.updateHeartbeat(monitor, { paused: false }).then(data.reload));
     else setTask({ action, monitor });
+  };
+  const change = async (action: Task['action'], monitor: HeartbeatMonitor) => {
+    if (action === 'pause') await client.updateHeartbeat(monitor, { paused: true });
+    else if (action === 'delete') await client.deleteHeartbeat(monitor);
+    else setNewUrl({ monitor, urls: await client.replaceHeartbeatUrl(monitor) });
+    reload();
   };
 
   const heartbeats = (
@@ -130,10 +137,11 @@ export function MonitorsTab() {
       )}
       {(task?.action === 'pause' || task?.action === 'replace' || task?.action === 'delete') && (
         <ConfirmDialog
-          action={task.action}
-          monitor={task.monitor}
-          onDone={reload}
-          onUrl={setNewUrl}
+          title={t(`monitors.${task.action}.question`, { name: isolated(task.monitor.name) })}
+          text={t(`monitors.${task.action}.text`)}
+          confirm={t(`monitors.${task.action}.confirm`)}
+          look={task.action === 'pause' ? 'main' : 'danger'}
+          change={async () => change(task.action, task.monitor)}
           onClose={close}
         />
       )}

@@ -4,9 +4,9 @@ import { unitSeconds } from '../../../../src/platform/time/time-units.js';
 const { hour, day } = unitSeconds;
 
 /** Without a schedule if cron can't express the period. With several URLs, each is the fallback of the one before. */
-export function cronSnippet(urls: readonly string[], periodSeconds: number): string {
+export function cronSnippet(urls: readonly string[], periodSeconds: number, cron = ''): string {
   const calls = urls.map((url) => `curl -fsS -m 10 --retry 5 -o /dev/null '${url}'`).join(' || ');
-  return `${cronSchedule(periodSeconds)} your-job && ${urls.length > 1 ? `(${calls})` : calls}`.trimStart();
+  return `${cron || cronSchedule(periodSeconds)} your-job && ${urls.length > 1 ? `(${calls})` : calls}`.trimStart();
 }
 
 function cronSchedule(seconds: number): string {

@@ -20,7 +20,7 @@ export function secondsOf({ count, unit }: Span): number {
 
 type SpanFieldProps = {
   readonly label: string;
-  readonly hint: string;
+  readonly hint?: string;
   readonly problem: string | undefined;
   readonly value: Span;
   readonly onValue: (value: Span) => void;

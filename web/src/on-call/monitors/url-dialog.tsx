@@ -8,11 +8,11 @@ import { t } from '../../i18n/translate.js';
 import { useMonitorData } from '../../maintenance/use-monitor-data.js';
 import { linkOrigin } from '../../session/service-addresses.js';
 import { Button } from '../../ui/controls/button.js';
-import { IconButton } from '../../ui/controls/icon-button.js';
+import { Copyable } from '../../ui/controls/copyable.js';
 import { RadioGroup } from '../../ui/controls/radio-group.js';
-import { copyText } from '../../ui/feedback/copy-text.js';
+import fields from '../../ui/controls/text-field.module.css';
 import { Notice } from '../../ui/feedback/notice.js';
-import { CheckIcon, ClockIcon, CopyIcon, WarningIcon } from '../../ui/icons/icons.js';
+import { CheckIcon, ClockIcon, WarningIcon } from '../../ui/icons/icons.js';
 import { Dialog } from '../../ui/layout/dialog.js';
 import { classes } from '../../ui/styles/classes.js';
 import { isolated } from '../../ui/text/bidi-isolate.js';
@@ -52,8 +52,15 @@ export function UrlDialog({
       />
       <Copyable
         name={t('monitors.example')}
-        text={tool === 'cron' ? cronSnippet(urls, monitor.periodSeconds) : alertmanagerSnippet(urls)}
+        text={
+          tool === 'cron' ? cronSnippet(urls, monitor.periodSeconds, monitor.cron) : alertmanagerSnippet(urls)
+        }
       />
+      {tool === 'cron' && (
+        <p className={fields.hint}>
+          {t('monitors.moreUrls', { start: 'URL/start', exit: '\u2066URL/$?\u2069' })}
+        </p>
+      )}
       <div className={styles.foot}>
         <FirstCall monitor={monitor} />
         <Button look="main" onClick={onClose}>
@@ -61,17 +68,6 @@ export function UrlDialog({
         </Button>
       </div>
     </Dialog>
-  );
-}
-
-function Copyable({ name, text }: { readonly name: string; readonly text: string }) {
-  return (
-    <div role="group" aria-label={name} className={styles.copyable}>
-      <code dir="ltr">{text}</code>
-      <IconButton label={t('bots.copyThis', { what: name })} onClick={() => void copyText(text)}>
-        <CopyIcon size={18} />
-      </IconButton>
-    </div>
   );
 }
 

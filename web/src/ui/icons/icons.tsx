@@ -71,6 +71,7 @@ export const FolderIcon = icon(lucide.Folder);
 export const ArchiveIcon = icon(lucide.Archive);
 export const UnarchiveIcon = icon(lucide.ArchiveArrowUp);
 export const ClusterIcon = icon(lucide.Network);
+export const IntegrationIcon = icon(lucide.Plug);
 export const HeartbeatIcon = icon(lucide.HeartPulse);
 
 // Messages

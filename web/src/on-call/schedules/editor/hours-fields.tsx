@@ -11,43 +11,59 @@ import parts from '../shifts/parts.module.css';
 import { localText, weekdayName } from '../shifts/shift-text.js';
 import styles from './editor.module.css';
 import { hoursOf, restrictionsOf } from './schedule-draft.js';
-import type { LayerDraft, WeekTime } from './schedule-draft.js';
+import type { HoursDraft, WeekTime } from './schedule-draft.js';
 
-type HoursFieldsProps = {
-  readonly layer: LayerDraft;
-  readonly onChange: (change: Partial<LayerDraft>) => void;
+type HoursProps = {
+  readonly draft: HoursDraft;
+  readonly onChange: (change: Partial<HoursDraft>) => void;
 };
 
-const choices = ['always', 'officeHours', 'weeknights', 'weekends', 'afterHours', 'daily', 'custom'] as const;
+type HoursFieldsProps = HoursProps & {
+  readonly label: string;
+  /** Default: all. */
+  readonly choices?: readonly HoursDraft['hours'][];
+};
 
-/** A layer's restrictions: a preset, the same hours on some days, or any periods of the week. */
-export function HoursFields({ layer, onChange }: HoursFieldsProps) {
-  const { hours } = layer;
+const allChoices = [
+  'always',
+  'officeHours',
+  'weeknights',
+  'weekends',
+  'afterHours',
+  'daily',
+  'custom',
+] as const;
+
+/** Weekly hours: a preset, the same hours on some days, or any periods of the week. */
+export function HoursFields({ label, choices = allChoices, draft, onChange }: HoursFieldsProps) {
+  const { hours } = draft;
   const [nine = '', five = ''] = ['09', '17'].map((hour) =>
     localText(`2024-01-01T${hour}:00`, { timeStyle: 'short' }),
   );
   const isPreset = hours !== 'always' && hours !== 'daily' && hours !== 'custom';
-  const choose = (next: LayerDraft['hours']) => {
-    const before = restrictionsOf(layer);
+  const choose = (next: HoursDraft['hours']) => {
+    const before = restrictionsOf(draft);
     // Your own hours start from those that were chosen before.
     onChange({ ...(!before.flat().some(Number.isNaN) && hoursOf(before)), hours: next });
   };
   return (
     <>
       <SelectField
-        label={t('schedules.editor.hours')}
+        label={label}
         value={hours}
-        options={choices.map((one) => [one, t(`schedules.editor.hourChoices.${one}`)] as const)}
+        options={[...new Set([...choices, hours])].map(
+          (one) => [one, t(`schedules.editor.hourChoices.${one}`)] as const,
+        )}
         hint={isPreset ? t(`schedules.editor.presetHours.${hours}`, { nine, five }) : undefined}
         onValue={choose}
       />
-      {hours === 'daily' && <DailyHours layer={layer} onChange={onChange} />}
-      {hours === 'custom' && <Windows layer={layer} onChange={onChange} />}
+      {hours === 'daily' && <DailyHours draft={draft} onChange={onChange} />}
+      {hours === 'custom' && <Windows draft={draft} onChange={onChange} />}
     </>
   );
 }
 
-function DailyHours({ layer: { days, from, until }, onChange }: HoursFieldsProps) {
+function DailyHours({ draft: { days, from, until }, onChange }: HoursProps) {
   return (
     <>
       <div className={styles.days} role="group" aria-label={t('schedules.editor.units.days')}>
@@ -86,7 +102,7 @@ function DailyHours({ layer: { days, from, until }, onChange }: HoursFieldsProps
   );
 }
 
-function Windows({ layer: { windows }, onChange }: HoursFieldsProps) {
+function Windows({ draft: { windows }, onChange }: HoursProps) {
   const add = () => {
     const next = (at: 0 | 1): WeekTime => {
       const { day = 0, time = '' } = windows.at(-1)?.[at] ?? {};

@@ -79,7 +79,7 @@ export function LayerFields({ layer, timeZone, onChange }: LayerFieldsProps) {
         </div>
         <p className={field.hint}>{complete ? handoffText(complete) : '\u00a0'}</p>
       </div>
-      <HoursFields layer={layer} onChange={onChange} />
+      <HoursFields label={t('schedules.editor.hours')} draft={layer} onChange={onChange} />
     </>
   );
 }

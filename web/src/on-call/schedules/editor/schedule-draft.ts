@@ -24,7 +24,16 @@ export const presets = {
 /** `day`: 0 is Monday. */
 export type WeekTime = { readonly day: number; readonly time: string };
 
-export type LayerDraft = {
+export type HoursDraft = {
+  /** `daily` uses `days`, `from` and `until`. `custom` uses `windows`. */
+  readonly hours: keyof typeof presets | 'daily' | 'custom';
+  readonly days: readonly number[];
+  readonly from: string;
+  readonly until: string;
+  readonly windows: readonly (readonly [WeekTime, WeekTime])[];
+};
+
+export type LayerDraft = HoursDraft & {
   /** Tells layers apart while they move. */
   readonly key: number;
   readonly people: readonly string[];
@@ -34,12 +43,6 @@ export type LayerDraft = {
   /** Undefined until the user picks one. Until then, the first person's turn is the current one. */
   readonly date: string | undefined;
   readonly time: string;
-  /** `daily` uses `days`, `from` and `until`. `custom` uses `windows`. */
-  readonly hours: keyof typeof presets | 'daily' | 'custom';
-  readonly days: readonly number[];
-  readonly from: string;
-  readonly until: string;
-  readonly windows: readonly (readonly [WeekTime, WeekTime])[];
 };
 
 /** `version`: the one that is being edited, or 0 for a new schedule. */
@@ -72,9 +75,7 @@ function layerDraftOf({ people, start, turnHours, restrictions }: Layer, key: nu
 }
 
 /** The simplest fields that express these windows. */
-export function hoursOf(
-  restrictions: readonly WeeklyWindow[],
-): Pick<LayerDraft, 'hours' | 'days' | 'from' | 'until' | 'windows'> {
+export function hoursOf(restrictions: readonly WeeklyWindow[]): HoursDraft {
   const shown: readonly WeeklyWindow[] = restrictions.length > 0 ? restrictions : presets.officeHours;
   const windows = shown.map(([start, end]) => [weekTimeOf(start), weekTimeOf(end)] as const);
   const daily = {
@@ -113,7 +114,7 @@ function dailyWindows({
     ]);
 }
 
-export function restrictionsOf(layer: LayerDraft): readonly WeeklyWindow[] {
+export function restrictionsOf(layer: HoursDraft): readonly WeeklyWindow[] {
   if (layer.hours === 'daily') return dailyWindows(layer);
   if (layer.hours !== 'custom') return presets[layer.hours];
   return layer.windows.map(([from, until]) => [minutesOf(from), minutesOf(until)]);

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useState } from 'react';
 import type { SubmitEvent } from 'react';
 import { scheduleLimits } from '../../../../../src/model/content/on-call.js';
 import type { Schedule } from '../../../../../src/model/content/on-call.js';
@@ -7,8 +7,8 @@ import { t } from '../../../i18n/translate.js';
 import { go } from '../../../navigation/route.js';
 import { Button } from '../../../ui/controls/button.js';
 import { IconButton } from '../../../ui/controls/icon-button.js';
-import { SelectField } from '../../../ui/controls/select-field.js';
 import { TextField } from '../../../ui/controls/text-field.js';
+import { ZoneField } from '../../../ui/controls/zone-field.js';
 import { Notice } from '../../../ui/feedback/notice.js';
 import { showToast } from '../../../ui/feedback/toast.js';
 import { useAction } from '../../../ui/feedback/use-action.js';
@@ -81,7 +81,11 @@ export function ScheduleEditor({ draft, saved, onDraft }: ScheduleEditorProps) {
             />
           )}
           <Layers draft={draft} onChange={change} />
-          <ZoneField value={draft.timeZone} onValue={(timeZone) => change({ timeZone })} />
+          <ZoneField
+            hint={t('schedules.editor.zoneHint')}
+            value={draft.timeZone}
+            onValue={(timeZone) => change({ timeZone })}
+          />
           <details className={styles.more}>
             <summary>{t('schedules.editor.more')}</summary>
             <div className={styles.fields}>
@@ -180,23 +184,5 @@ function AddLayer({ draft: { layers }, onChange }: LayersProps) {
       </Button>
       <p className={parts.note}>{t('schedules.editor.layerHint')}</p>
     </div>
-  );
-}
-
-function ZoneField({ value, onValue }: { readonly value: string; readonly onValue: (zone: string) => void }) {
-  // Browsers list only one of a zone's names, and the stored one may be another.
-  const options = useMemo(
-    () =>
-      [...new Set([...Intl.supportedValuesOf('timeZone'), 'UTC', value])]
-        .sort()
-        .map((zone) => [zone, zone.replaceAll('_', ' ')] as const),
-    [value],
-  );
-  return (
-    <SelectField
-      label={t('profile.timeZone')}
-      hint={t('schedules.editor.zoneHint')}
-      {...{ value, options, onValue }}
-    />
   );
 }

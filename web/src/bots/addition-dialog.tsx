@@ -20,14 +20,14 @@ import { UrgentChoice } from './urgent-choice.js';
 export const additions = ['token', 'events', 'command'] as const;
 export type Addition = { readonly kind: (typeof additions)[number]; readonly username: string };
 
-type AddIntegrationDialogProps = Addition & {
+type AdditionDialogProps = Addition & {
   readonly calls: BotClient;
   readonly onAdded: (secret: Secret) => void;
   readonly onClose: () => void;
 };
 
 /** Gives a bot another token, a hook or a slash command. */
-export function AddIntegrationDialog({ kind, username, calls, onAdded, onClose }: AddIntegrationDialogProps) {
+export function AdditionDialog({ kind, username, calls, onAdded, onClose }: AdditionDialogProps) {
   const [scope, setScope] = useState<BotScope>('post');
   const [reach, setReach] = useState<BotReach>('home');
   const [urgent, setUrgent] = useState(false);

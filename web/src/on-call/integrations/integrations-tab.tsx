@@ -1,0 +1,53 @@
+import { useState } from 'react';
+import type { ChatClient } from '../../../../src/client/chat-client.js';
+import { IntegrationClient } from '../../../../src/client/rpc/integration-client.js';
+import type { CreatedIntegration } from '../../../../src/client/rpc/integration-client.js';
+import { t } from '../../i18n/translate.js';
+import { LoadProblem } from '../../maintenance/load-problem.js';
+import { go, readdress } from '../../navigation/route.js';
+import { usePolledData } from '../../session/use-polled-data.js';
+import { PaneLoading } from '../../ui/layout/pane-loading.js';
+import { IntegrationList } from './integration-list.js';
+import { IntegrationPage } from './integration-page.js';
+import { SetupDialog } from './setup/setup-dialog.js';
+
+const read = async (client: ChatClient) => IntegrationClient.of(client).list();
+
+/** The integrations of the channels that the user owns, or the one with this ID. */
+export function IntegrationsTab({ id }: { readonly id: string | undefined }) {
+  // Not in the page, because a replaced URL changes the ID, and the secret must stay on the screen.
+  const [created, setCreated] = useState<CreatedIntegration>();
+  const data = usePolledData(read, created ? 2_000 : 10_000);
+  const problem = <LoadProblem data={data} unsupported={t('integrations.unsupported')} />;
+  if (!data.value) return data.problem === '' ? <PaneLoading /> : problem;
+
+  const { value: all, time: now, reload } = data;
+  const newest = created && (all.find((one) => one.id === created.integration.id) ?? created.integration);
+  const shown = id === undefined ? undefined : (newest ?? all.find((one) => one.id === id));
+  const showSecret = (secret: CreatedIntegration) => {
+    setCreated(secret);
+    void reload();
+  };
+  const finish = () => {
+    setCreated(undefined);
+    (id === undefined ? go : readdress)({ page: 'on-call', part: 'integrations', name: newest?.id });
+  };
+  return (
+    <>
+      {problem}
+      {shown ? (
+        <IntegrationPage key={shown.id} integration={shown} {...{ now, reload }} onReplaced={showSecret} />
+      ) : (
+        <IntegrationList integrations={all} now={now} onCreated={showSecret} />
+      )}
+      {newest && (
+        <SetupDialog
+          integration={newest}
+          secret={created}
+          onDone={finish}
+          onClose={() => setCreated(undefined)}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,94 @@
+import { useState } from 'react';
+import type { SubmitEvent } from 'react';
+import { typedList } from '../../../../../src/client/input/typed-list.js';
+import type { AlertLabel, Integration } from '../../../../../src/client/rpc/integration-client.js';
+import { t } from '../../../i18n/translate.js';
+import { Button } from '../../../ui/controls/button.js';
+import { SelectField } from '../../../ui/controls/select-field.js';
+import { TextField } from '../../../ui/controls/text-field.js';
+import { Notice } from '../../../ui/feedback/notice.js';
+import { useAction } from '../../../ui/feedback/use-action.js';
+import { forNames } from '../../../ui/input/typing.js';
+import { Dialog } from '../../../ui/layout/dialog.js';
+import form from '../../../ui/styles/form.module.css';
+import { withoutOverrides } from '../../../ui/text/bidi-isolate.js';
+import { useIntegrationClient } from '../use-integration-client.js';
+
+type JsonFieldsDialogProps = {
+  readonly integration: Integration;
+  /** The paths of the latest request, with their values. */
+  readonly example: readonly AlertLabel[];
+  readonly onSaved: () => Promise<void>;
+  readonly onClose: () => void;
+};
+
+export const fieldNames = ['title', 'key', 'state', 'severity'] as const;
+type FieldName = (typeof fieldNames)[number];
+
+/** Characters of a value beside its path. */
+const shownLength = 60;
+
+export function fieldLabel(name: FieldName): string {
+  return name === 'severity' ? t('integrations.severity') : t(`integrations.fields.names.${name}`);
+}
+
+export function JsonFieldsDialog({ integration, example, onSaved, onClose }: JsonFieldsDialogProps) {
+  const client = useIntegrationClient();
+  const [fields, setFields] = useState(integration.jsonFields);
+  const [resolved, setResolved] = useState(fields.resolvedValues.join(', ') || 'resolved, ok');
+  const { busy, problem, run } = useAction();
+  const save = (event: SubmitEvent) => {
+    event.preventDefault();
+    const jsonFields = { ...fields, resolvedValues: fields.state === '' ? [] : typedList(resolved) };
+    void run(async () => client.update(integration, { jsonFields }).then(onSaved).then(onClose));
+  };
+  const select = (name: FieldName, hint?: string) => (
+    <SelectField
+      label={fieldLabel(name)}
+      hint={hint}
+      value={fields[name]}
+      options={optionsOf(example, fields[name])}
+      onValue={(path) => setFields({ ...fields, [name]: path })}
+    />
+  );
+  return (
+    <Dialog
+      title={t('integrations.fields.title')}
+      description={t('integrations.fields.lead')}
+      onClose={onClose}
+    >
+      <form className={form.form} onSubmit={save}>
+        {select('title')}
+        {select('key', t('integrations.fields.keyHint'))}
+        {select('state', t('integrations.fields.stateHint'))}
+        {fields.state !== '' && (
+          <TextField
+            {...forNames}
+            required
+            label={t('integrations.fields.resolved')}
+            hint={t('integrations.fields.resolvedHint')}
+            value={resolved}
+            onValue={setResolved}
+          />
+        )}
+        {select('severity')}
+        {problem !== '' && <Notice look="bad">{problem}</Notice>}
+        <div className={form.actions}>
+          <Button onClick={onClose}>{t('common.cancel')}</Button>
+          <Button type="submit" look="main" busy={busy}>
+            {t('common.save')}
+          </Button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}
+
+/** The chosen path stays an option if the latest request doesn't have it. */
+function optionsOf(example: readonly AlertLabel[], chosen: string): readonly (readonly [string, string])[] {
+  const options = new Map([['', t('integrations.fields.none')]]);
+  for (const { name, value } of example)
+    if (name !== '') options.set(name, withoutOverrides(`${name}: ${value.slice(0, shownLength)}`));
+  if (!options.has(chosen)) options.set(chosen, chosen);
+  return [...options];
+}

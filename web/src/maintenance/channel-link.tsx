@@ -7,7 +7,7 @@ import styles from './maintenance.module.css';
 type InChannel = { readonly conversationId: string; readonly channelTitle: string };
 
 /** The title as the channel's header shows it. */
-function useChannelTitle({ conversationId, channelTitle: title }: InChannel): string {
+export function useChannelTitle({ conversationId, channelTitle: title }: InChannel): string {
   const found = useChat().conversations.find(({ id }) => id === conversationId);
   return found ? channelTitle(found) : title;
 }

@@ -3,7 +3,7 @@ import type { CreatedIntegration, Integration } from '../../../../src/client/rpc
 import type { Time } from '../../../../src/client/types.js';
 import { t } from '../../i18n/translate.js';
 import { useChannels } from '../../maintenance/channel-field.js';
-import { ChannelLink } from '../../maintenance/channel-link.js';
+import { useChannelTitle } from '../../maintenance/channel-link.js';
 import { formatRoute, go } from '../../navigation/route.js';
 import { Button } from '../../ui/controls/button.js';
 import { IntegrationIcon } from '../../ui/icons/icons.js';
@@ -59,6 +59,7 @@ export function IntegrationList({ integrations, now, onCreated }: IntegrationLis
 
 function IntegrationRow({ integration, now }: { readonly integration: Integration; readonly now: Time }) {
   const status = statusOf(integration);
+  const channel = useChannelTitle(integration);
   const count = integration.rules.rules.length;
   return (
     <StatusRow
@@ -68,7 +69,7 @@ function IntegrationRow({ integration, now }: { readonly integration: Integratio
       title={<IntegrationName integration={integration} />}
       note={
         <>
-          <ChannelLink of={integration} /> · {activityText(integration, now)}
+          <bdi>{channel}</bdi> · {activityText(integration, now)}
           {count > 0 && ` · ${t('integrations.ruleCount', { count })}`}
           {status.refusal && (
             <span className={styles.problem}>

@@ -17,6 +17,7 @@ import { ConfirmDialog } from '../confirm-dialog.js';
 import { focusOnce } from '../schedules/editor/schedule-editor.js';
 import parts from '../schedules/shifts/parts.module.css';
 import { IntegrationName, Refusal, SnsConfirmation, activityText, statusOf } from './integration-status.js';
+import styles from './integrations.module.css';
 import { RulesEditor } from './rules/rules-editor.js';
 import { JsonFieldsRow } from './setup/json-fields-row.js';
 import { SetupDialog } from './setup/setup-dialog.js';
@@ -46,7 +47,7 @@ export function IntegrationPage({ integration, now, reload, onReplaced }: Integr
   };
   return (
     <>
-      <div className={parts.part}>
+      <div className={styles.head}>
         <Heading {...{ integration, now }} onOpen={setDialog} />
         <SnsConfirmation url={integration.snsConfirmationUrl} />
         {lastRefused &&

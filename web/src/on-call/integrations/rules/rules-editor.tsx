@@ -21,7 +21,7 @@ import { RuleFields } from './rule-fields.js';
 import { RuleItem } from './rule-item.js';
 import { draftOf, isComplete, newRule, rulesOf } from './rules-draft.js';
 import type { RulesDraft } from './rules-draft.js';
-import { RulesPreview } from './rules-preview.js';
+import { RulesPreview, previewSummary } from './rules-preview.js';
 import styles from './rules.module.css';
 import { usePreview } from './use-preview.js';
 import { useRulesDraft } from './use-rules-draft.js';
@@ -124,6 +124,7 @@ export function RulesEditor({ integration, onSaved }: RulesEditorProps) {
         <div className={editor.footer}>
           {problem !== '' && <Notice look="bad">{problem}</Notice>}
           <div className={form.actions}>
+            <p role="status" className={styles.effect}>{wanted && previewSummary(preview)}</p>
             <Button onClick={finish}>{t('conversation.drop')}</Button>
             <Button type="submit" look="main" busy={busy}>
               {t('integrations.save')}

@@ -19,7 +19,6 @@ export function RulesPreview({
   conversationId,
   preview: { alerts, isOutdated, problem },
 }: RulesPreviewProps) {
-  const paged = alerts?.filter(({ pageTime }) => pageTime !== undefined).length ?? 0;
   return (
     <Section title={t('integrations.preview.title')} lead={t('integrations.preview.lead')}>
       {problem !== '' && <Notice look="warn">{problem}</Notice>}
@@ -32,19 +31,21 @@ export function RulesPreview({
         />
       )}
       {alerts && alerts.length > 0 && (
-        <>
-          <p role="status" className="hidden-but-read">
-            {t('integrations.preview.summary', { count: paged, total: String(alerts.length) })}
-          </p>
           <ul className={styles.alerts} aria-busy={isOutdated}>
             {alerts.map((alert, at) => (
               <AlertItem key={at} {...{ alert, conversationId }} />
             ))}
           </ul>
-        </>
       )}
     </Section>
   );
+}
+
+/** Such as "Alerts that would page: 2 of 3". Empty without a current preview. */
+export function previewSummary({ alerts = [], problem }: Preview): string {
+  if (alerts.length === 0 || problem !== '') return '';
+  const count = alerts.filter(({ pageTime }) => pageTime !== undefined).length;
+  return t('integrations.preview.summary', { count, total: String(alerts.length) });
 }
 
 function AlertItem({

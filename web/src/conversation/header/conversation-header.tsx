@@ -29,10 +29,10 @@ import { formatRoute } from '../../navigation/route.js';
 import { t } from '../../i18n/translate.js';
 import { isolated } from '../../ui/text/bidi-isolate.js';
 import styles from './conversation-header.module.css';
-import { FavoriteButton } from './favorite-button.js';
 import { shownName } from '../../model/conversations/partner.js';
 import type { Partner } from '../../model/conversations/partner.js';
 
+const FavoriteButton = lazy(async () => (await import('./favorite-button.js')).FavoriteButton);
 const PresenceNote = lazy(async () => (await import('./presence-note.js')).PresenceNote);
 
 type ConversationHeaderProps = {
@@ -117,7 +117,11 @@ export function ConversationHeader(props: ConversationHeaderProps) {
           <span className={styles.onlyWide}>{t('encrypted.short')}</span>
         </a>
       )}
-      {conversation && <FavoriteButton conversation={conversation} />}
+      {conversation && (
+        <LazyBoundary>
+          <FavoriteButton conversation={conversation} />
+        </LazyBoundary>
+      )}
       {group && (
         <a
           className={classes(styles.members, styles.onlyWide)}

@@ -1,6 +1,6 @@
 import { lazy } from '../../ui/lazy/lazy-component.js';
 
-const chunk = async () => import('./list-chunk.js');
+export const chunk = async () => import('./list-chunk.js');
 
 export const ArchiveRow = lazy(async () => (await chunk()).ArchiveRow);
 export const PendingConversationRow = lazy(async () => (await chunk()).PendingConversationRow);

@@ -3,10 +3,9 @@ import type { DOMAttributes, DragEvent } from 'react';
 import { useTouch } from '../../browser/use-media.js';
 import type { ListSection } from '../../model/conversations/list-sections.js';
 import { useSession } from '../../session/session-context.js';
-import { moveFolder } from '../folders/move-folder.js';
-import { moveToSection } from '../sections/move-to-section.js';
 import { dropTarget } from './drop-target.js';
 import type { DropTarget } from './drop-target.js';
+import { chunk } from './lazy.js';
 import type { ListItem } from './list-items.js';
 
 export type ListDrag = {
@@ -62,8 +61,11 @@ export function useListDrag(items: readonly ListItem[], sections: readonly ListS
       event.preventDefault();
       end();
       const folder = dragged.section?.folder;
-      if (dragged.kind === 'conversation') void moveToSection(open, dragged.key, to);
-      else if (folder) void moveFolder(open, folder, sections.filter((one) => one.folder).indexOf(to));
+      // The chunk has already loaded, because it draws the drop marks.
+      void chunk().then(({ moveFolder, moveToSection }) => {
+        if (dragged.kind === 'conversation') void moveToSection(open, dragged.key, to);
+        else if (folder) void moveFolder(open, folder, sections.filter((one) => one.folder).indexOf(to));
+      });
     },
   };
   return { dragged, target: targetAt(over), handlers };

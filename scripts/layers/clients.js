@@ -12,7 +12,7 @@ export const layers = {
     ['exchange'],
     ['event-stream.ts', 'rpc'],
     ['chat-client.ts'],
-    ['files', 'login', 'mail', 'presence'],
+    ['files', 'integrations', 'login', 'mail', 'presence'],
     ['encryption'],
     ['display-text'],
     ['people.ts'],
@@ -63,5 +63,6 @@ export const layers = {
       'on-call',
       'servers',
     ],
+    ['integrations'],
   ],
 };

@@ -4,7 +4,7 @@ import type {
   IntegrationRequest,
   JsonFields,
   PreviewedAlert,
-} from '../../client/rpc/integration-client.js';
+} from '../../client/integrations/integration-client.js';
 import { snakeCase } from './content-json.js';
 import { iso } from './iso-time.js';
 

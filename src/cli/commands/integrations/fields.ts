@@ -1,8 +1,8 @@
 import { Option } from 'commander';
 import type { Command } from 'commander';
 import { typedList } from '../../../client/input/typed-list.js';
-import { noJsonFields } from '../../../client/rpc/integration-client.js';
-import type { JsonFields } from '../../../client/rpc/integration-client.js';
+import { noJsonFields } from '../../../client/integrations/integration-client.js';
+import type { JsonFields } from '../../../client/integrations/integration-client.js';
 import { integrationJson } from '../../json/integration-json.js';
 import { shortened } from '../../output/lines.js';
 import { examples } from '../../session/command.js';

@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
 import { unmarked } from '../../../client/display-text/people-text.js';
 import { printable } from '../../../client/display-text/printable.js';
-import { IntegrationClient } from '../../../client/rpc/integration-client.js';
-import type { Integration } from '../../../client/rpc/integration-client.js';
+import { IntegrationClient } from '../../../client/integrations/integration-client.js';
+import type { Integration } from '../../../client/integrations/integration-client.js';
 import { groupFrom, groupHelp } from '../../arguments/group-argument.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { act } from '../../session/command.js';
@@ -14,6 +14,7 @@ type Found = {
   readonly integrations: IntegrationClient;
   readonly integration: Integration;
 };
+type Work<Options> = (found: Found, options: Options) => Promise<void> | void;
 
 /** Without a channel, `conversationId` is empty. */
 export async function integrationsIn(
@@ -34,9 +35,7 @@ export function integrationCommand(parent: Command, name: string): Command {
     .option('--id <id>', 'the ID from "integration list", if several integrations have this name');
 }
 
-export function withIntegration<Options extends object>(
-  work: (found: Found, options: Options) => Promise<void> | void,
-) {
+export function withIntegration<Options extends object>(work: Work<Options>) {
   return act<Options & { readonly id?: string }>(async (session, [channel = '', name = ''], options) => {
     const { integrations, conversationId } = await integrationsIn(session, channel);
     const integration = choose(await integrations.list(conversationId), name, options.id);

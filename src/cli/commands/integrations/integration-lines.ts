@@ -6,8 +6,8 @@ import type {
   IntegrationRequest,
   JsonFields,
   PreviewedAlert,
-} from '../../../client/rpc/integration-client.js';
-import { currentRefusal } from '../../../client/rules/integrations.js';
+} from '../../../client/integrations/integration-client.js';
+import { currentRefusal } from '../../../client/integrations/integration-facts.js';
 import { localTime, shortened, table } from '../../output/lines.js';
 import { shortId } from '../bots/bot-lines.js';
 import { restrictionTexts } from '../on-call/layer-options.js';

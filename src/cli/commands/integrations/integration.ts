@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
-import type { CreatedIntegration } from '../../../client/rpc/integration-client.js';
+import type { CreatedIntegration } from '../../../client/integrations/integration-client.js';
 import { groupHelp } from '../../arguments/group-argument.js';
 import { integrationJson } from '../../json/integration-json.js';
 import { act, examples } from '../../session/command.js';

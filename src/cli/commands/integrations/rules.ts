@@ -1,7 +1,7 @@
 import { Option } from 'commander';
 import type { Command } from 'commander';
-import type { AlertRule, AlertRules } from '../../../client/rpc/integration-client.js';
-import { usesWorkingHours } from '../../../client/rules/integrations.js';
+import type { AlertRule, AlertRules } from '../../../client/integrations/integration-client.js';
+import { usesWorkingHours } from '../../../client/integrations/integration-facts.js';
 import type { WeeklyWindow } from '../../../model/content/on-call.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { integrationJson, previewJson } from '../../json/integration-json.js';
@@ -25,7 +25,7 @@ export function addRulesCommand(parent: Command): void {
     .option(
       '--rule <rule>',
       "conditions and an action, such as 'warning env=staging post'; repeat this option for each rule",
-      (text, earlier: readonly AlertRule[] = []) => [...earlier, parseRule(text)],
+      appendRule,
     )
     .addOption(new Option('--clear-rules', 'remove all rules').conflicts('rule'))
     .option(
@@ -62,6 +62,10 @@ export function addRulesCommand(parent: Command): void {
         );
       }),
     );
+}
+
+function appendRule(text: string, earlier: readonly AlertRule[] = []): readonly AlertRule[] {
+  return [...earlier, parseRule(text)];
 }
 
 /** Undefined if the options change nothing. */

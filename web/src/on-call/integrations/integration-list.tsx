@@ -1,5 +1,8 @@
 import { useState } from 'react';
-import type { CreatedIntegration, Integration } from '../../../../src/client/rpc/integration-client.js';
+import type {
+  CreatedIntegration,
+  Integration,
+} from '../../../../src/client/integrations/integration-client.js';
 import type { Time } from '../../../../src/client/types.js';
 import { t } from '../../i18n/translate.js';
 import { useChannels } from '../../maintenance/channel-field.js';
@@ -10,8 +13,8 @@ import { IntegrationIcon } from '../../ui/icons/icons.js';
 import { EmptyState } from '../../ui/layout/empty-state.js';
 import { Section } from '../../ui/layout/section.js';
 import { StatusRow, StatusRows } from '../../ui/layout/status-row.js';
-import { IntegrationName, Refusal, activityText, statusOf } from './integration-status.js';
-import styles from './integrations.module.css';
+import { IntegrationName, Refusal, activityText, statusOf } from './shared/integration-status.js';
+import styles from './shared/integrations.module.css';
 import { CreateDialog } from './setup/create-dialog.js';
 
 type IntegrationListProps = {

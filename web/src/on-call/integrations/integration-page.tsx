@@ -1,5 +1,8 @@
 import { useState } from 'react';
-import type { CreatedIntegration, Integration } from '../../../../src/client/rpc/integration-client.js';
+import type {
+  CreatedIntegration,
+  Integration,
+} from '../../../../src/client/integrations/integration-client.js';
 import type { Time } from '../../../../src/client/types.js';
 import { usePhone } from '../../browser/use-media.js';
 import { t } from '../../i18n/translate.js';
@@ -13,15 +16,21 @@ import { BackIcon, HelpIcon, LinkIcon, MoreIcon, TrashIcon } from '../../ui/icon
 import { MenuButton } from '../../ui/menus/menu-button.js';
 import type { MenuItem } from '../../ui/menus/menu.js';
 import { isolated } from '../../ui/text/bidi-isolate.js';
-import { ConfirmDialog } from '../confirm-dialog.js';
+import { ConfirmDialog } from '../../ui/layout/confirm-dialog.js';
 import { focusOnce } from '../schedules/editor/schedule-editor.js';
 import parts from '../schedules/shifts/parts.module.css';
-import { IntegrationName, Refusal, SnsConfirmation, activityText, statusOf } from './integration-status.js';
-import styles from './integrations.module.css';
+import {
+  IntegrationName,
+  Refusal,
+  SnsConfirmation,
+  activityText,
+  statusOf,
+} from './shared/integration-status.js';
+import styles from './shared/integrations.module.css';
 import { RulesEditor } from './rules/rules-editor.js';
 import { JsonFieldsRow } from './setup/json-fields-row.js';
 import { SetupDialog } from './setup/setup-dialog.js';
-import { useIntegrationClient } from './use-integration-client.js';
+import { useIntegrationClient } from './shared/use-integration-client.js';
 
 type IntegrationPageProps = {
   readonly integration: Integration;

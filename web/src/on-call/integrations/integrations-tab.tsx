@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { ChatClient } from '../../../../src/client/chat-client.js';
-import { IntegrationClient } from '../../../../src/client/rpc/integration-client.js';
-import type { CreatedIntegration } from '../../../../src/client/rpc/integration-client.js';
+import { IntegrationClient } from '../../../../src/client/integrations/integration-client.js';
+import type { CreatedIntegration } from '../../../../src/client/integrations/integration-client.js';
 import { t } from '../../i18n/translate.js';
 import { LoadProblem } from '../../maintenance/load-problem.js';
 import { go, readdress } from '../../navigation/route.js';

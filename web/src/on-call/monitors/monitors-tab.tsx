@@ -18,7 +18,7 @@ import { PaneLoading } from '../../ui/layout/pane-loading.js';
 import { Section } from '../../ui/layout/section.js';
 import { StatusRows } from '../../ui/layout/status-row.js';
 import { isolated } from '../../ui/text/bidi-isolate.js';
-import { ConfirmDialog } from '../confirm-dialog.js';
+import { ConfirmDialog } from '../../ui/layout/confirm-dialog.js';
 import { HeartbeatDialog } from './heartbeat-dialog.js';
 import { HeartbeatRow } from './heartbeat-row.js';
 import type { HeartbeatAction } from './heartbeat-row.js';

@@ -8,7 +8,7 @@ import { t } from '../../i18n/translate.js';
 import { useMonitorData } from '../../maintenance/use-monitor-data.js';
 import { linkOrigin } from '../../session/service-addresses.js';
 import { Button } from '../../ui/controls/button.js';
-import { Copyable } from '../../ui/controls/copyable.js';
+import { Copyable } from '../../ui/layout/copyable.js';
 import { RadioGroup } from '../../ui/controls/radio-group.js';
 import fields from '../../ui/controls/text-field.module.css';
 import { Notice } from '../../ui/feedback/notice.js';

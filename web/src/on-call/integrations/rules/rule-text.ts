@@ -1,4 +1,4 @@
-import type { AlertRule } from '../../../../../src/client/rpc/integration-client.js';
+import type { AlertRule } from '../../../../../src/client/integrations/integration-client.js';
 import { locale } from '../../../i18n/language.js';
 import { t } from '../../../i18n/translate.js';
 import { spanText } from '../../../maintenance/time-text.js';

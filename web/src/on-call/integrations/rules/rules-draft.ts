@@ -1,5 +1,5 @@
 // The editor's fields, and how they map to an integration's rules.
-import { usesWorkingHours } from '../../../../../src/client/rules/integrations.js';
+import { usesWorkingHours } from '../../../../../src/client/integrations/integration-facts.js';
 import { ruleLimits } from '../../../../../src/model/content/integrations.js';
 import type { AlertRule, AlertRules } from '../../../../../src/model/content/integrations.js';
 import { secondsOf, spanOf } from '../../monitors/span-field.js';

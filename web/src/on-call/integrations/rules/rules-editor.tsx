@@ -1,8 +1,8 @@
 import { useRef, useState } from 'react';
 import type { SubmitEvent } from 'react';
-import { ruleLimits } from '../../../../../src/client/rpc/integration-client.js';
-import type { Integration } from '../../../../../src/client/rpc/integration-client.js';
-import { usesWorkingHours } from '../../../../../src/client/rules/integrations.js';
+import { ruleLimits } from '../../../../../src/client/integrations/integration-client.js';
+import type { Integration } from '../../../../../src/client/integrations/integration-client.js';
+import { usesWorkingHours } from '../../../../../src/client/integrations/integration-facts.js';
 import { t } from '../../../i18n/translate.js';
 import { ownZone } from '../../../notifications/quiet-hours/use-quiet.js';
 import { Button } from '../../../ui/controls/button.js';
@@ -16,7 +16,7 @@ import form from '../../../ui/styles/form.module.css';
 import editor from '../../schedules/editor/editor.module.css';
 import { HoursFields } from '../../schedules/editor/hours-fields.js';
 import { moved } from '../../schedules/editor/schedule-draft.js';
-import { useIntegrationClient } from '../use-integration-client.js';
+import { useIntegrationClient } from '../shared/use-integration-client.js';
 import { RuleFields } from './rule-fields.js';
 import { RuleItem } from './rule-item.js';
 import { draftOf, isComplete, newRule, rulesOf } from './rules-draft.js';
@@ -124,7 +124,9 @@ export function RulesEditor({ integration, onSaved }: RulesEditorProps) {
         <div className={editor.footer}>
           {problem !== '' && <Notice look="bad">{problem}</Notice>}
           <div className={form.actions}>
-            <p role="status" className={styles.effect}>{wanted && previewSummary(preview)}</p>
+            <p role="status" className={styles.effect}>
+              {wanted && previewSummary(preview)}
+            </p>
             <Button onClick={finish}>{t('conversation.drop')}</Button>
             <Button type="submit" look="main" busy={busy}>
               {t('integrations.save')}

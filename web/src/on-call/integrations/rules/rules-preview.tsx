@@ -1,4 +1,4 @@
-import type { PreviewedAlert } from '../../../../../src/client/rpc/integration-client.js';
+import type { PreviewedAlert } from '../../../../../src/client/integrations/integration-client.js';
 import { serverClock } from '../../../../../src/client/transport/server-clock.js';
 import { t } from '../../../i18n/translate.js';
 import { formatRoute } from '../../../navigation/route.js';
@@ -31,11 +31,11 @@ export function RulesPreview({
         />
       )}
       {alerts && alerts.length > 0 && (
-          <ul className={styles.alerts} aria-busy={isOutdated}>
-            {alerts.map((alert, at) => (
-              <AlertItem key={at} {...{ alert, conversationId }} />
-            ))}
-          </ul>
+        <ul className={styles.alerts} aria-busy={isOutdated}>
+          {alerts.map((alert, at) => (
+            <AlertItem key={at} {...{ alert, conversationId }} />
+          ))}
+        </ul>
       )}
     </Section>
   );

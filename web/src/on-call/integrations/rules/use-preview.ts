@@ -1,11 +1,11 @@
 import { useCallback, useEffect, useState } from 'react';
 import type { ChatClient } from '../../../../../src/client/chat-client.js';
-import { IntegrationClient } from '../../../../../src/client/rpc/integration-client.js';
+import { IntegrationClient } from '../../../../../src/client/integrations/integration-client.js';
 import type {
   AlertRules,
   Integration,
   PreviewedAlert,
-} from '../../../../../src/client/rpc/integration-client.js';
+} from '../../../../../src/client/integrations/integration-client.js';
 import { usePolledData } from '../../../session/use-polled-data.js';
 
 export type Preview = {

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { SubmitEvent } from 'react';
 import { maxBotName, unmarked } from '../../../../../src/client/rpc/bot-client.js';
-import type { CreatedIntegration } from '../../../../../src/client/rpc/integration-client.js';
+import type { CreatedIntegration } from '../../../../../src/client/integrations/integration-client.js';
 import type { Conversation } from '../../../../../src/client/types.js';
 import { t } from '../../../i18n/translate.js';
 import { ChannelField } from '../../../maintenance/channel-field.js';
@@ -12,7 +12,7 @@ import { useAction } from '../../../ui/feedback/use-action.js';
 import { forNames } from '../../../ui/input/typing.js';
 import { Dialog } from '../../../ui/layout/dialog.js';
 import form from '../../../ui/styles/form.module.css';
-import { useIntegrationClient } from '../use-integration-client.js';
+import { useIntegrationClient } from '../shared/use-integration-client.js';
 
 type CreateDialogProps = {
   /** Where the user may create one. */

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { SubmitEvent } from 'react';
 import { typedList } from '../../../../../src/client/input/typed-list.js';
-import type { AlertLabel, Integration } from '../../../../../src/client/rpc/integration-client.js';
+import type { AlertLabel, Integration } from '../../../../../src/client/integrations/integration-client.js';
 import { t } from '../../../i18n/translate.js';
 import { Button } from '../../../ui/controls/button.js';
 import { SelectField } from '../../../ui/controls/select-field.js';
@@ -12,7 +12,7 @@ import { forNames } from '../../../ui/input/typing.js';
 import { Dialog } from '../../../ui/layout/dialog.js';
 import form from '../../../ui/styles/form.module.css';
 import { withoutOverrides } from '../../../ui/text/bidi-isolate.js';
-import { useIntegrationClient } from '../use-integration-client.js';
+import { useIntegrationClient } from '../shared/use-integration-client.js';
 
 type JsonFieldsDialogProps = {
   readonly integration: Integration;

@@ -1,12 +1,12 @@
 import { useCallback, useState } from 'react';
 import type { ChatClient } from '../../../../../src/client/chat-client.js';
-import { IntegrationClient } from '../../../../../src/client/rpc/integration-client.js';
-import type { Integration } from '../../../../../src/client/rpc/integration-client.js';
+import { IntegrationClient } from '../../../../../src/client/integrations/integration-client.js';
+import type { Integration } from '../../../../../src/client/integrations/integration-client.js';
 import { t } from '../../../i18n/translate.js';
 import { usePolledData } from '../../../session/use-polled-data.js';
 import { Button } from '../../../ui/controls/button.js';
 import parts from '../../schedules/shifts/parts.module.css';
-import styles from '../integrations.module.css';
+import styles from '../shared/integrations.module.css';
 import { JsonFieldsDialog, fieldLabel, fieldNames } from './json-fields-dialog.js';
 
 type JsonFieldsRowProps = { readonly integration: Integration; readonly onSaved: () => Promise<void> };

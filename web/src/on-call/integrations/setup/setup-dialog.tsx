@@ -1,19 +1,21 @@
 import { useState } from 'react';
-import type { CreatedIntegration, Integration } from '../../../../../src/client/rpc/integration-client.js';
-import { currentRefusal } from '../../../../../src/client/rules/integrations.js';
+import type {
+  CreatedIntegration,
+  Integration,
+} from '../../../../../src/client/integrations/integration-client.js';
+import { currentRefusal } from '../../../../../src/client/integrations/integration-facts.js';
 import { serverClock } from '../../../../../src/client/transport/server-clock.js';
-import { webhookPath } from '../../../../../src/model/bots.js';
 import { t } from '../../../i18n/translate.js';
 import { linkOrigin } from '../../../session/service-addresses.js';
 import { Button } from '../../../ui/controls/button.js';
-import { Copyable } from '../../../ui/controls/copyable.js';
+import { Copyable } from '../../../ui/layout/copyable.js';
 import { SelectField } from '../../../ui/controls/select-field.js';
 import { CheckIcon, ClockIcon, WarningIcon } from '../../../ui/icons/icons.js';
 import { Dialog } from '../../../ui/layout/dialog.js';
 import { classes } from '../../../ui/styles/classes.js';
 import { isolated } from '../../../ui/text/bidi-isolate.js';
 import styles from '../../monitors/monitors.module.css';
-import { Refusal, SnsConfirmation } from '../integration-status.js';
+import { Refusal, SnsConfirmation } from '../shared/integration-status.js';
 import { snippetsOf, toolName, tools } from './tools.js';
 import type { Tool } from './tools.js';
 
@@ -32,7 +34,7 @@ const placeholder = 'TOKEN';
 export function SetupDialog({ integration, secret, onDone, onClose }: SetupDialogProps) {
   const [tool, setTool] = useState<Tool>('alertmanager');
   const token = secret?.token ?? placeholder;
-  const urls = (secret?.urls ?? [webhookPath + token]).map((url) =>
+  const urls = (secret?.urls ?? [`/hooks/${token}`]).map((url) =>
     url.startsWith('/') ? linkOrigin() + url : url,
   );
   return (

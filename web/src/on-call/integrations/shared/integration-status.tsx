@@ -1,11 +1,14 @@
 // How an integration is doing, in the list, on its page and during its setup.
-import type { Integration, IntegrationRequest } from '../../../../src/client/rpc/integration-client.js';
-import { currentRefusal } from '../../../../src/client/rules/integrations.js';
-import type { Time } from '../../../../src/client/types.js';
-import { t } from '../../i18n/translate.js';
-import { agoText } from '../../maintenance/time-text.js';
-import { Notice } from '../../ui/feedback/notice.js';
-import type { StatusTone } from '../../ui/layout/status-row.js';
+import type {
+  Integration,
+  IntegrationRequest,
+} from '../../../../../src/client/integrations/integration-client.js';
+import { currentRefusal } from '../../../../../src/client/integrations/integration-facts.js';
+import type { Time } from '../../../../../src/client/types.js';
+import { t } from '../../../i18n/translate.js';
+import { agoText } from '../../../maintenance/time-text.js';
+import { Notice } from '../../../ui/feedback/notice.js';
+import type { StatusTone } from '../../../ui/layout/status-row.js';
 import styles from './integrations.module.css';
 
 type Status = { readonly text: string; readonly tone: StatusTone; readonly refusal?: IntegrationRequest };

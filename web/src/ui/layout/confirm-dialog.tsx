@@ -1,9 +1,9 @@
-import { t } from '../i18n/translate.js';
-import { Button } from '../ui/controls/button.js';
-import { Notice } from '../ui/feedback/notice.js';
-import { useAction } from '../ui/feedback/use-action.js';
-import { Dialog } from '../ui/layout/dialog.js';
-import form from '../ui/styles/form.module.css';
+import { t } from '../../i18n/translate.js';
+import { Button } from '../controls/button.js';
+import { Notice } from '../feedback/notice.js';
+import { useAction } from '../feedback/use-action.js';
+import { Dialog } from './dialog.js';
+import form from '../styles/form.module.css';
 
 type ConfirmDialogProps = {
   readonly title: string;
@@ -15,7 +15,7 @@ type ConfirmDialogProps = {
   readonly onClose: () => void;
 };
 
-/** Asks before a change that silences a monitor or cuts off a tool. It stays open if the change fails. */
+/** Asks before a change with consequences. It stays open if the change fails. */
 export function ConfirmDialog({
   title,
   text,

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
-import { IntegrationClient } from '../../../../src/client/rpc/integration-client.js';
-import { useSession } from '../../session/session-context.js';
+import { IntegrationClient } from '../../../../../src/client/integrations/integration-client.js';
+import { useSession } from '../../../session/session-context.js';
 
 export function useIntegrationClient(): IntegrationClient {
   const { client } = useSession().session;

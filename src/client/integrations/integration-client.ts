@@ -19,7 +19,7 @@ import {
 } from '../../wire/integrations.js';
 import { pick, pickIfSet } from '../codec/pick.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
-import { ServiceClient } from './service-client.js';
+import { ServiceClient } from '../rpc/service-client.js';
 
 export { noJsonFields, noRules, ruleLimits } from '../../model/content/integrations.js';
 export type {

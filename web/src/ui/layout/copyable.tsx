@@ -2,7 +2,7 @@ import { t } from '../../i18n/translate.js';
 import { copyText } from '../feedback/copy-text.js';
 import { CopyIcon } from '../icons/icons.js';
 import styles from './copyable.module.css';
-import { IconButton } from './icon-button.js';
+import { IconButton } from '../controls/icon-button.js';
 
 type CopyableProps = {
   readonly name: string;

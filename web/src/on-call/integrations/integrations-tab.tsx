@@ -4,7 +4,7 @@ import { IntegrationClient } from '../../../../src/client/integrations/integrati
 import type { CreatedIntegration } from '../../../../src/client/integrations/integration-client.js';
 import { t } from '../../i18n/translate.js';
 import { LoadProblem } from '../../maintenance/load-problem.js';
-import { go, readdress } from '../../navigation/route.js';
+import { go } from '../../navigation/route.js';
 import { usePolledData } from '../../session/use-polled-data.js';
 import { PaneLoading } from '../../ui/layout/pane-loading.js';
 import { IntegrationList } from './integration-list.js';
@@ -17,20 +17,24 @@ const read = async (client: ChatClient) => IntegrationClient.of(client).list();
 export function IntegrationsTab({ id }: { readonly id: string | undefined }) {
   // Not in the page, because a replaced URL changes the ID, and the secret must stay on the screen.
   const [created, setCreated] = useState<CreatedIntegration>();
+  // The address keeps the old ID, which then stands for the new one.
+  const [replaced, setReplaced] = useState<{ readonly from: string; readonly to: string }>();
   const data = usePolledData(read, created ? 2_000 : 10_000);
   const problem = <LoadProblem data={data} unsupported={t('integrations.unsupported')} />;
   if (!data.value) return data.problem === '' ? <PaneLoading /> : problem;
 
   const { value: all, time: now, reload } = data;
   const newest = created && (all.find((one) => one.id === created.integration.id) ?? created.integration);
-  const shown = id === undefined ? undefined : (newest ?? all.find((one) => one.id === id));
+  const shownId = replaced && replaced.from === id ? replaced.to : id;
+  const shown = [newest, ...all].find((one) => one && one.id === shownId);
   const showSecret = (secret: CreatedIntegration) => {
     setCreated(secret);
+    if (shown && id !== undefined) setReplaced({ from: id, to: secret.integration.id });
     void reload();
   };
   const finish = () => {
     setCreated(undefined);
-    (id === undefined ? go : readdress)({ page: 'on-call', part: 'integrations', name: newest?.id });
+    if (!shown) go({ page: 'on-call', part: 'integrations', name: newest?.id });
   };
   return (
     <>

@@ -82,7 +82,9 @@ function NextRequest({ integration }: { readonly integration: Integration }) {
       </p>
     );
   }
-  const isReceived = integration.lastAccepted?.time !== before.lastAccepted?.time;
+  // A request to confirm a subscription is accepted too, but it isn't an alert.
+  const isReceived =
+    integration.snsConfirmationUrl === '' && integration.lastAccepted?.time !== before.lastAccepted?.time;
   return (
     <p role="status" className={classes(styles.call, isReceived && styles.good)}>
       {isReceived ? <CheckIcon size={18} /> : <ClockIcon size={18} />}

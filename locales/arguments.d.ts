@@ -223,7 +223,7 @@ export type MessageArguments = {
   'monitors.replace.question': { name: string };
   'monitors.delete.question': { name: string };
   'monitors.started': { ago: string };
-  'monitors.moreUrls': { start: string; exit: string };
+  'monitors.moreUrls': { exit: string; start: string };
   'monitors.unitOf': { label: string };
   'monitors.urlOf': { name: string };
   'monitors.every.second': { count: number };

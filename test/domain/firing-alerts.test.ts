@@ -46,7 +46,7 @@ it.each([
 it("begins with the alert's summary", async () => {
   const { post, texts } = await startIntegrationWorld();
   await post(alert(0));
-  expect((await texts())[0]).toMatch(/^🔴 \*db1 is down\* · \[FIRING:1\]\n/u);
+  expect((await texts())[0]).toMatch(/^🔴 \*db1 is down\*\n\[FIRING:1\]\n/u);
 });
 
 it.each(['cancel', 'acknowledge'] as const)(

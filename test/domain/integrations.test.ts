@@ -146,7 +146,7 @@ it("a body that can't be understood pages once until resolved, as text and witho
   };
   for (const host of ['db1', 'db2', 'db2'])
     await expect(post({ message: `@ben ${host} \`\`\` is down`, ...secrets })).rejects.toThrow(
-      'nothing to display',
+      'choose its fields',
     );
   expect(await states()).toEqual(['open']);
   expect(await texts()).toEqual([expect.stringContaining('db1'), expect.stringContaining('db2')]);
@@ -199,6 +199,7 @@ it.each(['archived', 'not urgent'])(
     expect(await chat.notices.list(ann)).toMatchObject([
       { kind: 'alert-refused', count: 1, conversationId: id },
     ]);
+    expect(await chat.integrations.list(ann)).toMatchObject([{ lastRefused: { format: 'Alertmanager' } }]);
   },
 );
 

@@ -78,7 +78,8 @@ export const accountRows: readonly Row[] = [
 
   writes('createAccount', [3, 3], () => ({ username: 'fay', password })),
   reads('getRegistration', (f) => ({ invitation: codeIn(f.serviceInvitation) })),
-  writes('resetPassword', [6, 6], async (f) => ({
+  // One commit stores the notice about the new device.
+  writes('resetPassword', [7, 7], async (f) => ({
     code: codeIn(await f.ann.createResetLink({ username: 'ben' })),
     newPassword,
   })),

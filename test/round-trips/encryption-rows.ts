@@ -44,9 +44,10 @@ export const encryptionRows: readonly Row[] = [
   ),
   writes('setEncryptionPolicy', [2, 2], () => ({ allowed: true })),
   writes('putIdentity: first', [2, 2], async (f) => setUp(f, []).then(() => identityOf('one'))),
+  // One commit stores the notice about the reset.
   writes(
     'putIdentity: replacement',
-    [3, 3],
+    [4, 4],
     withKeys(() => ({ ...identityOf('two'), previousIdentityId: 'one' })),
   ),
   writes(

@@ -29,7 +29,7 @@ type EndpointOptions = {
   /** Matches only this path, with or without a trailing slash. */
   readonly isLeaf?: true;
   /** If the nodes serve DNS, the connection closes after each response, so that senders resolve the host name again. */
-  readonly isHandlings?: true;
+  readonly takesAlerts?: true;
 };
 
 /** A path of the web port that is not a method of the API, such as a webhook or a link in an email. */

@@ -193,7 +193,7 @@ export class WebServer {
       const served = this.endpointOf(path);
       if (served) {
         // Otherwise the sender posts its next alert to this node without asking DNS, and waits for minutes if it is dead.
-        if (served.isHandlings && this.base.zone) endConnectionAfter(response);
+        if (served.takesAlerts && this.base.zone) endConnectionAfter(response);
         await withReadBarrier(() => served.handle(this.httpContext(request, hold), request, response));
         return;
       }

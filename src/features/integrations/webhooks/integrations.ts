@@ -30,6 +30,7 @@ import type { IntegrationRecord } from './tables.js';
 import { settingsOf } from './token-settings.js';
 import type { TokenSettings } from './token-settings.js';
 import { authorize } from '../../../chat/membership/group-permissions.js';
+import { assertNotSilenced } from '../../../chat/people/restrictions.js';
 
 type Dependencies = Pick<Core, 'context' | 'accesses'> & {
   readonly bots: Bots;
@@ -85,6 +86,7 @@ export class Integrations {
     { conversationId, name }: { readonly conversationId: string; readonly name: string },
   ): Promise<NewIntegration> {
     const { context, bots } = this.parts;
+    assertNotSilenced(caller);
     await this.requireOwner(caller, conversationId);
     await requireSchema(context.store, integrations.sinceSchema);
     const isNamed = ({ username }: Bot): boolean =>

@@ -25,11 +25,15 @@ import type { RequestLog } from './request-log.js';
 import { judge } from './rules.js';
 import { pagesEveryPost, readSettings } from './token-settings.js';
 import type { TokenSettings } from './token-settings.js';
+import { PayloadError } from '../bots/payloads/payload.js';
+import { readPolicy } from '../../../chat/membership/read-policy.js';
 
 const noPageWarning =
   "⚠️ The last post from this webhook didn't page anyone, because it wasn't recognized as an alert from a monitoring tool. " +
   'To page for every post, a channel owner can replace the webhook: choose *Mark every post as urgent* under *Bots and webhooks*, ' +
   'or run `holdfast bot token CHANNEL NAME --urgent`. This notice appears only once.';
+
+const unknownJson = 'this JSON has an unknown format: choose its fields under On-call → Integrations';
 
 export type WebhookRequest = {
   /** The parsed JSON, and the text that it was parsed from. */
@@ -85,17 +89,18 @@ export class Webhooks {
   async post(caller: Caller, request: WebhookRequest, inspected?: Inspection): Promise<number> {
     const { payload: json, userAgent, body = () => JSON.stringify(json) } = request;
     const settings = inspected?.settings ?? (await readSettings(this.parts.context.store, caller));
-    let post = inspected?.post;
+    const read = async (): Promise<IncomingPost> =>
+      inspected?.post ?? postIn(json, userAgent, settings.jsonFields);
     try {
-      post ??= await postIn(json, userAgent, settings.jsonFields);
-      const isAlert = isFromTool(post);
-      const pages = pagesEveryPost(settings) || (settings.paging === 'recognized' && isAlert);
-      return await this.take(await this.begin(caller, request.conversationId), settings, post, {
-        ...request,
-        pages,
-      });
-    } catch (error) {
-      const isAlert = post !== undefined && isFromTool(post) && settings.paging !== 'events';
+      const webhook = await this.begin(caller, request.conversationId);
+      const post = await read();
+      const pages = pagesEveryPost(settings) || (settings.paging === 'recognized' && isFromTool(post));
+      return await this.take(webhook, settings, post, { ...request, pages });
+    } catch (cause) {
+      const hasNoText = cause instanceof PayloadError && cause.word !== 'invalid_payload';
+      const error = hasNoText && settings.pagesAll ? new PayloadError(unknownJson, cause.word) : cause;
+      const post = settings.paging === 'events' ? undefined : await read().catch(() => undefined);
+      const isAlert = post !== undefined && isFromTool(post);
       await this.parts.refusals.report(caller, { error, format: post?.format ?? '', isAlert, body, json });
       throw error;
     }
@@ -176,7 +181,12 @@ export class Webhooks {
     if (isAlert || settings.paging !== 'events') {
       const shown = groupId === caller.homeId && { seq, isMinor, alerts: fires ? alertsIn(post) : [] };
       const example = format === 'JSON' || !isFromTool(post) ? fieldsIn(request.payload) : [];
-      await requestLog.add(caller, settings.keyScope, { format, example, ...shown });
+      const isDenied =
+        typeof plan.page === 'number' && (await readPolicy(context.store, groupId)).senders === 'nobody';
+      const denial = isDenied && {
+        problem: "It was posted without a page, because this channel doesn't allow urgent messages.",
+      };
+      await requestLog.add(caller, settings.keyScope, { format, example, ...shown, ...denial });
     }
     return seq;
   }

@@ -150,7 +150,7 @@ export class AlertTimers implements Background {
       if (!isListed) unused.push(row);
     }
     // If a row has changed, its commit deletes nothing. The next sweep looks again.
-    for (let at = 0; at < unused.length && this.job.mayContinue; at += rowsPerCommit)
+    for (let at = 0; at < unused.length && !this.job.closed; at += rowsPerCommit)
       await tryTransact(context.store, (tx) => {
         for (const row of unused.slice(at, at + rowsPerCommit)) {
           tx.check(row, row);

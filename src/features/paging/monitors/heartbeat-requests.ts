@@ -36,7 +36,7 @@ const refusals: Partial<Record<string, readonly [status: number, text: string]>>
   ],
 };
 
-export const heartbeatEndpoint = endpoint(heartbeatPath, handleHeartbeat, { isHandlings: true });
+export const heartbeatEndpoint = endpoint(heartbeatPath, handleHeartbeat, { takesAlerts: true });
 
 /** Takes a call to a heartbeat monitor (docs/user/monitors.md). Never throws, and never logs the path, which is a secret. */
 async function handleHeartbeat(

@@ -1,13 +1,13 @@
 import { firstAcknowledgement, urgentTag } from '../../../../src/client/rpc/urgent-client.js';
 import type { UrgentAlert } from '../../../../src/client/rpc/urgent-client.js';
 import { t } from '../../i18n/translate.js';
-import { previewOf } from '../../model/messages/preview.js';
 import { urgentLook } from '../../model/messages/urgent-badge.js';
 import { urgentOf } from '../../model/messages/use-urgent.js';
 import { useChat, usePeople, useSession } from '../../session/session-context.js';
 import { dateAndTime } from '../../ui/time/long-times.js';
 import { channelOf, dotted, linkTo, spanText } from './alert-text.js';
 import styles from './alerts.module.css';
+import { AlertTitle } from './alert-title.js';
 
 export function HistoryTable({ alerts }: { readonly alerts: readonly UrgentAlert[] }) {
   return (
@@ -57,7 +57,7 @@ function HistoryRow({ alert }: { readonly alert: UrgentAlert }) {
     <tr>
       <th scope="row">
         <a href={linkTo(message)}>
-          <bdi className={styles.text}>{previewOf(message, saved.accountId, nameOf)}</bdi>
+          <AlertTitle message={message} />
         </a>
         <small>{dotted(channel, dateAndTime(message.createTime))}</small>
       </th>

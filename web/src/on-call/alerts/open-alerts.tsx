@@ -8,7 +8,6 @@ import { AlertButtons } from '../../conversation/urgent/alert-buttons.js';
 import { fewNames } from '../../conversation/urgent/few-names.js';
 import { HandOverDialog } from '../../conversation/urgent/hand-over-dialog.js';
 import { t } from '../../i18n/translate.js';
-import { previewOf } from '../../model/messages/preview.js';
 import { urgentLook } from '../../model/messages/urgent-badge.js';
 import type { UrgentTone } from '../../model/messages/urgent-badge.js';
 import { urgentOf } from '../../model/messages/use-urgent.js';
@@ -28,6 +27,7 @@ import { Timestamp } from '../../ui/time/timestamp.js';
 import { ageText, channelOf, dotted, linkTo } from './alert-text.js';
 import styles from './alerts.module.css';
 import { useAlerts } from './use-alerts.js';
+import { AlertTitle } from './alert-title.js';
 
 const tones: Readonly<Record<UrgentTone, StatusTone>> = {
   alarm: 'alarm',
@@ -99,11 +99,7 @@ function AlertRow({ alert, reload, onHandOver }: AlertRowProps) {
       status={isStopped ? t('alerts.stillFiring') : isPaging ? t('alerts.paging') : state}
       tone={isStopped ? 'warn' : tones[tone]}
       href={linkTo(message)}
-      title={
-        <bdi id={titleId} className={styles.text}>
-          {previewOf(message, saved.accountId, nameOf)}
-        </bdi>
-      }
+      title={<AlertTitle message={message} id={titleId} />}
       note={
         <>
           {channel !== '' && `${channel} · `}

@@ -38,8 +38,8 @@ export function alertmanagerPost(payload: PayloadPart): IncomingPost {
   const [title = ''] = summaries.size === 1 ? summaries : [];
   const state = joined([resolved ? '[RESOLVED]' : `[FIRING:${count}]`, literal(name)], ' ');
   const text = joined([
-    `${resolved ? '🟢' : '🔴'} ${joined([title && bold(withPaths(title)), title ? state : bold(state)], ' · ')}`,
-    labelsText(common, group),
+    `${resolved ? '🟢' : '🔴'} ${bold(withPaths(title) || state)}`,
+    joined([title && state, labelsText(common, group)], ' '),
     ...listed.map((alert) => alertText(alert, common, all.length > 1, title === '')),
     more > 0 ? `… and ${more} more` : '',
     linked('', payload.text('externalURL')),
@@ -107,8 +107,10 @@ function alertText(
   return joined([
     joined([circle, first], ' '),
     note('description') || note('message'),
-    linked('Runbook', notes.text('runbook_url')),
-    linked('Source', alert.text('generatorURL')),
+    joined(
+      [linked('Runbook', notes.text('runbook_url')), linked('Source', alert.text('generatorURL'))],
+      ' · ',
+    ),
   ]);
 }
 

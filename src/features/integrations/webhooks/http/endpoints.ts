@@ -6,11 +6,11 @@ import { pagerDutyV1, pagerDutyV2 } from './pagerduty-api.js';
 import { handleWebhook } from './webhook-requests.js';
 
 export const webhookEndpoints = [
-  endpoint(webhookPath, handleWebhook, { isHandlings: true }),
-  endpoint('/v2/enqueue', eventHandler(pagerDutyV2), { isHandlings: true, isLeaf: true }),
+  endpoint(webhookPath, handleWebhook, { takesAlerts: true }),
+  endpoint('/v2/enqueue', eventHandler(pagerDutyV2), { takesAlerts: true, isLeaf: true }),
   endpoint('/generic/2010-04-15/create_event.json', eventHandler(pagerDutyV1), {
-    isHandlings: true,
+    takesAlerts: true,
     isLeaf: true,
   }),
-  endpoint(opsgeniePath, eventHandler(opsgenie), { isHandlings: true }),
+  endpoint(opsgeniePath, eventHandler(opsgenie), { takesAlerts: true }),
 ];

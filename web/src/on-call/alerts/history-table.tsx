@@ -3,7 +3,7 @@ import type { UrgentAlert } from '../../../../src/client/rpc/urgent-client.js';
 import { t } from '../../i18n/translate.js';
 import { urgentLook } from '../../model/messages/urgent-badge.js';
 import { urgentOf } from '../../model/messages/use-urgent.js';
-import { useChat, usePeople, useSession } from '../../session/session-context.js';
+import { useChat, usePeople } from '../../session/session-context.js';
 import { dateAndTime } from '../../ui/time/long-times.js';
 import { channelOf, dotted, linkTo, spanText } from './alert-text.js';
 import styles from './alerts.module.css';
@@ -30,7 +30,6 @@ export function HistoryTable({ alerts }: { readonly alerts: readonly UrgentAlert
 
 function HistoryRow({ alert }: { readonly alert: UrgentAlert }) {
   const { message, secondsToAcknowledge, secondsToResolve } = alert;
-  const { saved } = useSession();
   const { nameOf } = usePeople();
   const channel = channelOf(message, useChat().conversations);
   const urgent = urgentOf(message);

@@ -79,8 +79,6 @@ type AlertRowProps = {
 
 function AlertRow({ alert, reload, onHandOver }: AlertRowProps) {
   const { message, actions } = alert;
-  const { saved } = useSession();
-  const { nameOf } = usePeople();
   const channel = channelOf(message, useChat().conversations);
   const progress = useProgress(alert);
   const titleId = useId();

@@ -445,6 +445,7 @@ export type MessageArguments = {
   'log.sentences.bot.dismiss': { subject: string; after: string };
   'log.sentences.bot.remove': { subject: string; after: string };
   'log.sentences.bot.token': { before: string; subject: string; after: string };
+  'log.sentences.bot.rules': { subject: string; after: string };
   'log.sentences.bot.token-revoke': { before: string; subject: string; after: string };
   'log.sentences.bot.hook': { subject: string; after: string; before: string };
   'log.sentences.bot.hook-resume': { subject: string; after: string; before: string };

@@ -44,6 +44,6 @@ async function secondsOf(program: string, count: number): Promise<number> {
   } finally {
     channels.close();
     await server.stop();
-    await service.close();
+    service.close();
   }
 }

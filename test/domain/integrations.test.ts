@@ -239,3 +239,33 @@ it('a new URL keeps the rules and the open alerts, and deleting removes the bot'
   for (const _ of [1, 2]) await chat.integrations.delete(ann, integration);
   expect(await chat.bots.list(ann, id)).toEqual([]);
 });
+
+it("a rule that resolves doesn't make a retry ring, and the key's next outage pages once", async () => {
+  const { chat, ben, caller, pass, setRules, states, lastPage } = await startIntegrationWorld();
+  await setRules([rule({ resolveAfterSeconds: 600 })]);
+  for (const more of [{ requestId: 'a' }, { key: 'a' }, { key: 'a' }])
+    for (const time of [minute, 20 * minute]) {
+      await chat.webhooks.post(caller, { payload: { text: 'Disk is full' }, ...more });
+      await chat.urgent.acknowledge(ben, await lastPage());
+      await pass(time);
+    }
+  expect(await states()).toEqual(['resolved', 'resolved', 'resolved']);
+});
+
+it('rules match the real values of fields that are hidden', async () => {
+  const { chat, ann, target, post, setRules, states } = await startIntegrationWorld();
+  await chat.integrations.update(ann, { ...target, jsonFields: { ...noJsonFields, title: 'name' } });
+  await setRules([rule({ labels: [label('project_key', 'PROD', true)], action: 'post' })]);
+  await post({ name: 'db1', project_key: 'PROD' });
+  expect(await states()).toEqual(['open']);
+  expect(JSON.stringify(await chat.integrations.preview(ann, target))).not.toContain('PROD');
+});
+
+it("an alert that an archived channel has refused doesn't page when the channel is reopened", async () => {
+  const { chat, ann, id, send, pass, states } = await startIntegrationWorld();
+  await chat.groupAdministration.setReadOnly(operator, { conversationId: id }, true);
+  await expect(send('trigger', 'a')).rejects.toMatchObject({ reason: 'GROUP_ARCHIVED' });
+  await chat.groupAdministration.setReadOnly(operator, { conversationId: id }, false);
+  await pass(hour);
+  expect([await states(), await chat.notices.list(ann)]).toEqual([[], []]);
+});

@@ -82,14 +82,15 @@ it.each(['', 'key'])("alerts in Slack's format ring and resolve, with the key '%
   expect(await states()).toEqual(['resolved', 'open']);
 });
 
-it('other posts, other tokens and the repeat of a deleted alert do not ring', async () => {
+it('other posts and other tokens do not ring, but the repeat of a deleted alert does', async () => {
   const { chat, ann, plain, post, states } = await world();
   await post({ text: 'Deployed.' });
   await chat.webhooks.post(plain.caller, { payload: titled('[FIRING:1] Warm') });
   const { conversationId, seq } = await post(alerts('a'));
   await chat.messages.delete(ann, { conversationId, seqs: [seq], forEveryone: true });
-  await post(alerts('a'));
   expect(await states()).toEqual([]);
+  await post(alerts('a'));
+  expect(await states()).toEqual(['open']);
 });
 
 it('the group learns of a refused urgency, and a later repeat rings', async () => {

@@ -154,6 +154,8 @@ it("SNS's confirmation link is shown to the owner alone, until a notification ar
   ).toBe(200);
   expect([await states(), await texts()]).toEqual([[], [expect.not.stringContaining('Token')]]);
   expect(await shown()).toMatchObject({ snsConfirmationUrl: url });
+  await post(`/hooks/${token}`, { ...alarm('ALARM', 1), TopicArn: 'another' });
+  expect(await shown()).toMatchObject({ snsConfirmationUrl: url });
   await post(`/hooks/${token}`, alarm('ALARM', 1));
   expect(await shown()).not.toHaveProperty('snsConfirmationUrl');
   const forged = sns({
@@ -170,6 +172,12 @@ it.each<readonly [string, number, (w: World) => Promise<{ status: number }>]>([
     async ({ post, token }) => post(`/hooks/${token}`, '{"text": "check "db1" failed"}'),
   ],
   ['another method', 405, async ({ post, token }) => post(`/hooks/${token}`, { text: 'db1' }, {}, 'PUT')],
+  ['an extra path', 404, async ({ post, token }) => post(`/hooks/${token}/slack`, { text: 'db1' })],
+  [
+    "too large an event of PagerDuty's",
+    400,
+    async ({ post, token }) => post('/v2/enqueue', { routing_key: token, details: 'x'.repeat(2_000_000) }),
+  ],
   [
     'too many bytes',
     413,

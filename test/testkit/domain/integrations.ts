@@ -52,7 +52,7 @@ export async function startIntegrationWorld() {
     setRules: async (rules: readonly AlertRule[], more: Partial<AlertRules> = {}) =>
       chat.integrations.update(ann, { ...target, rules: { ...noRules, rules, ...more } }),
     /** Lets time pass, and does what a new leader would. */
-    async pass(milliseconds: number) {
+    pass: async (milliseconds: number) => {
       clock.now += milliseconds;
       chat.alertTimers.take(undefined);
       await chat.alertTimers.advance();

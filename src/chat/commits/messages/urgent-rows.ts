@@ -120,10 +120,10 @@ export class UrgentRows {
 
   setFiring(seq: number, isSo: boolean): void {
     if (this.isFiring(seq) === isSo) return;
-    const key = tables.firing.key(this.base.conversationId, seq);
+    const place = tables.firing.key(this.base.conversationId, seq);
     this.firing.set(seq, isSo);
-    if (isSo) this.messages.put(key, tables.firing.encode({}));
-    else this.messages.remove(key);
+    if (isSo) this.messages.put(place, tables.firing.encode({}));
+    else this.messages.remove(place);
   }
 
   setReachedNobody(seq: number, isSo: boolean): void {

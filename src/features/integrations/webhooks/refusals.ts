@@ -7,7 +7,6 @@ import type { Caller } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { findBotHome } from '../../../chat/people/bot-homes.js';
 import { read } from '../../../chat/store-access/read-rows.js';
-import { tables } from '../../../chat/tables/tables.js';
 import type { Alerts } from '../../paging/alerts/alerts.js';
 import { isPassing } from '../../paging/alerts/is-passing.js';
 import type { OwnerNotices } from '../../paging/alerts/owner-notices.js';
@@ -75,17 +74,16 @@ export class Refusals {
   }
 
   /** Disabling a bot revokes its tokens, although their tools go on sending. The row about a token's creator outlasts that. */
-  async reportRevoked(token: string, isAlert: boolean): Promise<void> {
+  async reportRevoked(token: string): Promise<void> {
     const { context, ownerNotices } = this.parts;
     const { accountId, sessionId } = parseSessionToken(token) ?? {};
     if (accountId === undefined || sessionId === undefined) return;
     const [made] = await read(context.store, [botTables.maker.range(accountId, sessionId).first(1)]);
     if (made.length === 0 || (await botCaller(context.store, accountId))) return;
     const conversationId = (await findBotHome(context.store, accountId))?.groupId;
-    if (conversationId === undefined) return;
     // Whether the token was urgent is no longer known.
-    const [policy] = await read(context.store, [tables.escalationPolicy.at(conversationId)]);
-    if (isAlert || policy) await ownerNotices.tell({ kind: 'alert-refused', id: sessionId, conversationId });
+    if (conversationId !== undefined)
+      await ownerNotices.tell({ kind: 'alert-refused', id: sessionId, conversationId });
   }
 
   /** Pages once until somebody resolves it, whatever the rules say. Returns the number of the message; 0: it can't be posted. */

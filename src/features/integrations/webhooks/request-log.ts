@@ -12,6 +12,8 @@ import type { RowOf } from '../../../chat/tables/table.js';
 import type { AlertFields, AlertLabel } from '../../../model/content/integrations.js';
 import { integrationTables } from './tables.js';
 import type { RequestRecord, RequestSlot } from './tables.js';
+import { hashOf } from '../../paging/alerts/alert-record.js';
+import type { IncomingPost } from './formats/incoming-post.js';
 
 const { request: requests, integration } = integrationTables;
 
@@ -60,12 +62,16 @@ export class RequestLog {
     }
   }
 
-  /** An empty URL removes the link. Throws UPGRADE_UNFINISHED for a link, because nobody would see it. */
-  async setSnsUrl(bot: Caller, keyScope: string, url: string): Promise<void> {
+  /** An empty URL removes the topic's link. Throws UPGRADE_UNFINISHED for a link, because nobody would see it. */
+  async setSnsUrl(
+    bot: Caller,
+    keyScope: string,
+    { topic, url }: NonNullable<IncomingPost['sns']>,
+  ): Promise<void> {
     const { store } = this.core.context;
     const [row] = await read(store, [requests.at(bot.accountId, keyScope, 'sns')]);
-    if (url !== '') await this.put(bot, keyScope, '', new Map([['sns', { note: url }]]));
-    else if (row) await deleteIfUnchanged(store, row);
+    if (url !== '') await this.put(bot, keyScope, hashOf(topic), new Map([['sns', { note: url }]]));
+    else if (row?.record.format === hashOf(topic)) await deleteIfUnchanged(store, row);
   }
 
   /** Leaves out the rows whose message is deleted, or hidden from the reader. */

@@ -21,6 +21,7 @@ export type IntegrationRecord = {
 /** A request that a token has received. `alerts` is deleted once the message `seq` is (G8). */
 export type RequestRecord = {
   readonly time: Time;
+  /** In the slot 'sns', a hash of the topic. */
   readonly format: string;
   /** Why it was refused, or in the slot 'sns', the confirmation link. */
   readonly note: string;

@@ -152,10 +152,10 @@ export class Webhooks {
   ): Promise<number> {
     const { context, alerts, botGuard, requestLog } = this.parts;
     const { caller, groupId } = webhook;
-    const { event, format, isMinor, snsUrl } = post;
+    const { event, format, isMinor, sns } = post;
     const { pages, requestId: given = '' } = request;
     const requestId = given || (post.requestId ?? '');
-    const thread = request.thread ? request.thread : (post.thread ?? 0);
+    const thread = (request.thread ?? 0) || (post.thread ?? 0);
     const isAlert = pages || isFromTool(post);
     const fires = isAlert && !post.isComment && (event?.action ?? 'trigger') === 'trigger';
     const { plan, text } = fires
@@ -165,7 +165,7 @@ export class Webhooks {
     const messageKey =
       messageKeyOf(post, { ...request, requestId }) ??
       (mayPage && !event ? { key: this.newId(), once: 0 } : undefined);
-    if (snsUrl !== undefined) await requestLog.setSnsUrl(caller, settings.keyScope, snsUrl);
+    if (sns) await requestLog.setSnsUrl(caller, settings.keyScope, sns);
     const sender = await this.senderOf(webhook, event?.action === 'resolve');
     const beforeMessage = async (): Promise<void> =>
       isAlert ? undefined : botGuard.requireNoLoop(caller, groupId, '');
@@ -179,7 +179,11 @@ export class Webhooks {
     const seq = await (mayPage && context.prioritize ? context.prioritize(work) : work());
     if (settings.paging === 'recognized' && !isAlert) await this.warnOnce(sender);
     if (isAlert || settings.paging !== 'events') {
-      const shown = groupId === caller.homeId && { seq, isMinor, alerts: fires ? alertsIn(post) : [] };
+      const shown = groupId === caller.homeId && {
+        seq,
+        isMinor,
+        alerts: fires ? (post.maskedAlerts ?? alertsIn(post)) : [],
+      };
       const example = format === 'JSON' || !isFromTool(post) ? fieldsIn(request.payload) : [];
       const isDenied =
         typeof plan.page === 'number' && (await readPolicy(context.store, groupId)).senders === 'nobody';

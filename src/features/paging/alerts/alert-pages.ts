@@ -86,8 +86,8 @@ export class AlertPages {
   }
 
   /**
-   * Undefined if the message is gone, or `seq` is 0. A page that is in an unreadable pack, or has dropped off the list of
-   * unresolved alerts, counts as expired. So its alert rings again.
+   * Undefined if there is no page. One that was deleted counts as resolved. One that is in an unreadable pack, or has dropped
+   * off the list of unresolved alerts, counts as expired. In each case, the next trigger rings again.
    */
   async stateOf(sender: AlertSender, seq: number): Promise<UrgentState | undefined> {
     if (seq === 0) return undefined;
@@ -95,7 +95,7 @@ export class AlertPages {
     const found = await this.find(bot, groupId, seq);
     if (!found) return 'expired';
     const [message] = found;
-    if (!message || message.deleted) return undefined;
+    if (!message || message.deleted) return 'resolved';
     if (message.content?.type === 'urgent') {
       const { state, endTime = Infinity, reopenTime } = message.content;
       const isOld = this.core.context.now() - endTime > alertLimits.botListedSeconds * 1_000;

@@ -126,15 +126,14 @@ export class AlertTimers implements Background {
     const { context, alerts, ownerNotices } = this.parts;
     const { row } = timer;
     const [botId] = row.parts;
-    const { groupId, id, seq, pageTime, urgentAction } = row.record;
+    const { groupId, seq, pageTime, urgentAction } = row.record;
     try {
       const caller = await botCaller(context.store, botId);
       if (!caller) throw new ChatError('CONVERSATION_NOT_FOUND');
       await alerts.reconcile({ caller, groupId }, row);
     } catch (error) {
       if (isPassing(error)) throw error;
-      if (urgentAction === 'ring' || pageTime > 0)
-        await ownerNotices.tell({ kind: 'alert-refused', id, conversationId: groupId, seq });
+      if (urgentAction === 'ring' || pageTime > 0) await ownerNotices.tellRefused(botId, groupId, seq);
     }
     // If the row has changed, the feed replaces this timer.
     timer.time = context.now() + retryDelay;
@@ -144,9 +143,9 @@ export class AlertTimers implements Background {
     const { context, alerts } = this.parts;
     const unused: AlertRow[] = [];
     for (const row of old) {
-      const { groupId, urgentSeq, urgentCount } = row.record;
+      const { groupId, urgentSeq } = row.record;
       const isListed =
-        groupId !== '' && urgentCount > 0 && (await alerts.pages.isListed(groupId, botId, urgentSeq));
+        groupId !== '' && urgentSeq > 0 && (await alerts.pages.isListed(groupId, botId, urgentSeq));
       if (!isListed) unused.push(row);
     }
     // If a row has changed, its commit deletes nothing. The next sweep looks again.

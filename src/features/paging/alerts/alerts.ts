@@ -1,5 +1,5 @@
 // The record and its message are in different partitions. So an event first stores what `decide` has made of it, and
-// `AlertSteps` then makes the chat match. Whoever finds an unfinished step finishes it first, and so does `AlertTimers`.
+// `AlertSteps` then makes the chat match. A node that finds an unfinished step finishes it first, and so does `AlertTimers`.
 
 import { systemAccountId } from '../../../chat/context/system-ids.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
@@ -30,6 +30,7 @@ import { SenderQueue } from './sender-queue.js';
 import { alertTables } from './tables.js';
 import type { AlertRow } from './tables.js';
 import type { Core } from '../../../chat/chat-host.js';
+import { requireWritable } from '../../../chat/membership/group-permissions.js';
 
 type Dependencies = StepDependencies & Pick<Core, 'threads' | 'urgent'>;
 
@@ -161,7 +162,10 @@ export class Alerts {
   ): Promise<number | undefined> {
     const { store } = this.parts.context;
     const { caller, groupId } = sender;
-    const knownSeq = (await this.parts.accesses.require(caller, groupId)).head.seq;
+    const { access, rows } = await this.parts.accesses.read(caller, groupId, [tables.group.at(groupId)]);
+    // The step would wait until the channel is reopened, and then page for an alert that may have recovered.
+    if (rows[0]) requireWritable(rows[0].record);
+    const knownSeq = access.head.seq;
     const whole = { ...after, groupId, knownSeq };
     const record = (await hasSchema(store, tables.firing.sinceSchema)) ? whole : inOlderForm(whole);
     const place = row ?? free;

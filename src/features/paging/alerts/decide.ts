@@ -57,7 +57,7 @@ export function decide(
       : withPost(before, messageKey?.once, text, facts);
   const isNews =
     told.id !== before.id || told.text !== '' || told.reply !== '' || isDue(before, report, facts);
-  if (!isNews) return undefined;
+  if (!isNews) return postponed(before, report);
   const after = event?.action === 'resolve' ? recovered(told) : paged(before, told, report, facts);
   const waits = after.pageTime > 0 && after.text !== '';
   return asStep(
@@ -133,17 +133,25 @@ function isLateTrigger(
 function isDue(before: AlertRecord, { event, messageKey, plan }: Report, { now, page }: Facts): boolean {
   if (messageKey?.once === undefined && now - before.time >= hour) return true;
   if (before.resolved || event?.action === 'resolve') return false;
-  if (Math.abs((plan.resolveTime ?? 0) - before.resolveTime) >= 5_000 && plan.page !== 'unchanged')
-    return true;
   if (typeof plan.page !== 'number') return false;
   // `urgentCount` is 0 after a page was refused, which each repeat would report again.
   const isResolvedByHand = page === 'resolved' && before.urgentCount > 0 && before.pageTime === 0;
   return before.isUnpaged || isResolvedByHand || plan.page < before.pageTime;
 }
 
+/** A repeat that changes nothing else still moves the time at which a rule resolves the alert. */
+function postponed(before: AlertRecord, { event, messageKey, plan }: Report): AlertRecord | undefined {
+  const { page, resolveTime = 0 } = plan;
+  const isRepeat =
+    messageKey?.once === undefined && !before.resolved && event?.action !== 'resolve' && page !== 'unchanged';
+  return isRepeat && Math.abs(resolveTime - before.resolveTime) >= 5_000
+    ? { ...before, resolveTime }
+    : undefined;
+}
+
 /** Begins another message. The page and the source's times outlast it. */
 function begun(before: AlertRecord, text: string, { newId }: Facts): AlertRecord {
-  return { ...before, id: newId, seq: 0, text, hash: hashOf(text), known: [], names: [] };
+  return { ...before, id: newId, seq: 0, text, hash: hashOf(text), resolved: false, known: [], names: [] };
 }
 
 function edited(before: AlertRecord, text: string): AlertRecord {
@@ -216,10 +224,7 @@ function paged(
   const { now, page } = facts;
   if (plan.page === 'unchanged') return told;
   const planned = { ...told, resolveTime: plan.resolveTime ?? 0 };
-  if (plan.page === 'quiet') {
-    const reply = told.reply === headings.unsure ? '' : told.reply;
-    return { ...planned, ...unannounced, reply, isUnpaged: true };
-  }
+  if (plan.page === 'quiet') return { ...planned, ...unannounced, reply: '', pageTime: 0, isUnpaged: true };
   const { hasNews, ...announced } = event ? announce(before, event) : { hasNews: true };
   const after = { ...planned, ...announced, isUnpaged: false };
   // Without IDs, what looks like a repeat can be another outage.

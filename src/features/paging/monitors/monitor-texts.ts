@@ -48,8 +48,8 @@ export function excuseText(names: readonly string[], upSince: Time): string {
   const more = names.length > maxNames ? ` and ${names.length - maxNames} more` : '';
   return (
     `⚪ ${heading('Heartbeat excused', names.slice(0, maxNames).join(', ') + more)}\n` +
-    `Holdfast was unavailable until ${timeText(upSince)}, so calls may have been lost. ` +
-    `Nobody is paged for these calls. Check that ${names.length === 1 ? 'the job' : 'the jobs'} ran.`
+    `Holdfast was unavailable until ${timeText(upSince)}, so heartbeats may have been lost. ` +
+    `Nobody is paged for them. Check that ${names.length === 1 ? 'the job' : 'the jobs'} ran.`
   );
 }
 

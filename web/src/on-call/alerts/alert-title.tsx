@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { Message } from '../../../../src/client/types.js';
-import { isBot } from '../../../../src/model/bots.js';
+import { isBot } from '../../../../src/client/display-text/people-text.js';
 import { previewOf } from '../../model/messages/preview.js';
 import { usePeople, useSession } from '../../session/session-context.js';
 import styles from './alerts.module.css';

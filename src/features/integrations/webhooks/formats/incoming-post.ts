@@ -10,6 +10,8 @@ export type IncomingPost = {
   readonly event?: AlertEvent | undefined;
   /** The alerts that fire, for the rules. Default: one with the text's first line as its title. */
   readonly alerts?: readonly AlertFields[] | undefined;
+  /** The same without secrets, if `alerts` may have any. */
+  readonly maskedAlerts?: readonly AlertFields[];
   /** Its sender or payload shows that a monitoring tool sent it. Without `event`, it pages as an alert without a key. */
   readonly monitoring?: boolean;
   /** It comments on an alert, or on the integration itself, and never pages. */
@@ -20,8 +22,8 @@ export type IncomingPost = {
   readonly thread?: number;
   /** The sender's own ID of the request, which its retries repeat. */
   readonly requestId?: string;
-  /** The link that starts a subscription to Amazon SNS. Empty if the request shows that one is running. */
-  readonly snsUrl?: string;
+  /** `url`: the link that starts the topic's subscription. Empty if the request shows that it is running. */
+  readonly sns?: { readonly topic: string; readonly url: string };
 };
 
 /** A request to an API that has a key for every alert. */

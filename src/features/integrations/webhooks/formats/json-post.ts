@@ -28,18 +28,25 @@ export function jsonPost(json: unknown, paths: JsonFields): IncomingPost | undef
     format: 'JSON',
     text: alertText(fields, { hasRecovered }),
     event: { ...event, isCritical: severity === 'critical' },
-    alerts: [fields],
+    alerts: [{ ...fields, labels: rawFieldsIn(json) }],
+    maskedAlerts: [fields],
   };
 }
 
 /** The first texts, numbers and flags in any JSON, by their paths. Secrets are masked. */
 export function fieldsIn(json: unknown): readonly AlertLabel[] {
+  return rawFieldsIn(json).map(({ name, value }) => ({
+    name,
+    value: valueWithoutSecrets(name, value).slice(0, maxValue).toWellFormed(),
+  }));
+}
+
+function rawFieldsIn(json: unknown): readonly AlertLabel[] {
   const fields: AlertLabel[] = [];
   const visit = (value: unknown, path: readonly string[]): void => {
     if (typeof value !== 'object' || value === null) {
       const [name, text] = [path.join('.'), textOf(value).slice(0, maxSearched)];
-      if (text !== '' && name.length <= maxValue)
-        fields.push({ name, value: valueWithoutSecrets(name, text).slice(0, maxValue) });
+      if (text !== '' && name.length <= maxValue) fields.push({ name, value: text });
     } else if (path.length < maxDepth)
       for (const [name, inner] of Object.entries(value))
         if (fields.length < maxFields) visit(inner, [...path, name]);

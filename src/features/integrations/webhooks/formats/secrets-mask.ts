@@ -2,21 +2,28 @@
 
 const mask = '•••';
 const secretWords =
-  'token|secret|passw|pwd|credential|auth|signature|cookie|session|private|(?<![a-z])key|key(?![a-z])';
+  'token|secret|passw|passphrase|pass(?![a-z])|pwd|credential|auth(?!or(?!iz))|signature|cookie|session|private|(?<![a-z])key|key(?![a-z])';
 const secretName = new RegExp(secretWords, 'i');
-/** `name: value` and `name=value`, with any quotes. A quoted value can lack its end. */
+const name = String.raw`(?:${secretWords})[\w.-]{0,30}`;
+/** `name: value`, `name=value` and `--name value`. A quoted value can lack its end, and any other runs to the end of its line or field. */
 const secretField = new RegExp(
-  String.raw`((?:${secretWords})[\w.-]{0,30}\\?["']?\s{0,20}[:=>]\s{0,20})(?:\\?"(?:\\.|[^"\\\n])*"?|'[^'\n]*'?|[[{][^\]}]*|(?:(?:bearer|basic) )?[^\s&,;<"]+)`,
+  String.raw`(${name}\\?["']?\s{0,20}[:=>]{1,2}\s{0,20}|--[\w-]{0,30}${name} )(?:\\?"(?:\\.|[^"\\\n])*"?|'[^'\n]*'?|[[{][^\]}]*|[^\n&<"]+)`,
   'gi',
 );
 
 export function withoutSecrets(text: string): string {
-  return text
+  // A form's field has its JSON percent-encoded.
+  const decoded = /%22/.test(text)
+    ? text.replace(/%([2-7][\da-f])/gi, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)))
+    : text;
+  return decoded
     .replace(/-----BEGIN [^]*?(?:-----END [A-Z ]{1,40}-----|$)/g, mask)
     .replace(secretField, `$1${mask}`)
     .replace(/\b(bearer|basic|geniekey) [\w+/=.~-]{8,}/gi, `$1 ${mask}`)
     .replace(/(?<=:\/\/)[^\s/@]{1,300}(?=@)/g, mask)
-    .replace(/[\w+-]{20,}/g, (word) => (looksRandom(word) ? mask : word));
+    .replace(/(?<![\w+/.:])[A-Za-z\d+][A-Za-z\d+/]{39,}|[\w+-]{20,}/g, (word) =>
+      looksRandom(word) ? mask : word,
+    );
 }
 
 export function valueWithoutSecrets(name: string, value: string): string {

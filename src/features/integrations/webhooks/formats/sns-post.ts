@@ -25,7 +25,7 @@ export function snsPost(strict: PayloadPart): IncomingPost {
     const text = commentText(
       `Amazon SNS sends no alerts from ${topic} until someone confirms the subscription. ${advice}`,
     );
-    return { ...common, text, isComment: true, snsUrl: confirmationUrl(payload) };
+    return { ...common, text, isComment: true, sns: { topic, url: confirmationUrl(payload) } };
   }
   const labels = [{ name: 'topic', value: topic }];
   if (type === 'UnsubscribeConfirmation') {
@@ -33,13 +33,14 @@ export function snsPost(strict: PayloadPart): IncomingPost {
     const text = alertText(fields, {
       description: `Its subscription was deleted, and can be restored. ${advice}`,
     });
-    return { ...common, text, alerts: [fields], snsUrl: confirmationUrl(payload) };
+    return { ...common, text, alerts: [fields], sns: { topic, url: confirmationUrl(payload) } };
   }
   const inner = new PayloadPart(parsed(message));
-  if (isAlarm(inner)) return alarmPost(inner);
+  const sns = { topic, url: '' };
+  if (isAlarm(inner)) return { ...alarmPost(inner), sns };
   const fields = { title: payload.text('Subject') || (message.split('\n', 1)[0] ?? ''), labels, links: [] };
   const text = alertText(fields, { details: message === fields.title ? '' : message });
-  return { ...common, text, alerts: [fields], snsUrl: '' };
+  return { ...common, text, alerts: [fields], sns };
 }
 
 function isAlarm(payload: PayloadPart): boolean {
@@ -77,7 +78,6 @@ function alarmPost(alarm: PayloadPart): IncomingPost {
       ? { action: 'resolve', key, endTime: time, needsTrigger: true }
       : { action: 'trigger', key, startTime: time, ids: changed === '' ? [] : [changed], hasUniqueIds: true },
     alerts: [fields],
-    snsUrl: '',
   };
 }
 

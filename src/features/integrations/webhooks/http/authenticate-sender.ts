@@ -6,18 +6,14 @@ import type { Webhooks } from '../webhooks.js';
 
 export type WebhookContext = HttpContext<{ readonly webhooks: Webhooks; readonly refusals: Refusals }>;
 
-/** If the token belonged to a bot that is now disabled, the owners are told. `isAlert`: the request is surely about one. */
-export async function authenticateSender(
-  { call }: WebhookContext,
-  token: string,
-  isAlert: boolean,
-): Promise<Caller> {
+/** If the token belonged to a bot that is now disabled, the owners are told. */
+export async function authenticateSender({ call }: WebhookContext, token: string): Promise<Caller> {
   const { sessions, refusals } = call.chat;
   try {
     return await call.time.apply('read', async () => sessions.authenticate(token));
   } catch (error) {
     if (isRefusal(error, 'SESSION_ENDED'))
-      await call.time.apply('change', async () => refusals.reportRevoked(token, isAlert));
+      await call.time.apply('change', async () => refusals.reportRevoked(token));
     throw error;
   }
 }

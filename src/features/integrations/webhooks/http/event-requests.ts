@@ -4,7 +4,7 @@ import { ChatError } from '../../../../chat/errors/chat-error.js';
 import { screenBody } from '../../../../rpc/auth/screen-request.js';
 import { jsonReply, sendHeld } from '../../../../rpc/http/replies.js';
 import type { Reply } from '../../../../rpc/http/replies.js';
-import { bodyOf } from '../../../../rpc/http/request-body.js';
+import { bodyOf, maxBodyBytes } from '../../../../rpc/http/request-body.js';
 import { PayloadError } from '../../bots/payloads/payload.js';
 import type { KeyedPost } from '../formats/incoming-post.js';
 import { authenticateSender } from './authenticate-sender.js';
@@ -29,6 +29,9 @@ export type EventApi = {
   refused(failure: Failure, problem: string): readonly [status: number, body: object];
 };
 
+/** `text`: as much as has been read, also of a body that is too large. */
+type Body = { readonly whole: () => Promise<Buffer>; readonly text: () => string };
+
 const failures: Partial<Record<string, Failure>> = {
   UNAUTHENTICATED: 'unauthenticated',
   RESOURCE_EXHAUSTED: 'busy',
@@ -44,7 +47,15 @@ export function eventHandler(
 ): (context: WebhookContext, request: IncomingMessage, response: ServerResponse) => Promise<void> {
   return async (context, request, response) => {
     let body: Promise<Buffer> | undefined;
-    const read = async (): Promise<Buffer> => (body ??= bodyOf(request, context.hold));
+    const chunks: Buffer[] = [];
+    const keep = (chunk: Buffer): Buffer => {
+      chunks.push(chunk);
+      return chunk;
+    };
+    const read = {
+      whole: async () => (body ??= bodyOf(request, context.hold, maxBodyBytes, keep)),
+      text: () => Buffer.concat(chunks).toString(),
+    };
     await sendHeld(context, request, response, async (current) => replyTo(api, current, request, read));
   };
 }
@@ -53,7 +64,7 @@ async function replyTo(
   api: EventApi,
   context: WebhookContext,
   request: IncomingMessage,
-  read: () => Promise<Buffer>,
+  read: Body,
 ): Promise<Reply> {
   const { call, log, relay } = context;
   if (api.onlyPost && request.method !== 'POST')
@@ -63,7 +74,7 @@ async function replyTo(
     const target = await relay?.targetFor(request);
     const reply =
       relay && target !== undefined
-        ? await relay.send(target, request, await read())
+        ? await relay.send(target, request, await read.whole())
         : await apply(api, context, request, read);
     running.succeed();
     return reply;
@@ -88,24 +99,25 @@ async function apply(
   api: EventApi,
   context: WebhookContext,
   request: IncomingMessage,
-  read: () => Promise<Buffer>,
+  read: Body,
 ): Promise<Reply> {
   const { call } = context;
   const { webhooks, refusals } = call.chat;
   const { format } = api;
-  let [body, json, fault]: [Buffer, unknown, unknown] = [Buffer.alloc(0), undefined, undefined];
+  let json: unknown;
+  let fault: unknown;
   try {
-    body = await read();
+    const body = await read.whole();
     await screenBody(call, body, `${request.url} ${request.headers.authorization}`);
     json = payloadIn(body);
   } catch (error) {
     // Without a body that can be parsed, the request may still show who has sent it.
     fault = error;
   }
-  const text = (): string => body.toString();
+  const { text } = read;
   const token = api.tokenOf(request, json) || (fault === undefined ? '' : tokenIn(text()));
-  if (token === '') throw fault ?? new ChatError('TOKEN_MISSING');
-  const caller: Caller = await authenticateSender(context, token, true);
+  if (token === '') throw (fault as Error | undefined) ?? new ChatError('TOKEN_MISSING');
+  const caller: Caller = await authenticateSender(context, token);
   return call.time.apply('change', async () => {
     try {
       const post = api.read(request, () => {

@@ -5,7 +5,7 @@ import type { StatusCode } from '../../../../chat/errors/chat-error.js';
 import type { HttpContext } from '../../../../rpc/http/endpoint.js';
 import { isRetrying } from '../../../../rpc/http/retrying-senders.js';
 import { AlertBody } from './alert-body.js';
-import { jsonReply, send, sendHeld } from '../../../../rpc/http/replies.js';
+import { jsonReply, sendHeld } from '../../../../rpc/http/replies.js';
 import type { Reply } from '../../../../rpc/http/replies.js';
 import { bodyOf, maxBodyBytes } from '../../../../rpc/http/request-body.js';
 import { payloadIn } from './webhook-body.js';
@@ -20,6 +20,8 @@ type Post = {
   readonly token: string;
   readonly seq: string | undefined;
   readonly query: string;
+  /** The reply if the path or the method is wrong. */
+  readonly misuse: Reply | undefined;
   /** Reads the body when it is first needed. */
   readonly body: () => Promise<Buffer>;
 };
@@ -52,13 +54,14 @@ export async function handleWebhook(
   response: ServerResponse,
 ): Promise<void> {
   const [path = '', query = ''] = (request.url ?? '').split(/\?(.*)/s);
-  const [, token = '', seq] = /^\/hooks\/([\w-]+)(?:\/(\d{1,15}))?\/?$/.exec(path) ?? [];
+  const [, token = '', seq, rest = ''] = /^\/hooks\/([\w-]+)(?:\/(\d{1,15}))?\/?(.*)$/s.exec(path) ?? [];
   let body: Promise<Buffer> | undefined;
   const post = {
     request,
     token,
     seq,
     query,
+    misuse: misuseOf(request, seq, rest),
     body: async () => (body ??= postBodyOf(context, request, token)),
   };
   await sendHeld(context, request, response, async (current) => replyTo(post, current));
@@ -66,27 +69,21 @@ export async function handleWebhook(
 
 async function replyTo(post: Post, context: WebhookContext): Promise<Reply> {
   const { call, log, relay } = context;
-  const { request, token, seq } = post;
+  const { request, token, misuse } = post;
   const userAgent = request.headers['user-agent'] ?? '';
   const retries = isRetrying(userAgent);
   const running = log.begin('Webhook');
-  const methods = seq === undefined ? ['POST'] : ['PUT', 'PATCH', 'DELETE'];
-  const problem = `use ${methods.join(' or ')}`;
-  const wrongMethod = methods.includes(request.method ?? '')
-    ? undefined
-    : { status: 405, text: `invalid_method: ${problem}`, headers: { allow: methods.join(', ') } };
   try {
-    const target = token === '' || wrongMethod ? undefined : await relay?.targetFor(request);
+    const target = token === '' || misuse ? undefined : await relay?.targetFor(request);
     if (relay && target !== undefined) {
       const relayed = await relay.send(target, request, await post.body());
       running.succeed();
       return relayed;
     }
-    const caller = await authenticateSender(context, token, toolNamedBy(userAgent) !== '');
     // A browser or a link preview opens the URL without having an alert to send.
-    if (wrongMethod && (seq !== undefined || !['PUT', 'PATCH'].includes(request.method ?? '')))
-      throw new PayloadError(problem);
-    const number = await apply(context, caller, post, wrongMethod && new PayloadError(problem));
+    if (misuse && !['POST', 'PUT', 'PATCH'].includes(request.method ?? ''))
+      throw new PayloadError(misuse.text);
+    const number = await apply(context, await authenticateSender(context, token), post);
     running.succeed();
     // Alertmanager takes nothing but exactly this text for success.
     if (request.headers.accept !== 'application/json')
@@ -98,7 +95,7 @@ async function replyTo(post: Post, context: WebhookContext): Promise<Reply> {
       isPayload ? new ChatError('REQUEST_MALFORMED') : cause,
       () => call.address,
     );
-    if (wrongMethod) return wrongMethod;
+    if (misuse) return misuse;
     const { status, word } = byReason[error.reason] ?? byCode[error.code] ?? prohibited;
     const why =
       word === removed.word ? 'this webhook does not exist, or its token was revoked' : error.message;
@@ -111,15 +108,30 @@ async function replyTo(post: Post, context: WebhookContext): Promise<Reply> {
   }
 }
 
-/** Returns the number of the message. `refusal`: the request can't be carried out, whatever its body is. */
-async function apply(
-  { call }: WebhookContext,
-  caller: Caller,
-  post: Post,
-  refusal?: PayloadError,
-): Promise<number> {
+function misuseOf(
+  { method = '' }: IncomingMessage,
+  seq: string | undefined,
+  rest: string,
+): Reply | undefined {
+  if (rest !== '')
+    return {
+      status: 404,
+      text: "no_service: this path isn't supported; add nothing to the webhook's URL",
+      headers: {},
+    };
+  const methods = seq === undefined ? ['POST'] : ['PUT', 'PATCH', 'DELETE'];
+  if (methods.includes(method)) return undefined;
+  return {
+    status: 405,
+    text: `invalid_method: use ${methods.join(' or ')}`,
+    headers: { allow: methods.join(', ') },
+  };
+}
+
+/** Returns the number of the message. */
+async function apply({ call }: WebhookContext, caller: Caller, post: Post): Promise<number> {
   const { webhooks, refusals } = call.chat;
-  const { request, seq, query } = post;
+  const { request, seq, query, misuse } = post;
   const {
     'user-agent': userAgent = '',
     'content-type': type,
@@ -130,7 +142,7 @@ async function apply(
   let parsed: WebhookRequest;
   try {
     bytes = await post.body();
-    if (refusal) throw refusal;
+    if (misuse) throw new PayloadError(misuse.text);
     const payload = request.method === 'DELETE' ? undefined : payloadIn(bytes, type);
     parsed = {
       payload,
@@ -142,7 +154,8 @@ async function apply(
     };
   } catch (error) {
     const refused = { error, format: toolNamedBy(userAgent), isAlert: false, body };
-    if (seq === undefined) await call.time.apply('change', async () => refusals.report(caller, refused));
+    if (seq === undefined || misuse)
+      await call.time.apply('change', async () => refusals.report(caller, refused));
     throw error;
   }
   return call.time.apply('change', async () => {

@@ -17,7 +17,7 @@ const suffixes = new Map<string, HeartbeatCall['kind']>([
   ['log', 'ignored'],
 ]);
 const unknownSuffix =
-  "unknown_suffix: nothing was recorded. Call the monitor's URL as it is, or add /fail, /start, /log or an exit code from /0 to /255";
+  "unknown_suffix: nothing was recorded. Use the monitor's URL as it is, or add /fail, /start, /log or an exit code from /0 to /255";
 const unknownStatus = 'unknown_status: nothing was recorded. Use status=up or status=down';
 
 /** Reads the suffixes of Healthchecks and the parameters of Uptime Kuma. If they disagree, the failure counts. */

@@ -117,7 +117,8 @@ it('a long outage is one excuse, and repeated restarts do not hide a dead job', 
   expect(await after(0, await addNode())).toEqual([]);
   pass(hour);
   expect(await after(0, await addNode())).toEqual([missed]);
-  expect((await messages())[0]?.text).toContain('calls may have been lost');
+  expect((await messages())[0]?.text).toContain('Heartbeat excused');
+  expect((await messages()).at(-1)?.text).toContain('calls may have been lost');
 });
 
 it('a clock that was ahead does not silence a monitor', async () => {

@@ -77,6 +77,7 @@ it('a stopped storm stays listed until its last alert recovers', async () => {
   for (let i = 0; i < stormLimits.ownPages.most; i += 1)
     for (const action of ['trigger', 'resolve']) await send(action, `early${i}`);
   for (const key of ['a', 'b']) await send('trigger', key);
+  await pass(9 * day);
   await chat.stormJob.advance();
   await chat.urgent.cancel(ann, await lastPage());
   for (const time of [0, 30 * day]) {

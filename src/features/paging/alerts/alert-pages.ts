@@ -108,8 +108,9 @@ export class AlertPages {
     return covered ? ((await this.stateOf(sender, covered.record.pageSeq)) ?? state) : state;
   }
 
-  /** Whether the alert's own page, or its storm's, stays on the list of unresolved alerts until the alert recovers. */
+  /** Whether the alert's own page, or its storm's, is or will be on the list of unresolved alerts until the alert recovers. */
   async isListed(groupId: string, botId: string, seq: number): Promise<boolean> {
+    if ((await this.merged.stateOf(groupId, botId, seq)) === 'open') return true;
     const pageSeq = (await this.covered.find(groupId, botId, seq))?.record.pageSeq ?? seq;
     return (await readRow(this.core.context.store, tables.firing.at(groupId, pageSeq))) !== undefined;
   }

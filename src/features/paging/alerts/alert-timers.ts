@@ -5,7 +5,7 @@ import type { Time } from '../../../chat/context/types.js';
 import { Semaphore } from '../../../chat/concurrency/semaphore.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { importUnfinished } from '../../../chat/store-access/import-state.js';
-import { readIntactRows } from '../../../chat/store-access/read-rows.js';
+import { readIntactRows, readRow } from '../../../chat/store-access/read-rows.js';
 import { tryTransact } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { Background } from '../../../chat/tasks/background.js';
@@ -34,7 +34,7 @@ const retryDelay = 60_000;
 const width = 20;
 const rowsPerCommit = 100;
 
-const { post } = alertTables;
+const { held, post } = alertTables;
 
 /**
  * Does what alerts need without a further event: the waits and automatic resolutions of rules, and the steps of nodes that
@@ -144,9 +144,9 @@ export class AlertTimers implements Background {
     const unused: AlertRow[] = [];
     for (const row of old) {
       const { groupId, urgentSeq } = row.record;
-      const isListed =
-        groupId !== '' && urgentSeq > 0 && (await alerts.pages.isListed(groupId, botId, urgentSeq));
-      if (!isListed) unused.push(row);
+      const hasPage = groupId !== '' && urgentSeq > 0;
+      if (hasPage && (await readRow(context.store, held.at(groupId, ...row.parts)))) continue;
+      if (!hasPage || !(await alerts.pages.isListed(groupId, botId, urgentSeq))) unused.push(row);
     }
     // If a row has changed, its commit deletes nothing. The next sweep looks again.
     for (let at = 0; at < unused.length && !this.job.closed; at += rowsPerCommit)

@@ -6,6 +6,7 @@ import { root } from '../root.js';
 import { AlertChannels } from '../testbed/alert-channels.js';
 import { releaseWithoutChecksums, releasedProgram } from '../testbed/release.js';
 import { measured, startServer } from '../testbed/server.js';
+import { median } from '../report/statistics.js';
 
 export const alertStorms: Figure = {
   id: 'alert-storms',
@@ -23,11 +24,16 @@ export const alertStorms: Figure = {
       aims: limits('atMost', 15),
     });
     const released = releasedProgram(root, releaseWithoutChecksums);
-    for (let round = 0; round < rounds; round += 1) {
+    // Each version goes first in every other round.
+    const times: number[] = [];
+    for (let round = 0; round < 2 * rounds; round += 1) {
+      const before = round % 2 === 0 ? await secondsOf(released, 1_000) : undefined;
       const own = await secondsOf(measured.program, 1_000);
-      small.add(own, await secondsOf(released, 1_000));
-      large.add(await secondsOf(measured.program, 10_000), own);
+      small.add(own, before ?? (await secondsOf(released, 1_000)));
+      times.push(own);
     }
+    for (let round = 0; round < rounds; round += 1)
+      large.add(await secondsOf(measured.program, 10_000), median(times));
     return [small, large];
   },
 };

@@ -30,7 +30,7 @@ export type LoggedRequest = {
 };
 
 /** Of each token on each node, so that a storm costs few further commits. */
-const recorded = { burst: 50, perMinute: 30 };
+const recorded = { burst: 20, perMinute: 30 };
 const alertSlots = 100;
 /** Of one request: characters of a text, labels and links of an alert, and characters of all its alerts. */
 const limits = { text: 300, listed: 30, total: 10_000 };
@@ -41,6 +41,11 @@ export class RequestLog {
 
   constructor(private readonly core: Pick<Core, 'context' | 'changes'>) {
     this.rate = new RateLimit(recorded, core.context.elapsed);
+  }
+
+  /** Whether `add` would record an accepted request now. */
+  hasRoom(keyScope: string): boolean {
+    return this.rate.delay(`${keyScope} accepted`) === 0;
   }
 
   /** Never throws: the request has had its effect, and an error would make its sender repeat it. */

@@ -178,7 +178,7 @@ export class Webhooks {
     // A request that may page looks up earlier messages first, and must not wait for their bucket.
     const seq = await (mayPage && context.prioritize ? context.prioritize(work) : work());
     if (settings.paging === 'recognized' && !isAlert) await this.warnOnce(sender);
-    if (isAlert || settings.paging !== 'events') {
+    if ((isAlert || settings.paging !== 'events') && requestLog.hasRoom(settings.keyScope)) {
       const shown = groupId === caller.homeId && {
         seq,
         isMinor,

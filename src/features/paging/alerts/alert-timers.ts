@@ -20,6 +20,8 @@ import { isPassing } from './is-passing.js';
 import type { OwnerNotices } from './owner-notices.js';
 import { alertTables } from './tables.js';
 import type { AlertRow } from './tables.js';
+import type { AlertRecord } from './alert-record.js';
+import type { Key } from '../../../storage/kv/store.js';
 
 type Dependencies = Pick<Core, 'context' | 'isMyTurn'> & {
   readonly alerts: Alerts;
@@ -46,6 +48,8 @@ export class AlertTimers implements Background {
   private readonly sweeps: ((botId: string) => Promise<void>)[] = [];
   /** By the row's key. Undefined until they are loaded. */
   private timers: Map<string, Timer> | undefined;
+  /** The latest rows from the feed; undefined: deleted. In a storm, most are replaced before a run has to decode them. */
+  private readonly changed = new Map<string, AlertRow | undefined>();
   /** By the monotonic clock. */
   private loadTime = -Infinity;
 
@@ -54,7 +58,7 @@ export class AlertTimers implements Background {
       name: 'alert_timers',
       interval: 1_000,
       run: async () => this.advance(),
-      hasPlans: () => this.timers?.size !== 0,
+      hasPlans: () => this.timers?.size !== 0 || this.changed.size > 0,
       onSkip: () => (this.timers = undefined),
       onError: (err, failures) => {
         if (failures === 1) parts.context.logger.warn({ err }, 'waiting alerts could not be checked yet');
@@ -81,8 +85,8 @@ export class AlertTimers implements Background {
     if (!batch || !this.timers) return;
     for (const change of batch.changes) {
       if (!post.has(change.key)) continue;
-      if (change.type === 'put') note(this.timers, post.row({ ...change, revision: batch.revision }));
-      else this.timers.delete(post.partsOf(change.key).join());
+      const row = change.type === 'put' ? post.row({ ...change, revision: batch.revision }) : undefined;
+      this.changed.set(nameOf(change), row);
     }
   }
 
@@ -91,6 +95,8 @@ export class AlertTimers implements Background {
     const { store, now, elapsed, prioritize = async (work) => work() } = this.parts.context;
     const isFresh = this.timers !== undefined && elapsed() - this.loadTime < hour;
     const bots = isFresh ? [] : await withReadBarrier(async () => this.load());
+    for (const [name, row] of this.changed) if (this.timers) note(this.timers, name, row);
+    this.changed.clear();
     const due = [...(this.timers?.values() ?? [])].filter(({ time }) => time <= now());
     if (due.length + bots.length === 0 || (await importUnfinished(store))) return;
     const turns = new Semaphore(width);
@@ -107,13 +113,13 @@ export class AlertTimers implements Background {
     const { context } = this.parts;
     const timers = new Map<string, Timer>();
     this.timers = timers;
+    this.changed.clear();
     this.loadTime = -Infinity;
     const bots = [];
     for (const { record: bot } of await readIntactRows(context.store, tables.bot.range())) {
       if (bot.external) continue;
       const rows = await readIntactRows(context.store, post.range(bot.accountId));
-      // The feed may have brought a newer one meanwhile.
-      for (const row of rows) if (!timers.has(row.parts.join())) note(timers, row);
+      for (const row of rows) note(timers, nameOf(row), row);
       const isOld = ({ record }: AlertRow): boolean =>
         confirmedTime(context) - record.time > alertLifetime && record.pageTime + record.resolveTime === 0;
       bots.push({ botId: bot.accountId, old: rows.filter(isOld) });
@@ -161,12 +167,21 @@ export class AlertTimers implements Background {
   }
 }
 
-/** System alerts have a job of their own, and records from before schema 8 don't name their channel. */
-function note(timers: Map<string, Timer>, row: AlertRow): void {
-  const { record, parts } = row;
-  const time = isUnfinished(record)
+function nameOf({ key }: { readonly key: Key }): string {
+  return Buffer.from(key).toString('latin1');
+}
+
+function note(timers: Map<string, Timer>, name: string, row: AlertRow | undefined): void {
+  const time = row ? dueTimeOf(row.record) : Infinity;
+  // System alerts have a job of their own.
+  if (!row || time === Infinity || row.parts[0] === systemAccountId) timers.delete(name);
+  else timers.set(name, { row, time });
+}
+
+/** A record from before schema 8 doesn't name its channel, so only an event can finish its step. */
+function dueTimeOf(record: AlertRecord): Time {
+  if (record.groupId === '') return Infinity;
+  return isUnfinished(record)
     ? record.time + stepTimeout
     : Math.min(record.pageTime || Infinity, record.resolveTime || Infinity);
-  if (time === Infinity || record.groupId === '' || parts[0] === systemAccountId) timers.delete(parts.join());
-  else timers.set(parts.join(), { row, time });
 }

@@ -13,7 +13,7 @@ const secretField = new RegExp(
 
 export function withoutSecrets(text: string): string {
   // A form's field has its JSON percent-encoded.
-  const decoded = /%22/.test(text)
+  const decoded = text.includes('%22')
     ? text.replace(/%([2-7][\da-f])/gi, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)))
     : text;
   return decoded

@@ -4,6 +4,8 @@ import type { MemoryHold } from '../limits/request-memory.js';
 import { timelyChunksOf } from './request-stream.js';
 
 export const maxBodyBytes = 1_024 * 1_024;
+/** Milliseconds in which a body has to end or make progress. Its sender is a program, which soon gives up waiting. */
+const period = 20_000;
 
 /** Reads the whole body. `keep`: shortens it while it arrives. Throws REQUEST_TOO_LARGE, REQUEST_MALFORMED or UPLOAD_SLOW. */
 export async function bodyOf(
@@ -15,7 +17,7 @@ export async function bodyOf(
   const parts: Buffer[] = [];
   let length = 0;
   try {
-    for await (const chunk of timelyChunksOf(request)) {
+    for await (const chunk of timelyChunksOf(request, { period })) {
       const part = keep(chunk);
       length += part.length;
       if (length > maxBytes) break;

@@ -23,9 +23,12 @@ export function chunksOf(request: IncomingMessage): AsyncIterable<Buffer> {
 }
 
 /** Like `chunksOf`, but throws UPLOAD_SLOW. Single bytes would keep the connection from ever counting as silent. */
-export async function* timelyChunksOf(request: IncomingMessage): AsyncGenerator<Buffer> {
+export async function* timelyChunksOf(
+  request: IncomingMessage,
+  options: { readonly period?: number } = {},
+): AsyncGenerator<Buffer> {
   const chunks = chunksOf(request)[Symbol.asyncIterator]();
-  const watchdog = new UploadWatchdog({ retryDelay: 1_000 });
+  const watchdog = new UploadWatchdog({ ...options, retryDelay: 1_000 });
   try {
     for (;;) {
       const next = await (request.complete ? chunks.next() : watchdog.follow(chunks.next()));

@@ -7,9 +7,11 @@ import type { UrgentState } from '../../../model/content/urgent.js';
 import { hour } from '../../../platform/time/durations.js';
 import { fitText } from '../../integrations/bots/payloads/fit-text.js';
 import type { AlertEvent, Report } from './alert-event.js';
+import { hashes, joined } from './alert-ids.js';
 import { headings, markedAsWaiting, recoveredText } from './alert-notes.js';
 import { alertLifetime, blankAlert, hashOf, retryTime } from './alert-record.js';
 import type { AlertRecord } from './alert-record.js';
+import { isLateTrigger, sourceTimes, subjectOfRecovery } from './outage-order.js';
 
 export type Facts = {
   readonly now: Time;
@@ -23,8 +25,6 @@ export type Facts = {
   readonly resolves: boolean;
 };
 
-/** Number of IDs that count in one event. A record keeps twice as many. */
-const maxIds = 1_000;
 /** Stands among the `urgentIds` while the alert is critical. */
 const criticalId = hashOf('critical');
 /** With these fields, any alert that fires is news. */
@@ -104,29 +104,6 @@ function asStep(before: AlertRecord, after: AlertRecord, { now }: Facts): AlertR
     time: now,
     wakeTime: wakes ? now : after.wakeTime,
   };
-}
-
-/** Whether a recovery ends this outage, an earlier one, or alerts of another source that uses the same key. */
-function subjectOfRecovery(before: AlertRecord, event: AlertEvent): 'this' | 'earlier' | 'other' {
-  const { startTime = 0, endTime = 0 } = event;
-  const firing = [...(before.resolved ? [] : before.known), ...before.urgentIds];
-  const ended = hashes(event.ids);
-  const hasId = ended.length === 0 || firing.length === 0 || overlap(ended, firing);
-  if (!hasId && !overlap(hashes(event.names), before.names)) return 'other';
-  const isDated = endTime > 0 && endTime >= startTime;
-  if (isDated && (endTime <= before.endTime || endTime < before.startTime)) return 'earlier';
-  // An alert that has flapped between two notifications ends with a start that no trigger had.
-  return hasId || startTime >= before.startTime ? 'this' : 'earlier';
-}
-
-function isLateTrigger(
-  before: AlertRecord,
-  { hasUniqueIds, ids, startTime = 0 }: AlertEvent,
-  now: Time,
-): boolean {
-  if (!hasUniqueIds || !before.resolved) return false;
-  if (startTime > 0 && startTime < before.endTime) return true;
-  return now - before.time < 60_000 && overlap(hashes(ids), before.known);
 }
 
 /** Whether a repeat with the same text needs a step all the same. */
@@ -263,31 +240,4 @@ function announce(
     ]),
     urgentCount: count,
   };
-}
-
-/** Once a source's clock that was far ahead is right again, its times must not make all later recoveries look late. */
-function sourceTimes(
-  before: AlertRecord,
-  event: AlertEvent,
-  now: Time,
-): Pick<AlertRecord, 'startTime' | 'endTime'> {
-  const { startTime = 0, endTime = 0 } = event;
-  const limit = Math.max(startTime, endTime) > now + hour ? Infinity : now + hour;
-  const latest = (known: Time, given: Time): Time => Math.max(known > limit ? 0 : known, given);
-  return { startTime: latest(before.startTime, startTime), endTime: latest(before.endTime, endTime) };
-}
-
-function hashes(ids: readonly string[] = []): readonly string[] {
-  return ids.slice(0, maxIds).map(hashOf);
-}
-
-function overlap(some: readonly string[], others: readonly string[]): boolean {
-  const all = new Set(others);
-  return some.some((one) => all.has(one));
-}
-
-/** The latest IDs go to the end, so those that keep firing are never dropped. */
-function joined(earlier: readonly string[], newest: readonly string[]): readonly string[] {
-  const moved = new Set(newest);
-  return [...earlier.filter((id) => !moved.has(id)), ...moved].slice(-2 * maxIds);
 }

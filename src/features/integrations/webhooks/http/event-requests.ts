@@ -69,7 +69,7 @@ async function replyTo(
   const { call, log, relay } = context;
   if (api.onlyPost && request.method !== 'POST')
     return jsonReply(405, api.refused('invalid', 'use POST')[1], { allow: 'POST' });
-  const running = log.begin('PagerDutyEvent');
+  const running = log.begin(`${api.format}Event`);
   try {
     const target = await relay?.targetFor(request);
     const reply =

@@ -57,8 +57,10 @@ export function pageWords(to: Recipient, content: PageContent, wording: Wording)
 function headingOf({ language }: Recipient, content: PageContent, withText: boolean) {
   const { t } = serverMessages[language];
   if (content.type === 'drill') return { title: t('drill.subject'), said: '' };
-  if (!withText) return { title: t('contact.urgent'), said: '' };
-  const subject = t('urgent.subject', { name: oneLine(content.sender) });
+  if (!withText) return { title: t(content.isAlert ? 'contact.alert' : 'contact.urgent'), said: '' };
+  const subject = t(content.isAlert ? 'contact.alertFrom' : 'urgent.subject', {
+    name: oneLine(content.sender),
+  });
   const title = content.group === undefined ? subject : `${subject} (${oneLine(content.group)})`;
   return { title, said: oneLine(wordedIn(language, content.said)) };
 }

@@ -10,6 +10,8 @@ export type PageContent =
   | { readonly type: 'drill' }
   | {
       readonly type: 'message';
+      /** A tool or a monitor has sent it, and not a person. */
+      readonly isAlert: boolean;
       readonly sender: string;
       readonly group: string | undefined;
       readonly said: Pick<PushPayload, 'text' | 'summary'>;

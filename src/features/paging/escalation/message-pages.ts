@@ -1,5 +1,6 @@
 import type { Core } from '../../../chat/chat-host.js';
 import { isRepeat } from '../../../chat/commits/messages/fall-through.js';
+import { systemAccountId } from '../../../chat/context/system-ids.js';
 import type { Message } from '../../../chat/context/types.js';
 import { urgentIn } from '../../../chat/message-log/message-content.js';
 import { toMessage } from '../../../chat/message-log/to-message.js';
@@ -8,6 +9,7 @@ import { tables } from '../../../chat/tables/tables.js';
 import type { TimelineRecord } from '../../../chat/tables/timeline-records.js';
 import { nextStepTime, ownersStep } from '../../../chat/tables/urgent-tables.js';
 import type { Reach } from '../../../chat/tables/urgent-tables.js';
+import { isBot } from '../../../model/bots.js';
 import { isContactKind } from '../../../model/content/urgent-timeline.js';
 import type { UrgentTarget } from '../../../model/content/urgent.js';
 import { permalink } from '../../../model/permalink.js';
@@ -60,6 +62,7 @@ export class MessagePages implements PageSource {
         const page = pages()[0];
         return {
           type: 'message',
+          isAlert: isBot(message.sender) || message.senderId === systemAccountId,
           sender: await senderName(profiles, message),
           group: await groupTitle(context.store, message.conversationId),
           said: pushContent(message, true, names),

@@ -28,11 +28,29 @@ it('only owners see and change integrations', async () => {
   for (const attempt of [
     async () => chat.integrations.list(ben, id),
     async () => chat.integrations.create(ben, { conversationId: id, name: 'other' }),
-    ...(['update', 'replaceUrl', 'delete', 'preview', 'example'] as const).map(
+    ...(['update', 'replaceUrl', 'delete', 'preview', 'example', 'test'] as const).map(
       (name) => async () => chat.integrations[name](ben, target),
     ),
   ])
     await expect(attempt()).rejects.toMatchObject({ code: 'PERMISSION_DENIED' });
+});
+
+it('a test alert pages like a real one, ends by itself, and is no request from the tool', async () => {
+  const { chat, ann, target, setRules, states, texts, pass } = await startIntegrationWorld();
+  await chat.integrations.test(ann, target);
+  expect([await states(), await texts()]).toEqual([
+    ['open'],
+    [expect.stringContaining('ann sent this test')],
+  ]);
+  expect((await chat.integrations.list(ann))[0]?.lastAccepted).toBeUndefined();
+  await pass(11 * minute);
+  expect(await states()).toEqual(['resolved']);
+
+  // It doesn't wake anyone an hour after its sender has left.
+  await setRules([rule({ severities: ['critical'], action: 'waitForRecovery', waitSeconds: 3_600 })]);
+  await chat.integrations.test(ann, target);
+  await pass(2 * hour);
+  expect([await states(), (await texts()).length]).toEqual([['resolved'], 2]);
 });
 
 it('the first matching rule decides, and an alert without a match pages', async () => {

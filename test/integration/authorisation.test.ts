@@ -254,6 +254,7 @@ const rules: Record<string, Rule> = {
   'holdfast.v1.IntegrationService.DeleteIntegration': aboutMonitors('OK'),
   'holdfast.v1.IntegrationService.PreviewAlertRules': aboutMonitors('NotFound INTEGRATION_NOT_FOUND'),
   'holdfast.v1.IntegrationService.GetJsonExample': aboutMonitors('NotFound INTEGRATION_NOT_FOUND'),
+  'holdfast.v1.IntegrationService.TestIntegration': aboutMonitors('NotFound INTEGRATION_NOT_FOUND'),
   'holdfast.v1.BreakGlassService.ListBreakGlass': { may: staff },
   'holdfast.v1.BreakGlassService.SetBreakGlass': { may: staff, request: () => ({ username: 'ann' }) },
   'holdfast.v1.BreakGlassService.TestPasskey': { may: loggedInBut('PermissionDenied PASSKEY_REFUSED') },

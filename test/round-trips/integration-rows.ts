@@ -18,4 +18,5 @@ export const integrationRows: readonly Row[] = [
   writes('deleteIntegration', [6, 6], integration),
   reads('previewAlertRules', integration),
   reads('getJsonExample', integration),
+  writes('testIntegration', [3, 3], integration),
 ];

@@ -104,6 +104,11 @@ export class IntegrationClient extends ServiceClient {
     return (await this.repeat(rpc.previewAlertRules, request, options)).alerts.map(decodeAlert);
   }
 
+  /** Fires an alert that pages like a real one, and returns the number of its message. Not idempotent. */
+  async test({ conversationId, id }: IntegrationTarget, options: RequestOptions = {}): Promise<number> {
+    return Number((await this.once(rpc.testIntegration, { conversationId, id }, options)).seq);
+  }
+
   /** The fields of the latest plain JSON request. */
   async getJsonExample(
     { conversationId, id }: IntegrationTarget,

@@ -121,6 +121,7 @@ it('refuses exactly these fields in an encrypted conversation', async () => {
     DeleteIntegration: ['id'],
     PreviewAlertRules: ['id', 'rules.rules.labels.name', 'rules.rules.labels.value', 'rules.timeZone'],
     GetJsonExample: ['id'],
+    TestIntegration: ['id'],
     UpdateHeartbeatMonitor: ['id', 'name', 'cron', 'timeZone'],
     ReplaceHeartbeatUrl: ['id', 'urlVersion'],
     DeleteHeartbeatMonitor: ['id'],

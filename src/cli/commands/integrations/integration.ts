@@ -63,6 +63,19 @@ export function addIntegrationCommands(program: Command): void {
   addRulesCommand(parent);
   addFieldsCommand(parent);
 
+  integrationCommand(parent, 'test')
+    .description('fire a test alert, which pages people like a real one')
+    .addHelpText('after', examples("holdfast integration test '#ops' prometheus"))
+    .action(
+      withIntegration(async ({ session, integrations, integration }) => {
+        const seq = await integrations.test(integration);
+        session.output.print(`Sent a test alert as message ${seq}. It ends after 10 minutes.`, {
+          conversation_id: integration.conversationId,
+          seq,
+        });
+      }),
+    );
+
   integrationCommand(parent, 'replace-url')
     .description('give an integration a new secret URL, and disable the old one')
     .addHelpText('after', examples("holdfast integration replace-url '#ops' prometheus"))

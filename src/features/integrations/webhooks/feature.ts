@@ -21,12 +21,13 @@ export const webhooksFeature = defineFeature({
   create(given) {
     const parts = { ...given, requestLog: new RequestLog(given) };
     const refusals = new Refusals(parts);
+    const webhooks = new Webhooks({ ...parts, refusals });
     given.alertTimers.onSweep(async (botId) => parts.requestLog.sweep(botId));
     return {
       services: {
-        integrations: new Integrations({ ...parts, auditLog: new BotAuditLog(parts) }),
+        integrations: new Integrations({ ...parts, webhooks, auditLog: new BotAuditLog(parts) }),
         refusals,
-        webhooks: new Webhooks({ ...parts, refusals }),
+        webhooks,
       },
     };
   },

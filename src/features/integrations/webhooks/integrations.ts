@@ -2,7 +2,7 @@ import type { Core } from '../../../chat/chat-host.js';
 import type { Caller } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { readOwnGroups } from '../../../chat/membership/own-groups.js';
-import { transactAs } from '../../../chat/people/account-lookup.js';
+import { callerProfile, transactAs } from '../../../chat/people/account-lookup.js';
 import { read, readRow, readRows } from '../../../chat/store-access/read-rows.js';
 import { requireSchema } from '../../../chat/store-access/schema.js';
 import { tables } from '../../../chat/tables/tables.js';
@@ -29,6 +29,8 @@ import { integrationTables } from './tables.js';
 import type { IntegrationRecord } from './tables.js';
 import { settingsOf } from './token-settings.js';
 import type { TokenSettings } from './token-settings.js';
+import type { Webhooks } from './webhooks.js';
+import { callerOf } from '../../../chat/auth/sessions/session-views.js';
 import { authorize } from '../../../chat/membership/group-permissions.js';
 import { assertNotSilenced } from '../../../chat/people/restrictions.js';
 
@@ -36,6 +38,7 @@ type Dependencies = Pick<Core, 'context' | 'accesses'> & {
   readonly bots: Bots;
   readonly auditLog: BotAuditLog;
   readonly requestLog: RequestLog;
+  readonly webhooks: Webhooks;
 };
 
 /** `hasRow`: its settings are stored. */
@@ -178,6 +181,19 @@ export class Integrations {
     const stored = await readRow(context.store, requests.at(bot.accountId, settings.keyScope, 'example'));
     const [row] = await requestLog.readable(caller, target.conversationId, stored ? [stored] : []);
     return row ? { time: row.record.time, fields: row.record.alerts[0]?.labels ?? [] } : { fields: [] };
+  }
+
+  /** Returns the number of the test alert's message. */
+  async test(caller: Caller, target: IntegrationTarget): Promise<number> {
+    const { context, webhooks } = this.parts;
+    assertNotSilenced(caller);
+    const { bot, token, settings } = await this.require(caller, target);
+    const ids = { accountId: bot.accountId, sessionId: token.id };
+    const session = await readRow(context.store, tables.session.at(ids.accountId, ids.sessionId));
+    if (!session) throw new ChatError(integrationReasons.INTEGRATION_NOT_FOUND);
+    const { username } = (await callerProfile(context.store, caller.accountId)).record;
+    const sender = { ...callerOf(ids, session.record), homeId: target.conversationId };
+    return webhooks.test(sender, settings, username);
   }
 
   private async addToken(

@@ -72,6 +72,9 @@ export const integrationRoutes: Routes<{ readonly integrations: Integrations }> 
     const { time, fields } = await call.chat.integrations.example(caller, request);
     return { fields: [...fields], ...(time !== undefined && { time: timestampFromMs(time) }) };
   }),
+  unary(method.testIntegration, 'change', session, async (call, request, caller) => {
+    return { seq: BigInt(await call.chat.integrations.test(caller, request)) };
+  }),
 ];
 
 function rulesIn({ rules }: { readonly rules?: api.AlertRules | undefined }): AlertRules | undefined {

@@ -20,6 +20,7 @@ import { withoutPage } from './formats/alert-text.js';
 import type { IncomingPost, KeyedPost } from './formats/incoming-post.js';
 import { fieldsIn } from './formats/json-post.js';
 import { alertsIn, postIn } from './formats/read-post.js';
+import { testPost } from './formats/test-post.js';
 import type { Refusals } from './refusals.js';
 import type { RequestLog } from './request-log.js';
 import { judge } from './rules.js';
@@ -81,6 +82,14 @@ type Webhook = {
   readonly headSeq: number;
 };
 
+/** A request that has become the message `seq`. `fires`: it triggers an alert. */
+type Taken = {
+  readonly payload: unknown;
+  readonly seq: number;
+  readonly fires: boolean;
+  readonly plan: Plan;
+};
+
 /** Incoming webhooks and integrations (docs/api/webhooks.md). Methods take the caller of a bot's token, and throw PayloadError or ChatError. */
 export class Webhooks {
   constructor(private readonly parts: Dependencies) {}
@@ -119,6 +128,13 @@ export class Webhooks {
     await this.take(webhook, settings, { ...post, event }, { payload: undefined, pages: true });
   }
 
+  /** Fires a test alert from this person, and returns the number of its message. */
+  async test(caller: Caller, settings: TokenSettings, username: string): Promise<number> {
+    const post = testPost(this.newId(), username);
+    // On a token that pages only for events, it stands for such an event.
+    return this.take(await this.begin(caller), settings, post, { payload: undefined, pages: true });
+  }
+
   async inspect(caller: Caller, request: WebhookRequest): Promise<Inspection> {
     const settings = await readSettings(this.parts.context.store, caller);
     // The method that takes the request reports what is wrong with it.
@@ -152,7 +168,7 @@ export class Webhooks {
   ): Promise<number> {
     const { context, alerts, botGuard, requestLog } = this.parts;
     const { caller, groupId } = webhook;
-    const { event, format, isMinor, sns } = post;
+    const { event, sns } = post;
     const { pages, requestId: given = '' } = request;
     const requestId = given || (post.requestId ?? '');
     const thread = (request.thread ?? 0) || (post.thread ?? 0);
@@ -178,21 +194,30 @@ export class Webhooks {
     // A request that may page looks up earlier messages first, and must not wait for their bucket.
     const seq = await (mayPage && context.prioritize ? context.prioritize(work) : work());
     if (settings.paging === 'recognized' && !isAlert) await this.warnOnce(sender);
-    if ((isAlert || settings.paging !== 'events') && requestLog.hasRoom(settings.keyScope)) {
-      const shown = groupId === caller.homeId && {
-        seq,
-        isMinor,
-        alerts: fires ? (post.maskedAlerts ?? alertsIn(post)) : [],
-      };
-      const example = format === 'JSON' || !isFromTool(post) ? fieldsIn(request.payload) : [];
-      const isDenied =
-        typeof plan.page === 'number' && (await readPolicy(context.store, groupId)).senders === 'nobody';
-      const denial = isDenied && {
-        problem: "It was posted without a page, because this channel doesn't allow urgent messages.",
-      };
-      await requestLog.add(caller, settings.keyScope, { format, example, ...shown, ...denial });
-    }
+    if ((isAlert || settings.paging !== 'events') && post.testDuration === undefined)
+      await this.log(webhook, settings, post, { payload: request.payload, seq, fires, plan });
     return seq;
+  }
+
+  /** Records an accepted request for the integration's status, preview and example. */
+  private async log(
+    { caller, groupId }: Webhook,
+    { keyScope }: TokenSettings,
+    post: IncomingPost,
+    { payload, seq, fires, plan }: Taken,
+  ): Promise<void> {
+    const { context, requestLog } = this.parts;
+    if (!requestLog.hasRoom(keyScope)) return;
+    const { format, isMinor } = post;
+    const alerts = fires ? (post.maskedAlerts ?? alertsIn(post)) : [];
+    const shown = groupId === caller.homeId && { seq, isMinor, alerts };
+    const example = format === 'JSON' || !isFromTool(post) ? fieldsIn(payload) : [];
+    const isDenied =
+      typeof plan.page === 'number' && (await readPolicy(context.store, groupId)).senders === 'nobody';
+    const denial = isDenied && {
+      problem: "It was posted without a page, because this channel doesn't allow urgent messages.",
+    };
+    await requestLog.add(caller, keyScope, { format, example, ...shown, ...denial });
   }
 
   /** Posts an ordinary message that no later request concerns. */
@@ -277,7 +302,8 @@ function planFor(
 ): Pick<Report, 'plan' | 'text'> {
   const isMinor = post.isMinor === true && !settings.pagesAll;
   const { rule, pageTime, ...verdict } = judge(settings.rules, alertsIn(post), now, pages && !isMinor);
-  const resolveTime = verdict.resolveTime === Infinity ? undefined : verdict.resolveTime;
+  const end = Math.min(verdict.resolveTime, now + (post.testDuration ?? Infinity));
+  const resolveTime = end === Infinity ? undefined : end;
   if (pageTime < Infinity)
     return { plan: { page: pageTime > now ? pageTime : 0, resolveTime }, text: post.text };
   if (rule > 0)

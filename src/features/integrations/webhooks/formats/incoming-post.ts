@@ -18,6 +18,8 @@ export type IncomingPost = {
   readonly isComment?: boolean;
   /** Unless a rule matches, it pages only on an integration. */
   readonly isMinor?: boolean;
+  /** Only for a test alert, which no tool will resolve: milliseconds after which it ends. */
+  readonly testDuration?: number;
   /** Number of the message in whose thread it belongs. */
   readonly thread?: number;
   /** The sender's own ID of the request, which its retries repeat. */

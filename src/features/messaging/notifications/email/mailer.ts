@@ -1,17 +1,15 @@
 import type { ChatContext } from '../../../../chat/context/chat-context.js';
 import { ChatError } from '../../../../chat/errors/chat-error.js';
 import { readSnapshot } from '../../../../chat/store-access/read-rows.js';
+import { RowFollower } from '../../../../chat/tasks/row-follower.js';
 import type { Background } from '../../../../chat/tasks/background.js';
 import { loginOf } from '../../../../model/content/mail-server.js';
 import type { MailServer } from '../../../../model/content/mail-server.js';
-import { Job } from '../../../../platform/jobs/job.js';
-import { backOffDelay } from '../../../../platform/retry/back-off.js';
-import type { ChangeBatch } from '../../../../storage/kv/store.js';
 import type { Email, MailLogin, MailOptions, MailOutcome, MailService } from './mail-service.js';
 import { mailTables } from './mail-tables.js';
 import { mailReasons } from './reasons.js';
 
-const retryDelays = { first: 500, longest: 30_000 };
+const places = [mailTables.server.at(), mailTables.serverPassword.at()] as const;
 
 export type MailerOptions = {
   /** The mail server of the configuration file, which wins over the stored one. Default: none. */
@@ -20,6 +18,11 @@ export type MailerOptions = {
   readonly openMailServer?: (login: MailLogin) => MailService;
   /** The addresses of the page, for links. Default: none. */
   readonly pages?: () => readonly string[];
+};
+
+type Rows = {
+  readonly server: MailServer | undefined;
+  readonly secret: { readonly login: string; readonly password: string } | undefined;
 };
 
 /** `service`: undefined while the password is missing. */
@@ -33,23 +36,22 @@ type Stored = {
 export class Mailer implements MailService, Background {
   readonly ignoresMessages = true;
   private stored: Stored | undefined;
-  /** The store's revision that `stored` is from. */
-  private revision = 0;
-  private readonly job: Job;
+  private readonly follower: RowFollower<Rows>;
 
   constructor(
-    private readonly context: Pick<ChatContext, 'store' | 'logger' | 'jobObserver'>,
+    context: Pick<ChatContext, 'store' | 'logger' | 'jobObserver'>,
     private readonly options: MailerOptions,
   ) {
-    this.job = new Job({
+    const read = async () => {
+      const { rows, revision } = await readSnapshot(context.store, places);
+      return { rows: { server: rows[0]?.record, secret: rows[1]?.record }, revision };
+    };
+    this.follower = new RowFollower<Rows>(context, {
       name: 'mail_server',
-      observer: context.jobObserver,
-      interval: (failures) => (failures === 0 ? Infinity : backOffDelay(failures - 1, retryDelays)),
-      run: async () => this.refresh(),
-      onError: (err, failures) => {
-        // An election makes a few attempts fail.
-        if (failures === 5) context.logger.warn({ err }, "could not read the workspace's mail server");
-      },
+      subject: "the workspace's mail server",
+      table: mailTables.server,
+      read: options.openMailServer && !this.isInFile ? read : undefined,
+      use: (rows) => this.use(rows),
     });
   }
 
@@ -75,21 +77,15 @@ export class Mailer implements MailService, Background {
     return this.options.mail?.service.digestsPerMinute;
   }
 
-  /** Waits for the settings, so that the first page after a restart doesn't skip its emails. */
   async start(): Promise<void> {
-    this.job.start();
-    await this.refresh();
+    await this.follower.start();
   }
 
-  readonly take = (batch: ChangeBatch | undefined): void => {
-    // A store that was restored can have a lower revision.
-    if (!batch) this.revision = 0;
-    if (!batch || batch.changes.some(({ key }) => mailTables.server.has(key))) this.job.wake();
-  };
+  readonly take: NonNullable<Background['take']> = (batch) => this.follower.take(batch);
 
   /** Like `isAvailable`, but also knows of a change that was just made through another node. */
   async check(): Promise<boolean> {
-    await this.refresh();
+    await this.follower.refresh();
     return this.isAvailable;
   }
 
@@ -124,20 +120,12 @@ export class Mailer implements MailService, Background {
   }
 
   close(): void {
-    void this.job.close();
-    this.revision = Infinity;
+    this.follower.close();
     this.options.mail?.service.close();
     this.stored?.service?.close();
   }
 
-  private async refresh(): Promise<void> {
-    const { openMailServer } = this.options;
-    if (this.isInFile || !openMailServer) return;
-    const places = [mailTables.server.at(), mailTables.serverPassword.at()] as const;
-    const { rows, revision } = await readSnapshot(this.context.store, places);
-    if (revision < this.revision) return;
-    this.revision = revision;
-    const [server, secret] = [rows[0]?.record, rows[1]?.record];
+  private use({ server, secret }: Rows): void {
     const before = this.stored;
     if (server) {
       const { host, port, tls, from } = server;
@@ -146,7 +134,11 @@ export class Mailer implements MailService, Background {
       const login = { host, port, tls, from, user, password };
       const isSame = JSON.stringify(login) === JSON.stringify(before?.login);
       const isComplete = user === undefined || password !== undefined;
-      const service = isSame ? before?.service : isComplete ? openMailServer(login) : undefined;
+      const service = isSame
+        ? before?.service
+        : isComplete
+          ? this.options.openMailServer?.(login)
+          : undefined;
       this.stored = { server, login, service };
     } else this.stored = undefined;
     if (before?.service !== this.stored?.service) before?.service?.close();

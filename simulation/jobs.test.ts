@@ -6,7 +6,7 @@ import { stories } from './scenarios.js';
 /** These never write to the store. */
 const readers = `
   blob_copies blob_fetch blob_scrub invitation_health mail_server maintenance on_call_zones operator_contacts
-  paging_health scim_health search_index uptime writer_takeover
+  paging_health paging_providers scim_health search_index uptime writer_takeover
 `;
 /** The stories of jobs that a rehearsal can't see: they write only after a fault, or outside their own runs. */
 const unrehearsed = {

@@ -5,6 +5,14 @@ import type {
   PushoverSettings,
   TwilioSettings,
 } from '../adapters/phones/paging-settings.js';
+import {
+  accountSidPattern,
+  isExposed,
+  isProviderUrl,
+  senderPattern,
+  trimProviderUrl,
+  usualProviderUrls,
+} from '../model/content/provider-setup.js';
 import type { ConfigFile } from './config-file.js';
 import { bare, filled, section, webAddress } from './config-values.js';
 import { findSecret } from './secret-file.js';
@@ -12,7 +20,7 @@ import { findSecret } from './secret-file.js';
 type Environment = Readonly<Record<string, string | undefined>>;
 
 const flag = bare(z.boolean({ error: 'must be true or false' }));
-const serviceUrl = filled.trim().refine((text) => /^https?:\/\/[^\s@?#]+$/.test(text) && URL.canParse(text), {
+const serviceUrl = filled.trim().refine(isProviderUrl, {
   error: 'must be an http or https URL without a password or query',
 });
 
@@ -32,22 +40,22 @@ const pushoverSchema = section(
   {
     token: filled.optional(),
     token_file: filled.optional(),
-    url: serviceUrl.default('https://api.pushover.net'),
+    url: serviceUrl.default(usualProviderUrls.pushover),
   },
   'must be {"token": "…"}',
 );
 
 const twilioSchema = section(
   {
-    account_sid: filled.trim().regex(/^AC[\da-f]{32}$/i, { error: 'must be "AC" and 32 hexadecimal digits' }),
+    account_sid: filled.trim().regex(accountSidPattern, { error: 'must be "AC" and 32 hexadecimal digits' }),
     auth_token: filled.optional(),
     auth_token_file: filled.optional(),
-    from: filled.trim().regex(/^\+[1-9]\d{4,14}$/, {
+    from: filled.trim().regex(senderPattern, {
       error: 'must be a phone number with its country code and no spaces, such as +15551234567',
     }),
     sms: flag.default(true),
     voice: flag.default(true),
-    url: serviceUrl.default('https://api.twilio.com'),
+    url: serviceUrl.default(usualProviderUrls.twilio),
   },
   'must be {"account_sid": "AC…", "auth_token": "…", "from": "+15551234567"}',
 );
@@ -113,10 +121,9 @@ class ProviderReader {
   ) {}
 
   url(text: string): string {
-    const { protocol, hostname } = new URL(text);
-    if (protocol === 'http:' && !this.insecure && !/^(localhost|127\.[\d.]+|\[::1\])$/.test(hostname))
+    if (isExposed(text) && !this.insecure)
       this.refuse('url', 'must use https, unless it is on this machine or "insecure" is true');
-    return text.replace(/\/+$/, '');
+    return trimProviderUrl(text);
   }
 
   secret(key: string, written: string | undefined, path: string | undefined): string | undefined {

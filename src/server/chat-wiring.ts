@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { WebLinkReader } from '../adapters/link-previews/web-link-reader.js';
 import { OidcProvider } from '../adapters/oidc/oidc-provider.js';
+import { serviceOf } from '../adapters/outbound-http/ways.js';
 import { HookPost } from '../adapters/outgoing-hooks/hook-post.js';
 import { Phones } from '../adapters/phones/phones.js';
 import { FilePictures } from '../adapters/pictures/file-pictures.js';
@@ -64,7 +65,7 @@ export type ChatParts = ServerParts & {
 /** Creates the chat with the adapters that the configuration asks for. */
 export class ChatWiring {
   readonly providers: readonly OidcProvider[];
-  readonly paging: Phones | undefined;
+  readonly paging: Phones;
   private readonly hasher = new Argon2Hasher();
   private pictures: FilePictures | undefined;
   private webPictures: WebPictures | undefined;
@@ -76,8 +77,11 @@ export class ChatWiring {
 
   constructor(private readonly parts: ChatParts) {
     const { config, logger, backend } = parts;
-    this.paging =
-      config.paging && new Phones(config.paging, parts.addresses, backend.cluster.detours?.detour);
+    const { detours } = backend.cluster;
+    this.paging = new Phones(config.paging, parts.addresses, {
+      detour: detours?.detour,
+      allow: (url) => detours?.relay.allow(serviceOf(url)),
+    });
     this.providers = (config.signIn?.providers ?? []).map(
       (one) => new OidcProvider(one, logger, backend.cluster.clock.now),
     );

@@ -85,6 +85,9 @@ it("offers only administration, teams, imports, the operators' services and the 
       (name) => `EmailInvitationService.${name}`,
     ),
     ...['GetPaging', 'UpdatePaging'].map((name) => `ContactService.${name}`),
+    ...['ListPagingProviders', 'SetPagingProvider', 'RemovePagingProvider'].map(
+      (name) => `PagingProviderService.${name}`,
+    ),
     ...['ListBreakGlass', 'SetBreakGlass'].map((name) => `BreakGlassService.${name}`),
     ...['CreateScimToken', 'GetScimStatus', 'MatchScimUser', 'RevokeScimToken'].map(
       (name) => `ScimService.${name}`,

@@ -43,7 +43,7 @@ export class HoldfastServer implements RouteServer, WebContext {
   readonly scheduledBackups: ScheduledBackups;
   readonly backupCommand: string | undefined;
   readonly configuredSecrets: ConfiguredSecrets;
-  readonly pagingReceiver: CallbackReceiver | undefined;
+  readonly pagingReceiver: CallbackReceiver;
   readonly requestTimeout: number | undefined;
   private readonly log: RequestLog;
   private readonly data: ServedStore;
@@ -73,7 +73,7 @@ export class HoldfastServer implements RouteServer, WebContext {
     this.scheduledBackups = running.backups;
     this.backupCommand = parts.backupCommand;
     this.configuredSecrets = configuredSecrets(config);
-    this.pagingReceiver = running.wiring.paging?.receiver;
+    this.pagingReceiver = running.wiring.paging.receiver;
     this.requestTimeout = backend.requestTimeout;
     const ports = new Ports({ ...parts, server: this, log, files: webFiles, address });
     this.ports = ports;

@@ -7,6 +7,7 @@ import type { DescMethod, DescService } from '@bufbuild/protobuf';
 import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { pino } from 'pino';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
+import { PagingProvider } from '../../src/api/holdfast/v1/paging_provider_pb.js';
 import type { ExchangeResponse } from '../../src/api/holdfast/v1/stream_pb.js';
 import type { ServiceRole } from '../../src/chat/context/types.js';
 import { ChatError, knownReasons } from '../../src/chat/errors/chat-error.js';
@@ -535,6 +536,15 @@ const rules: Record<string, Rule> = {
     may: { ...staff, member: 'InvalidArgument MAIL_HOST_INVALID' },
   },
   'holdfast.v1.MailServerService.RemoveMailServer': { may: staff },
+  'holdfast.v1.PagingProviderService.ListPagingProviders': { may: staff },
+  'holdfast.v1.PagingProviderService.SetPagingProvider': {
+    may: { ...staff, member: 'InvalidArgument PAGING_URL_INVALID' },
+    request: () => ({ provider: PagingProvider.NTFY }),
+  },
+  'holdfast.v1.PagingProviderService.RemovePagingProvider': {
+    may: staff,
+    request: () => ({ provider: PagingProvider.NTFY }),
+  },
   'holdfast.v1.PasswordResetService.GetPasswordReset': { may: everybody },
   'holdfast.v1.PasswordResetService.SetPasswordReset': { may: staff, request: () => ({ enabled: true }) },
   'holdfast.v1.PasswordResetService.RequestPasswordReset': {
@@ -1304,6 +1314,7 @@ function expectedFor(who: Standing, name: string, may: Record<Who, string>): str
   if (who === 'administrator' && name === 'BreakGlassService.SetBreakGlass') return 'SERVICE_OWNERS_ONLY';
   if (who === 'administrator' && /^ScimService\.(?!Get)/.test(name)) return 'SERVICE_OWNERS_ONLY';
   if (who === 'administrator' && /^MailServerService\.(?!Get)/.test(name)) return 'SERVICE_OWNERS_ONLY';
+  if (who === 'administrator' && /^PagingProviderService\.(?!List)/.test(name)) return 'SERVICE_OWNERS_ONLY';
   if (may.other === staff.other) return isStaff ? '' : 'ADMINISTRATORS_ONLY';
   if (!refused[who]?.includes(name)) return '';
   return who === 'guest' ? 'MEMBERS_ONLY' : 'SILENCED';

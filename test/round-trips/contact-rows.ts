@@ -1,4 +1,5 @@
 import { ContactKind } from '../../src/api/holdfast/v1/contact_pb.js';
+import { PagingProvider } from '../../src/api/holdfast/v1/paging_provider_pb.js';
 import { providers } from './counted-node.js';
 import type { Fixture } from './fixture.js';
 import { reads, writes } from './row.js';
@@ -29,4 +30,10 @@ export const contactRows: readonly Row[] = [
   writes('removeContactMethod', [2, 2], add),
   reads('getPaging'),
   writes('updatePaging', [2, 2], () => ({ settings: { withText: true } })),
+  reads('listPagingProviders'),
+  writes('setPagingProvider', [2, 2], () => ({
+    provider: PagingProvider.NTFY,
+    settings: { url: 'http://127.0.0.1' },
+  })),
+  reads('removePagingProvider', () => ({ provider: PagingProvider.PUSHOVER })),
 ];

@@ -21,6 +21,7 @@ import type { FolderService } from '../../src/api/holdfast/v1/folder_pb.js';
 import type { ImportJobService } from '../../src/api/holdfast/v1/import_job_pb.js';
 import type { ImportService } from '../../src/api/holdfast/v1/import_pb.js';
 import type { MailServerService } from '../../src/api/holdfast/v1/mail_server_pb.js';
+import type { PagingProviderService } from '../../src/api/holdfast/v1/paging_provider_pb.js';
 import type { PasswordResetService } from '../../src/api/holdfast/v1/password_reset_pb.js';
 import type { MailService } from '../../src/api/holdfast/v1/mail_pb.js';
 import type { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
@@ -71,6 +72,7 @@ type Methods = typeof AccountService.method &
   typeof ImportService.method &
   typeof MailService.method &
   typeof MailServerService.method &
+  typeof PagingProviderService.method &
   typeof PasswordResetService.method &
   typeof MessageService.method &
   typeof IntegrationService.method &

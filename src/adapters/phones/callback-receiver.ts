@@ -14,8 +14,7 @@ export type CallbackRequest = { readonly target: string; readonly body: string; 
 
 export type CallbackResponse = { readonly status: number; readonly text: string; readonly isXml?: boolean };
 
-type Dependencies = {
-  readonly origins: CallbackOrigins;
+type Providers = {
   readonly pushover: Pushover | undefined;
   readonly twilio: TwilioSettings | undefined;
 };
@@ -27,7 +26,11 @@ const expired = { status: 410, text: 'the link is wrong or has expired' };
 
 /** Verifies the callbacks of phones and providers, and passes them to the feature. */
 export class CallbackReceiver {
-  constructor(private readonly dependencies: Dependencies) {}
+  /** `providers`: asked for each callback, because owners can change them. */
+  constructor(
+    private readonly origins: CallbackOrigins,
+    private readonly providers: () => Providers,
+  ) {}
 
   /** Throws what `feature` throws. */
   async receive(request: CallbackRequest, feature: PagingCallbacks): Promise<CallbackResponse> {
@@ -55,7 +58,7 @@ export class CallbackReceiver {
     receipt: string,
     feature: PagingCallbacks,
   ): Promise<CallbackResponse> {
-    const { pushover } = this.dependencies;
+    const { pushover } = this.providers();
     if (!pushover) return notFound;
     if (!receiptPattern.test(receipt)) return malformed;
     // Pushover blocks an address that sends many invalid requests, so strangers must not be able to cause any.
@@ -72,9 +75,9 @@ export class CallbackReceiver {
     form: URLSearchParams,
     handle: (origin: string) => Promise<CallbackResponse>,
   ): Promise<CallbackResponse> {
-    const { twilio, origins } = this.dependencies;
+    const { twilio } = this.providers();
     if (!twilio) return notFound;
-    const origin = signedOrigin(twilio.authToken, origins.all, { target, form, signature });
+    const origin = signedOrigin(twilio.authToken, this.origins.all, { target, form, signature });
     if (origin !== undefined && form.get('AccountSid') === twilio.accountSid) return handle(origin);
     // Twilio's console shows this text.
     return { status: 403, text: 'the signature is wrong. Check auth_token, account_sid and the public URL.' };

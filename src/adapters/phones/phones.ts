@@ -1,48 +1,85 @@
+import { isDeepStrictEqual } from 'node:util';
 import type {
   ContactKind,
   OutgoingPage,
   PageState,
   PagingProviders,
+  ProviderLogin,
   SendResult,
 } from '../../features/paging/contact-methods/paging-providers.js';
+import { providerNames } from '../../model/content/provider-setup.js';
+import type { ProviderName } from '../../model/content/provider-setup.js';
+import { contactKinds } from '../../model/content/urgent-timeline.js';
 import type { Detour } from '../outbound-http/dial.js';
 import { CallbackOrigins } from './callback-origins.js';
 import type { WorkspaceAddresses } from './callback-origins.js';
 import { CallbackReceiver } from './callback-receiver.js';
 import { Ntfy } from './ntfy.js';
+import { noPaging, withStored } from './paging-settings.js';
 import type { PagingSettings } from './paging-settings.js';
 import type { Provider } from './provider.js';
 import { Pushover } from './pushover.js';
 import { Twilio } from './twilio.js';
 
-/** The configured providers of one node. */
+type Network = {
+  readonly detour?: Detour | undefined;
+  /** Gets the URL of each stored provider that is used. */
+  readonly allow?: (url: string) => void;
+};
+
+/** The providers of one node: those of its configuration file, and the stored ones. */
 export class Phones implements PagingProviders {
-  readonly kinds: readonly ContactKind[];
-  readonly phoneNumber: string | undefined;
-  readonly ntfyUrl: string | undefined;
+  readonly inFile: readonly ProviderName[];
   readonly receiver: CallbackReceiver;
-  private readonly providers = new Map<ContactKind, Provider>();
+  private readonly file: PagingSettings;
   private readonly origins: CallbackOrigins;
-  private readonly pushover: Pushover | undefined;
+  private readonly providers = new Map<ContactKind, Provider>();
+  private settings = noPaging;
+  private pushover: Pushover | undefined;
 
   constructor(
-    private readonly settings: PagingSettings,
+    file: PagingSettings | undefined,
     addresses: () => WorkspaceAddresses,
-    detour?: Detour,
+    private readonly network: Network = {},
   ) {
-    const { ntfy, twilio } = settings;
-    const pushover = settings.pushover && new Pushover({ ...settings.pushover, detour });
-    if (ntfy) this.providers.set('ntfy', new Ntfy({ ...ntfy, detour }));
-    if (pushover) this.providers.set('pushover', pushover);
-    for (const kind of ['sms', 'voice'] as const)
-      if (twilio?.[kind]) this.providers.set(kind, new Twilio({ ...twilio, detour }, kind));
-    this.pushover = pushover;
-    this.kinds = [...this.providers.keys()];
-    this.phoneNumber = twilio?.from;
-    this.ntfyUrl = ntfy?.url;
-    this.origins = new CallbackOrigins(settings, addresses);
-    this.receiver = new CallbackReceiver({ origins: this.origins, pushover, twilio });
+    this.file = file ?? noPaging;
+    this.inFile = providerNames.filter((name) => file?.[name]);
+    this.origins = new CallbackOrigins(this.file, addresses);
+    this.receiver = new CallbackReceiver(this.origins, () => ({
+      pushover: this.pushover,
+      twilio: this.settings.twilio,
+    }));
+    this.use([]);
   }
+
+  get kinds(): readonly ContactKind[] {
+    return contactKinds.filter((kind) => this.providers.has(kind));
+  }
+
+  get phoneNumber(): string | undefined {
+    return this.settings.twilio?.from;
+  }
+
+  get ntfyUrl(): string | undefined {
+    return this.settings.ntfy?.url;
+  }
+
+  /** Keeps a provider whose settings stay the same, because it counts and queues its requests. */
+  readonly use = (stored: readonly ProviderLogin[]): void => {
+    const { detour, allow } = this.network;
+    const before = this.settings;
+    this.settings = withStored(this.file, stored);
+    for (const { url } of stored) allow?.(url);
+    const { ntfy, pushover, twilio } = this.settings;
+    if (!isDeepStrictEqual(ntfy, before.ntfy)) this.offer('ntfy', ntfy && new Ntfy({ ...ntfy, detour }));
+    if (!isDeepStrictEqual(pushover, before.pushover)) {
+      this.pushover = pushover && new Pushover({ ...pushover, detour });
+      this.offer('pushover', this.pushover);
+    }
+    if (!isDeepStrictEqual(twilio, before.twilio))
+      for (const kind of ['sms', 'voice'] as const)
+        this.offer(kind, twilio?.[kind] ? new Twilio({ ...twilio, detour }, kind) : undefined);
+  };
 
   callsBack(kind: ContactKind): boolean {
     return this.originsFor(kind).length > 0;
@@ -64,6 +101,11 @@ export class Phones implements PagingProviders {
 
   async state(kind: ContactKind, reference: string, signal: AbortSignal): Promise<PageState | undefined> {
     return this.providers.get(kind)?.state?.(reference, signal);
+  }
+
+  private offer(kind: ContactKind, provider: Provider | undefined): void {
+    if (provider) this.providers.set(kind, provider);
+    else this.providers.delete(kind);
   }
 
   private originsFor(kind: ContactKind): string[] {

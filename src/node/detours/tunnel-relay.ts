@@ -31,7 +31,7 @@ export class TunnelRelay {
     };
   }
 
-  /** For the mail server, which an owner can change while the node runs. */
+  /** For the mail server and the paging providers, which an owner can change while the node runs. */
   allow({ host, port, isMail = false }: Destination): void {
     this.configured.set(`${host} ${port}`, isMail);
   }

@@ -18,6 +18,7 @@ import { writeBackup } from '../../data/backup/write-backup.js';
 import { IdempotentWriter } from '../../data/store-io/idempotent-writer.js';
 import { copyRewind } from '../../data/store-io/record-rewind.js';
 import { mailTables } from '../../features/messaging/notifications/email/mail-tables.js';
+import { contactTables } from '../../features/paging/contact-methods/tables.js';
 import { signInTables } from '../../features/identity/single-sign-on/tables.js';
 import { FolderError } from '../../platform/folder/folder-error.js';
 import { giveToOwner } from '../../platform/folder/give-to-owner.js';
@@ -244,7 +245,7 @@ async function archiveData(serverData: string): Promise<void> {
   await syncFolder(serverData);
 }
 
-/** No backup has these. Without them, remembered devices, signed links, email, HTTPS and logins through providers would end. */
+/** No backup has these. Without them, remembered devices, signed links, email, paging, HTTPS and logins through providers would end. */
 async function copyOwnRecords(folder: string, store: Store): Promise<void> {
   const moment = await LmdbMoment.open(folder);
   try {
@@ -253,6 +254,7 @@ async function copyOwnRecords(folder: string, store: Store): Promise<void> {
       tables.signingKey.range(),
       { key: signInTables.sealSecret.key() },
       { key: mailTables.serverPassword.key() },
+      contactTables.providerSecret.range(),
       acmeTables.account.range(),
       acmeTables.certificate.range(),
     ]);

@@ -2,12 +2,22 @@ import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 import type { Contacts } from '../../features/paging/operator-contacts/operator-contacts.js';
+import { providerNames } from '../../model/content/provider-setup.js';
 import { contactKinds } from '../../model/content/urgent-timeline.js';
 import { replaceFile } from '../../platform/folder/replace-file.js';
 
 const bytes = z.base64url().transform((text) => Buffer.from(text, 'base64url'));
 const device = z.object({ sessionId: z.string(), endpoint: z.url(), key: bytes, secret: bytes });
 const method = z.object({ id: z.string(), kind: z.enum(contactKinds), address: z.string() });
+const provider = z.object({
+  provider: z.enum(providerNames),
+  url: z.string(),
+  account: z.string(),
+  sender: z.string(),
+  sms: z.boolean(),
+  voice: z.boolean(),
+  secret: z.string(),
+});
 const schema = z.object({
   version: z.literal(1),
   operators: z.array(
@@ -29,6 +39,7 @@ const schema = z.object({
       password: z.string().optional(),
     })
     .optional(),
+  providers: z.array(provider).optional(),
 });
 
 /**
@@ -87,7 +98,7 @@ export class ContactFile {
   }
 }
 
-function encode({ operators, pushKeys, mailServer }: Contacts): string {
+function encode({ operators, pushKeys, mailServer, providers = [] }: Contacts): string {
   const text = (value: Uint8Array): string => Buffer.from(value).toString('base64url');
   const content: z.input<typeof schema> = {
     version: 1,
@@ -99,6 +110,7 @@ function encode({ operators, pushKeys, mailServer }: Contacts): string {
     })),
     pushKeys: pushKeys && { publicKey: text(pushKeys.publicKey), privateKey: text(pushKeys.privateKey) },
     mailServer,
+    providers: providers.length > 0 ? [...providers] : undefined,
   };
   return `${JSON.stringify(content)}\n`;
 }

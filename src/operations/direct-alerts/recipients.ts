@@ -46,7 +46,7 @@ export class Recipients {
   webhookProblem: string | undefined;
   private mail: { readonly settings: string; readonly service: SmtpMail } | undefined;
   private readonly push: WebPush | undefined;
-  private readonly paging: Phones | undefined;
+  private readonly paging: Phones;
   private readonly closing = new AbortController();
 
   constructor(
@@ -58,11 +58,12 @@ export class Recipients {
     const elapsed = (): number => performance.now();
     this.push =
       push && new WebPush({ allowed: push.allowed, poster: new PushPost(push, now), elapsed, logger });
-    this.paging = config.paging && new Phones(config.paging, () => ({ url: undefined, webServers: [] }));
+    this.paging = new Phones(config.paging, () => ({ url: undefined, webServers: [] }));
   }
 
-  of({ operators, pushKeys, mailServer }: Contacts): Recipient[] {
+  of({ operators, pushKeys, mailServer, providers = [] }: Contacts): Recipient[] {
     const { push, paging } = this;
+    paging.use(providers);
     const { signal } = this.closing;
     const mail = this.mailThrough(this.config.mail ?? mailServer);
     const { alertWebhook } = this.config;
@@ -73,7 +74,7 @@ export class Recipients {
       if (mail && email !== undefined)
         recipients.push({ id: `email ${accountId}`, send: async (alert) => sendEmail(mail, email, alert) });
       for (const method of methods)
-        if (paging?.kinds.includes(method.kind))
+        if (paging.kinds.includes(method.kind))
           recipients.push({
             id: `${method.kind} ${accountId} ${method.id}`,
             send: async (alert) => sendPage(paging, method, alert, signal),

@@ -12,7 +12,7 @@ const kinds: Readonly<Record<Exclude<ProviderState, 'ready'>, Kind>> = {
     ...{ id: 'PAGING_REJECTED', severity: 'warning' },
     message: (list) =>
       `Pages by ${list} are failing, because the provider rejects the credentials or the account.`,
-    remedy: `Run "holdfast admin paging" to see the error, then fix the configuration or the account (docs/admin/paging.md). ${retest}`,
+    remedy: `Run "holdfast admin paging" to see the error, then fix the provider's settings or the account (docs/admin/paging.md). ${retest}`,
   },
   failing: {
     ...{ id: 'PAGING_FAILING', severity: 'warning' },
@@ -23,7 +23,7 @@ const kinds: Readonly<Record<Exclude<ProviderState, 'ready'>, Kind>> = {
     ...{ id: 'PAGING_NOT_CONFIGURED', severity: 'warning' },
     message: (list) => `Some people expect pages by ${list}, but the provider is not configured.`,
     remedy:
-      'Configure the provider on every node (docs/admin/paging.md), or ask people to remove those contact methods.',
+      'Ask an owner to set up the provider under Admin → Paging (docs/admin/paging.md), or ask people to remove those contact methods. After a restore, the provider needs its token or password again.',
   },
   limited: {
     ...{ id: 'PAGING_LIMIT_REACHED', severity: 'warning' },

@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { readRow } from '../../chat/store-access/read-rows.js';
 import { tables } from '../../chat/tables/tables.js';
 import { mailTables } from '../../features/messaging/notifications/email/mail-tables.js';
+import { contactTables } from '../../features/paging/contact-methods/tables.js';
 import { TokenCipher } from '../../features/identity/single-sign-on/oidc/token-cipher.js';
 import { MomentReader } from '../../data/store-io/moment-reader.js';
 import { signInTables } from '../../features/identity/single-sign-on/tables.js';
@@ -23,7 +24,8 @@ export async function carryOver(old: Moment, store: Store, incarnation: string):
   if (snapshots) await put(snapshots.key, tables.dailySnapshots.encode(snapshots.record));
   const password = await readRow(old, mailTables.serverPassword.at());
   if (password) await put(password.key, mailTables.serverPassword.encode(password.record));
-  for await (const { key, value } of reader.entries(acmeTables.certificate.range())) await put(key, value);
+  for (const table of [contactTables.providerSecret, acmeTables.certificate])
+    for await (const { key, value } of reader.entries(table.range())) await put(key, value);
 
   // A login through a provider ends once its refresh token cannot be read.
   const secret = await readRow(old, signInTables.sealSecret.at());

@@ -184,7 +184,7 @@ function printMethods({ output, options }: CliSession, { methods, kinds }: Conta
   if (options.json) for (const one of methods) output.print('', methodJson(one));
   else if (rows.length > 0) output.print(table(rows), {});
   else if (kinds.length > 0) output.note(`You have no contact methods. You can add: ${kinds.join(', ')}.`);
-  else output.note("Contact methods aren't set up on this server. Ask its operator to configure a provider.");
+  else output.note("Contact methods aren't set up on this server. Ask an owner to set up a provider.");
 }
 
 function methodJson({

@@ -21,6 +21,7 @@ import { contactReasons } from './reasons.js';
 import { randomDigits } from './reply-codes.js';
 import type { RungSenderDependencies } from './rung-sender.js';
 import { codeAllowances, sendAllowances, isPhone } from './send-limits.js';
+import type { StoredProviders } from './stored-providers.js';
 import { contactTables } from './tables.js';
 import type { ContactsRecord, StoredMethod } from './tables.js';
 
@@ -30,6 +31,7 @@ const codeLifetime = 3_600_000;
 type Dependencies = RungSenderDependencies & {
   readonly devicePush: DevicePush;
   readonly health: ProviderHealth;
+  readonly storedProviders: StoredProviders;
 };
 
 /** What people do with their own contact methods. Methods that take an id throw CONTACT_NOT_FOUND, except `remove`. */
@@ -37,7 +39,8 @@ export class ContactMethods {
   constructor(private readonly dependencies: Dependencies) {}
 
   async get({ accountId }: Caller): Promise<Contacts> {
-    const { context, providers, devicePush, health } = this.dependencies;
+    const { context, providers, devicePush, health, storedProviders } = this.dependencies;
+    await storedProviders.refresh();
     const { methods, withText, language } = await readContacts(context.store, accountId);
     const providerStates = await health.states();
     return {
@@ -61,7 +64,7 @@ export class ContactMethods {
     const { context, devicePush } = this.dependencies;
     const { accountId } = caller;
     const { kind, delaySeconds = 0 } = wish;
-    this.requireKind(kind);
+    await this.requireKind(kind);
     requireDelay(delaySeconds);
     const address = this.addressOf(wish);
     await requireSchema(context.store, contactTables.contacts.sinceSchema);
@@ -228,11 +231,12 @@ export class ContactMethods {
   private async recipient(accountId: string, id: string): Promise<Recipient> {
     const contacts = await readContacts(this.dependencies.context.store, accountId);
     const method = methodIn(contacts, id);
-    this.requireKind(method.kind);
+    await this.requireKind(method.kind);
     return { accountId, method, withText: contacts.withText, language: contacts.language };
   }
 
-  private requireKind(kind: ContactKind): void {
+  private async requireKind(kind: ContactKind): Promise<void> {
+    await this.dependencies.storedProviders.refresh();
     if (!this.dependencies.providers.kinds.includes(kind))
       throw new ChatError(contactReasons.CONTACT_KIND_OFF);
   }

@@ -13,9 +13,12 @@ import { NoticePages } from './notice-pages.js';
 import { PagingAdmin } from './paging-admin.js';
 import type { PagingProviders } from './paging-providers.js';
 import { ProviderHealth } from './provider-health.js';
+import { providerRoutes } from './provider-routes.js';
+import { ProviderStore } from './provider-store.js';
 import { contactRoutes } from './routes.js';
 import { contactSecrets } from './secrets.js';
 import { SendLimits } from './send-limits.js';
+import { StoredProviders } from './stored-providers.js';
 import { contactTables } from './tables.js';
 
 type ContactMethodsFeatureOptions = {
@@ -35,17 +38,18 @@ const noProviders: PagingProviders = {
 export const contactMethodsFeature = defineFeature({
   needs: [noticesFeature, notificationsFeature],
   tables: contactTables,
-  routes: contactRoutes,
+  routes: [...contactRoutes, ...providerRoutes],
   secrets: contactSecrets,
   auditActions: pagingActions,
   exportLines: [contactsField, pagingField],
   create(parts, { paging: providers = noProviders }: ContactMethodsFeatureOptions) {
     const { context, notices } = parts;
+    const storedProviders = new StoredProviders(context, providers);
     const health = new ProviderHealth({ context, providers, isMyTurn: parts.isMyTurn });
     const sender = new ContactSender({ context, providers, health, notices });
     const dependencies = {
       ...parts,
-      ...{ providers, sender, health },
+      ...{ providers, storedProviders, sender, health },
       limits: new SendLimits(context),
       tokens: new ContactTokens(context),
       rows: new LadderRows(context, sender),
@@ -57,11 +61,13 @@ export const contactMethodsFeature = defineFeature({
       services: {
         contactMethods,
         contactPager,
-        pagingAdmin: new PagingAdmin(parts, health),
+        pagingAdmin: new PagingAdmin(parts, health, storedProviders),
         pagingCallbacks: new ContactCallbacks(dependencies),
         providerHealth: health,
+        providerStore: new ProviderStore(dependencies),
+        storedProviders,
       },
-      jobs: [sender, contactPager, health],
+      jobs: [storedProviders.follower, sender, contactPager, health],
       hooks: { forgetAccount: async (accountId) => contactMethods.forget(accountId) },
     };
   },

@@ -10,6 +10,7 @@ import {
 import type { PagingStatus, PagingUpdate } from '../../../model/content/contact-methods.js';
 import type { ProviderHealth } from './provider-health.js';
 import { contactReasons } from './reasons.js';
+import type { StoredProviders } from './stored-providers.js';
 import { contactTables } from './tables.js';
 
 /** What admins see and change of paging. It shows no address. Both methods throw ADMINISTRATORS_ONLY. */
@@ -17,10 +18,12 @@ export class PagingAdmin {
   constructor(
     private readonly core: Pick<Core, 'context' | 'service'>,
     private readonly health: ProviderHealth,
+    private readonly storedProviders: StoredProviders,
   ) {}
 
   async get(actor: Actor): Promise<PagingStatus> {
     await requireAdministrator(this.core.context.store, actor);
+    await this.storedProviders.refresh();
     return this.health.status();
   }
 

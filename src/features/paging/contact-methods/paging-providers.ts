@@ -1,5 +1,6 @@
 // The port to the services that ring a phone. src/adapters/phones sends, and src/transport/http/phone-callbacks.ts
 // receives. Texts arrive here translated. A provider shortens a text that is too long for it.
+import type { ProviderName, ProviderSettings } from '../../../model/content/provider-setup.js';
 import type { ContactKind } from '../../../model/content/urgent-timeline.js';
 
 /** The address is an ntfy topic, a Pushover user key, or a phone number in E.164 form, such as +15551234567. */
@@ -56,14 +57,21 @@ export type PageState =
   | { readonly status: 'pending' | 'delivered' | 'unanswered' | 'acknowledged' }
   | PagingFailure;
 
+/** A provider that an owner has entered. `secret`: '' if it has none. */
+export type ProviderLogin = ProviderSettings & { readonly provider: ProviderName; readonly secret: string };
+
 /** No method throws, and each ends within about 10 seconds, or a minute if it waits behind many others. */
 export interface PagingProviders {
-  /** The kinds that are configured on this node. */
+  /** The providers in this node's configuration file, which win over stored ones. Default: none. */
+  readonly inFile?: readonly ProviderName[];
+  /** The kinds that this node offers. Owners can change providers while it runs, so callers ask each time. */
   readonly kinds: readonly ContactKind[];
   /** The number that an SMS or a call comes from, for people to save as a contact. */
   readonly phoneNumber?: string | undefined;
   /** The ntfy server, on which people subscribe to their topic. */
   readonly ntfyUrl?: string | undefined;
+  /** Replaces the stored providers. Does no I/O. Default: they are not used. */
+  readonly use?: (stored: readonly ProviderLogin[]) => void;
   /** False if acknowledgments and states of this kind can't reach the workspace. Then only `state` tells. */
   callsBack(kind: ContactKind): boolean;
   send(page: OutgoingPage, signal: AbortSignal): Promise<SendResult>;

@@ -3,7 +3,7 @@ import { defineReasons } from '../../../chat/errors/chat-error.js';
 export const contactReasons = defineReasons({
   CONTACT_KIND_OFF: [
     'FAILED_PRECONDITION',
-    "This kind of contact method isn't set up on this server. Ask the server operator to configure its provider.",
+    "This kind of contact method isn't set up on this server. Ask an owner to set up its provider.",
   ],
   CONTACT_NUMBER_INVALID: [
     'INVALID_ARGUMENT',
@@ -47,5 +47,33 @@ export const contactReasons = defineReasons({
   PAGING_LIMIT_INVALID: [
     'INVALID_ARGUMENT',
     "This limit isn't valid. Use at least 1, and up to 100 per person in 15 minutes, 500 per person in a day, or 100,000 for the workspace.",
+  ],
+  PAGING_PROVIDER_IN_FILE: [
+    'FAILED_PRECONDITION',
+    "This provider is set in the server's configuration file. Change it there.",
+  ],
+  PAGING_PROVIDER_INVALID: [
+    'INVALID_ARGUMENT',
+    'Choose ntfy, Pushover or Twilio. For Twilio, turn on SMS, calls or both.',
+  ],
+  PAGING_URL_INVALID: [
+    'INVALID_ARGUMENT',
+    "This URL isn't valid. Start with https:// or http://, and leave out any password or query.",
+  ],
+  PAGING_HTTPS_NEEDED: [
+    'INVALID_ARGUMENT',
+    'A token or password is only sent to another machine over HTTPS. Use an https:// URL.',
+  ],
+  PAGING_SECRET_NEEDED: [
+    'INVALID_ARGUMENT',
+    "Enter the token or password. A saved one isn't used for a different URL or account.",
+  ],
+  PAGING_LOGIN_INVALID: [
+    'INVALID_ARGUMENT',
+    'The token, username or password is too long or has an invalid character. Copy it again.',
+  ],
+  PAGING_SID_INVALID: [
+    'INVALID_ARGUMENT',
+    "This account SID isn't valid. It starts with AC and has 34 characters.",
   ],
 });

@@ -1,6 +1,8 @@
 import { amount } from '../../../platform/text/amount.js';
+import { keptByRotation } from '../../secrets/secret.js';
 import type { Secret } from '../../secrets/secret.js';
 import { readAllRecipients } from './contact-rows.js';
+import { contactTables } from './tables.js';
 
 export const contactSecrets: readonly Secret[] = [
   {
@@ -13,5 +15,13 @@ export const contactSecrets: readonly Secret[] = [
           `Kept ${amount(count, 'ntfy topic')}, because new topics would silently stop pages. A thief can read and acknowledge those pages. Have people remove their ntfy contact method and add it again.`,
       },
     },
+  },
+  {
+    id: 'paging_secrets',
+    rotation: keptByRotation(
+      contactTables.providerSecret,
+      (count) =>
+        `Kept the token or password of ${amount(count, 'paging provider')}. Replace each at its provider, then enter the new one under Admin → Paging.`,
+    ),
   },
 ];

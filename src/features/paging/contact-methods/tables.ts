@@ -4,6 +4,7 @@ import { defineRecord, kinds } from '../../../chat/tables/record.js';
 import { fieldsOf } from '../../../chat/tables/stored-content.js';
 import { defineTable } from '../../../chat/tables/table.js';
 import type { ContactTest, PagingSettings } from '../../../model/content/contact-methods.js';
+import type { ProviderName, ProviderSettings } from '../../../model/content/provider-setup.js';
 import { attemptStages, contactKinds, deliveryResults } from '../../../model/content/urgent-timeline.js';
 import type { AttemptLabel, ContactKind, DeliveryResult } from '../../../model/content/urgent-timeline.js';
 import type { ServerLanguage } from '../../../model/i18n/server-messages.js';
@@ -74,6 +75,12 @@ export type ProviderRecord = {
   readonly cause: string;
   readonly time: Time;
 };
+
+/** `needsSecret`: it was saved with one, so a restore leaves it incomplete. */
+export type SetupRecord = ProviderSettings & { readonly needsSecret: boolean };
+
+/** `login`: what `providerLoginOf` returned for the settings that the secret was entered for. */
+export type SecretRecord = { readonly login: string; readonly secret: string };
 
 /** Sends of the last day, as pairs of a time and a count. */
 export type UsageRecord = { readonly slots: readonly (readonly number[])[] };
@@ -186,6 +193,25 @@ export const contactTables = {
       time: number,
     }),
     sinceSchema: 7,
+    backup: false,
+  }),
+  providerSetup: defineTable({
+    key: keyIn.service<[provider: ProviderName]>('cmv'),
+    record: defineRecord<SetupRecord>('paging provider', 1, {
+      url: text,
+      account: text,
+      sender: text,
+      sms: flag,
+      voice: flag,
+      needsSecret: flag,
+    }),
+    sinceSchema: 8,
+  }),
+  providerSecret: defineTable({
+    key: keyIn.service<[provider: ProviderName]>('cmvs'),
+    record: defineRecord<SecretRecord>('secret of a paging provider', 1, { login: text, secret: text }),
+    sinceSchema: 8,
+    // It can spend the account's money, and sign acknowledgments.
     backup: false,
   }),
 };

@@ -4,10 +4,13 @@ import { readSuspensions } from '../../../chat/service/suspension.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { Background } from '../../../chat/tasks/background.js';
+import { providerKinds } from '../../../model/content/provider-setup.js';
 import { Job } from '../../../platform/jobs/job.js';
 import { backOffDelay } from '../../../platform/retry/back-off.js';
 import type { Change, ChangeBatch } from '../../../storage/kv/store.js';
 import { readContacts } from '../contact-methods/contact-rows.js';
+import type { ProviderLogin } from '../contact-methods/paging-providers.js';
+import type { StoredProviders } from '../contact-methods/stored-providers.js';
 import { contactTables } from '../contact-methods/tables.js';
 import type { StoredMethod } from '../contact-methods/tables.js';
 import type { MailLogin } from '../../messaging/notifications/email/mail-service.js';
@@ -39,11 +42,14 @@ export type Contacts = {
   readonly pushKeys?: PushKeyPair | undefined;
   /** The workspace's mail server. Undefined if the configuration has one, or if no one has an address. */
   readonly mailServer?: MailLogin | undefined;
+  /** The stored providers that these people's methods need, except for those that the configuration has. */
+  readonly providers?: readonly ProviderLogin[] | undefined;
 };
 
 type Dependencies = Pick<Core, 'context'> & {
   readonly devicePush: DevicePush;
   readonly mailer: Mailer;
+  readonly storedProviders: StoredProviders;
 };
 
 /** Reads how owners and admins can be reached, and passes that on whenever it may have changed. Runs on every node. */
@@ -94,7 +100,7 @@ export class OperatorContacts implements Background {
   }
 
   private async contactsOf(accountIds: readonly string[]): Promise<Contacts> {
-    const { context, devicePush, mailer } = this.dependencies;
+    const { context, devicePush, mailer, storedProviders } = this.dependencies;
     const operators: OperatorContact[] = [];
     const hasMail = await mailer.check();
     for (const accountId of accountIds) {
@@ -115,13 +121,22 @@ export class OperatorContacts implements Background {
     const hasDevices = operators.some(({ devices }) => devices.length > 0);
     const keys = hasDevices ? await readRow(context.store, pushTables.keys.at()) : undefined;
     const hasAddress = operators.some(({ email }) => email !== undefined);
-    return { operators, pushKeys: keys?.record, mailServer: hasAddress ? mailer.storedLogin : undefined };
+    await storedProviders.refresh();
+    const kinds = new Set(operators.flatMap(({ methods }) => methods.map(({ kind }) => kind)));
+    return {
+      operators,
+      pushKeys: keys?.record,
+      mailServer: hasAddress ? mailer.storedLogin : undefined,
+      providers: storedProviders.logins.filter(({ provider }) =>
+        providerKinds[provider].some((kind) => kinds.has(kind)),
+      ),
+    };
   }
 
   private isAffectedBy({ key, type }: Change): boolean {
     if (tables.staff.has(key)) return true;
     if (this.staffIds.size === 0) return false;
-    if (pushTables.keys.has(key) || mailTables.server.has(key)) return true;
+    if (sharedTables.some((table) => table.has(key))) return true;
     if (tables.session.has(key))
       return type === 'delete' && this.staffIds.has(tables.session.partsOf(key)[0]);
     const table = personalTables.find((one) => one.has(key));
@@ -129,5 +144,6 @@ export class OperatorContacts implements Background {
   }
 }
 
+const sharedTables = [pushTables.keys, mailTables.server, contactTables.providerSetup];
 /** Their keys begin with an account id. */
 const personalTables = [mailTables.box, pushTables.subscription, contactTables.contacts, tables.suspension];

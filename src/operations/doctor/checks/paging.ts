@@ -21,7 +21,7 @@ export async function checkPaging({ config, network }: CheckContext): Promise<Fi
   const { paging, url, webAddresses } = config;
   const { ntfy, pushover, twilio } = paging ?? {};
   if (!paging || !(ntfy ?? pushover ?? twilio))
-    return [skipped('Not checked', 'no paging provider is configured')];
+    return [skipped('Not checked', 'the configuration file has no paging provider')];
   const origins = new CallbackOrigins(paging, () => ({ url, webServers: webAddresses }));
   const run = async (
     name: string,

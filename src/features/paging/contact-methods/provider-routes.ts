@@ -1,0 +1,42 @@
+import { PagingProviderService } from '../../../api/holdfast/v1/paging_provider_pb.js';
+import type { PagingProvider } from '../../../api/holdfast/v1/paging_provider_pb.js';
+import { ChatError } from '../../../chat/errors/chat-error.js';
+import type { ProviderName } from '../../../model/content/provider-setup.js';
+import { admin, provenAdmin } from '../../../rpc/auth/policies.js';
+import { unary } from '../../../rpc/route.js';
+import type { Routes } from '../../../rpc/route.js';
+import { decodeProviderSettings, pagingProviderNames } from '../../../wire/provider-setup.js';
+import type { ProviderStore } from './provider-store.js';
+import { contactReasons } from './reasons.js';
+
+const { method } = PagingProviderService;
+
+export const providerRoutes: Routes<{ readonly providerStore: ProviderStore }> = [
+  unary(method.listPagingProviders, 'read', admin, async (call, _, actor) => {
+    const setups = await call.chat.providerStore.list(actor);
+    return {
+      providers: setups.map(({ provider, settings, ...state }) => ({
+        ...state,
+        provider: pagingProviderNames.valueOf(provider),
+        ...(settings && { settings }),
+      })),
+    };
+  }),
+
+  unary(method.setPagingProvider, 'change', provenAdmin, async (call, request, actor) => {
+    const settings = decodeProviderSettings(request.settings ?? {});
+    await call.chat.providerStore.set(actor, nameOf(request.provider), settings, request.secret);
+    return {};
+  }),
+
+  unary(method.removePagingProvider, 'change', provenAdmin, async (call, { provider }, actor) => {
+    await call.chat.providerStore.remove(actor, nameOf(provider));
+    return {};
+  }),
+];
+
+function nameOf(provider: PagingProvider): ProviderName {
+  const name = pagingProviderNames.nameOf(provider);
+  if (!name) throw new ChatError(contactReasons.PAGING_PROVIDER_INVALID);
+  return name;
+}

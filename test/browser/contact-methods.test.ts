@@ -1,6 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { ContactKind } from '../../src/api/holdfast/v1/contact_pb.js';
 import { UrgentMode } from '../../src/api/holdfast/v1/content_pb.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import { named, pattern, t } from '../testkit/browser/texts.js';
@@ -109,4 +110,56 @@ it('a person adds, tests, reorders and removes contact methods, and an admin see
     .locator('../..')
     .getByText('ann')
     .waitFor();
+});
+
+it('an owner sets up, changes and removes a provider without a restart', async () => {
+  const [home, ntfy] = await Promise.all([temporaryFolder(), startNtfy()]);
+  const settings = { server_data: join(home, 'data') };
+  const { address, webAddress } = await startServer(settings);
+  const config = join(home, 'config.json');
+  await writeFile(config, JSON.stringify(settings));
+  const ann = await browser.person();
+  await ann.signUp(webAddress, 'ann');
+  await new CommandLine(home, address).run(['admin', 'role', 'ann', 'owner', '--config', config]);
+  const { page } = ann;
+  ann.foreseen = /PAGING_URL_INVALID/;
+  await page.goto(`${webAddress}/#/admin/paging`);
+  const dialog = page.getByRole('dialog');
+  const server = dialog.getByLabel(t('paging.form.server'));
+  const save = dialog.getByRole('button', named('common.save'));
+  const button = (key: 'paging.addOf' | 'paging.editOf' | 'forms.whatToDoWith') =>
+    page.getByRole('button', { name: t(key, { name: 'ntfy' }) });
+
+  await button('paging.addOf').click();
+  expect(await server.inputValue()).toBe('https://ntfy.sh');
+  await server.fill('127.0.0.1');
+  await save.click();
+  await dialog.locator('[name=url][aria-invalid=true]').waitFor();
+  await server.fill(ntfy.url);
+  await dialog.locator('[name=secret]').fill(ntfy.settings.token);
+  expect(await violations(ann)).toEqual([]);
+  await save.click();
+
+  await button('paging.editOf').click();
+  await server.fill('http://127.0.0.1:1');
+  await dialog.getByText(t('paging.form.secretDiscarded')).waitFor();
+  await server.fill(`${ntfy.url}/`);
+  await dialog.getByText(t('paging.form.secretKept')).waitFor();
+  await save.click();
+  await dialog.waitFor({ state: 'detached' });
+
+  const client = connect(address);
+  const ntfyMethod = { kind: ContactKind.NTFY };
+  const session = await login(client, 'ann');
+  const { id, contacts } = await client.contacts.addContactMethod(ntfyMethod, session);
+  const topic = contacts?.methods[0]?.address ?? '';
+  const code = codeIn((await ntfy.received(topic))[0]?.message);
+  await client.contacts.verifyContactMethod({ id, code }, session);
+  await client.contacts.testContactMethod({ id }, session);
+  expect(await ntfy.press((await ntfy.received(topic)).at(-1))).toBe(200);
+
+  await button('forms.whatToDoWith').click();
+  await page.getByRole('menuitem', named('mailSetup.remove')).click();
+  await dialog.getByRole('button', named('mailSetup.remove')).click();
+  await page.getByText(t('paging.none')).waitFor();
 });

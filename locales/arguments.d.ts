@@ -720,6 +720,8 @@ export type MessageArguments = {
   'reach.omitted': { count: number };
   'notices.contact-broken': { count: number };
   'log.sentences.paging.change': { subject: string; before: string; after: string };
+  'log.sentences.paging-provider.change': { subject: string; after: string };
+  'log.sentences.paging-provider.remove': { subject: string };
   'contact.to.sms': { number: string };
   'contact.to.voice': { number: string };
   'contact.byAtOnce': { ways: string };
@@ -743,6 +745,10 @@ export type MessageArguments = {
   'paging.people': { count: number };
   'paging.usage': { count: number; limit: string };
   'paging.lastError': { time: string };
+  'paging.addOf': { name: string };
+  'paging.editOf': { name: string };
+  'paging.providerSaved': { name: string };
+  'paging.removeQuestion': { name: string };
   'contact.after.minutes': { count: number };
   'contact.after.seconds': { count: number };
   'contact.byAfter.minutes': { ways: string; count: number };
@@ -764,6 +770,8 @@ export type MessageArguments = {
   'keys.verified': { name: string };
   'keys.verifiedChanged': { name: string };
   'keys.changed': { name: string };
+  'pagingSetup.onCall.newChannel': { name: string };
+  'pagingSetup.onCall.withBackup': { count: number };
   'push.page-unreached': { count: number };
   'push.page-stalled': { count: number };
   'push.page-unanswered': { count: number };
@@ -824,4 +832,5 @@ export type MessageArguments = {
   'contact.code': { code: string };
   'contact.others': { count: number };
   'contact.reply': { code: string };
+  'contact.alertFrom': { name: string };
 };

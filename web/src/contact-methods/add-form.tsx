@@ -16,11 +16,20 @@ import type { ChangeContacts } from './use-contacts.js';
 type AddFormProps = {
   readonly contacts: Contacts;
   readonly change: ChangeContacts;
-  readonly onAdded: (id: string) => void;
-  readonly onClose: () => void;
+  readonly onAdded?: (id: string) => void;
+  /** Missing: the form has no Cancel button. */
+  readonly onClose?: () => void;
+  /** The method starts at once, so the form asks for no delay. */
+  readonly isFirst?: boolean;
 };
 
-export function AddForm({ contacts: { kinds, methods }, change, onAdded, onClose }: AddFormProps) {
+export function AddForm({
+  contacts: { kinds, methods },
+  change,
+  onAdded,
+  onClose,
+  isFirst = false,
+}: AddFormProps) {
   const [kind, setKind] = useState<ContactKind>(
     kinds.find((one) => methods.every((method) => method.kind !== one)) ?? kinds[0] ?? 'ntfy',
   );
@@ -45,7 +54,7 @@ export function AddForm({ contacts: { kinds, methods }, change, onAdded, onClose
         ({ id } = added);
         return added.contacts;
       });
-      onAdded(id);
+      onAdded?.(id);
     });
   };
   return (
@@ -86,10 +95,10 @@ export function AddForm({ contacts: { kinds, methods }, change, onAdded, onClose
           problem={isWrong ? t('contact.numberHint') : undefined}
         />
       )}
-      <DelayChoice value={delaySeconds} onValue={setDelay} />
+      {!isFirst && <DelayChoice value={delaySeconds} onValue={setDelay} />}
       {problem !== '' && <Notice look="bad">{problem}</Notice>}
       <div className={form.actions}>
-        <Button onClick={onClose}>{t('common.cancel')}</Button>
+        {onClose && <Button onClick={onClose}>{t('common.cancel')}</Button>}
         <Button type="submit" look="main" busy={busy}>
           {t(`contact.start.${kind}`)}
         </Button>

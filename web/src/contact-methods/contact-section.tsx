@@ -4,7 +4,7 @@ import type { Contacts } from '../../../src/client/rpc/contact-client.js';
 import { isUnsupported } from '../../../src/client/rpc/older-servers.js';
 import { t } from '../i18n/translate.js';
 import { go } from '../navigation/route.js';
-import { runsService, useServiceRole } from '../session/service-role.js';
+import { useServiceRole } from '../session/service-role.js';
 import { Button } from '../ui/controls/button.js';
 import { RadioGroup } from '../ui/controls/radio-group.js';
 import { Notice } from '../ui/feedback/notice.js';
@@ -83,18 +83,18 @@ function AddButton({ contacts, onAdd }: { readonly contacts: Contacts; readonly 
 }
 
 function NoProvider() {
-  const isAdmin = runsService(useServiceRole());
+  const isOwner = useServiceRole() === 'owner';
   return (
     <>
       <EmptyState
         icon={<PhoneIcon />}
         title={t('contact.noProvider')}
-        text={t(isAdmin ? 'contact.noProviderAdmin' : 'contact.noProviderText')}
+        text={t(isOwner ? 'contact.noProviderAdmin' : 'contact.noProviderText')}
         isInline
       />
-      {isAdmin && (
+      {isOwner && (
         <div>
-          <Button onClick={() => go({ page: 'admin', part: 'paging' })}>{t('contact.setUpPaging')}</Button>
+          <Button onClick={() => go({ page: 'setup', part: 'paging' })}>{t('pagingSetup.title')}</Button>
         </div>
       )}
     </>

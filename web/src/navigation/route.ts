@@ -11,7 +11,27 @@ export type AdminPart = (typeof adminParts)[number];
 /** A screen of the guided setup. Default: where the owner left off. */
 export type SetupPart = (typeof setupParts)[number];
 
-const setupParts = ['name', 'access', 'content', 'import', 'people', 'notifications', 'finish'] as const;
+export type PagingStep = (typeof pagingSteps)[number];
+
+/** `step` and `id` are for setting up paging. `id`: the channel that gets the alerts. */
+export type SetupRoute = {
+  readonly page: 'setup';
+  readonly part?: SetupPart | undefined;
+  readonly step?: PagingStep | undefined;
+  readonly id?: string | undefined;
+};
+
+const setupParts = [
+  'name',
+  'access',
+  'content',
+  'import',
+  'people',
+  'notifications',
+  'finish',
+  'paging',
+] as const;
+export const pagingSteps = ['provider', 'phone', 'on-call', 'tool', 'test'] as const;
 const adminParts = [
   'accounts',
   'invitations',
@@ -41,7 +61,7 @@ export const settingsParts = [
   'password',
   'data',
 ] as const;
-export const onCallParts = ['schedules', 'alerts', 'integrations', 'monitors'] as const;
+export const onCallParts = ['schedules', 'alerts', 'integrations', 'escalation', 'monitors'] as const;
 const parts = [
   'details',
   'members',
@@ -101,7 +121,7 @@ export type Route =
   /** A provider has sent the browser back. */
   | { readonly page: 'signed-in'; readonly code: string }
   | { readonly page: 'admin'; readonly part?: AdminPart | undefined }
-  | { readonly page: 'setup'; readonly part?: SetupPart | undefined }
+  | SetupRoute
   /** `part`: the section to begin with. */
   | { readonly page: 'settings'; readonly part?: SettingsPart | undefined }
   /** What another app has shared with the page. */
@@ -127,7 +147,11 @@ export function parseRoute(hash: string): Route {
   if (first === 'forgot') return { page: first };
   if (first === 'groups') return { page: 'groups', ...(name !== '' && { handle: name }) };
   if (first === 'admin') return { page: 'admin', part: adminParts.find((one) => one === second) };
-  if (first === 'setup') return { page: first, part: setupParts.find((one) => one === second) };
+  if (first === 'setup') {
+    const step = pagingSteps.find((one) => one === third);
+    const more = step && { step, ...(fourth && { id: decode(fourth) }) };
+    return { page: first, part: setupParts.find((one) => one === second), ...more };
+  }
   if (first === 'on-call') return onCallRoute(second, decode(third));
   if (first === 'settings') {
     const found = settingsParts.find((one) => one === second);
@@ -185,8 +209,9 @@ export function formatRoute(route: Route): string {
       return path('on-call', route.part, route.name);
     case 'admin':
     case 'settings':
-    case 'setup':
       return path(route.page, route.part);
+    case 'setup':
+      return path('setup', route.part, route.step, route.id);
     case 'join':
     case 'signup':
     case 'invitation':

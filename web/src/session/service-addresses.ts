@@ -19,7 +19,11 @@ export function linkOrigin(): string {
 
 /** Whether such links work only on this machine. */
 export function areLinksLocal(): boolean {
-  return /^(localhost|127\.[\d.]+|\[::1\])$/.test(new URL(linkOrigin()).hostname);
+  return isLocalUrl(linkOrigin());
+}
+
+export function isLocalUrl(url: string): boolean {
+  return /^(localhost|127\.[\d.]+|\[::1\])$/.test(new URL(url).hostname);
 }
 
 /** Where the user's own links to the manual lead: to the node in use, because the one that served the app may be down. */

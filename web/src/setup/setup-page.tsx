@@ -5,7 +5,6 @@ import type { SetupPart } from '../navigation/route.js';
 import { useStanding } from '../session/service-role.js';
 import { Button } from '../ui/controls/button.js';
 import { Notice } from '../ui/feedback/notice.js';
-import { CheckIcon } from '../ui/icons/icons.js';
 import { Logo } from '../ui/icons/logo.js';
 import { PaneLoading } from '../ui/layout/pane-loading.js';
 import { AccessStep } from './access-step.js';
@@ -14,10 +13,12 @@ import { FinishStep } from './finish-step.js';
 import { ImportStep } from './import-step.js';
 import { NameStep } from './name-step.js';
 import { NotificationsStep } from './notifications-step.js';
+import { PagingOffer } from './paging/paging-offer.js';
+import { PagingSetup } from './paging/paging-setup.js';
 import { PeopleStep } from './people-step.js';
+import { Progress } from './progress.js';
 import styles from './setup-page.module.css';
 import { openSteps, steps } from './steps.js';
-import type { Step } from './steps.js';
 import { useGuide } from './use-guide.js';
 import type { GuideState } from './use-guide.js';
 
@@ -31,10 +32,8 @@ const screens = {
   finish: FinishStep,
 } as const;
 
-type SetupPageProps = { readonly part: SetupPart | undefined };
-
-/** The guided setup of a new workspace. Leads home if it is over, or if the user is not an owner. */
-export function SetupPage({ part }: SetupPageProps) {
+/** The guided setup of a new workspace, or of paging. Leads home if it is over, or if the user is not an owner. */
+export function SetupPage({ part }: { readonly part: SetupPart | undefined }) {
   const standing = useStanding();
   const isOwner = standing?.role === 'owner';
   const isOther = standing !== undefined && !isOwner;
@@ -45,15 +44,16 @@ export function SetupPage({ part }: SetupPageProps) {
     <div className={styles.page}>
       <header className={styles.head}>
         <Logo size={28} />
-        <h1>{t('setup.title')}</h1>
+        <h1>{t(part === 'paging' ? 'pagingSetup.title' : 'setup.title')}</h1>
         <Button onClick={() => go({ page: 'home' })}>{t('setup.later')}</Button>
       </header>
-      {isOwner ? <Steps part={part} /> : <PaneLoading />}
+      {!isOwner && <PaneLoading />}
+      {isOwner && (part === 'paging' ? <PagingSetup /> : <Steps part={part} />)}
     </div>
   );
 }
 
-function Steps({ part }: SetupPageProps) {
+function Steps({ part }: { readonly part: keyof typeof screens | undefined }) {
   const { state, problem, reload, save } = useGuide();
   useEffect(reload, []);
   useEffect(() => {
@@ -66,8 +66,16 @@ function Steps({ part }: SetupPageProps) {
   const Screen = screens[part];
   return (
     <div className={styles.column}>
-      <Progress current={part === 'import' ? 'content' : part} open={openSteps(state)} />
+      <Progress
+        steps={steps.map((step) => ({
+          label: t(`setup.steps.${step}`),
+          href: formatRoute({ page: 'setup', part: step }),
+          isCurrent: step === (part === 'import' ? 'content' : part),
+          isDone: !openSteps(state).includes(step),
+        }))}
+      />
       <Screen state={state} save={save} />
+      {(part === 'name' || part === 'finish') && <PagingOffer />}
     </div>
   );
 }
@@ -77,31 +85,4 @@ function resumeAt(state: GuideState): SetupPart {
   // An import may be running, even if earlier steps were skipped.
   if (open.includes('content') && state.completedSteps?.includes('import')) return 'import';
   return open[0] ?? 'finish';
-}
-
-function Progress({ current, open }: { readonly current: SetupPart; readonly open: readonly Step[] }) {
-  return (
-    <nav aria-label={t('setup.progress')}>
-      <ol className={styles.progress}>
-        {steps.map((step, index) => {
-          const isDone = !open.includes(step);
-          return (
-            <li key={step}>
-              <a
-                href={formatRoute({ page: 'setup', part: step })}
-                aria-current={step === current ? 'step' : undefined}
-                aria-label={isDone ? t('setup.stepDone', { step: t(`setup.steps.${step}`) }) : undefined}
-                data-done={isDone || undefined}
-              >
-                <span className={styles.mark} aria-hidden="true">
-                  {isDone ? <CheckIcon size={16} /> : index + 1}
-                </span>
-                <span className={styles.label}>{t(`setup.steps.${step}`)}</span>
-              </a>
-            </li>
-          );
-        })}
-      </ol>
-    </nav>
-  );
 }

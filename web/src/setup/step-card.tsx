@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react';
 import type { ReactNode } from 'react';
 import { t } from '../i18n/translate.js';
 import { go } from '../navigation/route.js';
-import type { SetupPart } from '../navigation/route.js';
+import type { SetupPart, SetupRoute } from '../navigation/route.js';
 import { Button } from '../ui/controls/button.js';
 import { Notice } from '../ui/feedback/notice.js';
 import { useAction } from '../ui/feedback/use-action.js';
@@ -12,12 +12,14 @@ import type { Guide, GuideState } from './use-guide.js';
 
 export type StepProps = { readonly state: GuideState; readonly save: Guide['save'] };
 
+type Destination = SetupPart | SetupRoute;
+
 type StepCardProps = {
   readonly title: string;
   readonly lead: string;
-  readonly back?: SetupPart;
+  readonly back?: Destination;
   /** Where Skip leads. Missing: the step has no such button. */
-  readonly skip?: SetupPart;
+  readonly skip?: Destination;
   /** Skip becomes Continue, and stays in view below long content. */
   readonly isDone?: boolean;
   /** The main button, which Enter in a field also presses. Missing: the content has its own buttons and forms. */
@@ -29,8 +31,8 @@ type StepCardProps = {
   readonly children: ReactNode;
 };
 
-export function goToStep(part: SetupPart): void {
-  go({ page: 'setup', part });
+export function goToStep(to: Destination): void {
+  go(typeof to === 'string' ? { page: 'setup', part: to } : to);
 }
 
 /** The frame of a step: its heading, its content, and the buttons that lead to other steps. */

@@ -50,7 +50,7 @@ export function TimelineDialog({
   );
 }
 
-function Timeline({ message, loaded }: { readonly message: Message; readonly loaded: Urgent }) {
+export function Timeline({ message, loaded }: { readonly message: Message; readonly loaded: Urgent }) {
   const urgent = useUrgent(message, loaded);
   const { nameOf } = usePeople();
   const { value: details, problem: detailsProblem } = useDetails(message, urgent.version);

@@ -12,11 +12,12 @@ import { BackLink } from '../../ui/controls/back-link.js';
 import { Button } from '../../ui/controls/button.js';
 import iconButton from '../../ui/controls/icon-button.module.css';
 import { Notice } from '../../ui/feedback/notice.js';
-import { BackIcon, HelpIcon, LinkIcon, MoreIcon, TrashIcon } from '../../ui/icons/icons.js';
+import { BackIcon, HelpIcon, LinkIcon, MoreIcon, PhoneIcon, TrashIcon } from '../../ui/icons/icons.js';
 import { MenuButton } from '../../ui/menus/menu-button.js';
 import type { MenuItem } from '../../ui/menus/menu.js';
 import { isolated } from '../../ui/text/bidi-isolate.js';
 import { ConfirmDialog } from '../../ui/layout/confirm-dialog.js';
+import { Dialog } from '../../ui/layout/dialog.js';
 import { focusOnce } from '../schedules/editor/schedule-editor.js';
 import parts from '../schedules/shifts/parts.module.css';
 import {
@@ -30,6 +31,7 @@ import styles from './shared/integrations.module.css';
 import { RulesEditor } from './rules/rules-editor.js';
 import { JsonFieldsRow } from './setup/json-fields-row.js';
 import { SetupDialog } from './setup/setup-dialog.js';
+import { TestAlert } from './setup/test-alert.js';
 import { useIntegrationClient } from './shared/use-integration-client.js';
 
 type IntegrationPageProps = {
@@ -39,7 +41,7 @@ type IntegrationPageProps = {
   readonly onReplaced: (created: CreatedIntegration) => void;
 };
 
-type DialogName = 'setup' | 'replace' | 'delete';
+type DialogName = 'setup' | 'test' | 'replace' | 'delete';
 
 const listRoute = { page: 'on-call', part: 'integrations' } as const;
 
@@ -73,6 +75,15 @@ export function IntegrationPage({ integration, now, reload, onReplaced }: Integr
       </div>
       <RulesEditor integration={integration} onSaved={reload} />
       {dialog === 'setup' && <SetupDialog integration={integration} onDone={close} onClose={close} />}
+      {dialog === 'test' && (
+        <Dialog
+          title={t('integrations.test.title')}
+          description={t('integrations.test.lead')}
+          onClose={close}
+        >
+          <TestAlert integration={integration} />
+        </Dialog>
+      )}
       {dialog === 'replace' && (
         <ConfirmDialog
           title={t('monitors.replace.question', { name })}
@@ -109,6 +120,7 @@ function Heading({ integration, now, onOpen }: HeadingProps) {
   });
   const items = [
     ...(isPhone ? [item('setup', t('integrations.setup'), <HelpIcon size={18} />)] : []),
+    item('test', t('integrations.test.send'), <PhoneIcon size={18} />),
     item('replace', t('monitors.actions.replace'), <LinkIcon size={18} />),
     { ...item('delete', t('monitors.actions.delete'), <TrashIcon size={18} />), danger: true },
   ];

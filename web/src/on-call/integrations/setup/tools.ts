@@ -35,7 +35,10 @@ export function snippetsOf(tool: Tool, { url, token }: Address): readonly Snippe
   const origin = url.slice(0, url.lastIndexOf('/hooks/'));
   switch (tool) {
     case 'alertmanager':
-      return [['alertmanager.yml', alertmanagerConfig(url)]];
+      return [
+        ['alertmanager.yml', alertmanagerConfig(url)],
+        [t('integrations.fireFromTool'), amtoolCommand],
+      ];
     case 'netdata':
       return [['health_alarm_notify.conf', netdataConfig(url)]];
     case 'pagerDuty':
@@ -57,6 +60,8 @@ export function snippetsOf(tool: Tool, { url, token }: Address): readonly Snippe
       return [];
   }
 }
+
+const amtoolCommand = 'amtool --alertmanager.url=http://localhost:9093 alert add Test severity=critical';
 
 function alertmanagerConfig(url: string): string {
   return `route:

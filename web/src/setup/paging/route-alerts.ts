@@ -1,0 +1,34 @@
+import type { ChatClient } from '../../../../src/client/chat-client.js';
+import { OnCallClient } from '../../../../src/client/rpc/on-call-client.js';
+import { UrgentClient } from '../../../../src/client/rpc/urgent-client.js';
+import { serverClock } from '../../../../src/client/transport/server-clock.js';
+import { newDraft, newLayer, settingsOf } from '../../on-call/schedules/editor/schedule-draft.js';
+
+/** Minutes after which an alert that nobody has acknowledged pages the whole rotation. */
+export const backupMinutes = 10;
+
+/** Creates a rotation in which the first person is on call now. Turns change on Mondays, in the browser's time zone. */
+export async function createRotation(
+  client: ChatClient,
+  name: string,
+  owner: string,
+  people: readonly string[],
+): Promise<void> {
+  const draft = newDraft(owner, Intl.DateTimeFormat().resolvedOptions().timeZone);
+  const settings = settingsOf({ ...draft, name, layers: [newLayer(0, people)] }, serverClock.time());
+  if (settings) await OnCallClient.of(client).create(settings);
+}
+
+/** Makes the channel's alerts page the schedule, and later those of `people` who are in the channel. */
+export async function routeAlerts(
+  client: ChatClient,
+  channelId: string,
+  schedule: string,
+  people: readonly string[],
+): Promise<void> {
+  const urgent = UrgentClient.of(client);
+  const first = { afterSeconds: 0, people: [], teams: [schedule], email: false };
+  const backup = { afterSeconds: backupMinutes * 60, people, teams: [], email: false };
+  const policy = await urgent.getPolicy(channelId);
+  await urgent.setPolicy(channelId, { ...policy, steps: people.length > 1 ? [first, backup] : [first] });
+}

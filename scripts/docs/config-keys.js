@@ -59,7 +59,7 @@ export const configKeys = {
     sign_in: ['[OpenID Connect](sign-in.md) and [LDAP](ldap.md)', 'local accounts'],
     push: ['[push notifications](notifications.md#push-notifications)', 'on'],
     mail: ['the [mail server](notifications.md#in-the-configuration-file)', 'the one set in the browser'],
-    paging: ['[ntfy, Pushover, SMS and calls](paging.md) for urgent messages', 'off'],
+    paging: ['[ntfy, Pushover, SMS and calls](paging.md) for urgent messages', 'the ones set in the browser'],
     alert_webhook: [
       'URL that receives [outage alerts](outage-alerts.md#add-a-webhook). Variable: `HOLDFAST_ALERT_WEBHOOK`',
       'none',

@@ -30,7 +30,7 @@ const noMajority: Condition = {
 const storeFull: Condition = { ...noMajority, id: 'FULL', nodeId: '', message: 'The database is full.' };
 
 /** The node alpha, whose checks the test runs, and the services that it sends to. */
-async function startWorld(runtimeFolder?: string, isMailInFile = true) {
+async function startWorld(runtimeFolder?: string, isInFile = true) {
   const [service, mail, webhook] = [
     await PushService.start(),
     await MailServer.start(),
@@ -53,10 +53,10 @@ async function startWorld(runtimeFolder?: string, isMailInFile = true) {
       url: 'https://chat.example.org',
       cluster: { nodeId: 'alpha' },
       push,
-      paging,
+      paging: isInFile ? paging : undefined,
       alertWebhook: webhook.url,
     },
-    mail: isMailInFile ? { ...mail.settings, awayTime: Infinity, page: undefined } : undefined,
+    mail: isInFile ? { ...mail.settings, awayTime: Infinity, page: undefined } : undefined,
   };
   const node = { announced: [] as Condition[], isSettled: true, ready: true, space: SpaceLevel.OK };
   // The push service checks the tokens against the real time, so the tests begin in the past.
@@ -111,8 +111,8 @@ async function startWorld(runtimeFolder?: string, isMailInFile = true) {
 }
 
 /** With a chat that keeps the contacts up to date. Everybody who joins has an address and a phone. */
-async function startPeople(isMailInFile = true) {
-  const world = await startWorld(undefined, isMailInFile);
+async function startPeople(isInFile = true) {
+  const world = await startWorld(undefined, isInFile);
   const { service, mail, push, folder, alerts } = world;
   const store = new MemoryStore();
   await raiseSchema(store);
@@ -120,10 +120,10 @@ async function startPeople(isMailInFile = true) {
   const started = await startChat({
     ...{ store, isMyTurn: () => false },
     push: new WebPush({ ...push, poster: new PushPost(push), elapsed: () => 0, logger: silentLogger }),
-    mail: isMailInFile
+    mail: isInFile
       ? { service: new SmtpMail(mail.settings), pages: () => [], patience: Infinity }
       : undefined,
-    paging: new Phones(world.paging, () => ({ url: undefined, webServers: [] })),
+    paging: new Phones(isInFile ? world.paging : undefined, () => ({ url: undefined, webServers: [] })),
     openMailServer: (login) => new SmtpMail(login),
     saveContacts: async (contacts) => alerts.saveContacts(contacts).then(() => void (saves += 1)),
   });
@@ -157,6 +157,41 @@ it('uses the mail server that is stored in the workspace, also after a restart w
   await after(0);
   await after(1);
   expect([mail.login, ...mail.letters.map(({ to }) => to)]).toEqual(['\0chat\0newer', 'ann@example.org']);
+});
+
+it('rings through a provider that is stored in the workspace, and saves only the secrets that it needs', async () => {
+  const { mail, pushover, twilio, chat, add, stored, restart, after, setOutage } = await startPeople(false);
+  const settings = {
+    url: twilio.url,
+    account: twilio.accountSid,
+    sender: twilio.from,
+    sms: true,
+    voice: true,
+  };
+  const setPushover = async (token: string) =>
+    chat.providerStore.set(operator, 'pushover', { ...settings, url: pushover.url }, token);
+  await chat.mailServers.set(operator, { ...mail.settings, user: '', page: 'https://chat.example.org' }, '');
+  await chat.providerStore.set(operator, 'twilio', settings, twilio.authToken);
+  await setPushover(pushover.token);
+  const { caller } = await add('ann', 'owner');
+  const id = await chat.contactMethods.add(caller, { kind: 'pushover', address: pushover.addUser() });
+  await chat.contactMethods.verify(
+    caller,
+    id,
+    /\d{6}/.exec(pushover.messages.pop()?.fields.message ?? '')?.[0] ?? '',
+  );
+  await eventually('the token is saved', async () => (await stored()).includes(pushover.token));
+  expect(await stored()).not.toContain(twilio.authToken);
+  await chat.providerStore.remove(operator, 'pushover');
+  await eventually('the token is gone', async () => !(await stored()).includes(pushover.token));
+  await setPushover(pushover.token);
+  await eventually('the token is back', async () => (await stored()).includes(pushover.token));
+  await chat.close();
+  await restart();
+  setOutage(noMajority);
+  await after(0);
+  await after(1);
+  expect(pushover.messages).toMatchObject([{ state: 'repeating' }]);
 });
 
 it('notifies owners and admins by email, push and webhook after a restart without the store, and says when it is over', async () => {

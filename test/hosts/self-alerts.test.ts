@@ -3,13 +3,16 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { assert, expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
+import { ContactClient } from '../../src/client/rpc/contact-client.js';
 import { MailClient } from '../../src/client/rpc/mail-client.js';
+import { PagingProviderClient } from '../../src/client/rpc/paging-provider-client.js';
 import { PushClient } from '../../src/client/rpc/push-client.js';
 import { clientOf, signUp } from '../testkit/client/chat-user.js';
 import { TestCluster } from '../testkit/cluster/test-cluster.js';
 import type { TestNode } from '../testkit/cluster/test-cluster.js';
 import { MailServer } from '../testkit/external/mail-server.js';
 import { PushService } from '../testkit/external/push-service.js';
+import { MockPushover } from '../testkit/external/pushover.js';
 import { UrlReceiver } from '../testkit/external/url-receiver.js';
 import { operate } from '../testkit/hosts/operator-view.js';
 import { describeOnBed } from '../testkit/hosts/test-bed.js';
@@ -18,17 +21,18 @@ import { describeOnBed } from '../testkit/hosts/test-bed.js';
 const limit = 120_000;
 const heartbeatPeriod = 60_000;
 
-async function hasContact({ dataFolder }: TestNode): Promise<boolean> {
+async function hasContact({ dataFolder }: TestNode, contact: string): Promise<boolean> {
   const path = join(dataFolder, 'operator-contacts.json');
-  return existsSync(path) && (await readFile(path, 'utf8')).includes('ann@example.org');
+  return existsSync(path) && (await readFile(path, 'utf8')).includes(contact);
 }
 
 describeOnBed('five hosts without any outside monitoring', () => {
-  it('notify the owner of one dead node, page for the second, and email after the third (G17)', async () => {
-    const [service, mail, monitor] = [
+  it('notify the owner of one dead node, page for the second, and email and ring after the third (G17)', async () => {
+    const [service, mail, monitor, pushover] = [
       await PushService.start(),
       await MailServer.start(),
       await UrlReceiver.start(),
+      await MockPushover.start(),
     ];
     const settings = {
       push: { allowed_addresses: ['127.0.0.1'] },
@@ -37,7 +41,7 @@ describeOnBed('five hosts without any outside monitoring', () => {
     };
     const cluster = await TestCluster.onHosts(5, settings, { delay: 50 });
     for (const { host } of cluster.nodes)
-      for (const { server } of [service, mail, monitor]) await host.reach(server);
+      for (const { server } of [service, mail, monitor, pushover]) await host.reach(server);
     await cluster.start();
     const hasSchema = () => cluster.nodes.some(({ log }) => log.includes('newer schema now'));
     await eventually('there can be owners', hasSchema, limit);
@@ -57,8 +61,18 @@ describeOnBed('five hosts without any outside monitoring', () => {
     });
     await MailClient.of(client).set({ address: 'ann@example.org', withText: true, language: 'en' });
     await MailClient.of(client).confirm(/code is (\d+)/.exec(mail.letters.pop()?.text ?? '')?.[1] ?? '');
+    // No configuration file has this provider.
+    const provider = { url: pushover.url, account: '', sender: '', sms: false, voice: false };
+    await PagingProviderClient.of(client).set('pushover', provider, pushover.token);
+    const userKey = pushover.addUser();
+    const { id } = await ContactClient.of(client).add({ kind: 'pushover', address: userKey });
+    await ContactClient.of(client).verify(
+      id,
+      /\d{6}/.exec(pushover.messages.pop()?.fields.message ?? '')?.[0] ?? '',
+    );
     for (const node of cluster.nodes)
-      await eventually(`${node.id} has the contact`, async () => hasContact(node), limit);
+      for (const contact of ['ann@example.org', userKey])
+        await eventually(`${node.id} has the contact`, async () => hasContact(node, contact), limit);
     await eventually('the heartbeat arrives', () => monitor.requests.length > 0, limit);
 
     const seconds: Record<string, number> = {};
@@ -103,6 +117,12 @@ describeOnBed('five hosts without any outside monitoring', () => {
     await measure('a restarted node emails too', thirdDeath, () => outageEmails(restarting).length > 0);
     const isPushed = () => phone.pushed.some(({ payload }) => payload.id === `outage-${running.id}`);
     await eventually('the phone gets the alert too', isPushed);
+    for (const node of [running, restarting])
+      await measure(`${node.id} rings through the stored provider`, thirdDeath, () =>
+        pushover.messages.some(({ fields }) =>
+          fields.message?.includes(`${node.id} cannot reach a majority`),
+        ),
+      );
 
     // Only time can show that the heartbeat has stopped. A request may have been under way at the third death.
     const overdue = (monitor.requests.at(-1)?.time ?? NaN) + heartbeatPeriod + 10_000;
@@ -112,7 +132,8 @@ describeOnBed('five hosts without any outside monitoring', () => {
       ['ann@example.org'],
       ['ann@example.org'],
     ]);
-    expect(cluster.nodes.map(({ log }) => log).join()).not.toContain('secret-token');
+    for (const secret of ['secret-token', pushover.token])
+      expect(cluster.nodes.map(({ log }) => log).join()).not.toContain(secret);
     process.stdout.write(`seconds after the failure: ${JSON.stringify(seconds)}\n`);
   }, 600_000);
 });

@@ -4,8 +4,10 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join as joinPath } from 'node:path';
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
+import { PagingProviderClient } from '../../src/client/rpc/paging-provider-client.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { connect, join, login, password, refusalOf } from '../testkit/client/api-client.js';
+import { clientOf } from '../testkit/client/chat-user.js';
 import { readWeb } from '../testkit/client/web-files.js';
 import { ManagedCluster, succeeded } from '../testkit/cluster/managed-cluster.js';
 import { PushService } from '../testkit/external/push-service.js';
@@ -60,6 +62,11 @@ itLong(
     const { endpoint, key, secret, withText } = phone.subscription;
     const subscription = { endpoint, p256dh: Buffer.from(key), auth: Buffer.from(secret), withText };
     await before.push.setPushSubscription({ subscription }, ben);
+    await asAnn('admin', 'role', 'ann', 'owner', '--config', node.configPath);
+    const { token } = await before.sessions.login({ username: 'ann', password, deviceName: 'test' });
+    const providersOn = (address: string) => PagingProviderClient.of(clientOf([address]).as(token));
+    const ntfy = { url: 'http://127.0.0.1', account: '', sender: '', sms: false, voice: false };
+    await providersOn(node.address).set('ntfy', ntfy, 'tk_1');
 
     expect((await node.init()).stderr).toContain('Stop that program');
     await node.stop();
@@ -101,6 +108,7 @@ itLong(
     expect(await asAnn('read', '#ops')).toContain('disk full');
     await asAnn('send', 'ben', 'from the cluster');
     await eventually('the phone is notified', () => phone.texts.includes('from the cluster'), 60_000);
+    expect((await providersOn(second.address).list())[0]).toMatchObject({ settings: ntfy, hasSecret: true });
 
     const stranger = connect(second.address).accounts.createAccount({ username: 'eve', password });
     expect(await refusalOf(stranger)).toContain('REGISTRATION');

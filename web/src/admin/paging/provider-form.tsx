@@ -199,6 +199,7 @@ function Fields({
         )}
       </MoreOptions>
       <p className={rows.note}>
+        {provider === 'twilio' && typed.sms && `${t('paging.form.webhook')} `}
         <ManualLink page={`docs/admin/paging.md#${provider}`}>{t('paging.setUp')}</ManualLink>
       </p>
       {refusal && refusal.field === undefined && <Notice look="bad">{refusal.text}</Notice>}

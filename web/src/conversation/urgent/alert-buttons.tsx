@@ -1,4 +1,3 @@
-import { useEffect, useState } from 'react';
 import { UrgentClient } from '../../../../src/client/rpc/urgent-client.js';
 import type { UrgentAction } from '../../../../src/client/rpc/urgent-client.js';
 import type { Message } from '../../../../src/client/types.js';
@@ -12,10 +11,9 @@ import { DoubleCheckIcon, EscalateIcon, HandOverIcon, MoreIcon, MutedIcon } from
 import { MenuButton } from '../../ui/menus/menu-button.js';
 import type { MenuItem } from '../../ui/menus/menu.js';
 import { PendingList } from './pending-list.js';
+import { isSecondTap } from './second-tap.js';
 import { snoozeItems } from './snooze-items.js';
-
-/** Milliseconds in which a press is still meant for the button that stood there before. */
-const settling = 1_000;
+import { useSettled } from './use-settled.js';
 
 type AlertButtonsProps = {
   readonly message: Message;
@@ -88,8 +86,7 @@ export function AlertButtons(props: AlertButtonsProps) {
           // Resolve takes the place of Acknowledge, and can't be undone.
           disabled={action.busy || (first !== 'acknowledge' && !isSettled)}
           aria-describedby={describedBy}
-          // In a list, the second click of a double click can land on another alert.
-          onClick={({ detail }) => detail < 2 && choices[first].onSelect()}
+          onClick={(event) => !isSecondTap(event) && choices[first].onSelect()}
         >
           {choices[first].label}
         </Button>
@@ -106,14 +103,4 @@ export function AlertButtons(props: AlertButtonsProps) {
       )}
     </>
   );
-}
-
-/** False for a moment after the value has changed. */
-function useSettled(value: string | undefined, initial: string | undefined): boolean {
-  const [settled, setSettled] = useState(initial);
-  useEffect(() => {
-    const timer = setTimeout(() => setSettled(value), settling);
-    return () => clearTimeout(timer);
-  }, [value]);
-  return settled === value;
 }

@@ -13,6 +13,8 @@ import type { OpenSession } from '../../session/app.js';
 import { cachePending, cachedPending } from './cached-pending.js';
 
 export type PendingItem = {
+  /** Unlike the tag, it changes when a message pages again. */
+  readonly id: string;
   readonly tag: string;
   /** Undefined: a drill. */
   readonly message: Message | undefined;
@@ -20,7 +22,7 @@ export type PendingItem = {
   readonly ring: number | undefined;
 };
 
-type Listed = Omit<PendingItem, 'ring'> & { readonly mayRing: boolean };
+type Listed = Omit<PendingItem, 'id' | 'ring'> & { readonly mayRing: boolean };
 type Kind = 'messages' | 'drills';
 
 const lists = new WeakMap<OpenSession['model'], PendingList>();
@@ -39,6 +41,7 @@ export class PendingList {
     [...this.listed.messages, ...this.listed.drills]
       .filter(({ tag }) => !this.ended.has(tag))
       .map(({ tag, message, mayRing }) => ({
+        id: `${tag} ${urgentOf(message)?.openTime ?? 0}`,
         tag,
         message,
         ring: mayRing ? this.rings.get(tag) : undefined,

@@ -1,69 +1,182 @@
-import { useEffect, useEffectEvent, useId, useMemo, useSyncExternalStore } from 'react';
+import { useEffect, useEffectEvent, useId, useMemo, useState, useSyncExternalStore } from 'react';
 import { pagedCondition } from '../../../../src/client/rules/paged-condition.js';
-import type { Message } from '../../../../src/client/types.js';
-import { isEncrypted, isEncryptedDirect } from '../../../../src/model/content/encryption.js';
 import { AboveDialogs } from '../../calls/above-dialogs.js';
 import { useAlarm } from '../../calls/media/sounds.js';
 import { usePublishPaged } from '../../connection/use-paged.js';
 import { t } from '../../i18n/translate.js';
-import { previewOf } from '../../model/messages/preview.js';
-import { urgentOf } from '../../model/messages/use-urgent.js';
-import { formatRoute } from '../../navigation/route.js';
-import { withNotifications } from '../../notifications/notifications.js';
 import { setTitleAlert } from '../../notifications/use-page-title.js';
-import { isAnyTabWatched } from '../../notifications/watched-tabs.js';
-import { useChat, usePeople, useSession } from '../../session/session-context.js';
+import { useSession } from '../../session/session-context.js';
 import { Button } from '../../ui/controls/button.js';
-import buttons from '../../ui/controls/button.module.css';
-import { announce } from '../../ui/feedback/announcer.js';
-import { useAction } from '../../ui/feedback/use-action.js';
-import { AlertIcon } from '../../ui/icons/icons.js';
-import { MenuButton } from '../../ui/menus/menu-button.js';
-import { classes } from '../../ui/styles/classes.js';
-import { isolated } from '../../ui/text/bidi-isolate.js';
+import { showToast } from '../../ui/feedback/toast.js';
+import { AlertIcon, CheckIcon, MutedIcon, NextIcon } from '../../ui/icons/icons.js';
+import { LazyBoundary } from '../../ui/lazy/lazy-boundary.js';
+import { lazy } from '../../ui/lazy/lazy-component.js';
+import { PageNotification } from './page-notification.js';
+import { countText, usePageWording } from './page-wording.js';
 import { PendingList } from './pending-list.js';
 import type { PendingItem } from './pending-list.js';
-import { snoozeItems } from './snooze-items.js';
 import styles from './urgent-banner.module.css';
+import { useAnswers } from './use-answers.js';
+import type { Answer } from './use-answers.js';
+import { settling, useSettled } from './use-settled.js';
 
-/** Further messages move up as these end. */
-const maxShown = 20;
+const PagedScreen = lazy(async () => (await import('./paged-screen.js')).PagedScreen);
 
-/** Stands above every view and dialog, and rings, while urgent messages or a drill wait for the user. */
+/** Further pages get a notification as these end. */
+const maxNotified = 20;
+
+/** One row above every view and dialog, which rings while pages wait for the user. It shows the oldest, and counts the rest. */
 export function UrgentBanner() {
   const list = PendingList.of(useSession());
   const pending = useSyncExternalStore(list.subscribe, list.getSnapshot);
   useEffect(() => list.watch(), [list]);
   const isSoundBlocked = useAlarm(pending.some(({ ring }) => ring !== undefined));
-  const paged = useMemo(
-    () => ({
-      hasCondition: pending.slice(0, maxShown).some(({ message }) => pagedCondition(message) !== undefined),
-      conversationIds: pending.flatMap(({ message }) => message?.conversationId ?? []),
-    }),
-    [pending],
+  const [isOpen, setOpen] = useState(false);
+  const { page, answer, acknowledge } = useShownPage(pending);
+  const hasCondition = pagedCondition(page?.message) !== undefined;
+  usePublishPaged(
+    useMemo(
+      () => ({
+        hasCondition,
+        conversationIds: pending.flatMap(({ message }) => message?.conversationId ?? []),
+      }),
+      [hasCondition, pending],
+    ),
   );
-  usePublishPaged(paged);
   const [first] = pending;
   const label = first ? t(first.message ? 'urgent.label' : 'drills.label') : '';
   useEffect(() => {
     setTitleAlert(label);
     return () => setTitleAlert('');
   }, [label]);
-  if (!first) return null;
+  const close = () => setOpen(false);
   return (
-    <div className={styles.place}>
-      <AboveDialogs isUrgent>
-        <section ref={publishHeight} className={styles.banner} aria-label={t('urgent.title')}>
-          <ul>
-            {pending.slice(0, maxShown).map((one) => (
-              <BannerRow key={one.tag} {...one} />
-            ))}
-          </ul>
-          {isSoundBlocked && <p className={styles.note}>{t('urgent.soundBlocked')}</p>}
-        </section>
-      </AboveDialogs>
-    </div>
+    <>
+      {pending.slice(0, maxNotified).map((one) => (
+        <PageNotification key={one.tag} page={one} />
+      ))}
+      {page && (
+        <div className={styles.place} data-paged>
+          <AboveDialogs isUrgent={!isOpen}>
+            <Banner
+              {...{ page, pending, answer, isSoundBlocked, isOpen }}
+              onOpen={() => setOpen(true)}
+              onAcknowledge={acknowledge}
+            />
+          </AboveDialogs>
+        </div>
+      )}
+      {/* Also while it is closed, so that its code arrives before a server can fail. */}
+      {(page !== undefined || isOpen) && (
+        <LazyBoundary failed={() => isOpen && <MessageInstead page={page} onDone={close} />}>
+          <PagedScreen isOpen={isOpen} onClose={close} />
+        </LazyBoundary>
+      )}
+    </>
   );
+}
+
+/** An acknowledged page stays for a moment, so that a second tap hits neither the next page nor what is below the banner. */
+function useShownPage(pending: readonly PendingItem[]) {
+  const { answers, acknowledge, forget } = useAnswers();
+  const [pressed, setPressed] = useState<PendingItem>();
+  const page = pressed ?? pending[0];
+  const answer = page && answers.get(page.id);
+  const release = useEffectEvent(() => {
+    // A failure stays on the banner. After a restore, an acknowledged page can wait again.
+    if (pressed && answer?.state !== 'failed') forget(pressed);
+    setPressed(undefined);
+  });
+  const hasEnded = pressed !== undefined && answer?.state !== 'sending';
+  useEffect(() => {
+    const timer = hasEnded ? setTimeout(release, settling) : undefined;
+    return () => clearTimeout(timer);
+  }, [hasEnded]);
+  return {
+    page,
+    answer,
+    acknowledge: () => {
+      setPressed(page);
+      if (page) void acknowledge(page);
+    },
+  };
+}
+
+type BannerProps = {
+  readonly page: PendingItem;
+  readonly pending: readonly PendingItem[];
+  readonly answer: Answer | undefined;
+  readonly isSoundBlocked: boolean;
+  readonly isOpen: boolean;
+  readonly onOpen: () => void;
+  readonly onAcknowledge: () => void;
+};
+
+function Banner({ page, pending, answer, isSoundBlocked, isOpen, onOpen, onAcknowledge }: BannerProps) {
+  const { source, title } = usePageWording(page.message);
+  // The screen's close button lies over Acknowledge.
+  const isSettled = useSettled(`${page.id} ${isOpen}`);
+  const titleId = useId();
+  const isDone = answer?.state === 'acknowledged';
+  const Icon = isDone ? CheckIcon : isSoundBlocked ? MutedIcon : AlertIcon;
+  return (
+    <section
+      ref={publishHeight}
+      className={styles.banner}
+      aria-label={t('urgent.title')}
+      data-done={isDone ? '' : undefined}
+    >
+      <button type="button" className={styles.open} aria-haspopup="dialog" onClick={onOpen}>
+        <Icon size={22} />
+        <span className={styles.text}>
+          <span className={styles.source}>
+            {pending.length > 1 && !isDone && <strong>{countText(pending)}</strong>}{' '}
+            {isDone ? (
+              <strong role="status">{t('urgent.state.acknowledged')}</strong>
+            ) : answer?.state === 'failed' ? (
+              <strong role="alert" title={answer.problem}>
+                {t('urgent.state.open')}: {answer.problem}
+              </strong>
+            ) : (
+              <span>{answer ? t('conversation.sending') : source}</span>
+            )}
+          </span>{' '}
+          <bdi id={titleId} className={styles.title}>
+            {title}
+          </bdi>
+        </span>
+        {isSoundBlocked && <span className={styles.sound}>{t('urgent.soundBlocked')}</span>}
+        <span className={styles.more}>{t('app.details')}</span>
+        <NextIcon size={18} />
+      </button>
+      <Button
+        className={styles.acknowledge}
+        disabled={!isSettled || (answer !== undefined && answer.state !== 'failed')}
+        aria-describedby={titleId}
+        onClick={onAcknowledge}
+      >
+        {t('urgent.acknowledge')}
+      </Button>
+    </section>
+  );
+}
+
+/** Without the screen's code, the message is the next best thing. */
+function MessageInstead({
+  page,
+  onDone,
+}: {
+  readonly page: PendingItem | undefined;
+  readonly onDone: () => void;
+}) {
+  const { hash } = usePageWording(page?.message);
+  const leave = useEffectEvent(() => {
+    if (hash === undefined) showToast({ text: t('drills.ask') });
+    else location.hash = hash;
+    onDone();
+  });
+  useEffect(() => leave(), []);
+  return null;
 }
 
 /** Dialogs leave this much room at the top. */
@@ -76,100 +189,4 @@ function publishHeight(banner: HTMLElement): () => void {
     observer.disconnect();
     style.removeProperty('--banner-height');
   };
-}
-
-/** The texts of a row, and the address that it links to. A drill has no message and no link. */
-function useWording(message: Message | undefined): { title: string; body: string; hash?: string } {
-  const { saved } = useSession();
-  const { nameOf } = usePeople();
-  const { conversations } = useChat();
-  if (!message) return { title: `${t('urgent.label')} · ${t('drills.label')}`, body: t('drills.ask') };
-  const { conversationId, seq, threadSeq } = message;
-  const group = conversations.find(
-    (one) => one.id === conversationId && one.group && !isEncryptedDirect(one.id),
-  )?.title;
-  const sender = message.senderDeleted ? t('common.deletedAccount') : nameOf(message.sender);
-  const isAgain = urgentOf(message)?.openTime !== undefined;
-  return {
-    title: [
-      t(isAgain ? 'urgent.story.again' : 'urgent.label'),
-      isolated(sender),
-      ...(group ? [isolated(group)] : []),
-    ].join(' · '),
-    body: previewOf(message, saved.accountId, nameOf),
-    hash: formatRoute({ page: 'conversation', id: conversationId, thread: threadSeq, at: seq }),
-  };
-}
-
-function BannerRow({ tag, message, ring }: PendingItem) {
-  const list = PendingList.of(useSession());
-  const { busy, problem, run } = useAction();
-  const linkId = useId();
-  const { title, body, hash } = useWording(message);
-  const condition = pagedCondition(message);
-  // For browsers without push. A push has the same tag and a higher number, and replaces this notification.
-  const notify = useEffectEvent(() => {
-    announce(`${title}: ${body}`);
-    if (isAnyTabWatched()) return;
-    withNotifications(({ show, endRinging }) => {
-      // The ordinary notification of the same message.
-      if (message) endRinging(message.conversationId, message.seq);
-      const text = isEncrypted(message?.conversationId) ? t('encryption.placeholder') : body;
-      show({ tag, title, body: text, seq: 0, hash: hash ?? '#/', rings: true, urgentTime: Date.now() });
-    });
-  });
-  useEffect(() => {
-    if (ring !== undefined) notify();
-  }, [ring]);
-  useEffect(() => () => withNotifications(({ withdraw }) => withdraw([tag])), [tag]);
-  return (
-    <li className={styles.row}>
-      <AlertIcon size={22} />
-      <a id={linkId} href={hash}>
-        {condition ? (
-          <>
-            <strong className={styles.problem}>
-              <span className="hidden-but-read">{t('overview.states.critical')}: </span>
-              <bdi lang="en">{condition.problem}</bdi>
-            </strong>{' '}
-            <bdi lang="en">{condition.remedy}</bdi>
-          </>
-        ) : (
-          <>
-            <strong>{title}</strong> <bdi>{body}</bdi>
-          </>
-        )}
-      </a>
-      {condition && (
-        <a className={styles.overview} href={formatRoute({ page: 'admin' })}>
-          {t('health.openOverview')}
-        </a>
-      )}
-      {message && urgentOf(message)?.mode === 'any' && (
-        <MenuButton
-          className={classes(buttons.button, buttons.quiet, styles.snooze)}
-          label={t('urgent.snooze')}
-          aria-describedby={linkId}
-          items={() => snoozeItems((seconds) => void run(async () => list.snooze(message, seconds)))}
-        >
-          {t('urgent.snooze')}
-        </MenuButton>
-      )}
-      <Button
-        look="main"
-        busy={busy}
-        aria-describedby={linkId}
-        onClick={() =>
-          void run(async () => (message ? list.acknowledge(message) : list.acknowledgeDrill(tag)))
-        }
-      >
-        {t('urgent.acknowledge')}
-      </Button>
-      {problem !== '' && (
-        <p role="alert" className={styles.note}>
-          {problem}
-        </p>
-      )}
-    </li>
-  );
 }

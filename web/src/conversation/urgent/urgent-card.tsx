@@ -53,7 +53,12 @@ function LiveCard({ message, loaded, onOpen, children }: UrgentCardProps & { rea
     </LazyBoundary>
   );
   return (
-    <Frame tone={urgentLook(urgent).tone} state={headline(urgent, nameOf)} {...{ link, controls }}>
+    <Frame
+      tone={urgentLook(urgent).tone}
+      state={headline(urgent, nameOf)}
+      isAlert={isBot(message.sender)}
+      {...{ link, controls }}
+    >
       {children}
     </Frame>
   );
@@ -114,18 +119,20 @@ export function headline(urgent: Urgent, nameOf: (username: string) => string): 
 type FrameProps = {
   readonly tone: UrgentTone;
   readonly state: string;
+  /** A tool has sent it, not a person. */
+  readonly isAlert?: boolean;
   readonly link?: ReactNode;
   readonly controls?: ReactNode;
   readonly children: ReactNode;
 };
 
-function Frame({ tone, state, link, controls, children }: FrameProps) {
+function Frame({ tone, state, isAlert = false, link, controls, children }: FrameProps) {
   return (
     <div className={styles.card} role="group" aria-label={t('urgent.label')} data-tone={tone}>
       <div className={styles.head}>
         <UrgentIcon tone={tone} size={16} />
         <p className={styles.state}>
-          <strong>{t('urgent.label')}</strong> · <span>{state}</span>
+          <strong>{t(isAlert ? 'alerts.alert' : 'urgent.label')}</strong> · <span>{state}</span>
         </p>
         {link}
       </div>

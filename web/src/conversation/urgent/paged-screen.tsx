@@ -1,0 +1,153 @@
+// The screen behind the banner, for someone who has just woken up. While it is open, a page keeps its place and its height,
+// even after it has ended, and new pages are added at the end. So no button moves under a finger.
+import { Dialog } from 'radix-ui';
+import { useEffect, useState, useSyncExternalStore } from 'react';
+import { serverClock } from '../../../../src/client/transport/server-clock.js';
+import type { Time } from '../../../../src/client/types.js';
+import { t } from '../../i18n/translate.js';
+import { urgentOf } from '../../model/messages/use-urgent.js';
+import { useBackToClose } from '../../navigation/history.js';
+import { useLeaving } from '../../navigation/use-leaving.js';
+import { useChat, useSession } from '../../session/session-context.js';
+import { Button } from '../../ui/controls/button.js';
+import { IconButton } from '../../ui/controls/icon-button.js';
+import { CloseIcon } from '../../ui/icons/icons.js';
+import { useReturnFocus } from '../../ui/input/use-return-focus.js';
+import { watchClock } from '../../ui/time/watch-clock.js';
+import { countText } from './page-wording.js';
+import { PagedRow } from './paged-row.js';
+import styles from './paged-screen.module.css';
+import { PendingList } from './pending-list.js';
+import type { PendingItem } from './pending-list.js';
+import { useAnswers } from './use-answers.js';
+import { useSettled } from './use-settled.js';
+
+type ScreenProps = { readonly onClose: () => void };
+
+export function PagedScreen({ isOpen, onClose }: ScreenProps & { readonly isOpen: boolean }) {
+  return isOpen && <OpenScreen onClose={onClose} />;
+}
+
+function OpenScreen({ onClose }: ScreenProps) {
+  const list = PendingList.of(useSession());
+  const pending = useSyncExternalStore(list.subscribe, list.getSnapshot);
+  const isOffline = useChat().connection.state === 'reconnecting';
+  const rows = useRows(pending);
+  const now = useNow();
+  const { answers, acknowledge, snooze } = useAnswers();
+  // The screen opens with a count of these. A later page is seen only once it has been in view.
+  const [seen, setSeen] = useState<ReadonlySet<string>>(() => new Set(pending.map(({ id }) => id)));
+  // A menu can cover buttons, which a second tap would then hit.
+  const [snoozes, setSnoozes] = useState(0);
+  const isSettled = useSettled(snoozes);
+  const returnFocus = useReturnFocus();
+  useLeaving(onClose);
+  useBackToClose(true, onClose);
+
+  const count = (state: string) => pending.filter(({ id }) => answers.get(id)?.state === state).length;
+  const batch = pending.filter(({ id }) => seen.has(id) && answers.get(id)?.state !== 'sending');
+  const unseen = pending.filter(({ id }) => !seen.has(id)).length;
+  const failed = count('failed');
+  const status = [
+    failed > 0 && t('paged.failed', { count: failed }),
+    unseen > 0 && t('paged.unseen', { count: unseen }),
+    failed === 0 && isOffline && pending.length > 0 && t('paged.offline'),
+  ].filter(Boolean);
+  const isOver = pending.length === 0;
+  const offersAll = !isOver && rows.length > 1;
+  // The last button changes its meaning.
+  const isFooterSettled = useSettled(offersAll) && isSettled;
+  return (
+    <Dialog.Root open onOpenChange={(open) => !open && onClose()}>
+      <Dialog.Portal>
+        <div className={styles.place}>
+          <Dialog.Content
+            className={styles.screen}
+            aria-describedby={undefined}
+            onCloseAutoFocus={returnFocus}
+            // The second click of a double click on the banner lands beside the screen.
+            onPointerDownOutside={(event) => !isSettled && event.preventDefault()}
+          >
+            <div className={styles.head} data-over={isOver ? '' : undefined}>
+              <Dialog.Title>{isOver ? t('paged.none') : countText(pending)}</Dialog.Title>
+              <Dialog.Close asChild>
+                <IconButton label={t('common.close')}>
+                  <CloseIcon />
+                </IconButton>
+              </Dialog.Close>
+            </div>
+            <ul className={styles.rows}>
+              {rows.map((row) => {
+                const page = pending.find(({ id }) => id === row.id);
+                return (
+                  <PagedRow
+                    key={row.id}
+                    {...{ now, isOffline }}
+                    message={row.message}
+                    version={page && (urgentOf(page.message)?.version ?? 0)}
+                    isLocked={!isSettled}
+                    answer={answers.get(row.id)}
+                    onSeen={() => setSeen((all) => new Set(all).add(row.id))}
+                    onAcknowledge={() => page && void acknowledge(page)}
+                    onSnooze={(seconds) => {
+                      setSnoozes(snoozes + 1);
+                      if (page) void snooze(page, seconds);
+                    }}
+                    onLeave={onClose}
+                  />
+                );
+              })}
+            </ul>
+            <div className={styles.foot}>
+              <p role="status" className={styles.status} data-failed={failed > 0 ? '' : undefined}>
+                {status.join(' ') || (isOver ? '' : t('paged.hint'))}
+              </p>
+              {!offersAll ? (
+                <Button disabled={!isFooterSettled} onClick={onClose}>
+                  {isOver ? t('common.done') : t('forms.notNow')}
+                </Button>
+              ) : (
+                <Button
+                  look="main"
+                  busy={batch.length === 0 && count('sending') > 0}
+                  disabled={!isFooterSettled || batch.length === 0}
+                  onClick={() => batch.forEach((page) => void acknowledge(page))}
+                >
+                  {unseen > 0
+                    ? t('paged.acknowledgeSome', { count: batch.length, total: String(pending.length) })
+                    : t('paged.acknowledgeAll')}
+                </Button>
+              )}
+            </div>
+          </Dialog.Content>
+        </div>
+      </Dialog.Portal>
+    </Dialog.Root>
+  );
+}
+
+/** Every page that has waited since the screen opened, with the text that it had at first. */
+function useRows(pending: readonly PendingItem[]): readonly PendingItem[] {
+  const [rows, setRows] = useState(pending);
+  const next = new Map(rows.map((row) => [row.id, row]));
+  // The key of an encrypted message can arrive late.
+  const changed = pending.filter(
+    ({ id, message }) => !next.has(id) || next.get(id)?.message?.encryption !== message?.encryption,
+  );
+  for (const page of changed) next.set(page.id, page);
+  if (changed.length > 0) setRows([...next.values()]);
+  return rows;
+}
+
+function useNow(): Time {
+  const [now, setNow] = useState(() => serverClock.time());
+  useEffect(
+    () =>
+      watchClock(
+        () => Date.now() + 15_000,
+        () => setNow(serverClock.time()),
+      ),
+    [],
+  );
+  return now;
+}

@@ -9,6 +9,7 @@ import { watchPreferences } from '../session/watch-preferences.js';
 import { useImeEnter } from '../ui/input/use-ime-enter.js';
 import { useSession } from '../session/session-context.js';
 import { sharedDraftsOf } from '../session/shared-drafts.js';
+import { followKeyboard } from './follow-keyboard.js';
 import { useLanding } from './use-landing.js';
 import { useAreaKeys } from './use-area-keys.js';
 
@@ -17,7 +18,7 @@ const signs = ['pointerdown', 'keydown', 'focus'] as const;
 /**
  * What is needed whichever page is open: shows others that the user is active, shares drafts with the user's other
  * devices, looks after chosen files and attempts to schedule, notices a lost network, adds keys to the field for
- * messages, updates the offline copy, and lets a voice message play on.
+ * messages, updates the offline copy, makes room for a phone's keyboard, and lets a voice message play on.
  */
 export function BackgroundTasks() {
   const open = useSession();
@@ -28,6 +29,7 @@ export function BackgroundTasks() {
   useDefaultTimeZone();
   useAreaKeys();
   useCopySync(open);
+  useEffect(followKeyboard, []);
   useEffect(() => watchFolders(open.model, client), [client, open]);
   // Drafts are shared whichever conversation is open.
   useEffect(() => void sharedDraftsOf(open), [open]);

@@ -13,6 +13,7 @@ import { DatabaseSent } from '../session/storage/database-sent.js';
 import { loadRewind, rewindKey, saveRewind } from '../session/storage/stored-rewind.js';
 import { PageOutbox } from '../session/storage/page-outbox.js';
 import { localStore } from '../browser/page-storage.js';
+import { userAgent } from '../browser/user-agent.js';
 import { DatabaseLoginStorage } from '../session/storage/login-storage.js';
 import { createTransport } from '../session/transport.js';
 import { CspBlockedNodes, headersLoaded, headersNow, policyIn } from '../session/csp-blocked-nodes.js';
@@ -83,7 +84,7 @@ export function createApp(): App {
     keys: sessionKeys,
     tabs: new BroadcastChannel('holdfast'),
     localStore,
-    deviceName: deviceName(navigator.userAgent),
+    deviceName: deviceName(userAgent()),
   });
   document.addEventListener('visibilitychange', () => {
     const state = app.getSnapshot();

@@ -7,10 +7,11 @@ import { BellIcon, CloseIcon } from '../ui/icons/icons.js';
 import { IconButton } from '../ui/controls/icon-button.js';
 import { t } from '../i18n/translate.js';
 import styles from './notification-offer.module.css';
-import { canNotify } from './can-notify.js';
+import { canNotify, needsHomeScreen } from './can-notify.js';
 import { followChoice } from './push-subscription.js';
 
 const answeredKey = 'holdfast/notifications-offered';
+const hintKey = 'holdfast/home-screen-explained';
 
 /** Offers notifications once, to users with conversations. Browsers only allow the question after a click. */
 export const NotificationOffer = memo(function NotificationOffer() {
@@ -21,6 +22,7 @@ export const NotificationOffer = memo(function NotificationOffer() {
   const [gone, setGone] = useState(() => localStore.getItem(answeredKey) !== null);
   // Below stands that it is quiet, with a button that sounds the same.
   const isQuiet = useQuiet().quiet.end(serverClock.time()) !== undefined;
+  if (needsHomeScreen()) return <HomeScreenHint />;
   if (gone || isEmpty || isQuiet || !canNotify() || Notification.permission !== 'default') return null;
   const answer = () => {
     localStore.setItem(answeredKey, '');
@@ -48,3 +50,24 @@ export const NotificationOffer = memo(function NotificationOffer() {
     </div>
   );
 });
+
+/** A tab on an iPhone or iPad can't ask for notifications. */
+function HomeScreenHint() {
+  const [gone, setGone] = useState(() => localStore.getItem(hintKey) !== null);
+  if (gone) return null;
+  const dismiss = () => {
+    localStore.setItem(hintKey, '');
+    setGone(true);
+  };
+  return (
+    <div className={styles.offer}>
+      <p className={styles.hint}>
+        <BellIcon size={16} />
+        {t('settings.notificationsAtHome')}
+      </p>
+      <IconButton label={t('notices.dismiss')} onClick={dismiss}>
+        <CloseIcon size={16} />
+      </IconButton>
+    </div>
+  );
+}

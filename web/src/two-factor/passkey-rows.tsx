@@ -7,6 +7,7 @@ import { Dialog } from '../ui/layout/dialog.js';
 import { Notice } from '../ui/feedback/notice.js';
 import { shortDate } from '../ui/time/times.js';
 import { TextField } from '../ui/controls/text-field.js';
+import { userAgent } from '../browser/user-agent.js';
 import { t } from '../i18n/translate.js';
 import form from '../ui/styles/form.module.css';
 import rows from '../ui/styles/settings-row.module.css';
@@ -72,7 +73,7 @@ function AddDialog({
   onCodes,
   onClose,
 }: Pick<Parts, 'calls' | 'change' | 'onCodes'> & { readonly onClose: () => void }) {
-  const [name, setName] = useState(() => deviceName(navigator.userAgent));
+  const [name, setName] = useState(() => deviceName(userAgent()));
   const action = usePasskeyAction();
   const add = async () => {
     const options = await calls.startPasskey(location.hostname);

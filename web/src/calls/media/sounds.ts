@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import { setRinging } from '../../browser/audio-session.js';
 import { measureSound } from '../../ui/input/media-devices.js';
 import { SharedAudio } from './shared-audio.js';
 import { repeatSteadily } from './steady-timer.js';
@@ -9,8 +10,9 @@ const audio = new SharedAudio();
 export function useUnlockedAudio(isWanted: boolean): void {
   useEffect(() => {
     if (!isWanted) return;
-    addEventListener('click', audio.unlock, true);
-    return () => removeEventListener('click', audio.unlock, true);
+    const unlock = () => audio.unlock();
+    addEventListener('click', unlock, true);
+    return () => removeEventListener('click', unlock, true);
   }, [isWanted]);
 }
 
@@ -48,6 +50,7 @@ function play(tune: keyof typeof tunes): () => void {
     const out = new GainNode(context, { gain: tune === 'urgent' ? urgentLoudness : loudness });
     out.connect(context.destination);
     const once = () => {
+      if (tune === 'urgent') setRinging(true);
       for (const [frequency, delay, length] of tunes[tune]) {
         const start = context.currentTime + delay;
         const tone = new OscillatorNode(context, { frequency });
@@ -65,6 +68,7 @@ function play(tune: keyof typeof tunes): () => void {
     return () => {
       stop();
       out.disconnect();
+      if (tune === 'urgent') setRinging(false);
     };
   });
 }
@@ -86,6 +90,8 @@ export function useTune(tune: 'incoming' | 'outgoing' | undefined): void {
 /** Rings for urgent messages, as soon as the browser lets this tab. Returns true while that needs a click or key. */
 export function useAlarm(isOn: boolean): boolean {
   const [isRunning, setRunning] = useState(false);
+  // WebKit needs a click on the audio context itself, which has to come before the page does.
+  useUnlockedAudio('audioSession' in navigator);
   useEffect(() => {
     if (!isOn) return;
     return audio.lend((context) => {

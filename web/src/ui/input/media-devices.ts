@@ -1,4 +1,5 @@
 // Microphones and cameras, for calls and for voice messages.
+import { addMicrophone, withMicrophone } from '../../browser/audio-session.js';
 import { localStore } from '../../browser/page-storage.js';
 import { t } from '../../i18n/translate.js';
 
@@ -22,7 +23,9 @@ export async function openDevice(
   deviceId = chosenDevice(kind),
 ): Promise<MediaStream> {
   const ask = async (all: MediaTrackConstraints) =>
-    navigator.mediaDevices.getUserMedia(kind === 'camera' ? { video: all } : { audio: all });
+    kind === 'camera'
+      ? navigator.mediaDevices.getUserMedia({ video: all })
+      : withMicrophone(async () => navigator.mediaDevices.getUserMedia({ audio: all }));
   if (deviceId === '') return ask(wishes);
   try {
     // Without `exact`, Chrome takes the device of its own settings.
@@ -45,6 +48,7 @@ export function borrowMicrophone(): MediaStream | undefined {
   if (callMicrophone?.readyState !== 'live' || callMicrophone.muted) return undefined;
   const copy = callMicrophone.clone();
   copy.enabled = true;
+  addMicrophone(copy);
   return new MediaStream([copy]);
 }
 

@@ -64,10 +64,7 @@ export async function captureScenes(browser, cluster, { password, launchId, thre
   await Promise.all([cluster.node(3).kill(), cluster.node(4).kill()]);
   await open('cluster', desktop);
   // Problems are announced only once they have lasted for a while.
-  await page
-    .getByRole('region', named('urgent.title'))
-    .getByRole('link', named('health.openOverview'))
-    .waitFor({ timeout: 180_000 });
+  await page.getByRole('region', named('urgent.title')).waitFor({ timeout: 180_000 });
   await capture(
     page,
     'cluster',

@@ -43,8 +43,10 @@ it('takes an alert from its page through a snooze and two hand-overs to the hist
   );
   await open.getByText(pattern('urgent.nextStep')).waitFor();
   expect(await violations(ann)).toEqual([]);
-  await banner.getByRole('button', named('urgent.snooze')).click();
+  await banner.getByRole('button', { name: t('app.details') }).click();
+  await page.getByRole('dialog').getByRole('button', named('urgent.snooze')).click();
   await page.getByRole('menuitem', { name: t('urgent.snoozeHours', { count: 1 }) }).click();
+  await page.getByRole('dialog').getByRole('button', named('common.done')).click();
   await banner.waitFor({ state: 'detached' });
   await open.getByText(t('alerts.yours')).waitFor();
 

@@ -60,14 +60,17 @@ it('an owner sends a drill, which is answered in the page and from a notificatio
     { target: { case: 'username', value: 'ann' }, text: 'Fire', clientMessageId: 'a', content },
     await login(client, 'ben'),
   );
-  await banner.getByRole('listitem').first().getByText('Fire').waitFor();
+  await banner.getByText('Fire').waitFor();
   await expect.poll(async () => page.title()).toContain(t('urgent.label'));
   await page.keyboard.press('Control+/');
   await page.setViewportSize({ width: 390, height: 844 });
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('button', named('common.close')).click({ trial: true });
-  await dialog.getByRole('button', named('urgent.acknowledge')).last().click();
-  await banner.getByText(t('drills.label')).waitFor({ state: 'detached' });
+  await dialog.getByText(t('paged.pages', { count: 2 })).click();
+  const drill = page.getByRole('listitem').filter({ hasText: t('drills.ask') });
+  await drill.getByRole('button', named('urgent.acknowledge')).click();
+  await drill.getByText(t('urgent.state.acknowledged')).waitFor();
+  await page.keyboard.press('Escape');
   expect(await page.evaluate(alarms)).toBe(1);
   await dialog.getByRole('button', named('urgent.acknowledge')).click();
   await banner.waitFor({ state: 'detached' });

@@ -86,7 +86,11 @@ it("keeps an urgent message's banner through a reload while no server responds, 
   ben.nodesFail = true;
   await first.stop();
   await page.reload();
-  await banner.getByText('Fire').waitFor();
+  await banner.getByText('Fire').click();
+  await page.getByRole('dialog').getByText(t('paged.offline')).waitFor();
+  await page.getByRole('dialog').getByText(t('paged.othersUnknown')).waitFor();
+  await page.keyboard.press('Escape');
+  await banner.waitFor();
 
   const second = await ServerProcess.start(folder, { config });
   const { conversationId, seq } = message ?? expect.fail();

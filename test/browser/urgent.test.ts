@@ -23,6 +23,13 @@ const button = ({ page }: Person, name: string) => page.getByRole('button', { na
 const status = ({ page }: Person) =>
   page.locator('[data-row]').getByRole('group', named('urgent.label')).last();
 
+async function viewMessage(page: Page): Promise<void> {
+  await bannerIn(page)
+    .getByRole('button', { name: t('app.details') })
+    .click();
+  await page.getByRole('dialog').getByRole('link', named('notices.view')).click();
+}
+
 async function signedUp(name: string): Promise<Person> {
   const person = await browser.person();
   await person.signUp(server().webAddress, name);
@@ -47,7 +54,7 @@ it('shows a banner, also after a reload, until the message is acknowledged or st
     .getByRole('group', named('urgent.label'))
     .filter({ hasText: 'The database is down' });
   await unread.getByRole('button', named('urgent.acknowledge')).waitFor();
-  await banner.getByRole('link').click();
+  await viewMessage(ben.page);
   await status(ben).getByText('The database is down').waitFor();
   await status(ben).getByRole('button', named('urgent.acknowledge')).waitFor();
   expect(await violations(ben)).toEqual([]);
@@ -201,7 +208,7 @@ itLong(
         `navigator.locks.query().then(({ held, pending }) => [held, pending].map((all) => all.filter(({ name }) => name === 'holdfast-urgent').length))`,
       );
     await expect.poll(alarms).toEqual([1, 1]);
-    await bannerIn(gus.page).getByRole('link').click();
+    await viewMessage(gus.page);
     await status(gus).getByText(pattern('urgent.nextStep')).waitFor();
 
     const release = await gus.hold('AcknowledgeMessage');

@@ -7,7 +7,6 @@ ann@example.org [Mail](mailto:ann@example.org) [Runbook](https://wiki.example/di
   expect(pageLinks({ text }).map(({ label, href }) => [label, href])).toEqual([
     ['Runbook', 'https://wiki.example/disk'],
     ['Source', 'https://p.example/1'],
-    ['', 'https://a.example/'],
   ]);
 });
 
@@ -19,5 +18,5 @@ it('offers no script, no label that names another site, and nothing from a messa
 
 it('leaves out lines that have only links', () => {
   const text = 'See [this](https://a.example)\n[Runbook](https://a.example) · https://b.example\nDisk 98%';
-  expect(withoutLinkLines(text)).toBe('See [this](https://a.example)\nDisk 98%');
+  expect(withoutLinkLines(text.split('\n'))).toEqual(['See [this](https://a.example)', 'Disk 98%']);
 });

@@ -5,7 +5,7 @@ import { parseMarkup } from '../../../../src/model/markup/parse-markup.js';
 /** `label`: empty for a bare address, and if the label names another site. */
 export type PageLink = { readonly href: string; readonly host: string; readonly label: string };
 
-const maxLinks = 3;
+const maxLinks = 2;
 
 /** The first web links of a message, one for each label, with a runbook ahead of the others. */
 export function pageLinks({ text, encryption }: Pick<Message, 'text' | 'encryption'>): readonly PageLink[] {
@@ -23,14 +23,11 @@ export function pageLinks({ text, encryption }: Pick<Message, 'text' | 'encrypti
 }
 
 /** Without the lines that have only links, which `pageLinks` has already. */
-export function withoutLinkLines(text: string): string {
+export function withoutLinkLines(lines: readonly string[]): readonly string[] {
   const isLinks = (line: string): boolean => {
     const nodes = parseMarkup(line);
     const others = nodes.filter(({ kind }) => kind !== 'link' && kind !== 'labelled');
     return others.length < nodes.length && /^[\s·]*$/.test(shownText(others));
   };
-  return text
-    .split('\n')
-    .filter((line) => !isLinks(line))
-    .join('\n');
+  return lines.filter((line) => !isLinks(line));
 }

@@ -10,7 +10,9 @@ import { useChat, usePeople, useSession } from '../../session/session-context.js
 import { isolated } from '../../ui/text/bidi-isolate.js';
 
 export type PageWording = {
-  /** The kind of page, its sender and its channel. */
+  /** Its sender and its channel. Empty for a drill. */
+  readonly origin: string;
+  /** The kind of page, followed by its origin. */
   readonly source: string;
   /** What is broken. */
   readonly title: string;
@@ -25,7 +27,8 @@ export function usePageWording(message: Message | undefined): PageWording {
   const { saved } = useSession();
   const { nameOf } = usePeople();
   const { conversations } = useChat();
-  if (!message) return { source: t('urgent.label'), title: t('drills.label'), rest: t('drills.ask') };
+  if (!message)
+    return { origin: '', source: t('urgent.label'), title: t('drills.label'), rest: t('drills.ask') };
   const { conversationId, seq, threadSeq, text } = message;
   const channel = conversations.find(
     (one) => one.id === conversationId && one.group && !isEncryptedDirect(one.id),
@@ -37,8 +40,10 @@ export function usePageWording(message: Message | undefined): PageWording {
   // A tool's alert has its title on the first line.
   const [first = '', ...others] = text.split('\n');
   const hasTitle = isAlert && !first.includes('```');
+  const origin = [sender, ...(channel ? [channel] : [])].map(isolated).join(' · ');
   return {
-    source: [kind, isolated(sender), ...(channel ? [isolated(channel)] : [])].join(' · '),
+    origin,
+    source: `${kind} · ${origin}`,
     title:
       pagedCondition(message)?.problem ??
       previewOf(hasTitle ? { ...message, text: first } : message, saved.accountId, nameOf),

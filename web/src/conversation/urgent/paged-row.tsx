@@ -1,5 +1,4 @@
-import { useEffect, useEffectEvent, useId, useMemo, useRef, useState } from 'react';
-import type { RefObject } from 'react';
+import { useId, useMemo, useRef } from 'react';
 import { plainTextOf } from '../../../../src/client/markup/plain-text.js';
 import { pagedCondition } from '../../../../src/client/rules/paged-condition.js';
 import type { Message, Time } from '../../../../src/client/types.js';
@@ -8,11 +7,9 @@ import { urgentOf } from '../../model/messages/use-urgent.js';
 import { formatRoute } from '../../navigation/route.js';
 import { usePeople, useSession } from '../../session/session-context.js';
 import { Button } from '../../ui/controls/button.js';
-import buttons from '../../ui/controls/button.module.css';
 import { CheckIcon, ClockIcon, LinkIcon, PeopleIcon } from '../../ui/icons/icons.js';
 import { useNearViewport } from '../../ui/layout/use-near-viewport.js';
-import { MenuButton } from '../../ui/menus/menu-button.js';
-import { classes } from '../../ui/styles/classes.js';
+import { Menu } from '../../ui/menus/menu.js';
 import { ageText } from '../../ui/time/age-text.js';
 import { comingTime } from '../../ui/time/long-times.js';
 import { briefTime } from '../../ui/time/times.js';
@@ -24,12 +21,13 @@ import { snoozeItems } from './snooze-items.js';
 import { awaitedIn } from './story.js';
 import type { Answer } from './use-answers.js';
 import { useDetails } from './use-details.js';
+import { useSeen } from './use-seen.js';
 import { useSettled } from './use-settled.js';
 
-/** Milliseconds that a title must stay in view to count as seen. */
+/** Milliseconds that a title must stay in view to count as seen. A page can arrive just before a tap. */
 const readingTime = 2_000;
-/** Characters of the text below a title. */
-const maxDetails = 600;
+/** Of the text below a title: lines that are read, and characters in each. */
+const [maxLines, maxLine] = [10, 300];
 
 type PagedRowProps = {
   /** Undefined: a drill. */
@@ -40,6 +38,8 @@ type PagedRowProps = {
   readonly isLocked: boolean;
   readonly isOffline: boolean;
   readonly now: Time;
+  /** Holds the menu. */
+  readonly screen: HTMLElement | null;
   readonly onSeen: () => void;
   readonly onAcknowledge: () => void;
   readonly onSnooze: (seconds: number) => void;
@@ -48,16 +48,20 @@ type PagedRowProps = {
 
 /** One page on the screen. Everything that loads or changes later has its space from the start. */
 export function PagedRow(props: PagedRowProps) {
-  const { message, version, answer, isLocked, isOffline, now, onLeave } = props;
+  const { message, version, answer, isLocked, isOffline, now, screen, onLeave } = props;
   const { source, title, rest, hash } = usePageWording(message);
   const titleId = useId();
   const heading = useRef<HTMLHeadingElement>(null);
   const isNear = useNearViewport(heading);
-  useSeen(heading, props.onSeen);
+  useSeen(heading, readingTime, props.onSeen);
   const isSettled = useSettled(true) && !isLocked;
   const links = useMemo(() => (message ? pageLinks(message) : []), [message]);
   const details = useMemo(
-    () => plainTextOf(withoutLinkLines(rest.slice(0, 4 * maxDetails)), maxDetails),
+    () =>
+      withoutLinkLines(rest.split('\n', maxLines))
+        .map((line) => plainTextOf(line, maxLine))
+        .filter(Boolean)
+        .join('\n'),
     [rest],
   );
   const isWaiting = version !== undefined;
@@ -130,15 +134,15 @@ export function PagedRow(props: PagedRowProps) {
               {t('urgent.acknowledge')}
             </Button>
             {urgentOf(message)?.mode === 'any' && (
-              <MenuButton
-                className={classes(buttons.button, buttons.quiet)}
-                label={t('urgent.snooze')}
-                disabled={!isSettled || isSending}
-                aria-describedby={titleId}
-                items={() => snoozeItems(props.onSnooze)}
-              >
-                {t('urgent.snooze')}
-              </MenuButton>
+              <Menu
+                within={screen}
+                items={snoozeItems(props.onSnooze)}
+                trigger={
+                  <Button disabled={!isSettled || isSending} aria-describedby={titleId}>
+                    {t('urgent.snooze')}
+                  </Button>
+                }
+              />
             )}
           </>
         ) : (
@@ -176,22 +180,4 @@ function OthersPaged({ message, version, isOffline, now }: OthersPagedProps) {
       </span>
     </p>
   );
-}
-
-/** Calls `onSeen` once the element has stayed in view long enough to be read. */
-function useSeen(element: RefObject<Element | null>, onSeen: () => void): void {
-  const [isInView, setInView] = useState(false);
-  const seen = useEffectEvent(onSeen);
-  useEffect(() => {
-    const observer = new IntersectionObserver(
-      (entries) => setInView((entries.at(-1)?.intersectionRatio ?? 0) >= 0.5),
-      { threshold: 0.5 },
-    );
-    if (element.current) observer.observe(element.current);
-    return () => observer.disconnect();
-  }, [element]);
-  useEffect(() => {
-    const timer = isInView ? setTimeout(seen, readingTime) : undefined;
-    return () => clearTimeout(timer);
-  }, [isInView]);
 }

@@ -1,7 +1,7 @@
 // The screen behind the banner, for someone who has just woken up. While it is open, a page keeps its place and its height,
 // even after it has ended, and new pages are added at the end. So no button moves under a finger.
 import { Dialog } from 'radix-ui';
-import { useEffect, useState, useSyncExternalStore } from 'react';
+import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
 import type { Time } from '../../../../src/client/types.js';
 import { t } from '../../i18n/translate.js';
@@ -11,15 +11,17 @@ import { useLeaving } from '../../navigation/use-leaving.js';
 import { useChat, useSession } from '../../session/session-context.js';
 import { Button } from '../../ui/controls/button.js';
 import { IconButton } from '../../ui/controls/icon-button.js';
-import { CloseIcon } from '../../ui/icons/icons.js';
+import { AlertIcon, CheckIcon, CloseIcon } from '../../ui/icons/icons.js';
 import { useReturnFocus } from '../../ui/input/use-return-focus.js';
 import { watchClock } from '../../ui/time/watch-clock.js';
-import { countText } from './page-wording.js';
+import { countText, usePageWording } from './page-wording.js';
 import { PagedRow } from './paged-row.js';
 import styles from './paged-screen.module.css';
 import { PendingList } from './pending-list.js';
 import type { PendingItem } from './pending-list.js';
 import { useAnswers } from './use-answers.js';
+import type { Answer } from './use-answers.js';
+import { useSeen } from './use-seen.js';
 import { useSettled } from './use-settled.js';
 
 type ScreenProps = { readonly onClose: () => void };
@@ -35,8 +37,10 @@ function OpenScreen({ onClose }: ScreenProps) {
   const rows = useRows(pending);
   const now = useNow();
   const { answers, acknowledge, snooze } = useAnswers();
-  // The screen opens with a count of these. A later page is seen only once it has been in view.
-  const [seen, setSeen] = useState<ReadonlySet<string>>(() => new Set(pending.map(({ id }) => id)));
+  const [opening] = useState(() => rows.length);
+  const [seen, setSeen] = useState<ReadonlySet<string>>(new Set());
+  const see = (id: string) => setSeen((all) => new Set(all).add(id));
+  const [screen, setScreen] = useState<HTMLElement | null>(null);
   // A menu can cover buttons, which a second tap would then hit.
   const [snoozes, setSnoozes] = useState(0);
   const isSettled = useSettled(snoozes);
@@ -46,7 +50,7 @@ function OpenScreen({ onClose }: ScreenProps) {
 
   const count = (state: string) => pending.filter(({ id }) => answers.get(id)?.state === state).length;
   const batch = pending.filter(({ id }) => seen.has(id) && answers.get(id)?.state !== 'sending');
-  const unseen = pending.filter(({ id }) => !seen.has(id)).length;
+  const unseen = isSettled ? pending.filter(({ id }) => !seen.has(id)).length : 0;
   const failed = count('failed');
   const status = [
     failed > 0 && t('paged.failed', { count: failed }),
@@ -62,6 +66,7 @@ function OpenScreen({ onClose }: ScreenProps) {
       <Dialog.Portal>
         <div className={styles.place}>
           <Dialog.Content
+            ref={setScreen}
             className={styles.screen}
             aria-describedby={undefined}
             onCloseAutoFocus={returnFocus}
@@ -76,28 +81,42 @@ function OpenScreen({ onClose }: ScreenProps) {
                 </IconButton>
               </Dialog.Close>
             </div>
-            <ul className={styles.rows}>
-              {rows.map((row) => {
-                const page = pending.find(({ id }) => id === row.id);
-                return (
-                  <PagedRow
-                    key={row.id}
-                    {...{ now, isOffline }}
-                    message={row.message}
-                    version={page && (urgentOf(page.message)?.version ?? 0)}
-                    isLocked={!isSettled}
-                    answer={answers.get(row.id)}
-                    onSeen={() => setSeen((all) => new Set(all).add(row.id))}
-                    onAcknowledge={() => page && void acknowledge(page)}
-                    onSnooze={(seconds) => {
-                      setSnoozes(snoozes + 1);
-                      if (page) void snooze(page, seconds);
-                    }}
-                    onLeave={onClose}
-                  />
-                );
-              })}
-            </ul>
+            <div className={styles.body}>
+              {opening > 1 && (
+                <ol className={styles.titles}>
+                  {rows.slice(0, opening).map((row) => (
+                    <TitleLine
+                      key={row.id}
+                      page={row}
+                      state={!pending.some(({ id }) => id === row.id) ? 'ended' : answers.get(row.id)?.state}
+                      onSeen={() => see(row.id)}
+                    />
+                  ))}
+                </ol>
+              )}
+              <ul className={styles.rows}>
+                {rows.map((row) => {
+                  const page = pending.find(({ id }) => id === row.id);
+                  return (
+                    <PagedRow
+                      key={row.id}
+                      {...{ now, isOffline, screen }}
+                      message={row.message}
+                      version={page && (urgentOf(page.message)?.version ?? 0)}
+                      isLocked={!isSettled}
+                      answer={answers.get(row.id)}
+                      onSeen={() => see(row.id)}
+                      onAcknowledge={() => page && void acknowledge(page)}
+                      onSnooze={(seconds) => {
+                        setSnoozes(snoozes + 1);
+                        if (page) void snooze(page, seconds);
+                      }}
+                      onLeave={onClose}
+                    />
+                  );
+                })}
+              </ul>
+            </div>
             <div className={styles.foot}>
               <p role="status" className={styles.status} data-failed={failed > 0 ? '' : undefined}>
                 {status.join(' ') || (isOver ? '' : t('paged.hint'))}
@@ -123,6 +142,25 @@ function OpenScreen({ onClose }: ScreenProps) {
         </div>
       </Dialog.Portal>
     </Dialog.Root>
+  );
+}
+
+type TitleLineProps = {
+  readonly page: PendingItem;
+  readonly state: Answer['state'] | 'ended' | undefined;
+  readonly onSeen: () => void;
+};
+
+/** The screen opens with one line for each page, because a phone has room for only one whole page. */
+function TitleLine({ page, state, onSeen }: TitleLineProps) {
+  const line = useRef<HTMLLIElement>(null);
+  useSeen(line, 0, onSeen);
+  return (
+    <li ref={line} data-state={state}>
+      {state === 'ended' ? <CheckIcon size={16} /> : <AlertIcon size={16} />}
+      <bdi>{usePageWording(page.message).title}</bdi>
+      {state === 'failed' && <strong>{t('urgent.state.open')}</strong>}
+    </li>
   );
 }
 

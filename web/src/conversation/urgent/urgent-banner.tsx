@@ -113,11 +113,12 @@ type BannerProps = {
 };
 
 function Banner({ page, pending, answer, isSoundBlocked, isOpen, onOpen, onAcknowledge }: BannerProps) {
-  const { source, title } = usePageWording(page.message);
+  const { origin, source, title } = usePageWording(page.message);
   // The screen's close button lies over Acknowledge.
   const isSettled = useSettled(`${page.id} ${isOpen}`);
   const titleId = useId();
   const isDone = answer?.state === 'acknowledged';
+  const isOneOfMany = pending.length > 1;
   const Icon = isDone ? CheckIcon : isSoundBlocked ? MutedIcon : AlertIcon;
   return (
     <section
@@ -130,7 +131,7 @@ function Banner({ page, pending, answer, isSoundBlocked, isOpen, onOpen, onAckno
         <Icon size={22} />
         <span className={styles.text}>
           <span className={styles.source}>
-            {pending.length > 1 && !isDone && <strong>{countText(pending)}</strong>}{' '}
+            {isOneOfMany && !isDone && answer?.state !== 'failed' && <strong>{countText(pending)}</strong>}{' '}
             {isDone ? (
               <strong role="status">{t('urgent.state.acknowledged')}</strong>
             ) : answer?.state === 'failed' ? (
@@ -138,7 +139,7 @@ function Banner({ page, pending, answer, isSoundBlocked, isOpen, onOpen, onAckno
                 {t('urgent.state.open')}: {answer.problem}
               </strong>
             ) : (
-              <span>{answer ? t('conversation.sending') : source}</span>
+              <span>{answer ? t('conversation.sending') : isOneOfMany ? origin : source}</span>
             )}
           </span>{' '}
           <bdi id={titleId} className={styles.title}>

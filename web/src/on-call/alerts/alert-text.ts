@@ -1,9 +1,11 @@
-import type { Conversation, Message, Time } from '../../../../src/client/types.js';
+import type { Conversation, Message } from '../../../../src/client/types.js';
 import { inTwoUnits } from '../../../../src/platform/time/time-units.js';
 import { locale } from '../../i18n/language.js';
 import { channelTitle } from '../../model/conversations/channel-name.js';
 import { formatRoute } from '../../navigation/route.js';
 import { isolated } from '../../ui/text/bidi-isolate.js';
+
+export { ageText } from '../../ui/time/age-text.js';
 
 /** In its two largest units, such as "1 min 40 sec". From ten of the largest on, that one is enough. */
 export function spanText(seconds: number): string {
@@ -12,14 +14,6 @@ export function spanText(seconds: number): string {
     .slice(0, parts[0].count < 10 ? 2 : 1)
     .map(({ count, unit }) => count.toLocaleString(locale, { style: 'unit', unit }))
     .join(' ');
-}
-
-/** Such as "4 min. ago", or "now" during the first minute. */
-export function ageText(time: Time, now: Time): string {
-  const [{ count, unit }] = inTwoUnits((now - time) / 1_000);
-  const isNow = unit === 'second';
-  const format = new Intl.RelativeTimeFormat(locale, { style: 'short', numeric: isNow ? 'auto' : 'always' });
-  return format.format(isNow ? 0 : -count, unit);
 }
 
 /** Empty until the list of conversations has the channel. */

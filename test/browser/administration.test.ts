@@ -1,6 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { chooseInAdminMenu, openAdminMenu } from '../testkit/browser/admin-menu.js';
 import { TestBrowser, phone } from '../testkit/browser/browser.js';
 import { named, pattern, regex, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
@@ -33,7 +34,11 @@ it('an owner creates accounts, disables one, decides who can sign up, and reads 
 
   await page.getByRole('button', { name: pattern('list.account') }).click();
   await page.getByRole('menuitem', { name: t('common.administration') }).click();
-  await page.getByRole('link', named('admin.parts.people')).click();
+  await (await openAdminMenu(page)).getByRole('link').last().focus();
+  expect(await violations(ann)).toEqual([]);
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', named('admin.parts.overview')).and(page.locator(':focus')).waitFor();
+  await chooseInAdminMenu(page, named('admin.parts.people'));
   await page.getByRole('button', named('admin.newAccount')).click();
   await page.getByRole('textbox', named('common.username')).fill('cleo');
   await page.getByRole('textbox', named('common.name')).fill('Cleo Marsh');
@@ -74,8 +79,8 @@ it('an owner creates accounts, disables one, decides who can sign up, and reads 
     const { conversationId = '', seq = 0n } = sent.message ?? {};
     await client.messages.reportMessage({ conversationId, seq, reason: `Because of ${seq}` }, pat);
   }
-  await page.getByRole('link', { name: t('admin.parts.reports') }).click();
-  await page.getByRole('link', { name: `${t('admin.parts.reports')} 2`, exact: true }).waitFor();
+  await chooseInAdminMenu(page, { name: t('admin.parts.reports') });
+  await page.getByRole('button', { name: `${t('admin.parts.reports')} 2`, exact: true }).waitFor();
   const reported = page.getByRole('article', named('admin.messageFrom', { name: 'mia' }));
   const threat = reported.filter({ hasText: 'I know where you live' });
   await threat.getByText('Because of 1').waitFor();
@@ -84,14 +89,14 @@ it('an owner creates accounts, disables one, decides who can sign up, and reads 
   await threat.getByText(t('admin.onlyReads')).waitFor();
   await threat.getByRole('button', named('common.delete')).click();
   await page.getByRole('dialog').getByRole('button', named('admin.deleteIt')).click();
-  await page.getByRole('link', { name: `${t('admin.parts.reports')} 1`, exact: true }).waitFor();
+  await page.getByRole('button', { name: `${t('admin.parts.reports')} 1`, exact: true }).waitFor();
   await reported.getByRole('button', named('admin.keep')).click();
   await page.getByText(t('forms.messageNotReported')).waitFor();
   const left = await client.messages.listMessages(toPat, mia);
   expect(left.messages.map(({ text }) => text)).toEqual(['Nothing to see here', '']);
 
   expect(await violations(ann)).toEqual([]);
-  await page.getByRole('link', named('admin.parts.access')).click();
+  await chooseInAdminMenu(page, named('admin.parts.access'));
   await page.getByText(t('admin.registration.invited'), { exact: true }).click();
   await page.getByText(t('admin.registrationHints.invited')).waitFor();
   await page.getByRole('button', named('admin.createInvitation')).click();
@@ -99,7 +104,7 @@ it('an owner creates accounts, disables one, decides who can sign up, and reads 
   await page.getByText(t('admin.used', { uses: 0, max: 1 })).waitFor();
   expect(await violations(ann)).toEqual([]);
 
-  await page.getByRole('link', named('admin.parts.keep')).click();
+  await chooseInAdminMenu(page, named('admin.parts.keep'));
   await page.getByRole('textbox', named('admin.accountOrGroup')).fill('Trip to Oslo');
   await page.getByRole('button', named('admin.holdThis')).click();
   await page.getByText('Trip to Oslo').waitFor();
@@ -139,7 +144,7 @@ it('an owner creates accounts, disables one, decides who can sign up, and reads 
     )
     .waitFor();
 
-  await page.getByRole('link', named('admin.parts.people')).click();
+  await chooseInAdminMenu(page, named('admin.parts.people'));
   await accounts.getByRole('button', named('forms.whatToDoWith', { name: 'cleo' })).click();
   const download = page.waitForEvent('download');
   await page.getByRole('menuitem', named('admin.saveData')).click();
@@ -147,7 +152,7 @@ it('an owner creates accounts, disables one, decides who can sign up, and reads 
   expect(file).toContain('"username":"cleo"');
   expect(file.trimEnd().split('\n').at(-1)).toContain('"type":"end"');
 
-  await page.getByRole('link', named('admin.parts.servers')).click();
+  await chooseInAdminMenu(page, named('admin.parts.servers'));
   await page
     .getByRole('list', named('forms.nodes'))
     .getByText(t('cluster.states.standalone'), { exact: true })
@@ -162,7 +167,7 @@ it('an owner creates accounts, disables one, decides who can sign up, and reads 
   await page.getByText(pattern('admin.lastBackup')).waitFor();
   expect(await violations(ann)).toEqual([]);
 
-  await page.getByRole('link', named('admin.parts.log')).click();
+  await chooseInAdminMenu(page, named('admin.parts.log'));
   const log = page.getByRole('list', named('admin.parts.log')).getByRole('listitem');
   await log
     .first()

@@ -6,6 +6,7 @@ import type { Locator } from 'playwright-core';
 import sharp from 'sharp';
 import { expect, it } from 'vitest';
 import { unreadText } from '../../src/client/display-text/unread-text.js';
+import { openAdminMenu } from '../testkit/browser/admin-menu.js';
 import { TestBrowser, phone } from '../testkit/browser/browser.js';
 import type { Person } from '../testkit/browser/browser.js';
 import { named, pattern, t } from '../testkit/browser/texts.js';
@@ -255,10 +256,6 @@ it('asks once where previews are off, and shows all parts of the administration 
   ]);
   await page.evaluate(`location.hash = '#/admin'`);
   await page.reload();
-  const last = await page
-    .getByRole('navigation', named('common.administration'))
-    .getByRole('link')
-    .last()
-    .boundingBox();
+  const last = await (await openAdminMenu(page)).getByRole('link').last().boundingBox();
   expect((last?.x ?? Infinity) + (last?.width ?? 0)).toBeLessThanOrEqual(phone.width);
 });

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import german from '../../locales/page/de.json' with { type: 'json' };
 import { GroupJoin } from '../../src/api/holdfast/v1/conversation_pb.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import { named, t } from '../testkit/browser/texts.js';
@@ -84,6 +85,23 @@ it('goes to conversations despite typos and abbreviations, and runs commands', a
   await page.getByText(t('directory.notJoined')).waitFor();
   await enter(t('common.logOut'));
   await page.getByRole('button', named('welcome.makeAccount')).waitFor();
+});
+
+it('finds screens and settings by keywords, and in the language of the page', async () => {
+  const { page, enter, type, selected } = await start();
+  await type('grafana');
+  await selected.getByText(t('onCall.parts.integrations')).waitFor();
+  await page.keyboard.press('Enter');
+  await page.waitForURL(/#\/on-call\/integrations$/);
+  await enter(t('settings.offline'));
+  await page.locator(':focus').getByRole('region', named('settings.offline')).waitFor();
+
+  await page.evaluate(`localStorage['holdfast/language'] = 'de'`);
+  await page.reload();
+  await page.getByRole('link', { name: /engineering/ }).waitFor();
+  await type('Wartungsfenster');
+  await page.getByRole('option').getByText(german['onCall.parts.monitors']).click();
+  await page.waitForURL(/#\/on-call\/monitors$/);
 });
 
 it('keeps the selection when a better result comes late', async () => {

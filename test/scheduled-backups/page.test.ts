@@ -2,6 +2,7 @@ import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { generateIdentity, identityToRecipient } from 'age-encryption';
 import { expect, it } from 'vitest';
+import { chooseInAdminMenu } from '../testkit/browser/admin-menu.js';
 import { TestBrowser, phone } from '../testkit/browser/browser.js';
 import { named, pattern, t } from '../testkit/browser/texts.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
@@ -30,7 +31,7 @@ it('shows the last good backup and the last failure in Administration', async ()
   await page.reload();
   await page.getByRole('button', { name: pattern('list.account') }).click();
   await page.getByRole('menuitem', { name: t('common.administration') }).click();
-  await page.getByRole('link', named('admin.parts.servers')).click();
+  await chooseInAdminMenu(page, named('admin.parts.servers'));
   await page.getByText(pattern('admin.lastBackup')).waitFor();
   await page
     .getByText(pattern('admin.backupFailed', { error: /.*part of the path is a file, not a folder.*/ }))

@@ -5,23 +5,28 @@ import type { People } from '../../../src/client/people.js';
 import { serverClock } from '../../../src/client/transport/server-clock.js';
 import { isEncrypted, isEncryptedDirect } from '../../../src/model/content/encryption.js';
 import { useTrouble } from '../connection/connection-line.js';
-import { t } from '../i18n/translate.js';
+import { pageMessages, t } from '../i18n/translate.js';
 import { EncryptedMark } from '../model/conversations/encrypted-mark.js';
 import { badgeCount, hasUnread, mentionsIn, standsOut } from '../model/conversations/listed.js';
 import { isShown } from '../model/conversations/routes.js';
-import { parseRoute, useRoute } from '../navigation/route.js';
+import { formatRoute, parseRoute, useRoute } from '../navigation/route.js';
 import { StatusMark } from '../people/status-mark.js';
 import { nameScorer, scores } from '../search/names/name-score.js';
 import { PlaceIcon } from '../search/names/place-icon.js';
 import { placeOfConversation } from '../search/names/places.js';
 import type { Place } from '../search/names/places.js';
 import { usePlaceSearch } from '../search/names/use-place-search.js';
+import { useServiceRole } from '../session/service-role.js';
 import { useChat, usePeople, useSession } from '../session/session-context.js';
 import { SearchIcon } from '../ui/icons/icons.js';
 import { classes } from '../ui/styles/classes.js';
 import badges from '../ui/styles/unread-badge.module.css';
 import { isolated } from '../ui/text/bidi-isolate.js';
+import { useTranslatedKeywords } from './keywords.js';
+import { matchScreens } from './match-screens.js';
+import type { ScreenMatch } from './match-screens.js';
 import type { PaletteRow } from './palette-row.js';
+import { screensFor } from './screens.js';
 import type { Command } from './use-commands.js';
 
 type PaletteRows = {
@@ -44,7 +49,7 @@ const longestName = 64;
 /** Milliseconds that Enter waits for the server. */
 const timeout = 2_000;
 
-/** Without a text: unread and recent conversations, then commands. After '>': commands. Otherwise one ranked list. */
+/** Without a text: unread and recent conversations, then commands. After '>': commands and screens. Otherwise one ranked list. */
 export function usePaletteRows(
   text: string,
   commands: readonly Command[],
@@ -55,6 +60,12 @@ export function usePaletteRows(
   const people = usePeople();
   const route = useRoute();
   const isOffline = useTrouble() !== undefined;
+  const screens = screensFor(useServiceRole());
+  const keywords = useTranslatedKeywords();
+  const actionsCalled = (name: string) => [
+    ...commandsCalled(commands, name),
+    ...(name.length <= longestName ? matchScreens(screens, name, keywords).map(screenRow) : []),
+  ];
   const isCommand = /^[>＞]/.test(text);
   const isName = text !== '' && !isCommand && text.length <= longestName;
   // Beside an encrypted conversation, the server gets only the exact text that the user has chosen to send.
@@ -90,12 +101,12 @@ export function usePaletteRows(
   }
   if (isCommand) {
     const name = text.slice(1).trim();
-    const found = name === '' ? commands : ranked(commandsCalled(commands, name));
+    const found = name === '' ? commands : ranked(actionsCalled(name));
     return { found, isSure: true, ...(found.length === 0 && { note: t('palette.noCommand') }) };
   }
   const matches = [
     ...places.found.slice(0, mostMatches).map((place) => ({ ...rowOf(place, people), score: place.score })),
-    ...(/^[@＠#＃]/.test(text) ? [] : commandsCalled(commands, text)),
+    ...(/^[@＠#＃]/.test(text) ? [] : actionsCalled(text)),
   ];
   const found = ranked(matches);
   if (isHeld) {
@@ -136,6 +147,17 @@ function commandsCalled(commands: readonly Command[], text: string) {
       ? [{ ...command, score: score - 1 }]
       : [];
   });
+}
+
+function screenRow({ screen: { name, area, Icon, route }, score, keyword }: ScreenMatch) {
+  return {
+    key: `>${formatRoute(route)}`,
+    icon: <Icon size={16} />,
+    label: pageMessages.format(name),
+    note: [area && pageMessages.format(area), keyword && isolated(keyword)].filter(Boolean).join(' · '),
+    action: { route },
+    score,
+  };
 }
 
 function ranked<Row extends { readonly score: number }>(rows: readonly Row[]): readonly Row[] {

@@ -21,24 +21,13 @@ import { PasswordSection } from './password-section.js';
 import { PrivacySection } from './privacy-section.js';
 import { SecuritySection } from '../two-factor/security-section.js';
 import { ProvidersSection } from './providers-section.js';
-import { formatRoute, readdress, settingsParts } from '../navigation/route.js';
+import { formatRoute, readdress } from '../navigation/route.js';
 import type { SettingsPart } from '../navigation/route.js';
 import { t } from '../i18n/translate.js';
+import { settingsSections } from './settings-sections.js';
 import styles from './settings-page.module.css';
 
-const namesOfParts = (): Readonly<Record<SettingsPart, string>> => ({
-  profile: t('settings.profile'),
-  appearance: t('settings.appearance'),
-  notifications: t('common.notifications'),
-  quiet: t('quiet.title'),
-  contact: t('contact.title'),
-  privacy: t('settings.privacy'),
-  security: t('security.title'),
-  devices: t('settings.devices'),
-  encryption: t('keys.title'),
-  password: t('common.password'),
-  data: t('settings.data'),
-});
+const linked = settingsSections.filter(({ hasLink }) => hasLink);
 
 /** The settings of the account and of this browser. `part`: the section to begin with. */
 export function SettingsPage({ part }: { readonly part?: SettingsPart | undefined }) {
@@ -46,10 +35,13 @@ export function SettingsPage({ part }: { readonly part?: SettingsPart | undefine
   const [passwords, setPasswords] = useState(0);
   const [hasPassword, setHasPassword] = useState(true);
   const page = useRef<HTMLDivElement>(null);
-  const names = namesOfParts();
-  const parts = settingsParts.filter((one) => one !== 'password' || hasPassword);
+  const links = linked.filter((one) => one.part !== 'password' || hasPassword);
   const beginningOf = (one: SettingsPart) => page.current?.querySelector<HTMLElement>(`[data-part=${one}]`);
-  const showPart = useEffectEvent((one: SettingsPart) => beginningOf(one)?.scrollIntoView());
+  const showPart = useEffectEvent((one: SettingsPart) => {
+    beginningOf(one)?.scrollIntoView();
+    // The next Tab continues in the section, also after the palette has led there.
+    beginningOf(one)?.focus({ preventScroll: true });
+  });
   useEffect(() => {
     if (part) showPart(part);
   }, [part]);
@@ -71,7 +63,7 @@ export function SettingsPage({ part }: { readonly part?: SettingsPart | undefine
       />
       <div className={styles.scroller} tabIndex={-1} onScroll={onScroll}>
         <nav ref={measureLinks} className={styles.parts} aria-label={t('settings.settings')}>
-          {parts.map((one) => (
+          {links.map(({ part: one, name }) => (
             <a
               key={one}
               ref={one === current ? scrollTabIntoView : undefined}
@@ -80,7 +72,7 @@ export function SettingsPage({ part }: { readonly part?: SettingsPart | undefine
               href={formatRoute({ page: 'settings', part: one })}
               onClick={(event) => jump(event, one)}
             >
-              {names[one]}
+              {t(name)}
             </a>
           ))}
         </nav>
@@ -96,18 +88,24 @@ export function SettingsPage({ part }: { readonly part?: SettingsPart | undefine
           <Beginning of="notifications">
             <NotificationsSection />
           </Beginning>
-          <KeywordsSection />
+          <Beginning of="keywords">
+            <KeywordsSection />
+          </Beginning>
           <Beginning of="quiet">
             <QuietSection />
           </Beginning>
-          <EmailSection />
+          <Beginning of="email">
+            <EmailSection />
+          </Beginning>
           <Beginning of="contact">
             <ContactSection />
           </Beginning>
           <Beginning of="privacy">
             <PrivacySection />
           </Beginning>
-          <BlockedSection />
+          <Beginning of="blocked">
+            <BlockedSection />
+          </Beginning>
           <Beginning of="security">
             <SecuritySection />
           </Beginning>
@@ -118,7 +116,9 @@ export function SettingsPage({ part }: { readonly part?: SettingsPart | undefine
           <Beginning of="encryption">
             <EncryptionSection />
           </Beginning>
-          <ProvidersSection key={String(hasPassword)} onPassword={setHasPassword} />
+          <Beginning of="sign-in">
+            <ProvidersSection key={String(hasPassword)} onPassword={setHasPassword} />
+          </Beginning>
           <Beginning of="password">
             {hasPassword && (
               <PasswordSection
@@ -130,8 +130,12 @@ export function SettingsPage({ part }: { readonly part?: SettingsPart | undefine
           <Beginning of="data">
             <ExportSection />
           </Beginning>
-          <OfflineSection />
-          <DeleteAccountSection hasPassword={hasPassword} />
+          <Beginning of="offline">
+            <OfflineSection />
+          </Beginning>
+          <Beginning of="delete">
+            <DeleteAccountSection hasPassword={hasPassword} />
+          </Beginning>
         </div>
       </div>
     </div>
@@ -161,16 +165,18 @@ function Beginning({ of, children }: { readonly of: SettingsPart; readonly child
 const reach = 140;
 
 /** The section of the settings that is being read. The last ones never reach the top: there `asked` decides. */
-function usePartInSight(asked: SettingsPart | undefined) {
+function usePartInSight(part: SettingsPart | undefined) {
+  const upToPart = settingsSections.slice(0, settingsSections.findIndex((one) => one.part === part) + 1);
+  const asked = upToPart.findLast(({ hasLink }) => hasLink)?.part;
   const [current, choose] = useState<SettingsPart>(asked ?? 'profile');
   const onScroll = ({ currentTarget: scroller }: UIEvent<HTMLElement>) => {
     const { top } = scroller.getBoundingClientRect();
-    const distanceOf = (part: SettingsPart) =>
-      (scroller.querySelector(`[data-part=${part}]:not(:empty)`)?.getBoundingClientRect().top ?? Infinity) -
+    const distanceOf = (one: SettingsPart) =>
+      (scroller.querySelector(`[data-part=${one}]:not(:empty)`)?.getBoundingClientRect().top ?? Infinity) -
       top;
     const isAtEnd = scroller.scrollTop + scroller.clientHeight >= scroller.scrollHeight - 1;
     if (isAtEnd) choose(asked && distanceOf(asked) > 0 ? asked : 'data');
-    else choose(settingsParts.findLast((part) => distanceOf(part) < reach) ?? 'profile');
+    else choose(linked.findLast((one) => distanceOf(one.part) < reach)?.part ?? 'profile');
   };
   return { current, onScroll, choose };
 }

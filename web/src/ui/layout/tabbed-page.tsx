@@ -7,8 +7,6 @@ export type PageTab = {
   readonly href: string;
   readonly label: string;
   readonly isCurrent: boolean;
-  /** Shown as a badge, unless it is empty. */
-  readonly count?: string;
 };
 
 type TabbedPageProps = {
@@ -28,7 +26,7 @@ export function TabbedPage({ header, label, tabs, isWide = false, children }: Ta
       {header}
       {tabs.length > 0 && (
         <nav className={styles.parts} aria-label={label}>
-          {tabs.map(({ href, label: name, isCurrent, count = '' }) => (
+          {tabs.map(({ href, label: name, isCurrent }) => (
             <a
               key={href}
               ref={isCurrent ? scrollTabIntoView : undefined}
@@ -37,12 +35,6 @@ export function TabbedPage({ header, label, tabs, isWide = false, children }: Ta
               aria-current={isCurrent ? 'page' : undefined}
             >
               {name}
-              {count !== '' && (
-                <>
-                  {' '}
-                  <span className={styles.count}>{count}</span>
-                </>
-              )}
             </a>
           ))}
         </nav>

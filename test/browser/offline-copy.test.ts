@@ -1,3 +1,4 @@
+import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { freePorts } from '../../harness/free-port.js';
@@ -5,6 +6,7 @@ import { desktop, phone, TestBrowser } from '../testkit/browser/browser.js';
 import { inOutbox, offlineCopy } from '../testkit/browser/on-device.js';
 import { copied, openOperations, prepare, readsCopy } from '../testkit/browser/runbook.js';
 import { named, pattern, regex, t } from '../testkit/browser/texts.js';
+import { violations } from '../testkit/browser/violations.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import { itLong } from '../testkit/runner/how-often.js';
 import { ServerProcess } from '../testkit/server/server-process.js';
@@ -62,6 +64,44 @@ it('shows the pins and newest messages of a group that was never opened while al
   await page.setViewportSize(desktop);
   await page.getByRole('button', { name: pattern('list.account') }).click();
   await page.getByRole('menuitem', named('common.logOut')).click();
+  await eventually('the copy is erased', async () => (await offlineCopy(page)) === '');
+});
+
+it('shows who is on call after a reload without a server, although On-call was never opened', async () => {
+  const server = await ServerProcess.start(await temporaryFolder(), {
+    config: { host: '127.0.0.1', web_port: 0 },
+  });
+  const { client, ann, ben, open } = await prepare(browser, server, 0, true);
+  const { page } = ann;
+  const { onCall } = client;
+  const cleo = await join(client, 'cleo');
+  await client.people.setProfile({ displayName: 'Cleo Marsh' }, cleo);
+  const layers = [{ people: ['ben'], start: '2024-01-01T09:00', turnHours: 168 }];
+  for (const name of ['backup', 'primary'])
+    await onCall.createSchedule({ settings: { name, timeZone: 'UTC', layers } }, ben);
+  const requests = ann.calls.record('ListSchedules', 'GetSchedule');
+  await open();
+  await copied(page, ['"primary"']);
+  const shift = { username: 'cleo', endTime: timestampFromMs(Date.now() + 86_400_000) };
+  await onCall.addOverride({ name: 'primary', shift }, ben);
+  await copied(page, ['Cleo Marsh', '"isOutdated":false']);
+  expect(requests().map(({ method }) => method)).toEqual(['ListSchedules', 'ListSchedules']);
+
+  await page.evaluate('navigator.serviceWorker.ready.then(() => true)');
+  await server.stop();
+  await page.evaluate(`location.hash = '#/on-call'`);
+  await page.reload();
+  const note = page.getByRole('status').getByText(pattern('messages.savedCopyFrom'));
+  const now = page.getByRole('region', named('schedules.onCallNow'));
+  await now.getByRole('link', { name: 'Cleo Marsh' }).waitFor();
+  await note.waitFor();
+  await now.getByRole('link', { name: '@primary' }).click();
+  await page.getByRole('region', named('schedules.overrides')).getByText('Cleo Marsh').waitFor();
+  await note.waitFor();
+  expect(await violations(ann)).toEqual([]);
+
+  await page.evaluate(`location.hash = '#/settings/offline'`);
+  await page.getByRole('checkbox', named('settings.offlineCopy')).uncheck();
   await eventually('the copy is erased', async () => (await offlineCopy(page)) === '');
 });
 

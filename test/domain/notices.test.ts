@@ -81,8 +81,8 @@ it('sends a notice once by push and email, and lists it until it is dismissed', 
   expect(notice).toMatchObject({ count: 1, urgent: true, isMember: true, message: { seq: event.seq } });
   // These are the fields that a service worker of 0.4 shows.
   const text = `${notice?.title ?? ''} · ben: @cat the pump stands`;
-  expect(pushes).toMatchObject([{ sender: 'An urgent message reached nobody', text, rings: true }]);
-  expect(emails).toMatchObject([{ subject: 'Holdfast: An urgent message reached nobody' }]);
+  expect(pushes).toMatchObject([{ sender: 'A page reached nobody', text, rings: true }]);
+  expect(emails).toMatchObject([{ subject: 'Holdfast: A page reached nobody' }]);
   expect(emails[0]?.text).toContain(
     `the pump stands\nhttps://chat.example/#/conversation/${id}/${event.seq ?? 0}`,
   );

@@ -125,8 +125,27 @@ it('adds a repeated override once, unless a newer one overlaps it', async () => 
   expect([await add(), await who()]).toEqual([4, 'dan']);
 });
 
+it('lists the shifts of all schedules at once, for at most 31 days', async () => {
+  const { views, schedules, ann } = await start();
+  await schedules.create(actorOf(ann), {
+    ...primary,
+    name: 'backup',
+    layers: [{ ...layer, people: ['ben'] }],
+  });
+  const period = { start: monday, end: monday + 14 * day };
+  const { calendars } = await views.listCalendars(actorOf(ann), period);
+  expect(calendars.map(({ shifts }) => shifts.map(({ username }) => username).join())).toEqual([
+    'ben,ben',
+    'cat,dan',
+  ]);
+  await expectRefusal(
+    views.listCalendars(actorOf(ann), { start: monday, end: monday + 32 * day }),
+    'SCHEDULE_PERIOD_INVALID',
+  );
+});
+
 it('keeps the turns when somebody leaves, and warns the owners until the gap is closed', async () => {
-  const { chat, views, schedules, ann, cat, who, noticesOf } = await start();
+  const { chat, views, schedules, ann, cat, dan, who, noticesOf } = await start();
   expect(await noticesOf(ann, 'schedule-gap')).toEqual([]);
   await chat.administration.disable(operator, { username: 'dan' });
   expect(await noticesOf(ann, 'schedule-gap')).toMatchObject([
@@ -135,7 +154,12 @@ it('keeps the turns when somebody leaves, and warns the owners until the gap is 
   await chat.administration.enable(operator, { username: 'dan' });
   expect(await noticesOf(ann, 'schedule-gap')).toEqual([]);
   // Disabling has ended the session of Dan's phone.
-  expect(await noticesOf(ann, 'on-call-unreachable')).toMatchObject([{ onCall: { username: 'dan' } }]);
+  expect(await noticesOf(ann, 'on-call-unreachable')).toMatchObject([
+    { summary: 'Holdfast can’t reach someone who is on call', onCall: { username: 'dan' } },
+  ]);
+  expect(await noticesOf(dan, 'on-call-unreachable')).toMatchObject([
+    { summary: "You're on call, but Holdfast can't reach you. Add your phone." },
+  ]);
   await chat.accounts.delete(cat, { password });
   await expect.poll(async () => (await views.get(operator, 'primary')).schedule.version).toBe(2);
   expect([await who(), await who(monday + 7 * day)]).toEqual([undefined, 'dan']);

@@ -26,7 +26,7 @@ it('sends an urgent message, which rings in a terminal that starts later and is 
   await sender.shows('ben: acknowledged');
   await sender.shows('ben, push: no device');
   await sender.answer(
-    ['Ctrl-O, n: An urgent message reached nobody. ann: Fire', escape],
+    ['Ctrl-O, n: A page reached nobody. ann: Fire', escape],
     ['Enter acknowledgments', '\u000f'],
     ['notices', 'n'],
     ['dismiss', 'x'],

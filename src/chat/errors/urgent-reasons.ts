@@ -29,7 +29,7 @@ export const urgentReasons = {
   URGENT_ENDED: ['FAILED_PRECONDITION', 'This urgent message has already been resolved or stopped.'],
   URGENT_REOPENED: [
     'FAILED_PRECONDITION',
-    'This alert has paged again since you saw it. Check it, and then acknowledge it again.',
+    'This page was sent again since you saw it. Check it, and then acknowledge it again.',
   ],
   URGENT_TOO_OLD: [
     'FAILED_PRECONDITION',
@@ -41,16 +41,16 @@ export const urgentReasons = {
   ],
   URGENT_NO_STEP_LEFT: [
     'FAILED_PRECONDITION',
-    'There is no escalation step left, and no other owner to page. Hand the alert over to someone instead.',
+    'There is no escalation step left, and no other owner to page. Hand the page over to someone instead.',
   ],
   URGENT_HAND_OVER_NOBODY: [
     'FAILED_PRECONDITION',
-    'There is no one to hand this alert over to. Choose a person, team or schedule in this channel, other than yourself and the sender.',
+    'There is no one to hand this page over to. Choose a person, team or schedule in this channel, other than yourself and the sender.',
   ],
   URGENT_SNOOZE_INVALID: ['INVALID_ARGUMENT', 'Choose a snooze time between 1 minute and 7 days.'],
   URGENT_ACTIONS_TOO_MANY: [
     'FAILED_PRECONDITION',
-    'This alert has been snoozed, escalated or handed over too many times. Resolve it, or send a new urgent message.',
+    'This page has been snoozed, escalated or handed over too many times. Resolve it, or send a new urgent message.',
   ],
   URGENT_REQUEST_ID_INVALID: [
     'INVALID_ARGUMENT',

@@ -32,6 +32,8 @@ export type CopyIndex = {
 export const copyNames = {
   checkpoint: '1/checkpoint',
   index: '1/index',
+  /** Version 0.5.0 doesn't read or update it, but erases it with the rest. */
+  onCall: '1/on-call',
   conversation: (id: string): string => `1/conversation/${id}`,
 } as const;
 

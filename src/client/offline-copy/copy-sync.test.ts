@@ -5,6 +5,7 @@ import { FakeClock } from '../../../test/testkit/time/fake-clock.js';
 import { Listeners } from '../async/listeners.js';
 import type { ChatClient } from '../chat-client.js';
 import { ClientError } from '../client-error.js';
+import type { ChatSnapshot } from '../state/chat-snapshot.js';
 import type { ChatEvent, Conversation, Group, Message } from '../types.js';
 import { asListed, withoutExpired } from './conversation-copy.js';
 import { readCheckpoint, readCopy } from './copy-store.js';
@@ -66,6 +67,7 @@ function setUp(count: number, freeBytes = Infinity) {
   const client = {
     clock,
     random: plainRandom(),
+    rewinds: { generation: 0 },
     subscribe: () => ({ events: () => server.missed }),
     listConversations: ({ pageToken = '', pageSize = 0 }) => {
       const [from, to] = [Number(pageToken), Math.min(Number(pageToken) + pageSize, server.count)];
@@ -85,6 +87,9 @@ function setUp(count: number, freeBytes = Infinity) {
   const events = new Listeners<ChatEvent>();
   const model = {
     on: (listener: (event: ChatEvent) => void) => events.add(listener),
+    // Without a connection, nobody asks who is on call.
+    getSnapshot: () => ({ connection: { state: 'connecting' } }) as ChatSnapshot,
+    subscribe: () => () => undefined,
     position: { resumeToken: 't', delivered: {} },
     syncTime: 1,
   };

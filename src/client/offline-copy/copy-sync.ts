@@ -10,6 +10,7 @@ import { copyLimits } from './copy-index.js';
 import type { PartName } from './copy-index.js';
 import type { CopyStore } from './copy-store.js';
 import { CopyWriter } from './copy-writer.js';
+import { syncOnCall } from './on-call-sync.js';
 
 // The copy has a stream position of its own. A short subscription brings it from there to the present, and the model's
 // events take over. One loop fetches, applies events and commits, so an event that overtakes a response is applied after it.
@@ -39,13 +40,16 @@ const erasing = new Set(['messageDeleted', 'messageChanged', 'conversationLeft',
 export type CopySyncDependencies = {
   readonly client: ChatClient;
   /** With the option `groups`. */
-  readonly model: Pick<ChatModel, 'on' | 'position' | 'syncTime'>;
+  readonly model: Pick<ChatModel, 'on' | 'subscribe' | 'getSnapshot' | 'position' | 'syncTime'>;
   readonly accountId: string;
   readonly store: CopyStore;
   readonly signal: AbortSignal;
 };
 
-/** Keeps the pinned and the newest messages of all conversations on a device. It changes nothing on the servers. */
+/**
+ * Keeps the pinned and the newest messages of all conversations, and who is on call, on a device. It changes nothing
+ * on the servers.
+ */
 export class CopySync {
   private readonly writer: CopyWriter;
   private readonly events: ChatEvent[] = [];
@@ -72,12 +76,17 @@ export class CopySync {
       if (this.events.length > maxMissed) this.events.splice(0, Infinity, resync);
       if (erasing.has(event.type)) wake();
     });
+    const ended = new AbortController();
+    signal.addEventListener('abort', () => ended.abort(), { signal: ended.signal });
     try {
       await this.writer.open();
+      // Beside the loop, so that thousands of conversations don't delay the shifts.
+      void syncOnCall({ client, model, store, signal: ended.signal });
       if (this.writer.checkpoint) await this.catchUp(this.writer.checkpoint.position);
       this.spread(pauses.start);
       while (!isOver()) await this.step();
     } catch (error) {
+      ended.abort();
       if (isOver()) return;
       if (!(error instanceof ClientError)) await store.clear();
       throw error;

@@ -43,6 +43,19 @@ export class OnCallClient extends ServiceClient {
     return { schedules: reply.schedules.map(decodeSchedule), ...pick(reply, 'now') };
   }
 
+  /** All schedules with their shifts in a period of up to 31 days, ordered by name. */
+  async listCalendars(
+    period: Period & { readonly endTime: Time },
+    options: RequestOptions = {},
+  ): Promise<readonly ScheduleCalendar[]> {
+    const reply = await this.repeat(rpc.listSchedules, period, options);
+    const calendars = reply.calendars.map(decodeCalendar);
+    // Version 0.5.0 ignores the period, and lists only the schedules.
+    for (const { name } of reply.schedules.map(decodeSchedule))
+      calendars.push(await this.get(name, period, options));
+    return calendars;
+  }
+
   async get(name: string, period: Period = {}, options: RequestOptions = {}): Promise<ScheduleCalendar> {
     return decodeCalendar((await this.repeat(rpc.getSchedule, { name, ...period }, options)).calendar);
   }

@@ -8,10 +8,10 @@ export function noticeConditions(kinds: ReadonlySet<string>): Condition[] {
     conditions.push({
       ...{ id: 'PAGE_UNNOTICED', severity: 'critical', nodeId: '' },
       message:
-        'An urgent message has gone unanswered. Holdfast tried to warn the owners, but could not reach any of them by push or email.',
+        'A page has gone unanswered. Holdfast tried to warn the owners, but could not reach any of them by push or email.',
       remedy:
-        'As an owner, run "holdfast notices" or open the web app to find the message. To clear this condition, acknowledge the message ' +
-        'or run "holdfast notices --dismiss all". Then turn on push notifications or email, or add a contact method.',
+        'As an owner, view your notices, and acknowledge the page or dismiss its notice. Then turn on push notifications or email, ' +
+        'or add a contact method. See docs/admin/monitoring.md#an-unnoticed-urgent-message.',
     });
   if (kinds.has('step-emptied'))
     conditions.push({

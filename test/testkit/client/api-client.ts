@@ -12,6 +12,7 @@ import { EmojiService } from '../../../src/api/holdfast/v1/emoji_pb.js';
 import { FileService } from '../../../src/api/holdfast/v1/file_pb.js';
 import { FolderService } from '../../../src/api/holdfast/v1/folder_pb.js';
 import { MessageService } from '../../../src/api/holdfast/v1/message_pb.js';
+import { OnCallService } from '../../../src/api/holdfast/v1/on_call_pb.js';
 import { PeopleService } from '../../../src/api/holdfast/v1/people_pb.js';
 import { PushService } from '../../../src/api/holdfast/v1/push_pb.js';
 import { QuietService } from '../../../src/api/holdfast/v1/quiet_pb.js';
@@ -44,6 +45,7 @@ export function connect(address: string, ca?: Buffer, ends = lifetime()) {
     quiet: createClient(QuietService, transport),
     activity: createClient(ActivityService, transport),
     urgent: createClient(UrgentService, transport),
+    onCall: createClient(OnCallService, transport),
     stickers: createClient(StickerService, transport),
     reminders: createClient(ReminderService, transport),
     emoji: createClient(EmojiService, transport),

@@ -1,8 +1,11 @@
 import { conditionKey } from '../../../src/client/rules/conditions.js';
 import type { ClusterCondition } from '../../../src/client/types.js';
 import { t } from '../i18n/translate.js';
+import { noticeList, noticeRequests } from '../notifications/notice-list.js';
 import { manualOrigin } from '../session/service-addresses.js';
 import { useSession } from '../session/session-context.js';
+import { useLiveList } from '../session/use-live-list.js';
+import { Button } from '../ui/controls/button.js';
 import { ManualText } from '../ui/text/manual-text.js';
 import styles from './condition-list.module.css';
 
@@ -28,8 +31,20 @@ export function ConditionList({ conditions }: { readonly conditions: readonly Cl
           <p className={styles.remedy} lang="en" dir="ltr">
             <ManualText text={condition.remedy} origin={origin} />
           </p>
+          {condition.id === 'PAGE_UNNOTICED' && <ViewNotices />}
         </li>
       ))}
     </ul>
+  );
+}
+
+/** Only for people who have notices: everybody can read the condition. */
+function ViewNotices() {
+  const { items = [] } = useLiveList(noticeList);
+  if (items.length === 0) return null;
+  return (
+    <Button className={styles.action} onClick={() => noticeRequests.call(undefined)}>
+      {t('notices.viewAll')}
+    </Button>
   );
 }

@@ -23,7 +23,7 @@ const catalogues = import.meta.glob<Catalogue>(
 
 const key = 'holdfast/language';
 
-/** What was chosen on this device, or an empty text for the language of the browser. */
+/** The language selected on this device. Empty means the browser's default. */
 export const chosenLanguage = localStore.getItem(key) ?? '';
 
 /** English, but written from right to left. Only developers choose it, to see the page mirrored. */

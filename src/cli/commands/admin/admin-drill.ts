@@ -31,7 +31,7 @@ export function addDrillCommands(admin: Command): void {
   const command = commandsOf(
     admin
       .command('drill')
-      .description('run drills to test whether urgent messages reach people')
+      .description('run drills to test whether pages reach people')
       .addHelpText('after', examples('holdfast admin drill send')),
   );
   command('send', 'send a drill now', 'drill send', 'drill send --to oncall ann')

@@ -30,7 +30,7 @@ import { readPolicy } from '../../../chat/membership/read-policy.js';
 
 const noPageWarning =
   "⚠️ The last post from this webhook didn't page anyone, because it wasn't recognized as an alert from a monitoring tool. " +
-  'To page for every post, a channel owner can replace the webhook: choose *Mark every post as urgent* under *Bots and webhooks*, ' +
+  'To page for every post, a channel owner can replace the webhook: choose *Page for every post* under *Bots and webhooks*, ' +
   'or run `holdfast bot token CHANNEL NAME --urgent`. This notice appears only once.';
 
 const unknownJson = 'this JSON has an unknown format: choose its fields under On-call → Integrations';

@@ -28,9 +28,11 @@ export class NoticeViews {
     // Admins can list all channels. A former member must not learn a later name.
     const knowsTitle = messages !== undefined || Staff.from(staff).roleOf(accountId) !== undefined;
     const count = total - row.dismissed;
+    const isAboutReader = kind === 'on-call-unreachable' && row.personId === accountId;
+    const summary = isAboutReader ? serverMessages.en.t('notice.youUnreachable') : summaryOf(kind, count);
     return {
       id: `${subjectOf(row)}-${total}`,
-      ...{ kind, summary: summaryOf(kind, count), urgent: isUrgentKind(kind), count, time, conversationId },
+      ...{ kind, summary, urgent: isUrgentKind(kind), count, time, conversationId },
       isMember: messages !== undefined,
       ...(group && knowsTitle && row.schedule === '' && { title: group.record.title }),
       ...(step > 0 && { step }),

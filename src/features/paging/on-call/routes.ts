@@ -53,10 +53,15 @@ const participant = { ...memberWho('changes'), breakGlass: true } as const;
 const editor = memberWho('edits');
 
 export const onCallRoutes: Routes<Services> = [
-  unary(method.listSchedules, 'read', reader, async (call, _, actor) => {
-    const { schedules, now } = await call.limits.list(accountIdOf(actor), async () =>
-      call.chat.onCall.views.list(actor),
-    );
+  unary(method.listSchedules, 'read', reader, async (call, request, actor) => {
+    const { views } = call.chat.onCall;
+    if (request.startTime ?? request.endTime) {
+      const { calendars, now } = await call.limits.list(accountIdOf(actor), async () =>
+        views.listCalendars(actor, decodePeriod(request)),
+      );
+      return { calendars: calendars.map(encodeCalendar), now: timestampFromMs(now) };
+    }
+    const { schedules, now } = await call.limits.list(accountIdOf(actor), async () => views.list(actor));
     return { schedules: schedules.map(encodeSchedule), now: timestampFromMs(now) };
   }),
 

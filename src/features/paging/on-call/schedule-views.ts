@@ -29,6 +29,8 @@ import { findWarnings } from './schedule-warnings.js';
 export type Period = { readonly start?: Time | undefined; readonly end?: Time | undefined };
 
 const longest = scheduleLimits.maxPeriodDays * day;
+/** One response has the shifts of all schedules. */
+const longestListed = 31 * day;
 const [earliest, latest] = [Date.UTC(2000, 0), Date.UTC(2100, 0)];
 
 /** Shows schedules to members and operators. */
@@ -37,14 +39,22 @@ export class ScheduleViews {
 
   /** Ordered by name. */
   async list(actor: Actor): Promise<{ readonly schedules: readonly Schedule[]; readonly now: Time }> {
-    const { store } = this.parts.context;
     const now = this.parts.context.now();
-    const schedules: Schedule[] = [];
-    for (const record of await readAllSchedules(store)) {
-      schedules.push(await this.describe(actor, await Coverage.read(store, record), now));
-      await yieldToEventLoop();
-    }
-    return { schedules, now };
+    return { schedules: await this.mapAll(async (coverage) => this.describe(actor, coverage, now)), now };
+  }
+
+  /** Ordered by name. Throws SCHEDULE_PERIOD_INVALID. */
+  async listCalendars(
+    actor: Actor,
+    period: Period,
+  ): Promise<{ readonly calendars: readonly ScheduleCalendar[]; readonly now: Time }> {
+    const now = this.parts.context.now();
+    const { start = now, end = start + scheduleLimits.warningDays * day } = period;
+    requirePeriod(start, end, longestListed);
+    return {
+      calendars: await this.mapAll(async (coverage) => this.calendar(actor, coverage, { start, end })),
+      now,
+    };
   }
 
   /** Throws SCHEDULE_NOT_FOUND or SCHEDULE_PERIOD_INVALID. */
@@ -117,6 +127,16 @@ export class ScheduleViews {
     };
   }
 
+  private async mapAll<T>(view: (coverage: Coverage) => Promise<T>): Promise<T[]> {
+    const { store } = this.parts.context;
+    const views: T[] = [];
+    for (const record of await readAllSchedules(store)) {
+      views.push(await view(await Coverage.read(store, record)));
+      await yieldToEventLoop();
+    }
+    return views;
+  }
+
   private async describe(actor: Actor, coverage: Coverage, now: Time): Promise<Schedule> {
     const { context, reachability } = this.parts;
     const { name, timeZone, layers, ownerIds, version } = coverage.schedule;
@@ -149,7 +169,7 @@ function around(coverage: Coverage, time: Time): Pick<OnCall, 'shift' | 'next'> 
   return { ...(shift && { shift }), ...(next && { next }) };
 }
 
-function requirePeriod(from: Time, until: Time): void {
-  if (!(earliest <= from && from < until && until <= Math.min(latest, from + longest)))
+function requirePeriod(from: Time, until: Time, most = longest): void {
+  if (!(earliest <= from && from < until && until <= Math.min(latest, from + most)))
     throw new ChatError(onCallReasons.SCHEDULE_PERIOD_INVALID);
 }

@@ -1,13 +1,13 @@
-import { useId, useState } from 'react';
+import { useEffect, useId, useRef, useState } from 'react';
 import { NoticeClient, isNoticeKind } from '../../../../src/client/rpc/notice-client.js';
 import type { Notice } from '../../../../src/client/rpc/notice-client.js';
 import { rightsIn } from '../../../../src/client/rules/group-rights.js';
 import { t } from '../../i18n/translate.js';
 import { previewOf } from '../../model/messages/preview.js';
 import { go } from '../../navigation/route.js';
+import { noticeList, noticeRequests } from '../../notifications/notice-list.js';
 import { useChat, usePeople, useSession } from '../../session/session-context.js';
 import { useLiveList } from '../../session/use-live-list.js';
-import type { ListSource } from '../../session/use-live-list.js';
 import { Button } from '../../ui/controls/button.js';
 import { IconButton } from '../../ui/controls/icon-button.js';
 import { useAction } from '../../ui/feedback/use-action.js';
@@ -23,12 +23,6 @@ import styles from './notice-banner.module.css';
 
 const EscalationDialog = lazy(async () => (await import('./escalation-dialog.js')).EscalationDialog);
 
-const noticeList: ListSource<Notice> = {
-  load: async (client) => NoticeClient.of(client).list(),
-  changed: 'noticesChanged',
-  isShared: true,
-};
-
 /** Stands above every view until its notices are dismissed. It shows only the most important one at first. */
 export function NoticeBanner() {
   const { client } = useSession().session;
@@ -37,12 +31,21 @@ export function NoticeBanner() {
   // Not in a row, because the row disappears as soon as its step works again.
   const [editedId, setEditedId] = useState<string>();
   const { problem, run } = useAction();
+  const banner = useRef<HTMLElement>(null);
+  useEffect(
+    () =>
+      noticeRequests.add(() => {
+        setShowsAll(true);
+        banner.current?.querySelector('button')?.focus();
+      }),
+    [],
+  );
   const dismiss = (notices: readonly Notice[]) =>
     void run(async () => NoticeClient.of(client).dismiss(notices.map(({ id }) => id)));
   return (
     <>
       {items.length > 0 && (
-        <section className={styles.banner} aria-label={t('notices.title')}>
+        <section ref={banner} className={styles.banner} aria-label={t('notices.title')}>
           <ul aria-live="polite">
             {items.slice(0, showsAll ? undefined : 1).map((notice) => (
               <NoticeRow
@@ -90,14 +93,16 @@ type NoticeRowProps = {
 
 function NoticeRow({ notice, onEdit, onDismiss }: NoticeRowProps) {
   const { kind, count, urgent, title, step, time, conversationId: id, isMember, message, onCall } = notice;
-  const { accountId } = useSession().saved;
+  const { accountId, username } = useSession().saved;
+  const isAboutUser = kind === 'on-call-unreachable' && onCall?.username === username;
+  const summary = isNoticeKind(kind) ? t(`notices.${kind}`, { count }) : notice.summary;
   const { nameOf } = usePeople();
   const today = useToday();
   const textId = useId();
   const facts = onCall
     ? [
         isolated(`@${onCall.schedule}`),
-        onCall.username && isolated(nameOf(onCall.username)),
+        !isAboutUser && onCall.username && isolated(nameOf(onCall.username)),
         t('notices.from', { time: `${shortDate(onCall.startTime)}, ${clockTime(onCall.startTime)}` }),
       ]
     : [title && isolated(title), step && t('urgent.step', { count: step }), briefTime(time, today)];
@@ -107,7 +112,7 @@ function NoticeRow({ notice, onEdit, onDismiss }: NoticeRowProps) {
       <AlertIcon size={22} />
       <div id={textId} className={styles.text}>
         <p className={styles.heading}>
-          <strong>{isNoticeKind(kind) ? t(`notices.${kind}`, { count }) : notice.summary}</strong>{' '}
+          <strong>{isAboutUser ? t('notices.youUnreachable') : summary}</strong>{' '}
           <span>{facts.filter(Boolean).join(' · ')}</span>
         </p>
         {message && (
@@ -117,7 +122,7 @@ function NoticeRow({ notice, onEdit, onDismiss }: NoticeRowProps) {
         )}
         {!isMember && id !== '' && <p className={styles.detail}>{t('notices.notMember')}</p>}
       </div>
-      {onCall && (
+      {onCall && !isAboutUser && (
         <Button
           className={styles.action}
           aria-describedby={textId}
@@ -149,7 +154,7 @@ function NoticeRow({ notice, onEdit, onDismiss }: NoticeRowProps) {
           {t('notices.review')}
         </Button>
       )}
-      {kind === 'contact-broken' && (
+      {(kind === 'contact-broken' || isAboutUser) && (
         <Button
           className={styles.action}
           aria-describedby={textId}

@@ -14,7 +14,7 @@ import parts from './shifts/parts.module.css';
 import { handoffTime } from './shifts/shift-text.js';
 import { useMinute, useSchedules } from './shifts/use-on-call.js';
 import { useShiftChanges } from './shifts/use-shift-changes.js';
-import { WeekOverview } from './week-overview.js';
+import { SavedWeeks, WeekOverview } from './week-overview.js';
 
 type OverviewProps = {
   /** Says how a page would reach the user. */
@@ -29,10 +29,13 @@ export function Overview({ reach, alerts }: OverviewProps) {
   const changes = useShiftChanges();
   const edit = useOpenEditor();
   const { value: schedules = [] } = live;
+  const isCopy = live.copy !== undefined;
   return (
     <>
       {live.value && <LoadState live={live} />}
-      <OwnShift schedules={schedules}>{reach}</OwnShift>
+      <OwnShift schedules={schedules} isCopy={isCopy}>
+        {reach}
+      </OwnShift>
       {alerts}
       {!live.value && <LoadState live={live} />}
       {live.value?.length === 0 && <NoSchedules onNew={() => edit()} />}
@@ -41,8 +44,14 @@ export function Overview({ reach, alerts }: OverviewProps) {
           <Section title={t('schedules.onCallNow')}>
             <OnCallRows {...{ schedules, changes }} />
           </Section>
-          <WeekOverview {...{ schedules, changes }} isOutdated={live.problem !== ''} />
-          <OwnSettings />
+          {live.copy ? (
+            <SavedWeeks copy={live.copy} schedules={schedules} />
+          ) : (
+            <>
+              <WeekOverview {...{ schedules, changes }} isOutdated={live.problem !== ''} />
+              <OwnSettings />
+            </>
+          )}
         </>
       )}
       {changes.dialog}
@@ -53,9 +62,12 @@ export function Overview({ reach, alerts }: OverviewProps) {
 /** The user's current shifts, or else the next one. People are also paged without a schedule, so it is always shown. */
 function OwnShift({
   schedules,
+  isCopy,
   children,
 }: {
   readonly schedules: readonly Schedule[];
+  /** The offline copy ends too early to say that there are no more shifts. */
+  readonly isCopy: boolean;
   readonly children: ReactNode;
 }) {
   const now = useMinute();
@@ -72,7 +84,7 @@ function OwnShift({
             {t('schedules.youAreOnCall', { name, time: handoffTime(end, now) })}
           </p>
         ))}
-        {current.length === 0 && schedules.length > 0 && (
+        {current.length === 0 && schedules.length > 0 && (next !== undefined || !isCopy) && (
           <p className={parts.name}>
             {next
               ? t('schedules.yourNextShift', { name: next.name, time: handoffTime(next.start, now) })

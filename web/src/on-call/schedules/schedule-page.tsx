@@ -27,7 +27,7 @@ import { LoadState } from './shifts/load-state.js';
 import { Lead, Pager } from './shifts/pager.js';
 import parts from './shifts/parts.module.css';
 import { daysText, rotationText, zoneNote } from './shifts/shift-text.js';
-import { useHandoffs, useLive, useMinute } from './shifts/use-on-call.js';
+import { useCopyInOutage, useHandoffs, useLive, useMinute } from './shifts/use-on-call.js';
 import { useShiftChanges } from './shifts/use-shift-changes.js';
 import { Warnings } from './shifts/warnings.js';
 import { Weeks } from './shifts/week.js';
@@ -54,8 +54,13 @@ export function SchedulePage({ name }: { readonly name: string }) {
     },
     [name, first],
   );
-  const live = useLive(load);
+  const loaded = useLive(load);
+  const live = useCopyInOutage(loaded, (calendars, { until }) => {
+    const calendar = calendars.find(({ schedule }) => schedule.name === name.toLowerCase());
+    return calendar && { first: dayAfter(now, 0), until, calendar };
+  });
   const { value } = live;
+  const isCopy = live.copy !== undefined;
   useHandoffs(value ? [value.calendar.schedule] : [], live.reload);
   const changes = useShiftChanges();
   const [draft, setDraft] = useDraft(name);
@@ -75,9 +80,14 @@ export function SchedulePage({ name }: { readonly name: string }) {
   if (!value) return <LoadState live={live} />;
   const { calendar } = value;
   const { schedule } = calendar;
-  if (draft) return <ScheduleEditor draft={draft} saved={schedule} onDraft={setDraft} />;
+  if (draft)
+    return (
+      <ScheduleEditor draft={draft} saved={loaded.value?.calendar.schedule ?? schedule} onDraft={setDraft} />
+    );
   const onEdit = () => setDraft(draftOf(schedule));
-  const notes = [zoneNote([schedule]), page < 0 && t('schedules.pastNote')].filter(Boolean).join(' ');
+  const notes = [zoneNote([schedule]), page < 0 && !isCopy && t('schedules.pastNote')]
+    .filter(Boolean)
+    .join(' ');
   return (
     <>
       <LoadState live={live} />
@@ -103,18 +113,21 @@ export function SchedulePage({ name }: { readonly name: string }) {
       <Section
         title={daysText(value.first, value.until)}
         actions={
-          <>
-            {!isPhone && (
-              <Button onClick={() => setWantsList(!wantsList)}>
-                {t(wantsList ? 'schedules.asCalendar' : 'schedules.asList')}
-              </Button>
-            )}
-            <Pager page={page} onPage={setPage} />
-          </>
+          !isCopy && (
+            <>
+              {!isPhone && (
+                <Button onClick={() => setWantsList(!wantsList)}>
+                  {t(wantsList ? 'schedules.asCalendar' : 'schedules.asList')}
+                </Button>
+              )}
+              <Pager page={page} onPage={setPage} />
+            </>
+          )
         }
       >
         <Lead>{notes}</Lead>
-        {isList ? (
+        {/* A list ends where the offline copy does. Empty days in a calendar would look like a gap. */}
+        {isList || isCopy ? (
           <ShiftList key={value.first} {...value} changes={changes} />
         ) : (
           <Weeks first={value.first} count={weeks} {...{ calendar, changes }} />

@@ -1,5 +1,7 @@
 import { Fragment, useCallback, useState } from 'react';
-import type { OnCallClient, Schedule } from '../../../../src/client/rpc/on-call-client.js';
+import type { OnCallCopy } from '../../../../src/client/offline-copy/on-call-copy.js';
+import type { OnCallClient, Schedule, ScheduleCalendar } from '../../../../src/client/rpc/on-call-client.js';
+import type { Time } from '../../../../src/client/types.js';
 import { usePhone } from '../../browser/use-media.js';
 import { t } from '../../i18n/translate.js';
 import { Section } from '../../ui/layout/section.js';
@@ -53,23 +55,56 @@ export function WeekOverview({ schedules, changes, isOutdated }: WeekOverviewPro
     >
       <Lead>{zoneNote(shown)}</Lead>
       {!isOutdated && live.reason !== 'SCHEDULE_NOT_FOUND' && <LoadState live={live} />}
+      {/* On a phone, most bars are too narrow for a finger. */}
       {live.value && (
-        <div className={styles.timeline}>
-          <div className={styles.days}>
-            <WeekDays first={from} />
-          </div>
-          {live.value.calendars.map((calendar) => (
-            <Fragment key={calendar.schedule.name}>
-              <ScheduleLink name={calendar.schedule.name} />
-              {/* On a phone, most bars are too narrow for a finger. */}
-              <WeekTrack calendar={calendar} first={from} changes={isPhone ? undefined : changes} />
-            </Fragment>
-          ))}
-        </div>
+        <Timeline calendars={live.value.calendars} first={from} changes={isPhone ? undefined : changes} />
       )}
       {schedules.length > mostRows && (
         <p className={parts.note}>{t('schedules.moreSchedules', { count: schedules.length - mostRows })}</p>
       )}
     </Section>
+  );
+}
+
+/** The next two weeks from the offline copy, or as much of them as it still covers. */
+export function SavedWeeks({
+  copy,
+  schedules,
+}: {
+  readonly copy: OnCallCopy;
+  readonly schedules: readonly Schedule[];
+}) {
+  const now = useMinute();
+  const calendars = schedules.flatMap(
+    ({ name }) => copy.calendars.find((one) => one.schedule.name === name) ?? [],
+  );
+  const weeks = [dayAfter(now, 0), dayAfter(now, 7)].filter((first) => first < copy.until);
+  return weeks.map((first, at) => (
+    <Section key={first} title={daysText(first, Math.min(dayAfter(first, 7), copy.until))}>
+      {at === 0 && <Lead>{zoneNote(schedules)}</Lead>}
+      <Timeline calendars={calendars} first={first} />
+    </Section>
+  ));
+}
+
+type TimelineProps = {
+  readonly calendars: readonly ScheduleCalendar[];
+  readonly first: Time;
+  readonly changes?: ShiftChanges | undefined;
+};
+
+function Timeline({ calendars, first, changes }: TimelineProps) {
+  return (
+    <div className={styles.timeline}>
+      <div className={styles.days}>
+        <WeekDays first={first} />
+      </div>
+      {calendars.map((calendar) => (
+        <Fragment key={calendar.schedule.name}>
+          <ScheduleLink name={calendar.schedule.name} />
+          <WeekTrack calendar={calendar} first={first} changes={changes} />
+        </Fragment>
+      ))}
+    </div>
   );
 }

@@ -5,7 +5,7 @@ import { reachLists } from '../model/policy-reach.js';
 import type { HookState, PolicyReach, ReachList } from '../model/policy-reach.js';
 import { Names } from './names.js';
 
-const hookStates = new Names<HookState, api.StepHookState>({
+export const hookStates = new Names<HookState, api.StepHookState>({
   working: api.StepHookState.WORKING,
   failing: api.StepHookState.FAILING,
   gone: api.StepHookState.GONE,

@@ -794,6 +794,7 @@ const rules: Record<string, Rule> = {
     group: true,
     request: (_, conversationId) => ({ conversationId }),
   },
+  'holdfast.v1.UrgentService.ListEscalationPaths': { may: loggedIn },
   'holdfast.v1.UrgentService.PreviewEscalationPolicy': {
     may: members,
     group: true,
@@ -1262,6 +1263,7 @@ const refused: Readonly<Partial<Record<Standing, readonly string[]>>> = {
     'TeamService.GetTeam',
     'TeamService.ListAbsentMembers',
     'TeamService.AddTeamToGroup',
+    'UrgentService.ListEscalationPaths',
   ],
   silenced: [
     'EmojiService.AddEmoji',

@@ -130,6 +130,7 @@ export const conversationRows: readonly Row[] = [
   reads('previewUrgent', (f) => ({ ...f.group, text: '@ben' })),
   reads('getEscalationPolicy', (f) => f.group),
   reads('previewEscalationPolicy', (f) => ({ ...f.group, policy: { steps: [{ people: ['ben'] }] } })),
+  reads('listEscalationPaths'),
   writes('setEscalationPolicy', [2, 2], (f) => ({
     ...f.group,
     policy: { steps: [{ people: ['ben'], hookId: f.hook.hookId }] },

@@ -6,6 +6,8 @@ import type { OnCallRoute } from '../navigation/route.js';
 import { TabbedPage } from '../ui/layout/tabbed-page.js';
 import { AlertsTab } from './alerts/alerts-tab.js';
 import { OpenAlerts } from './alerts/open-alerts.js';
+import { EscalationTab } from './escalation/escalation-tab.js';
+import { MissingPaging } from './escalation/setup-offer.js';
 import { IntegrationsTab } from './integrations/integrations-tab.js';
 import { CurrentMaintenance } from './monitors/current-maintenance.js';
 import { MonitorsTab } from './monitors/monitors-tab.js';
@@ -13,7 +15,7 @@ import { Overview } from './schedules/overview.js';
 import { SchedulePage } from './schedules/schedule-page.js';
 import { SchedulesTab } from './schedules/schedules-tab.js';
 
-/** Who is on call, and the alerts, integrations and monitors of the user's channels. */
+/** Who is on call, and the alerts, integrations, monitors and escalation of the user's channels. */
 export function OnCallPage({ route: { part, name } }: { readonly route: OnCallRoute }) {
   const tabs = [undefined, ...onCallParts].map((one) => ({
     href: formatRoute({ page: 'on-call', part: one }),
@@ -25,12 +27,14 @@ export function OnCallPage({ route: { part, name } }: { readonly route: OnCallRo
       {part === 'alerts' && <AlertsTab />}
       {part === 'integrations' && <IntegrationsTab id={name} />}
       {part === 'monitors' && <MonitorsTab />}
+      {part === 'escalation' && <EscalationTab />}
       {part === undefined && (
         <Overview
           reach={<ReachSentence />}
           alerts={
             <>
               <OpenAlerts limit={5} />
+              <MissingPaging />
               <CurrentMaintenance />
             </>
           }

@@ -16,7 +16,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file holdfast/v1/urgent.proto.
  */
 export const file_holdfast_v1_urgent: GenFile = /*@__PURE__*/
-  fileDesc("Chhob2xkZmFzdC92MS91cmdlbnQucHJvdG8SC2hvbGRmYXN0LnYxIssBCg9VcmdlbnRSZWNpcGllbnQSEgoKYWNjb3VudF9pZBgBIAEoCRIQCgh1c2VybmFtZRgCIAEoCRIMCgRzdGVwGAMgASgNEjQKEGFja25vd2xlZGdlX3RpbWUYBCABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEicKBXJlYWNoGAUgASgOMhguaG9sZGZhc3QudjEuVXJnZW50UmVhY2gSEAoIYXNfb3duZXIYBiABKAgSEwoLYWRkZWRfbGF0ZXIYByABKAgi3wEKDlVyZ2VudERlbGl2ZXJ5EhIKCmFjY291bnRfaWQYASABKAkSEAoIdXNlcm5hbWUYAiABKAkSDwoHaG9va19pZBgDIAEoCRIrCgZtZXRob2QYBCABKA4yGy5ob2xkZmFzdC52MS5EZWxpdmVyeU1ldGhvZBIrCgZyZXN1bHQYBSABKA4yGy5ob2xkZmFzdC52MS5EZWxpdmVyeVJlc3VsdBINCgVjb3VudBgGIAEoDRItCglsYXN0X3RpbWUYByABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wIpgBCgpBbGVydEV2ZW50EikKBGtpbmQYASABKA4yGy5ob2xkZmFzdC52MS5BbGVydEV2ZW50S2luZBIPCgJieRgCIAEoCUgAiAEBEg4KBnBlb3BsZRgDIAMoCRIMCgR0ZWFtGAQgASgJEikKBXVudGlsGAUgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcEIFCgNfYnkimwIKE1VyZ2VudFRpbWVsaW5lRW50cnkSKAoEdGltZRgBIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXASDwoHYXR0ZW1wdBgCIAEoDRIoCgVzdGFnZRgDIAEoDjIZLmhvbGRmYXN0LnYxLkF0dGVtcHRTdGFnZRIMCgRzdGVwGAQgASgNEi8KCGRlbGl2ZXJ5GAUgASgLMhsuaG9sZGZhc3QudjEuVXJnZW50RGVsaXZlcnlIABItCgVldmVudBgGIAEoDjIcLmhvbGRmYXN0LnYxLlVyZ2VudEV2ZW50S2luZEgAEikKBmFjdGlvbhgHIAEoCzIXLmhvbGRmYXN0LnYxLkFsZXJ0RXZlbnRIAEIGCgR0eXBlIkgKDVBlbmRpbmdVcmdlbnQSJQoHbWVzc2FnZRgBIAEoCzIULmhvbGRmYXN0LnYxLk1lc3NhZ2USEAoIbWF5X3JpbmcYAiABKAgiuwEKEEVzY2FsYXRpb25Qb2xpY3kSKwoHc2VuZGVycxgBIAEoDjIaLmhvbGRmYXN0LnYxLlVyZ2VudFNlbmRlcnMSFgoOcmVwZWF0X3NlY29uZHMYAiABKA0SKgoFc3RlcHMYAyADKAsyGy5ob2xkZmFzdC52MS5Fc2NhbGF0aW9uU3RlcBIfChJwYWdlX2FnYWluX3NlY29uZHMYBCABKA1IAIgBAUIVChNfcGFnZV9hZ2Fpbl9zZWNvbmRzIn4KDkVzY2FsYXRpb25TdGVwEhUKDWFmdGVyX3NlY29uZHMYASABKA0SDgoGcGVvcGxlGAIgAygJEg0KBXRlYW1zGAMgAygJEg0KBWVtYWlsGAQgASgIEg8KB2hvb2tfaWQYBSABKAkSFgoOdGVhbXNfd2l0aGhlbGQYBiABKAgi/wEKCVN0ZXBSZWFjaBIWCg5yZWFjaGVzX25vYm9keRgBIAEoCBIMCgRwdXNoGAIgAygJEg0KBWVtYWlsGAMgAygJEg0KBXF1aWV0GAQgAygJEhEKCW5vX2RldmljZRgFIAMoCRISCgpub19hZGRyZXNzGAYgAygJEg4KBmFic2VudBgHIAMoCRIQCghpbmFjdGl2ZRgIIAMoCRITCgtlbXB0eV90ZWFtcxgJIAMoCRIVCg1vbWl0dGVkX2NvdW50GAogASgNEigKBGhvb2sYCyABKA4yGi5ob2xkZmFzdC52MS5TdGVwSG9va1N0YXRlEg8KB2NvbnRhY3QYFCADKAkiSQoLUG9saWN5UmVhY2gSJQoFc3RlcHMYASADKAsyFi5ob2xkZmFzdC52MS5TdGVwUmVhY2gSEwoLbWFpbF9zZXJ2ZXIYAiABKAgiyAIKC1VyZ2VudEFsZXJ0EiUKB21lc3NhZ2UYASABKAsyFC5ob2xkZmFzdC52MS5NZXNzYWdlEg4KBmhvbGRlchgCIAEoCRITCgt3YWl0aW5nX2ZvchgDIAMoCRIVCg13YWl0aW5nX2NvdW50GAQgASgNEiMKFnNlY29uZHNfdG9fYWNrbm93bGVkZ2UYBSABKA1IAIgBARIfChJzZWNvbmRzX3RvX3Jlc29sdmUYBiABKA1IAYgBARIqCgdhY3Rpb25zGAcgAygOMhkuaG9sZGZhc3QudjEuVXJnZW50QWN0aW9uEjIKDm5leHRfc3RlcF90aW1lGAggASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcEIZChdfc2Vjb25kc190b19hY2tub3dsZWRnZUIVChNfc2Vjb25kc190b19yZXNvbHZlIvsBCg9BbGVydFN0YXRpc3RpY3MSDQoFY291bnQYASABKA0SGgoSYWNrbm93bGVkZ2VkX2NvdW50GAIgASgNEhYKDnJlc29sdmVkX2NvdW50GAMgASgNEioKHW1lZGlhbl9zZWNvbmRzX3RvX2Fja25vd2xlZGdlGAQgASgNSACIAQESJgoZbWVkaWFuX3NlY29uZHNfdG9fcmVzb2x2ZRgFIAEoDUgBiAEBEhEKCXRydW5jYXRlZBgGIAEoCEIgCh5fbWVkaWFuX3NlY29uZHNfdG9fYWNrbm93bGVkZ2VCHAoaX21lZGlhbl9zZWNvbmRzX3RvX3Jlc29sdmUiPAoUUmVzb2x2ZVVyZ2VudFJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgsKA3NlcRgCIAEoBCI+ChVSZXNvbHZlVXJnZW50UmVzcG9uc2USJQoHbWVzc2FnZRgBIAEoCzIULmhvbGRmYXN0LnYxLk1lc3NhZ2UiZwoTU25vb3plVXJnZW50UmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSCwoDc2VxGAIgASgEEhkKEWNsaWVudF9yZXF1ZXN0X2lkGAMgASgJEg8KB3NlY29uZHMYBCABKA0iPQoUU25vb3plVXJnZW50UmVzcG9uc2USJQoHbWVzc2FnZRgBIAEoCzIULmhvbGRmYXN0LnYxLk1lc3NhZ2UiWAoVRXNjYWxhdGVVcmdlbnRSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRILCgNzZXEYAiABKAQSGQoRY2xpZW50X3JlcXVlc3RfaWQYAyABKAkiPwoWRXNjYWxhdGVVcmdlbnRSZXNwb25zZRIlCgdtZXNzYWdlGAEgASgLMhQuaG9sZGZhc3QudjEuTWVzc2FnZSJkChVIYW5kT3ZlclVyZ2VudFJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgsKA3NlcRgCIAEoBBIZChFjbGllbnRfcmVxdWVzdF9pZBgDIAEoCRIKCgJ0bxgEIAEoCSI/ChZIYW5kT3ZlclVyZ2VudFJlc3BvbnNlEiUKB21lc3NhZ2UYASABKAsyFC5ob2xkZmFzdC52MS5NZXNzYWdlIjYKG0xpc3RVbnJlc29sdmVkQWxlcnRzUmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkiXAocTGlzdFVucmVzb2x2ZWRBbGVydHNSZXNwb25zZRIoCgZhbGVydHMYASADKAsyGC5ob2xkZmFzdC52MS5VcmdlbnRBbGVydBISCgppbmNvbXBsZXRlGAIgASgIIq8BChdMaXN0QWxlcnRIaXN0b3J5UmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSKQoFc2luY2UYAiABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEikKBXVudGlsGAMgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBIRCglwYWdlX3NpemUYBCABKAUSEgoKcGFnZV90b2tlbhgFIAEoCSKPAQoYTGlzdEFsZXJ0SGlzdG9yeVJlc3BvbnNlEigKBmFsZXJ0cxgBIAMoCzIYLmhvbGRmYXN0LnYxLlVyZ2VudEFsZXJ0EhcKD25leHRfcGFnZV90b2tlbhgCIAEoCRIwCgpzdGF0aXN0aWNzGAMgASgLMhwuaG9sZGZhc3QudjEuQWxlcnRTdGF0aXN0aWNzInAKGUFja25vd2xlZGdlTWVzc2FnZVJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgsKA3NlcRgCIAEoBBItCglvcGVuX3RpbWUYAyABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wIkMKGkFja25vd2xlZGdlTWVzc2FnZVJlc3BvbnNlEiUKB21lc3NhZ2UYASABKAsyFC5ob2xkZmFzdC52MS5NZXNzYWdlIjsKE0NhbmNlbFVyZ2VudFJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgsKA3NlcRgCIAEoBCI9ChRDYW5jZWxVcmdlbnRSZXNwb25zZRIlCgdtZXNzYWdlGAEgASgLMhQuaG9sZGZhc3QudjEuTWVzc2FnZSI4ChBHZXRVcmdlbnRSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRILCgNzZXEYAiABKAQi3wEKEUdldFVyZ2VudFJlc3BvbnNlEiMKBnVyZ2VudBgBIAEoCzITLmhvbGRmYXN0LnYxLlVyZ2VudBIyCg5uZXh0X3N0ZXBfdGltZRgCIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXASMAoKcmVjaXBpZW50cxgDIAMoCzIcLmhvbGRmYXN0LnYxLlVyZ2VudFJlY2lwaWVudBITCgt3YWl0aW5nX2ZvchgEIAMoCRIqCgdhY3Rpb25zGAUgAygOMhkuaG9sZGZhc3QudjEuVXJnZW50QWN0aW9uImgKGUxpc3RVcmdlbnRUaW1lbGluZVJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgsKA3NlcRgCIAEoBBIRCglwYWdlX3NpemUYAyABKAUSEgoKcGFnZV90b2tlbhgEIAEoCSKFAQoaTGlzdFVyZ2VudFRpbWVsaW5lUmVzcG9uc2USMQoHZW50cmllcxgBIAMoCzIgLmhvbGRmYXN0LnYxLlVyZ2VudFRpbWVsaW5lRW50cnkSFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJEhsKE2RlbGl2ZXJpZXNfd2l0aGhlbGQYAyABKAgiPQoUUHJldmlld1VyZ2VudFJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgwKBHRleHQYAiABKAkiWAoVUHJldmlld1VyZ2VudFJlc3BvbnNlEjAKCnJlY2lwaWVudHMYASADKAsyHC5ob2xkZmFzdC52MS5VcmdlbnRSZWNpcGllbnQSDQoFY291bnQYAiABKA0iGgoYTGlzdFBlbmRpbmdVcmdlbnRSZXF1ZXN0IkgKGUxpc3RQZW5kaW5nVXJnZW50UmVzcG9uc2USKwoHcGVuZGluZxgBIAMoCzIaLmhvbGRmYXN0LnYxLlBlbmRpbmdVcmdlbnQiNQoaR2V0RXNjYWxhdGlvblBvbGljeVJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJIkwKG0dldEVzY2FsYXRpb25Qb2xpY3lSZXNwb25zZRItCgZwb2xpY3kYASABKAsyHS5ob2xkZmFzdC52MS5Fc2NhbGF0aW9uUG9saWN5ImQKGlNldEVzY2FsYXRpb25Qb2xpY3lSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRItCgZwb2xpY3kYAiABKAsyHS5ob2xkZmFzdC52MS5Fc2NhbGF0aW9uUG9saWN5InUKG1NldEVzY2FsYXRpb25Qb2xpY3lSZXNwb25zZRItCgZwb2xpY3kYASABKAsyHS5ob2xkZmFzdC52MS5Fc2NhbGF0aW9uUG9saWN5EicKBXJlYWNoGAIgASgLMhguaG9sZGZhc3QudjEuUG9saWN5UmVhY2giaAoeUHJldmlld0VzY2FsYXRpb25Qb2xpY3lSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRItCgZwb2xpY3kYAiABKAsyHS5ob2xkZmFzdC52MS5Fc2NhbGF0aW9uUG9saWN5IkoKH1ByZXZpZXdFc2NhbGF0aW9uUG9saWN5UmVzcG9uc2USJwoFcmVhY2gYASABKAsyGC5ob2xkZmFzdC52MS5Qb2xpY3lSZWFjaCqyAQoLVXJnZW50UmVhY2gSHAoYVVJHRU5UX1JFQUNIX1VOU1BFQ0lGSUVEEAASFQoRVVJHRU5UX1JFQUNIX1BVU0gQARIaChZVUkdFTlRfUkVBQ0hfQ09OTkVDVEVEEAISHAoYVVJHRU5UX1JFQUNIX1FVSUVUX0hPVVJTEAMSGgoWVVJHRU5UX1JFQUNIX05PX0RFVklDRRAEEhgKFFVSR0VOVF9SRUFDSF9DT05UQUNUEAUqgQEKDVVyZ2VudFNlbmRlcnMSHgoaVVJHRU5UX1NFTkRFUlNfVU5TUEVDSUZJRUQQABIaChZVUkdFTlRfU0VOREVSU19NRU1CRVJTEAESGQoVVVJHRU5UX1NFTkRFUlNfQURNSU5TEAISGQoVVVJHRU5UX1NFTkRFUlNfTk9CT0RZEAMqhQIKDkRlbGl2ZXJ5TWV0aG9kEh8KG0RFTElWRVJZX01FVEhPRF9VTlNQRUNJRklFRBAAEhcKE0RFTElWRVJZX01FVEhPRF9BUFAQARIYChRERUxJVkVSWV9NRVRIT0RfUFVTSBACEhkKFURFTElWRVJZX01FVEhPRF9FTUFJTBADEhgKFERFTElWRVJZX01FVEhPRF9IT09LEAQSGAoUREVMSVZFUllfTUVUSE9EX05URlkQBRIcChhERUxJVkVSWV9NRVRIT0RfUFVTSE9WRVIQBhIXChNERUxJVkVSWV9NRVRIT0RfU01TEAcSGQoVREVMSVZFUllfTUVUSE9EX1ZPSUNFEAgq5gMKDkRlbGl2ZXJ5UmVzdWx0Eh8KG0RFTElWRVJZX1JFU1VMVF9VTlNQRUNJRklFRBAAEhwKGERFTElWRVJZX1JFU1VMVF9BQ0NFUFRFRBABEhsKF0RFTElWRVJZX1JFU1VMVF9SRUZVU0VEEAISGgoWREVMSVZFUllfUkVTVUxUX0ZBSUxFRBADEhwKGERFTElWRVJZX1JFU1VMVF9HSVZFTl9VUBAEEh8KG0RFTElWRVJZX1JFU1VMVF9RVUlFVF9IT1VSUxAFEh0KGURFTElWRVJZX1JFU1VMVF9OT19ERVZJQ0UQBhIeChpERUxJVkVSWV9SRVNVTFRfTk9fQUREUkVTUxAHEiIKHkRFTElWRVJZX1JFU1VMVF9OT19NQUlMX1NFUlZFUhAIEhoKFkRFTElWRVJZX1JFU1VMVF9RVUVVRUQQCRIbChdERUxJVkVSWV9SRVNVTFRfTElNSVRFRBAKEiIKHkRFTElWRVJZX1JFU1VMVF9OT1RfQ09ORklHVVJFRBALEh0KGURFTElWRVJZX1JFU1VMVF9ERUxJVkVSRUQQDBIdChlERUxJVkVSWV9SRVNVTFRfTk9fQU5TV0VSEA0SHwobREVMSVZFUllfUkVTVUxUX1VOREVMSVZFUkVEEA4qqgEKDEF0dGVtcHRTdGFnZRIdChlBVFRFTVBUX1NUQUdFX1VOU1BFQ0lGSUVEEAASFgoSQVRURU1QVF9TVEFHRV9TRU5EEAESGAoUQVRURU1QVF9TVEFHRV9SRVBFQVQQAhIWChJBVFRFTVBUX1NUQUdFX1NURVAQAxIYChRBVFRFTVBUX1NUQUdFX09XTkVSUxAEEhcKE0FUVEVNUFRfU1RBR0VfQUdBSU4QBSquAgoPVXJnZW50RXZlbnRLaW5kEiEKHVVSR0VOVF9FVkVOVF9LSU5EX1VOU1BFQ0lGSUVEEAASIAocVVJHRU5UX0VWRU5UX0tJTkRfU1RFUF9CRUdVThABEiMKH1VSR0VOVF9FVkVOVF9LSU5EX05PX1JFQ0lQSUVOVFMQAhIkCiBVUkdFTlRfRVZFTlRfS0lORF9SRUFDSEVEX05PQk9EWRADEiIKHlVSR0VOVF9FVkVOVF9LSU5EX09XTkVSU19QQUdFRBAEEiEKHVVSR0VOVF9FVkVOVF9LSU5EX09XTkVSU19UT0xEEAUSIQodVVJHRU5UX0VWRU5UX0tJTkRfU0VOREVSX1RPTEQQBhIhCh1VUkdFTlRfRVZFTlRfS0lORF9FWFBJUllfVE9MRBAHKr4CCg5BbGVydEV2ZW50S2luZBIgChxBTEVSVF9FVkVOVF9LSU5EX1VOU1BFQ0lGSUVEEAASIQodQUxFUlRfRVZFTlRfS0lORF9BQ0tOT1dMRURHRUQQARIdChlBTEVSVF9FVkVOVF9LSU5EX1JFU09MVkVEEAISHAoYQUxFUlRfRVZFTlRfS0lORF9TTk9PWkVEEAMSHgoaQUxFUlRfRVZFTlRfS0lORF9FU0NBTEFURUQQBBIgChxBTEVSVF9FVkVOVF9LSU5EX0hBTkRFRF9PVkVSEAUSIAocQUxFUlRfRVZFTlRfS0lORF9QQUdFRF9BR0FJThAGEiAKHEFMRVJUX0VWRU5UX0tJTkRfU0hJRlRfQkVHVU4QBxIkCiBBTEVSVF9FVkVOVF9LSU5EX1VOUkVTT0xWRURfVE9MRBAIKoQBCg1TdGVwSG9va1N0YXRlEh8KG1NURVBfSE9PS19TVEFURV9VTlNQRUNJRklFRBAAEhsKF1NURVBfSE9PS19TVEFURV9XT1JLSU5HEAESGwoXU1RFUF9IT09LX1NUQVRFX0ZBSUxJTkcQAhIYChRTVEVQX0hPT0tfU1RBVEVfR09ORRADKtQBCgxVcmdlbnRBY3Rpb24SHQoZVVJHRU5UX0FDVElPTl9VTlNQRUNJRklFRBAAEh0KGVVSR0VOVF9BQ1RJT05fQUNLTk9XTEVER0UQARIZChVVUkdFTlRfQUNUSU9OX1JFU09MVkUQAhIYChRVUkdFTlRfQUNUSU9OX1NOT09aRRADEhoKFlVSR0VOVF9BQ1RJT05fRVNDQUxBVEUQBBIbChdVUkdFTlRfQUNUSU9OX0hBTkRfT1ZFUhAFEhgKFFVSR0VOVF9BQ1RJT05fQ0FOQ0VMEAYytQsKDVVyZ2VudFNlcnZpY2USZQoSQWNrbm93bGVkZ2VNZXNzYWdlEiYuaG9sZGZhc3QudjEuQWNrbm93bGVkZ2VNZXNzYWdlUmVxdWVzdBonLmhvbGRmYXN0LnYxLkFja25vd2xlZGdlTWVzc2FnZVJlc3BvbnNlElMKDENhbmNlbFVyZ2VudBIgLmhvbGRmYXN0LnYxLkNhbmNlbFVyZ2VudFJlcXVlc3QaIS5ob2xkZmFzdC52MS5DYW5jZWxVcmdlbnRSZXNwb25zZRJWCg1SZXNvbHZlVXJnZW50EiEuaG9sZGZhc3QudjEuUmVzb2x2ZVVyZ2VudFJlcXVlc3QaIi5ob2xkZmFzdC52MS5SZXNvbHZlVXJnZW50UmVzcG9uc2USUwoMU25vb3plVXJnZW50EiAuaG9sZGZhc3QudjEuU25vb3plVXJnZW50UmVxdWVzdBohLmhvbGRmYXN0LnYxLlNub296ZVVyZ2VudFJlc3BvbnNlElkKDkVzY2FsYXRlVXJnZW50EiIuaG9sZGZhc3QudjEuRXNjYWxhdGVVcmdlbnRSZXF1ZXN0GiMuaG9sZGZhc3QudjEuRXNjYWxhdGVVcmdlbnRSZXNwb25zZRJZCg5IYW5kT3ZlclVyZ2VudBIiLmhvbGRmYXN0LnYxLkhhbmRPdmVyVXJnZW50UmVxdWVzdBojLmhvbGRmYXN0LnYxLkhhbmRPdmVyVXJnZW50UmVzcG9uc2USawoUTGlzdFVucmVzb2x2ZWRBbGVydHMSKC5ob2xkZmFzdC52MS5MaXN0VW5yZXNvbHZlZEFsZXJ0c1JlcXVlc3QaKS5ob2xkZmFzdC52MS5MaXN0VW5yZXNvbHZlZEFsZXJ0c1Jlc3BvbnNlEl8KEExpc3RBbGVydEhpc3RvcnkSJC5ob2xkZmFzdC52MS5MaXN0QWxlcnRIaXN0b3J5UmVxdWVzdBolLmhvbGRmYXN0LnYxLkxpc3RBbGVydEhpc3RvcnlSZXNwb25zZRJKCglHZXRVcmdlbnQSHS5ob2xkZmFzdC52MS5HZXRVcmdlbnRSZXF1ZXN0Gh4uaG9sZGZhc3QudjEuR2V0VXJnZW50UmVzcG9uc2USZQoSTGlzdFVyZ2VudFRpbWVsaW5lEiYuaG9sZGZhc3QudjEuTGlzdFVyZ2VudFRpbWVsaW5lUmVxdWVzdBonLmhvbGRmYXN0LnYxLkxpc3RVcmdlbnRUaW1lbGluZVJlc3BvbnNlElYKDVByZXZpZXdVcmdlbnQSIS5ob2xkZmFzdC52MS5QcmV2aWV3VXJnZW50UmVxdWVzdBoiLmhvbGRmYXN0LnYxLlByZXZpZXdVcmdlbnRSZXNwb25zZRJiChFMaXN0UGVuZGluZ1VyZ2VudBIlLmhvbGRmYXN0LnYxLkxpc3RQZW5kaW5nVXJnZW50UmVxdWVzdBomLmhvbGRmYXN0LnYxLkxpc3RQZW5kaW5nVXJnZW50UmVzcG9uc2USaAoTR2V0RXNjYWxhdGlvblBvbGljeRInLmhvbGRmYXN0LnYxLkdldEVzY2FsYXRpb25Qb2xpY3lSZXF1ZXN0GiguaG9sZGZhc3QudjEuR2V0RXNjYWxhdGlvblBvbGljeVJlc3BvbnNlEmgKE1NldEVzY2FsYXRpb25Qb2xpY3kSJy5ob2xkZmFzdC52MS5TZXRFc2NhbGF0aW9uUG9saWN5UmVxdWVzdBooLmhvbGRmYXN0LnYxLlNldEVzY2FsYXRpb25Qb2xpY3lSZXNwb25zZRJ0ChdQcmV2aWV3RXNjYWxhdGlvblBvbGljeRIrLmhvbGRmYXN0LnYxLlByZXZpZXdFc2NhbGF0aW9uUG9saWN5UmVxdWVzdBosLmhvbGRmYXN0LnYxLlByZXZpZXdFc2NhbGF0aW9uUG9saWN5UmVzcG9uc2ViBnByb3RvMw", [file_google_protobuf_timestamp, file_holdfast_v1_content, file_holdfast_v1_conversation]);
+  fileDesc("Chhob2xkZmFzdC92MS91cmdlbnQucHJvdG8SC2hvbGRmYXN0LnYxIssBCg9VcmdlbnRSZWNpcGllbnQSEgoKYWNjb3VudF9pZBgBIAEoCRIQCgh1c2VybmFtZRgCIAEoCRIMCgRzdGVwGAMgASgNEjQKEGFja25vd2xlZGdlX3RpbWUYBCABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEicKBXJlYWNoGAUgASgOMhguaG9sZGZhc3QudjEuVXJnZW50UmVhY2gSEAoIYXNfb3duZXIYBiABKAgSEwoLYWRkZWRfbGF0ZXIYByABKAgi3wEKDlVyZ2VudERlbGl2ZXJ5EhIKCmFjY291bnRfaWQYASABKAkSEAoIdXNlcm5hbWUYAiABKAkSDwoHaG9va19pZBgDIAEoCRIrCgZtZXRob2QYBCABKA4yGy5ob2xkZmFzdC52MS5EZWxpdmVyeU1ldGhvZBIrCgZyZXN1bHQYBSABKA4yGy5ob2xkZmFzdC52MS5EZWxpdmVyeVJlc3VsdBINCgVjb3VudBgGIAEoDRItCglsYXN0X3RpbWUYByABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wIpgBCgpBbGVydEV2ZW50EikKBGtpbmQYASABKA4yGy5ob2xkZmFzdC52MS5BbGVydEV2ZW50S2luZBIPCgJieRgCIAEoCUgAiAEBEg4KBnBlb3BsZRgDIAMoCRIMCgR0ZWFtGAQgASgJEikKBXVudGlsGAUgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcEIFCgNfYnkimwIKE1VyZ2VudFRpbWVsaW5lRW50cnkSKAoEdGltZRgBIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXASDwoHYXR0ZW1wdBgCIAEoDRIoCgVzdGFnZRgDIAEoDjIZLmhvbGRmYXN0LnYxLkF0dGVtcHRTdGFnZRIMCgRzdGVwGAQgASgNEi8KCGRlbGl2ZXJ5GAUgASgLMhsuaG9sZGZhc3QudjEuVXJnZW50RGVsaXZlcnlIABItCgVldmVudBgGIAEoDjIcLmhvbGRmYXN0LnYxLlVyZ2VudEV2ZW50S2luZEgAEikKBmFjdGlvbhgHIAEoCzIXLmhvbGRmYXN0LnYxLkFsZXJ0RXZlbnRIAEIGCgR0eXBlIkgKDVBlbmRpbmdVcmdlbnQSJQoHbWVzc2FnZRgBIAEoCzIULmhvbGRmYXN0LnYxLk1lc3NhZ2USEAoIbWF5X3JpbmcYAiABKAgiuwEKEEVzY2FsYXRpb25Qb2xpY3kSKwoHc2VuZGVycxgBIAEoDjIaLmhvbGRmYXN0LnYxLlVyZ2VudFNlbmRlcnMSFgoOcmVwZWF0X3NlY29uZHMYAiABKA0SKgoFc3RlcHMYAyADKAsyGy5ob2xkZmFzdC52MS5Fc2NhbGF0aW9uU3RlcBIfChJwYWdlX2FnYWluX3NlY29uZHMYBCABKA1IAIgBAUIVChNfcGFnZV9hZ2Fpbl9zZWNvbmRzIn4KDkVzY2FsYXRpb25TdGVwEhUKDWFmdGVyX3NlY29uZHMYASABKA0SDgoGcGVvcGxlGAIgAygJEg0KBXRlYW1zGAMgAygJEg0KBWVtYWlsGAQgASgIEg8KB2hvb2tfaWQYBSABKAkSFgoOdGVhbXNfd2l0aGhlbGQYBiABKAgi/wEKCVN0ZXBSZWFjaBIWCg5yZWFjaGVzX25vYm9keRgBIAEoCBIMCgRwdXNoGAIgAygJEg0KBWVtYWlsGAMgAygJEg0KBXF1aWV0GAQgAygJEhEKCW5vX2RldmljZRgFIAMoCRISCgpub19hZGRyZXNzGAYgAygJEg4KBmFic2VudBgHIAMoCRIQCghpbmFjdGl2ZRgIIAMoCRITCgtlbXB0eV90ZWFtcxgJIAMoCRIVCg1vbWl0dGVkX2NvdW50GAogASgNEigKBGhvb2sYCyABKA4yGi5ob2xkZmFzdC52MS5TdGVwSG9va1N0YXRlEg8KB2NvbnRhY3QYFCADKAkiSQoLUG9saWN5UmVhY2gSJQoFc3RlcHMYASADKAsyFi5ob2xkZmFzdC52MS5TdGVwUmVhY2gSEwoLbWFpbF9zZXJ2ZXIYAiABKAgiyAIKC1VyZ2VudEFsZXJ0EiUKB21lc3NhZ2UYASABKAsyFC5ob2xkZmFzdC52MS5NZXNzYWdlEg4KBmhvbGRlchgCIAEoCRITCgt3YWl0aW5nX2ZvchgDIAMoCRIVCg13YWl0aW5nX2NvdW50GAQgASgNEiMKFnNlY29uZHNfdG9fYWNrbm93bGVkZ2UYBSABKA1IAIgBARIfChJzZWNvbmRzX3RvX3Jlc29sdmUYBiABKA1IAYgBARIqCgdhY3Rpb25zGAcgAygOMhkuaG9sZGZhc3QudjEuVXJnZW50QWN0aW9uEjIKDm5leHRfc3RlcF90aW1lGAggASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcEIZChdfc2Vjb25kc190b19hY2tub3dsZWRnZUIVChNfc2Vjb25kc190b19yZXNvbHZlIvsBCg9BbGVydFN0YXRpc3RpY3MSDQoFY291bnQYASABKA0SGgoSYWNrbm93bGVkZ2VkX2NvdW50GAIgASgNEhYKDnJlc29sdmVkX2NvdW50GAMgASgNEioKHW1lZGlhbl9zZWNvbmRzX3RvX2Fja25vd2xlZGdlGAQgASgNSACIAQESJgoZbWVkaWFuX3NlY29uZHNfdG9fcmVzb2x2ZRgFIAEoDUgBiAEBEhEKCXRydW5jYXRlZBgGIAEoCEIgCh5fbWVkaWFuX3NlY29uZHNfdG9fYWNrbm93bGVkZ2VCHAoaX21lZGlhbl9zZWNvbmRzX3RvX3Jlc29sdmUiPAoUUmVzb2x2ZVVyZ2VudFJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgsKA3NlcRgCIAEoBCI+ChVSZXNvbHZlVXJnZW50UmVzcG9uc2USJQoHbWVzc2FnZRgBIAEoCzIULmhvbGRmYXN0LnYxLk1lc3NhZ2UiZwoTU25vb3plVXJnZW50UmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSCwoDc2VxGAIgASgEEhkKEWNsaWVudF9yZXF1ZXN0X2lkGAMgASgJEg8KB3NlY29uZHMYBCABKA0iPQoUU25vb3plVXJnZW50UmVzcG9uc2USJQoHbWVzc2FnZRgBIAEoCzIULmhvbGRmYXN0LnYxLk1lc3NhZ2UiWAoVRXNjYWxhdGVVcmdlbnRSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRILCgNzZXEYAiABKAQSGQoRY2xpZW50X3JlcXVlc3RfaWQYAyABKAkiPwoWRXNjYWxhdGVVcmdlbnRSZXNwb25zZRIlCgdtZXNzYWdlGAEgASgLMhQuaG9sZGZhc3QudjEuTWVzc2FnZSJkChVIYW5kT3ZlclVyZ2VudFJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgsKA3NlcRgCIAEoBBIZChFjbGllbnRfcmVxdWVzdF9pZBgDIAEoCRIKCgJ0bxgEIAEoCSI/ChZIYW5kT3ZlclVyZ2VudFJlc3BvbnNlEiUKB21lc3NhZ2UYASABKAsyFC5ob2xkZmFzdC52MS5NZXNzYWdlIjYKG0xpc3RVbnJlc29sdmVkQWxlcnRzUmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkiXAocTGlzdFVucmVzb2x2ZWRBbGVydHNSZXNwb25zZRIoCgZhbGVydHMYASADKAsyGC5ob2xkZmFzdC52MS5VcmdlbnRBbGVydBISCgppbmNvbXBsZXRlGAIgASgIIq8BChdMaXN0QWxlcnRIaXN0b3J5UmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSKQoFc2luY2UYAiABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEikKBXVudGlsGAMgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBIRCglwYWdlX3NpemUYBCABKAUSEgoKcGFnZV90b2tlbhgFIAEoCSKPAQoYTGlzdEFsZXJ0SGlzdG9yeVJlc3BvbnNlEigKBmFsZXJ0cxgBIAMoCzIYLmhvbGRmYXN0LnYxLlVyZ2VudEFsZXJ0EhcKD25leHRfcGFnZV90b2tlbhgCIAEoCRIwCgpzdGF0aXN0aWNzGAMgASgLMhwuaG9sZGZhc3QudjEuQWxlcnRTdGF0aXN0aWNzInAKGUFja25vd2xlZGdlTWVzc2FnZVJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgsKA3NlcRgCIAEoBBItCglvcGVuX3RpbWUYAyABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wIkMKGkFja25vd2xlZGdlTWVzc2FnZVJlc3BvbnNlEiUKB21lc3NhZ2UYASABKAsyFC5ob2xkZmFzdC52MS5NZXNzYWdlIjsKE0NhbmNlbFVyZ2VudFJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgsKA3NlcRgCIAEoBCI9ChRDYW5jZWxVcmdlbnRSZXNwb25zZRIlCgdtZXNzYWdlGAEgASgLMhQuaG9sZGZhc3QudjEuTWVzc2FnZSI4ChBHZXRVcmdlbnRSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRILCgNzZXEYAiABKAQi3wEKEUdldFVyZ2VudFJlc3BvbnNlEiMKBnVyZ2VudBgBIAEoCzITLmhvbGRmYXN0LnYxLlVyZ2VudBIyCg5uZXh0X3N0ZXBfdGltZRgCIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXASMAoKcmVjaXBpZW50cxgDIAMoCzIcLmhvbGRmYXN0LnYxLlVyZ2VudFJlY2lwaWVudBITCgt3YWl0aW5nX2ZvchgEIAMoCRIqCgdhY3Rpb25zGAUgAygOMhkuaG9sZGZhc3QudjEuVXJnZW50QWN0aW9uImgKGUxpc3RVcmdlbnRUaW1lbGluZVJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgsKA3NlcRgCIAEoBBIRCglwYWdlX3NpemUYAyABKAUSEgoKcGFnZV90b2tlbhgEIAEoCSKFAQoaTGlzdFVyZ2VudFRpbWVsaW5lUmVzcG9uc2USMQoHZW50cmllcxgBIAMoCzIgLmhvbGRmYXN0LnYxLlVyZ2VudFRpbWVsaW5lRW50cnkSFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJEhsKE2RlbGl2ZXJpZXNfd2l0aGhlbGQYAyABKAgiPQoUUHJldmlld1VyZ2VudFJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgwKBHRleHQYAiABKAkiWAoVUHJldmlld1VyZ2VudFJlc3BvbnNlEjAKCnJlY2lwaWVudHMYASADKAsyHC5ob2xkZmFzdC52MS5VcmdlbnRSZWNpcGllbnQSDQoFY291bnQYAiABKA0iGgoYTGlzdFBlbmRpbmdVcmdlbnRSZXF1ZXN0IkgKGUxpc3RQZW5kaW5nVXJnZW50UmVzcG9uc2USKwoHcGVuZGluZxgBIAMoCzIaLmhvbGRmYXN0LnYxLlBlbmRpbmdVcmdlbnQiNQoaR2V0RXNjYWxhdGlvblBvbGljeVJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJIkwKG0dldEVzY2FsYXRpb25Qb2xpY3lSZXNwb25zZRItCgZwb2xpY3kYASABKAsyHS5ob2xkZmFzdC52MS5Fc2NhbGF0aW9uUG9saWN5ImQKGlNldEVzY2FsYXRpb25Qb2xpY3lSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRItCgZwb2xpY3kYAiABKAsyHS5ob2xkZmFzdC52MS5Fc2NhbGF0aW9uUG9saWN5InUKG1NldEVzY2FsYXRpb25Qb2xpY3lSZXNwb25zZRItCgZwb2xpY3kYASABKAsyHS5ob2xkZmFzdC52MS5Fc2NhbGF0aW9uUG9saWN5EicKBXJlYWNoGAIgASgLMhguaG9sZGZhc3QudjEuUG9saWN5UmVhY2giaAoeUHJldmlld0VzY2FsYXRpb25Qb2xpY3lSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRItCgZwb2xpY3kYAiABKAsyHS5ob2xkZmFzdC52MS5Fc2NhbGF0aW9uUG9saWN5IkoKH1ByZXZpZXdFc2NhbGF0aW9uUG9saWN5UmVzcG9uc2USJwoFcmVhY2gYASABKAsyGC5ob2xkZmFzdC52MS5Qb2xpY3lSZWFjaCK5AQoKUGF0aFNvdXJjZRIpCgRraW5kGAEgASgOMhsuaG9sZGZhc3QudjEuUGF0aFNvdXJjZUtpbmQSDAoEbmFtZRgCIAEoCRIWCg5pbnRlZ3JhdGlvbl9pZBgDIAEoCRIvCgdwcm9ibGVtGAQgASgOMh4uaG9sZGZhc3QudjEuUGF0aFNvdXJjZVByb2JsZW0SKQoFdW50aWwYBSABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wIrQBCgpQYXRoUGVyc29uEhAKCHVzZXJuYW1lGAEgASgJEg8KB291dHNpZGUYAiABKAgSEAoId2l0aGhlbGQYAyABKAgSLAoHbWV0aG9kcxgEIAMoDjIbLmhvbGRmYXN0LnYxLkRlbGl2ZXJ5TWV0aG9kEjQKD2ZhaWxpbmdfbWV0aG9kcxgFIAMoDjIbLmhvbGRmYXN0LnYxLkRlbGl2ZXJ5TWV0aG9kEg0KBXF1aWV0GAYgASgIIjkKCFBhdGhUZWFtEgwKBG5hbWUYASABKAkSEAoIc2NoZWR1bGUYAiABKAgSDQoFZW1wdHkYAyABKAgikQIKCVBhdGhTdGFnZRIoCgVzdGFnZRgBIAEoDjIZLmhvbGRmYXN0LnYxLkF0dGVtcHRTdGFnZRIMCgRzdGVwGAIgASgNEhUKDWFmdGVyX3NlY29uZHMYAyABKA0SJAoFdGVhbXMYBCADKAsyFS5ob2xkZmFzdC52MS5QYXRoVGVhbRInCgZwZW9wbGUYBSADKAsyFy5ob2xkZmFzdC52MS5QYXRoUGVyc29uEhUKDW9taXR0ZWRfY291bnQYBiABKA0SKAoEaG9vaxgHIAEoDjIaLmhvbGRmYXN0LnYxLlN0ZXBIb29rU3RhdGUSJQoFcmVhY2gYCCABKA4yFi5ob2xkZmFzdC52MS5QYXRoUmVhY2gixwEKDkVzY2FsYXRpb25QYXRoEhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRIVCg1jaGFubmVsX3RpdGxlGAIgASgJEg0KBW93bmVyGAMgASgIEhAKCGFyY2hpdmVkGAQgASgIEhIKCnVyZ2VudF9vZmYYBSABKAgSKAoHc291cmNlcxgGIAMoCzIXLmhvbGRmYXN0LnYxLlBhdGhTb3VyY2USJgoGc3RhZ2VzGAcgAygLMhYuaG9sZGZhc3QudjEuUGF0aFN0YWdlIhwKGkxpc3RFc2NhbGF0aW9uUGF0aHNSZXF1ZXN0IuUBChtMaXN0RXNjYWxhdGlvblBhdGhzUmVzcG9uc2USKgoFcGF0aHMYASADKAsyGy5ob2xkZmFzdC52MS5Fc2NhbGF0aW9uUGF0aBIYChB1bnVzZWRfc2NoZWR1bGVzGAIgAygJEhQKDGhhc19wcm92aWRlchgDIAEoCBI2ChFmYWlsaW5nX3Byb3ZpZGVycxgEIAMoDjIbLmhvbGRmYXN0LnYxLkRlbGl2ZXJ5TWV0aG9kEh0KEHVudXNhYmxlX2FkZHJlc3MYBSABKAlIAIgBAUITChFfdW51c2FibGVfYWRkcmVzcyqyAQoLVXJnZW50UmVhY2gSHAoYVVJHRU5UX1JFQUNIX1VOU1BFQ0lGSUVEEAASFQoRVVJHRU5UX1JFQUNIX1BVU0gQARIaChZVUkdFTlRfUkVBQ0hfQ09OTkVDVEVEEAISHAoYVVJHRU5UX1JFQUNIX1FVSUVUX0hPVVJTEAMSGgoWVVJHRU5UX1JFQUNIX05PX0RFVklDRRAEEhgKFFVSR0VOVF9SRUFDSF9DT05UQUNUEAUqgQEKDVVyZ2VudFNlbmRlcnMSHgoaVVJHRU5UX1NFTkRFUlNfVU5TUEVDSUZJRUQQABIaChZVUkdFTlRfU0VOREVSU19NRU1CRVJTEAESGQoVVVJHRU5UX1NFTkRFUlNfQURNSU5TEAISGQoVVVJHRU5UX1NFTkRFUlNfTk9CT0RZEAMqhQIKDkRlbGl2ZXJ5TWV0aG9kEh8KG0RFTElWRVJZX01FVEhPRF9VTlNQRUNJRklFRBAAEhcKE0RFTElWRVJZX01FVEhPRF9BUFAQARIYChRERUxJVkVSWV9NRVRIT0RfUFVTSBACEhkKFURFTElWRVJZX01FVEhPRF9FTUFJTBADEhgKFERFTElWRVJZX01FVEhPRF9IT09LEAQSGAoUREVMSVZFUllfTUVUSE9EX05URlkQBRIcChhERUxJVkVSWV9NRVRIT0RfUFVTSE9WRVIQBhIXChNERUxJVkVSWV9NRVRIT0RfU01TEAcSGQoVREVMSVZFUllfTUVUSE9EX1ZPSUNFEAgq5gMKDkRlbGl2ZXJ5UmVzdWx0Eh8KG0RFTElWRVJZX1JFU1VMVF9VTlNQRUNJRklFRBAAEhwKGERFTElWRVJZX1JFU1VMVF9BQ0NFUFRFRBABEhsKF0RFTElWRVJZX1JFU1VMVF9SRUZVU0VEEAISGgoWREVMSVZFUllfUkVTVUxUX0ZBSUxFRBADEhwKGERFTElWRVJZX1JFU1VMVF9HSVZFTl9VUBAEEh8KG0RFTElWRVJZX1JFU1VMVF9RVUlFVF9IT1VSUxAFEh0KGURFTElWRVJZX1JFU1VMVF9OT19ERVZJQ0UQBhIeChpERUxJVkVSWV9SRVNVTFRfTk9fQUREUkVTUxAHEiIKHkRFTElWRVJZX1JFU1VMVF9OT19NQUlMX1NFUlZFUhAIEhoKFkRFTElWRVJZX1JFU1VMVF9RVUVVRUQQCRIbChdERUxJVkVSWV9SRVNVTFRfTElNSVRFRBAKEiIKHkRFTElWRVJZX1JFU1VMVF9OT1RfQ09ORklHVVJFRBALEh0KGURFTElWRVJZX1JFU1VMVF9ERUxJVkVSRUQQDBIdChlERUxJVkVSWV9SRVNVTFRfTk9fQU5TV0VSEA0SHwobREVMSVZFUllfUkVTVUxUX1VOREVMSVZFUkVEEA4qqgEKDEF0dGVtcHRTdGFnZRIdChlBVFRFTVBUX1NUQUdFX1VOU1BFQ0lGSUVEEAASFgoSQVRURU1QVF9TVEFHRV9TRU5EEAESGAoUQVRURU1QVF9TVEFHRV9SRVBFQVQQAhIWChJBVFRFTVBUX1NUQUdFX1NURVAQAxIYChRBVFRFTVBUX1NUQUdFX09XTkVSUxAEEhcKE0FUVEVNUFRfU1RBR0VfQUdBSU4QBSquAgoPVXJnZW50RXZlbnRLaW5kEiEKHVVSR0VOVF9FVkVOVF9LSU5EX1VOU1BFQ0lGSUVEEAASIAocVVJHRU5UX0VWRU5UX0tJTkRfU1RFUF9CRUdVThABEiMKH1VSR0VOVF9FVkVOVF9LSU5EX05PX1JFQ0lQSUVOVFMQAhIkCiBVUkdFTlRfRVZFTlRfS0lORF9SRUFDSEVEX05PQk9EWRADEiIKHlVSR0VOVF9FVkVOVF9LSU5EX09XTkVSU19QQUdFRBAEEiEKHVVSR0VOVF9FVkVOVF9LSU5EX09XTkVSU19UT0xEEAUSIQodVVJHRU5UX0VWRU5UX0tJTkRfU0VOREVSX1RPTEQQBhIhCh1VUkdFTlRfRVZFTlRfS0lORF9FWFBJUllfVE9MRBAHKr4CCg5BbGVydEV2ZW50S2luZBIgChxBTEVSVF9FVkVOVF9LSU5EX1VOU1BFQ0lGSUVEEAASIQodQUxFUlRfRVZFTlRfS0lORF9BQ0tOT1dMRURHRUQQARIdChlBTEVSVF9FVkVOVF9LSU5EX1JFU09MVkVEEAISHAoYQUxFUlRfRVZFTlRfS0lORF9TTk9PWkVEEAMSHgoaQUxFUlRfRVZFTlRfS0lORF9FU0NBTEFURUQQBBIgChxBTEVSVF9FVkVOVF9LSU5EX0hBTkRFRF9PVkVSEAUSIAocQUxFUlRfRVZFTlRfS0lORF9QQUdFRF9BR0FJThAGEiAKHEFMRVJUX0VWRU5UX0tJTkRfU0hJRlRfQkVHVU4QBxIkCiBBTEVSVF9FVkVOVF9LSU5EX1VOUkVTT0xWRURfVE9MRBAIKoQBCg1TdGVwSG9va1N0YXRlEh8KG1NURVBfSE9PS19TVEFURV9VTlNQRUNJRklFRBAAEhsKF1NURVBfSE9PS19TVEFURV9XT1JLSU5HEAESGwoXU1RFUF9IT09LX1NUQVRFX0ZBSUxJTkcQAhIYChRTVEVQX0hPT0tfU1RBVEVfR09ORRADKtQBCgxVcmdlbnRBY3Rpb24SHQoZVVJHRU5UX0FDVElPTl9VTlNQRUNJRklFRBAAEh0KGVVSR0VOVF9BQ1RJT05fQUNLTk9XTEVER0UQARIZChVVUkdFTlRfQUNUSU9OX1JFU09MVkUQAhIYChRVUkdFTlRfQUNUSU9OX1NOT09aRRADEhoKFlVSR0VOVF9BQ1RJT05fRVNDQUxBVEUQBBIbChdVUkdFTlRfQUNUSU9OX0hBTkRfT1ZFUhAFEhgKFFVSR0VOVF9BQ1RJT05fQ0FOQ0VMEAYqrwEKDlBhdGhTb3VyY2VLaW5kEiAKHFBBVEhfU09VUkNFX0tJTkRfVU5TUEVDSUZJRUQQABIgChxQQVRIX1NPVVJDRV9LSU5EX0lOVEVHUkFUSU9OEAESHAoYUEFUSF9TT1VSQ0VfS0lORF9XRUJIT09LEAISHgoaUEFUSF9TT1VSQ0VfS0lORF9IRUFSVEJFQVQQAxIbChdQQVRIX1NPVVJDRV9LSU5EX1NZU1RFTRAEKvsCChFQYXRoU291cmNlUHJvYmxlbRIjCh9QQVRIX1NPVVJDRV9QUk9CTEVNX1VOU1BFQ0lGSUVEEAASIAocUEFUSF9TT1VSQ0VfUFJPQkxFTV9ESVNBQkxFRBABEh4KGlBBVEhfU09VUkNFX1BST0JMRU1fUEFVU0VEEAISIgoeUEFUSF9TT1VSQ0VfUFJPQkxFTV9QT1NUU19PTkxZEAMSIgoeUEFUSF9TT1VSQ0VfUFJPQkxFTV9OT1RfVVJHRU5UEAQSKAokUEFUSF9TT1VSQ0VfUFJPQkxFTV9SVUxFU19ORVZFUl9QQUdFEAUSHwobUEFUSF9TT1VSQ0VfUFJPQkxFTV9SRUZVU0VEEAYSIwofUEFUSF9TT1VSQ0VfUFJPQkxFTV9VTkNPTkZJUk1FRBAHEiMKH1BBVEhfU09VUkNFX1BST0JMRU1fTUFJTlRFTkFOQ0UQCBIiCh5QQVRIX1NPVVJDRV9QUk9CTEVNX1JVTEVTX1dBSVQQCSpxCglQYXRoUmVhY2gSGgoWUEFUSF9SRUFDSF9VTlNQRUNJRklFRBAAEhUKEVBBVEhfUkVBQ0hfTk9CT0RZEAESGwoXUEFUSF9SRUFDSF9OT1RJRklDQVRJT04QAhIUChBQQVRIX1JFQUNIX1BIT05FEAMynwwKDVVyZ2VudFNlcnZpY2USZQoSQWNrbm93bGVkZ2VNZXNzYWdlEiYuaG9sZGZhc3QudjEuQWNrbm93bGVkZ2VNZXNzYWdlUmVxdWVzdBonLmhvbGRmYXN0LnYxLkFja25vd2xlZGdlTWVzc2FnZVJlc3BvbnNlElMKDENhbmNlbFVyZ2VudBIgLmhvbGRmYXN0LnYxLkNhbmNlbFVyZ2VudFJlcXVlc3QaIS5ob2xkZmFzdC52MS5DYW5jZWxVcmdlbnRSZXNwb25zZRJWCg1SZXNvbHZlVXJnZW50EiEuaG9sZGZhc3QudjEuUmVzb2x2ZVVyZ2VudFJlcXVlc3QaIi5ob2xkZmFzdC52MS5SZXNvbHZlVXJnZW50UmVzcG9uc2USUwoMU25vb3plVXJnZW50EiAuaG9sZGZhc3QudjEuU25vb3plVXJnZW50UmVxdWVzdBohLmhvbGRmYXN0LnYxLlNub296ZVVyZ2VudFJlc3BvbnNlElkKDkVzY2FsYXRlVXJnZW50EiIuaG9sZGZhc3QudjEuRXNjYWxhdGVVcmdlbnRSZXF1ZXN0GiMuaG9sZGZhc3QudjEuRXNjYWxhdGVVcmdlbnRSZXNwb25zZRJZCg5IYW5kT3ZlclVyZ2VudBIiLmhvbGRmYXN0LnYxLkhhbmRPdmVyVXJnZW50UmVxdWVzdBojLmhvbGRmYXN0LnYxLkhhbmRPdmVyVXJnZW50UmVzcG9uc2USawoUTGlzdFVucmVzb2x2ZWRBbGVydHMSKC5ob2xkZmFzdC52MS5MaXN0VW5yZXNvbHZlZEFsZXJ0c1JlcXVlc3QaKS5ob2xkZmFzdC52MS5MaXN0VW5yZXNvbHZlZEFsZXJ0c1Jlc3BvbnNlEl8KEExpc3RBbGVydEhpc3RvcnkSJC5ob2xkZmFzdC52MS5MaXN0QWxlcnRIaXN0b3J5UmVxdWVzdBolLmhvbGRmYXN0LnYxLkxpc3RBbGVydEhpc3RvcnlSZXNwb25zZRJKCglHZXRVcmdlbnQSHS5ob2xkZmFzdC52MS5HZXRVcmdlbnRSZXF1ZXN0Gh4uaG9sZGZhc3QudjEuR2V0VXJnZW50UmVzcG9uc2USZQoSTGlzdFVyZ2VudFRpbWVsaW5lEiYuaG9sZGZhc3QudjEuTGlzdFVyZ2VudFRpbWVsaW5lUmVxdWVzdBonLmhvbGRmYXN0LnYxLkxpc3RVcmdlbnRUaW1lbGluZVJlc3BvbnNlElYKDVByZXZpZXdVcmdlbnQSIS5ob2xkZmFzdC52MS5QcmV2aWV3VXJnZW50UmVxdWVzdBoiLmhvbGRmYXN0LnYxLlByZXZpZXdVcmdlbnRSZXNwb25zZRJiChFMaXN0UGVuZGluZ1VyZ2VudBIlLmhvbGRmYXN0LnYxLkxpc3RQZW5kaW5nVXJnZW50UmVxdWVzdBomLmhvbGRmYXN0LnYxLkxpc3RQZW5kaW5nVXJnZW50UmVzcG9uc2USaAoTR2V0RXNjYWxhdGlvblBvbGljeRInLmhvbGRmYXN0LnYxLkdldEVzY2FsYXRpb25Qb2xpY3lSZXF1ZXN0GiguaG9sZGZhc3QudjEuR2V0RXNjYWxhdGlvblBvbGljeVJlc3BvbnNlEmgKE1NldEVzY2FsYXRpb25Qb2xpY3kSJy5ob2xkZmFzdC52MS5TZXRFc2NhbGF0aW9uUG9saWN5UmVxdWVzdBooLmhvbGRmYXN0LnYxLlNldEVzY2FsYXRpb25Qb2xpY3lSZXNwb25zZRJ0ChdQcmV2aWV3RXNjYWxhdGlvblBvbGljeRIrLmhvbGRmYXN0LnYxLlByZXZpZXdFc2NhbGF0aW9uUG9saWN5UmVxdWVzdBosLmhvbGRmYXN0LnYxLlByZXZpZXdFc2NhbGF0aW9uUG9saWN5UmVzcG9uc2USaAoTTGlzdEVzY2FsYXRpb25QYXRocxInLmhvbGRmYXN0LnYxLkxpc3RFc2NhbGF0aW9uUGF0aHNSZXF1ZXN0GiguaG9sZGZhc3QudjEuTGlzdEVzY2FsYXRpb25QYXRoc1Jlc3BvbnNlYgZwcm90bzM", [file_google_protobuf_timestamp, file_holdfast_v1_content, file_holdfast_v1_conversation]);
 
 /**
  * @generated from message holdfast.v1.UrgentRecipient
@@ -1309,6 +1309,305 @@ export const PreviewEscalationPolicyResponseSchema: GenMessage<PreviewEscalation
   messageDesc(file_holdfast_v1_urgent, 40);
 
 /**
+ * @generated from message holdfast.v1.PathSource
+ */
+export type PathSource = Message<"holdfast.v1.PathSource"> & {
+  /**
+   * @generated from field: holdfast.v1.PathSourceKind kind = 1;
+   */
+  kind: PathSourceKind;
+
+  /**
+   * Of the bot or the monitor. Empty for Holdfast's own alerts.
+   *
+   * @generated from field: string name = 2;
+   */
+  name: string;
+
+  /**
+   * Only for the channel's owners.
+   *
+   * @generated from field: string integration_id = 3;
+   */
+  integrationId: string;
+
+  /**
+   * @generated from field: holdfast.v1.PathSourceProblem problem = 4;
+   */
+  problem: PathSourceProblem;
+
+  /**
+   * For PATH_SOURCE_PROBLEM_MAINTENANCE and PATH_SOURCE_PROBLEM_RULES_WAIT: when an alert that fires now could page.
+   *
+   * @generated from field: google.protobuf.Timestamp until = 5;
+   */
+  until?: Timestamp | undefined;
+};
+
+/**
+ * Describes the message holdfast.v1.PathSource.
+ * Use `create(PathSourceSchema)` to create a new message.
+ */
+export const PathSourceSchema: GenMessage<PathSource> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_urgent, 41);
+
+/**
+ * @generated from message holdfast.v1.PathPerson
+ */
+export type PathPerson = Message<"holdfast.v1.PathPerson"> & {
+  /**
+   * @generated from field: string username = 1;
+   */
+  username: string;
+
+  /**
+   * The person is on call, but can't read the channel. They get a notice, which doesn't count as reaching them.
+   *
+   * @generated from field: bool outside = 2;
+   */
+  outside: boolean;
+
+  /**
+   * The next three fields are empty, because the caller is neither this person nor an owner of the channel.
+   *
+   * @generated from field: bool withheld = 3;
+   */
+  withheld: boolean;
+
+  /**
+   * The methods that should work now.
+   *
+   * @generated from field: repeated holdfast.v1.DeliveryMethod methods = 4;
+   */
+  methods: DeliveryMethod[];
+
+  /**
+   * Verified contact methods that don't work now.
+   *
+   * @generated from field: repeated holdfast.v1.DeliveryMethod failing_methods = 5;
+   */
+  failingMethods: DeliveryMethod[];
+
+  /**
+   * Quiet hours silence all methods now.
+   *
+   * @generated from field: bool quiet = 6;
+   */
+  quiet: boolean;
+};
+
+/**
+ * Describes the message holdfast.v1.PathPerson.
+ * Use `create(PathPersonSchema)` to create a new message.
+ */
+export const PathPersonSchema: GenMessage<PathPerson> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_urgent, 42);
+
+/**
+ * @generated from message holdfast.v1.PathTeam
+ */
+export type PathTeam = Message<"holdfast.v1.PathTeam"> & {
+  /**
+   * @generated from field: string name = 1;
+   */
+  name: string;
+
+  /**
+   * @generated from field: bool schedule = 2;
+   */
+  schedule: boolean;
+
+  /**
+   * Nobody is on call in the schedule, or the team has nobody in the channel, or neither exists.
+   *
+   * @generated from field: bool empty = 3;
+   */
+  empty: boolean;
+};
+
+/**
+ * Describes the message holdfast.v1.PathTeam.
+ * Use `create(PathTeamSchema)` to create a new message.
+ */
+export const PathTeamSchema: GenMessage<PathTeam> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_urgent, 43);
+
+/**
+ * @generated from message holdfast.v1.PathStage
+ */
+export type PathStage = Message<"holdfast.v1.PathStage"> & {
+  /**
+   * ATTEMPT_STAGE_SEND (all members, because no step names anyone), ATTEMPT_STAGE_STEP or ATTEMPT_STAGE_OWNERS.
+   *
+   * @generated from field: holdfast.v1.AttemptStage stage = 1;
+   */
+  stage: AttemptStage;
+
+  /**
+   * For ATTEMPT_STAGE_STEP, the step's number, starting at 1. Otherwise 0.
+   *
+   * @generated from field: uint32 step = 2;
+   */
+  step: number;
+
+  /**
+   * When it would start. That is earlier than the policy says if an earlier stage reaches nobody.
+   *
+   * @generated from field: uint32 after_seconds = 3;
+   */
+  afterSeconds: number;
+
+  /**
+   * @generated from field: repeated holdfast.v1.PathTeam teams = 4;
+   */
+  teams: PathTeam[];
+
+  /**
+   * Up to 50, the caller first. For a step without people or teams, the people who are already being paged.
+   *
+   * @generated from field: repeated holdfast.v1.PathPerson people = 5;
+   */
+  people: PathPerson[];
+
+  /**
+   * @generated from field: uint32 omitted_count = 6;
+   */
+  omittedCount: number;
+
+  /**
+   * @generated from field: holdfast.v1.StepHookState hook = 7;
+   */
+  hook: StepHookState;
+
+  /**
+   * @generated from field: holdfast.v1.PathReach reach = 8;
+   */
+  reach: PathReach;
+};
+
+/**
+ * Describes the message holdfast.v1.PathStage.
+ * Use `create(PathStageSchema)` to create a new message.
+ */
+export const PathStageSchema: GenMessage<PathStage> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_urgent, 44);
+
+/**
+ * @generated from message holdfast.v1.EscalationPath
+ */
+export type EscalationPath = Message<"holdfast.v1.EscalationPath"> & {
+  /**
+   * @generated from field: string conversation_id = 1;
+   */
+  conversationId: string;
+
+  /**
+   * @generated from field: string channel_title = 2;
+   */
+  channelTitle: string;
+
+  /**
+   * The caller owns the channel.
+   *
+   * @generated from field: bool owner = 3;
+   */
+  owner: boolean;
+
+  /**
+   * Nothing pages in an archived channel.
+   *
+   * @generated from field: bool archived = 4;
+   */
+  archived: boolean;
+
+  /**
+   * The policy allows nobody to send urgent messages.
+   *
+   * @generated from field: bool urgent_off = 5;
+   */
+  urgentOff: boolean;
+
+  /**
+   * @generated from field: repeated holdfast.v1.PathSource sources = 6;
+   */
+  sources: PathSource[];
+
+  /**
+   * What happens if nobody acknowledges. Empty if the channel can't page, or has no steps and only webhooks that don't.
+   *
+   * @generated from field: repeated holdfast.v1.PathStage stages = 7;
+   */
+  stages: PathStage[];
+};
+
+/**
+ * Describes the message holdfast.v1.EscalationPath.
+ * Use `create(EscalationPathSchema)` to create a new message.
+ */
+export const EscalationPathSchema: GenMessage<EscalationPath> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_urgent, 45);
+
+/**
+ * @generated from message holdfast.v1.ListEscalationPathsRequest
+ */
+export type ListEscalationPathsRequest = Message<"holdfast.v1.ListEscalationPathsRequest"> & {
+};
+
+/**
+ * Describes the message holdfast.v1.ListEscalationPathsRequest.
+ * Use `create(ListEscalationPathsRequestSchema)` to create a new message.
+ */
+export const ListEscalationPathsRequestSchema: GenMessage<ListEscalationPathsRequest> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_urgent, 46);
+
+/**
+ * @generated from message holdfast.v1.ListEscalationPathsResponse
+ */
+export type ListEscalationPathsResponse = Message<"holdfast.v1.ListEscalationPathsResponse"> & {
+  /**
+   * By title.
+   *
+   * @generated from field: repeated holdfast.v1.EscalationPath paths = 1;
+   */
+  paths: EscalationPath[];
+
+  /**
+   * The schedules that the caller owns or takes part in, and that none of the caller's channels has in a step.
+   *
+   * @generated from field: repeated string unused_schedules = 2;
+   */
+  unusedSchedules: string[];
+
+  /**
+   * At least one paging provider is configured.
+   *
+   * @generated from field: bool has_provider = 3;
+   */
+  hasProvider: boolean;
+
+  /**
+   * Contact methods whose provider is failing, rejects requests, or has reached its limit.
+   *
+   * @generated from field: repeated holdfast.v1.DeliveryMethod failing_providers = 4;
+   */
+  failingProviders: DeliveryMethod[];
+
+  /**
+   * Set if a phone can't open the links in pages: to the loopback address that they use, or empty if they have none.
+   *
+   * @generated from field: optional string unusable_address = 5;
+   */
+  unusableAddress?: string | undefined;
+};
+
+/**
+ * Describes the message holdfast.v1.ListEscalationPathsResponse.
+ * Use `create(ListEscalationPathsResponseSchema)` to create a new message.
+ */
+export const ListEscalationPathsResponseSchema: GenMessage<ListEscalationPathsResponse> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_urgent, 47);
+
+/**
  * @generated from enum holdfast.v1.UrgentReach
  */
 export enum UrgentReach {
@@ -1810,6 +2109,164 @@ export const UrgentActionSchema: GenEnum<UrgentAction> = /*@__PURE__*/
   enumDesc(file_holdfast_v1_urgent, 8);
 
 /**
+ * @generated from enum holdfast.v1.PathSourceKind
+ */
+export enum PathSourceKind {
+  /**
+   * @generated from enum value: PATH_SOURCE_KIND_UNSPECIFIED = 0;
+   */
+  UNSPECIFIED = 0,
+
+  /**
+   * A token that ListIntegrations lists.
+   *
+   * @generated from enum value: PATH_SOURCE_KIND_INTEGRATION = 1;
+   */
+  INTEGRATION = 1,
+
+  /**
+   * Any other incoming webhook, or a disabled bot.
+   *
+   * @generated from enum value: PATH_SOURCE_KIND_WEBHOOK = 2;
+   */
+  WEBHOOK = 2,
+
+  /**
+   * @generated from enum value: PATH_SOURCE_KIND_HEARTBEAT = 3;
+   */
+  HEARTBEAT = 3,
+
+  /**
+   * Holdfast's own alerts.
+   *
+   * @generated from enum value: PATH_SOURCE_KIND_SYSTEM = 4;
+   */
+  SYSTEM = 4,
+}
+
+/**
+ * Describes the enum holdfast.v1.PathSourceKind.
+ */
+export const PathSourceKindSchema: GenEnum<PathSourceKind> = /*@__PURE__*/
+  enumDesc(file_holdfast_v1_urgent, 9);
+
+/**
+ * @generated from enum holdfast.v1.PathSourceProblem
+ */
+export enum PathSourceProblem {
+  /**
+   * No problem is known.
+   *
+   * @generated from enum value: PATH_SOURCE_PROBLEM_UNSPECIFIED = 0;
+   */
+  UNSPECIFIED = 0,
+
+  /**
+   * Its bot is disabled or was removed.
+   *
+   * @generated from enum value: PATH_SOURCE_PROBLEM_DISABLED = 1;
+   */
+  DISABLED = 1,
+
+  /**
+   * @generated from enum value: PATH_SOURCE_PROBLEM_PAUSED = 2;
+   */
+  PAUSED = 2,
+
+  /**
+   * A webhook that doesn't page, and has never sent an alert. That is often intended.
+   *
+   * @generated from enum value: PATH_SOURCE_PROBLEM_POSTS_ONLY = 3;
+   */
+  POSTS_ONLY = 3,
+
+  /**
+   * It has sent alerts, but its token isn't urgent.
+   *
+   * @generated from enum value: PATH_SOURCE_PROBLEM_NOT_URGENT = 4;
+   */
+  NOT_URGENT = 4,
+
+  /**
+   * Its rules let no alert page now.
+   *
+   * @generated from enum value: PATH_SOURCE_PROBLEM_RULES_NEVER_PAGE = 5;
+   */
+  RULES_NEVER_PAGE = 5,
+
+  /**
+   * Its last request was refused.
+   *
+   * @generated from enum value: PATH_SOURCE_PROBLEM_REFUSED = 6;
+   */
+  REFUSED = 6,
+
+  /**
+   * Amazon SNS is waiting for a confirmation.
+   *
+   * @generated from enum value: PATH_SOURCE_PROBLEM_UNCONFIRMED = 7;
+   */
+  UNCONFIRMED = 7,
+
+  /**
+   * @generated from enum value: PATH_SOURCE_PROBLEM_MAINTENANCE = 8;
+   */
+  MAINTENANCE = 8,
+
+  /**
+   * Its rules hold back every alert for a while.
+   *
+   * @generated from enum value: PATH_SOURCE_PROBLEM_RULES_WAIT = 9;
+   */
+  RULES_WAIT = 9,
+}
+
+/**
+ * Describes the enum holdfast.v1.PathSourceProblem.
+ */
+export const PathSourceProblemSchema: GenEnum<PathSourceProblem> = /*@__PURE__*/
+  enumDesc(file_holdfast_v1_urgent, 10);
+
+/**
+ * The best way in which a stage reaches somebody. Open apps and blocks aren't considered.
+ *
+ * @generated from enum holdfast.v1.PathReach
+ */
+export enum PathReach {
+  /**
+   * @generated from enum value: PATH_REACH_UNSPECIFIED = 0;
+   */
+  UNSPECIFIED = 0,
+
+  /**
+   * The next stage starts at once.
+   *
+   * @generated from enum value: PATH_REACH_NOBODY = 1;
+   */
+  NOBODY = 1,
+
+  /**
+   * Only by push notification, email or outgoing webhook.
+   *
+   * @generated from enum value: PATH_REACH_NOTIFICATION = 2;
+   */
+  NOTIFICATION = 2,
+
+  /**
+   * By a contact method.
+   *
+   * @generated from enum value: PATH_REACH_PHONE = 3;
+   */
+  PHONE = 3,
+}
+
+/**
+ * Describes the enum holdfast.v1.PathReach.
+ */
+export const PathReachSchema: GenEnum<PathReach> = /*@__PURE__*/
+  enumDesc(file_holdfast_v1_urgent, 11);
+
+/**
  * Manages urgent messages, which are sent with Content.urgent. Every change to a message's Urgent summary is
  * delivered as a change to the message. Changes fail with UPGRADE_UNFINISHED while any node runs a version without
  * this service.
@@ -1977,6 +2434,17 @@ export const UrgentService: GenService<{
     methodKind: "unary";
     input: typeof PreviewEscalationPolicyRequestSchema;
     output: typeof PreviewEscalationPolicyResponseSchema;
+  },
+  /**
+   * Shows who an alert without mentions would page now, in each of the caller's channels that has a source of alerts or
+   * escalation steps. Not for guests. No event reports changes, so call it again while you show the result.
+   *
+   * @generated from rpc holdfast.v1.UrgentService.ListEscalationPaths
+   */
+  listEscalationPaths: {
+    methodKind: "unary";
+    input: typeof ListEscalationPathsRequestSchema;
+    output: typeof ListEscalationPathsResponseSchema;
   },
 }> = /*@__PURE__*/
   serviceDesc(file_holdfast_v1_urgent, 0);

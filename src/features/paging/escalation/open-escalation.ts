@@ -47,9 +47,13 @@ function kindOf({ step, number, afterStep }: StoredAttempt): Attempt['kind'] {
   return step > 0 ? 'step' : number === 1 || afterStep !== undefined ? 'first' : 'repeat';
 }
 
+/** Without steps, the system channel uses every method that needs no setup. */
+export function emailsAtOnce(conversationId: string, steps: EscalationRecord['steps']): boolean {
+  return isSystemGroup(conversationId) && steps.length === 0;
+}
+
 export function toOpen({ conversationId, seq }: UrgentTarget, row: EscalationRecord): OpenEscalation {
-  // Without steps, the system channel uses every method that needs no setup.
-  const mailsFirst = isSystemGroup(conversationId) && row.steps.length === 0;
+  const mailsFirst = emailsAtOnce(conversationId, row.steps);
   const begun = row.begun.map((attempt): Attempt => {
     // These people may be woken only by the methods of the steps that have begun.
     const steps =

@@ -4,6 +4,8 @@ import { defineFeature } from '../../define-feature.js';
 import { escalationFeature } from '../escalation/feature.js';
 import { noticesFeature } from '../notices/feature.js';
 import { notificationsFeature } from '../../messaging/notifications/feature.js';
+import { monitorsFeature } from '../monitors/feature.js';
+import { EscalationPaths } from './escalation-paths.js';
 import { PolicyPreviews } from './policy-previews.js';
 import { PolicyWatch } from './policy-watch.js';
 import { policyReachRoutes } from './routes.js';
@@ -15,11 +17,25 @@ type PolicyReachFeatureOptions = {
 };
 
 export const policyReachFeature = defineFeature({
-  needs: [botsFeature, contactMethodsFeature, escalationFeature, noticesFeature, notificationsFeature],
+  needs: [
+    botsFeature,
+    contactMethodsFeature,
+    escalationFeature,
+    monitorsFeature,
+    noticesFeature,
+    notificationsFeature,
+  ],
   tables: policyReachTables,
   routes: policyReachRoutes,
   create(parts, options: PolicyReachFeatureOptions) {
     const policyWatch = new PolicyWatch(parts, options.policyDelay);
-    return { services: { policyPreviews: new PolicyPreviews(parts), policyWatch }, jobs: [policyWatch] };
+    return {
+      services: {
+        escalationPaths: new EscalationPaths(parts),
+        policyPreviews: new PolicyPreviews(parts),
+        policyWatch,
+      },
+      jobs: [policyWatch],
+    };
   },
 });

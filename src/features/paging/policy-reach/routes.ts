@@ -2,15 +2,22 @@ import { UrgentSenders, UrgentService } from '../../../api/holdfast/v1/urgent_pb
 import { afterCommit } from '../../../chat/errors/after-commit.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import type { EscalationPolicies } from '../escalation/escalation-policies.js';
+import { encodePagingOverview } from '../../../wire/escalation-paths.js';
 import { encodePolicyReach } from '../../../wire/policy-reach.js';
 import { decodePolicy, encodePolicy } from '../../../wire/urgent.js';
 import { session } from '../../../rpc/auth/policies.js';
+import { linkOrigins } from '../../../rpc/http/page-link.js';
 import { unary } from '../../../rpc/route.js';
 import type { Routes } from '../../../rpc/route.js';
 import { escalationReasons } from '../escalation/reasons.js';
+import type { EscalationPaths } from './escalation-paths.js';
 import type { PolicyPreviews } from './policy-previews.js';
 
-type Services = { readonly escalationPolicies: EscalationPolicies; readonly policyPreviews: PolicyPreviews };
+type Services = {
+  readonly escalationPaths: EscalationPaths;
+  readonly escalationPolicies: EscalationPolicies;
+  readonly policyPreviews: PolicyPreviews;
+};
 
 const { method } = UrgentService;
 
@@ -36,5 +43,13 @@ export const policyReachRoutes: Routes<Services> = [
       );
       return { reach: encodePolicyReach(reach) };
     },
+  ),
+
+  unary(method.listEscalationPaths, 'read', { ...session, breakGlass: true }, async (call, _, caller) =>
+    encodePagingOverview(
+      await call.limits.list(caller.accountId, async () =>
+        call.chat.escalationPaths.list(caller, linkOrigins(call.addresses)),
+      ),
+    ),
   ),
 ];

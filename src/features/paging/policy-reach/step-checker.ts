@@ -167,7 +167,7 @@ export class StepChecker {
     };
   }
 
-  private async hookOf({ hookId = '' }: NamedStep): Promise<HookState | undefined> {
+  async hookOf({ hookId = '' }: Pick<NamedStep, 'hookId'>): Promise<HookState | undefined> {
     const { context, hookClient } = this.dependencies;
     if (hookId === '') return undefined;
     const hook = (await readRow(context.store, botTables.hook.at(this.groupId, hookId)))?.record;

@@ -24,6 +24,8 @@ import { useReach } from './use-reach.js';
 type EscalationDialogProps = {
   readonly groupId: string;
   readonly mayEdit: boolean;
+  /** A team or schedule for which the form starts with a further step. */
+  readonly addedTeam?: string | undefined;
   readonly onClose: () => void;
 };
 
@@ -55,6 +57,7 @@ function PolicyForm({
   mayEdit,
   isOwner,
   policy,
+  addedTeam,
   onClose,
 }: EscalationDialogProps & { readonly policy: EscalationPolicy; readonly isOwner: boolean }) {
   const { client } = useSession().session;
@@ -64,7 +67,11 @@ function PolicyForm({
     policy.pageAgainSeconds ? minutesOf(policy.pageAgainSeconds) : undefined,
   );
   const [isPartlySaved, setPartlySaved] = useState(false);
-  const [steps, setSteps] = useState(() => policy.steps.map(draftOf));
+  const [steps, setSteps] = useState(() => {
+    const saved = policy.steps.map(draftOf);
+    if (addedTeam === undefined || saved.length >= urgentLimits.maxSteps) return saved;
+    return [...saved, { ...nextDraft(saved.at(-1)), names: [`@${addedTeam}`] }];
+  });
   const bots = useLoaded(useCallback(async () => BotClient.of(client, groupId).list(), [client, groupId]));
   const { steps: reaches, lacksMailServer, problem: reachProblem } = useReach(groupId, steps, isOwner);
   const { busy, problem, run } = useAction();

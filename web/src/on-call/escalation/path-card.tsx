@@ -1,0 +1,54 @@
+import { useId } from 'react';
+import type { EscalationPath } from '../../../../src/client/integrations/escalation-path-client.js';
+import { t } from '../../i18n/translate.js';
+import { useChannelTitle } from '../../maintenance/channel-link.js';
+import { Button } from '../../ui/controls/button.js';
+import { StatusLabel } from '../../ui/layout/status-row.js';
+import styles from './escalation.module.css';
+import { PathChain } from './path-chain.js';
+import { verdictText } from './path-text.js';
+import { ProblemList } from './problem-list.js';
+import { problemsOf } from './problems.js';
+import type { Reader } from './problems.js';
+import { verdictOf } from './verdict.js';
+
+type PathCardProps = {
+  readonly path: EscalationPath;
+  readonly reader: Reader;
+  /** The path may have changed since it was loaded. */
+  readonly isStale: boolean;
+};
+
+const tones = { nobody: 'bad', held: 'warn', notification: 'warn', phone: 'good', posts: 'quiet' } as const;
+
+/** One channel: whose phone would ring, the way there, and what is broken. */
+export function PathCard({ path, reader, isStale }: PathCardProps) {
+  const id = useId();
+  const verdict = verdictOf(path);
+  const problems = problemsOf(path, reader);
+  return (
+    <section className={styles.card} aria-labelledby={id}>
+      <div className={styles.head}>
+        <div>
+          <div className={styles.title}>
+            <h3 id={id}>
+              <bdi>{useChannelTitle(path)}</bdi>
+            </h3>
+            <StatusLabel tone={isStale && verdict === 'phone' ? 'quiet' : tones[verdict]}>
+              {t(`paths.states.${verdict}`)}
+            </StatusLabel>
+          </div>
+          <p>{verdictText(path, reader.nameOf)}</p>
+        </div>
+        {!path.archived && (
+          <Button onClick={reader.editPolicy}>
+            {t(path.owner ? 'paths.editPolicy' : 'paths.viewPolicy')}
+          </Button>
+        )}
+      </div>
+      <PathChain path={path} />
+      <ProblemList problems={problems} />
+      {problems.some(({ fix }) => !fix) && <p className={styles.note}>{t('paths.askChannelOwner')}</p>}
+    </section>
+  );
+}

@@ -48,7 +48,7 @@ const adminParts = [
   'servers',
   'log',
 ] as const;
-export const settingsParts = [
+const settingsParts = [
   'profile',
   'appearance',
   'notifications',
@@ -60,6 +60,12 @@ export const settingsParts = [
   'encryption',
   'password',
   'data',
+  'keywords',
+  'email',
+  'blocked',
+  'sign-in',
+  'offline',
+  'delete',
 ] as const;
 export const onCallParts = ['schedules', 'alerts', 'integrations', 'escalation', 'monitors'] as const;
 const parts = [

@@ -23,8 +23,9 @@ export const layers = {
   'src/features/integrations/webhooks': [
     ['formats', 'reasons.ts', 'tables.ts'],
     ['request-log.ts', 'rules.ts', 'token-settings.ts'],
-    ['export-lines.ts', 'integrations.ts', 'refusals.ts'],
+    ['export-lines.ts', 'refusals.ts'],
     ['webhooks.ts'],
+    ['integrations.ts'],
     ['http', 'routes.ts'],
     ['feature.ts'],
   ],

@@ -262,6 +262,7 @@ it('every command prints one object a line with --json, and nothing else', async
     [...tool, '--title', 'name'],
     [...integration, 'json_fields', 'example'],
   );
+  await walkHere('integration test', tool, ['conversation_id', 'seq']);
   await walkHere('integration replace-url', tool, [...integration, 'urls', 'token']);
   await walkHere('integration delete', [...tool, '--yes'], ['deleted']);
   const monitor = ['id', 'conversation_id', 'name', 'state', 'period_seconds', 'last_call_time', 'deadline'];

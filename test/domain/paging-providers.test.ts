@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import type { PagingSettings } from '../../src/adapters/phones/paging-settings.js';
 import { Phones } from '../../src/adapters/phones/phones.js';
-import { PagingProviderClient } from '../../src/client/rpc/paging-provider-client.js';
+import { PagingProviderClient } from '../../src/client/integrations/paging-provider-client.js';
 import type { ProviderName, ProviderSettings } from '../../src/model/content/provider-setup.js';
 import { carryOver } from '../../src/operations/recovery/carry-over.js';
 import type { Store } from '../../src/storage/kv/store.js';

@@ -5,7 +5,7 @@ import { assert, expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { ContactClient } from '../../src/client/rpc/contact-client.js';
 import { MailClient } from '../../src/client/rpc/mail-client.js';
-import { PagingProviderClient } from '../../src/client/rpc/paging-provider-client.js';
+import { PagingProviderClient } from '../../src/client/integrations/paging-provider-client.js';
 import { PushClient } from '../../src/client/rpc/push-client.js';
 import { clientOf, signUp } from '../testkit/client/chat-user.js';
 import { TestCluster } from '../testkit/cluster/test-cluster.js';

@@ -4,7 +4,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join as joinPath } from 'node:path';
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
-import { PagingProviderClient } from '../../src/client/rpc/paging-provider-client.js';
+import { PagingProviderClient } from '../../src/client/integrations/paging-provider-client.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { connect, join, login, password, refusalOf } from '../testkit/client/api-client.js';
 import { clientOf } from '../testkit/client/chat-user.js';

@@ -1,8 +1,11 @@
 import { ContactClient } from '../../../../src/client/rpc/contact-client.js';
 import type { PagingStatus, PagingUpdate } from '../../../../src/client/rpc/contact-client.js';
 import { isUnsupported } from '../../../../src/client/rpc/older-servers.js';
-import { PagingProviderClient, providerNames } from '../../../../src/client/rpc/paging-provider-client.js';
-import type { ProviderSetup } from '../../../../src/client/rpc/paging-provider-client.js';
+import {
+  PagingProviderClient,
+  providerNames,
+} from '../../../../src/client/integrations/paging-provider-client.js';
+import type { ProviderSetup } from '../../../../src/client/integrations/paging-provider-client.js';
 import { t } from '../../i18n/translate.js';
 import { formatRoute } from '../../navigation/route.js';
 import { useStanding } from '../../session/service-role.js';

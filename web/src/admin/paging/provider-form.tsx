@@ -8,12 +8,12 @@ import {
   providerLoginOf,
   trimProviderUrl,
   usualProviderUrls,
-} from '../../../../src/client/rpc/paging-provider-client.js';
+} from '../../../../src/client/integrations/paging-provider-client.js';
 import type {
   ProviderName,
   ProviderSettings,
   ProviderSetup,
-} from '../../../../src/client/rpc/paging-provider-client.js';
+} from '../../../../src/client/integrations/paging-provider-client.js';
 import { ManualLink } from '../../contact-methods/manual-link.js';
 import { MoreOptions } from '../../groups/more-options.js';
 import { t } from '../../i18n/translate.js';

@@ -4,8 +4,14 @@ import type {
   PagingStatus,
   ProviderStatus,
 } from '../../../../src/client/rpc/contact-client.js';
-import { PagingProviderClient, providerKinds } from '../../../../src/client/rpc/paging-provider-client.js';
-import type { ProviderName, ProviderSetup } from '../../../../src/client/rpc/paging-provider-client.js';
+import {
+  PagingProviderClient,
+  providerKinds,
+} from '../../../../src/client/integrations/paging-provider-client.js';
+import type {
+  ProviderName,
+  ProviderSetup,
+} from '../../../../src/client/integrations/paging-provider-client.js';
 import { ManualLink } from '../../contact-methods/manual-link.js';
 import { t } from '../../i18n/translate.js';
 import { useStanding } from '../../session/service-role.js';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { ProviderName } from '../../../../src/client/rpc/paging-provider-client.js';
+import type { ProviderName } from '../../../../src/client/integrations/paging-provider-client.js';
 import { ProviderForm } from '../../admin/paging/provider-form.js';
 import { t } from '../../i18n/translate.js';
 import { formatRoute } from '../../navigation/route.js';

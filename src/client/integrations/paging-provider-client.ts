@@ -2,7 +2,7 @@ import { PagingProviderService } from '../../api/holdfast/v1/paging_provider_pb.
 import type { ProviderName, ProviderSettings, ProviderSetup } from '../../model/content/provider-setup.js';
 import { decodeProviderSettings, pagingProviderNames } from '../../wire/provider-setup.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
-import { ServiceClient } from './service-client.js';
+import { ServiceClient } from '../rpc/service-client.js';
 
 export {
   isExposed,

@@ -772,6 +772,7 @@ export type MessageArguments = {
   'keys.changed': { name: string };
   'pagingSetup.onCall.newChannel': { name: string };
   'pagingSetup.onCall.withBackup': { count: number };
+  'pagingSetup.onCall.joins': { name: string };
   'paged.alerts': { count: number };
   'paged.messages': { count: number };
   'paged.pages': { count: number };

@@ -1,5 +1,6 @@
 import { useCallback, useState } from 'react';
 import type { ChatClient } from '../../../../src/client/chat-client.js';
+import { IntegrationClient } from '../../../../src/client/integrations/integration-client.js';
 import type { Schedule } from '../../../../src/client/rpc/on-call-client.js';
 import { UrgentClient } from '../../../../src/client/rpc/urgent-client.js';
 import { t } from '../../i18n/translate.js';
@@ -19,27 +20,39 @@ import { backupMinutes, createRotation, routeAlerts } from './route-alerts.js';
 import { withFreeName } from './with-free-name.js';
 
 const [handle, scheduleName] = ['alerts', 'primary'];
+const ownHandles = /^alerts(-\d)?$/;
 
 export function OnCallStep(props: PagingStepProps) {
-  const { value, problem, reload } = useSchedules();
-  if (value) return <OnCallForm {...props} schedules={value} reload={reload} />;
+  const { client } = useSession().session;
+  const { value, problem: schedulesProblem, reload } = useSchedules();
+  const integrations = useLoaded(useCallback(async () => IntegrationClient.of(client).list(), [client]));
+  if (value && integrations.value) {
+    const usedId = integrations.value[0]?.conversationId;
+    return <OnCallForm {...props} {...{ usedId, reload }} schedules={value} />;
+  }
+  const problem = schedulesProblem || integrations.problem;
   return problem === '' ? <PaneLoading /> : <Notice look="bad">{problem}</Notice>;
 }
 
 type OnCallFormProps = PagingStepProps & {
   readonly schedules: readonly Schedule[];
+  /** A channel that already has an integration. */
+  readonly usedId: string | undefined;
   readonly reload: () => void;
 };
 
 /** A channel or schedule that an interrupted attempt has created becomes the default, so a retry makes no second one. */
-function OnCallForm({ channel: current, to, schedules, reload }: OnCallFormProps) {
+function OnCallForm({ channel: current, to, schedules, usedId, reload }: OnCallFormProps) {
   const { session, saved } = useSession();
   const { client } = session;
   const channels = useChannels().filter(({ group }) => group?.role === 'owner');
   const [chosenId, setChosenId] = useState<string>();
   const [chosenName, setChosenName] = useState<string>();
   const [people, setPeople] = useState<readonly string[]>([saved.username]);
-  const id = chosenId ?? (current ?? channels.find(({ group }) => group?.handle === handle))?.id ?? '';
+  const earlier =
+    channels.find(({ group }) => ownHandles.test(group?.handle ?? '')) ??
+    channels.find((one) => one.id === usedId);
+  const id = chosenId ?? (current ?? earlier)?.id ?? '';
   const name = chosenName ?? schedules[0]?.name ?? '';
   const policy = useLoaded(useCallback(async () => id !== '' && hasSteps(client, id), [client, id]));
   const rotation =
@@ -58,7 +71,6 @@ function OnCallForm({ channel: current, to, schedules, reload }: OnCallFormProps
         return free;
       }));
     setChosenName(team);
-    const usernames = everyone.filter((one) => one !== saved.username);
     const channelId =
       id ||
       (await withFreeName(handle, 'HANDLE_TAKEN', async (free) => {
@@ -66,7 +78,6 @@ function OnCallForm({ channel: current, to, schedules, reload }: OnCallFormProps
         return (await client.groups.create({ title: free, handle: free, ...options })).id;
       }));
     setChosenId(channelId);
-    if (usernames.length > 0) await client.groups.addMembers({ conversationId: channelId, usernames });
     await routeAlerts(client, channelId, team, everyone);
     return goToStep({ ...to('tool'), id: channelId });
   };
@@ -114,6 +125,9 @@ function OnCallForm({ channel: current, to, schedules, reload }: OnCallFormProps
             {everyone.length > 1
               ? t('pagingSetup.onCall.withBackup', { count: backupMinutes })
               : t('pagingSetup.onCall.alone')}
+            {everyone.length === 1 &&
+              everyone[0] !== saved.username &&
+              ` ${t('pagingSetup.onCall.joins', { name: isolated(everyone[0] ?? '') })}`}
           </Notice>
         </>
       )}

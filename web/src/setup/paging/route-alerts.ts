@@ -19,16 +19,21 @@ export async function createRotation(
   if (settings) await OnCallClient.of(client).create(settings);
 }
 
-/** Makes the channel's alerts page the schedule, and later those of `people` who are in the channel. */
+/**
+ * Makes the channel's alerts page the schedule, and later all of `people`, who join the channel. If one of them can't
+ * join, this throws, but the schedule is paged anyway.
+ */
 export async function routeAlerts(
   client: ChatClient,
-  channelId: string,
+  conversationId: string,
   schedule: string,
   people: readonly string[],
 ): Promise<void> {
   const urgent = UrgentClient.of(client);
   const first = { afterSeconds: 0, people: [], teams: [schedule], email: false };
   const backup = { afterSeconds: backupMinutes * 60, people, teams: [], email: false };
-  const policy = await urgent.getPolicy(channelId);
-  await urgent.setPolicy(channelId, { ...policy, steps: people.length > 1 ? [first, backup] : [first] });
+  const policy = await urgent.getPolicy(conversationId);
+  await urgent.setPolicy(conversationId, { ...policy, steps: [first] });
+  await client.groups.addMembers({ conversationId, usernames: people });
+  if (people.length > 1) await urgent.setPolicy(conversationId, { ...policy, steps: [first, backup] });
 }

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { build, defineConfig } from 'vite';
@@ -111,6 +112,33 @@ function fontLicences(): Plugin {
   };
 }
 
+/** The English texts are part of the first page. Grouped by the prefixes of their keys, they compress to 4 KiB less. */
+function groupedTexts(): Plugin {
+  const id = '\0english-texts';
+  return {
+    name: 'grouped-texts',
+    apply: 'build',
+    enforce: 'pre',
+    resolveId: { filter: { id: /\/locales\/page\/en\.json$/ }, handler: () => id },
+    load: {
+      filter: { id: /english-texts$/ },
+      handler() {
+        const texts = JSON.parse(readFileSync(path('../locales/page/en.json'), 'utf8')) as Record<
+          string,
+          string
+        >;
+        const groups: Record<string, Record<string, string>> = {};
+        for (const [key, text] of Object.entries(texts)) {
+          const end = key.lastIndexOf('.') + 1;
+          (groups[key.slice(0, end)] ??= {})[key.slice(end)] = text;
+        }
+        return `export default Object.fromEntries(Object.entries(${JSON.stringify(groups)}).flatMap(
+          ([prefix, group]) => Object.entries(group).map(([name, text]) => [prefix + name, text])));`;
+      },
+    },
+  };
+}
+
 /** The modules of the page and of its workers, which are built before it. */
 const bundledModules = new Set<string>();
 
@@ -136,7 +164,15 @@ function libraryLicences(): Plugin {
 
 export default defineConfig({
   root: path('.'),
-  plugins: [react(), pageFiles(), preloadFont(), fontLicences(), collectModules(), libraryLicences()],
+  plugins: [
+    react(),
+    groupedTexts(),
+    pageFiles(),
+    preloadFont(),
+    fontLicences(),
+    collectModules(),
+    libraryLicences(),
+  ],
   css: {
     postcss: { plugins: [themeFallbacks(path('src/ui/styles/tokens.css'))] },
     lightningcss: { exclude: lightDark },

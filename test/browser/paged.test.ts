@@ -142,6 +142,7 @@ it("leaves room for messages above Safari's keyboard", async () => {
   const [height, top] = [350, phone.height - 350];
   const area = async () => page.locator('#root').boundingBox();
   await cat.field('Ops').tap();
+  await cat.field('Ops').fill('On it');
   await setViewport(height, top);
   await expect.poll(area).toMatchObject({ y: top, height });
   await notices.waitFor({ state: 'hidden' });
@@ -154,7 +155,9 @@ it("leaves room for messages above Safari's keyboard", async () => {
   expect(banner?.y).toBe(top);
   expect(banner?.height).toBeLessThan(60);
   const messages = await page.locator('[data-pane] ol').locator('..').boundingBox();
-  expect(messages?.height).toBeGreaterThan(140);
+  expect(messages?.height).toBeGreaterThan(height / 3);
+  const button = (await page.locator('[data-send]').boundingBox()) ?? expect.fail();
+  expect(button.y + button.height).toBeLessThanOrEqual(top + height);
 
   // The offset can stay behind after the keyboard has closed.
   await cat.field('Ops').blur();

@@ -1,15 +1,13 @@
 import { useEffect } from 'react';
 import { watchFolders } from '../../../src/client/folders/watch-folders.js';
-import { askBeforeLeaving } from '../browser/ask-before-leaving.js';
 import { watchChosen } from '../files/upload/chosen-files-store.js';
 import { VoiceBar } from '../files/audio/voice-bar.js';
 import { watchAttempts } from '../conversation/scheduled/watch-attempts.js';
-import { usePageTitle } from '../notifications/use-page-title.js';
 import { useCopySync } from '../offline-copy/use-copy-sync.js';
 import { useDefaultTimeZone } from '../people/use-default-time-zone.js';
 import { watchPreferences } from '../session/watch-preferences.js';
 import { useImeEnter } from '../ui/input/use-ime-enter.js';
-import { usePersistence, useSession } from '../session/session-context.js';
+import { useSession } from '../session/session-context.js';
 import { sharedDraftsOf } from '../session/shared-drafts.js';
 import { followKeyboard } from './follow-keyboard.js';
 import { useLanding } from './use-landing.js';
@@ -18,16 +16,14 @@ import { useAreaKeys } from './use-area-keys.js';
 const signs = ['pointerdown', 'keydown', 'focus'] as const;
 
 /**
- * What is needed whichever page is open: sets the tab's title, shows others that the user is active, shares drafts with the
- * user's other devices, looks after chosen files and attempts to schedule, notices a lost network, adds keys to the field for
+ * What is needed whichever page is open: shows others that the user is active, shares drafts with the user's other
+ * devices, looks after chosen files and attempts to schedule, notices a lost network, adds keys to the field for
  * messages, updates the offline copy, makes room for a phone's keyboard, and lets a voice message play on.
  */
 export function BackgroundTasks() {
   const open = useSession();
   const { presence } = open.model;
   const { client } = open.session;
-  usePageTitle();
-  useLeaveWarning();
   useImeEnter();
   useLanding();
   useDefaultTimeZone();
@@ -56,11 +52,4 @@ export function BackgroundTasks() {
     return () => removeEventListener('offline', ask);
   }, [client]);
   return <VoiceBar />;
-}
-
-/** Makes the browser ask before it closes a tab with messages that only this tab has. */
-function useLeaveWarning(): void {
-  const { forgettable } = usePersistence();
-  const loses = forgettable.size > 0;
-  useEffect(() => (loses ? askBeforeLeaving() : undefined), [loses]);
 }

@@ -3,13 +3,15 @@ import { ConversationPane } from '../conversation/conversation-pane.js';
 import { useLayoutAttribute } from '../session/layout.js';
 import { Sidebar } from '../sidebar/sidebar.js';
 import { targetOf } from '../model/conversations/routes.js';
+import { usePageTitle } from '../notifications/use-page-title.js';
 import { Palette } from '../palette/palette.js';
 import { openPalette } from '../search/open-palette.js';
 import { Calls } from '../calls/lazy.js';
 import { DeletionToasts } from '../conversation/lazy.js';
 import { EmptyPane } from '../sidebar/lazy.js';
 import { lazy } from '../ui/lazy/lazy-component.js';
-import { useChat, useSession } from '../session/session-context.js';
+import { useChat, usePersistence, useSession } from '../session/session-context.js';
+import { askBeforeLeaving } from '../browser/ask-before-leaving.js';
 import { classes } from '../ui/styles/classes.js';
 import { formatRoute, go, isList, useRoute } from '../navigation/route.js';
 import type { Route } from '../navigation/route.js';
@@ -57,7 +59,9 @@ export function Workspace() {
   const { deletions } = useSession();
   const [shortcuts, setShortcuts] = useState(false);
   const generation = useGeneration(asked);
+  usePageTitle();
   useLayoutAttribute();
+  useLeaveWarning();
 
   const { conversations } = chat;
   const hotkeys = useMemo(
@@ -184,4 +188,11 @@ function labelOf(page: Route['page']): string {
     unread: t('list.unreadView'),
   };
   return labels[page] ?? t('app.conversation');
+}
+
+/** Makes the browser ask before it closes a tab with messages that only this tab has. */
+function useLeaveWarning(): void {
+  const { forgettable } = usePersistence();
+  const loses = forgettable.size > 0;
+  useEffect(() => (loses ? askBeforeLeaving() : undefined), [loses]);
 }

@@ -42,10 +42,13 @@ async function onCall(person: Person, name: string) {
     conversationId,
     send: async (text: string) =>
       client.messages.sendMessage({ target, text, clientMessageId: text, content }, owner),
-    fire: async (summary: string) => {
-      const annotations = { summary, runbook_url: `https://wiki.example/${summary}` };
-      const alerts = [{ status: 'firing', labels: { alertname: summary }, annotations }];
-      const body = JSON.stringify({ status: 'firing', groupKey: summary, alerts });
+    fire: async (...summaries: string[]) => {
+      const alerts = summaries.map((summary) => ({
+        status: 'firing',
+        labels: { alertname: summary },
+        annotations: { summary, runbook_url: `https://wiki.example/${summary}` },
+      }));
+      const body = JSON.stringify({ status: 'firing', groupKey: summaries[0], alerts });
       const headers = { 'content-type': 'application/json' };
       await fetch(`${server().webAddress}/hooks/${token}`, { method: 'POST', headers, body });
     },
@@ -120,6 +123,8 @@ it('acknowledges all alerts that were seen, names those that failed, and moves n
   expect(await violations(ben)).toEqual([]);
 
   await rows.last().scrollIntoViewIfNeeded();
+  await fire('late', 'joined');
+  await rows.last().getByText('joined').first().waitFor();
   await screen.getByRole('button', named('paged.acknowledgeAll')).tap();
   await screen.getByRole('button', named('common.done')).tap();
   expect(await pending()).toEqual([]);

@@ -1,7 +1,7 @@
-// The screen behind the banner, for someone who has just woken up. While it is open, a page keeps its place and its height,
-// even after it has ended, and new pages are added at the end. So no button moves under a finger.
+// The screen behind the banner, for someone who has just woken up. While it is open, a page keeps its place, even after
+// it has ended, and new pages are added at the end. Only a page's new text can move buttons, which then pause.
 import { Dialog } from 'radix-ui';
-import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
+import { useCallback, useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
 import type { Time } from '../../../../src/client/types.js';
 import { t } from '../../i18n/translate.js';
@@ -44,6 +44,7 @@ function OpenScreen({ onClose }: ScreenProps) {
   // A menu can cover buttons, which a second tap would then hit.
   const [snoozes, setSnoozes] = useState(0);
   const isSettled = useSettled(snoozes);
+  const { rowsRef, isStill } = useStillRows();
   const returnFocus = useReturnFocus();
   useLeaving(onClose);
   useBackToClose(true, onClose);
@@ -94,7 +95,7 @@ function OpenScreen({ onClose }: ScreenProps) {
                   ))}
                 </ol>
               )}
-              <ul className={styles.rows}>
+              <ul ref={rowsRef} className={styles.rows}>
                 {rows.map((row) => {
                   const page = pending.find(({ id }) => id === row.id);
                   return (
@@ -103,7 +104,7 @@ function OpenScreen({ onClose }: ScreenProps) {
                       {...{ now, isOffline, screen }}
                       message={row.message}
                       version={page && (urgentOf(page.message)?.version ?? 0)}
-                      isLocked={!isSettled}
+                      isLocked={!isSettled || !isStill}
                       answer={answers.get(row.id)}
                       onSeen={() => see(row.id)}
                       onAcknowledge={() => page && void acknowledge(page)}
@@ -164,17 +165,29 @@ function TitleLine({ page, state, onSeen }: TitleLineProps) {
   );
 }
 
-/** Every page that has waited since the screen opened, with the text that it had at first. */
+/** Every page that has waited since the screen opened, with the last text that it had while it waited. */
 function useRows(pending: readonly PendingItem[]): readonly PendingItem[] {
   const [rows, setRows] = useState(pending);
   const next = new Map(rows.map((row) => [row.id, row]));
-  // The key of an encrypted message can arrive late.
-  const changed = pending.filter(
-    ({ id, message }) => !next.has(id) || next.get(id)?.message?.encryption !== message?.encryption,
-  );
+  // Further alerts can join a page, and the key of an encrypted message can arrive late.
+  const changed = pending.filter(({ id, message }) => {
+    const shown = next.get(id)?.message;
+    return !next.has(id) || shown?.text !== message?.text || shown?.encryption !== message?.encryption;
+  });
   for (const page of changed) next.set(page.id, page);
   if (changed.length > 0) setRows([...next.values()]);
   return rows;
+}
+
+/** `isStill` is false for a moment after the rows' height has changed. */
+function useStillRows() {
+  const [height, setHeight] = useState(0);
+  const rowsRef = useCallback((rows: HTMLElement) => {
+    const observer = new ResizeObserver(() => setHeight(rows.offsetHeight));
+    observer.observe(rows);
+    return () => observer.disconnect();
+  }, []);
+  return { rowsRef, isStill: useSettled(height) };
 }
 
 function useNow(): Time {

@@ -131,7 +131,7 @@ function Banner({ page, pending, answer, isSoundBlocked, isOpen, onOpen, onAckno
         <Icon size={22} />
         <span className={styles.text}>
           <span className={styles.source}>
-            {isOneOfMany && !isDone && answer?.state !== 'failed' && <strong>{countText(pending)}</strong>}{' '}
+            {isOneOfMany && !isDone && <strong>{countText(pending)}</strong>}{' '}
             {isDone ? (
               <strong role="status">{t('urgent.state.acknowledged')}</strong>
             ) : answer?.state === 'failed' ? (

@@ -27,10 +27,10 @@ function jobNames(): string[] {
     .flatMap((folder) =>
       readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name)),
     )
-    .filter((path) => /(?<!\.test|tasks\/durable-timers|tasks\/work-reconciler)\.ts$/.test(path))
+    .filter((path) => /(?<!\.test|tasks\/(durable-timers|row-follower|work-reconciler))\.ts$/.test(path))
     .flatMap((path) => {
       const text = readFileSync(path, 'utf8');
-      return [...text.matchAll(/new (Job|SingletonJob|DurableTimers|WorkReconciler)\b/g)].map(
+      return [...text.matchAll(/new (Job|SingletonJob|DurableTimers|RowFollower|WorkReconciler)\b/g)].map(
         ({ 1: kind, index }) => {
           const start = kind === 'WorkReconciler' ? text.indexOf('const kind') : index;
           return /\bname: '(\w+)'/.exec(text.slice(start))?.[1] ?? `a job in ${path}`;

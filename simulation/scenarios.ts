@@ -13,6 +13,7 @@ import { messageStories } from './stories/messages.js';
 import { notificationStories } from './stories/notifications.js';
 import { onCallStories } from './stories/on-call.js';
 import { outboxStories } from './stories/outbox.js';
+import { pagingProviderStory } from './stories/paging-provider.js';
 import { pagingStories } from './stories/paging.js';
 import { standInStories } from './stories/stand-ins.js';
 import { alerts } from './workloads/alerts.js';
@@ -41,6 +42,7 @@ export const stories: readonly Scenario[] = [
   ...notificationStories,
   ...onCallStories,
   ...outboxStories,
+  pagingProviderStory,
   ...pagingStories,
   ...standInStories,
 ];

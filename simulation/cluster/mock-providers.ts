@@ -65,7 +65,8 @@ export class MockProviders {
     };
   }
 
-  private paging(): PagingProviders {
+  /** `use`: gets a node's stored providers. */
+  paging(use?: PagingProviders['use']): PagingProviders {
     const cancel = async (matches: (reference: string, page: OutgoingPage) => boolean): Promise<boolean> =>
       (await this.request('cancellation of a page', () => {
         for (const [reference, page] of this.repeating)
@@ -73,6 +74,7 @@ export class MockProviders {
       })) === 'accepted';
     return {
       kinds: contactKinds,
+      ...(use && { use }),
       callsBack: () => true,
       state: () => Promise.resolve({ status: 'pending' }),
       cancel: async (_, wanted) => cancel((reference) => reference === wanted),

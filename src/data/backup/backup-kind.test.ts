@@ -21,7 +21,7 @@ it('knows every table by its keys, and has it in the part that reads them', () =
 it('leaves out only short-lived rows, such as login tickets, and the blocks whose rows it has one by one', () => {
   const leftOut = others.filter((table) => !kindOf(table.key('id'))?.part).map(({ name }) => name);
   expect(leftOut.sort().join(' ')).toBe(
-    'bhbh bme clf cll fm sbgv scml scmp scmr scmu sdrw sij sijd six smsp ssca ssn swe swep ubq ubqc ubqe ubqk ubrd ued uek uen uev uex uey uie uien uinr uip uipn uit ult wo',
+    'bhbh bme clf cll fm sbgv scml scmp scmr scmu scmvs sdrw sij sijd six smsp ssca ssn swe swep ubq ubqc ubqe ubqk ubrd ued uek uen uev uex uey uie uien uinr uip uipn uit ult wo',
   );
 });
 

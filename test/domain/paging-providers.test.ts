@@ -122,6 +122,18 @@ it('keeps a secret only for the URL and the account that it was entered for', as
   expect(await set('pushover', { url })).toBe('PAGING_SECRET_NEEDED');
 });
 
+it('accepts a private address, but follows no redirect and shows only the status of its response', async () => {
+  const { paging, set } = await world();
+  const [receiver, elsewhere] = [await UrlReceiver.start(), await UrlReceiver.start()];
+  receiver.response = { status: 307, body: 'private text' };
+  receiver.server.on('request', (_, response) => response.setHeader('location', elsewhere.url));
+  expect(await set('ntfy', { url: new URL(receiver.url).origin }, 'tk_1')).toBe('none');
+  expect(receiver.requests).toEqual([]);
+  const result = await paging.send(pageOf('ntfy', 'topic'), never);
+  expect(result).toEqual({ status: 'misconfigured', cause: 'the response had status 307' });
+  expect(elsewhere.requests).toEqual([]);
+});
+
 const twilioSettings = { url: 'http://127.0.0.1', account: `AC${'0'.repeat(32)}`, sender: '+1 555 010 0123' };
 
 it.each<[ProviderName, Partial<ProviderSettings>, string, string]>([

@@ -10,6 +10,7 @@ import { useSession } from '../../session/session-context.js';
 import { useLiveList } from '../../session/use-live-list.js';
 import type { ListSource } from '../../session/use-live-list.js';
 import { usePolling } from '../../session/use-polling.js';
+import { PagingOffer } from '../../setup/paging/paging-offer.js';
 import { Notice } from '../../ui/feedback/notice.js';
 import { useAction } from '../../ui/feedback/use-action.js';
 import { PaneLoading } from '../../ui/layout/pane-loading.js';
@@ -59,6 +60,7 @@ export function PagingTab() {
       <Section title={t('paging.providers')} lead={t('paging.lead')}>
         {problem !== '' && <Notice look="warn">{t('contact.stale', { problem })}</Notice>}
         {configured.length === 0 && <Notice look="warn">{t('paging.none')}</Notice>}
+        {configured.length === 0 && isOwner && <PagingOffer />}
         <StatusRows>
           {providerNames.map((provider) => (
             <ProviderRow

@@ -1280,6 +1280,7 @@ const refused: Readonly<Partial<Record<Standing, readonly string[]>>> = {
     'EmojiService.AddEmoji',
     'EncryptionService.CreateEncryptedConversation',
     'IntegrationService.CreateIntegration',
+    'IntegrationService.TestIntegration',
     'MonitorService.CreateHeartbeatMonitor',
     'MonitorService.StartMaintenanceWindow',
     'CallService.SignalCall',

@@ -11,12 +11,14 @@ export function faultToleranceLine(status: ClusterStatus): string {
   return terminalOr(faultTolerance(status), pipedFaultTolerance(status));
 }
 
-function pipedFaultTolerance(status: ClusterStatus): string {
-  const { nodes, faultsToleratedNow: now, faultsToleratedMax: max } = status;
+function pipedFaultTolerance({
+  nodes,
+  faultsToleratedNow: now,
+  faultsToleratedMax: max,
+}: ClusterStatus): string {
   if (nodes.length === 1) return 'A single server, which tolerates no failure.';
   if (!nodes.some(({ health }) => health === 'healthy'))
     return 'This node reaches no majority: until it does, nothing can be written or read through it.';
-  if (max === 0) return faultTolerance(status);
   return `Any ${max} ${max === 1 ? 'node' : 'nodes'} may fail when all are up; now ${now === 0 ? 'no' : now} more may.`;
 }
 

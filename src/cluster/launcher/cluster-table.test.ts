@@ -30,10 +30,6 @@ it.each([
   expect(pipedFaultsLine(countFaults(rows(healthy)))).toBe(expected);
 });
 
-it('tells scripts too that two nodes have no fault tolerance', () => {
-  expect(pipedFaultsLine(countFaults(rows(5).slice(0, 2)))).toMatch(/^No fault tolerance/);
-});
-
 it('says that three nodes bear one fault, and one node none', () => {
   expect(countFaults(rows(5).slice(0, 3))).toEqual({ now: 1, max: 1, majority: true });
   expect(countFaults(rows(5).slice(0, 1))).toEqual({ now: 0, max: 0, majority: true });

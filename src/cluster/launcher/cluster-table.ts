@@ -34,7 +34,6 @@ export function faultsLine({ now, max, majority }: Faults): string {
 /** Scripts wait for this line, so it keeps its released wording. */
 export function pipedFaultsLine({ now, max, majority }: Faults): string {
   if (!majority) return 'No majority is up: nothing can be written or read until one is.';
-  if (max === 0) return faultsLine({ now, max, majority });
   return `Any ${max} ${max === 1 ? 'node' : 'nodes'} may fail when all are up; now ${now === 0 ? 'no' : now} more may.`;
 }
 

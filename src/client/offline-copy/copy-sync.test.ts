@@ -68,6 +68,7 @@ function setUp(count: number, freeBytes = Infinity) {
     clock,
     random: plainRandom(),
     rewinds: { generation: 0 },
+    extend: () => ({ listCalendars: () => Promise.resolve([]) }),
     subscribe: () => ({ events: () => server.missed }),
     listConversations: ({ pageToken = '', pageSize = 0 }) => {
       const [from, to] = [Number(pageToken), Math.min(Number(pageToken) + pageSize, server.count)];
@@ -87,7 +88,6 @@ function setUp(count: number, freeBytes = Infinity) {
   const events = new Listeners<ChatEvent>();
   const model = {
     on: (listener: (event: ChatEvent) => void) => events.add(listener),
-    // Without a connection, nobody asks who is on call.
     getSnapshot: () => ({ connection: { state: 'connecting' } }) as ChatSnapshot,
     subscribe: () => () => undefined,
     position: { resumeToken: 't', delivered: {} },

@@ -52,7 +52,7 @@ export function showUrgentPanel(host: PanelOpener, message: Message, options: Ur
   const choices = (): readonly Choice[] => [
     ...(isOpen && !isOwn ? [{ key: 'a', label: 'acknowledge', run: change('acknowledge') }] : []),
     { key: 'r', label: 'refresh', run: load },
-    ...(isOpen && (isOwn || moderates) ? [{ key: 'c', label: 'stop alerting', run: change('cancel') }] : []),
+    ...(isOpen && (isOwn || moderates) ? [{ key: 'c', label: 'stop paging', run: change('cancel') }] : []),
     ...laterChoices.flatMap(({ action, ...choice }) =>
       actions.includes(action) ? { ...choice, run: change(action) } : [],
     ),

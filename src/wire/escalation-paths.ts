@@ -42,6 +42,7 @@ const reaches = new Names<PathStage['reach'], api.PathReach>({
   nobody: api.PathReach.NOBODY,
   notification: api.PathReach.NOTIFICATION,
   phone: api.PathReach.PHONE,
+  withheld: api.PathReach.WITHHELD,
 });
 
 export function encodePagingOverview(
@@ -130,7 +131,7 @@ function decodeStage(given: api.PathStage): PathStage {
     })),
     omittedCount,
     hook: hookStates.nameOf(hook),
-    reach: reaches.nameOf(reach) ?? 'notification',
+    reach: reaches.nameOf(reach) ?? 'withheld',
   };
 }
 

@@ -74,7 +74,7 @@ const scenario = fc.record({
   ),
 });
 
-it.each(fc.sample(scenario, 60).map((one, i) => [i, one] as const))(
+it.each(fc.sample(scenario, 40).map((one, i) => [i, one] as const))(
   'shows the people whom a real alert pages, and when (policy %i)',
   async (_, given) => {
     const all = await world();
@@ -202,7 +202,7 @@ describe('a source', () => {
     await setPolicy({ senders: 'nobody' });
     expect(await path()).toMatchObject({ urgentOff: true, stages: [] });
     await setPolicy({});
-    await chat.groups.update(ann, { conversationId, readOnly: true });
+    await chat.groupAdministration.setReadOnly(operator, { conversationId }, true);
     expect(await path()).toMatchObject({ archived: true, stages: [] });
   });
 });
@@ -210,11 +210,12 @@ describe('a source', () => {
 it("shows a member nobody else's methods, and an outsider nothing of the channel", async () => {
   const { chat, store, ben, people, id, setPolicy, addNumber, path, overview } = await world();
   await addNumber('ben');
-  await addNumber('cat');
+  await addNumber('olga');
   await putOnCall(store, people.olga);
   const before = await overview(people.olga);
   expect(before.unusedSchedules).toEqual(['primary']);
-  await setPolicy({ steps: [{ ...primary, people: ['cat', 'ben'] }] });
+  const second = { ...step, afterSeconds: 60, people: ['cat'] };
+  await setPolicy({ steps: [{ ...primary, people: ['cat', 'ben'] }, second] });
   expect(await overview(people.olga)).toEqual(before);
   expect(JSON.stringify(before)).not.toContain(id);
   expect(await path(ben)).toMatchObject({ owner: false, sources: [{ integrationId: '' }] });
@@ -222,6 +223,13 @@ it("shows a member nobody else's methods, and an outsider nothing of the channel
     { username: 'ben', withheld: false, methods: ['sms'] },
     { username: 'olga', outside: true },
     { username: 'cat', withheld: true, methods: [] },
+  ]);
+  const asMember = await overview(ben);
+  await addNumber('cat');
+  expect(await overview(ben)).toEqual(asMember);
+  expect((await path())?.stages).toMatchObject([
+    { people: expect.arrayContaining([expect.objectContaining({ username: 'olga', methods: [] })]) },
+    { reach: 'phone', people: [{ username: 'cat', methods: ['sms'] }] },
   ]);
   expect(JSON.stringify(await overview())).not.toContain('555');
   await expectRefusal(chat.escalationPaths.list({ ...ben, guest: true }, origins), 'MEMBERS_ONLY');

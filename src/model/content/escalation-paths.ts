@@ -44,7 +44,7 @@ export type PathStage = {
   readonly people: readonly PathPerson[];
   readonly omittedCount: number;
   readonly hook?: HookState | undefined;
-  readonly reach: 'nobody' | 'notification' | 'phone';
+  readonly reach: 'nobody' | 'notification' | 'phone' | 'withheld';
 };
 
 export type EscalationPath = {

@@ -121,16 +121,23 @@ export class PathStages {
       ...(email && one.hasEmail ? (['email'] as const) : []),
       ...(stage.hook === 'working' ? (['hook'] as const) : []),
     ];
-    const awake = all.filter((one) => !one.isQuiet && !isOutside(one));
+    const isOwn = ({ accountId }: Person) => accountId === member.accountId;
+    const isShown = (one: Person) => !isOutside(one) && (member.role === 'owner' || isOwn(one));
+    // The stage's reach, and with it the later stages, must not depend on what is withheld (G11).
+    const awake = all.filter((one) => isShown(one) && !one.isQuiet);
     const counts = (method: DeliveryMethod) => !hasNoNames || method === 'email' || method === 'hook';
     const isReached = awake.some((one) => methodsOf(one).some(counts));
-    const isOwn = ({ accountId }: Person) => accountId === member.accountId;
+    const reachOf = (): PathStage['reach'] => {
+      if (isReached && awake.some(({ working }) => working.length > 0)) return 'phone';
+      if (all.some((one) => !isOutside(one) && !isShown(one))) return 'withheld';
+      return isReached ? 'notification' : 'nobody';
+    };
     const listed = [...all.filter(isOwn), ...all.filter((one) => !isOwn(one))].slice(0, maxListed);
     return {
       ...stage,
       people: listed.map((one): PathPerson => {
         const person = { username: one.username, outside: isOutside(one) };
-        return member.role === 'owner' || isOwn(one)
+        return isShown(one)
           ? {
               ...person,
               withheld: false,
@@ -141,11 +148,7 @@ export class PathStages {
           : { ...person, withheld: true, methods: [], failingMethods: [], quiet: false };
       }),
       omittedCount: all.length - listed.length,
-      reach: isReached
-        ? awake.some(({ working }) => working.length > 0)
-          ? 'phone'
-          : 'notification'
-        : 'nobody',
+      reach: reachOf(),
     };
   }
 }

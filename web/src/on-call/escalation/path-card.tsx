@@ -1,7 +1,7 @@
 import { useId } from 'react';
 import type { EscalationPath } from '../../../../src/client/integrations/escalation-path-client.js';
 import { t } from '../../i18n/translate.js';
-import { useChannelTitle } from '../../maintenance/channel-link.js';
+import { ChannelLink } from '../../maintenance/channel-link.js';
 import { Button } from '../../ui/controls/button.js';
 import { StatusLabel } from '../../ui/layout/status-row.js';
 import styles from './escalation.module.css';
@@ -10,7 +10,7 @@ import { verdictText } from './path-text.js';
 import { ProblemList } from './problem-list.js';
 import { problemsOf } from './problems.js';
 import type { Reader } from './problems.js';
-import { verdictOf } from './verdict.js';
+import { hasBrokenLink, verdictOf } from './verdict.js';
 
 type PathCardProps = {
   readonly path: EscalationPath;
@@ -19,36 +19,46 @@ type PathCardProps = {
   readonly isStale: boolean;
 };
 
-const tones = { nobody: 'bad', held: 'warn', notification: 'warn', phone: 'good', posts: 'quiet' } as const;
+const tones = {
+  nobody: 'bad',
+  held: 'warn',
+  notification: 'warn',
+  broken: 'warn',
+  phone: 'good',
+  withheld: 'quiet',
+  posts: 'quiet',
+} as const;
 
 /** One channel: whose phone would ring, the way there, and what is broken. */
 export function PathCard({ path, reader, isStale }: PathCardProps) {
   const id = useId();
   const verdict = verdictOf(path);
+  // A phone that rings only as a fallback is no reason for a green label.
+  const state = (verdict === 'phone' || verdict === 'withheld') && hasBrokenLink(path) ? 'broken' : verdict;
   const problems = problemsOf(path, reader);
   return (
     <section className={styles.card} aria-labelledby={id}>
       <div className={styles.head}>
-        <div>
-          <div className={styles.title}>
-            <h3 id={id}>
-              <bdi>{useChannelTitle(path)}</bdi>
-            </h3>
-            <StatusLabel tone={isStale && verdict === 'phone' ? 'quiet' : tones[verdict]}>
-              {t(`paths.states.${verdict}`)}
-            </StatusLabel>
-          </div>
-          <p>{verdictText(path, reader.nameOf)}</p>
+        <div className={styles.title}>
+          <h3 id={id}>
+            <ChannelLink of={path} />
+          </h3>
+          <StatusLabel tone={isStale && state === 'phone' ? 'quiet' : tones[state]}>
+            {t(`paths.states.${state}`)}
+          </StatusLabel>
         </div>
         {!path.archived && (
           <Button onClick={reader.editPolicy}>
             {t(path.owner ? 'paths.editPolicy' : 'paths.viewPolicy')}
           </Button>
         )}
+        <p className={styles.verdict}>{verdictText(path, reader.nameOf)}</p>
       </div>
       <PathChain path={path} />
       <ProblemList problems={problems} />
-      {problems.some(({ fix }) => !fix) && <p className={styles.note}>{t('paths.askChannelOwner')}</p>}
+      {!path.archived && problems.some(({ fix }) => !fix) && (
+        <p className={styles.note}>{t('paths.askChannelOwner')}</p>
+      )}
     </section>
   );
 }

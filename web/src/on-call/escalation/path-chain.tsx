@@ -5,7 +5,6 @@ import type {
   PathStage,
 } from '../../../../src/client/integrations/escalation-path-client.js';
 import { t } from '../../i18n/translate.js';
-import { ChannelLink } from '../../maintenance/channel-link.js';
 import { Avatar } from '../../people/avatar.js';
 import { PersonLink } from '../../people/person-link.js';
 import { usePeople } from '../../session/session-context.js';
@@ -15,7 +14,6 @@ import {
   ClusterIcon,
   HeartbeatIcon,
   IntegrationIcon,
-  MessageIcon,
   NextIcon,
   PhoneIcon,
   WarningIcon,
@@ -35,11 +33,10 @@ const sourceIcons = {
 };
 const reachIcons = { phone: PhoneIcon, notification: BellIcon, nobody: WarningIcon };
 
-/** The way of an alert: its sources, the channel, the stages and their people. */
+/** The way of an alert: its sources, the stages and their people. */
 export function PathChain({ path }: { readonly path: EscalationPath }) {
-  const { sources, stages, archived, urgentOff } = path;
+  const { sources, stages } = path;
   const shown = sources.toSorted((a, b) => Number(isBroken(b)) - Number(isBroken(a))).slice(0, most);
-  const isClosed = archived || urgentOff;
   return (
     <div className={styles.chain}>
       <ul className={styles.sources} aria-label={t('paths.sourcesLabel')}>
@@ -49,11 +46,6 @@ export function PathChain({ path }: { readonly path: EscalationPath }) {
         {sources.length === 0 && <li className={styles.blank}>{t('urgent.title')}</li>}
         <More count={sources.length - shown.length} />
       </ul>
-      <Arrow />
-      <p className={styles.node} data-broken={isClosed}>
-        {isClosed ? <WarningIcon size={16} /> : <MessageIcon size={16} />}
-        <ChannelLink of={path} />
-      </p>
       <Arrow />
       <ol className={styles.stages} aria-label={t('urgent.escalation')}>
         {stages.map((stage) => (

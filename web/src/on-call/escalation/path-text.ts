@@ -4,7 +4,7 @@ import type {
   PathSource,
   PathStage,
 } from '../../../../src/client/integrations/escalation-path-client.js';
-import { fewNames } from '../../conversation/urgent/few-names.js';
+import { fewNames, maxNamed, namesOf } from '../../conversation/urgent/few-names.js';
 import { locale } from '../../i18n/language.js';
 import { t } from '../../i18n/translate.js';
 import { spanText } from '../../maintenance/time-text.js';
@@ -16,7 +16,8 @@ export function sourceName({ kind, name }: PathSource): string {
   return kind === 'system' ? t('paths.systemAlerts') : name;
 }
 
-export function startText({ afterSeconds }: PathStage): string {
+export function startText({ afterSeconds, reach }: PathStage): string {
+  if (reach === 'nobody') return t('paths.unreached');
   return afterSeconds === 0
     ? t('contact.atOnce')
     : t('paths.after', { span: spanText(afterSeconds, 'short') });
@@ -32,13 +33,17 @@ export function verdictText(path: EscalationPath, nameOf: NameOf): string {
   const [verdict, stage] = [verdictOf(path), firstReached(path)];
   if (verdict === 'held' || verdict === 'posts') return t(`paths.verdicts.${verdict}`);
   if (verdict === 'nobody' || !stage) return t('paths.verdicts.nobody');
-  const people = stage.people.filter((one) => (reachOf(one) ?? verdict) === verdict);
-  // Without everybody's methods, it is known only that one of these phones rings.
-  const isExact =
-    stage.omittedCount === 0 && (people.length === 1 || people.every(({ withheld }) => !withheld));
-  const shown = isExact ? people : stage.people.filter((one) => reachOf(one) !== 'nobody');
-  return t(`paths.verdicts.${isExact ? verdict : 'paged'}`, {
-    names: fewNames(shown, nameOf, shown.length + stage.omittedCount),
+  // Without everybody's methods, it is unknown whose phones ring.
+  const isExact = stage.omittedCount === 0 && stage.people.every((one) => reachOf(one) !== undefined);
+  const people = stage.people.filter((one) =>
+    isExact ? reachOf(one) === verdict : reachOf(one) !== 'nobody',
+  );
+  const count = people.length + stage.omittedCount;
+  return t(`paths.verdicts.${isExact && verdict !== 'withheld' ? verdict : 'paged'}`, {
+    names:
+      count > maxNamed
+        ? fewNames(people, nameOf, count)
+        : new Intl.ListFormat(locale).format(namesOf(people, nameOf)),
     isNow: stage.afterSeconds === 0,
     span: spanText(stage.afterSeconds),
   });

@@ -31,15 +31,10 @@ export function fixAt(label: string, route: Route): Problem['fix'] {
 
 /** In the order in which an alert meets them. */
 export function problemsOf(path: EscalationPath, reader: Reader): readonly Problem[] {
-  const { conversationId: id, owner, archived, urgentOff, sources, stages } = path;
+  const { owner, archived, urgentOff, sources, stages } = path;
   const edit = owner ? { label: t('paths.editPolicy'), run: reader.editPolicy } : undefined;
   if (verdictOf(path) === 'posts') return [];
-  if (archived) {
-    const fix = owner
-      ? fixAt(t('paths.channelSettings'), { page: 'conversation', id, part: 'settings' })
-      : undefined;
-    return [{ text: t('paths.problems.archived'), isSerious: true, fix }];
-  }
+  if (archived) return [{ text: t('paths.problems.archived'), isSerious: true }];
   if (urgentOff) return [{ text: t('paths.problems.urgentOff'), isSerious: true, fix: edit }];
   const problems = [
     ...sourceProblems(path, reader),

@@ -29,13 +29,15 @@ export function SetupOffer({ isInline }: { readonly isInline: boolean }) {
   );
 }
 
-/** For the overview. Renders nothing once paging is set up, or if that is unknown. */
+/** For the overview, and only for owners. Renders nothing once paging is set up, or if the server can't say. */
 export function MissingPaging() {
+  return useServiceRole() === 'owner' && <OwnerOffer />;
+}
+
+function OwnerOffer() {
   const { client } = useSession().session;
-  const isOwner = useServiceRole() === 'owner';
   const { value } = useLoaded(
     useCallback(async (signal: AbortSignal) => EscalationPathClient.of(client).list({ signal }), [client]),
   );
-  // A provider shows that somebody has set up paging, perhaps in channels that this member isn't in.
-  return value && lacksPaging(value) && (isOwner || !value.hasProvider) && <SetupOffer isInline />;
+  return value && lacksPaging(value) && <SetupOffer isInline />;
 }

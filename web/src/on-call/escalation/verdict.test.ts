@@ -8,6 +8,7 @@ const stage = { stage: 'step', step: 1, afterSeconds: 0, teams: [], people: [], 
 it.each<[readonly Partial<PathSource>[], readonly PathStage['reach'][], string]>([
   [[{}], ['nobody', 'phone'], 'phone'],
   [[{}], ['notification', 'phone'], 'notification'],
+  [[{}], ['withheld', 'phone'], 'withheld'],
   [[{}], ['nobody'], 'nobody'],
   [[{}], [], 'nobody'],
   [[], ['phone'], 'phone'],

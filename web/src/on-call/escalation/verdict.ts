@@ -7,8 +7,8 @@ import type {
 } from '../../../../src/client/integrations/escalation-path-client.js';
 
 /** Worst first. 'posts': the channel has only webhooks that were never meant to page. */
-export const verdicts = ['nobody', 'held', 'notification', 'phone', 'posts'] as const;
-export type Verdict = (typeof verdicts)[number];
+const verdicts = ['nobody', 'held', 'notification', 'withheld', 'phone', 'posts'] as const;
+type Verdict = (typeof verdicts)[number];
 
 /** The first stage that reaches somebody. */
 export function firstReached({ stages }: EscalationPath): PathStage | undefined {
@@ -35,7 +35,7 @@ export function isBroken({ problem }: PathSource): boolean {
 }
 
 /** Undefined if the user may not know. */
-export function reachOf(person: PathPerson): PathStage['reach'] | undefined {
+export function reachOf(person: PathPerson): Exclude<PathStage['reach'], 'withheld'> | undefined {
   const { outside, withheld, quiet, methods } = person;
   if (outside) return 'nobody';
   if (withheld) return undefined;
@@ -54,6 +54,6 @@ export function lacksPaging({ paths }: PagingOverview): boolean {
   );
 }
 
-function hasBrokenLink({ sources, stages }: EscalationPath): boolean {
+export function hasBrokenLink({ sources, stages }: EscalationPath): boolean {
   return sources.some(isBroken) || stages.some(({ reach }) => reach === 'nobody');
 }

@@ -1,0 +1,59 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { Code } from '@connectrpc/connect';
+import { expect, it } from 'vitest';
+import { TestBrowser } from '../testkit/browser/browser.js';
+import { named, pattern, t } from '../testkit/browser/texts.js';
+import { violations } from '../testkit/browser/violations.js';
+import { CommandLine } from '../testkit/cli/command-line.js';
+import { password } from '../testkit/client/api-client.js';
+import { startServer } from '../testkit/server/running-server.js';
+import { temporaryFolder } from '../testkit/temporary-folder.js';
+
+const browser = TestBrowser.use({ intercepts: true });
+
+it('an owner is offered the setup, finds the broken links, and puts an unused schedule to use', async () => {
+  const home = await temporaryFolder();
+  const [settings, config] = [{ server_data: join(home, 'data') }, join(home, 'config.json')];
+  const { address, webAddress } = await startServer(settings);
+  await writeFile(config, JSON.stringify(settings));
+  const ann = await browser.person();
+  await ann.signUp(webAddress, 'ann');
+  const shell = new CommandLine(home, address);
+  await shell.run(['admin', 'role', 'ann', 'owner', '--config', config]);
+  await shell.run(['login', 'ann'], password);
+  const { page } = ann;
+  const main = page.getByRole('main');
+  const offer = main.getByRole('link', named('pagingSetup.title'));
+  await page.goto(`${webAddress}/#/on-call`);
+  await offer.waitFor();
+
+  await shell.run(['group', 'create', 'Ops', '--handle', 'ops']);
+  await shell.run(['integration', 'create', '#ops', 'grafana']);
+  await shell.run(['oncall', 'create', 'primary', 'ann', '--start', '2024-01-01T09:00']);
+  await main.getByRole('link', named('onCall.parts.escalation')).click();
+  const card = main.getByRole('region', { name: 'Ops' });
+  await card.getByText('grafana').waitFor();
+  await card.getByText(t('paths.verdicts.nobody')).waitFor();
+  await main.getByText(pattern('paths.problems.localAddress')).waitFor();
+  expect(await offer.count()).toBe(0);
+  expect(await violations(ann)).toEqual([]);
+
+  const use = main.getByRole('button', named('paths.useSchedule'));
+  const dialog = page.getByRole('dialog');
+  await use.click();
+  await dialog.getByRole('combobox').selectOption({ index: 1 });
+  await dialog.getByRole('button', named('paths.editPolicy')).click();
+  await dialog.getByRole('button', named('common.save')).click();
+  await card.getByRole('link', { name: '@primary' }).waitFor();
+  expect(await use.count()).toBe(0);
+
+  // An older server doesn't have the method.
+  ann.foreseen = /ListEscalationPaths/;
+  await ann.intercept('ListEscalationPaths', { outcome: { code: Code.Unimplemented } });
+  await page.reload();
+  await main.getByText(t('paths.unsupported')).waitFor();
+  await main.getByRole('link', named('onCall.parts.overview')).click();
+  await main.getByRole('region', named('schedules.onCallNow')).waitFor();
+  expect(await offer.count()).toBe(0);
+});

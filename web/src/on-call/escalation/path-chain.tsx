@@ -96,12 +96,15 @@ function Stage({ stage }: { readonly stage: PathStage }) {
           <strong>{startText(stage)}</strong>
           <span className={styles.note}>
             {title}
-            {teams.map(({ name, schedule }) => (
-              <span key={name}>
-                {' · '}
-                {schedule ? <ScheduleLink name={name} /> : <bdi dir="ltr">@{name}</bdi>}
-              </span>
-            ))}
+            {teams.map(({ name, schedule }) =>
+              schedule ? (
+                <ScheduleLink key={name} name={name} />
+              ) : (
+                <bdi key={name} dir="ltr">
+                  @{name}
+                </bdi>
+              ),
+            )}
           </span>
         </span>
       </p>

@@ -228,7 +228,7 @@ it("shows a member nobody else's methods, and an outsider nothing of the channel
   await addNumber('cat');
   expect(await overview(ben)).toEqual(asMember);
   expect((await path())?.stages).toMatchObject([
-    { people: expect.arrayContaining([expect.objectContaining({ username: 'olga', methods: [] })]) },
+    { people: [{ username: 'olga', methods: [] }, {}, {}] },
     { reach: 'phone', people: [{ username: 'cat', methods: ['sms'] }] },
   ]);
   expect(JSON.stringify(await overview())).not.toContain('555');

@@ -1,6 +1,4 @@
 // Who an alert would page now. The fields are explained under ListEscalationPaths in proto/holdfast/v1/urgent.proto.
-import type { HookState } from '../policy-reach.js';
-import type { Time } from '../types.js';
 import type { DeliveryMethod } from './urgent-timeline.js';
 
 /** People that one stage lists. */
@@ -22,7 +20,7 @@ export type PathSource = {
   readonly name: string;
   readonly integrationId: string;
   readonly problem?: SourceProblem | undefined;
-  readonly until?: Time | undefined;
+  readonly until?: number | undefined;
 };
 
 export type PathPerson = {
@@ -43,7 +41,7 @@ export type PathStage = {
   readonly teams: readonly PathTeam[];
   readonly people: readonly PathPerson[];
   readonly omittedCount: number;
-  readonly hook?: HookState | undefined;
+  readonly hook?: 'working' | 'failing' | 'gone' | undefined;
   readonly reach: 'nobody' | 'notification' | 'phone' | 'withheld';
 };
 

@@ -782,7 +782,6 @@ export type MessageArguments = {
   'paged.unseen': { count: number };
   'paged.failed': { count: number };
   'paths.after': { span: string };
-  'paths.verdicts.phone': { names: string; isNow: boolean; span: string };
   'paths.verdicts.notification': { names: string; isNow: boolean; span: string };
   'paths.verdicts.paged': { names: string; isNow: boolean; span: string };
   'paths.problems.gap': { name: string };

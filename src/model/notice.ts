@@ -34,6 +34,8 @@ export const noticeKinds = {
   'on-call-unreachable': { urgent: false },
   /** One of the person's contact methods has stopped working. It has no conversation. */
   'contact-broken': { urgent: false },
+  /** An owner has chosen another ntfy server, on which the person's phone may not be subscribed. It has no conversation. */
+  'ntfy-moved': { urgent: false },
 } as const;
 
 export type NoticeKind = keyof typeof noticeKinds;

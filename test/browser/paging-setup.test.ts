@@ -116,7 +116,10 @@ it('repeating the path after a reload creates nothing twice, and keeps an existi
   await ben.signUp(webAddress, 'ben');
   await shell.run(['login', 'ann'], password);
   const json = async (...args: string[]) =>
-    (await shell.run(['--json', ...args])).out.trim().split('\n').map((line) => JSON.parse(line) as unknown);
+    (await shell.run(['--json', ...args])).out
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line) as unknown);
 
   await page.goto(`${webAddress}/#/setup/paging/test`);
   await page.getByRole('link', { name: t('pagingSetup.needs.on-call').split('|')[1] ?? '' }).click();

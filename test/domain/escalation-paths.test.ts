@@ -186,6 +186,9 @@ describe('a source', () => {
     const refused = chat.webhooks.post(await chat.sessions.authenticate(made.token), { payload: { a: 1 } });
     await expect(refused).rejects.toThrow('unknown format');
     expect(await problems()).toContain('json refused');
+    const rules = { ...noRules, rules: [post] };
+    await chat.integrations.update(ann, { conversationId, id: made.integration.id, rules });
+    expect(await problems()).toContain('json rulesNeverPage');
   });
 
   it('is marked while it is in maintenance, paused or disabled, and so is a channel that cannot page', async () => {

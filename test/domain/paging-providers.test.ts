@@ -3,6 +3,7 @@ import { eventually } from '../../harness/deadline.js';
 import type { PagingSettings } from '../../src/adapters/phones/paging-settings.js';
 import { Phones } from '../../src/adapters/phones/phones.js';
 import { PagingProviderClient } from '../../src/client/integrations/paging-provider-client.js';
+import { readContacts } from '../../src/features/paging/contact-methods/contact-rows.js';
 import type { ProviderName, ProviderSettings } from '../../src/model/content/provider-setup.js';
 import { carryOver } from '../../src/operations/recovery/carry-over.js';
 import type { Store } from '../../src/storage/kv/store.js';
@@ -80,6 +81,26 @@ it('is for owners only, is audited once, and never shows the secret', async () =
   ]);
   const shown = JSON.stringify([items, await chat.providerStore.list(admin)]);
   expect(shown + (await exportText(store))).not.toContain(pushover.token);
+});
+
+it('tells the people who use ntfy when its server changes', async () => {
+  const { chat, node, store, ann, clock, set } = await world();
+  const ben = await joinAs(node, 'ben', 'member');
+  const [first, second] = [new URL((await UrlReceiver.start()).url).origin, 'http://127.0.0.2'];
+  const told = async (caller = ann) =>
+    (await chat.notices.list(caller)).map(({ kind, count }) => [kind, count]);
+  await set('ntfy', { url: first });
+  const id = await chat.contactMethods.add(ann, { kind: 'ntfy', address: '' });
+  const [method] = (await readContacts(store, ann.accountId)).methods;
+  await chat.contactMethods.verify(ann, id, method?.code?.digits ?? '');
+  await set('ntfy', { url: first }, 'another-token');
+  expect(await told()).toEqual([]);
+  await set('ntfy', { url: second });
+  expect([await told(), await told(ben)]).toEqual([[['ntfy-moved', 1]], []]);
+  clock.now += 1_000;
+  await chat.providerStore.remove(actorOf(ann), 'ntfy');
+  await set('ntfy', { url: first });
+  expect(await told()).toEqual([['ntfy-moved', 2]]);
 });
 
 it('needs a recent proof of identity', async () => {

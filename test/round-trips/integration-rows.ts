@@ -18,5 +18,6 @@ export const integrationRows: readonly Row[] = [
   writes('deleteIntegration', [6, 6], integration),
   reads('previewAlertRules', integration),
   reads('getJsonExample', integration),
-  writes('testIntegration', [3, 3], integration),
+  // It takes the whole path of an alert.
+  writes('testIntegration', [6, 6], integration),
 ];

@@ -17,6 +17,8 @@ import {
   usualProviderUrls,
 } from '../../../model/content/provider-setup.js';
 import type { ProviderName, ProviderSettings, ProviderSetup } from '../../../model/content/provider-setup.js';
+import type { Notices } from '../notices/notices.js';
+import { readAllRecipients } from './contact-rows.js';
 import type { PagingProviders } from './paging-providers.js';
 import { contactReasons } from './reasons.js';
 import { placesOf, secretOf } from './stored-providers.js';
@@ -27,6 +29,7 @@ import { contactTables } from './tables.js';
 const maxField = 320;
 
 type Dependencies = Pick<Core, 'context' | 'service'> & {
+  readonly notices: Notices;
   readonly providers: PagingProviders;
   readonly storedProviders: StoredProviders;
 };
@@ -62,12 +65,14 @@ export class ProviderStore {
     typedSecret?: string,
   ): Promise<void> {
     const places = placesOf(provider);
+    const outcome = { isMoved: false };
     await this.dependencies.service.change({
       reads: [...places, ...failuresOf(provider)],
       apply: (tx, [old, stored, ...failures]) => {
         tx.staff.requireOwner(actor);
         if (this.isInFile(provider)) throw new ChatError(contactReasons.PAGING_PROVIDER_IN_FILE);
         const settings = cleanSettings(provider, typed);
+        outcome.isMoved = provider === 'ntfy' && settings.url !== old?.record.url;
         const login = providerLoginOf(settings);
         const kept = stored?.record.login === login ? stored.record.secret : '';
         const secret = cleanSecret(provider, settings, typedSecret ?? kept);
@@ -84,6 +89,7 @@ export class ProviderStore {
         tx.log(actor, { action: 'paging-provider.change', subject: provider, before, after });
       },
     });
+    if (outcome.isMoved) await afterCommit(async () => this.tellSubscribers());
     await afterCommit(async () => this.dependencies.storedProviders.refresh());
   }
 
@@ -101,6 +107,18 @@ export class ProviderStore {
       },
     });
     await afterCommit(async () => this.dependencies.storedProviders.refresh());
+  }
+
+  /** ntfy accepts a page for a topic that nobody has subscribed to, so no failure would tell them. */
+  private async tellSubscribers(): Promise<void> {
+    const { context, notices } = this.dependencies;
+    const subscribers = (await readAllRecipients(context.store)).filter(
+      ({ method }) => method.kind === 'ntfy',
+    );
+    await notices.tell(
+      subscribers.map(({ accountId }) => accountId),
+      { kind: 'ntfy-moved', conversationId: '', id: String(context.now()), isPersonal: true },
+    );
   }
 
   private isInFile(provider: ProviderName): boolean {

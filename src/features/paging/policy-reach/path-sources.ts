@@ -76,11 +76,13 @@ async function tokensOf(
     const time = now();
     const pageTime = earliestPage(rules, time, pages);
     const stateOf = (): State => {
-      if (refused && refused.time >= (accepted?.time ?? 0)) return { problem: 'refused' };
       if (pageTime === Infinity) return { problem: pages ? 'rulesNeverPage' : 'notUrgent' };
       if (sns?.note) return { problem: 'unconfirmed' };
       const until = coveredUntil(windows, { botId }, time);
-      return pageTime > (until ?? time) ? { problem: 'rulesWait', until: pageTime } : heldBy(until);
+      if (pageTime > (until ?? time)) return { problem: 'rulesWait', until: pageTime };
+      // Last, because the next request may still page.
+      const isRefused = refused !== undefined && refused.time >= (accepted?.time ?? 0);
+      return isRefused && until === undefined ? { problem: 'refused' } : heldBy(until);
     };
     return { kind: 'integration', name, integrationId: token.id, ...stateOf() };
   });

@@ -154,7 +154,7 @@ function NoticeRow({ notice, onEdit, onDismiss }: NoticeRowProps) {
           {t('notices.review')}
         </Button>
       )}
-      {(kind === 'contact-broken' || isAboutUser) && (
+      {(kind === 'contact-broken' || kind === 'ntfy-moved' || isAboutUser) && (
         <Button
           className={styles.action}
           aria-describedby={textId}

@@ -39,7 +39,8 @@ export function verdictText(path: EscalationPath, nameOf: NameOf): string {
     isExact ? reachOf(one) === verdict : reachOf(one) !== 'nobody',
   );
   const count = people.length + stage.omittedCount;
-  return t(`paths.verdicts.${isExact && verdict !== 'withheld' ? verdict : 'paged'}`, {
+  // A contact method can have a delay of its own, so the time isn't always when a phone rings.
+  return t(`paths.verdicts.${isExact && verdict === 'notification' ? verdict : 'paged'}`, {
     names:
       count > maxNamed
         ? fewNames(people, nameOf, count)

@@ -182,7 +182,7 @@ function useRows(pending: readonly PendingItem[]): readonly PendingItem[] {
 /** `isStill` is false for a moment after the rows' height has changed. */
 function useStillRows() {
   const [height, setHeight] = useState(0);
-  const rowsRef = useCallback((rows: HTMLElement) => {
+  const rowsRef = useCallback((rows: HTMLUListElement) => {
     const observer = new ResizeObserver(() => setHeight(rows.offsetHeight));
     observer.observe(rows);
     return () => observer.disconnect();

@@ -90,7 +90,8 @@ it("a new owner's phone rings within 6 screens and 15 clicks, and then for a rea
   await page.getByRole('radio', { name: t('pagingSetup.text.yes') }).click();
   await press('integrations.test.send');
   const test = await received(/Test alert/);
-  expect(test).toMatchObject({ priority: 5, title: expect.stringMatching(/^Alert from alertmanager/) });
+  expect(test.priority).toBe(5);
+  expect(test.title).toMatch(/^Alert from alertmanager/);
   const effort = await page.evaluate<{ clicks: number; screens: string[] }>(
     '({ clicks: effort.clicks, screens: [...effort.screens] })',
   );

@@ -13,7 +13,7 @@ import { FinishStep } from './finish-step.js';
 import { ImportStep } from './import-step.js';
 import { NameStep } from './name-step.js';
 import { NotificationsStep } from './notifications-step.js';
-import { PagingOffer } from './paging/paging-offer.js';
+import { PagingOffer } from '../admin/paging/paging-offer.js';
 import { PagingSetup } from './paging/paging-setup.js';
 import { PeopleStep } from './people-step.js';
 import { Progress } from './progress.js';

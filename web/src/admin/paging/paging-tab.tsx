@@ -13,7 +13,6 @@ import { useSession } from '../../session/session-context.js';
 import { useLiveList } from '../../session/use-live-list.js';
 import type { ListSource } from '../../session/use-live-list.js';
 import { usePolling } from '../../session/use-polling.js';
-import { PagingOffer } from '../../setup/paging/paging-offer.js';
 import { Notice } from '../../ui/feedback/notice.js';
 import { useAction } from '../../ui/feedback/use-action.js';
 import { PaneLoading } from '../../ui/layout/pane-loading.js';
@@ -21,6 +20,7 @@ import { Section } from '../../ui/layout/section.js';
 import { StatusRows } from '../../ui/layout/status-row.js';
 import rows from '../../ui/styles/settings-row.module.css';
 import { PagingLimits } from './paging-limits.js';
+import { PagingOffer } from './paging-offer.js';
 import { ProviderRow } from './provider-row.js';
 
 const pagingStatus: ListSource<PagingStatus & { readonly setups: readonly ProviderSetup[] }> = {

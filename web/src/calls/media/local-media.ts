@@ -13,6 +13,8 @@ import type { Sending } from '../signaling/signal.js';
 
 export type Source = DeviceKind | 'screen';
 
+const sources = ['microphone', 'camera', 'screen'] as const;
+
 type MediaParts = {
   /** Smaller pictures, because each of the others gets a copy. */
   readonly isGroup: boolean;
@@ -91,7 +93,7 @@ export class LocalMedia {
 
   close(): void {
     this.isClosed = true;
-    for (const source of ['microphone', 'camera', 'screen'] as const) this.release(source);
+    for (const source of sources) this.release(source);
   }
 
   private release(source: Source): void {
@@ -160,6 +162,6 @@ export class LocalMedia {
   private setProblem(source: Source, sentence: string | undefined): void {
     if (sentence !== undefined) this.problems.set(source, sentence);
     else if (!this.problems.delete(source)) return;
-    this.parts.onProblem([...this.problems.values()].join(' ') || undefined);
+    this.parts.onProblem(sources.flatMap((one) => this.problems.get(one) ?? []).join(' ') || undefined);
   }
 }

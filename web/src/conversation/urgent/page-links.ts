@@ -1,6 +1,6 @@
 import type { Message } from '../../../../src/client/types.js';
-import { locatedNodes, shownText } from '../../../../src/model/markup/markup-node.js';
-import { parseMarkup } from '../../../../src/model/markup/parse-markup.js';
+import { locatedNodes, shownText } from '../../../../src/client/markup/markup-node.js';
+import { parseMarkup } from '../../../../src/client/markup/parse-markup.js';
 
 /** `label`: empty for a bare address, and if the label names another site. */
 export type PageLink = { readonly href: string; readonly host: string; readonly label: string };

@@ -1,9 +1,9 @@
 import { t } from '../../i18n/translate.js';
 import { formatRoute } from '../../navigation/route.js';
 import { NextIcon, PhoneIcon } from '../../ui/icons/icons.js';
-import styles from './paging.module.css';
+import styles from './paging-offer.module.css';
 
-/** Leads from the workspace's guided setup to that of paging. */
+/** Leads to the guided setup of paging. */
 export function PagingOffer() {
   return (
     <a className={styles.offer} href={formatRoute({ page: 'setup', part: 'paging' })}>

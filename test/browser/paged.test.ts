@@ -122,7 +122,8 @@ it('acknowledges all alerts that were seen, names those that failed, and moves n
   expect(await places()).toEqual(before);
   expect(await violations(ben)).toEqual([]);
 
-  await rows.last().scrollIntoViewIfNeeded();
+  await screen.getByRole('button', named('paged.acknowledgeSome', { count: 1, total: '2' })).tap();
+  await screen.getByRole('button', named('paged.showNext')).tap();
   await fire('late', 'joined');
   await rows.last().getByText('joined').first().waitFor();
   await screen.getByRole('button', named('paged.acknowledgeAll')).tap();

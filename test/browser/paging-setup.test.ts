@@ -90,8 +90,8 @@ it("a new owner's phone rings within 6 screens and 15 clicks, and then for a rea
   await page.getByRole('radio', { name: t('pagingSetup.text.yes') }).click();
   await press('integrations.test.send');
   const test = await received(/Test alert/);
-  expect(test.priority).toBe(5);
-  expect(test.title).toMatch(/^Alert from alertmanager/);
+  expect(test?.priority).toBe(5);
+  expect(test?.title).toMatch(/^Alert from alertmanager/);
   const effort = await page.evaluate<{ clicks: number; screens: string[] }>(
     '({ clicks: effort.clicks, screens: [...effort.screens] })',
   );
@@ -138,6 +138,12 @@ it('repeating the path after a reload creates nothing twice, and keeps an existi
       ],
     },
   ]);
+
+  await page.goto(`${webAddress}/#/setup/paging`);
+  await page.reload();
+  await reach('pagingSetup.provider.title');
+  await page.getByRole('link', { name: t('pagingSetup.steps.tool') }).click();
+  await page.getByText(t('integrations.setupText', { placeholder: 'TOKEN' })).waitFor();
 
   await page.goto(`${webAddress}/#/setup/paging/on-call`);
   await page.reload();

@@ -256,7 +256,7 @@ it('every command prints one object a line with --json, and nothing else', async
   await walkHere('integration create', tool, [...integration, 'urls', 'token']);
   await walkHere('integration list', [], integration);
   await walkHere('integration show', tool, integration);
-  await walkHere('integration rules', [...tool, '--rule', 'info post'], integration);
+  await walkHere('integration rules', [...tool, '--rule', 'post'], integration);
   await walkHere(
     'integration fields',
     [...tool, '--title', 'name'],

@@ -86,7 +86,9 @@ it('is for owners only, is audited once, and never shows the secret', async () =
 it('tells the people who use ntfy when its server changes', async () => {
   const { chat, node, store, ann, clock, set } = await world();
   const ben = await joinAs(node, 'ben', 'member');
-  const [first, second] = [new URL((await UrlReceiver.start()).url).origin, 'http://127.0.0.2'];
+  const ntfy = await UrlReceiver.start();
+  ntfy.response = { status: 200, body: '{"id":"x","event":"message"}' };
+  const [first, second] = [new URL(ntfy.url).origin, 'http://127.0.0.2'];
   const told = async (caller = ann) =>
     (await chat.notices.list(caller)).map(({ kind, count }) => [kind, count]);
   await set('ntfy', { url: first });

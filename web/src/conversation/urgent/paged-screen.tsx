@@ -60,8 +60,13 @@ function OpenScreen({ onClose }: ScreenProps) {
   ].filter(Boolean);
   const isOver = pending.length === 0;
   const offersAll = !isOver && rows.length > 1;
+  const offersNext = offersAll && unseen > 0 && batch.length === 0 && count('sending') === 0;
+  const showNext = () => {
+    const next = rows.findIndex(({ id }) => !seen.has(id) && pending.some((one) => one.id === id));
+    screen?.querySelectorAll(`.${styles.row}`)[next]?.scrollIntoView();
+  };
   // The last button changes its meaning.
-  const isFooterSettled = useSettled(offersAll) && isSettled;
+  const isFooterSettled = useSettled(`${offersAll} ${offersNext}`) && isSettled;
   return (
     <Dialog.Root open onOpenChange={(open) => !open && onClose()}>
       <Dialog.Portal>
@@ -122,7 +127,11 @@ function OpenScreen({ onClose }: ScreenProps) {
               <p role="status" className={styles.status} data-failed={failed > 0 ? '' : undefined}>
                 {status.join(' ') || (isOver ? '' : t('paged.hint'))}
               </p>
-              {!offersAll ? (
+              {offersNext ? (
+                <Button disabled={!isFooterSettled} onClick={showNext}>
+                  {t('paged.showNext')}
+                </Button>
+              ) : !offersAll ? (
                 <Button disabled={!isFooterSettled} onClick={onClose}>
                   {isOver ? t('common.done') : t('forms.notNow')}
                 </Button>

@@ -1,8 +1,5 @@
 import { useCallback, useState } from 'react';
-import type { ChatClient } from '../../../../src/client/chat-client.js';
-import { IntegrationClient } from '../../../../src/client/integrations/integration-client.js';
 import type { Schedule } from '../../../../src/client/rpc/on-call-client.js';
-import { UrgentClient } from '../../../../src/client/rpc/urgent-client.js';
 import { t } from '../../i18n/translate.js';
 import { useChannels } from '../../maintenance/channel-field.js';
 import { channelTitle } from '../../model/conversations/channel-name.js';
@@ -16,42 +13,32 @@ import { PaneLoading } from '../../ui/layout/pane-loading.js';
 import { isolated } from '../../ui/text/bidi-isolate.js';
 import { goToStep, StepCard } from '../step-card.js';
 import type { PagingStepProps } from './paging-step.js';
-import { backupMinutes, createRotation, routeAlerts } from './route-alerts.js';
+import { backupMinutes, createRotation, hasSteps, routeAlerts } from './route-alerts.js';
 import { withFreeName } from './with-free-name.js';
 
 const [handle, scheduleName] = ['alerts', 'primary'];
 const ownHandles = /^alerts(-\d)?$/;
 
 export function OnCallStep(props: PagingStepProps) {
-  const { client } = useSession().session;
-  const { value, problem: schedulesProblem, reload } = useSchedules();
-  const integrations = useLoaded(useCallback(async () => IntegrationClient.of(client).list(), [client]));
-  if (value && integrations.value) {
-    const usedId = integrations.value[0]?.conversationId;
-    return <OnCallForm {...props} {...{ usedId, reload }} schedules={value} />;
-  }
-  const problem = schedulesProblem || integrations.problem;
+  const { value, problem, reload } = useSchedules();
+  if (value) return <OnCallForm {...props} schedules={value} reload={reload} />;
   return problem === '' ? <PaneLoading /> : <Notice look="bad">{problem}</Notice>;
 }
 
 type OnCallFormProps = PagingStepProps & {
   readonly schedules: readonly Schedule[];
-  /** A channel that already has an integration. */
-  readonly usedId: string | undefined;
   readonly reload: () => void;
 };
 
 /** A channel or schedule that an interrupted attempt has created becomes the default, so a retry makes no second one. */
-function OnCallForm({ channel: current, to, schedules, usedId, reload }: OnCallFormProps) {
+function OnCallForm({ channel: current, to, schedules, reload }: OnCallFormProps) {
   const { session, saved } = useSession();
   const { client } = session;
   const channels = useChannels().filter(({ group }) => group?.role === 'owner');
   const [chosenId, setChosenId] = useState<string>();
   const [chosenName, setChosenName] = useState<string>();
   const [people, setPeople] = useState<readonly string[]>([saved.username]);
-  const earlier =
-    channels.find(({ group }) => ownHandles.test(group?.handle ?? '')) ??
-    channels.find((one) => one.id === usedId);
+  const earlier = channels.find(({ group }) => ownHandles.test(group?.handle ?? ''));
   const id = chosenId ?? (current ?? earlier)?.id ?? '';
   const name = chosenName ?? schedules[0]?.name ?? '';
   const policy = useLoaded(useCallback(async () => id !== '' && hasSteps(client, id), [client, id]));
@@ -93,7 +80,9 @@ function OnCallForm({ channel: current, to, schedules, usedId, reload }: OnCallF
         value={id}
         options={[
           ...channels.map((one) => [one.id, channelTitle(one)] as const),
-          ['', t('pagingSetup.onCall.newChannel', { name: isolated(`#${handle}`) })],
+          ...(earlier
+            ? []
+            : [['', t('pagingSetup.onCall.newChannel', { name: isolated(`#${handle}`) })] as const]),
         ]}
         onValue={setChosenId}
       />
@@ -133,8 +122,4 @@ function OnCallForm({ channel: current, to, schedules, usedId, reload }: OnCallF
       )}
     </StepCard>
   );
-}
-
-async function hasSteps(client: ChatClient, channelId: string): Promise<boolean> {
-  return (await UrgentClient.of(client).getPolicy(channelId)).steps.length > 0;
 }

@@ -6,15 +6,17 @@ import { t } from '../../i18n/translate.js';
 import { useChannels } from '../../maintenance/channel-field.js';
 import { formatRoute, pagingSteps, readdress, useRoute } from '../../navigation/route.js';
 import type { PagingStep, SetupRoute } from '../../navigation/route.js';
-import { useChat } from '../../session/session-context.js';
+import { useChat, useSession } from '../../session/session-context.js';
 import { usePolledData } from '../../session/use-polled-data.js';
 import { Notice } from '../../ui/feedback/notice.js';
+import { useLoaded } from '../../ui/feedback/use-loaded.js';
 import { PaneLoading } from '../../ui/layout/pane-loading.js';
 import { Progress } from '../progress.js';
 import page from '../setup-page.module.css';
 import { OnCallStep } from './on-call-step.js';
 import { PhoneStep } from './phone-step.js';
 import { ProviderStep } from './provider-step.js';
+import { routedIntegration } from './route-alerts.js';
 import { TestStep } from './test-step.js';
 import { ToolStep } from './tool-step.js';
 import { useNewIntegration } from './use-new-integration.js';
@@ -25,12 +27,17 @@ import { useNewIntegration } from './use-new-integration.js';
  */
 export function PagingSetup() {
   const route = useRoute();
-  const { step, id } = route.page === 'setup' ? route : {};
+  const { step, id: chosenId } = route.page === 'setup' ? route : {};
+  const { client } = useSession().session;
+  const earlier = useLoaded(
+    useCallback(async () => ({ integration: await routedIntegration(client) }), [client]),
+  );
+  const id = chosenId ?? earlier.value?.integration?.conversationId;
   const { contacts, change, problem } = useContacts();
   const { loaded } = useChat();
   const channel = useChannels().find((one) => one.id === id);
   const integrations = usePolledData(
-    useCallback(async (client: ChatClient) => (id ? IntegrationClient.of(client).list(id) : []), [id]),
+    useCallback(async (one: ChatClient) => (id ? IntegrationClient.of(one).list(id) : []), [id]),
     step === 'tool' ? 2_000 : 10_000,
   );
   const tool = useNewIntegration(id, integrations);
@@ -39,10 +46,12 @@ export function PagingSetup() {
     provider: contacts !== undefined && contacts.kinds.length > 0,
     phone: contacts?.methods.some(({ state }) => state === 'ready') === true,
     'on-call': channel !== undefined,
-    tool: tool.integration?.lastAccepted !== undefined,
+    tool: [...(integrations.value ?? []), earlier.value?.integration].some(
+      (one) => one?.conversationId === id && one?.lastAccepted !== undefined,
+    ),
     test: false,
   };
-  const isKnown = contacts !== undefined && loaded;
+  const isKnown = contacts !== undefined && loaded && (earlier.value !== undefined || earlier.problem !== '');
   const first = pagingSteps.find((one) => !isDone[one]) ?? 'test';
   useEffect(() => {
     if (isKnown && !step) readdress(to(first));

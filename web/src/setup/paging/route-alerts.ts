@@ -1,4 +1,6 @@
 import type { ChatClient } from '../../../../src/client/chat-client.js';
+import { IntegrationClient } from '../../../../src/client/integrations/integration-client.js';
+import type { Integration } from '../../../../src/client/integrations/integration-client.js';
 import { OnCallClient } from '../../../../src/client/rpc/on-call-client.js';
 import { UrgentClient } from '../../../../src/client/rpc/urgent-client.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
@@ -36,4 +38,15 @@ export async function routeAlerts(
   await urgent.setPolicy(conversationId, { ...policy, steps: [first] });
   await client.groups.addMembers({ conversationId, usernames: people });
   if (people.length > 1) await urgent.setPolicy(conversationId, { ...policy, steps: [first, backup] });
+}
+
+export async function hasSteps(client: ChatClient, channelId: string): Promise<boolean> {
+  return (await UrgentClient.of(client).getPolicy(channelId)).steps.length > 0;
+}
+
+/** The first integration of the user's whose channel has escalation steps. The guided path resumes there. */
+export async function routedIntegration(client: ChatClient): Promise<Integration | undefined> {
+  for (const integration of await IntegrationClient.of(client).list())
+    if (await hasSteps(client, integration.conversationId)) return integration;
+  return undefined;
 }

@@ -9,7 +9,6 @@ import { isolated } from '../../ui/text/bidi-isolate.js';
 import { StepCard } from '../step-card.js';
 import { NeedsStep } from './needs-step.js';
 import type { PagingStepProps } from './paging-step.js';
-import styles from './paging.module.css';
 import type { NewIntegration } from './use-new-integration.js';
 
 export function ToolStep({ channel, to, state }: PagingStepProps & { readonly state: NewIntegration }) {
@@ -29,10 +28,9 @@ export function ToolStep({ channel, to, state }: PagingStepProps & { readonly st
       {problem !== '' && <Notice look="warn">{problem}</Notice>}
       {integration && (
         <>
+          {secret && <Notice>{t('bots.onlyNow')}</Notice>}
           <ToolSettings {...{ tool, integration, secret }} />
-          {secret ? (
-            <p className={styles.note}>{t('bots.onlyNow')}</p>
-          ) : (
+          {!secret && (
             <div>
               <Button onClick={() => setReplacing(true)}>{t('monitors.actions.replace')}</Button>
             </div>

@@ -44,11 +44,11 @@ export function ToolSettings({ tool, integration, secret }: ToolSettingsProps) {
       {urls.map((one) => (
         <Copyable key={one} isLabeled name={t('monitors.url')} text={one} />
       ))}
+      {isLocalUrl(url) && <Notice look="warn">{t('integrations.localUrl')}</Notice>}
       <p>{t(`integrations.toolHints.${tool}`)}</p>
       {snippetsOf(tool, { url, token }).map(([name, text]) => (
         <Copyable key={name} isLabeled name={name} text={text} />
       ))}
-      {isLocalUrl(url) && <Notice look="warn">{t('integrations.localUrl')}</Notice>}
       <SnsConfirmation url={integration.snsConfirmationUrl} />
     </>
   );

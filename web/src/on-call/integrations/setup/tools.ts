@@ -63,9 +63,12 @@ export function snippetsOf(tool: Tool, { url, token }: Address): readonly Snippe
 
 const amtoolCommand = 'amtool --alertmanager.url=http://localhost:9093 alert add Test severity=critical';
 
+/** Without `group_by`, all alerts would share one page, and wait for each other. */
 function alertmanagerConfig(url: string): string {
   return `route:
   receiver: holdfast
+  group_by: [alertname]
+  group_interval: 1m
 receivers:
   - name: holdfast
     webhook_configs:

@@ -1,5 +1,6 @@
 import { Job } from '../../platform/jobs/job.js';
 import type { JobObserver, JobResult } from '../../platform/jobs/job.js';
+import { timeoutSignal } from '../../platform/jobs/timeout-signal.js';
 import type { Zone } from '../dns/zone.js';
 import type { Condition } from '../conditions/conditions.js';
 import { blockedServers } from './blocked-servers.js';
@@ -60,7 +61,7 @@ export class DelegationMonitor {
       if (!current) return this.holdBack();
       const delegation = compareDelegation(name, nodes, referrals);
       const isInUse = delegation.state === 'matches' || delegation.state === 'differs';
-      const signal = AbortSignal.any([this.job.signal, AbortSignal.timeout(timeout)]);
+      const signal = timeoutSignal(timeout, this.job.signal);
       const ask = async (host: string, transport: Transport) => askNode(host, transport, signal);
       const blocked = isInUse ? await blockedServers(nodeId, zone(), ask) : [];
       this.found = [...delegationConditions(name, delegation), ...blocked];

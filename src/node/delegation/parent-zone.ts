@@ -5,6 +5,7 @@ import { SocketAddress, isIPv6 } from 'node:net';
 import { formatAddress } from '../../cluster/etcd-supervisor/peers.js';
 import { isInZone } from '../../config/dns-config.js';
 import type { DnsConfig } from '../../config/dns-config.js';
+import { timeoutSignal } from '../../platform/jobs/timeout-signal.js';
 import { askServer } from './ask-server.js';
 import type { DnsQuestion, DnsResponse, ServerAddress } from './ask-server.js';
 import { isReservedName } from './zone-advice.js';
@@ -50,7 +51,7 @@ export async function readReferrals(
     const { parent, servers } = await findParent(settings.zone, resolver);
     const ask = async (server: string): Promise<Referral> => {
       const hosts = await addressesOf(server, resolver);
-      const deadline = AbortSignal.any([AbortSignal.timeout(timeout), ...(signal ? [signal] : [])]);
+      const deadline = timeoutSignal(timeout, signal);
       const { entries, hasAddress } = await Promise.any(
         hosts.map(async (host) => {
           // One program can be both the resolver and the parent's server.

@@ -32,7 +32,7 @@ it('an owner makes a webhook and a slash command in the details of a group, and 
   const event = { routing_key: key, event_action: 'resolve', dedup_key: 'unknown' };
   expect((await fetch(url, { method: 'POST', body: JSON.stringify(event) })).status).toBe(202);
   await page.getByRole('button', named('bots.done')).click();
-  await page.getByText(t('bots.pagesAll')).waitFor();
+  await page.getByText(`${t('bots.pagesAll')} ·`).waitFor();
   const post = async () =>
     fetch(address, { method: 'POST', body: '{"text": "Disk is full", "username": "ann"}' });
   await post();

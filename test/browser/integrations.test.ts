@@ -35,7 +35,7 @@ it('an owner connects a tool, previews and saves a rule, replaces the URL and de
 
   const dialog = page.getByRole('dialog');
   const shownUrl = async () =>
-    (await dialog.getByRole('group', named('monitors.url')).first().innerText()).trim();
+    (await dialog.getByRole('group', named('monitors.url')).first().locator('code').innerText()).trim();
   await page.getByRole('button', named('integrations.new')).click();
   await dialog.getByRole('textbox', named('common.name')).fill('prom');
   await dialog.getByRole('button', named('common.create')).click();

@@ -15,6 +15,8 @@ const decoy = `$argon2id$v=19$m=${memoryCost},t=${timeCost},p=${parallelism}$${'
 const waitingLimit = 128;
 /** The maximum of threads. Each takes some 30 MB while it hashes. */
 const maxThreads = 4;
+/** Idle threads never end, so all servers in a process share them. */
+const threads = new HashThreads();
 
 /**
  * Hashes passwords with Argon2id on a few threads of its own, so that one core stays free. During a flood of logins,
@@ -23,16 +25,15 @@ const maxThreads = 4;
 export class Argon2Hasher implements PasswordHasher {
   private free = Math.min(maxThreads, Math.max(1, availableParallelism() - 1));
   private readonly waiting: (() => void)[] = [];
-  private readonly threads = new HashThreads();
 
   async hash(password: string): Promise<string> {
-    const hashed = await this.inTurn(() => this.threads.run({ password: composed(password), parameters }));
+    const hashed = await this.inTurn(() => threads.run({ password: composed(password), parameters }));
     return String(hashed);
   }
 
   async verify(stored: string | undefined, password: string): Promise<boolean> {
     const right = await this.inTurn(() =>
-      this.threads.run({ password: composed(password), stored: stored ?? decoy }),
+      threads.run({ password: composed(password), stored: stored ?? decoy }),
     );
     return right === true && stored !== undefined;
   }

@@ -64,5 +64,6 @@ export const layers = {
       'servers',
     ],
     ['integrations'],
+    ['on-call-file'],
   ],
 };

@@ -10,6 +10,7 @@ import { GroupClient } from './group-client.js';
 import { isUnknownMethod, unless } from './older-servers.js';
 import { ServiceClient } from './service-client.js';
 
+export { maxTeamMembers, maxTeams } from '../../model/teams.js';
 export type { Team, TeamChange, TeamMember, TeamMention, TeamSummary } from '../../model/teams.js';
 
 type TeamInGroup = { readonly name: string; readonly conversationId: string };

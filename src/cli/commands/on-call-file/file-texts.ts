@@ -1,0 +1,48 @@
+// Values in the forms that the on-call file uses. For rules, see `formatRule`.
+import { Temporal } from 'temporal-polyfill';
+import type { Time } from '../../../client/types.js';
+import { minutesPerDay, minutesPerWeek } from '../../../model/content/on-call.js';
+import type { WeeklyWindow } from '../../../model/content/on-call.js';
+import { durationText, restrictionTexts } from '../on-call/layer-options.js';
+
+/** Such as `0s`, `90s`, `5m` or `1w`. */
+export function lengthText(seconds: number): string {
+  return seconds > 0 && seconds % 60 === 0 ? durationText(seconds / 60) : `${seconds}s`;
+}
+
+/** The local time, such as `2027-01-04T09:00`. It has an offset only in the second pass of a repeated hour. */
+export function timeText(time: Time, timeZone: string): string {
+  const zoned = Temporal.Instant.fromEpochMilliseconds(time).toZonedDateTimeISO(timeZone);
+  const local = zoned.toPlainDateTime();
+  const isFirst = local.toZonedDateTime(timeZone, { disambiguation: 'earlier' }).equals(zoned);
+  return local.toString().replace(/(T\d\d:\d\d):00$/, '$1') + (isFirst ? '' : zoned.offset);
+}
+
+/** Joins the same hours on consecutive days, as in `mon-fri 09:00-17:00`. */
+export function hoursTexts(windows: readonly WeeklyWindow[]): string[] {
+  const lengthOf = ([start, end]: WeeklyWindow): number => (end - start + minutesPerWeek) % minutesPerWeek;
+  const runs: { readonly first: WeeklyWindow; last: WeeklyWindow; days: number }[] = [];
+  for (const window of windows) {
+    const run = runs.at(-1);
+    const follows = run && window[0] === (run.last[0] + minutesPerDay) % minutesPerWeek;
+    if (
+      follows &&
+      run.days < 7 &&
+      lengthOf(window) === lengthOf(run.last) &&
+      lengthOf(window) <= minutesPerDay
+    )
+      Object.assign(run, { last: window, days: run.days + 1 });
+    else runs.push({ first: window, last: window, days: 1 });
+  }
+  const partsOf = (window: WeeklyWindow): string[] => {
+    // Twice, because a single window can have a preset's name.
+    const [long = ''] = restrictionTexts([window, window]);
+    return long.split(/[ -]/);
+  };
+  return runs.map(({ first, last, days }) => {
+    const [day, opens, endDay, closes] = partsOf(first);
+    if (lengthOf(first) > minutesPerDay) return `${day} ${opens}-${endDay} ${closes}`;
+    const range = days === 1 ? day : `${day}-${partsOf(last)[0]}`;
+    return `${range} ${opens}-${closes === '00:00' ? '24:00' : closes}`;
+  });
+}

@@ -3,7 +3,13 @@ import type { MessageInitShape } from '@bufbuild/protobuf';
 import * as api from '../api/holdfast/v1/urgent_pb.js';
 import type { UrgentAction } from '../model/content/urgent-actions.js';
 import { defaultPolicy } from '../model/content/urgent.js';
-import type { EscalationPolicy, UrgentReach, UrgentSenders } from '../model/content/urgent.js';
+import type {
+  EscalationPolicy,
+  EscalationRules,
+  SharedPolicy,
+  UrgentReach,
+  UrgentSenders,
+} from '../model/content/urgent.js';
 import { Names } from './names.js';
 
 export const urgentReaches = new Names<UrgentReach, api.UrgentReach>({
@@ -40,24 +46,73 @@ export function decodeActions(actions: readonly api.UrgentAction[]): readonly Ur
 export function encodePolicy(policy: EscalationPolicy): MessageInitShape<typeof api.EscalationPolicySchema> {
   return {
     senders: urgentSenders.valueOf(policy.senders),
-    repeatSeconds: policy.repeatSeconds,
-    ...(policy.pageAgainSeconds !== undefined && { pageAgainSeconds: policy.pageAgainSeconds }),
-    steps: policy.steps.map((step) => ({ ...step, people: [...step.people], teams: [...step.teams] })),
+    ...(policy.shared !== undefined && { shared: policy.shared }),
+    ...encodeRules(policy),
   };
 }
 
 export function decodePolicy(policy: api.EscalationPolicy): EscalationPolicy {
   return {
     senders: urgentSenders.nameOf(policy.senders) ?? defaultPolicy.senders,
+    ...(policy.shared !== undefined && { shared: policy.shared }),
+    ...decodeRules(policy),
+  };
+}
+
+export function encodeSharedPolicy(policy: SharedPolicy): MessageInitShape<typeof api.SharedPolicySchema> {
+  const { name, owners, version, mayEdit } = policy;
+  return { name, owners: [...owners], version, mayEdit, policy: encodeRules(policy) };
+}
+
+export function decodeSharedPolicy({
+  name,
+  owners,
+  version,
+  mayEdit,
+  policy,
+}: api.SharedPolicy): SharedPolicy {
+  const rules = policy ? decodeRules(policy) : { repeatSeconds: defaultPolicy.repeatSeconds, steps: [] };
+  return { name, owners, version, mayEdit, ...rules };
+}
+
+function encodeRules(rules: EscalationRules) {
+  return {
+    ...timesOf(rules),
+    steps: rules.steps.map(({ people, teams, nextIn = [], ...step }) => ({
+      ...step,
+      people: [...people],
+      teams: [...teams],
+      nextIn: [...nextIn],
+    })),
+  };
+}
+
+function decodeRules(policy: api.EscalationPolicy): EscalationRules {
+  return {
+    ...timesOf(policy),
     repeatSeconds: policy.repeatSeconds || defaultPolicy.repeatSeconds,
-    ...(policy.pageAgainSeconds !== undefined && { pageAgainSeconds: policy.pageAgainSeconds }),
-    steps: policy.steps.map(({ afterSeconds, people, teams, teamsWithheld, email, hookId }) => ({
+    steps: policy.steps.map(({ afterSeconds, people, teams, nextIn, teamsWithheld, email, hookId }) => ({
       afterSeconds,
       people,
       teams,
+      ...(nextIn.length > 0 && { nextIn }),
       ...(teamsWithheld && { teamsWithheld }),
       email,
       ...(hookId !== '' && { hookId }),
     })),
+  };
+}
+
+function timesOf({
+  repeatSeconds,
+  pageAgainSeconds,
+  repeats,
+  repeatAfterSeconds,
+}: Omit<EscalationRules, 'steps'>) {
+  return {
+    repeatSeconds,
+    ...(pageAgainSeconds !== undefined && { pageAgainSeconds }),
+    ...(repeats !== undefined && { repeats }),
+    ...(repeatAfterSeconds !== undefined && { repeatAfterSeconds }),
   };
 }

@@ -6,12 +6,14 @@ import { defineTable } from './table.js';
 const { text, number, flag, listOf, oneOf } = kinds;
 
 /** `people`: numbers of members. `hookId` is '' without a hook. */
-export type PolicyStep = Required<Omit<EscalationStep, 'people' | 'teamsWithheld'>> & {
+export type PolicyStep = Required<Omit<EscalationStep, 'people' | 'teamsWithheld' | 'nextIn'>> & {
   readonly people: readonly number[];
 };
 
 /** Its commit increases `changes` of the group's head. */
-export type PolicyRecord = Omit<EscalationPolicy, 'steps'> & { readonly steps: readonly PolicyStep[] };
+export type PolicyRecord = Omit<EscalationPolicy, 'steps' | 'repeats' | 'repeatAfterSeconds' | 'shared'> & {
+  readonly steps: readonly PolicyStep[];
+};
 
 export function isPolicyStep(value: unknown): value is PolicyStep {
   const step: Readonly<Record<string, unknown>> = typeof value === 'object' ? { ...value } : {};

@@ -14,6 +14,8 @@ import type {
 } from '../../model/content/urgent-timeline.js';
 import type {
   EscalationPolicy,
+  SharedPolicy,
+  SharedPolicySettings,
   UrgentDetails,
   UrgentPreview,
   UrgentRecipient,
@@ -24,7 +26,14 @@ import type { PolicyReach } from '../../model/policy-reach.js';
 import { decodePolicyReach } from '../../wire/policy-reach.js';
 import { decodeUrgent } from '../../wire/content.js';
 import { decodeTimelineEntry } from '../../wire/urgent-timeline.js';
-import { decodeActions, decodePolicy, encodePolicy, urgentReaches } from '../../wire/urgent.js';
+import {
+  decodeActions,
+  decodePolicy,
+  decodeSharedPolicy,
+  encodePolicy,
+  encodeSharedPolicy,
+  urgentReaches,
+} from '../../wire/urgent.js';
 import { decodeMessage } from '../codec/decode.js';
 import { pick, pickIfSet } from '../codec/pick.js';
 import { requiredField } from '../codec/required-field.js';
@@ -50,7 +59,10 @@ export { reachLists } from '../../model/policy-reach.js';
 export type { HookState, PolicyReach, ReachList, StepReach } from '../../model/policy-reach.js';
 export type {
   EscalationPolicy,
+  EscalationRules,
   EscalationStep,
+  SharedPolicy,
+  SharedPolicySettings,
   Urgent,
   UrgentDetails,
   UrgentInput,
@@ -209,7 +221,7 @@ export class UrgentClient extends ServiceClient {
     policy: EscalationPolicy,
     options: RequestOptions = {},
   ): Promise<EscalationPolicy> {
-    const request = { conversationId, policy: encodePolicy(policy) };
+    const request = { conversationId, policy: encodePolicy(policy), knowsNextIn: true };
     return decodePolicy(requiredField((await this.repeat(rpc.setEscalationPolicy, request, options)).policy));
   }
 
@@ -222,6 +234,28 @@ export class UrgentClient extends ServiceClient {
     const request = { conversationId, policy: policy && encodePolicy(policy) };
     const response = await this.repeat(rpc.previewEscalationPolicy, request, options);
     return decodePolicyReach(requiredField(response.reach));
+  }
+
+  /** The policies that channels can share, ordered by name. Not for guests. */
+  async listSharedPolicies(options: RequestOptions = {}): Promise<readonly SharedPolicy[]> {
+    return (await this.repeat(rpc.listSharedPolicies, {}, options)).policies.map(decodeSharedPolicy);
+  }
+
+  /** `version`: the one that the edit is based on, or 0 to create the policy. Throws SHARED_POLICY_CHANGED for another. */
+  async setSharedPolicy(
+    settings: SharedPolicySettings,
+    version: number,
+    options: RequestOptions = {},
+  ): Promise<SharedPolicy> {
+    const request = { policy: encodeSharedPolicy({ ...settings, version, mayEdit: false }) };
+    return decodeSharedPolicy(
+      requiredField((await this.repeat(rpc.setSharedPolicy, request, options)).policy),
+    );
+  }
+
+  /** Throws SHARED_POLICY_IN_USE while a channel uses the policy. */
+  async deleteSharedPolicy(name: string, options: RequestOptions = {}): Promise<void> {
+    await this.repeat(rpc.deleteSharedPolicy, { name }, options);
   }
 
   private newRequest({

@@ -14,8 +14,8 @@ const metadata: Readonly<Record<string, readonly string[] | undefined>> = {
   ListReactions: ['emoji'],
   RemoveReminder: ['id'],
   HandOverUrgent: ['to'],
-  SetEscalationPolicy: ['people', 'teams'],
-  PreviewEscalationPolicy: ['people', 'teams'],
+  SetEscalationPolicy: ['people', 'teams', 'nextIn', 'shared'],
+  PreviewEscalationPolicy: ['people', 'teams', 'nextIn', 'shared'],
 };
 
 /**

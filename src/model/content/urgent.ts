@@ -27,6 +27,13 @@ export const urgentLimits = {
   maxPagesAgain: 10,
   /** Snoozes, escalations and hand-overs of one message. */
   maxActions: 100,
+  /** Rounds of a policy's steps after the first. */
+  maxPolicyRepeats: 10,
+  minRepeatAfterSeconds: 30,
+  maxRepeatAfterSeconds: 86_400,
+  defaultRepeatAfterSeconds: 300,
+  maxSharedPolicies: 200,
+  maxPolicyOwners: 20,
 };
 
 export type UrgentTarget = { readonly conversationId: string; readonly seq: number };
@@ -75,7 +82,9 @@ export type EscalationStep = {
   /** Usernames. */
   readonly people: readonly string[];
   readonly teams: readonly string[];
-  /** The step has teams, but `teams` is empty because the reader is a guest. Such a policy can't be saved. */
+  /** Schedules. The step pages the person whose turn comes next in each. */
+  readonly nextIn?: readonly string[];
+  /** The step has names that are left out because the reader is a guest. Such a policy can't be saved. */
   readonly teamsWithheld?: true;
   readonly email: boolean;
   /** An event hook of one of the group's bots. */
@@ -89,6 +98,32 @@ export type EscalationPolicy = {
   readonly steps: readonly EscalationStep[];
   /** An acknowledged message pages again after this time, unless it is resolved. When saving, 0 turns it off, and undefined keeps it. */
   readonly pageAgainSeconds?: number | undefined;
+  /** How many more times the steps run if nobody acknowledges. When saving, 0 turns it off, and undefined keeps it. */
+  readonly repeats?: number | undefined;
+  /** The wait between the last step and the next round. Set only with `repeats`. When saving, undefined keeps it. */
+  readonly repeatAfterSeconds?: number | undefined;
+  /**
+   * The shared policy that supplies everything but `senders`. To choose one, save its name without steps. When saving, ''
+   * gives the channel a policy of its own again, and undefined keeps the shared one.
+   */
+  readonly shared?: string | undefined;
+};
+
+/** The part of a policy that channels can share. */
+export type EscalationRules = Omit<EscalationPolicy, 'senders' | 'shared'>;
+
+/** Needs a step. Steps can't have hooks. When saving, an undefined field is off. */
+export type SharedPolicySettings = EscalationRules & {
+  /** Follows the rules for a team's name. */
+  readonly name: string;
+  /** Usernames. If a new policy has none, its creator becomes the owner. */
+  readonly owners: readonly string[];
+};
+
+export type SharedPolicy = SharedPolicySettings & {
+  /** Counts the edits, from 1. */
+  readonly version: number;
+  readonly mayEdit: boolean;
 };
 
 /** Applies to direct conversations, and to groups without a policy. */

@@ -139,7 +139,7 @@ function normalized({
   teams,
   email,
   hookId = '',
-}: EscalationStep): Required<Omit<EscalationStep, 'teamsWithheld'>> {
+}: EscalationStep): Required<Omit<EscalationStep, 'teamsWithheld' | 'nextIn'>> {
   for (const name of people) validateUsername(name, true);
   return {
     afterSeconds,

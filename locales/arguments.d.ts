@@ -111,6 +111,7 @@ export type MessageArguments = {
   'schedules.warnings.gap': { isNow: boolean; time: string; reason: string };
   'schedules.warnings.unreachable': { isNow: boolean; name: string; time: string };
   'schedules.warnings.youUnreachable': { isNow: boolean; time: string };
+  'schedules.warnings.emptyTeam': { team: string };
   'schedules.warnings.inactive': { name: string };
   'schedules.warnings.unknownZone': { zone: string };
   'schedules.reminder.minutes': { count: number };

@@ -22,6 +22,7 @@ type ApiPeriod = { readonly startTime?: Timestamp | undefined; readonly endTime?
 const gapReasons = new Names<GapReason, api.GapReason>({
   restricted: api.GapReason.RESTRICTED,
   notStarted: api.GapReason.NOT_STARTED,
+  ended: api.GapReason.ENDED,
   vacant: api.GapReason.VACANT,
 });
 
@@ -44,9 +45,15 @@ function encodePeriod({ start, end }: Period): Record<keyof ApiPeriod, Timestamp
 export function encodeSettings({ name, timeZone, layers, owners }: ScheduleSettings) {
   return {
     ...{ name, timeZone, owners: [...owners] },
-    layers: layers.map(({ people, start, turnHours, restrictions }) => ({
-      ...{ people: [...people], start, turnHours },
-      restrictions: restrictions.map(([startMinute, endMinute]) => ({ startMinute, endMinute })),
+    layers: layers.map((layer) => ({
+      people: [...layer.people],
+      start: layer.start,
+      turnHours: layer.turnHours,
+      restrictions: layer.restrictions.map(([startMinute, endMinute]) => ({ startMinute, endMinute })),
+      from: layer.from ?? '',
+      end: layer.end ?? '',
+      alongside: layer.alongside ?? false,
+      skipsUncovered: layer.skipsUncovered ?? false,
     })),
   };
 }
@@ -55,10 +62,16 @@ export function decodeSettings(settings: api.ScheduleSettings | undefined): Sche
   const { name = '', timeZone = '', layers = [], owners = [] } = settings ?? {};
   return {
     ...{ name, timeZone, owners },
-    layers: layers.map(({ people, start, turnHours, restrictions }) => ({
-      ...{ people, start, turnHours },
-      restrictions: restrictions.map(({ startMinute, endMinute }) => [startMinute, endMinute] as const),
-    })),
+    layers: layers.map(
+      ({ people, start, turnHours, restrictions, from, end, alongside, skipsUncovered }) => ({
+        ...{ people, start, turnHours },
+        restrictions: restrictions.map(({ startMinute, endMinute }) => [startMinute, endMinute] as const),
+        ...(from !== '' && { from }),
+        ...(end !== '' && { end }),
+        ...(alongside && { alongside }),
+        ...(skipsUncovered && { skipsUncovered }),
+      }),
+    ),
   };
 }
 
@@ -71,21 +84,28 @@ export function decodeShiftPart(part: api.ShiftPart | undefined): ShiftPart {
 }
 
 export function encodeShift(shift: Shift): MessageInitShape<typeof api.ShiftSchema> {
-  const { accountId, layer = 0, overrideId = 0 } = shift;
-  return { accountId, layer, overrideId, ...encodeShiftPart(shift) };
+  const { accountId, layer = 0, overrideId = 0, team = '' } = shift;
+  return { accountId, layer, overrideId, team, ...encodeShiftPart(shift) };
 }
 
 export function decodeShift(shift: api.Shift): Shift {
-  const { accountId, username, layer, overrideId } = shift;
-  return { accountId, username, ...timesOf(shift), ...(layer > 0 ? { layer } : { overrideId }) };
+  const { accountId, username, layer, overrideId, team } = shift;
+  const source = layer > 0 ? { layer } : { overrideId };
+  return { accountId, username, ...timesOf(shift), ...source, ...(team !== '' && { team }) };
+}
+
+/** Version 0.5.0 sends only the first. */
+export function decodeShifts(all: readonly api.Shift[], first: api.Shift | undefined): readonly Shift[] {
+  return (all.length === 0 && first ? [first] : all).map(decodeShift);
 }
 
 export function encodeOverride(override: Override): MessageInitShape<typeof api.ScheduleOverrideSchema> {
-  return { id: override.id, shift: encodeShiftPart(override) };
+  return { id: override.id, shift: encodeShiftPart(override), replaces: override.replaces ?? '' };
 }
 
 export function decodeOverride(override: api.ScheduleOverride | undefined): Override {
-  return { id: override?.id ?? 0, ...decodeShiftPart(override?.shift) };
+  const { id = 0, shift, replaces = '' } = override ?? {};
+  return { id, ...decodeShiftPart(shift), ...(replaces !== '' && { replaces }) };
 }
 
 function encodeGap(gap: Gap): MessageInitShape<typeof api.ScheduleGapSchema> {
@@ -105,6 +125,8 @@ function encodeWarning(warning: ScheduleWarning): MessageInitShape<typeof api.Sc
       return { problem: { case: 'unreachable', value: encodeShiftPart(warning) }, count: warning.count };
     case 'inactive':
       return { problem: { case: 'inactive', value: warning.username } };
+    case 'emptyTeam':
+      return { problem: { case: 'emptyTeam', value: warning.team } };
     case 'unknownZone':
       return { problem: { case: 'unknownZone', value: true } };
   }
@@ -115,16 +137,26 @@ function decodeWarning({ problem, count }: api.ScheduleWarning): ScheduleWarning
   if (problem.case === 'unreachable')
     return { type: 'unreachable', count, ...decodeShiftPart(problem.value) };
   if (problem.case === 'inactive') return { type: 'inactive', username: problem.value };
+  if (problem.case === 'emptyTeam') return { type: 'emptyTeam', team: problem.value };
   return problem.case === 'unknownZone' ? { type: 'unknownZone' } : [];
 }
 
 export function encodeSchedule(schedule: Schedule): MessageInitShape<typeof api.ScheduleSchema> {
-  const { version, current, next, own, warnings, mayEdit, mayOverride } = schedule;
+  const { version, current, next, own, warnings, mayEdit, mayOverride, planned, nextHandoff } = schedule;
   return {
     ...{ settings: encodeSettings(schedule), version, mayEdit, mayOverride },
     ...(current && { current: encodeShift(current) }),
     ...(next && { next: encodeShift(next) }),
     ...(own && { own: encodeShift(own) }),
+    ...(planned && {
+      planned: {
+        settings: encodeSettings(planned.settings),
+        effectiveTime: timestampFromMs(planned.effectiveTime),
+      },
+    }),
+    ...(nextHandoff !== undefined && { nextHandoffTime: timestampFromMs(nextHandoff) }),
+    currentShifts: schedule.currentShifts.map(encodeShift),
+    teams: [...schedule.teams],
     warnings: warnings.map(encodeWarning),
   };
 }
@@ -139,12 +171,25 @@ export function decodeSchedule(schedule: api.Schedule | undefined): Schedule {
     warnings = [],
     mayEdit = false,
     mayOverride = false,
+    currentShifts = [],
+    planned,
+    nextHandoffTime,
+    teams = [],
   } = schedule ?? {};
   return {
     ...{ ...decodeSettings(settings), version, mayEdit, mayOverride },
     ...(current && { current: decodeShift(current) }),
     ...(next && { next: decodeShift(next) }),
     ...(own && { own: decodeShift(own) }),
+    ...(planned && {
+      planned: {
+        settings: decodeSettings(planned.settings),
+        effectiveTime: optionalTime(planned.effectiveTime) ?? 0,
+      },
+    }),
+    ...(nextHandoffTime && { nextHandoff: timestampMs(nextHandoffTime) }),
+    currentShifts: decodeShifts(currentShifts, current),
+    teams,
     warnings: warnings.flatMap(decodeWarning),
   };
 }

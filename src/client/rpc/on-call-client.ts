@@ -1,5 +1,7 @@
 import { OnCallService } from '../../api/holdfast/v1/on_call_pb.js';
 import type {
+  EditTiming,
+  NewOverride,
   OnCall,
   OnCallSettings,
   Override,
@@ -14,6 +16,7 @@ import {
   decodeOverride,
   decodeSchedule,
   decodeShift,
+  decodeShifts,
   encodeSettings,
   encodeShiftPart,
 } from '../../wire/on-call.js';
@@ -60,10 +63,10 @@ export class OnCallClient extends ServiceClient {
     return decodeCalendar((await this.repeat(rpc.getSchedule, { name, ...period }, options)).calendar);
   }
 
-  /** What saving these settings would result in. */
+  /** What saving these settings would result in, in place of a planned change. */
   async preview(
     settings: ScheduleSettings,
-    period: Period = {},
+    period: Period & Pick<EditTiming, 'effectiveTime'> = {},
     options: RequestOptions = {},
   ): Promise<SchedulePreview> {
     const reply = await this.repeat(
@@ -71,7 +74,8 @@ export class OnCallClient extends ServiceClient {
       { settings: encodeSettings(settings), ...period },
       options,
     );
-    return { ...decodeCalendar(reply.calendar), affected: reply.affected };
+    const changes = reply.changes.map((change) => pick(change, 'username', 'time'));
+    return { ...decodeCalendar(reply.calendar), affected: reply.affected, changes };
   }
 
   /** Default of `time`: now. Bots can call this too. */
@@ -79,6 +83,7 @@ export class OnCallClient extends ServiceClient {
     const reply = await this.repeat(rpc.getOnCall, { name, time }, options);
     return {
       ...pick(reply, 'name', 'timeZone', 'time'),
+      shifts: decodeShifts(reply.shifts, reply.shift),
       ...(reply.shift && { shift: decodeShift(reply.shift) }),
       ...(reply.next && { next: decodeShift(reply.next) }),
     };
@@ -94,10 +99,21 @@ export class OnCallClient extends ServiceClient {
   async update(
     settings: ScheduleSettings,
     version: number,
-    options: RequestOptions = {},
+    { effectiveTime, replacesPlanned = false, ...options }: EditTiming & RequestOptions = {},
   ): Promise<ScheduleCalendar> {
-    const request = { settings: encodeSettings(settings), version };
+    const request = {
+      settings: encodeSettings(settings),
+      version,
+      effectiveTime,
+      replacesPlanned,
+      knowsLayerOptions: true,
+    };
     return decodeCalendar((await this.once(rpc.updateSchedule, request, options)).calendar);
+  }
+
+  /** Takes a schedule as `get` has returned it. Throws SCHEDULE_CHANGED if the change has taken effect meanwhile. */
+  async cancelPlanned(schedule: Schedule, options: RequestOptions = {}): Promise<ScheduleCalendar> {
+    return this.update(schedule, schedule.version, { ...options, replacesPlanned: true });
   }
 
   async delete(name: string, options: RequestOptions = {}): Promise<void> {
@@ -105,10 +121,9 @@ export class OnCallClient extends ServiceClient {
   }
 
   /** To give a shift to somebody else, pass it with their username. */
-  async override(name: string, shift: ShiftPart, options: RequestOptions = {}): Promise<Override> {
-    return decodeOverride(
-      (await this.once(rpc.addOverride, { name, shift: encodeShiftPart(shift) }, options)).override,
-    );
+  async override(name: string, shift: NewOverride, options: RequestOptions = {}): Promise<Override> {
+    const request = { name, shift: encodeShiftPart(shift), replaces: shift.replaces ?? '' };
+    return decodeOverride((await this.once(rpc.addOverride, request, options)).override);
   }
 
   async removeOverride(name: string, id: number, options: RequestOptions = {}): Promise<void> {

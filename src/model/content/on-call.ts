@@ -51,7 +51,10 @@ export function zonedText(time: number, timeZone: string): string {
 
 /** People who take turns. */
 export type Layer = {
-  /** Usernames in the order of their turns. '' is a vacant turn, which a deleted account leaves. */
+  /**
+   * Usernames in the order of their turns. A team's name puts all its members on call. '' is a vacant turn, which a
+   * deleted account leaves.
+   */
   readonly people: readonly string[];
   /** The first handoff, as a local time in the schedule's zone: `2027-01-04T09:00`. */
   readonly start: string;
@@ -59,7 +62,20 @@ export type Layer = {
   readonly turnHours: number;
   /** The layer applies only in these windows. None: always. */
   readonly restrictions: readonly WeeklyWindow[];
+  /** The layer applies only from this local time on, and never before `start`. Turns are still counted from `start`. */
+  readonly from?: string;
+  /** The layer applies only before this local time. */
+  readonly end?: string;
+  /** Its person is on call in addition to those of the lower layers, instead of replacing them. */
+  readonly alongside?: true;
+  /** A turn with no time inside the restrictions doesn't use up a person. */
+  readonly skipsUncovered?: true;
 };
+
+/** Whether a layer has an option that version 0.5.0 doesn't know. */
+export function hasLayerOptions({ from, end, alongside, skipsUncovered }: Layer): boolean {
+  return [from, end, alongside, skipsUncovered].some(Boolean);
+}
 
 export type ScheduleSettings = {
   /** In lower case. Schedules share their names with teams and accounts. */
@@ -72,15 +88,30 @@ export type ScheduleSettings = {
   readonly owners: readonly string[];
 };
 
+/** An edit that takes effect later. Its owners are the current ones, because owners always change at once. */
+export type PlannedChange = { readonly settings: ScheduleSettings; readonly effectiveTime: number };
+
+/** When an edit takes effect. */
+export type EditTiming = {
+  /** Default, and for a time in the past: at once. */
+  readonly effectiveTime?: number | undefined;
+  /** Discards the planned change. Without this, an edit that conflicts with it fails with SCHEDULE_CHANGE_PLANNED. */
+  readonly replacesPlanned?: boolean | undefined;
+};
+
 /** `id`: among overlapping overrides, the highest counts. */
 export type Override = {
   readonly id: number;
   readonly username: string;
   readonly start: number;
   readonly end: number;
+  /** A username. The override takes only that person's shifts. Default: it replaces everyone. */
+  readonly replaces?: string;
 };
 
-/** An unbroken part of one turn or override. It includes `start`, but not `end`. */
+export type NewOverride = Omit<Override, 'id'>;
+
+/** An unbroken part of one person's turn or override. It includes `start`, but not `end`. Shifts can overlap. */
 export type Shift = {
   readonly accountId: string;
   readonly username: string;
@@ -89,6 +120,8 @@ export type Shift = {
   /** From 1. Missing for an override. */
   readonly layer?: number;
   readonly overrideId?: number;
+  /** The team whose turn it is. */
+  readonly team?: string;
 };
 
 /** Names a shift, or a part of one, in a swap. */
@@ -96,29 +129,38 @@ export type ShiftPart = Pick<Shift, 'username' | 'start' | 'end'>;
 
 /**
  * Why nobody is on call. `restricted`: the time is outside all restrictions, which is taken to be deliberate.
- * `notStarted`: its layer starts later. `vacant`: its person is disabled, suspended or deleted.
+ * `notStarted`: its layer starts later. `ended`: its layer has ended. `vacant`: its person is disabled, suspended or
+ * deleted, or its team is empty or deleted.
  */
-export type GapReason = 'restricted' | 'notStarted' | 'vacant';
+export type GapReason = 'restricted' | 'notStarted' | 'ended' | 'vacant';
 
 export type Gap = { readonly start: number; readonly end: number; readonly reason: GapReason };
 
 /**
  * A problem in the next two weeks. `start` and `end` are those of the first gap or shift concerned, and `count` is their
  * number. `unreachable`: no notification can reach the person. `inactive`: a participant's account is disabled or
- * suspended. `unknownZone`: the server doesn't know the time zone, and uses UTC.
+ * suspended. `emptyTeam`: a team is deleted, or has nobody who can be on call. `unknownZone`: the server doesn't know the time zone, and uses UTC.
  */
 export type ScheduleWarning =
   | ({ readonly type: 'gap'; readonly count: number } & Gap)
   | ({ readonly type: 'unreachable'; readonly count: number } & ShiftPart)
   | { readonly type: 'inactive'; readonly username: string }
+  | { readonly type: 'emptyTeam'; readonly team: string }
   | { readonly type: 'unknownZone' };
 
 /** A schedule at one time. */
 export type Schedule = ScheduleSettings & {
-  /** Increases with each edit. An update must name the version that it's based on. */
+  /** Increases with each edit, and when a planned change takes effect. An update must name the version that it's based on. */
   readonly version: number;
-  /** Missing while nobody is on call. */
+  /** The shifts of everyone who is on call, the lowest layer first. */
+  readonly currentShifts: readonly Shift[];
+  /** The first of `currentShifts`. */
   readonly current?: Shift;
+  readonly planned?: PlannedChange;
+  /** When the next turn of any layer begins. Missing if none does. */
+  readonly nextHandoff?: number;
+  /** The names in the layers, including the planned ones, that belong to teams. */
+  readonly teams: readonly string[];
   /** The first shift that begins later, within 100 days. */
   readonly next?: Shift;
   /** The caller's current or next shift, within 100 days. */
@@ -141,13 +183,18 @@ export type ScheduleCalendar = {
 };
 
 /** `affected`: usernames of the people whose shifts saving would change. */
-export type SchedulePreview = ScheduleCalendar & { readonly affected: readonly string[] };
+export type SchedulePreview = ScheduleCalendar & {
+  readonly affected: readonly string[];
+  /** The same people, each with the first instant that differs, the earliest first. */
+  readonly changes: readonly { readonly username: string; readonly time: number }[];
+};
 
-/** `shift`: missing if nobody is on call. `next`: the first shift that begins later, within 100 days. */
+/** `shifts`: of everyone who is on call. `shift`: the first of them. `next`: the first shift that begins later, within 100 days. */
 export type OnCall = {
   readonly name: string;
   readonly timeZone: string;
   readonly time: number;
+  readonly shifts: readonly Shift[];
   readonly shift?: Shift;
   readonly next?: Shift;
 };

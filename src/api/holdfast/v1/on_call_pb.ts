@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file holdfast/v1/on_call.proto.
  */
 export const file_holdfast_v1_on_call: GenFile = /*@__PURE__*/
-  fileDesc("Chlob2xkZmFzdC92MS9vbl9jYWxsLnByb3RvEgtob2xkZmFzdC52MSI4CgxXZWVrbHlXaW5kb3cSFAoMc3RhcnRfbWludXRlGAEgASgNEhIKCmVuZF9taW51dGUYAiABKA0icwoNU2NoZWR1bGVMYXllchIOCgZwZW9wbGUYASADKAkSDQoFc3RhcnQYAiABKAkSEgoKdHVybl9ob3VycxgDIAEoDRIvCgxyZXN0cmljdGlvbnMYBCADKAsyGS5ob2xkZmFzdC52MS5XZWVrbHlXaW5kb3cibwoQU2NoZWR1bGVTZXR0aW5ncxIMCgRuYW1lGAEgASgJEhEKCXRpbWVfem9uZRgCIAEoCRIqCgZsYXllcnMYAyADKAsyGi5ob2xkZmFzdC52MS5TY2hlZHVsZUxheWVyEg4KBm93bmVycxgEIAMoCSKMAgoIU2NoZWR1bGUSLwoIc2V0dGluZ3MYASABKAsyHS5ob2xkZmFzdC52MS5TY2hlZHVsZVNldHRpbmdzEg8KB3ZlcnNpb24YAiABKA0SIwoHY3VycmVudBgDIAEoCzISLmhvbGRmYXN0LnYxLlNoaWZ0EiAKBG5leHQYBCABKAsyEi5ob2xkZmFzdC52MS5TaGlmdBIfCgNvd24YBSABKAsyEi5ob2xkZmFzdC52MS5TaGlmdBIuCgh3YXJuaW5ncxgGIAMoCzIcLmhvbGRmYXN0LnYxLlNjaGVkdWxlV2FybmluZxIQCghtYXlfZWRpdBgHIAEoCBIUCgxtYXlfb3ZlcnJpZGUYCCABKAgirwEKBVNoaWZ0EhIKCmFjY291bnRfaWQYASABKAkSEAoIdXNlcm5hbWUYAiABKAkSLgoKc3RhcnRfdGltZRgDIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXASLAoIZW5kX3RpbWUYBCABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEg0KBWxheWVyGAUgASgNEhMKC292ZXJyaWRlX2lkGAYgASgNInsKCVNoaWZ0UGFydBIQCgh1c2VybmFtZRgBIAEoCRIuCgpzdGFydF90aW1lGAIgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBIsCghlbmRfdGltZRgDIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXAiRQoQU2NoZWR1bGVPdmVycmlkZRIKCgJpZBgBIAEoDRIlCgVzaGlmdBgCIAEoCzIWLmhvbGRmYXN0LnYxLlNoaWZ0UGFydCKTAQoLU2NoZWR1bGVHYXASLgoKc3RhcnRfdGltZRgBIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXASLAoIZW5kX3RpbWUYAiABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEiYKBnJlYXNvbhgDIAEoDjIWLmhvbGRmYXN0LnYxLkdhcFJlYXNvbiKvAQoPU2NoZWR1bGVXYXJuaW5nEicKA2dhcBgBIAEoCzIYLmhvbGRmYXN0LnYxLlNjaGVkdWxlR2FwSAASLQoLdW5yZWFjaGFibGUYAiABKAsyFi5ob2xkZmFzdC52MS5TaGlmdFBhcnRIABISCghpbmFjdGl2ZRgDIAEoCUgAEhYKDHVua25vd25fem9uZRgEIAEoCEgAEg0KBWNvdW50GAUgASgNQgkKB3Byb2JsZW0i4gEKEFNjaGVkdWxlQ2FsZW5kYXISJwoIc2NoZWR1bGUYASABKAsyFS5ob2xkZmFzdC52MS5TY2hlZHVsZRIiCgZzaGlmdHMYAiADKAsyEi5ob2xkZmFzdC52MS5TaGlmdBImCgRnYXBzGAMgAygLMhguaG9sZGZhc3QudjEuU2NoZWR1bGVHYXASMAoJb3ZlcnJpZGVzGAQgAygLMh0uaG9sZGZhc3QudjEuU2NoZWR1bGVPdmVycmlkZRInCgNub3cYBSABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wInQKFExpc3RTY2hlZHVsZXNSZXF1ZXN0Ei4KCnN0YXJ0X3RpbWUYASABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEiwKCGVuZF90aW1lGAIgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcCKcAQoVTGlzdFNjaGVkdWxlc1Jlc3BvbnNlEigKCXNjaGVkdWxlcxgBIAMoCzIVLmhvbGRmYXN0LnYxLlNjaGVkdWxlEicKA25vdxgCIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXASMAoJY2FsZW5kYXJzGAMgAygLMh0uaG9sZGZhc3QudjEuU2NoZWR1bGVDYWxlbmRhciKAAQoSR2V0U2NoZWR1bGVSZXF1ZXN0EgwKBG5hbWUYASABKAkSLgoKc3RhcnRfdGltZRgCIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXASLAoIZW5kX3RpbWUYAyABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wIkYKE0dldFNjaGVkdWxlUmVzcG9uc2USLwoIY2FsZW5kYXIYASABKAsyHS5ob2xkZmFzdC52MS5TY2hlZHVsZUNhbGVuZGFyIqcBChZQcmV2aWV3U2NoZWR1bGVSZXF1ZXN0Ei8KCHNldHRpbmdzGAEgASgLMh0uaG9sZGZhc3QudjEuU2NoZWR1bGVTZXR0aW5ncxIuCgpzdGFydF90aW1lGAIgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBIsCghlbmRfdGltZRgDIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXAiXAoXUHJldmlld1NjaGVkdWxlUmVzcG9uc2USLwoIY2FsZW5kYXIYASABKAsyHS5ob2xkZmFzdC52MS5TY2hlZHVsZUNhbGVuZGFyEhAKCGFmZmVjdGVkGAIgAygJIkoKEEdldE9uQ2FsbFJlcXVlc3QSDAoEbmFtZRgBIAEoCRIoCgR0aW1lGAIgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcCKjAQoRR2V0T25DYWxsUmVzcG9uc2USDAoEbmFtZRgBIAEoCRIRCgl0aW1lX3pvbmUYAiABKAkSKAoEdGltZRgDIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXASIQoFc2hpZnQYBCABKAsyEi5ob2xkZmFzdC52MS5TaGlmdBIgCgRuZXh0GAUgASgLMhIuaG9sZGZhc3QudjEuU2hpZnQiSAoVQ3JlYXRlU2NoZWR1bGVSZXF1ZXN0Ei8KCHNldHRpbmdzGAEgASgLMh0uaG9sZGZhc3QudjEuU2NoZWR1bGVTZXR0aW5ncyJJChZDcmVhdGVTY2hlZHVsZVJlc3BvbnNlEi8KCGNhbGVuZGFyGAEgASgLMh0uaG9sZGZhc3QudjEuU2NoZWR1bGVDYWxlbmRhciJZChVVcGRhdGVTY2hlZHVsZVJlcXVlc3QSLwoIc2V0dGluZ3MYASABKAsyHS5ob2xkZmFzdC52MS5TY2hlZHVsZVNldHRpbmdzEg8KB3ZlcnNpb24YAiABKA0iSQoWVXBkYXRlU2NoZWR1bGVSZXNwb25zZRIvCghjYWxlbmRhchgBIAEoCzIdLmhvbGRmYXN0LnYxLlNjaGVkdWxlQ2FsZW5kYXIiJQoVRGVsZXRlU2NoZWR1bGVSZXF1ZXN0EgwKBG5hbWUYASABKAkiGAoWRGVsZXRlU2NoZWR1bGVSZXNwb25zZSJJChJBZGRPdmVycmlkZVJlcXVlc3QSDAoEbmFtZRgBIAEoCRIlCgVzaGlmdBgCIAEoCzIWLmhvbGRmYXN0LnYxLlNoaWZ0UGFydCJGChNBZGRPdmVycmlkZVJlc3BvbnNlEi8KCG92ZXJyaWRlGAEgASgLMh0uaG9sZGZhc3QudjEuU2NoZWR1bGVPdmVycmlkZSIxChVSZW1vdmVPdmVycmlkZVJlcXVlc3QSDAoEbmFtZRgBIAEoCRIKCgJpZBgCIAEoDSIYChZSZW1vdmVPdmVycmlkZVJlc3BvbnNlInAKEVN3YXBTaGlmdHNSZXF1ZXN0EgwKBG5hbWUYASABKAkSJQoFZmlyc3QYAiABKAsyFi5ob2xkZmFzdC52MS5TaGlmdFBhcnQSJgoGc2Vjb25kGAMgASgLMhYuaG9sZGZhc3QudjEuU2hpZnRQYXJ0IkYKElN3YXBTaGlmdHNSZXNwb25zZRIwCglvdmVycmlkZXMYASADKAsyHS5ob2xkZmFzdC52MS5TY2hlZHVsZU92ZXJyaWRlIlEKDENhbGVuZGFyRmVlZBIQCghzY2hlZHVsZRgBIAEoCRIvCgtjcmVhdGVfdGltZRgCIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXAiGgoYR2V0T25DYWxsU2V0dGluZ3NSZXF1ZXN0IlsKGUdldE9uQ2FsbFNldHRpbmdzUmVzcG9uc2USFAoMbGVhZF9taW51dGVzGAEgASgNEigKBWZlZWRzGAIgAygLMhkuaG9sZGZhc3QudjEuQ2FsZW5kYXJGZWVkIi8KF1NldFNoaWZ0UmVtaW5kZXJSZXF1ZXN0EhQKDGxlYWRfbWludXRlcxgBIAEoDSIaChhTZXRTaGlmdFJlbWluZGVyUmVzcG9uc2UiLQoZQ3JlYXRlQ2FsZW5kYXJGZWVkUmVxdWVzdBIQCghzY2hlZHVsZRgBIAEoCSI4ChpDcmVhdGVDYWxlbmRhckZlZWRSZXNwb25zZRIMCgRwYXRoGAEgASgJEgwKBHVybHMYAiADKAkiLQoZUmV2b2tlQ2FsZW5kYXJGZWVkUmVxdWVzdBIQCghzY2hlZHVsZRgBIAEoCSItChpSZXZva2VDYWxlbmRhckZlZWRSZXNwb25zZRIPCgdyZXZva2VkGAEgASgIKnUKCUdhcFJlYXNvbhIaChZHQVBfUkVBU09OX1VOU1BFQ0lGSUVEEAASGQoVR0FQX1JFQVNPTl9SRVNUUklDVEVEEAESGgoWR0FQX1JFQVNPTl9OT1RfU1RBUlRFRBACEhUKEUdBUF9SRUFTT05fVkFDQU5UEAMygwoKDU9uQ2FsbFNlcnZpY2USVgoNTGlzdFNjaGVkdWxlcxIhLmhvbGRmYXN0LnYxLkxpc3RTY2hlZHVsZXNSZXF1ZXN0GiIuaG9sZGZhc3QudjEuTGlzdFNjaGVkdWxlc1Jlc3BvbnNlElAKC0dldFNjaGVkdWxlEh8uaG9sZGZhc3QudjEuR2V0U2NoZWR1bGVSZXF1ZXN0GiAuaG9sZGZhc3QudjEuR2V0U2NoZWR1bGVSZXNwb25zZRJcCg9QcmV2aWV3U2NoZWR1bGUSIy5ob2xkZmFzdC52MS5QcmV2aWV3U2NoZWR1bGVSZXF1ZXN0GiQuaG9sZGZhc3QudjEuUHJldmlld1NjaGVkdWxlUmVzcG9uc2USSgoJR2V0T25DYWxsEh0uaG9sZGZhc3QudjEuR2V0T25DYWxsUmVxdWVzdBoeLmhvbGRmYXN0LnYxLkdldE9uQ2FsbFJlc3BvbnNlElkKDkNyZWF0ZVNjaGVkdWxlEiIuaG9sZGZhc3QudjEuQ3JlYXRlU2NoZWR1bGVSZXF1ZXN0GiMuaG9sZGZhc3QudjEuQ3JlYXRlU2NoZWR1bGVSZXNwb25zZRJZCg5VcGRhdGVTY2hlZHVsZRIiLmhvbGRmYXN0LnYxLlVwZGF0ZVNjaGVkdWxlUmVxdWVzdBojLmhvbGRmYXN0LnYxLlVwZGF0ZVNjaGVkdWxlUmVzcG9uc2USWQoORGVsZXRlU2NoZWR1bGUSIi5ob2xkZmFzdC52MS5EZWxldGVTY2hlZHVsZVJlcXVlc3QaIy5ob2xkZmFzdC52MS5EZWxldGVTY2hlZHVsZVJlc3BvbnNlElAKC0FkZE92ZXJyaWRlEh8uaG9sZGZhc3QudjEuQWRkT3ZlcnJpZGVSZXF1ZXN0GiAuaG9sZGZhc3QudjEuQWRkT3ZlcnJpZGVSZXNwb25zZRJZCg5SZW1vdmVPdmVycmlkZRIiLmhvbGRmYXN0LnYxLlJlbW92ZU92ZXJyaWRlUmVxdWVzdBojLmhvbGRmYXN0LnYxLlJlbW92ZU92ZXJyaWRlUmVzcG9uc2USTQoKU3dhcFNoaWZ0cxIeLmhvbGRmYXN0LnYxLlN3YXBTaGlmdHNSZXF1ZXN0Gh8uaG9sZGZhc3QudjEuU3dhcFNoaWZ0c1Jlc3BvbnNlEmIKEUdldE9uQ2FsbFNldHRpbmdzEiUuaG9sZGZhc3QudjEuR2V0T25DYWxsU2V0dGluZ3NSZXF1ZXN0GiYuaG9sZGZhc3QudjEuR2V0T25DYWxsU2V0dGluZ3NSZXNwb25zZRJfChBTZXRTaGlmdFJlbWluZGVyEiQuaG9sZGZhc3QudjEuU2V0U2hpZnRSZW1pbmRlclJlcXVlc3QaJS5ob2xkZmFzdC52MS5TZXRTaGlmdFJlbWluZGVyUmVzcG9uc2USZQoSQ3JlYXRlQ2FsZW5kYXJGZWVkEiYuaG9sZGZhc3QudjEuQ3JlYXRlQ2FsZW5kYXJGZWVkUmVxdWVzdBonLmhvbGRmYXN0LnYxLkNyZWF0ZUNhbGVuZGFyRmVlZFJlc3BvbnNlEmUKElJldm9rZUNhbGVuZGFyRmVlZBImLmhvbGRmYXN0LnYxLlJldm9rZUNhbGVuZGFyRmVlZFJlcXVlc3QaJy5ob2xkZmFzdC52MS5SZXZva2VDYWxlbmRhckZlZWRSZXNwb25zZWIGcHJvdG8z", [file_google_protobuf_timestamp]);
+  fileDesc("Chlob2xkZmFzdC92MS9vbl9jYWxsLnByb3RvEgtob2xkZmFzdC52MSI4CgxXZWVrbHlXaW5kb3cSFAoMc3RhcnRfbWludXRlGAEgASgNEhIKCmVuZF9taW51dGUYAiABKA0iugEKDVNjaGVkdWxlTGF5ZXISDgoGcGVvcGxlGAEgAygJEg0KBXN0YXJ0GAIgASgJEhIKCnR1cm5faG91cnMYAyABKA0SLwoMcmVzdHJpY3Rpb25zGAQgAygLMhkuaG9sZGZhc3QudjEuV2Vla2x5V2luZG93EgwKBGZyb20YBSABKAkSCwoDZW5kGAYgASgJEhEKCWFsb25nc2lkZRgHIAEoCBIXCg9za2lwc191bmNvdmVyZWQYCCABKAgibwoQU2NoZWR1bGVTZXR0aW5ncxIMCgRuYW1lGAEgASgJEhEKCXRpbWVfem9uZRgCIAEoCRIqCgZsYXllcnMYAyADKAsyGi5ob2xkZmFzdC52MS5TY2hlZHVsZUxheWVyEg4KBm93bmVycxgEIAMoCSJ8ChVQbGFubmVkU2NoZWR1bGVDaGFuZ2USLwoIc2V0dGluZ3MYASABKAsyHS5ob2xkZmFzdC52MS5TY2hlZHVsZVNldHRpbmdzEjIKDmVmZmVjdGl2ZV90aW1lGAIgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcCKzAwoIU2NoZWR1bGUSLwoIc2V0dGluZ3MYASABKAsyHS5ob2xkZmFzdC52MS5TY2hlZHVsZVNldHRpbmdzEg8KB3ZlcnNpb24YAiABKA0SIwoHY3VycmVudBgDIAEoCzISLmhvbGRmYXN0LnYxLlNoaWZ0EiAKBG5leHQYBCABKAsyEi5ob2xkZmFzdC52MS5TaGlmdBIfCgNvd24YBSABKAsyEi5ob2xkZmFzdC52MS5TaGlmdBIuCgh3YXJuaW5ncxgGIAMoCzIcLmhvbGRmYXN0LnYxLlNjaGVkdWxlV2FybmluZxIQCghtYXlfZWRpdBgHIAEoCBIUCgxtYXlfb3ZlcnJpZGUYCCABKAgSKgoOY3VycmVudF9zaGlmdHMYCSADKAsyEi5ob2xkZmFzdC52MS5TaGlmdBIzCgdwbGFubmVkGAogASgLMiIuaG9sZGZhc3QudjEuUGxhbm5lZFNjaGVkdWxlQ2hhbmdlEjUKEW5leHRfaGFuZG9mZl90aW1lGAsgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBINCgV0ZWFtcxgMIAMoCSK9AQoFU2hpZnQSEgoKYWNjb3VudF9pZBgBIAEoCRIQCgh1c2VybmFtZRgCIAEoCRIuCgpzdGFydF90aW1lGAMgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBIsCghlbmRfdGltZRgEIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXASDQoFbGF5ZXIYBSABKA0SEwoLb3ZlcnJpZGVfaWQYBiABKA0SDAoEdGVhbRgHIAEoCSJ7CglTaGlmdFBhcnQSEAoIdXNlcm5hbWUYASABKAkSLgoKc3RhcnRfdGltZRgCIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXASLAoIZW5kX3RpbWUYAyABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wIlcKEFNjaGVkdWxlT3ZlcnJpZGUSCgoCaWQYASABKA0SJQoFc2hpZnQYAiABKAsyFi5ob2xkZmFzdC52MS5TaGlmdFBhcnQSEAoIcmVwbGFjZXMYAyABKAkikwEKC1NjaGVkdWxlR2FwEi4KCnN0YXJ0X3RpbWUYASABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEiwKCGVuZF90aW1lGAIgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBImCgZyZWFzb24YAyABKA4yFi5ob2xkZmFzdC52MS5HYXBSZWFzb24ixQEKD1NjaGVkdWxlV2FybmluZxInCgNnYXAYASABKAsyGC5ob2xkZmFzdC52MS5TY2hlZHVsZUdhcEgAEi0KC3VucmVhY2hhYmxlGAIgASgLMhYuaG9sZGZhc3QudjEuU2hpZnRQYXJ0SAASEgoIaW5hY3RpdmUYAyABKAlIABIWCgx1bmtub3duX3pvbmUYBCABKAhIABIUCgplbXB0eV90ZWFtGAYgASgJSAASDQoFY291bnQYBSABKA1CCQoHcHJvYmxlbSLiAQoQU2NoZWR1bGVDYWxlbmRhchInCghzY2hlZHVsZRgBIAEoCzIVLmhvbGRmYXN0LnYxLlNjaGVkdWxlEiIKBnNoaWZ0cxgCIAMoCzISLmhvbGRmYXN0LnYxLlNoaWZ0EiYKBGdhcHMYAyADKAsyGC5ob2xkZmFzdC52MS5TY2hlZHVsZUdhcBIwCglvdmVycmlkZXMYBCADKAsyHS5ob2xkZmFzdC52MS5TY2hlZHVsZU92ZXJyaWRlEicKA25vdxgFIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXAidAoUTGlzdFNjaGVkdWxlc1JlcXVlc3QSLgoKc3RhcnRfdGltZRgBIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXASLAoIZW5kX3RpbWUYAiABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wIpwBChVMaXN0U2NoZWR1bGVzUmVzcG9uc2USKAoJc2NoZWR1bGVzGAEgAygLMhUuaG9sZGZhc3QudjEuU2NoZWR1bGUSJwoDbm93GAIgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBIwCgljYWxlbmRhcnMYAyADKAsyHS5ob2xkZmFzdC52MS5TY2hlZHVsZUNhbGVuZGFyIoABChJHZXRTY2hlZHVsZVJlcXVlc3QSDAoEbmFtZRgBIAEoCRIuCgpzdGFydF90aW1lGAIgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBIsCghlbmRfdGltZRgDIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXAiRgoTR2V0U2NoZWR1bGVSZXNwb25zZRIvCghjYWxlbmRhchgBIAEoCzIdLmhvbGRmYXN0LnYxLlNjaGVkdWxlQ2FsZW5kYXIi2wEKFlByZXZpZXdTY2hlZHVsZVJlcXVlc3QSLwoIc2V0dGluZ3MYASABKAsyHS5ob2xkZmFzdC52MS5TY2hlZHVsZVNldHRpbmdzEi4KCnN0YXJ0X3RpbWUYAiABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEiwKCGVuZF90aW1lGAMgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBIyCg5lZmZlY3RpdmVfdGltZRgEIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXAiSQoLU2hpZnRDaGFuZ2USEAoIdXNlcm5hbWUYASABKAkSKAoEdGltZRgCIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXAihwEKF1ByZXZpZXdTY2hlZHVsZVJlc3BvbnNlEi8KCGNhbGVuZGFyGAEgASgLMh0uaG9sZGZhc3QudjEuU2NoZWR1bGVDYWxlbmRhchIQCghhZmZlY3RlZBgCIAMoCRIpCgdjaGFuZ2VzGAMgAygLMhguaG9sZGZhc3QudjEuU2hpZnRDaGFuZ2UiSgoQR2V0T25DYWxsUmVxdWVzdBIMCgRuYW1lGAEgASgJEigKBHRpbWUYAiABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wIscBChFHZXRPbkNhbGxSZXNwb25zZRIMCgRuYW1lGAEgASgJEhEKCXRpbWVfem9uZRgCIAEoCRIoCgR0aW1lGAMgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBIhCgVzaGlmdBgEIAEoCzISLmhvbGRmYXN0LnYxLlNoaWZ0EiAKBG5leHQYBSABKAsyEi5ob2xkZmFzdC52MS5TaGlmdBIiCgZzaGlmdHMYBiADKAsyEi5ob2xkZmFzdC52MS5TaGlmdCJIChVDcmVhdGVTY2hlZHVsZVJlcXVlc3QSLwoIc2V0dGluZ3MYASABKAsyHS5ob2xkZmFzdC52MS5TY2hlZHVsZVNldHRpbmdzIkkKFkNyZWF0ZVNjaGVkdWxlUmVzcG9uc2USLwoIY2FsZW5kYXIYASABKAsyHS5ob2xkZmFzdC52MS5TY2hlZHVsZUNhbGVuZGFyIsQBChVVcGRhdGVTY2hlZHVsZVJlcXVlc3QSLwoIc2V0dGluZ3MYASABKAsyHS5ob2xkZmFzdC52MS5TY2hlZHVsZVNldHRpbmdzEg8KB3ZlcnNpb24YAiABKA0SMgoOZWZmZWN0aXZlX3RpbWUYAyABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEhgKEHJlcGxhY2VzX3BsYW5uZWQYBCABKAgSGwoTa25vd3NfbGF5ZXJfb3B0aW9ucxgFIAEoCCJJChZVcGRhdGVTY2hlZHVsZVJlc3BvbnNlEi8KCGNhbGVuZGFyGAEgASgLMh0uaG9sZGZhc3QudjEuU2NoZWR1bGVDYWxlbmRhciIlChVEZWxldGVTY2hlZHVsZVJlcXVlc3QSDAoEbmFtZRgBIAEoCSIYChZEZWxldGVTY2hlZHVsZVJlc3BvbnNlIlsKEkFkZE92ZXJyaWRlUmVxdWVzdBIMCgRuYW1lGAEgASgJEiUKBXNoaWZ0GAIgASgLMhYuaG9sZGZhc3QudjEuU2hpZnRQYXJ0EhAKCHJlcGxhY2VzGAMgASgJIkYKE0FkZE92ZXJyaWRlUmVzcG9uc2USLwoIb3ZlcnJpZGUYASABKAsyHS5ob2xkZmFzdC52MS5TY2hlZHVsZU92ZXJyaWRlIjEKFVJlbW92ZU92ZXJyaWRlUmVxdWVzdBIMCgRuYW1lGAEgASgJEgoKAmlkGAIgASgNIhgKFlJlbW92ZU92ZXJyaWRlUmVzcG9uc2UicAoRU3dhcFNoaWZ0c1JlcXVlc3QSDAoEbmFtZRgBIAEoCRIlCgVmaXJzdBgCIAEoCzIWLmhvbGRmYXN0LnYxLlNoaWZ0UGFydBImCgZzZWNvbmQYAyABKAsyFi5ob2xkZmFzdC52MS5TaGlmdFBhcnQiRgoSU3dhcFNoaWZ0c1Jlc3BvbnNlEjAKCW92ZXJyaWRlcxgBIAMoCzIdLmhvbGRmYXN0LnYxLlNjaGVkdWxlT3ZlcnJpZGUiUQoMQ2FsZW5kYXJGZWVkEhAKCHNjaGVkdWxlGAEgASgJEi8KC2NyZWF0ZV90aW1lGAIgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcCIaChhHZXRPbkNhbGxTZXR0aW5nc1JlcXVlc3QiWwoZR2V0T25DYWxsU2V0dGluZ3NSZXNwb25zZRIUCgxsZWFkX21pbnV0ZXMYASABKA0SKAoFZmVlZHMYAiADKAsyGS5ob2xkZmFzdC52MS5DYWxlbmRhckZlZWQiLwoXU2V0U2hpZnRSZW1pbmRlclJlcXVlc3QSFAoMbGVhZF9taW51dGVzGAEgASgNIhoKGFNldFNoaWZ0UmVtaW5kZXJSZXNwb25zZSItChlDcmVhdGVDYWxlbmRhckZlZWRSZXF1ZXN0EhAKCHNjaGVkdWxlGAEgASgJIjgKGkNyZWF0ZUNhbGVuZGFyRmVlZFJlc3BvbnNlEgwKBHBhdGgYASABKAkSDAoEdXJscxgCIAMoCSItChlSZXZva2VDYWxlbmRhckZlZWRSZXF1ZXN0EhAKCHNjaGVkdWxlGAEgASgJIi0KGlJldm9rZUNhbGVuZGFyRmVlZFJlc3BvbnNlEg8KB3Jldm9rZWQYASABKAgqiwEKCUdhcFJlYXNvbhIaChZHQVBfUkVBU09OX1VOU1BFQ0lGSUVEEAASGQoVR0FQX1JFQVNPTl9SRVNUUklDVEVEEAESGgoWR0FQX1JFQVNPTl9OT1RfU1RBUlRFRBACEhUKEUdBUF9SRUFTT05fVkFDQU5UEAMSFAoQR0FQX1JFQVNPTl9FTkRFRBAEMoMKCg1PbkNhbGxTZXJ2aWNlElYKDUxpc3RTY2hlZHVsZXMSIS5ob2xkZmFzdC52MS5MaXN0U2NoZWR1bGVzUmVxdWVzdBoiLmhvbGRmYXN0LnYxLkxpc3RTY2hlZHVsZXNSZXNwb25zZRJQCgtHZXRTY2hlZHVsZRIfLmhvbGRmYXN0LnYxLkdldFNjaGVkdWxlUmVxdWVzdBogLmhvbGRmYXN0LnYxLkdldFNjaGVkdWxlUmVzcG9uc2USXAoPUHJldmlld1NjaGVkdWxlEiMuaG9sZGZhc3QudjEuUHJldmlld1NjaGVkdWxlUmVxdWVzdBokLmhvbGRmYXN0LnYxLlByZXZpZXdTY2hlZHVsZVJlc3BvbnNlEkoKCUdldE9uQ2FsbBIdLmhvbGRmYXN0LnYxLkdldE9uQ2FsbFJlcXVlc3QaHi5ob2xkZmFzdC52MS5HZXRPbkNhbGxSZXNwb25zZRJZCg5DcmVhdGVTY2hlZHVsZRIiLmhvbGRmYXN0LnYxLkNyZWF0ZVNjaGVkdWxlUmVxdWVzdBojLmhvbGRmYXN0LnYxLkNyZWF0ZVNjaGVkdWxlUmVzcG9uc2USWQoOVXBkYXRlU2NoZWR1bGUSIi5ob2xkZmFzdC52MS5VcGRhdGVTY2hlZHVsZVJlcXVlc3QaIy5ob2xkZmFzdC52MS5VcGRhdGVTY2hlZHVsZVJlc3BvbnNlElkKDkRlbGV0ZVNjaGVkdWxlEiIuaG9sZGZhc3QudjEuRGVsZXRlU2NoZWR1bGVSZXF1ZXN0GiMuaG9sZGZhc3QudjEuRGVsZXRlU2NoZWR1bGVSZXNwb25zZRJQCgtBZGRPdmVycmlkZRIfLmhvbGRmYXN0LnYxLkFkZE92ZXJyaWRlUmVxdWVzdBogLmhvbGRmYXN0LnYxLkFkZE92ZXJyaWRlUmVzcG9uc2USWQoOUmVtb3ZlT3ZlcnJpZGUSIi5ob2xkZmFzdC52MS5SZW1vdmVPdmVycmlkZVJlcXVlc3QaIy5ob2xkZmFzdC52MS5SZW1vdmVPdmVycmlkZVJlc3BvbnNlEk0KClN3YXBTaGlmdHMSHi5ob2xkZmFzdC52MS5Td2FwU2hpZnRzUmVxdWVzdBofLmhvbGRmYXN0LnYxLlN3YXBTaGlmdHNSZXNwb25zZRJiChFHZXRPbkNhbGxTZXR0aW5ncxIlLmhvbGRmYXN0LnYxLkdldE9uQ2FsbFNldHRpbmdzUmVxdWVzdBomLmhvbGRmYXN0LnYxLkdldE9uQ2FsbFNldHRpbmdzUmVzcG9uc2USXwoQU2V0U2hpZnRSZW1pbmRlchIkLmhvbGRmYXN0LnYxLlNldFNoaWZ0UmVtaW5kZXJSZXF1ZXN0GiUuaG9sZGZhc3QudjEuU2V0U2hpZnRSZW1pbmRlclJlc3BvbnNlEmUKEkNyZWF0ZUNhbGVuZGFyRmVlZBImLmhvbGRmYXN0LnYxLkNyZWF0ZUNhbGVuZGFyRmVlZFJlcXVlc3QaJy5ob2xkZmFzdC52MS5DcmVhdGVDYWxlbmRhckZlZWRSZXNwb25zZRJlChJSZXZva2VDYWxlbmRhckZlZWQSJi5ob2xkZmFzdC52MS5SZXZva2VDYWxlbmRhckZlZWRSZXF1ZXN0GicuaG9sZGZhc3QudjEuUmV2b2tlQ2FsZW5kYXJGZWVkUmVzcG9uc2ViBnByb3RvMw", [file_google_protobuf_timestamp]);
 
 /**
  * Minutes since Monday 00:00 in the schedule's time zone, from 0 to 10079. A window can wrap around the end of the week.
@@ -45,7 +45,8 @@ export const WeeklyWindowSchema: GenMessage<WeeklyWindow> = /*@__PURE__*/
  */
 export type ScheduleLayer = Message<"holdfast.v1.ScheduleLayer"> & {
   /**
-   * Usernames in the order of their turns. An empty name is a vacant turn, which a deleted account leaves.
+   * Usernames in the order of their turns. A team's name puts all its members on call. An empty name is a vacant turn,
+   * which a deleted account leaves.
    *
    * @generated from field: repeated string people = 1;
    */
@@ -71,6 +72,34 @@ export type ScheduleLayer = Message<"holdfast.v1.ScheduleLayer"> & {
    * @generated from field: repeated holdfast.v1.WeeklyWindow restrictions = 4;
    */
   restrictions: WeeklyWindow[];
+
+  /**
+   * If set, the layer applies only from this local time on. Turns are still counted from `start`.
+   *
+   * @generated from field: string from = 5;
+   */
+  from: string;
+
+  /**
+   * If set, the layer applies only before this local time.
+   *
+   * @generated from field: string end = 6;
+   */
+  end: string;
+
+  /**
+   * Its person is on call in addition to those of the lower layers, instead of replacing them.
+   *
+   * @generated from field: bool alongside = 7;
+   */
+  alongside: boolean;
+
+  /**
+   * A turn with no time inside the restrictions doesn't use up a person.
+   *
+   * @generated from field: bool skips_uncovered = 8;
+   */
+  skipsUncovered: boolean;
 };
 
 /**
@@ -119,23 +148,51 @@ export const ScheduleSettingsSchema: GenMessage<ScheduleSettings> = /*@__PURE__*
   messageDesc(file_holdfast_v1_on_call, 2);
 
 /**
- * @generated from message holdfast.v1.Schedule
+ * An edit that takes effect later.
+ *
+ * @generated from message holdfast.v1.PlannedScheduleChange
  */
-export type Schedule = Message<"holdfast.v1.Schedule"> & {
+export type PlannedScheduleChange = Message<"holdfast.v1.PlannedScheduleChange"> & {
   /**
+   * The owners are the current ones.
+   *
    * @generated from field: holdfast.v1.ScheduleSettings settings = 1;
    */
   settings?: ScheduleSettings | undefined;
 
   /**
-   * Increases with each edit, but not with overrides.
+   * @generated from field: google.protobuf.Timestamp effective_time = 2;
+   */
+  effectiveTime?: Timestamp | undefined;
+};
+
+/**
+ * Describes the message holdfast.v1.PlannedScheduleChange.
+ * Use `create(PlannedScheduleChangeSchema)` to create a new message.
+ */
+export const PlannedScheduleChangeSchema: GenMessage<PlannedScheduleChange> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_on_call, 3);
+
+/**
+ * @generated from message holdfast.v1.Schedule
+ */
+export type Schedule = Message<"holdfast.v1.Schedule"> & {
+  /**
+   * The settings that hold now.
+   *
+   * @generated from field: holdfast.v1.ScheduleSettings settings = 1;
+   */
+  settings?: ScheduleSettings | undefined;
+
+  /**
+   * Increases with each edit, and when a planned change takes effect, but not with overrides.
    *
    * @generated from field: uint32 version = 2;
    */
   version: number;
 
   /**
-   * Unset while nobody is on call.
+   * The first of `current_shifts`. Unset while nobody is on call.
    *
    * @generated from field: holdfast.v1.Shift current = 3;
    */
@@ -175,6 +232,34 @@ export type Schedule = Message<"holdfast.v1.Schedule"> & {
    * @generated from field: bool may_override = 8;
    */
   mayOverride: boolean;
+
+  /**
+   * The shifts of everyone who is on call, the lowest layer first.
+   *
+   * @generated from field: repeated holdfast.v1.Shift current_shifts = 9;
+   */
+  currentShifts: Shift[];
+
+  /**
+   * Unset if no change is planned.
+   *
+   * @generated from field: holdfast.v1.PlannedScheduleChange planned = 10;
+   */
+  planned?: PlannedScheduleChange | undefined;
+
+  /**
+   * When the next turn of any layer begins. Unset if none does.
+   *
+   * @generated from field: google.protobuf.Timestamp next_handoff_time = 11;
+   */
+  nextHandoffTime?: Timestamp | undefined;
+
+  /**
+   * The names in the layers, including the planned ones, that belong to teams.
+   *
+   * @generated from field: repeated string teams = 12;
+   */
+  teams: string[];
 };
 
 /**
@@ -182,10 +267,10 @@ export type Schedule = Message<"holdfast.v1.Schedule"> & {
  * Use `create(ScheduleSchema)` to create a new message.
  */
 export const ScheduleSchema: GenMessage<Schedule> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 3);
+  messageDesc(file_holdfast_v1_on_call, 4);
 
 /**
- * An unbroken part of one turn or override. It includes its start, but not its end.
+ * An unbroken part of one person's turn or override. It includes its start, but not its end. Shifts can overlap.
  *
  * @generated from message holdfast.v1.Shift
  */
@@ -221,6 +306,13 @@ export type Shift = Message<"holdfast.v1.Shift"> & {
    * @generated from field: uint32 override_id = 6;
    */
   overrideId: number;
+
+  /**
+   * The team whose turn it is, if any.
+   *
+   * @generated from field: string team = 7;
+   */
+  team: string;
 };
 
 /**
@@ -228,7 +320,7 @@ export type Shift = Message<"holdfast.v1.Shift"> & {
  * Use `create(ShiftSchema)` to create a new message.
  */
 export const ShiftSchema: GenMessage<Shift> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 4);
+  messageDesc(file_holdfast_v1_on_call, 5);
 
 /**
  * A person and a period. A start that is unset or in the past means now.
@@ -257,7 +349,7 @@ export type ShiftPart = Message<"holdfast.v1.ShiftPart"> & {
  * Use `create(ShiftPartSchema)` to create a new message.
  */
 export const ShiftPartSchema: GenMessage<ShiftPart> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 5);
+  messageDesc(file_holdfast_v1_on_call, 6);
 
 /**
  * @generated from message holdfast.v1.ScheduleOverride
@@ -274,6 +366,13 @@ export type ScheduleOverride = Message<"holdfast.v1.ScheduleOverride"> & {
    * @generated from field: holdfast.v1.ShiftPart shift = 2;
    */
   shift?: ShiftPart | undefined;
+
+  /**
+   * The username of the only person whose shifts it takes. If empty, it replaces everyone.
+   *
+   * @generated from field: string replaces = 3;
+   */
+  replaces: string;
 };
 
 /**
@@ -281,7 +380,7 @@ export type ScheduleOverride = Message<"holdfast.v1.ScheduleOverride"> & {
  * Use `create(ScheduleOverrideSchema)` to create a new message.
  */
 export const ScheduleOverrideSchema: GenMessage<ScheduleOverride> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 6);
+  messageDesc(file_holdfast_v1_on_call, 7);
 
 /**
  * A period in which nobody is on call.
@@ -310,7 +409,7 @@ export type ScheduleGap = Message<"holdfast.v1.ScheduleGap"> & {
  * Use `create(ScheduleGapSchema)` to create a new message.
  */
 export const ScheduleGapSchema: GenMessage<ScheduleGap> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 7);
+  messageDesc(file_holdfast_v1_on_call, 8);
 
 /**
  * @generated from message holdfast.v1.ScheduleWarning
@@ -351,6 +450,14 @@ export type ScheduleWarning = Message<"holdfast.v1.ScheduleWarning"> & {
      */
     value: boolean;
     case: "unknownZone";
+  } | {
+    /**
+     * The name of a team that is deleted, or has nobody who can be on call.
+     *
+     * @generated from field: string empty_team = 6;
+     */
+    value: string;
+    case: "emptyTeam";
   } | { case: undefined; value?: undefined };
 
   /**
@@ -366,7 +473,7 @@ export type ScheduleWarning = Message<"holdfast.v1.ScheduleWarning"> & {
  * Use `create(ScheduleWarningSchema)` to create a new message.
  */
 export const ScheduleWarningSchema: GenMessage<ScheduleWarning> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 8);
+  messageDesc(file_holdfast_v1_on_call, 9);
 
 /**
  * @generated from message holdfast.v1.ScheduleCalendar
@@ -378,8 +485,8 @@ export type ScheduleCalendar = Message<"holdfast.v1.ScheduleCalendar"> & {
   schedule?: Schedule | undefined;
 
   /**
-   * The shifts that overlap the period, in order. They aren't cut to the period. Past shifts are computed from the
-   * current settings.
+   * The shifts that overlap the period, ordered by their starts. They aren't cut to the period. Past shifts come from the
+   * settings that held then.
    *
    * @generated from field: repeated holdfast.v1.Shift shifts = 2;
    */
@@ -412,7 +519,7 @@ export type ScheduleCalendar = Message<"holdfast.v1.ScheduleCalendar"> & {
  * Use `create(ScheduleCalendarSchema)` to create a new message.
  */
 export const ScheduleCalendarSchema: GenMessage<ScheduleCalendar> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 9);
+  messageDesc(file_holdfast_v1_on_call, 10);
 
 /**
  * @generated from message holdfast.v1.ListSchedulesRequest
@@ -439,7 +546,7 @@ export type ListSchedulesRequest = Message<"holdfast.v1.ListSchedulesRequest"> &
  * Use `create(ListSchedulesRequestSchema)` to create a new message.
  */
 export const ListSchedulesRequestSchema: GenMessage<ListSchedulesRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 10);
+  messageDesc(file_holdfast_v1_on_call, 11);
 
 /**
  * @generated from message holdfast.v1.ListSchedulesResponse
@@ -470,7 +577,7 @@ export type ListSchedulesResponse = Message<"holdfast.v1.ListSchedulesResponse">
  * Use `create(ListSchedulesResponseSchema)` to create a new message.
  */
 export const ListSchedulesResponseSchema: GenMessage<ListSchedulesResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 11);
+  messageDesc(file_holdfast_v1_on_call, 12);
 
 /**
  * @generated from message holdfast.v1.GetScheduleRequest
@@ -501,7 +608,7 @@ export type GetScheduleRequest = Message<"holdfast.v1.GetScheduleRequest"> & {
  * Use `create(GetScheduleRequestSchema)` to create a new message.
  */
 export const GetScheduleRequestSchema: GenMessage<GetScheduleRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 12);
+  messageDesc(file_holdfast_v1_on_call, 13);
 
 /**
  * @generated from message holdfast.v1.GetScheduleResponse
@@ -518,7 +625,7 @@ export type GetScheduleResponse = Message<"holdfast.v1.GetScheduleResponse"> & {
  * Use `create(GetScheduleResponseSchema)` to create a new message.
  */
 export const GetScheduleResponseSchema: GenMessage<GetScheduleResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 13);
+  messageDesc(file_holdfast_v1_on_call, 14);
 
 /**
  * @generated from message holdfast.v1.PreviewScheduleRequest
@@ -542,6 +649,13 @@ export type PreviewScheduleRequest = Message<"holdfast.v1.PreviewScheduleRequest
    * @generated from field: google.protobuf.Timestamp end_time = 3;
    */
   endTime?: Timestamp | undefined;
+
+  /**
+   * As in UpdateSchedule. The preview assumes that the edit replaces a planned change.
+   *
+   * @generated from field: google.protobuf.Timestamp effective_time = 4;
+   */
+  effectiveTime?: Timestamp | undefined;
 };
 
 /**
@@ -549,7 +663,33 @@ export type PreviewScheduleRequest = Message<"holdfast.v1.PreviewScheduleRequest
  * Use `create(PreviewScheduleRequestSchema)` to create a new message.
  */
 export const PreviewScheduleRequestSchema: GenMessage<PreviewScheduleRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 14);
+  messageDesc(file_holdfast_v1_on_call, 15);
+
+/**
+ * A person whose shifts an edit changes.
+ *
+ * @generated from message holdfast.v1.ShiftChange
+ */
+export type ShiftChange = Message<"holdfast.v1.ShiftChange"> & {
+  /**
+   * @generated from field: string username = 1;
+   */
+  username: string;
+
+  /**
+   * The first instant that differs.
+   *
+   * @generated from field: google.protobuf.Timestamp time = 2;
+   */
+  time?: Timestamp | undefined;
+};
+
+/**
+ * Describes the message holdfast.v1.ShiftChange.
+ * Use `create(ShiftChangeSchema)` to create a new message.
+ */
+export const ShiftChangeSchema: GenMessage<ShiftChange> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_on_call, 16);
 
 /**
  * @generated from message holdfast.v1.PreviewScheduleResponse
@@ -561,11 +701,18 @@ export type PreviewScheduleResponse = Message<"holdfast.v1.PreviewScheduleRespon
   calendar?: ScheduleCalendar | undefined;
 
   /**
-   * The usernames of the people whose shifts in the next 100 days would change.
+   * The usernames of the people whose shifts would change, up to 100 days after the edit takes effect.
    *
    * @generated from field: repeated string affected = 2;
    */
   affected: string[];
+
+  /**
+   * The same people, the earliest change first.
+   *
+   * @generated from field: repeated holdfast.v1.ShiftChange changes = 3;
+   */
+  changes: ShiftChange[];
 };
 
 /**
@@ -573,7 +720,7 @@ export type PreviewScheduleResponse = Message<"holdfast.v1.PreviewScheduleRespon
  * Use `create(PreviewScheduleResponseSchema)` to create a new message.
  */
 export const PreviewScheduleResponseSchema: GenMessage<PreviewScheduleResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 15);
+  messageDesc(file_holdfast_v1_on_call, 17);
 
 /**
  * @generated from message holdfast.v1.GetOnCallRequest
@@ -597,7 +744,7 @@ export type GetOnCallRequest = Message<"holdfast.v1.GetOnCallRequest"> & {
  * Use `create(GetOnCallRequestSchema)` to create a new message.
  */
 export const GetOnCallRequestSchema: GenMessage<GetOnCallRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 16);
+  messageDesc(file_holdfast_v1_on_call, 18);
 
 /**
  * @generated from message holdfast.v1.GetOnCallResponse
@@ -619,7 +766,7 @@ export type GetOnCallResponse = Message<"holdfast.v1.GetOnCallResponse"> & {
   time?: Timestamp | undefined;
 
   /**
-   * Unset if nobody is on call.
+   * The first of `shifts`. Unset if nobody is on call.
    *
    * @generated from field: holdfast.v1.Shift shift = 4;
    */
@@ -631,6 +778,13 @@ export type GetOnCallResponse = Message<"holdfast.v1.GetOnCallResponse"> & {
    * @generated from field: holdfast.v1.Shift next = 5;
    */
   next?: Shift | undefined;
+
+  /**
+   * The shifts of everyone who is on call, the lowest layer first.
+   *
+   * @generated from field: repeated holdfast.v1.Shift shifts = 6;
+   */
+  shifts: Shift[];
 };
 
 /**
@@ -638,7 +792,7 @@ export type GetOnCallResponse = Message<"holdfast.v1.GetOnCallResponse"> & {
  * Use `create(GetOnCallResponseSchema)` to create a new message.
  */
 export const GetOnCallResponseSchema: GenMessage<GetOnCallResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 17);
+  messageDesc(file_holdfast_v1_on_call, 19);
 
 /**
  * @generated from message holdfast.v1.CreateScheduleRequest
@@ -655,7 +809,7 @@ export type CreateScheduleRequest = Message<"holdfast.v1.CreateScheduleRequest">
  * Use `create(CreateScheduleRequestSchema)` to create a new message.
  */
 export const CreateScheduleRequestSchema: GenMessage<CreateScheduleRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 18);
+  messageDesc(file_holdfast_v1_on_call, 20);
 
 /**
  * @generated from message holdfast.v1.CreateScheduleResponse
@@ -674,7 +828,7 @@ export type CreateScheduleResponse = Message<"holdfast.v1.CreateScheduleResponse
  * Use `create(CreateScheduleResponseSchema)` to create a new message.
  */
 export const CreateScheduleResponseSchema: GenMessage<CreateScheduleResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 19);
+  messageDesc(file_holdfast_v1_on_call, 21);
 
 /**
  * @generated from message holdfast.v1.UpdateScheduleRequest
@@ -691,6 +845,30 @@ export type UpdateScheduleRequest = Message<"holdfast.v1.UpdateScheduleRequest">
    * @generated from field: uint32 version = 2;
    */
   version: number;
+
+  /**
+   * When the layers and the time zone change, within two years (SCHEDULE_EFFECTIVE_TIME_INVALID). If it's unset or in
+   * the past, they change at once. Owners always do.
+   *
+   * @generated from field: google.protobuf.Timestamp effective_time = 3;
+   */
+  effectiveTime?: Timestamp | undefined;
+
+  /**
+   * Discards the planned change. Without this, an edit of the layers or the time zone fails with
+   * SCHEDULE_CHANGE_PLANNED while another change is planned. To cancel that, set this and send the current settings.
+   *
+   * @generated from field: bool replaces_planned = 4;
+   */
+  replacesPlanned: boolean;
+
+  /**
+   * The caller knows the layers' `from`, `end`, `alongside` and `skips_uncovered`. Without this, an edit that would
+   * remove all of them fails with SCHEDULE_CLIENT_OUTDATED.
+   *
+   * @generated from field: bool knows_layer_options = 5;
+   */
+  knowsLayerOptions: boolean;
 };
 
 /**
@@ -698,7 +876,7 @@ export type UpdateScheduleRequest = Message<"holdfast.v1.UpdateScheduleRequest">
  * Use `create(UpdateScheduleRequestSchema)` to create a new message.
  */
 export const UpdateScheduleRequestSchema: GenMessage<UpdateScheduleRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 20);
+  messageDesc(file_holdfast_v1_on_call, 22);
 
 /**
  * @generated from message holdfast.v1.UpdateScheduleResponse
@@ -717,7 +895,7 @@ export type UpdateScheduleResponse = Message<"holdfast.v1.UpdateScheduleResponse
  * Use `create(UpdateScheduleResponseSchema)` to create a new message.
  */
 export const UpdateScheduleResponseSchema: GenMessage<UpdateScheduleResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 21);
+  messageDesc(file_holdfast_v1_on_call, 23);
 
 /**
  * @generated from message holdfast.v1.DeleteScheduleRequest
@@ -734,7 +912,7 @@ export type DeleteScheduleRequest = Message<"holdfast.v1.DeleteScheduleRequest">
  * Use `create(DeleteScheduleRequestSchema)` to create a new message.
  */
 export const DeleteScheduleRequestSchema: GenMessage<DeleteScheduleRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 22);
+  messageDesc(file_holdfast_v1_on_call, 24);
 
 /**
  * @generated from message holdfast.v1.DeleteScheduleResponse
@@ -747,7 +925,7 @@ export type DeleteScheduleResponse = Message<"holdfast.v1.DeleteScheduleResponse
  * Use `create(DeleteScheduleResponseSchema)` to create a new message.
  */
 export const DeleteScheduleResponseSchema: GenMessage<DeleteScheduleResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 23);
+  messageDesc(file_holdfast_v1_on_call, 25);
 
 /**
  * @generated from message holdfast.v1.AddOverrideRequest
@@ -764,6 +942,13 @@ export type AddOverrideRequest = Message<"holdfast.v1.AddOverrideRequest"> & {
    * @generated from field: holdfast.v1.ShiftPart shift = 2;
    */
   shift?: ShiftPart | undefined;
+
+  /**
+   * The username of the only person whose shifts it takes. If empty, it replaces everyone.
+   *
+   * @generated from field: string replaces = 3;
+   */
+  replaces: string;
 };
 
 /**
@@ -771,7 +956,7 @@ export type AddOverrideRequest = Message<"holdfast.v1.AddOverrideRequest"> & {
  * Use `create(AddOverrideRequestSchema)` to create a new message.
  */
 export const AddOverrideRequestSchema: GenMessage<AddOverrideRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 24);
+  messageDesc(file_holdfast_v1_on_call, 26);
 
 /**
  * @generated from message holdfast.v1.AddOverrideResponse
@@ -788,7 +973,7 @@ export type AddOverrideResponse = Message<"holdfast.v1.AddOverrideResponse"> & {
  * Use `create(AddOverrideResponseSchema)` to create a new message.
  */
 export const AddOverrideResponseSchema: GenMessage<AddOverrideResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 25);
+  messageDesc(file_holdfast_v1_on_call, 27);
 
 /**
  * @generated from message holdfast.v1.RemoveOverrideRequest
@@ -810,7 +995,7 @@ export type RemoveOverrideRequest = Message<"holdfast.v1.RemoveOverrideRequest">
  * Use `create(RemoveOverrideRequestSchema)` to create a new message.
  */
 export const RemoveOverrideRequestSchema: GenMessage<RemoveOverrideRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 26);
+  messageDesc(file_holdfast_v1_on_call, 28);
 
 /**
  * @generated from message holdfast.v1.RemoveOverrideResponse
@@ -823,7 +1008,7 @@ export type RemoveOverrideResponse = Message<"holdfast.v1.RemoveOverrideResponse
  * Use `create(RemoveOverrideResponseSchema)` to create a new message.
  */
 export const RemoveOverrideResponseSchema: GenMessage<RemoveOverrideResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 27);
+  messageDesc(file_holdfast_v1_on_call, 29);
 
 /**
  * @generated from message holdfast.v1.SwapShiftsRequest
@@ -852,7 +1037,7 @@ export type SwapShiftsRequest = Message<"holdfast.v1.SwapShiftsRequest"> & {
  * Use `create(SwapShiftsRequestSchema)` to create a new message.
  */
 export const SwapShiftsRequestSchema: GenMessage<SwapShiftsRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 28);
+  messageDesc(file_holdfast_v1_on_call, 30);
 
 /**
  * @generated from message holdfast.v1.SwapShiftsResponse
@@ -869,7 +1054,7 @@ export type SwapShiftsResponse = Message<"holdfast.v1.SwapShiftsResponse"> & {
  * Use `create(SwapShiftsResponseSchema)` to create a new message.
  */
 export const SwapShiftsResponseSchema: GenMessage<SwapShiftsResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 29);
+  messageDesc(file_holdfast_v1_on_call, 31);
 
 /**
  * @generated from message holdfast.v1.CalendarFeed
@@ -893,7 +1078,7 @@ export type CalendarFeed = Message<"holdfast.v1.CalendarFeed"> & {
  * Use `create(CalendarFeedSchema)` to create a new message.
  */
 export const CalendarFeedSchema: GenMessage<CalendarFeed> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 30);
+  messageDesc(file_holdfast_v1_on_call, 32);
 
 /**
  * @generated from message holdfast.v1.GetOnCallSettingsRequest
@@ -906,7 +1091,7 @@ export type GetOnCallSettingsRequest = Message<"holdfast.v1.GetOnCallSettingsReq
  * Use `create(GetOnCallSettingsRequestSchema)` to create a new message.
  */
 export const GetOnCallSettingsRequestSchema: GenMessage<GetOnCallSettingsRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 31);
+  messageDesc(file_holdfast_v1_on_call, 33);
 
 /**
  * @generated from message holdfast.v1.GetOnCallSettingsResponse
@@ -930,7 +1115,7 @@ export type GetOnCallSettingsResponse = Message<"holdfast.v1.GetOnCallSettingsRe
  * Use `create(GetOnCallSettingsResponseSchema)` to create a new message.
  */
 export const GetOnCallSettingsResponseSchema: GenMessage<GetOnCallSettingsResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 32);
+  messageDesc(file_holdfast_v1_on_call, 34);
 
 /**
  * @generated from message holdfast.v1.SetShiftReminderRequest
@@ -949,7 +1134,7 @@ export type SetShiftReminderRequest = Message<"holdfast.v1.SetShiftReminderReque
  * Use `create(SetShiftReminderRequestSchema)` to create a new message.
  */
 export const SetShiftReminderRequestSchema: GenMessage<SetShiftReminderRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 33);
+  messageDesc(file_holdfast_v1_on_call, 35);
 
 /**
  * @generated from message holdfast.v1.SetShiftReminderResponse
@@ -962,7 +1147,7 @@ export type SetShiftReminderResponse = Message<"holdfast.v1.SetShiftReminderResp
  * Use `create(SetShiftReminderResponseSchema)` to create a new message.
  */
 export const SetShiftReminderResponseSchema: GenMessage<SetShiftReminderResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 34);
+  messageDesc(file_holdfast_v1_on_call, 36);
 
 /**
  * @generated from message holdfast.v1.CreateCalendarFeedRequest
@@ -981,7 +1166,7 @@ export type CreateCalendarFeedRequest = Message<"holdfast.v1.CreateCalendarFeedR
  * Use `create(CreateCalendarFeedRequestSchema)` to create a new message.
  */
 export const CreateCalendarFeedRequestSchema: GenMessage<CreateCalendarFeedRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 35);
+  messageDesc(file_holdfast_v1_on_call, 37);
 
 /**
  * @generated from message holdfast.v1.CreateCalendarFeedResponse
@@ -1007,7 +1192,7 @@ export type CreateCalendarFeedResponse = Message<"holdfast.v1.CreateCalendarFeed
  * Use `create(CreateCalendarFeedResponseSchema)` to create a new message.
  */
 export const CreateCalendarFeedResponseSchema: GenMessage<CreateCalendarFeedResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 36);
+  messageDesc(file_holdfast_v1_on_call, 38);
 
 /**
  * @generated from message holdfast.v1.RevokeCalendarFeedRequest
@@ -1026,7 +1211,7 @@ export type RevokeCalendarFeedRequest = Message<"holdfast.v1.RevokeCalendarFeedR
  * Use `create(RevokeCalendarFeedRequestSchema)` to create a new message.
  */
 export const RevokeCalendarFeedRequestSchema: GenMessage<RevokeCalendarFeedRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 37);
+  messageDesc(file_holdfast_v1_on_call, 39);
 
 /**
  * @generated from message holdfast.v1.RevokeCalendarFeedResponse
@@ -1045,7 +1230,7 @@ export type RevokeCalendarFeedResponse = Message<"holdfast.v1.RevokeCalendarFeed
  * Use `create(RevokeCalendarFeedResponseSchema)` to create a new message.
  */
 export const RevokeCalendarFeedResponseSchema: GenMessage<RevokeCalendarFeedResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_on_call, 38);
+  messageDesc(file_holdfast_v1_on_call, 40);
 
 /**
  * @generated from enum holdfast.v1.GapReason
@@ -1071,11 +1256,18 @@ export enum GapReason {
   NOT_STARTED = 2,
 
   /**
-   * The person whose turn it is has been disabled, suspended or deleted.
+   * The person whose turn it is has been disabled, suspended or deleted, or the team is empty or deleted.
    *
    * @generated from enum value: GAP_REASON_VACANT = 3;
    */
   VACANT = 3,
+
+  /**
+   * The layer that would cover the time has ended.
+   *
+   * @generated from enum value: GAP_REASON_ENDED = 4;
+   */
+  ENDED = 4,
 }
 
 /**
@@ -1145,7 +1337,7 @@ export const OnCallService: GenService<{
   },
   /**
    * Replaces a schedule's settings, and keeps its overrides. For its owners and admins (SCHEDULE_OWNERS_ONLY). Fails
-   * with SCHEDULE_CHANGED if the schedule has another version by now.
+   * with SCHEDULE_CHANGED if the schedule has another version by now. Past shifts stay as they were.
    *
    * @generated from rpc holdfast.v1.OnCallService.UpdateSchedule
    */

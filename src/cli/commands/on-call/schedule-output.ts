@@ -17,11 +17,13 @@ type Period = { readonly start: number; readonly end: number };
 const gapTexts: Readonly<Record<GapReason, string>> = {
   restricted: 'outside the restrictions',
   notStarted: "the rotation hasn't started",
-  vacant: 'the person is disabled, suspended or deleted',
+  ended: 'the rotation has ended',
+  vacant: 'the person is disabled, suspended or deleted, or the team is empty',
 };
 const gapIds: Readonly<Record<GapReason, string>> = {
   restricted: 'restricted',
   notStarted: 'not_started',
+  ended: 'ended',
   vacant: 'vacant',
 };
 
@@ -40,6 +42,8 @@ function warningText(warning: ScheduleWarning, timeZone: string): string {
     return `Warning: the server doesn't know the time zone ${timeZone}, and uses UTC.`;
   if (warning.type === 'inactive')
     return `Warning: ${warning.username} is disabled or suspended, and can't be on call.`;
+  if (warning.type === 'emptyTeam')
+    return `Warning: the team @${warning.team} is deleted, or has nobody who can be on call.`;
   if (warning.type === 'unreachable')
     return `Warning: no notification can reach ${warning.username}, who is on call from ${periodText(warning, timeZone)}.`;
   const more = warning.count > 1 ? ` There are ${warning.count} such gaps in the next two weeks.` : '';
@@ -98,6 +102,7 @@ export function overrideJson(override: Override): object {
 function warningJson(warning: ScheduleWarning): object {
   if (warning.type === 'unknownZone') return { type: 'unknown_zone' };
   if (warning.type === 'inactive') return warning;
+  if (warning.type === 'emptyTeam') return { type: 'empty_team', team: warning.team };
   const about = warning.type === 'gap' ? { reason: gapIds[warning.reason] } : { username: warning.username };
   return { type: warning.type, ...about, ...periodJson(warning), count: warning.count };
 }

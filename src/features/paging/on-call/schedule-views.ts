@@ -93,6 +93,7 @@ export class ScheduleViews {
     return {
       ...calendar,
       schedule: { ...calendar.schedule, warnings },
+      changes: [],
       affected: changed.map((id) => after.nameOf(id) || (before?.nameOf(id) ?? '')),
     };
   }
@@ -145,10 +146,12 @@ export class ScheduleViews {
     const own = coverage.rota.participants(now).includes(id)
       ? coverage.firstShift(now, now + longest, ({ accountId }) => accountId === id)
       : undefined;
-    const { shift: current, next } = around(coverage, now);
+    const { shifts: currentShifts, shift: current, next } = around(coverage, now);
     const warnings = await findWarnings(coverage, reachability, now);
     return {
       ...{ name, timeZone, version, ...rights },
+      currentShifts,
+      teams: [],
       layers: layers.map(([ids, start, turnHours, restrictions]) => ({
         people: ids.map((one) => coverage.nameOf(one)),
         ...{ start, turnHours, restrictions },
@@ -163,10 +166,10 @@ export class ScheduleViews {
   }
 }
 
-function around(coverage: Coverage, time: Time): Pick<OnCall, 'shift' | 'next'> {
+function around(coverage: Coverage, time: Time): Pick<OnCall, 'shifts' | 'shift' | 'next'> {
   const shift = coverage.firstShift(time, time + 1);
   const next = coverage.firstShift(time, time + longest, ({ start }) => start > time);
-  return { ...(shift && { shift }), ...(next && { next }) };
+  return { shifts: shift ? [shift] : [], ...(shift && { shift }), ...(next && { next }) };
 }
 
 function requirePeriod(from: Time, until: Time, most = longest): void {

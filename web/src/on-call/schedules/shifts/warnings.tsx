@@ -78,6 +78,7 @@ function textOf(warning: ScheduleWarning, { timeZone }: Schedule, { me, now, nam
   if (warning.type === 'unknownZone') return t('schedules.warnings.unknownZone', { zone: timeZone });
   if (warning.type === 'inactive')
     return t('schedules.warnings.inactive', { name: nameOf(warning.username) });
+  if (warning.type === 'emptyTeam') return t('schedules.warnings.emptyTeam', { team: warning.team });
   const [isNow, time] = [warning.start <= now, handoffTime(warning.start, now)];
   if (warning.type === 'unreachable') {
     return warning.username === me

@@ -26,6 +26,7 @@ import type { SearchOptions } from '../features/messaging/search/feature.js';
 import type { Directory } from '../features/identity/single-sign-on/identities/directory.js';
 import { isOutOfDescriptors } from '../platform/file-descriptors.js';
 import { cacheScale } from '../platform/machine-memory.js';
+import { timeZoneData } from '../process/version.js';
 import type { BlobStore } from '../storage/blobs/blob-store.js';
 import type { BlockScheduler } from '../storage/blobs/block-scheduler.js';
 import type { Store } from '../storage/kv/store.js';
@@ -125,7 +126,12 @@ export class ChatWiring {
     conditions.watch(() => pagingConditions(chat.providerHealth.current));
     conditions.watch(() => scimConditions(chat.scim.access.troubles));
     const nodeId = this.parts.config.cluster?.nodeId ?? 'standalone';
-    conditions.watch(() => zoneConditions(nodeId, chat.onCall.zones.unknown));
+    conditions.watch(() =>
+      zoneConditions(nodeId, chat.zoneCheck, {
+        own: timeZoneData,
+        others: this.parts.backend.cluster.timeZoneData ?? new Map(),
+      }),
+    );
     conditions.watch(() => mailConditions(nodeId, chat));
     conditions.watch(() => importConditions(chat.importRunner?.isUnfinished ?? false));
     if (pki) pki.audit = async (rotation) => chat.joinAuditLog.writeAutomaticRotation(rotation);

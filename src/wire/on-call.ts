@@ -128,7 +128,8 @@ function encodeWarning(warning: ScheduleWarning): MessageInitShape<typeof api.Sc
     case 'emptyTeam':
       return { problem: { case: 'emptyTeam', value: warning.team } };
     case 'unknownZone':
-      return { problem: { case: 'unknownZone', value: true } };
+    case 'outdatedZone':
+      return { problem: { case: warning.type, value: true } };
   }
 }
 
@@ -138,7 +139,7 @@ function decodeWarning({ problem, count }: api.ScheduleWarning): ScheduleWarning
     return { type: 'unreachable', count, ...decodeShiftPart(problem.value) };
   if (problem.case === 'inactive') return { type: 'inactive', username: problem.value };
   if (problem.case === 'emptyTeam') return { type: 'emptyTeam', team: problem.value };
-  return problem.case === 'unknownZone' ? { type: 'unknownZone' } : [];
+  return problem.case === 'unknownZone' || problem.case === 'outdatedZone' ? { type: problem.case } : [];
 }
 
 export function encodeSchedule(schedule: Schedule): MessageInitShape<typeof api.ScheduleSchema> {

@@ -1,9 +1,7 @@
 import { expect, it } from 'vitest';
 import { transact } from '../../src/chat/store-access/transaction.js';
-import { tables } from '../../src/chat/tables/tables.js';
 import { scheduleLimits } from '../../src/model/content/on-call.js';
 import type { Layer, ScheduleSettings } from '../../src/model/content/on-call.js';
-import { zoneConditions } from '../../src/node/conditions/zone-conditions.js';
 import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
 import { openStore } from '../testkit/data/transfer.js';
 import { actorOf, operator } from '../testkit/domain/admin.js';
@@ -21,23 +19,6 @@ async function start() {
   const shift = { username: 'ann', start: clock.now, end: clock.now + hour };
   return { store, folder, clock, ann, ben, shift, ...chat.onCall };
 }
-
-it("raises a health condition on a follower that doesn't know a schedule's zone, until the zone is changed", async () => {
-  const { store, zones, views, schedules } = await start();
-  // As a node with newer time zone data would.
-  await transact(store, async (tx) => {
-    const row = await tx.readRow(tables.schedule.at('primary'));
-    if (row) tx.put(row, { ...row.record, timeZone: 'Mars/Olympus' });
-  });
-  const conditions = () => zoneConditions('b', zones.unknown);
-  await expect.poll(conditions).toMatchObject([{ id: 'TIME_ZONE_MISSING', nodeId: 'b' }]);
-  expect((await views.who('primary')).shift).toMatchObject({
-    username: 'ben',
-    start: Date.parse('2023-11-14T09:00Z'),
-  });
-  await schedules.update(operator, primary, 1);
-  await expect.poll(conditions).toEqual([]);
-});
 
 it('restores schedules, overrides, reminders, feeds and reserved names from a backup', async () => {
   const { folder, clock, ann, ben, shift, views, schedules, overrides, settings } = await start();

@@ -139,14 +139,17 @@ export type Gap = { readonly start: number; readonly end: number; readonly reaso
 /**
  * A problem in the next two weeks. `start` and `end` are those of the first gap or shift concerned, and `count` is their
  * number. `unreachable`: no notification can reach the person. `inactive`: a participant's account is disabled or
- * suspended. `emptyTeam`: a team is deleted, or has nobody who can be on call. `unknownZone`: the server doesn't know the time zone, and uses UTC.
+ * suspended. `emptyTeam`: a team is deleted, or has nobody who can be on call.
+ * `unknownZone`: the server doesn't know the time zone, and uses UTC. `outdatedZone`: the server's rules for
+ * the time zone are known to be outdated.
  */
 export type ScheduleWarning =
   | ({ readonly type: 'gap'; readonly count: number } & Gap)
   | ({ readonly type: 'unreachable'; readonly count: number } & ShiftPart)
   | { readonly type: 'inactive'; readonly username: string }
   | { readonly type: 'emptyTeam'; readonly team: string }
-  | { readonly type: 'unknownZone' };
+  | { readonly type: 'unknownZone' }
+  | { readonly type: 'outdatedZone' };
 
 /** A schedule at one time. */
 export type Schedule = ScheduleSettings & {

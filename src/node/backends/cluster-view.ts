@@ -144,6 +144,10 @@ export class ClusterView implements Cluster {
       .map(({ name }) => name);
   }
 
+  get timeZoneData(): ReadonlyMap<string, string> {
+    return new Map([...this.parts.peers.statuses].map(([id, status]) => [id, status?.timeZoneData ?? '']));
+  }
+
   get settingDigests(): Cluster['settingDigests'] {
     return this.parts.reporter.comparison.own;
   }

@@ -37,7 +37,7 @@ import type { Condition } from '../conditions/conditions.js';
 import { nodeConditions } from '../conditions/node-conditions.js';
 import type { OwnAddresses } from '../peers/node-directory.js';
 import { StartError } from '../../process/start-error.js';
-import { build, version } from '../../process/version.js';
+import { build, timeZoneData, version } from '../../process/version.js';
 import { announcedAddresses } from '../public-url/announced-addresses.js';
 import { DamagedRows } from '../repair/damaged-rows.js';
 import type { Addresses } from '../../rpc/request-context.js';
@@ -259,6 +259,7 @@ export class StandaloneBackend implements Backend, Cluster {
       health: this.ready ? NodeHealth.HEALTHY : NodeHealth.NO_QUORUM,
       version,
       build,
+      timeZoneData,
       missingFileBytes: BigInt(this.reports.missing.bytes),
       ...this.underReplicated,
       ...encodeClock(this.clock.read()),

@@ -113,6 +113,9 @@ export const conditionKinds: Readonly<Record<string, ConditionKind>> = {
   PAGING_NOT_CONFIGURED: {},
   PAGING_LIMIT_REACHED: { delay: 0 },
   TIME_ZONE_MISSING: {},
+  TIME_ZONE_OUTDATED: {},
+  // Most versions differ only in zones that the workspace doesn't use.
+  TIME_ZONE_DATA_DIFFERS: { urgency: 'advice', delay: Infinity },
   SCIM_LEAVER_ACTIVE: {},
   SCIM_FAILING: { delay: hour },
   // Okta sends nothing while nothing changes.

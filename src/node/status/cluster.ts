@@ -54,6 +54,8 @@ export interface Cluster extends NodeView {
   readonly cachedNode?: NodeStatus;
   /** The members that were not healthy voters at the last check. Undefined for a single server. */
   readonly unavailableNodes?: readonly string[];
+  /** The versions of the other nodes' time zone data, by node. Undefined for a single server. */
+  readonly timeZoneData?: ReadonlyMap<string, string>;
   /** Also true for a node that is down or being repaired. Undefined for a single server. */
   isMember?(nodeId: string): boolean;
   /** For other nodes only. Undefined for a single server. */

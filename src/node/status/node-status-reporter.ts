@@ -19,7 +19,7 @@ import { encodeCondition } from '../conditions/conditions.js';
 import type { Conditions } from '../conditions/conditions.js';
 import type { OwnAddresses } from '../peers/node-directory.js';
 import type { PeerMonitor } from '../peers/peer-monitor.js';
-import { build, version } from '../../process/version.js';
+import { build, timeZoneData, version } from '../../process/version.js';
 import type { OwnCopy } from '../survivor/own-copy.js';
 import type { NodeStatus } from './cluster.js';
 import { SettingsComparison } from './settings-comparison.js';
@@ -110,6 +110,7 @@ export class NodeStatusReporter {
       ...addresses,
       version,
       build,
+      timeZoneData,
       ...disk,
       ...copies,
       ...encodeClock(clock.read()),

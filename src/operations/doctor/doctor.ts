@@ -18,6 +18,7 @@ import { checkPush } from './checks/push.js';
 import { checkServer } from './checks/server.js';
 import { checkSettings } from './checks/settings.js';
 import { checkUrl } from './checks/url.js';
+import { checkZoneData } from './checks/zone-data.js';
 import { withConditions } from './condition-findings.js';
 import { failure, skipped } from './finding.js';
 import type { CheckedFinding, Finding } from './finding.js';
@@ -40,6 +41,7 @@ const checks: readonly Check[] = [
   { name: 'ports', run: checkPorts, needs: ['host', 'port', 'web_port', 'peer_port', 'tls', 'raft_tls'] },
   { name: 'certificates', run: checkCertificates, needs: ['tls', 'raft_tls', 'acme'] },
   { name: 'clocks', run: checkClocks },
+  { name: 'tzdata', run: checkZoneData },
   { name: 'disk', run: checkDisk },
   { name: 'etcd', run: checkEtcd, needs: ['etcd_program'], isForClusters: true },
   { name: 'copies', run: checkCopies, needs: ['files'], isForClusters: true },

@@ -17,7 +17,6 @@ import { ScheduleViews } from './schedule-views.js';
 import { ScheduleWatch } from './schedule-watch.js';
 import { calendarSecrets } from './secrets.js';
 import { onCallTables } from './tables.js';
-import { ZoneCheck } from './zone-check.js';
 
 type OnCallFeatureOptions = {
   /** Milliseconds from a change to the check of the schedules that depend on it. Default: 3,000. */
@@ -38,16 +37,15 @@ export const onCallFeature = defineFeature({
     const changes = new ScheduleChanges(parts);
     const schedules = new ScheduleStore({ ...parts, changes, views });
     const watch = new ScheduleWatch(parts, options.policyDelay);
-    const zones = new ZoneCheck(context, options.policyDelay);
     const onCall = {
-      ...{ views, schedules, watch, zones },
+      ...{ views, schedules, watch },
       overrides: new Overrides(context, changes),
       settings: new PersonalSettings(context),
       feeds: new CalendarFeeds(context),
     };
     return {
       services: { onCall },
-      jobs: [watch, zones],
+      jobs: [watch],
       hooks: {
         accountFile: schedulesInAccountFile(context),
         forgetAccount: async (accountId) => schedules.forget(accountId),

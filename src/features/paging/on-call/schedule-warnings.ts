@@ -1,5 +1,6 @@
 import type { Time } from '../../../chat/context/types.js';
 import { WallClock } from '../../../chat/people/wall-clock.js';
+import { zoneDataNeededFor } from '../../../chat/people/zone-rules.js';
 import { scheduleLimits } from '../../../model/content/on-call.js';
 import type { ScheduleWarning } from '../../../model/content/on-call.js';
 import { day } from '../../../platform/time/durations.js';
@@ -32,6 +33,7 @@ export async function findWarnings(
     .flatMap((id) => (coverage.available.has(id) ? [] : coverage.nameOf(id) || []));
   return [
     ...(WallClock.zoneNamed(coverage.schedule.timeZone) ? [] : [{ type: 'unknownZone' } as const]),
+    ...(zoneDataNeededFor(coverage.schedule.timeZone) ? [{ type: 'outdatedZone' } as const] : []),
     ...ofGaps('vacant'),
     ...ofGaps('notStarted'),
     ...unreachable.flatMap(ofPerson),

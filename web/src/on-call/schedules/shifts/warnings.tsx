@@ -76,6 +76,7 @@ type Reader = { readonly me: string; readonly now: Time; readonly nameOf: (usern
 
 function textOf(warning: ScheduleWarning, { timeZone }: Schedule, { me, now, nameOf }: Reader): string {
   if (warning.type === 'unknownZone') return t('schedules.warnings.unknownZone', { zone: timeZone });
+  if (warning.type === 'outdatedZone') return t('schedules.warnings.outdatedZone', { zone: timeZone });
   if (warning.type === 'inactive')
     return t('schedules.warnings.inactive', { name: nameOf(warning.username) });
   if (warning.type === 'emptyTeam') return t('schedules.warnings.emptyTeam', { team: warning.team });

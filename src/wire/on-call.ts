@@ -4,6 +4,7 @@ import { timestampFromMs, timestampMs } from '@bufbuild/protobuf/wkt';
 import type { Timestamp } from '@bufbuild/protobuf/wkt';
 import * as api from '../api/holdfast/v1/on_call_pb.js';
 import type {
+  EditTiming,
   Gap,
   GapReason,
   Override,
@@ -32,6 +33,10 @@ export function optionalTime(time: Timestamp | undefined): number | undefined {
 
 export function decodePeriod({ startTime, endTime }: ApiPeriod): Record<keyof Period, number | undefined> {
   return { start: optionalTime(startTime), end: optionalTime(endTime) };
+}
+
+export function decodeTiming(request: api.UpdateScheduleRequest | api.PreviewScheduleRequest): EditTiming {
+  return { effectiveTime: optionalTime(request.effectiveTime), replacesPlanned: request.replacesPlanned };
 }
 
 function timesOf(period: ApiPeriod | undefined): Period {

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { transact } from '../../src/chat/store-access/transaction.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { scheduleLimits } from '../../src/model/content/on-call.js';
 import type { Layer, ScheduleSettings } from '../../src/model/content/on-call.js';
 import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';

@@ -104,7 +104,7 @@ it('swaps and overrides shifts, tells the others, and drops old overrides', asyn
   clock.now += hour;
   await overrides.remove(operator, 'primary', 1);
   expect([await who(clock.now - 1), await who()]).toEqual(['dan', 'cat']);
-  clock.now += 120 * day;
+  clock.now += 750 * day;
   await overrides.add(operator, 'primary', { username: 'ben', start: 0, end: clock.now + hour });
   expect((await views.get(operator, 'primary', { start: monday })).overrides).toMatchObject([{ id: 3 }]);
 });

@@ -116,7 +116,7 @@ it.each(zones.slice(0, howOften(2, Infinity)))(
       const spans = [...rota.spans(from, until, active)];
       const problems = spans.filter(({ start, end, accountId = '' }, i) => {
         const [first, last] = [Math.max(start, from), Math.min(end, until)];
-        const lookUp = (time: number) => rota.candidatesAt(time).find((id) => active.has(id)) ?? '';
+        const lookUp = (time: number) => rota.onCallAt(time, active).join();
         const people = [
           lookUp(first),
           lookUp(last - 1),
@@ -172,7 +172,7 @@ it('hands over when the clock jumps over the time, and the first time that the c
 it.each([-day, day, NaN])('throws instead of looping if its clock is off by %d', (error) => {
   const rota = rotaOf('UTC', [[['ann', 'ben'], '2026-12-01T09:00', 24, []]]);
   let calls = 0;
-  vi.spyOn(rota.clock, 'timeOf').mockImplementation((reading) => {
+  vi.spyOn(rota.clockAt(from), 'timeOf').mockImplementation((reading) => {
     calls += 1;
     if (calls > 1_000) throw new Error('endless loop');
     return reading + error;

@@ -1,173 +1,303 @@
-// Computes who is on call. Turns and restrictions are plain arithmetic on the readings of a `WallClock`, counted from the
-// layer's start, so nothing drifts. Only their boundaries are converted to instants.
-import { minutesPerWeek } from '../../model/content/on-call.js';
-import type { GapReason, WeeklyWindow } from '../../model/content/on-call.js';
-import { hour, minute } from '../../platform/time/durations.js';
+// Computes who is on call. Time is divided into eras, each with the settings that held then: the past ones, the stored
+// ones, and the planned ones. Within an era, `Rotation` computes each layer, and this file combines them with the overrides.
+import type { GapReason } from '../../model/content/on-call.js';
 import type { Time } from '../context/types.js';
-import type { OverrideRecord, ScheduleRecord, StoredLayer } from '../tables/schedule-tables.js';
+import { teamOfEntry } from '../tables/schedule-tables.js';
+import type {
+  OverrideRecord,
+  PastSettings,
+  ScheduleRecord,
+  StoredSettings,
+} from '../tables/schedule-tables.js';
+import { Rotation } from './rotation.js';
+import type { Period } from './rotation.js';
 import { WallClock } from './wall-clock.js';
-import type { Reading } from './wall-clock.js';
 
-const week = minutesPerWeek * minute;
-/** Midnight before Monday, January 5, 1970. */
-const firstMonday = 4 * 24 * hour;
-
-type Period = { readonly start: number; readonly end: number };
+/** Ids of the accounts that can be on call now. */
+type Active = Pick<ReadonlySet<string>, 'has'>;
+/** Account ids by a team's name. A deleted team has none. */
+type Teams = ReadonlyMap<string, readonly string[]>;
 
 /** `layer`: from 1. `turn`: from 0, at the layer's start. `override`: its number. */
-type Duty = { readonly accountId: string } & (
+type Duty = { readonly accountId: string; readonly team?: string } & (
   | { readonly layer: number; readonly turn: number; readonly override?: never }
   | { readonly override: number; readonly layer?: never; readonly turn?: never }
 );
 
-/** An unbroken part of one turn or override. It includes `start`, but not `end`. */
+/** An unbroken part of one person's turn or override. It includes `start`, but not `end`. */
 export type RotaShift = Period & Duty & { readonly gap?: never };
 export type RotaGap = Period & { readonly gap: GapReason; readonly accountId?: never };
 export type RotaSpan = RotaShift | RotaGap;
 
-/** What an override or a layer says about an instant, and for which period that holds. */
-type Claim = Period & { readonly duty?: Duty; readonly isPending?: true };
+/** A period in which nothing changes. `gap` counts only if there are no duties. */
+type Piece = Period & { readonly duties: readonly Duty[]; readonly gap: GapReason };
 
-/** A schedule with its overrides. It does no I/O. */
+/** A past era can have its own `teams` and `active`. `rotations`: the highest first, and made when they're needed. */
+type Era = Period & {
+  readonly settings: StoredSettings;
+  readonly teams?: Teams;
+  readonly active?: Active;
+  rotations?: readonly Rotation[];
+};
+
+/** The most telling reason for a gap is the last. */
+const gapRanks: readonly GapReason[] = ['restricted', 'ended', 'notStarted', 'vacant'];
+
+type RotaParts = Pick<Rota, 'schedule' | 'overrides' | 'history' | 'teams'>;
+
+/** A schedule with its overrides, its past settings and its teams. It does no I/O. */
 export class Rota {
-  readonly clock: WallClock;
   readonly latestFirst: readonly OverrideRecord[];
-  private readonly highestFirst: readonly (readonly [index: number, layer: StoredLayer])[];
-  /** The latest claims. A step in `spans` outdates about one of them, and a schedule can have 30,000 steps in 100 days. */
-  private ofOverrides: readonly Claim[] = [];
-  private readonly ofLayers: Claim[] = [];
+  private readonly eras: readonly Era[];
+  private readonly clocks = new Map<string, WallClock>();
+  /** The latest result of `overridesAt`. */
+  private current: (Period & { readonly overrides: readonly OverrideRecord[] }) | undefined;
 
+  /** `history`: the oldest first. The oldest settings also stand for all earlier times. */
   constructor(
     readonly schedule: ScheduleRecord,
     readonly overrides: readonly OverrideRecord[],
+    readonly history: readonly PastSettings[] = [],
+    readonly teams: Teams = new Map(),
   ) {
-    this.clock = new WallClock(schedule.timeZone);
     this.latestFirst = overrides.toSorted((a, b) => b.number - a.number);
-    this.highestFirst = [...schedule.layers.entries()].reverse();
+    const [effectiveTime = Infinity, timeZone = '', layers] = schedule.planned ?? [];
+    const eras = [
+      ...history.map(pastEra),
+      { end: effectiveTime, settings: schedule },
+      ...(layers ? [{ end: Infinity, settings: { timeZone, layers } }] : []),
+    ];
+    this.eras = eras.map((era, i) => ({ ...era, start: eras[i - 1]?.end ?? -Infinity }));
   }
 
-  /** Account ids of the people in the layers, and in the overrides that end after `time`. */
+  with(parts: Partial<RotaParts>): Rota {
+    const { schedule = this.schedule, overrides = this.overrides } = parts;
+    return new Rota(schedule, overrides, parts.history ?? this.history, parts.teams ?? this.teams);
+  }
+
+  /** Use this instead of the record's fields, which a planned change outdates without a write. */
+  settingsAt(time: Time): StoredSettings {
+    return this.eraAt(time).settings;
+  }
+
+  clockAt(time: Time): WallClock {
+    return this.clockOf(this.settingsAt(time));
+  }
+
+  /** The account ids and teams (see `StoredLayer`) in the layers and overrides that end after `time`. */
+  entries(time: Time): readonly string[] {
+    return this.listed(time, (entry) => [entry]);
+  }
+
+  /** Account ids of the people in the layers, teams and overrides that end after `time`. */
   participants(time: Time): readonly string[] {
-    const inOverrides = this.overrides.filter(({ end }) => end > time).map(({ accountId }) => accountId);
-    const all = [...this.schedule.layers.flatMap(([accountIds]) => accountIds), ...inOverrides];
-    return [...new Set(all)].filter((id) => id !== '');
+    return this.listed(time, (entry, era) => this.peopleOf(entry, era));
   }
 
-  /** Account ids in the order of precedence: the first active one is on call. */
+  /** The accounts that `onCallAt` asks about. */
   candidatesAt(time: Time): readonly string[] {
-    return this.claimsAt(time).flatMap(({ duty }) => (duty?.accountId ? [duty.accountId] : []));
+    const era = this.eraAt(time);
+    const inLayers = this.rotationsOf(era).flatMap((rotation) => {
+      const claim = rotation.claimAt(time);
+      return claim.idle ? [] : this.peopleOf(claim.entry, era);
+    });
+    const { overrides } = this.overridesAt(time);
+    const inOverrides = overrides.flatMap(({ accountId, replaces = '' }) => [accountId, replaces]);
+    return [...inOverrides, ...inLayers].filter((id) => id !== '');
+  }
+
+  /** Account ids of everyone who is on call, the lowest layer first. */
+  onCallAt(time: Time, active: Active): readonly string[] {
+    return this.pieceAt(time, active).duties.map(({ accountId }) => accountId);
+  }
+
+  /**
+   * Account ids of those whose turn comes next in each layer that counts at `time`, other than whoever is on call. If
+   * those layers have nobody else, it is the highest layer that has somebody.
+   */
+  nextInRotation(time: Time, active: Active): readonly string[] {
+    const onCall = this.onCallAt(time, active);
+    const counting = new Set(
+      this.with({ overrides: [] })
+        .pieceAt(time, active)
+        .duties.map(({ layer }) => layer),
+    );
+    const all = this.rotationsOf(this.eraAt(time)).map((rotation) => {
+      const from = rotation.claimAt(time).idle ? time : rotation.nextHandoff(time);
+      const era = this.eraAt(from);
+      const then = this.rotationsOf(era).find(({ number }) => number === rotation.number);
+      const turns = (from < Infinity && then ? then.queueAt(from) : []).map((entry) =>
+        this.peopleOf(entry, era).filter((id) => active.has(id) && !onCall.includes(id)),
+      );
+      return { counts: counting.has(rotation.number), ids: turns.find((ids) => ids.length > 0) ?? [] };
+    });
+    const next = all.toReversed().flatMap(({ counts, ids }) => (counts ? ids : []));
+    return next.length > 0 ? [...new Set(next)] : (all.find(({ ids }) => ids.length > 0)?.ids ?? []);
   }
 
   /** The first instant after `time` at which `candidatesAt` can change. */
   nextChange(time: Time): Time {
-    return Math.min(...this.claimsAt(time).map(({ end }) => end));
+    const era = this.eraAt(time);
+    const ends = this.rotationsOf(era).map((rotation) => rotation.claimAt(time).end);
+    return Math.min(era.end, this.overridesAt(time).end, ...ends);
+  }
+
+  /** When the next turn of any layer begins, by the settings that hold at `time`. */
+  nextHandoff(time: Time): Time | undefined {
+    const next = Math.min(...this.rotationsOf(this.eraAt(time)).map((one) => one.nextHandoff(time)));
+    return next < Infinity ? next : undefined;
   }
 
   /**
-   * The shifts and gaps that overlap a period, in order and without holes. A shift is whole, so it can begin before the
-   * period and end after it. A gap is cut to the period, because it can be endless. `active`: ids of active accounts.
+   * The shifts and gaps that overlap a period, ordered by their starts and without holes. Shifts of different people can
+   * overlap. A shift is whole, so it can begin before the period and end after it. A gap is cut to the period, because it
+   * can be endless.
    */
-  *spans(from: Time, until: Time, active: Pick<ReadonlySet<string>, 'has'>): Generator<RotaSpan> {
-    let next: RotaSpan | undefined;
-    for (let time = from; time < until;) {
-      const piece = next ?? this.pieceAt(time, active);
-      let { start, end } = piece;
-      const limit = piece.gap ? until : Infinity;
-      while (end < limit && haveSameSource(piece, (next = this.pieceAt(end, active)))) end = next.end;
-      if (piece.gap || time > from) start = time;
-      else
-        for (let previous; haveSameSource(piece, (previous = this.pieceAt(start - 1, active)));)
-          start = previous.start;
-      time = Math.min(end, limit);
-      yield { ...piece, start, end: time };
+  *spans(from: Time, until: Time, active: Active): Generator<RotaSpan> {
+    type Growing = RotaSpan & { start: Time; end: Time };
+    // A span waits until it and all earlier ones are complete.
+    const waiting: Growing[] = [];
+    let open = new Map<string, Growing>();
+    for (let time = from; from < until && (time < until || open.size > 0);) {
+      const { duties, gap, end } = this.pieceAt(time, active);
+      const next = new Map<string, Growing>();
+      for (const source of duties.length > 0 ? duties : [{ gap }]) {
+        const isGap = 'gap' in source;
+        const key = isGap ? source.gap : keyOf(source);
+        let span = open.get(key);
+        if (time >= until && (isGap || !span)) continue;
+        if (!span) waiting.push((span = { ...source, start: time, end }));
+        span.end = isGap ? Math.min(end, until) : end;
+        next.set(key, span);
+      }
+      if (time === from && duties.length > 0) {
+        this.extendBack(next, from, active);
+        waiting.sort((a, b) => a.start - b.start);
+      }
+      [open, time] = [next, duties.length > 0 ? end : Math.min(end, until)];
+      const growing = new Set(open.values());
+      const complete = waiting.findIndex((span) => growing.has(span));
+      yield* waiting.splice(0, complete < 0 ? waiting.length : complete);
     }
   }
 
-  /** A period around `time` in which nothing changes. It always contains `time`, so each step in `spans` makes progress. */
-  private pieceAt(time: Time, active: Pick<ReadonlySet<string>, 'has'>): RotaSpan {
+  /** Moves the start of each shift, by its key, back to where it has begun. */
+  private extendBack(shifts: ReadonlyMap<string, { start: Time }>, from: Time, active: Active): void {
+    for (let [time, keys] = [from, new Set(shifts.keys())]; keys.size > 0;) {
+      const { start, duties } = this.pieceAt(time - 1, active);
+      const earlier = keys;
+      [time, keys] = [start, new Set(duties.map(keyOf).filter((key) => earlier.has(key)))];
+      for (const [key, shift] of shifts) if (keys.has(key)) shift.start = start;
+    }
+  }
+
+  /** The piece always contains `time`, so each step in `spans` makes progress. */
+  private pieceAt(time: Time, activeNow: Active): Piece {
+    const era = this.eraAt(time);
+    const active = era.active ?? activeNow;
+    const { overrides, ...unchanged } = this.overridesAt(time);
+    let [start, end] = [Math.max(era.start, unchanged.start), Math.min(era.end, unchanged.end)];
+    const usable = overrides.filter(({ accountId }) => active.has(accountId));
+    const whole = usable.find(({ replaces }) => replaces === undefined);
+    const partial = usable.slice(0, whole && usable.indexOf(whole)).reverse();
+    let duties: readonly Duty[] = whole ? [substitute(dutyOf(whole), partial, active)] : [];
+    let gap: GapReason = overrides.some(({ replaces }) => replaces === undefined) ? 'vacant' : 'restricted';
+    for (const rotation of whole ? [] : this.rotationsOf(era)) {
+      const claim = rotation.claimAt(time);
+      [start, end] = [Math.max(start, claim.start), Math.min(end, claim.end)];
+      const reason = claim.idle ?? 'vacant';
+      if (gapRanks.indexOf(reason) > gapRanks.indexOf(gap)) gap = reason;
+      if (claim.idle) continue;
+      const team = teamOfEntry(claim.entry);
+      const source = { layer: rotation.number, turn: claim.turn, ...(team !== undefined && { team }) };
+      const serving = this.peopleOf(claim.entry, era)
+        .map((accountId) => substitute({ accountId, ...source }, partial, active))
+        .filter(({ accountId }) => active.has(accountId));
+      duties = [...serving, ...duties];
+      if (serving.length > 0 && !rotation.isAlongside) break;
+    }
+    if (!(start <= time && time < end))
+      throw new RangeError(
+        `the shift computed for ${time} in ${era.settings.timeZone} doesn't contain that time`,
+      );
+    // Somebody who has two turns at once has one shift.
+    const seen = new Set<string>();
+    return { start, end, gap, duties: duties.filter(({ accountId: id }) => !seen.has(id) && seen.add(id)) };
+  }
+
+  /** The overrides that hold, the latest first, and the period in which none begins or ends. */
+  private overridesAt(time: Time): Period & { readonly overrides: readonly OverrideRecord[] } {
+    if (this.current && this.current.start <= time && time < this.current.end) return this.current;
     let [start, end] = [-Infinity, Infinity];
-    let gap: GapReason = 'restricted';
-    for (const claim of this.claimsAt(time)) {
-      start = Math.max(start, claim.start);
-      end = Math.min(end, claim.end);
-      if (!(start <= time && time < end))
-        throw new RangeError(
-          `the shift computed for ${time} in ${this.schedule.timeZone} doesn't contain that time`,
-        );
-      if (claim.duty && active.has(claim.duty.accountId)) return { ...claim.duty, start, end };
-      if (claim.duty) gap = 'vacant';
-      else if (claim.isPending && gap === 'restricted') gap = 'notStarted';
+    for (const one of this.overrides) {
+      if (one.start <= time) start = Math.max(start, one.end <= time ? one.end : one.start);
+      if (one.end > time) end = Math.min(end, one.start > time ? one.start : one.end);
     }
-    return { gap, start, end };
+    const overrides = this.latestFirst.filter((one) => one.start <= time && time < one.end);
+    return (this.current = { start, end, overrides });
   }
 
-  /** In the order of precedence. */
-  private claimsAt(time: Time): readonly Claim[] {
-    const holds = (claim: Claim | undefined): claim is Claim =>
-      claim !== undefined && claim.start <= time && time < claim.end;
-    if (!holds(this.ofOverrides[0])) this.ofOverrides = this.overrideClaims(time);
-    const claims = [...this.ofOverrides];
-    for (const [i, layer] of this.highestFirst) {
-      const last = this.ofLayers[i];
-      claims.push((this.ofLayers[i] = holds(last) ? last : this.layerClaim(i, layer, time)));
-    }
-    return claims;
+  private listed(time: Time, expand: (entry: string, era: Era) => readonly string[]): readonly string[] {
+    const inLayers = this.eras
+      .filter(({ end }) => end > time)
+      .flatMap((era) => {
+        const running = this.rotationsOf(era).filter((one) => !one.hasEnded(time));
+        const entries = new Set(running.reverse().flatMap((one) => one.entries));
+        return [...entries].flatMap((entry) => expand(entry, era));
+      });
+    const inOverrides = this.overrides.filter(({ end }) => end > time).map(({ accountId }) => accountId);
+    return [...new Set([...inLayers, ...inOverrides])].filter((id) => id !== '');
   }
 
-  /** The first claim has the period in which no override begins or ends. The others have the current overrides. */
-  private overrideClaims(time: Time): readonly Claim[] {
-    const edges = this.overrides.flatMap(({ start, end }) => [start, end]);
-    const start = Math.max(...edges.filter((edge) => edge <= time));
-    const end = Math.min(...edges.filter((edge) => edge > time));
-    const current = this.latestFirst.filter((one) => one.start <= time && time < one.end);
-    return [
-      { start, end },
-      ...current.map(({ accountId, number }) => ({ start, end, duty: { accountId, override: number } })),
-    ];
+  private peopleOf(entry: string, era: Era): readonly string[] {
+    const team = teamOfEntry(entry);
+    return team === undefined ? [entry] : (era.teams?.get(team) ?? this.teams.get(team) ?? []);
   }
 
-  private layerClaim(
-    index: number,
-    [accountIds, localStart, turnHours, windows]: StoredLayer,
-    time: Time,
-  ): Claim {
-    const { clock } = this;
-    const reading = clock.readingAt(time);
-    const first = Date.parse(`${localStart}Z`);
-    const length = turnHours * hour;
-    const turn = Math.floor((reading - first) / length);
-    const window = windowAt(windows, reading);
-    const start = Math.max(window.start, turn < 0 ? -Infinity : first + turn * length);
-    const end = Math.min(window.end, first + Math.max(0, turn + 1) * length);
-    const period = { start: clock.timeOf(start), end: clock.timeOf(end) };
-    if (!window.isInside) return period;
-    if (turn < 0) return { ...period, isPending: true };
-    return {
-      ...period,
-      duty: { accountId: accountIds[turn % accountIds.length] ?? '', layer: index + 1, turn },
-    };
+  private eraAt(time: Time): Era {
+    const era = this.eras.findLast(({ start }) => start <= time);
+    if (!era) throw new RangeError(`${time} is not a time`);
+    return era;
+  }
+
+  private rotationsOf(era: Era): readonly Rotation[] {
+    return (era.rotations ??= era.settings.layers
+      .map((layer, i) => new Rotation(i + 1, layer, this.clockOf(era.settings)))
+      .reverse());
+  }
+
+  private clockOf({ timeZone }: StoredSettings): WallClock {
+    const clock = this.clocks.get(timeZone) ?? new WallClock(timeZone);
+    this.clocks.set(timeZone, clock);
+    return clock;
   }
 }
 
-function haveSameSource(a: RotaSpan, b: RotaSpan): boolean {
-  if (a.gap !== undefined || b.gap !== undefined) return a.gap === b.gap;
-  return a.override === b.override && a.layer === b.layer && a.turn === b.turn;
+function pastEra(settings: PastSettings): Omit<Era, 'start'> {
+  if (!settings.roster) return { end: settings.until, settings };
+  const [absent, teams] = [new Set(['', ...settings.roster[0]]), new Map(settings.roster[1])];
+  return { end: settings.until, settings, teams, active: { has: (id) => !absent.has(id) } };
 }
 
-/** Whether a reading is inside a layer's restrictions, and the nearest readings at which a window opens or closes. */
-export function windowAt(
-  windows: readonly WeeklyWindow[],
-  reading: Reading,
-): Period & { readonly isInside: boolean } {
-  let [start, end, isInside] = [-Infinity, Infinity, windows.length === 0];
-  const inWeek = (((reading - firstMonday) % week) + week) % week;
-  const since = (minutes: number): number =>
-    inWeek - minutes * minute + (minutes * minute > inWeek ? week : 0);
-  for (const [opens, closes] of windows) {
-    const [opened, closed] = [since(opens), since(closes)];
-    isInside ||= opened <= closed;
-    start = Math.max(start, reading - Math.min(opened, closed));
-    end = Math.min(end, reading + week - Math.max(opened, closed));
+function dutyOf({ accountId, number }: OverrideRecord): Duty {
+  return { accountId, override: number };
+}
+
+/**
+ * Applies the overrides that replace one person, the oldest first. A stand-in can be replaced in turn. The stand-in of
+ * somebody who is gone also takes vacant turns, because a deleted account leaves those.
+ */
+function substitute(duty: Duty, overrides: readonly OverrideRecord[], active: Active): Duty {
+  let result = duty;
+  for (const one of overrides) {
+    const { replaces = '' } = one;
+    const isLeftBehind = result.accountId === '' && !active.has(replaces);
+    if (replaces === duty.accountId || replaces === result.accountId || isLeftBehind) result = dutyOf(one);
   }
-  return { start, end, isInside };
+  return result;
+}
+
+/** Adjacent duties with the same key are one shift. */
+function keyOf({ accountId, layer, turn, override, team }: Duty): string {
+  return `${accountId} ${layer ?? ''} ${turn ?? ''} ${override ?? ''} ${team ?? ''}`;
 }

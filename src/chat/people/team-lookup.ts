@@ -26,16 +26,35 @@ export function checkedTeamName(given: string): string {
   return name;
 }
 
-/** `isSchedule`: the name belongs to an on-call schedule, whose members are computed. */
-export type FoundTeam = TeamRecord & { readonly isSchedule?: true };
+/** `isSchedule`: the name belongs to an on-call schedule, whose members are computed. `teams`: those that it names. */
+export type FoundTeam = TeamRecord & { readonly isSchedule?: true; readonly teams?: readonly string[] };
 
-/** The teams and schedules among these folded names, in their order. A schedule's member is whoever is on call at `time`. */
+/** The teams and schedules among these folded names, in their order. A schedule's members are whoever is on call at `time`. */
 export async function readTeams(
   store: Reader,
   names: readonly string[],
   time: Time,
 ): Promise<readonly FoundTeam[]> {
-  return findTeams(store, names, time, (rota) => rota.candidatesAt(time), 1);
+  return findTeams(
+    store,
+    names,
+    time,
+    (rota) => rota.candidatesAt(time),
+    (rota, active) => rota.onCallAt(time, active),
+  );
+}
+
+/** Like `readTeams`, but a schedule's members are those whose turn comes next, other than whoever is on call. */
+export async function readNextInRotation(
+  store: Reader,
+  names: readonly string[],
+  time: Time,
+): Promise<readonly FoundTeam[]> {
+  const candidatesOf = (rota: Rota): readonly string[] => [
+    ...rota.participants(time),
+    ...rota.candidatesAt(time),
+  ];
+  return findTeams(store, names, time, candidatesOf, (rota, active) => rota.nextInRotation(time, active));
 }
 
 /** Like `readTeams`, but a schedule's members are all who can be on call from `time` on. */
@@ -44,16 +63,17 @@ export async function readWholeTeams(
   names: readonly string[],
   time: Time,
 ): Promise<readonly FoundTeam[]> {
-  return findTeams(store, names, time, (rota) => rota.participants(time), Infinity);
+  return findTeams(store, names, time, (rota) => rota.participants(time));
 }
 
-/** Without a schedule among the names, this is one read. */
+/** Without a schedule among the names, this is one read. Default of `choose`: all active candidates. */
 async function findTeams(
   store: Reader,
   names: readonly string[],
   time: Time,
-  peopleOf: (rota: Rota) => readonly string[],
-  limit: number,
+  candidatesOf: (rota: Rota) => readonly string[],
+  choose = (rota: Rota, active: ReadonlyMap<string, string>): readonly string[] =>
+    candidatesOf(rota).filter((id) => active.has(id)),
 ): Promise<readonly FoundTeam[]> {
   const rows = await read(
     store,
@@ -61,13 +81,12 @@ async function findTeams(
   );
   const schedules = rows.flatMap(([, schedule]) => schedule?.record ?? []);
   const rotas = await readRotas(store, schedules, time);
-  const people = new Map(rotas.map((rota) => [rota.schedule.name, peopleOf(rota)]));
-  const available = await readAvailable(store, [...people.values()].flat());
+  const available = await readAvailable(store, rotas.flatMap(candidatesOf));
   return rows.flatMap(([team, schedule]): FoundTeam | [] => {
-    if (!schedule) return team?.record ?? [];
-    const { name } = schedule.record;
-    const ids = (people.get(name) ?? []).filter((id) => available.has(id)).slice(0, limit);
-    return { name, members: ids.map((id) => [id, available.get(id) ?? '', '']), isSchedule: true };
+    const rota = schedule && rotas[schedules.indexOf(schedule.record)];
+    if (!rota) return team?.record ?? [];
+    const members = choose(rota, available).map((id) => [id, available.get(id) ?? '', ''] as const);
+    return { name: rota.schedule.name, members, isSchedule: true, teams: [...rota.teams.keys()] };
   });
 }
 

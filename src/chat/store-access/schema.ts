@@ -42,6 +42,7 @@ export const firstSchemaWith = {
   buttonConfirmations: 7,
   encryption: 7,
   endedLinks: 7,
+  extendedSchedules: 8,
 } as const;
 
 /** The schema of a store. A store without a schema record has schema 1. */

@@ -4,27 +4,44 @@ import { keyIn } from './partitions.js';
 import { defineRecord, kinds } from './record.js';
 import { defineTable } from './table.js';
 
-const { text, number, listOf } = kinds;
+const { text, number, flag, listOf, maybe } = kinds;
 
-/** See `Layer` in src/model/content/on-call.ts. An empty account id is a vacant turn. */
+/** See `Layer` in src/model/content/on-call.ts. An entry is an account id, `@` and a team's name, or '' for a vacant turn. */
 export type StoredLayer = readonly [
-  accountIds: readonly string[],
+  entries: readonly string[],
   start: string,
   turnHours: number,
   windows: readonly WeeklyWindow[],
+  options?: LayerOptions,
 ];
 
+/** Left out unless one of them is set. An unset time is empty. */
+type LayerOptions = readonly [from: string, end: string, alongside: boolean, skipsUncovered: boolean];
+
+/** The settings that decide the shifts. `layers`: the lowest first. */
+export type StoredSettings = { readonly timeZone: string; readonly layers: readonly StoredLayer[] };
+
+type StoredPlan = readonly [effectiveTime: Time, timeZone: string, layers: readonly StoredLayer[]];
+
+/** Which of a schedule's people can't be on call, and the members of its teams. */
+export type Roster = readonly [
+  absentIds: readonly string[],
+  teams: readonly (readonly [name: string, accountIds: readonly string[]])[],
+];
+
+/** What held until a time, since the previous row's. `roster` is null if it didn't fit. */
+export type PastSettings = StoredSettings & { readonly until: Time; readonly roster: Roster | null };
+
 /** Rewritten with each change of its overrides, so that it guards their list. */
-export type ScheduleRecord = {
+export type ScheduleRecord = StoredSettings & {
   readonly name: string;
-  readonly timeZone: string;
-  /** The lowest first. */
-  readonly layers: readonly StoredLayer[];
   readonly ownerIds: readonly string[];
   /** Counts the edits, but not the overrides. */
   readonly version: number;
   /** The number of the latest override. */
   readonly lastOverride: number;
+  /** It stays here after it has taken effect, until the history is next written. */
+  readonly planned?: StoredPlan | undefined;
 };
 
 /** Among overlapping overrides, the one with the highest number counts. */
@@ -33,7 +50,32 @@ export type OverrideRecord = {
   readonly accountId: string;
   readonly start: Time;
   readonly end: Time;
+  /** The id of the only account whose shifts it takes. */
+  readonly replaces?: string | undefined;
 };
+
+/** The record with a planned change applied, if that has taken effect. It counts as an edit, so that older drafts fail. */
+export function recordAt(schedule: ScheduleRecord, now: Time): ScheduleRecord {
+  if (!schedule.planned || schedule.planned[0] > now) return schedule;
+  const [, timeZone, layers] = schedule.planned;
+  return { ...schedule, timeZone, layers, planned: undefined, version: schedule.version + 1 };
+}
+
+/** The team's name, if a layer's entry is a team. */
+export function teamOfEntry(entry: string): string | undefined {
+  return entry.startsWith('@') ? entry.slice(1) : undefined;
+}
+
+/** Whether a schedule has anything that needs schema 8. */
+export function isExtendedSchedule({ layers, planned }: ScheduleRecord): boolean {
+  const isExtended = ([entries, , , , options]: StoredLayer): boolean =>
+    options !== undefined || entries.some((entry) => teamOfEntry(entry) !== undefined);
+  return planned !== undefined || layers.some(isExtended);
+}
+
+function isOptions(value: unknown): value is LayerOptions {
+  return Array.isArray(value) && value.length === 4 && value.every((one, i) => (i < 2 ? text : flag)(one));
+}
 
 function isWindow(value: unknown): value is WeeklyWindow {
   return listOf(number)(value) && value.length === 2;
@@ -42,7 +84,7 @@ function isWindow(value: unknown): value is WeeklyWindow {
 function isLayer(value: unknown): value is StoredLayer {
   return (
     Array.isArray(value) &&
-    value.length === 4 &&
+    (value.length === 4 || (value.length === 5 && isOptions(value[4]))) &&
     listOf(text)(value[0]) &&
     text(value[1]) &&
     number(value[2]) &&
@@ -50,29 +92,64 @@ function isLayer(value: unknown): value is StoredLayer {
   );
 }
 
+function isPlan(value: unknown): value is StoredPlan | undefined {
+  if (!Array.isArray(value)) return value === undefined;
+  return value.length === 3 && number(value[0]) && text(value[1]) && listOf(isLayer)(value[2]);
+}
+
+export function isRoster(value: unknown): value is Roster {
+  const isTeam = (team: unknown): team is Roster[1][number] =>
+    Array.isArray(team) && team.length === 2 && text(team[0]) && listOf(text)(team[1]);
+  return Array.isArray(value) && value.length === 2 && listOf(text)(value[0]) && listOf(isTeam)(value[1]);
+}
+
 export const scheduleTables = {
   schedule: defineTable({
     key: keyIn.service<[name: string]>('oc'),
-    record: defineRecord<ScheduleRecord>('on-call schedule', 1, {
-      name: text,
-      timeZone: text,
-      layers: listOf(isLayer),
-      ownerIds: listOf(text),
-      version: number,
-      lastOverride: number,
-    }),
+    record: defineRecord<ScheduleRecord>(
+      'on-call schedule',
+      2,
+      {
+        name: text,
+        timeZone: text,
+        layers: listOf(isLayer),
+        ownerIds: listOf(text),
+        version: number,
+        lastOverride: number,
+        planned: isPlan,
+      },
+      { planned: { since: 2, before: undefined } },
+      (record) => (isExtendedSchedule(record) ? 2 : 1),
+    ),
     sinceSchema: 7,
   }),
   /** Ordered by their ends, so that a lookup skips those that are over. */
   override: defineTable({
     key: keyIn.service<[name: string, end: Time, number: number]>('oco'),
-    record: defineRecord<OverrideRecord>('override of a schedule', 1, {
-      number,
-      accountId: text,
-      start: number,
-      end: number,
-    }),
+    record: defineRecord<OverrideRecord>(
+      'override of a schedule',
+      2,
+      {
+        number,
+        accountId: text,
+        start: number,
+        end: number,
+        replaces: text,
+      },
+      { replaces: { since: 2, before: undefined } },
+    ),
     sinceSchema: 7,
+  }),
+  /** Ordered by their ends too. */
+  pastSettings: defineTable({
+    key: keyIn.service<[name: string, until: Time]>('ocp'),
+    record: defineRecord<PastSettings>('past settings of a schedule', 1, {
+      until: number,
+      timeZone: text,
+      layers: listOf(isLayer),
+      roster: maybe(isRoster),
+    }),
+    sinceSchema: 8,
   }),
   /** Who has reserved a name for a schedule. It outlasts the schedule, like the reservation. */
   scheduleCreator: defineTable({

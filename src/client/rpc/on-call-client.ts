@@ -63,10 +63,10 @@ export class OnCallClient extends ServiceClient {
     return decodeCalendar((await this.repeat(rpc.getSchedule, { name, ...period }, options)).calendar);
   }
 
-  /** What saving these settings would result in, in place of a planned change. */
+  /** What saving these settings would result in. A planned change that conflicts with them is left out. */
   async preview(
     settings: ScheduleSettings,
-    period: Period & Pick<EditTiming, 'effectiveTime'> = {},
+    period: Period & EditTiming = {},
     options: RequestOptions = {},
   ): Promise<SchedulePreview> {
     const reply = await this.repeat(

@@ -13,9 +13,18 @@ export const scheduleLimits = {
   maxTurnHours: 12 * 168,
   maxWindows: 28,
   maxOwners: 20,
-  /** Overrides of one schedule that haven't ended. As many ended ones are stored. */
+  /** People in one schedule, including the members of its teams. */
+  maxPeople: 1_000,
+  /** The handoffs and restrictions' edges in a week, times the people who can be on call at once. */
+  maxWeeklyLoad: 5_000,
+  /** Overrides of one schedule that haven't ended. */
   maxOverrides: 200,
-  /** How far ahead an override can end. */
+  /** How long past settings and ended overrides are kept, unless a schedule has too many. */
+  historyDays: 731,
+  /** Ended overrides of one schedule, and as many past settings. With the other overrides, they fit in one read. */
+  maxPastEntries: 750,
+  maxPastSettingsBytes: 2 ** 20,
+  /** How far ahead an override can end, or an edit take effect. */
   maxOverrideDays: 731,
   /** The longest period whose shifts one request returns. */
   maxPeriodDays: 100,
@@ -48,6 +57,9 @@ export function zonedText(time: number, timeZone: string): string {
     return `${new Date(time).toISOString().slice(0, 16)}Z`;
   }
 }
+
+/** Stands for a deleted account in past shifts and in overrides. No username has parentheses. */
+export const deletedName = '(deleted)';
 
 /** People who take turns. */
 export type Layer = {

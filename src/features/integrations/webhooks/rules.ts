@@ -2,7 +2,7 @@
 
 import type { Time } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
-import { windowAt } from '../../../chat/people/rota.js';
+import { windowAt } from '../../../chat/people/rotation.js';
 import { WallClock } from '../../../chat/people/wall-clock.js';
 import { ruleLimits } from '../../../model/content/integrations.js';
 import type {

@@ -23,7 +23,7 @@ const sweepInterval = 3_600_000;
 /** Repeats that one run begins. Steps have no limit, so they overtake a backlog. */
 const repeatsPerRun = 10;
 /** Their rows decide who is on call. A schedule's row also changes with its overrides. */
-const shiftTables = [tables.schedule, tables.suspension, tables.profile];
+const shiftTables = [tables.schedule, tables.team, tables.suspension, tables.profile];
 
 type EscalationJobDependencies = RecoveriesDependencies &
   Pick<Core, 'isMyTurn'> & {

@@ -1,6 +1,7 @@
 import type { Core } from '../../../chat/chat-host.js';
 import { Staff } from '../../../chat/service/staff.js';
 import { read } from '../../../chat/store-access/read-rows.js';
+import { recordAt } from '../../../chat/tables/schedule-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { serverMessages } from '../../../model/i18n/server-messages.js';
 import type { ServerLanguage } from '../../../model/i18n/server-messages.js';
@@ -51,6 +52,7 @@ export class NoticeViews {
       tables.profile.at(personId),
     ]);
     const username = person?.record.username;
-    return { schedule, startTime, timeZone: row?.record.timeZone ?? 'UTC', ...(username && { username }) };
+    const timeZone = row ? recordAt(row.record, this.core.context.now()).timeZone : 'UTC';
+    return { schedule, startTime, timeZone, ...(username && { username }) };
   }
 }

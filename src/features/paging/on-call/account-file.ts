@@ -10,9 +10,9 @@ export function schedulesInAccountFile({ store }: ChatContext): AccountFileHook 
       // Guests do not learn the names of schedules.
       if (caller && isGuest) return [];
       const rotas = await readRotas(store, await readAllSchedules(store), 0);
-      return rotas.flatMap(({ schedule: { name, layers, ownerIds }, overrides }) => {
+      return rotas.flatMap(({ schedule: { name, layers, planned, ownerIds }, overrides }) => {
         const owner = ownerIds.includes(accountId);
-        const participant = layers.some(([ids]) => ids.includes(accountId));
+        const participant = [...layers, ...(planned?.[2] ?? [])].some(([ids]) => ids.includes(accountId));
         const own = overrides.filter((one) => one.accountId === accountId);
         return [
           ...(owner || participant ? [{ type: 'on_call_schedule', name, owner, participant }] : []),

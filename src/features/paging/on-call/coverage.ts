@@ -1,10 +1,14 @@
 import type { Time } from '../../../chat/context/types.js';
 import type { Rota, RotaGap, RotaShift, RotaSpan } from '../../../chat/people/rota.js';
-import { readAvailable, readRotas } from '../../../chat/people/schedule-lookup.js';
+import type { Period } from '../../../chat/people/rotation.js';
+import { readAvailable, readRotas, withTeams } from '../../../chat/people/schedule-lookup.js';
 import { read } from '../../../chat/store-access/read-rows.js';
+import { teamOfEntry } from '../../../chat/tables/schedule-tables.js';
 import type { OverrideRecord, ScheduleRecord } from '../../../chat/tables/schedule-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
+import { deletedName, scheduleLimits } from '../../../model/content/on-call.js';
 import type { Override, Shift } from '../../../model/content/on-call.js';
+import { day } from '../../../platform/time/durations.js';
 import type { Store } from '../../../storage/kv/store.js';
 
 /** A schedule together with the current state of its people's accounts. */
@@ -16,8 +20,10 @@ export class Coverage {
     readonly available: ReadonlyMap<string, string>,
   ) {}
 
-  static async of(store: Store, rota: Rota): Promise<Coverage> {
-    const ids = [...new Set([...rota.participants(0), ...rota.schedule.ownerIds])];
+  static async of(store: Store, given: Rota): Promise<Coverage> {
+    const [rota = given] = await withTeams(store, [given]);
+    const replaced = rota.overrides.flatMap(({ replaces }) => replaces ?? []);
+    const ids = [...new Set([...rota.participants(0), ...replaced, ...rota.schedule.ownerIds])];
     const profiles = await read(
       store,
       ids.map((id) => tables.profile.at(id)),
@@ -28,13 +34,14 @@ export class Coverage {
     return new Coverage(rota, new Map(usernames), await readAvailable(store, ids));
   }
 
-  /** Includes the ended overrides, because a current shift can have begun where one of them ended. */
+  /** Includes the whole history, so it has the shifts of any period. */
   static async read(store: Store, schedule: ScheduleRecord): Promise<Coverage> {
     const [rota] = await readRotas(store, [schedule], 0);
     if (!rota) throw new TypeError('each schedule has a rota');
     return Coverage.of(store, rota);
   }
 
+  /** As it is stored. See `recordAt` for the settings that hold now. */
   get schedule(): ScheduleRecord {
     return this.rota.schedule;
   }
@@ -42,6 +49,11 @@ export class Coverage {
   /** Empty for a deleted account. */
   nameOf(accountId: string): string {
     return this.usernames.get(accountId) ?? '';
+  }
+
+  /** Of a layer's entry, which can be a team. */
+  nameOfEntry(entry: string): string {
+    return teamOfEntry(entry) ?? this.nameOf(entry);
   }
 
   spans(from: Time, until: Time): Iterable<RotaSpan> {
@@ -56,6 +68,12 @@ export class Coverage {
     return [...this.spans(from, until)].filter((span) => span.gap !== undefined);
   }
 
+  /** Of everyone who is on call, the lowest layer first. */
+  shiftsAt(time: Time): readonly Shift[] {
+    const shifts = new Map(this.shifts(time, time + 1).map((one) => [one.accountId, this.toShift(one)]));
+    return this.rota.onCallAt(time, this.available).flatMap((id) => shifts.get(id) ?? []);
+  }
+
   /** Computes no more shifts than it needs. */
   firstShift(from: Time, until: Time, test: (shift: RotaShift) => boolean = () => true): Shift | undefined {
     for (const span of this.spans(from, until))
@@ -63,35 +81,51 @@ export class Coverage {
     return undefined;
   }
 
-  toShift({ accountId, start, end, layer, override }: RotaShift): Shift {
+  toShift({ accountId, start, end, layer, override, team }: RotaShift): Shift {
     const source = override === undefined ? { layer } : { overrideId: override };
-    return { accountId, username: this.nameOf(accountId), start, end, ...source };
+    const username = this.nameOf(accountId) || deletedName;
+    return { accountId, username, start, end, ...source, ...(team !== undefined && { team }) };
   }
 
-  toOverride({ number, accountId, start, end }: OverrideRecord): Override {
-    return { id: number, username: this.nameOf(accountId), start, end };
+  toOverride({ number, accountId, start, end, replaces }: OverrideRecord): Override {
+    const replaced = replaces !== undefined && { replaces: this.nameOf(replaces) || deletedName };
+    return { id: number, username: this.nameOf(accountId) || deletedName, start, end, ...replaced };
   }
 }
 
-/** The people whose time on call differs within a period, by account id, each with the first instant that differs. */
+/** The people whose time on call differs within some periods, by account id, each with the first instant that differs. */
 export function changesBetween(
   before: Coverage | undefined,
   after: Coverage | undefined,
-  from: Time,
-  until: Time,
+  periods: readonly Period[],
 ): ReadonlyMap<string, Time> {
-  const spansOf = (one: Coverage | undefined): readonly Pick<RotaSpan, 'end' | 'accountId'>[] =>
-    one ? [...one.spans(from, until)] : [{ end: until }];
-  const [old, fresh] = [spansOf(before), spansOf(after)];
   const changes = new Map<string, Time>();
-  for (let [time, i, j] = [from, 0, 0]; time < until;) {
-    const [a, b] = [old[i], fresh[j]];
-    if (!a || !b) break;
-    if (a.accountId !== b.accountId)
-      for (const id of [a.accountId, b.accountId]) if (id && !changes.has(id)) changes.set(id, time);
-    time = Math.min(a.end, b.end);
-    if (a.end === time) i += 1;
-    if (b.end === time) j += 1;
+  for (const period of periods) {
+    const [old, fresh] = [edgesOf(before, period), edgesOf(after, period)];
+    for (const id of new Set([...old.keys(), ...fresh.keys()])) {
+      const [a, b] = [old.get(id) ?? [], fresh.get(id) ?? []];
+      const differing = (a.length > b.length ? a : b).findIndex((_, i) => a[i] !== b[i]);
+      const times = [a[differing], b[differing], changes.get(id)].filter((time) => time !== undefined);
+      if (differing >= 0) changes.set(id, Math.min(...times));
+    }
   }
-  return changes;
+  return new Map([...changes].sort(([, a], [, b]) => a - b));
+}
+
+/** The periods in which the effect of an edit is looked for. */
+export function periodsFrom(times: readonly Time[]): readonly Period[] {
+  return times.map((start) => ({ start, end: start + scheduleLimits.maxPeriodDays * day }));
+}
+
+/** By account id, the instants at which a person goes on and off call. */
+function edgesOf(coverage: Coverage | undefined, period: Period): ReadonlyMap<string, readonly Time[]> {
+  const edges = new Map<string, Time[]>();
+  for (const { accountId, start, end } of coverage?.shifts(period.start, period.end) ?? []) {
+    const own = edges.get(accountId) ?? [];
+    edges.set(accountId, own);
+    if (own.at(-1) === start) own.pop();
+    else own.push(Math.max(start, period.start));
+    own.push(Math.min(end, period.end));
+  }
+  return edges;
 }

@@ -31,13 +31,17 @@ export function dueReminders(
   const notices = new Map<string, DueNotice>();
   const latest = new Map<string, RotaShift>();
   let nextChange = Infinity;
+  // The latest start before the current shift's.
+  let earlierStart = -Infinity;
   for (const [i, shift] of shifts.entries()) {
     const { accountId, start } = shift;
+    const previous = shifts[i - 1];
+    if (previous && previous.start < start) earlierStart = previous.start;
     const own = latest.get(accountId);
     latest.set(accountId, shift);
     const isSameTurn =
       own?.layer === shift.layer && own?.turn === shift.turn && own?.override === shift.override;
-    const goesOn = own && start - own.end < shortestBreak && (isSameTurn || own === shifts[i - 1]);
+    const goesOn = own && start - own.end < shortestBreak && (isSameTurn || earlierStart < own.end);
     const [from, until] = [start - leadOf(accountId) * minute, start + grace];
     if (goesOn || from === start || until <= now || notices.has(accountId)) continue;
     nextChange = Math.min(nextChange, from > now ? from : until);

@@ -7,7 +7,13 @@ import { schedulesInAccountFile } from './account-file.js';
 import { scheduleActions } from './audit-actions.js';
 import { CalendarFeeds } from './calendar-feeds.js';
 import { calendarEndpoint } from './calendar-requests.js';
-import { creatorLines, overrideLines, scheduleLines, shiftReminderField } from './export-lines.js';
+import {
+  creatorLines,
+  overrideLines,
+  pastSettingsLines,
+  scheduleLines,
+  shiftReminderField,
+} from './export-lines.js';
 import { Overrides } from './overrides.js';
 import { PersonalSettings } from './personal-settings.js';
 import { onCallRoutes } from './routes.js';
@@ -30,13 +36,13 @@ export const onCallFeature = defineFeature({
   endpoints: [calendarEndpoint],
   secrets: calendarSecrets,
   auditActions: scheduleActions,
-  exportLines: [scheduleLines, overrideLines, creatorLines, shiftReminderField],
+  exportLines: [scheduleLines, overrideLines, creatorLines, pastSettingsLines, shiftReminderField],
   create(parts, options: OnCallFeatureOptions) {
     const { context } = parts;
     const views = new ScheduleViews(parts);
     const changes = new ScheduleChanges(parts);
     const schedules = new ScheduleStore({ ...parts, changes, views });
-    const watch = new ScheduleWatch(parts, options.policyDelay);
+    const watch = new ScheduleWatch({ ...parts, schedules }, options.policyDelay);
     const onCall = {
       ...{ views, schedules, watch },
       overrides: new Overrides(context, changes),

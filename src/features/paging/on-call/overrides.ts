@@ -3,22 +3,23 @@ import type { ChatContext } from '../../../chat/context/chat-context.js';
 import { isoTime } from '../../../chat/context/iso-time.js';
 import type { Time } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
-import { Rota } from '../../../chat/people/rota.js';
+import type { Rota } from '../../../chat/people/rota.js';
 import { foldUsername } from '../../../chat/people/username.js';
 import type { Actor } from '../../../chat/service/staff.js';
+import { firstSchemaWith, requireSchema } from '../../../chat/store-access/schema.js';
 import type { OverrideRecord } from '../../../chat/tables/schedule-tables.js';
 import { scheduleLimits } from '../../../model/content/on-call.js';
-import type { Override, ShiftPart } from '../../../model/content/on-call.js';
+import type { NewOverride, Override, ShiftPart } from '../../../model/content/on-call.js';
 import { day } from '../../../platform/time/durations.js';
 import { Coverage } from './coverage.js';
 import { onCallReasons } from './reasons.js';
 import type { ScheduleChanges } from './schedule-changes.js';
 import { findPeople } from './schedule-settings.js';
 
-type NewOverride = Omit<OverrideRecord, 'number'>;
+type Unnumbered = Omit<OverrideRecord, 'number'>;
 
-/** Milliseconds for which an ended override is stored at least, unless there are too many. */
-const retention = 90 * day;
+/** Old overrides that one change drops, as a commit has a limited size. */
+const maxDropped = 100;
 
 /** Exceptions to a schedule's layers. */
 export class Overrides {
@@ -28,10 +29,11 @@ export class Overrides {
   ) {}
 
   /** A start in the past is moved to now. A repeated request returns the existing override. */
-  async add(actor: Actor, name: string, { username, start, end }: ShiftPart): Promise<Override> {
+  async add(actor: Actor, name: string, { username, start, end, replaces }: NewOverride): Promise<Override> {
     const { added } = await this.changes.change(actor, name, 'mayOverride', async (before, now) => {
       const accountId = (await findPeople(this.context.store, [username]))(username);
-      const wanted = { accountId, ...remainderOf({ start, end }, now) };
+      const replaced = replaces ? { replaces: replacedIn(before, replaces, accountId, now) } : {};
+      const wanted = { accountId, ...remainderOf({ start, end }, now), ...replaced };
       const same = sameAs(wanted, before.rota, now);
       return same
         ? { after: before, added: [before.toOverride(same)] }
@@ -46,7 +48,8 @@ export class Overrides {
   async swap(actor: Actor, name: string, first: ShiftPart, second: ShiftPart): Promise<Override[]> {
     const { added } = await this.changes.change(actor, name, 'mayOverride', async (before, now) => {
       const [a, b] = [heldBy(before, first, now), heldBy(before, second, now)];
-      if (a.accountId === b.accountId) throw new ChatError(onCallReasons.SWAP_INVALID);
+      if (a.accountId === b.accountId || (a.start < b.end && b.start < a.end))
+        throw new ChatError(onCallReasons.SWAP_INVALID);
       return this.adding(before, now, 'schedule.swap', [
         { ...a, accountId: b.accountId },
         { ...b, accountId: a.accountId },
@@ -61,11 +64,12 @@ export class Overrides {
       const { overrides } = before.rota;
       const removed = overrides.find(({ number, end }) => number === id && end > now);
       if (!removed) throw new ChatError(onCallReasons.OVERRIDE_NOT_FOUND);
-      const past = removed.start < now ? [{ ...removed, end: now }] : [];
-      const rota = new Rota(before.schedule, [...overrides.filter((one) => one !== removed), ...past]);
+      const rota = before.rota.with({
+        overrides: overrides.flatMap((one) => (one === removed ? partBefore(one, now) : one)),
+      });
       return {
         after: await Coverage.of(this.context.store, rota),
-        until: removed.end,
+        periods: [{ start: Math.max(removed.start, now), end: removed.end }],
         note: { action: 'schedule.override-remove', before: textOf(before.toOverride(removed)) } as const,
       };
     });
@@ -76,24 +80,43 @@ export class Overrides {
     before: Coverage,
     now: Time,
     action: 'schedule.override' | 'schedule.swap',
-    wanted: readonly NewOverride[],
+    wanted: readonly Unnumbered[],
   ) {
     const { schedule, overrides } = before.rota;
-    const { maxOverrides } = scheduleLimits;
+    const { maxOverrides, maxPastEntries, historyDays } = scheduleLimits;
+    if (wanted.some(({ replaces }) => replaces !== undefined))
+      await requireSchema(this.context.store, firstSchemaWith.extendedSchedules);
     const records = wanted.map((one, i) => ({ ...one, number: schedule.lastOverride + i + 1 }));
     const open = [...overrides.filter(({ end }) => end > now), ...records];
     if (open.length > maxOverrides) throw new ChatError(onCallReasons.OVERRIDES_TOO_MANY);
-    const oldest = confirmedTime(this.context) - retention;
-    const ended = overrides.filter(({ end }) => end <= now && end > oldest).slice(-maxOverrides);
+    const oldest = confirmedTime(this.context) - historyDays * day;
+    const ended = overrides.filter(({ end }) => end <= now);
+    const dropped = Math.max(ended.filter(({ end }) => end <= oldest).length, ended.length - maxPastEntries);
     const lastOverride = schedule.lastOverride + records.length;
     const after = await Coverage.of(
       this.context.store,
-      new Rota({ ...schedule, lastOverride }, [...ended, ...open]),
+      before.rota.with({
+        schedule: { ...schedule, lastOverride },
+        overrides: [...ended.slice(Math.min(dropped, maxDropped)), ...open],
+      }),
     );
     const added = records.map((one) => after.toOverride(one));
-    const until = Math.max(...records.map(({ end }) => end));
-    return { after, added, until, note: { action, after: added.map(textOf).join('; ') } };
+    return { after, added, periods: records, note: { action, after: added.map(textOf).join('; ') } };
   }
+}
+
+/** What remains of an override that is cut off at `time`. */
+export function partBefore(override: OverrideRecord, time: Time): readonly OverrideRecord[] {
+  if (override.start >= time) return [];
+  return [override.end <= time ? override : { ...override, end: time }];
+}
+
+/** The account id. Throws OVERRIDE_REPLACES_INVALID. */
+function replacedIn(coverage: Coverage, username: string, standInId: string, now: Time): string {
+  const name = foldUsername(username);
+  const id = coverage.rota.participants(now).find((one) => foldUsername(coverage.nameOf(one)) === name);
+  if (id === undefined || id === standInId) throw new ChatError(onCallReasons.OVERRIDE_REPLACES_INVALID);
+  return id;
 }
 
 /** Throws OVERRIDE_PERIOD_INVALID. */
@@ -104,28 +127,34 @@ function remainderOf(period: Pick<ShiftPart, 'start' | 'end'>, now: Time): Pick<
   return { start, end };
 }
 
-/** The newest override that overlaps the period, if it has the same person and remaining time. */
-function sameAs(wanted: NewOverride, { latestFirst }: Rota, now: Time): OverrideRecord | undefined {
-  const newest = latestFirst.find(({ start, end }) => start < wanted.end && end > wanted.start);
+/** The newest override that competes with the wanted one, if it has the same people and remaining time. */
+function sameAs(wanted: Unnumbered, { latestFirst }: Rota, now: Time): OverrideRecord | undefined {
+  const competes = ({ replaces }: OverrideRecord): boolean =>
+    !replaces || !wanted.replaces || [wanted.replaces, wanted.accountId].includes(replaces);
+  const newest = latestFirst.find((one) => one.start < wanted.end && one.end > wanted.start && competes(one));
   const isSame =
     newest?.accountId === wanted.accountId &&
+    newest.replaces === wanted.replaces &&
     Math.max(newest.start, now) === wanted.start &&
     newest.end === wanted.end;
   return isSame ? newest : undefined;
 }
 
-function heldBy(coverage: Coverage, part: ShiftPart, now: Time): NewOverride {
+/** If others are on call during the shift too, the result replaces only its holder. */
+function heldBy(coverage: Coverage, part: ShiftPart, now: Time): Unnumbered {
   if (part.end <= now) throw new ChatError(onCallReasons.SWAP_INVALID);
   const { start, end } = remainderOf(part, now);
-  let holder = '';
-  for (const { accountId } of coverage.spans(start, end)) {
-    if (!accountId || foldUsername(coverage.nameOf(accountId)) !== foldUsername(part.username))
-      throw new ChatError(onCallReasons.SWAP_INVALID);
-    holder = accountId;
-  }
-  return { accountId: holder, start, end };
+  const shifts = coverage.shifts(start, end);
+  const own = shifts.filter(
+    ({ accountId }) => foldUsername(coverage.nameOf(accountId)) === foldUsername(part.username),
+  );
+  const last = own.at(-1);
+  if (!last || last.end < end || own.some((one, i) => one.start > (own[i - 1]?.end ?? start)))
+    throw new ChatError(onCallReasons.SWAP_INVALID);
+  const { accountId } = last;
+  return { accountId, start, end, ...(shifts.length > own.length && { replaces: accountId }) };
 }
 
-function textOf({ username, start, end }: Override): string {
-  return `${username} ${isoTime(start)} to ${isoTime(end)}`;
+function textOf({ username, start, end, replaces }: Override): string {
+  return `${username}${replaces ? ` for ${replaces}` : ''} ${isoTime(start)} to ${isoTime(end)}`;
 }

@@ -19,6 +19,23 @@ export const onCallReasons = defineReasons({
     'INVALID_ARGUMENT',
     "A layer's start must be a valid date and time between 2000 and 2099, such as 2027-01-04T09:00.",
   ],
+  SCHEDULE_END_INVALID: [
+    'INVALID_ARGUMENT',
+    'The times between which a layer applies must be valid dates and times between 2000 and 2099, and it must end after it starts.',
+  ],
+  SCHEDULE_TOO_LARGE: [
+    'INVALID_ARGUMENT',
+    'This schedule has too many people or shifts. Use smaller teams, fewer layers or longer turns.',
+  ],
+  SCHEDULE_EFFECTIVE_TIME_INVALID: ['INVALID_ARGUMENT', 'An edit must take effect within two years.'],
+  SCHEDULE_CHANGE_PLANNED: [
+    'FAILED_PRECONDITION',
+    'This schedule already has a planned change. Replace or cancel that change first, or use an override.',
+  ],
+  SCHEDULE_CLIENT_OUTDATED: [
+    'FAILED_PRECONDITION',
+    "This schedule has options that this app doesn't know, and saving would remove them. Reload or update the app.",
+  ],
   SCHEDULE_RESTRICTIONS_INVALID: [
     'INVALID_ARGUMENT',
     'A layer can have up to 28 restrictions. Each must start and end at different times of the week.',
@@ -45,6 +62,10 @@ export const onCallReasons = defineReasons({
     'INVALID_ARGUMENT',
     'An override must end after it starts, in the future, and within two years.',
   ],
+  OVERRIDE_REPLACES_INVALID: [
+    'INVALID_ARGUMENT',
+    'An override can replace only another person who is in the schedule.',
+  ],
   OVERRIDE_NOT_FOUND: ['NOT_FOUND', "This override doesn't exist. Someone may have removed it."],
   OVERRIDES_TOO_MANY: [
     'FAILED_PRECONDITION',
@@ -52,7 +73,7 @@ export const onCallReasons = defineReasons({
   ],
   SWAP_INVALID: [
     'FAILED_PRECONDITION',
-    "Choose two shifts of different people that haven't ended. If you did, the schedule has changed, so reload it.",
+    "Choose two shifts of different people that don't overlap and haven't ended. If you did, the schedule has changed, so reload it.",
   ],
   SHIFT_REMINDER_INVALID: ['INVALID_ARGUMENT', 'A reminder can be up to one week before the shift.'],
 });

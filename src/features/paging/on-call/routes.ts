@@ -12,6 +12,7 @@ import {
   decodePeriod,
   decodeSettings,
   decodeShiftPart,
+  decodeTiming,
   encodeCalendar,
   encodeOverride,
   encodeSchedule,
@@ -73,9 +74,19 @@ export const onCallRoutes: Routes<Services> = [
 
   unary(method.previewSchedule, 'read', reader, async (call, request, actor) => {
     const preview = await call.limits.list(accountIdOf(actor), async () =>
-      call.chat.onCall.views.preview(actor, decodeSettings(request.settings), decodePeriod(request)),
+      call.chat.onCall.views.preview(
+        actor,
+        decodeSettings(request.settings),
+        decodePeriod(request),
+        decodeTiming(request),
+      ),
     );
-    return { calendar: encodeCalendar(preview), affected: [...preview.affected] };
+    return {
+      calendar: encodeCalendar(preview),
+      affected: [...preview.affected],
+      changes: preview.changes.map(({ username, time }) => ({ username, time: timestampFromMs(time) })),
+      effectiveTime: timestampFromMs(preview.effectiveTime),
+    };
   }),
 
   unary(
@@ -84,12 +95,13 @@ export const onCallRoutes: Routes<Services> = [
     { ...sessionOrOperator, bots: 'read', breakGlass: true },
     async (call, request, caller) => {
       if (caller !== 'operator' && caller.scope === undefined) requireMember(caller);
-      const { name, timeZone, time, shift, next } = await call.chat.onCall.views.who(
+      const { name, timeZone, time, shifts, shift, next } = await call.chat.onCall.views.who(
         request.name,
         optionalTime(request.time),
       );
       return {
         ...{ name, timeZone, time: timestampFromMs(time) },
+        shifts: shifts.map(encodeShift),
         ...(shift && { shift: encodeShift(shift) }),
         ...(next && { next: encodeShift(next) }),
       };
@@ -102,10 +114,12 @@ export const onCallRoutes: Routes<Services> = [
     };
   }),
 
-  unary(method.updateSchedule, 'change', editor, async (call, { settings, version }, actor) => {
+  unary(method.updateSchedule, 'change', editor, async (call, request, actor) => {
+    const { settings, version, knowsLayerOptions } = request;
+    const options = { ...decodeTiming(request), knowsLayerOptions };
     return {
       calendar: encodeCalendar(
-        await call.chat.onCall.schedules.update(actor, decodeSettings(settings), version),
+        await call.chat.onCall.schedules.update(actor, decodeSettings(settings), version, options),
       ),
     };
   }),
@@ -115,9 +129,10 @@ export const onCallRoutes: Routes<Services> = [
     return {};
   }),
 
-  unary(method.addOverride, 'change', participant, async (call, { name, shift }, actor) => {
+  unary(method.addOverride, 'change', participant, async (call, { name, shift, replaces }, actor) => {
+    const wanted = { ...decodeShiftPart(shift), ...(replaces !== '' && { replaces }) };
     return {
-      override: encodeOverride(await call.chat.onCall.overrides.add(actor, name, decodeShiftPart(shift))),
+      override: encodeOverride(await call.chat.onCall.overrides.add(actor, name, wanted)),
     };
   }),
 

@@ -2,18 +2,18 @@ import type { Core } from '../../../chat/chat-host.js';
 import type { Time } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import type { Rota } from '../../../chat/people/rota.js';
+import type { Period } from '../../../chat/people/rotation.js';
 import type { AuditNote, ServiceTransaction } from '../../../chat/service/service-transaction.js';
 import type { Actor } from '../../../chat/service/staff.js';
 import { optimistically } from '../../../chat/store-access/optimistic.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { scheduleLimits } from '../../../model/content/on-call.js';
-import { day } from '../../../platform/time/durations.js';
 import type { Notices } from '../notices/notices.js';
 import { putNotice, tellChange } from './change-notices.js';
 import type { ChangeNotice } from './change-notices.js';
-import { Coverage, changesBetween } from './coverage.js';
+import { Coverage, changesBetween, periodsFrom } from './coverage.js';
 import { onCallReasons } from './reasons.js';
+import { putSeenRoster } from './schedule-history.js';
 import { accountIdOf, rightsOf } from './schedule-rights.js';
 import type { Rights } from './schedule-rights.js';
 import { requireSchedule } from './schedule-settings.js';
@@ -24,9 +24,14 @@ type Decision = {
   readonly after: Coverage | undefined;
   /** Undefined if nothing changes. */
   readonly note?: AuditNote;
-  /** No shift changes after this time. Default: in 100 days. */
-  readonly until?: Time;
+  /** Where to look for changed shifts. Default: in the next 100 days. */
+  readonly periods?: readonly Period[];
+  /** The history is up to date, so the present roster is stored as the seen one. */
+  readonly seesRoster?: boolean;
 };
+
+/** As many as fit in a row. Teams can make a schedule larger, and then those whose shifts change first are told. */
+const maxTold = 2_000;
 
 const refusals = {
   mayEdit: onCallReasons.SCHEDULE_OWNERS_ONLY,
@@ -50,7 +55,7 @@ export class ScheduleChanges {
       const row = await requireSchedule(context.store, name);
       const before = await Coverage.read(context.store, row.record);
       const decision = await decide(before, context.now());
-      const notice = decision.note && this.noticeOf(actor, before, decision.after, decision.until);
+      const notice = decision.note && this.noticeOf(actor, before, decision.after, decision.periods);
       return service.change({
         reads: [tables.schedule.at(row.record.name)],
         apply: (tx, [current]) => {
@@ -58,6 +63,7 @@ export class ScheduleChanges {
           if (!rightsOf(actor, tx.staff, before.rota, tx.now)[right]) throw new ChatError(refusals[right]);
           if (!decision.note) return { notice, decision };
           writeRota(tx, row.record.name, before.rota, decision.after?.rota);
+          if (decision.after && decision.seesRoster) putSeenRoster(tx, decision.after);
           putNotice(tx, notice);
           tx.log(actor, { ...decision.note, ...by, subject: row.record.name });
           return { notice, decision };
@@ -80,12 +86,11 @@ export class ScheduleChanges {
     actor: Actor,
     before: Coverage | undefined,
     after: Coverage | undefined,
-    until?: Time,
+    periods?: readonly Period[],
   ): ChangeNotice | undefined {
     const { context } = this.parts;
-    const now = context.now();
-    const changes = changesBetween(before, after, now, until ?? now + scheduleLimits.maxPeriodDays * day);
-    const others = [...changes].filter(([accountId]) => accountId !== accountIdOf(actor));
+    const changes = changesBetween(before, after, periods ?? periodsFrom([context.now()]));
+    const others = [...changes].filter(([accountId]) => accountId !== accountIdOf(actor)).slice(0, maxTold);
     if (others.length === 0) return undefined;
     return {
       parts: [(after ?? before)?.schedule.name ?? '', Buffer.from(context.random(12)).toString('hex')],
@@ -105,7 +110,7 @@ export class ScheduleChanges {
   }
 }
 
-/** Writes the difference. The schedule's row is always rewritten, because it guards the overrides. */
+/** Writes the difference. The schedule's row is always rewritten, because it guards the overrides and the history. */
 export function writeRota(
   tx: Pick<ServiceTransaction, 'put' | 'delete'>,
   name: string,
@@ -116,6 +121,8 @@ export function writeRota(
   if (!after) {
     tx.delete(tables.schedule.at(name));
     tx.delete(tables.override.range(name));
+    tx.delete(tables.pastSettings.range(name));
+    tx.delete(onCallTables.seenRoster.at(name));
     return;
   }
   tx.put(tables.schedule.at(name), after.schedule);
@@ -123,4 +130,8 @@ export function writeRota(
     if (!after.overrides.includes(one)) tx.delete(tables.override.at(name, one.end, one.number));
   for (const one of after.overrides)
     if (!before?.overrides.includes(one)) tx.put(tables.override.at(name, one.end, one.number), one);
+  const dropped = before?.history.findLast((one) => !after.history.includes(one));
+  if (dropped) tx.delete(tables.pastSettings.between([name, 0], [name, dropped.until + 1]));
+  for (const one of after.history)
+    if (!before?.history.includes(one)) tx.put(tables.pastSettings.at(name, one.until), one);
 }

@@ -1,4 +1,7 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Core } from '../../../chat/chat-host.js';
+import { isoTime } from '../../../chat/context/iso-time.js';
+import type { Time } from '../../../chat/context/types.js';
 import { afterCommit } from '../../../chat/errors/after-commit.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { Rota } from '../../../chat/people/rota.js';
@@ -10,19 +13,24 @@ import { requireWhole } from '../../../chat/store-access/import-state.js';
 import { read, readRows } from '../../../chat/store-access/read-rows.js';
 import { requireSchema } from '../../../chat/store-access/schema.js';
 import { deleteRows, transact } from '../../../chat/store-access/transaction.js';
+import { recordAt } from '../../../chat/tables/schedule-tables.js';
 import type { StoredLayer } from '../../../chat/tables/schedule-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { scheduleLimits } from '../../../model/content/on-call.js';
-import type { ScheduleCalendar, ScheduleSettings } from '../../../model/content/on-call.js';
+import { hasLayerOptions, scheduleLimits } from '../../../model/content/on-call.js';
+import type { EditTiming, ScheduleCalendar, ScheduleSettings } from '../../../model/content/on-call.js';
 import { adminTables } from '../../workspace/admin/tables.js';
 import { putNotice } from './change-notices.js';
-import { Coverage } from './coverage.js';
+import { Coverage, periodsFrom } from './coverage.js';
+import { partBefore } from './overrides.js';
 import { onCallReasons } from './reasons.js';
 import { writeRota } from './schedule-changes.js';
 import type { ScheduleChanges } from './schedule-changes.js';
+import { editOf } from './schedule-edit.js';
+import { closePast, keepsHistory, putSeenRoster, readSeenRoster, rosterOf } from './schedule-history.js';
 import { accountIdOf, isAdmin } from './schedule-rights.js';
 import { toRecord } from './schedule-settings.js';
 import type { ScheduleViews } from './schedule-views.js';
+import { onCallTables } from './tables.js';
 
 type ScheduleStoreDependencies = Pick<Core, 'context' | 'service'> & {
   readonly changes: ScheduleChanges;
@@ -49,6 +57,7 @@ export class ScheduleStore {
     await this.claim(actor, name);
     const id = await reserveTeamName(context, name);
     const notice = changes.noticeOf(actor, undefined, after);
+    const seesRoster = await keepsHistory(store);
     await service.change({
       reads: [
         tables.team.at(name),
@@ -64,57 +73,107 @@ export class ScheduleStore {
         if (!holder || order || creator?.record.accountId !== accountIdOf(actor))
           throw new ChatError('CONTENDED');
         writeRota(tx, name, undefined, after.rota);
+        if (seesRoster) putSeenRoster(tx, after);
         putNotice(tx, notice);
-        tx.log(actor, { action: 'schedule.create', ...by, subject: name, after: summaryOf(after) });
+        tx.log(actor, { action: 'schedule.create', ...by, subject: name, after: summaryOf(after, tx.now) });
       },
     });
     await changes.tell(notice);
     return afterCommit(async () => views.calendar(actor, after));
   }
 
-  /** Replaces the settings, and keeps the overrides. Throws SCHEDULE_CHANGED unless the schedule has this version. */
-  async update(actor: Actor, settings: ScheduleSettings, version: number): Promise<ScheduleCalendar> {
+  /**
+   * Replaces the settings, and keeps the overrides. Throws SCHEDULE_CHANGED unless the schedule has this version.
+   * `knowsLayerOptions`: false for a client that would drop them without knowing.
+   */
+  async update(
+    actor: Actor,
+    settings: ScheduleSettings,
+    version: number,
+    { knowsLayerOptions = true, ...timing }: EditTiming & { readonly knowsLayerOptions?: boolean } = {},
+  ): Promise<ScheduleCalendar> {
     const { context, changes, views } = this.parts;
-    const { after } = await changes.change(actor, settings.name, 'mayEdit', async (before) => {
-      if (before.schedule.version !== version) throw new ChatError(onCallReasons.SCHEDULE_CHANGED);
-      const record = await toRecord(context.store, settings, before.schedule);
-      const after = await Coverage.of(context.store, new Rota(record, before.rota.overrides));
+    const { after } = await changes.change(actor, settings.name, 'mayEdit', async (before, now) => {
+      const current = recordAt(before.schedule, now);
+      if (current.version !== version) throw new ChatError(onCallReasons.SCHEDULE_CHANGED);
+      const hasOptions = current.layers.some(([, , , , options]) => options);
+      if (hasOptions && !knowsLayerOptions && !settings.layers.some(hasLayerOptions))
+        throw new ChatError(onCallReasons.SCHEDULE_CLIENT_OUTDATED);
+      const { after, changeTimes, conflicts } = await editOf(context, before, settings, timing, now);
+      if (conflicts) throw new ChatError(onCallReasons.SCHEDULE_CHANGE_PLANNED);
       return {
         after,
-        note: { action: 'schedule.edit', before: summaryOf(before), after: summaryOf(after) },
+        periods: periodsFrom(changeTimes),
+        seesRoster: await keepsHistory(context.store),
+        note: { action: 'schedule.edit', before: summaryOf(before, now), after: summaryOf(after, now) },
       } as const;
     });
     return afterCommit(async () => views.calendar(actor, after));
   }
 
   async delete(actor: Actor, name: string): Promise<void> {
-    await this.parts.changes.change(actor, name, 'mayEdit', (before) => ({
+    await this.parts.changes.change(actor, name, 'mayEdit', (before, now) => ({
       after: undefined,
-      note: { action: 'schedule.delete', before: summaryOf(before) } as const,
+      note: { action: 'schedule.delete', before: summaryOf(before, now) } as const,
     }));
   }
 
-  /** A deleted account's turns become vacant, so that everybody else's stay in place. Idempotent. */
+  /** Adds to the history if the schedule's accounts or teams have changed since they were last seen. Idempotent. */
+  async recordRoster(name: string): Promise<void> {
+    const { context } = this.parts;
+    const { store } = context;
+    if (!(await keepsHistory(store))) return;
+    await transact(store, async (tx) => {
+      const [row, seenRow] = await tx.read([tables.schedule.at(name), onCallTables.seenRoster.at(name)]);
+      if (!row) return;
+      const [before, seen] = [await Coverage.read(store, row.record), seenRow?.record.roster];
+      if (isDeepStrictEqual(seen, rosterOf(before))) return;
+      tx.useReserve();
+      if (seen === undefined) return putSeenRoster(tx, before);
+      const after = closePast(context, before, { now: context.now(), seen, changesSettings: false });
+      writeRota(tx, name, before.rota, after);
+      putSeenRoster(tx, await Coverage.of(store, after));
+    });
+  }
+
+  /** A deleted account's turns become vacant, so that everybody else's stay in place. Past shifts keep its id. Idempotent. */
   async forget(accountId: string): Promise<void> {
-    const { store } = this.parts.context;
+    const { context } = this.parts;
+    const { store } = context;
+    const vacate = (layers: readonly StoredLayer[]): readonly StoredLayer[] =>
+      layers.map(([entries, ...rest]) => [entries.map((id) => (id === accountId ? '' : id)), ...rest]);
+    const keepsPast = await keepsHistory(store);
     for (const { name } of await readAllSchedules(store)) {
       await transact(store, async (tx) => {
         const row = await tx.readRow(tables.schedule.at(name));
-        const [before] = await readRotas(store, row ? [row.record] : [], 0);
-        if (!before) return;
-        const { layers, ownerIds, version } = before.schedule;
-        if (![...before.participants(0), ...ownerIds].includes(accountId)) return;
-        const schedule = {
-          ...before.schedule,
-          layers: layers.map(([ids, ...rest]): StoredLayer => [
-            ids.map((id) => (id === accountId ? '' : id)),
+        const now = context.now();
+        const since = keepsPast ? now : 0;
+        const [rota] = await readRotas(store, row ? [row.record] : [], since);
+        if (!rota) return;
+        const { layers, ownerIds, planned, ...rest } = recordAt(rota.schedule, now);
+        const hasTurns = layers.some(([entries]) => entries.includes(accountId));
+        const others = [...ownerIds, ...(planned?.[2] ?? []).flatMap(([entries]) => entries)];
+        if (!hasTurns && ![...others, ...rota.overrides.map((one) => one.accountId)].includes(accountId))
+          return;
+        const before = await Coverage.read(store, rota.schedule);
+        const seen = await readSeenRoster(store, name);
+        const past = keepsPast
+          ? closePast(context, before, { now, seen, changesSettings: hasTurns })
+          : before.rota;
+        const after = past.with({
+          schedule: {
             ...rest,
-          ]),
-          ownerIds: ownerIds.filter((id) => id !== accountId),
-          version: version + 1,
-        };
-        const overrides = before.overrides.filter((one) => one.accountId !== accountId);
-        writeRota(tx, name, before, new Rota(schedule, overrides));
+            layers: vacate(layers),
+            ownerIds: ownerIds.filter((id) => id !== accountId),
+            version: rest.version + 1,
+            planned: planned && [planned[0], planned[1], vacate(planned[2])],
+          },
+          overrides: past.overrides.flatMap((one) =>
+            one.accountId === accountId ? partBefore(one, since) : one,
+          ),
+        });
+        writeRota(tx, name, before.rota, after);
+        if (keepsPast) putSeenRoster(tx, await Coverage.of(store, after));
         tx.useReserve();
       });
     }
@@ -159,14 +218,23 @@ export class ScheduleStore {
   }
 }
 
-/** For the audit log. */
-function summaryOf(coverage: Coverage): string {
-  const { timeZone, layers, ownerIds } = coverage.schedule;
-  const names = (ids: readonly string[]): string =>
-    ids.map((id) => coverage.nameOf(id) || '-').join(', ') || '-';
-  const described = layers.map(
-    ([ids, start, hours, windows]) =>
-      `${names(ids)} every ${hours}h from ${start}${windows.length > 0 ? ', restricted' : ''}`,
-  );
-  return [timeZone, `owners ${names(ownerIds)}`, ...described].join('; ').slice(0, 1_000);
+/** For the audit log. A planned change comes first, because the text is cut. */
+function summaryOf(coverage: Coverage, now: Time): string {
+  const { timeZone, layers, ownerIds, planned } = recordAt(coverage.schedule, now);
+  const names = (entries: readonly string[]): string =>
+    entries.map((entry) => coverage.nameOfEntry(entry) || '-').join(', ') || '-';
+  const describe = ([entries, start, hours, windows, options]: StoredLayer): string => {
+    const [from, end, alongside, skips] = options ?? [];
+    const notes = [
+      windows.length > 0 && 'restricted',
+      from && `applies from ${from}`,
+      end && `ends ${end}`,
+      alongside && 'alongside',
+      skips && 'skips uncovered turns',
+    ];
+    return [`${names(entries)} every ${hours}h from ${start}`, ...notes.filter(Boolean)].join(', ');
+  };
+  const plan = planned ? [`from ${isoTime(planned[0])}: ${planned[1]}`, ...planned[2].map(describe)] : [];
+  const present = [`${planned ? 'until then: ' : ''}${timeZone}`, `owners ${names(ownerIds)}`];
+  return [...plan, ...present, ...layers.map(describe)].join('; ').slice(0, 1_000);
 }

@@ -8,9 +8,12 @@ import { checkedTeamName } from '../../../chat/people/team-lookup.js';
 import { readStaff } from '../../../chat/service/staff.js';
 import type { Actor } from '../../../chat/service/staff.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
+import { recordAt, teamOfEntry } from '../../../chat/tables/schedule-tables.js';
+import type { StoredLayer } from '../../../chat/tables/schedule-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { scheduleLimits } from '../../../model/content/on-call.js';
 import type {
+  EditTiming,
   OnCall,
   Schedule,
   ScheduleCalendar,
@@ -19,11 +22,13 @@ import type {
 } from '../../../model/content/on-call.js';
 import { day } from '../../../platform/time/durations.js';
 import type { Reachability } from '../escalation/reachability.js';
-import { Coverage, changesBetween } from './coverage.js';
+import { Coverage, changesBetween, periodsFrom } from './coverage.js';
 import { onCallReasons } from './reasons.js';
+import { editOf } from './schedule-edit.js';
 import { accountIdOf, isAdmin, rightsOf } from './schedule-rights.js';
 import { requireSchedule, toRecord } from './schedule-settings.js';
 import { findWarnings } from './schedule-warnings.js';
+import { fromStoredLayer } from './stored-layer.js';
 
 /** Default: from now, for two weeks. */
 export type Period = { readonly start?: Time | undefined; readonly end?: Time | undefined };
@@ -68,18 +73,25 @@ export class ScheduleViews {
   }
 
   /** What saving would result in. The overrides of an existing schedule with that name apply. */
-  async preview(actor: Actor, settings: ScheduleSettings, period: Period = {}): Promise<SchedulePreview> {
-    const { store } = this.parts.context;
+  async preview(
+    actor: Actor,
+    settings: ScheduleSettings,
+    period: Period = {},
+    timing: EditTiming = {},
+  ): Promise<SchedulePreview & { readonly effectiveTime: Time }> {
+    const { context } = this.parts;
+    const { store } = context;
     const stored = (await readRow(store, tables.schedule.at(checkedTeamName(settings.name))))?.record;
     const before = stored && (await Coverage.read(store, stored));
-    const record = { ...(await toRecord(store, settings, stored)), version: stored?.version ?? 0 };
-    // As in `create`.
-    const ownerIds = stored
-      ? record.ownerIds
-      : [...new Set([accountIdOf(actor), ...record.ownerIds])].filter(Boolean);
-    const after = await Coverage.of(store, new Rota({ ...record, ownerIds }, before?.rota.overrides ?? []));
+    const now = context.now();
+    const { after, effectiveTime, changeTimes } = before
+      ? await editOf(context, before, settings, timing, now)
+      : { after: await this.unsaved(actor, settings), effectiveTime: now, changeTimes: [now] };
     const calendar = await this.calendar(actor, after, period);
-    const changed = [...changesBetween(before, after, calendar.now, calendar.now + longest).keys()];
+    const changes = [...changesBetween(before, after, periodsFrom(changeTimes))].map(([id, time]) => ({
+      username: after.nameOf(id) || (before?.nameOf(id) ?? ''),
+      time,
+    }));
     // A preview leaves no trace, so it tells members no more about people's devices than the saved schedule does.
     const staff = await readStaff(store);
     const isInvolved = before && rightsOf(actor, staff, before.rota, calendar.now).mayOverride;
@@ -92,9 +104,10 @@ export class ScheduleViews {
     );
     return {
       ...calendar,
-      schedule: { ...calendar.schedule, warnings },
-      changes: [],
-      affected: changed.map((id) => after.nameOf(id) || (before?.nameOf(id) ?? '')),
+      schedule: { ...calendar.schedule, warnings, version: stored ? recordAt(stored, now).version : 0 },
+      affected: changes.map(({ username }) => username),
+      changes,
+      effectiveTime,
     };
   }
 
@@ -106,7 +119,7 @@ export class ScheduleViews {
     requirePeriod(time, time + 1);
     return {
       name: record.name,
-      timeZone: record.timeZone,
+      timeZone: recordAt(record, now()).timeZone,
       time,
       ...around(await Coverage.read(store, record), time),
     };
@@ -128,6 +141,14 @@ export class ScheduleViews {
     };
   }
 
+  /** As `ScheduleStore.create` would store it. */
+  private async unsaved(actor: Actor, settings: ScheduleSettings): Promise<Coverage> {
+    const { store } = this.parts.context;
+    const record = await toRecord(store, settings);
+    const ownerIds = [...new Set([accountIdOf(actor), ...record.ownerIds])].filter(Boolean);
+    return Coverage.of(store, new Rota({ ...record, ownerIds }, []));
+  }
+
   private async mapAll<T>(view: (coverage: Coverage) => Promise<T>): Promise<T[]> {
     const { store } = this.parts.context;
     const views: T[] = [];
@@ -140,7 +161,15 @@ export class ScheduleViews {
 
   private async describe(actor: Actor, coverage: Coverage, now: Time): Promise<Schedule> {
     const { context, reachability } = this.parts;
-    const { name, timeZone, layers, ownerIds, version } = coverage.schedule;
+    const { name, timeZone, layers, ownerIds, version, planned } = recordAt(coverage.schedule, now);
+    const settingsOf = (zone: string, stored: readonly StoredLayer[]): ScheduleSettings => ({
+      name,
+      timeZone: zone,
+      layers: stored.map((layer) => fromStoredLayer(layer, (entry) => coverage.nameOfEntry(entry))),
+      owners: ownerIds.flatMap((one) => coverage.nameOf(one) || []),
+    });
+    const entries = new Set([...layers, ...(planned?.[2] ?? [])].flatMap(([some]) => some));
+    const nextHandoff = coverage.rota.nextHandoff(now);
     const rights = rightsOf(actor, await readStaff(context.store), coverage.rota, now);
     const id = accountIdOf(actor);
     const own = coverage.rota.participants(now).includes(id)
@@ -149,14 +178,15 @@ export class ScheduleViews {
     const { shifts: currentShifts, shift: current, next } = around(coverage, now);
     const warnings = await findWarnings(coverage, reachability, now);
     return {
-      ...{ name, timeZone, version, ...rights },
+      version,
+      ...rights,
       currentShifts,
-      teams: [],
-      layers: layers.map(([ids, start, turnHours, restrictions]) => ({
-        people: ids.map((one) => coverage.nameOf(one)),
-        ...{ start, turnHours, restrictions },
-      })),
-      owners: ownerIds.flatMap((one) => coverage.nameOf(one) || []),
+      teams: [...entries].flatMap((entry) => teamOfEntry(entry) ?? []),
+      ...settingsOf(timeZone, layers),
+      ...(planned && {
+        planned: { settings: settingsOf(planned[1], planned[2]), effectiveTime: planned[0] },
+      }),
+      ...(nextHandoff !== undefined && { nextHandoff }),
       ...(current && { current }),
       ...(next && { next }),
       ...(own && { own }),
@@ -167,9 +197,10 @@ export class ScheduleViews {
 }
 
 function around(coverage: Coverage, time: Time): Pick<OnCall, 'shifts' | 'shift' | 'next'> {
-  const shift = coverage.firstShift(time, time + 1);
+  const shifts = coverage.shiftsAt(time);
+  const [shift] = shifts;
   const next = coverage.firstShift(time, time + longest, ({ start }) => start > time);
-  return { shifts: shift ? [shift] : [], ...(shift && { shift }), ...(next && { next }) };
+  return { shifts, ...(shift && { shift }), ...(next && { next }) };
 }
 
 function requirePeriod(from: Time, until: Time, most = longest): void {

@@ -1,6 +1,7 @@
 import type { Time } from '../../../chat/context/types.js';
 import { WallClock } from '../../../chat/people/wall-clock.js';
 import { zoneDataNeededFor } from '../../../chat/people/zone-rules.js';
+import { teamOfEntry } from '../../../chat/tables/schedule-tables.js';
 import { scheduleLimits } from '../../../model/content/on-call.js';
 import type { ScheduleWarning } from '../../../model/content/on-call.js';
 import { day } from '../../../platform/time/durations.js';
@@ -28,16 +29,21 @@ export async function findWarnings(
     const person = { accountId, username: coverage.nameOf(accountId), count: all.length };
     return all.slice(0, 1).map(({ start, end }) => ({ type: 'unreachable', ...person, start, end }));
   };
-  const inactive = coverage.rota
-    .participants(now)
-    .flatMap((id) => (coverage.available.has(id) ? [] : coverage.nameOf(id) || []));
+  const { rota, available } = coverage;
+  // A team can do without some of its members.
+  const entries = rota.entries(now);
+  const inactive = entries.flatMap((id) => (available.has(id) ? [] : coverage.nameOf(id) || []));
+  const emptyTeams = entries
+    .flatMap((entry) => teamOfEntry(entry) ?? [])
+    .filter((team) => !rota.teams.get(team)?.some((id) => available.has(id)));
   return [
-    ...(WallClock.zoneNamed(coverage.schedule.timeZone) ? [] : [{ type: 'unknownZone' } as const]),
-    ...(zoneDataNeededFor(coverage.schedule.timeZone) ? [{ type: 'outdatedZone' } as const] : []),
+    ...(WallClock.zoneNamed(rota.settingsAt(now).timeZone) ? [] : [{ type: 'unknownZone' } as const]),
     ...ofGaps('vacant'),
+    ...ofGaps('ended'),
     ...ofGaps('notStarted'),
     ...unreachable.flatMap(ofPerson),
     ...inactive.map((username) => ({ type: 'inactive', username }) as const),
+    ...emptyTeams.map((team) => ({ type: 'emptyTeam', team }) as const),
     ...ofGaps('restricted'),
   ];
 }

@@ -18,6 +18,7 @@ import { tellChange } from './change-notices.js';
 import { Coverage } from './coverage.js';
 import { dueReminders, dueWarnings } from './due-notices.js';
 import type { DueNotice } from './due-notices.js';
+import type { ScheduleStore } from './schedule-store.js';
 import { findWarnings } from './schedule-warnings.js';
 import { onCallTables } from './tables.js';
 
@@ -31,6 +32,7 @@ const recheckInterval = 900_000;
 type ScheduleWatchDependencies = Pick<Core, 'context' | 'isMyTurn'> & {
   readonly notices: Notices;
   readonly reachability: Reachability;
+  readonly schedules: Pick<ScheduleStore, 'recordRoster'>;
 };
 
 /** A check holds from `from` to `until`, unless one of its topics changes (policy-change.ts). */
@@ -38,7 +40,8 @@ type Checked = { readonly from: Time; readonly until: Time; readonly topics: Rea
 
 /**
  * Reminds people of their shifts, and warns owners. For each schedule, the leader computes which notices should exist, and
- * compares them with a row for each one that does. So a new leader repeats none, and withdraws those that are over.
+ * compares them with a row for each one that does. So a new leader repeats none, and withdraws those that are over. It also
+ * adds changes of accounts and teams to the schedules' history.
  */
 export class ScheduleWatch {
   readonly ignoresMessages = true;
@@ -144,6 +147,7 @@ export class ScheduleWatch {
   private async check(name: string): Promise<Checked | undefined> {
     const { context, notices, reachability } = this.dependencies;
     const { store } = context;
+    await this.dependencies.schedules.recordRoster(name);
     const [row, untold] = await read(store, [tables.schedule.at(name), untoldChange.range(name)]);
     for (const change of untold) await tellChange(this.dependencies, change);
     const schedule = row?.record;
@@ -165,10 +169,11 @@ export class ScheduleWatch {
     const owners = ownOwners.length > 0 ? ownOwners : await notices.workspaceOwners();
     const warnings = dueWarnings(coverage, await findWarnings(coverage, reachability, now), owners, now);
     await this.reconcile(name, [...reminders.notices, ...warnings]);
+    const teams = [...coverage.rota.teams.keys()].map((team) => `@${team}`);
     return {
       from: now,
       until: Math.min(reminders.nextChange, now + recheckInterval),
-      topics: new Set([...people, ...schedule.ownerIds, ...owners, staffTopic]),
+      topics: new Set([...people, ...teams, ...schedule.ownerIds, ...owners, staffTopic]),
     };
   }
 

@@ -2,10 +2,12 @@ import { isoTime } from '../../../chat/context/iso-time.js';
 import type { Time } from '../../../chat/context/types.js';
 import { keyIn } from '../../../chat/tables/partitions.js';
 import { defineRecord, kinds } from '../../../chat/tables/record.js';
+import { isRoster } from '../../../chat/tables/schedule-tables.js';
+import type { Roster } from '../../../chat/tables/schedule-tables.js';
 import { defineTable } from '../../../chat/tables/table.js';
 import type { NoticeKind } from '../../../model/notice.js';
 
-const { text, number, listOf } = kinds;
+const { text, number, listOf, maybe } = kinds;
 
 /** The people whom a change has put on or taken off call, and the first instant that differs for each. */
 export type UntoldChange = { readonly accountIds: readonly string[]; readonly startTimes: readonly Time[] };
@@ -33,6 +35,14 @@ export const onCallTables = {
       startTimes: listOf(number),
     }),
     sinceSchema: 7,
+  }),
+  /** The roster that was last seen, which the history gets when an account or a team changes. Null if it didn't fit. */
+  seenRoster: defineTable({
+    key: keyIn.service<[name: string]>('ocs'),
+    record: defineRecord<{ readonly roster: Roster | null }>('roster of a schedule', 1, {
+      roster: maybe(isRoster),
+    }),
+    sinceSchema: 8,
   }),
   shiftReminder: defineTable({
     key: keyIn.user('ocr'),

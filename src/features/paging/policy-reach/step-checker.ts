@@ -37,7 +37,7 @@ type Person = { readonly accountId: string; readonly username: string };
 
 /** Finds out whom the steps of one channel would notify now. Checks no permission. */
 export class StepChecker {
-  /** Ids of the accounts on which the results so far depend. */
+  /** Ids of the accounts on which the results so far depend, and `@` with the name of each team in a schedule. */
   readonly accountIds = new Set<string>();
 
   /** `devices`: whether an account has one. Checkers that run together can share it. */
@@ -68,6 +68,7 @@ export class StepChecker {
     if (!step.hasNames) return !(hasHook || (step.email && (await this.hasAnyAddress())));
     const teams = known ?? (await readWholeTeams(store, step.teams, this.dependencies.context.now()));
     for (const { members } of teams) for (const [accountId] of members) this.accountIds.add(accountId);
+    for (const name of teams.flatMap((one) => one.teams ?? [])) this.accountIds.add(`@${name}`);
     for (const { accountId } of await this.readers(step.people, teams))
       if (hasHook || (await this.canNotify(accountId, step))) return false;
     return true;

@@ -42,7 +42,7 @@ function source<K extends KeyPart[], T>(
 }
 
 const sources = [
-  source(tables.schedule, ({ timeZone }) => [timeZone]),
+  source(tables.schedule, ({ timeZone, planned }) => (planned ? [timeZone, planned[1]] : [timeZone])),
   source(monitorTables.heartbeat, ({ timeZone, state }) => (state === 'deleted' ? [] : [timeZone])),
   source(
     integrationTables.integration,

@@ -1,0 +1,81 @@
+// Keeps the past as it was. Whatever decides shifts (the settings, who is active, and the teams' members) is copied into a
+// `pastSettings` row when it changes. Edits do that themselves. Accounts and teams change elsewhere, so a `seenRoster` row
+// remembers their last state, and `ScheduleWatch` compares it with the present one.
+import { isDeepStrictEqual } from 'node:util';
+import type { ChatContext } from '../../../chat/context/chat-context.js';
+import { confirmedTime } from '../../../chat/context/confirmed-time.js';
+import type { Time } from '../../../chat/context/types.js';
+import type { Rota } from '../../../chat/people/rota.js';
+import { readRow } from '../../../chat/store-access/read-rows.js';
+import { hasSchema } from '../../../chat/store-access/schema.js';
+import type { Transaction } from '../../../chat/store-access/transaction.js';
+import { recordAt, teamOfEntry } from '../../../chat/tables/schedule-tables.js';
+import type { PastSettings, Roster, ScheduleRecord } from '../../../chat/tables/schedule-tables.js';
+import { tables } from '../../../chat/tables/tables.js';
+import { scheduleLimits } from '../../../model/content/on-call.js';
+import { day } from '../../../platform/time/durations.js';
+import type { Store } from '../../../storage/kv/store.js';
+import type { Coverage } from './coverage.js';
+import { onCallTables } from './tables.js';
+
+/** A roster shares its row of 64 KiB with the layers. This many account ids take 28 KB. */
+const maxRosterIds = 1_200;
+
+/** False while an upgrade is held. */
+export async function keepsHistory(store: Store): Promise<boolean> {
+  return hasSchema(store, tables.pastSettings.sinceSchema);
+}
+
+/** The present state of the people and teams that matter since the history's last row. Null if they are too many. */
+export function rosterOf({ rota, available }: Coverage): Roster | null {
+  const since = rota.history.at(-1)?.until ?? 0;
+  const absent = rota.participants(since).filter((id) => !available.has(id));
+  const names = rota.entries(since).flatMap((entry) => teamOfEntry(entry) ?? []);
+  const teams = names.sort().map((name) => [name, (rota.teams.get(name) ?? []).toSorted()] as const);
+  return absent.length + teams.flat(2).length > maxRosterIds ? null : [absent.sort(), teams];
+}
+
+/** Undefined if none has been stored yet, as after an upgrade or an import. */
+export async function readSeenRoster(store: Store, name: string): Promise<Roster | null | undefined> {
+  return (await readRow(store, onCallTables.seenRoster.at(name)))?.record.roster;
+}
+
+export function putSeenRoster(tx: Pick<Transaction, 'put'>, coverage: Coverage): void {
+  tx.put(onCallTables.seenRoster.at(coverage.schedule.name), { roster: rosterOf(coverage) });
+}
+
+type Closing = {
+  readonly now: Time;
+  /** As `readSeenRoster` has returned it. */
+  readonly seen: Roster | null | undefined;
+  readonly changesSettings: boolean;
+};
+
+/**
+ * The rota with everything before `now` in its history, if the settings are about to change or the roster has changed.
+ * Commit it with `putSeenRoster`. It also drops the oldest rows, so that no job has to.
+ */
+export function closePast(context: ChatContext, coverage: Coverage, closing: Closing): Rota {
+  const { rota, schedule } = coverage;
+  const present = rosterOf(coverage);
+  const { now, seen: roster = present, changesSettings } = closing;
+  const history = [...rota.history];
+  const add = ({ timeZone, layers }: ScheduleRecord, until: Time): void => {
+    // Another node's clock can be ahead.
+    if (until > (history.at(-1)?.until ?? 0)) history.push({ until, timeZone, layers, roster });
+  };
+  const current = recordAt(schedule, now);
+  if (schedule.planned && !current.planned) add(schedule, schedule.planned[0]);
+  if (changesSettings || !isDeepStrictEqual(roster, present)) add(current, now);
+  return rota.with({ schedule: current, history: newest(history, confirmedTime(context)) });
+}
+
+function newest(history: readonly PastSettings[], now: Time): readonly PastSettings[] {
+  const { historyDays, maxPastEntries, maxPastSettingsBytes } = scheduleLimits;
+  let bytes = 0;
+  const lastDropped = history.findLastIndex((one) => {
+    bytes += tables.pastSettings.at('', one.until).with(one).value.length;
+    return bytes > maxPastSettingsBytes || one.until <= now - historyDays * day;
+  });
+  return history.slice(lastDropped + 1).slice(-maxPastEntries);
+}

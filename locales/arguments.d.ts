@@ -407,6 +407,10 @@ export type MessageArguments = {
   'sidebar.stillFavorite': { why: string };
   'sidebar.notMoved': { why: string };
   'sidebar.folderNotMoved': { why: string };
+  'onCallReport.cutoff': { time: string };
+  'onCallReport.channels': { count: number };
+  'onCallReport.incomplete': { names: string };
+  'onCallReport.capped': { time: string };
   'list.threadsWithNews': { count: number };
   'list.unsentElsewhere': { count: number };
   'list.pictures': { count: number };

@@ -12,7 +12,7 @@ export const layers = {
     ['exchange'],
     ['event-stream.ts', 'rpc'],
     ['chat-client.ts'],
-    ['files', 'integrations', 'login', 'mail', 'presence'],
+    ['files', 'integrations', 'login', 'mail', 'on-call-report', 'presence'],
     ['encryption'],
     ['display-text'],
     ['people.ts'],

@@ -57,7 +57,7 @@ export const layers = {
   ],
   'web/src/model': [['conversations', 'messages']],
   'web/src/notifications': [['quiet-hours'], ['.']],
-  'web/src/on-call': [['alerts', 'monitors', 'schedules'], ['escalation', 'integrations'], ['.']],
+  'web/src/on-call': [['alerts', 'monitors', 'schedules'], ['escalation', 'integrations', 'report'], ['.']],
   'web/src/on-call/integrations': [['shared'], ['rules', 'setup'], ['.']],
   'web/src/on-call/schedules': [['shifts'], ['editor'], ['.']],
   'web/src/people': [['status'], ['.'], ['card']],

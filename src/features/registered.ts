@@ -25,6 +25,7 @@ export { monitorsFeature } from './paging/monitors/feature.js';
 export { noticesFeature } from './paging/notices/feature.js';
 export { notificationsFeature } from './messaging/notifications/feature.js';
 export { onCallFeature } from './paging/on-call/feature.js';
+export { onCallReportFeature } from './paging/on-call-report/feature.js';
 export { operatorContactsFeature } from './paging/operator-contacts/feature.js';
 export { overviewFeature } from './workspace/overview/feature.js';
 export { passwordResetFeature } from './identity/password-reset/feature.js';

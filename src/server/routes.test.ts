@@ -79,6 +79,7 @@ it("offers only administration, teams, imports, the operators' services and the 
       'RemoveOverride',
       'SwapShifts',
     ].map((name) => `OnCallService.${name}`),
+    'OnCallReportService.GetOnCallReport',
     ...['GetMailServer', 'SetMailServer', 'RemoveMailServer'].map((name) => `MailServerService.${name}`),
     ...['GetPasswordReset', 'SetPasswordReset'].map((name) => `PasswordResetService.${name}`),
     ...['InviteByEmail', 'ListInvitees', 'ReadAddressList', 'RevokeEmailInvitation'].map(

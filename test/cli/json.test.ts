@@ -598,6 +598,7 @@ it('every command prints one object a line with --json, and nothing else', async
     'swap',
     'reminder',
     'feed',
+    'report',
   ])
     walked.add(`oncall ${verb}`);
   const all = allNodes(commandTree(createProgram({ json: false })));

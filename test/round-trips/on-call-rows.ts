@@ -26,6 +26,7 @@ export const onCallRows: readonly Row[] = [
   reads('previewSchedule', () => ({ settings })),
   reads('getOnCall', schedule),
   reads('getOnCallSettings'),
+  reads('getOnCallReport', async (f) => schedule(f).then(() => ({}))),
   writes('createSchedule', [8, 8], () => ({ settings })),
   writes('updateSchedule', [6, 6], async (f) => {
     await schedule(f);

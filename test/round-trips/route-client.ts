@@ -38,6 +38,7 @@ import type { InteractionService } from '../../src/api/holdfast/v1/interaction_p
 import type { ReminderService } from '../../src/api/holdfast/v1/reminder_pb.js';
 import type { NoticeService } from '../../src/api/holdfast/v1/notice_pb.js';
 import type { OnCallService } from '../../src/api/holdfast/v1/on_call_pb.js';
+import type { OnCallReportService } from '../../src/api/holdfast/v1/on_call_report_pb.js';
 import type { ScheduledService } from '../../src/api/holdfast/v1/scheduled_pb.js';
 import type { SecurityService } from '../../src/api/holdfast/v1/security_pb.js';
 import type { SessionService } from '../../src/api/holdfast/v1/session_pb.js';
@@ -93,6 +94,7 @@ type Methods = typeof AccountService.method &
   typeof EncryptionService.method &
   typeof TeamService.method &
   typeof OnCallService.method &
+  typeof OnCallReportService.method &
   typeof FolderService.method &
   typeof SecurityService.method &
   typeof SessionService.method &

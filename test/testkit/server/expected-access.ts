@@ -75,7 +75,7 @@ export const breakGlassMethods = [
   ...['ResolveUrgent', 'SnoozeUrgent', 'EscalateUrgent', 'HandOverUrgent', 'ListEscalationPaths'],
   ...['RecordCall', 'RingMember'],
   ...['ListSchedules', 'GetSchedule', 'PreviewSchedule', 'GetOnCall', 'GetOnCallSettings'],
-  ...['AddOverride', 'RemoveOverride', 'SwapShifts'],
+  ...['AddOverride', 'RemoveOverride', 'SwapShifts', 'GetOnCallReport'],
   // The secrets that these return are useless without the recovery key.
   ...['GetEncryption', 'PutDevice', 'PutDehydratedDevice', 'GetKeys', 'PutSignature'],
   ...['GetTrust', 'PutTrust', 'AdvanceDevice'],

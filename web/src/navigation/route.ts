@@ -67,7 +67,14 @@ const settingsParts = [
   'offline',
   'delete',
 ] as const;
-export const onCallParts = ['schedules', 'alerts', 'integrations', 'escalation', 'monitors'] as const;
+export const onCallParts = [
+  'schedules',
+  'alerts',
+  'integrations',
+  'escalation',
+  'monitors',
+  'report',
+] as const;
 const parts = [
   'details',
   'members',

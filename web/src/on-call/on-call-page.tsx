@@ -11,6 +11,7 @@ import { MissingPaging } from './escalation/setup-offer.js';
 import { IntegrationsTab } from './integrations/integrations-tab.js';
 import { CurrentMaintenance } from './monitors/current-maintenance.js';
 import { MonitorsTab } from './monitors/monitors-tab.js';
+import { ReportTab } from './report/report-tab.js';
 import { Overview } from './schedules/overview.js';
 import { SchedulePage } from './schedules/schedule-page.js';
 import { SchedulesTab } from './schedules/schedules-tab.js';
@@ -28,6 +29,7 @@ export function OnCallPage({ route: { part, name } }: { readonly route: OnCallRo
       {part === 'integrations' && <IntegrationsTab id={name} />}
       {part === 'monitors' && <MonitorsTab />}
       {part === 'escalation' && <EscalationTab />}
+      {part === 'report' && <ReportTab />}
       {part === undefined && (
         <Overview
           reach={<ReachSentence />}

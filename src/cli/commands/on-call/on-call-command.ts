@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import { OnCallClient } from '../../../client/rpc/on-call-client.js';
+import type { ExtensibleClient } from '../../../client/transport/failover.js';
 import type { Time } from '../../../client/types.js';
 import { withoutAt } from '../../arguments/typed-people.js';
 import { asAdministrator, withServerOptions } from '../../session/admin-session.js';
@@ -11,6 +12,8 @@ import type { ZonedTimes } from './zoned-time.js';
 /** `name`: the schedule. `rest`: the arguments after it. */
 export type OnCallRequest<Options> = {
   readonly client: OnCallClient;
+  /** For the clients of other services. */
+  readonly connection: ExtensibleClient;
   readonly session: CliSession;
   readonly name: string;
   readonly rest: readonly string[];
@@ -37,15 +40,18 @@ export function withOnCall<Options extends object>(
   return act<Options & ServerOptions>(
     async (session, args, options) => {
       const [name = '', ...rest] = args;
-      const request = { session, name: withoutAt(name), rest, options };
-      if (options.config === undefined && options.nodeId === undefined)
-        await work({ ...request, client: OnCallClient.of((await session.loggedIn()).client) });
-      else
-        await asAdministrator(async ({ client }) => work({ ...request, client: OnCallClient.of(client) }))(
+      const workWith = async (connection: ExtensibleClient) =>
+        work({
+          client: OnCallClient.of(connection),
+          connection,
           session,
-          args,
+          name: withoutAt(name),
+          rest,
           options,
-        );
+        });
+      if (options.config === undefined && options.nodeId === undefined)
+        await workWith((await session.loggedIn()).client);
+      else await asAdministrator(async ({ client }) => workWith(client))(session, args, options);
     },
     // The first argument is no person, so similar usernames would be a wrong hint.
     () => undefined,

@@ -11,6 +11,7 @@ import { examples } from '../../session/command.js';
 import { addEditCommands } from './edit-commands.js';
 import { scheduleCommand, timesIn, withOnCall } from './on-call-command.js';
 import { addPersonalOnCallCommands } from './personal-commands.js';
+import { addReportCommand } from './report-command.js';
 import {
   calendarJson,
   calendarText,
@@ -39,6 +40,7 @@ export function addOnCallCommands(program: Command): void {
   addEditCommands(oncall);
   addOverrideCommands(oncall);
   addPersonalOnCallCommands(oncall);
+  addReportCommand(oncall);
 }
 
 function addReadCommands(oncall: Command): void {

@@ -49,7 +49,7 @@ function memberWho(purpose: 'reads' | 'changes' | 'edits'): Policy<Actor> {
   });
 }
 
-const reader = { ...memberWho('reads'), breakGlass: true } as const;
+export const reader = { ...memberWho('reads'), breakGlass: true } as const;
 const participant = { ...memberWho('changes'), breakGlass: true } as const;
 const editor = memberWho('edits');
 

@@ -1,0 +1,144 @@
+import { yieldToEventLoop } from '../../../chat/concurrency/yield-to-event-loop.js';
+import type { ChatContext } from '../../../chat/context/chat-context.js';
+import type { Time } from '../../../chat/context/types.js';
+import { ChatError } from '../../../chat/errors/chat-error.js';
+import type { Rota } from '../../../chat/people/rota.js';
+import { readAllSchedules } from '../../../chat/people/schedule-lookup.js';
+import { foldUsername } from '../../../chat/people/username.js';
+import { WallClock } from '../../../chat/people/wall-clock.js';
+import { zoneDataNeededFor } from '../../../chat/people/zone-rules.js';
+import type { Actor } from '../../../chat/service/staff.js';
+import { read } from '../../../chat/store-access/read-rows.js';
+import { recordAt } from '../../../chat/tables/schedule-tables.js';
+import { tables } from '../../../chat/tables/tables.js';
+import { scheduleLimits } from '../../../model/content/on-call.js';
+import { emptySplit, sumOf } from '../../../model/content/on-call-report.js';
+import type { OnCallReport, ReportRequest, ReportRow, Split } from '../../../model/content/on-call-report.js';
+import { day } from '../../../platform/time/durations.js';
+import { Coverage } from '../on-call/coverage.js';
+import { onCallReasons } from '../on-call/reasons.js';
+import { keepsHistory } from '../on-call/schedule-history.js';
+import { requireSchedule } from '../on-call/schedule-settings.js';
+import { DutyTimes } from './duty-times.js';
+import type { PastPage, PastPages } from './past-pages.js';
+import { ReportPeriod } from './report-period.js';
+
+type Person = Pick<ReportRow, 'accountId' | 'username' | 'displayName'>;
+
+/** Adds up each person's time on call and pages. It stores nothing: shifts are computed, and pages are in the alert history. */
+export class OnCallReports {
+  constructor(
+    private readonly context: Pick<ChatContext, 'store' | 'now'>,
+    private readonly pastPages: PastPages,
+  ) {}
+
+  /** Throws SCHEDULE_NOT_FOUND, SCHEDULE_ZONE_UNKNOWN, REPORT_PERIOD_INVALID or REPORT_HOURS_INVALID. */
+  async get(actor: Actor, request: ReportRequest, signal?: AbortSignal): Promise<OnCallReport> {
+    const { store } = this.context;
+    const now = this.context.now();
+    const only = request.schedule ? (await requireSchedule(store, request.schedule)).record : undefined;
+    const schedules = only ? [only] : await readAllSchedules(store);
+    const zones = schedules.map((one) => recordAt(one, now).timeZone);
+    const timeZone = request.timeZone ? WallClock.zoneNamed(request.timeZone) : mostCommon(zones);
+    if (timeZone === undefined) throw new ChatError(onCallReasons.SCHEDULE_ZONE_UNKNOWN);
+    const period = new ReportPeriod(request, timeZone, now);
+    const { firstDay, lastDay, workingHours, start, end } = period;
+
+    const duties = new DutyTimes({ start, end: Math.min(end, now) });
+    const incompleteSchedules: string[] = [];
+    const hasHistory = await keepsHistory(store);
+    for (const schedule of schedules) {
+      const coverage = await Coverage.read(store, schedule);
+      await duties.add(coverage, signal);
+      // While an upgrade is held, an edit still replaces the past.
+      if (mayLackPast(coverage.rota, start, now) || (!hasHistory && schedule.version > 1))
+        incompleteSchedules.push(schedule.name);
+    }
+
+    const pages = new Map<string, Split>();
+    const count = ({ accountId, time }: PastPage): void => {
+      // An alert of the period can page somebody after its end, for which no shifts were computed.
+      if (only && !duties.has(accountId, Math.min(time, end - 1, now - 1))) return;
+      const [before, part] = [pages.get(accountId) ?? emptySplit, period.partAt(time)];
+      pages.set(accountId, { ...before, [part]: before[part] + 1 });
+    };
+    const pageLimits =
+      actor.kind === 'account'
+        ? await this.pastPages.read(actor.accountId, { since: start, until: end }, count, signal)
+        : undefined;
+
+    const rows: ReportRow[] = [];
+    for (const person of await this.people([...new Set([...duties.intervals.keys(), ...pages.keys()])])) {
+      const { accountId } = person;
+      const intervals = duties.intervals.get(accountId) ?? [];
+      rows.push({
+        ...person,
+        schedules: duties.schedules.get(accountId) ?? [],
+        seconds: inSeconds(sumOf(intervals.map((one) => period.split(one.start, one.end)))),
+        ...(pageLimits && { pages: pages.get(accountId) ?? emptySplit }),
+      });
+      await yieldToEventLoop();
+    }
+    return {
+      schedule: only?.name ?? '',
+      firstDay,
+      lastDay,
+      timeZone,
+      workingHours,
+      ...(now < end && { cutoffTime: now }),
+      rows,
+      limits: {
+        ...(pageLimits ?? { channelCount: 0, retention: false }),
+        incompleteSchedules,
+        outdatedZones: [...new Set([timeZone, ...zones])].filter(isOutdated).sort(),
+      },
+    };
+  }
+
+  /** Ordered by username, and without deleted accounts. */
+  private async people(accountIds: readonly string[]): Promise<readonly Person[]> {
+    const { store } = this.context;
+    const profiles = await read(
+      store,
+      accountIds.map((id) => tables.profile.at(id)),
+    );
+    const people = profiles
+      .flatMap((row) => (row && row.record.state !== 'deleting' ? row : []))
+      .map(({ parts: [accountId], record: { username } }) => ({ accountId, username }))
+      .sort((a, b) => (foldUsername(a.username) < foldUsername(b.username) ? -1 : 1));
+    const accounts = await read(
+      store,
+      people.map(({ username }) => tables.account.at(foldUsername(username))),
+    );
+    return people.map((person, i) => ({ ...person, displayName: accounts[i]?.record.displayName ?? '' }));
+  }
+}
+
+/** Among equally common zones, the first one. */
+function mostCommon(zones: readonly string[]): string {
+  const countOf = (zone: string): number => zones.filter((one) => one === zone).length;
+  return zones.reduce((best, zone) => (countOf(zone) > countOf(best) ? zone : best), zones[0] ?? 'UTC');
+}
+
+function isOutdated(zone: string): boolean {
+  return WallClock.zoneNamed(zone) === undefined || zoneDataNeededFor(zone) !== undefined;
+}
+
+/** Whether overrides or settings that held after `since` can have been dropped for their age or number. */
+function mayLackPast({ overrides, history }: Rota, since: Time, now: Time): boolean {
+  const { historyDays, maxPastEntries, maxPastSettingsBytes } = scheduleLimits;
+  const ended = overrides.filter(({ end }) => end <= now);
+  const sizes = history.map((one) => tables.pastSettings.encode(one).length);
+  const bytesWithAnother = sizes.reduce((sum, size) => sum + size, Math.max(0, ...sizes));
+  const isHistoryFull = history.length >= maxPastEntries || bytesWithAnother > maxPastSettingsBytes;
+  return (
+    since < now - historyDays * day ||
+    (ended.length >= maxPastEntries && ended.every(({ end }) => since < end)) ||
+    (isHistoryFull && history.every(({ until }) => since < until))
+  );
+}
+
+function inSeconds({ working, night, weekend }: Split): Split {
+  const seconds = (milliseconds: number): number => Math.round(milliseconds / 1_000);
+  return { working: seconds(working), night: seconds(night), weekend: seconds(weekend) };
+}

@@ -1,0 +1,39 @@
+import type { OnCallReport } from '../../../../src/client/on-call-report/on-call-report-client.js';
+import { clockText } from '../../../../src/client/on-call-report/report-csv.js';
+import { minutesPerDay } from '../../../../src/model/content/on-call.js';
+import { locale } from '../../i18n/language.js';
+import { t } from '../../i18n/translate.js';
+import { fullTime, localText, weekdayName } from '../schedules/shifts/shift-text.js';
+
+/** The working weeks that can be chosen, as their days in order. */
+export const workingWeeks = ['01234', '012345', '60123', '56012', '560123', '0123'] as const;
+
+export function workingWeekText(days: string): string {
+  return [days.at(0), days.at(-1)].map((day) => weekdayName(Number(day), 'short')).join('–');
+}
+
+export function periodText({ firstDay, lastDay }: OnCallReport): string {
+  const format = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeZone: 'UTC' });
+  return format.formatRange(Date.parse(firstDay), Date.parse(lastDay));
+}
+
+export function workingHoursText({ workingHours: { days, startMinute, endMinute } }: OnCallReport): string {
+  const week = workingWeeks.find((one) => Array.from(one).sort().join() === days.join()) ?? days.join('');
+  const times = [startMinute, endMinute].map((minutes) =>
+    localText(`2024-01-01T${clockText(minutes % minutesPerDay)}`, { timeStyle: 'short' }),
+  );
+  return `${workingWeekText(week)} ${times.join('–')}`;
+}
+
+/** Why the figures can be too low or wrong. */
+export function warningsOf({ limits }: OnCallReport): readonly string[] {
+  const { retention, pagesStartTime, incompleteSchedules, outdatedZones } = limits;
+  const list = (items: readonly string[]) => new Intl.ListFormat(locale).format(items);
+  return [
+    incompleteSchedules.length > 0 &&
+      t('onCallReport.incomplete', { names: list(incompleteSchedules.map((name) => `@${name}`)) }),
+    outdatedZones.length > 0 && t('schedules.warnings.outdatedZone', { zone: list(outdatedZones) }),
+    retention && t('onCallReport.retention'),
+    pagesStartTime !== undefined && t('onCallReport.capped', { time: fullTime(pagesStartTime) }),
+  ].filter((text) => text !== false);
+}

@@ -134,6 +134,18 @@ export type MessageArguments = {
   'schedules.editor.noPreview': { problem: string };
   'schedules.editor.takesOver': { name: string };
   'schedules.editor.affected': { names: string };
+  'schedules.areOnCall': { names: string };
+  'schedules.insteadOf': { name: string };
+  'schedules.planned.from': { time: string };
+  'schedules.planned.adds': { names: string };
+  'schedules.planned.removes': { names: string };
+  'schedules.editor.takesEffect': { time: string };
+  'schedules.editor.noChanges': { problem: string };
+  'schedules.editor.unaffected': { count: number };
+  'schedules.editor.instead': { names: string; others: string };
+  'schedules.editor.gains': { names: string };
+  'schedules.editor.loses': { names: string };
+  'schedules.editor.takeOver': { names: string };
   'schedules.editor.saved': { name: string };
   'import.tooLarge': { size: string };
   'import.fromProgram': { program: string };

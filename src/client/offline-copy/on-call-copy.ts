@@ -1,4 +1,4 @@
-import type { Schedule, ScheduleCalendar, ScheduleWarning } from '../../model/content/on-call.js';
+import type { Schedule, ScheduleCalendar, ScheduleWarning, Shift } from '../../model/content/on-call.js';
 import type { Profile, Time } from '../types.js';
 import { copyNames } from './copy-store.js';
 import type { CopyStore } from './copy-store.js';
@@ -21,7 +21,13 @@ export type OnCallCopy = {
 export async function readOnCallCopy(store: CopyStore, generation: number): Promise<OnCallCopy | undefined> {
   const text = await store.read(copyNames.onCall);
   const copy = text === undefined ? undefined : (JSON.parse(text) as OnCallCopy);
-  return copy?.generation === generation ? copy : undefined;
+  if (copy?.generation !== generation) return undefined;
+  // Older clients stored no teams, and only one current shift.
+  const calendars = copy.calendars.map(({ schedule, ...rest }) => {
+    const { current, currentShifts = current ? [current] : [], teams = [] }: Partial<Schedule> = schedule;
+    return { ...rest, schedule: { ...schedule, currentShifts, teams } };
+  });
+  return { ...copy, calendars };
 }
 
 /**
@@ -38,10 +44,14 @@ export function calendarsAt(
 }
 
 function scheduleAt({ schedule, shifts, gaps }: ScheduleCalendar, accountId: string, now: Time): Schedule {
-  const { current: _, next: savedNext, own: savedOwn, ...settings } = schedule;
+  const { current: _, next: savedNext, own: savedOwn, planned, nextHandoff, ...settings } = schedule;
   // These two can lie beyond the period.
   const left = [...shifts, savedNext, savedOwn].flatMap((one) => (one && one.end > now ? one : []));
-  const current = left.find(({ start }) => start <= now);
+  const rank = ({ layer }: Shift): number => layer ?? Number.MAX_SAFE_INTEGER;
+  const currentShifts = shifts
+    .filter(({ start, end }) => start <= now && now < end)
+    .sort((a, b) => rank(a) - rank(b));
+  const [current] = currentShifts;
   const next = left.find(({ start }) => start > now);
   const own = left.find((one) => one.accountId === accountId);
   const warnings = schedule.warnings.flatMap((warning): ScheduleWarning | [] => {
@@ -52,6 +62,9 @@ function scheduleAt({ schedule, shifts, gaps }: ScheduleCalendar, accountId: str
   });
   return {
     ...settings,
+    ...(planned && (planned.effectiveTime > now ? { planned } : planned.settings)),
+    ...(nextHandoff !== undefined && nextHandoff > now && { nextHandoff }),
+    currentShifts,
     ...(current && { current }),
     ...(next && { next }),
     ...(own && { own }),

@@ -10,6 +10,7 @@ import { Listeners } from '../async/listeners.js';
 import { ChatClient } from '../chat-client.js';
 import type { ChatSnapshot } from '../state/chat-snapshot.js';
 import type { ChatEvent } from '../types.js';
+import { copyNames } from './copy-store.js';
 import type { CopyStore } from './copy-store.js';
 import { calendarsAt, readOnCallCopy } from './on-call-copy.js';
 import { syncOnCall } from './on-call-sync.js';
@@ -26,7 +27,17 @@ function calendar(first: string): ScheduleCalendar {
   const gap = { start: current.end, end: next.start, reason: 'vacant' } as const;
   const settings = { name: 'primary', timeZone: 'UTC', layers: [], owners: [], version: 1 };
   const warnings = [{ type: 'gap', count: 1, ...gap } as const];
-  const schedule = { ...settings, current, next, own: current, warnings, mayEdit: true, mayOverride: true };
+  const schedule = {
+    ...settings,
+    teams: [],
+    currentShifts: [current],
+    current,
+    next,
+    own: current,
+    warnings,
+    mayEdit: true,
+    mayOverride: true,
+  };
   return { schedule, shifts: [current, next], gaps: [gap], overrides: [], now: start };
 }
 
@@ -140,4 +151,38 @@ it('follows handoffs without a server, and says nothing about the time after its
   ]);
   expect(after(7)).toMatchObject({ warnings: [{ type: 'gap' }], mayEdit: false, mayOverride: false });
   expect([after(8)?.warnings, after(15)]).toEqual([[], undefined]);
+});
+
+it('lists everyone who is on call, and applies a planned change when its time has come', () => {
+  const one = calendar('ann');
+  const shifts = [shift('ann', 0, 7), { ...shift('cat', 2, 9), layer: 2 }, shift('ben', 8, 16)];
+  const settings = { name: 'primary', timeZone: 'Asia/Tokyo', layers: [], owners: [] };
+  const planned = { settings, effectiveTime: start + 8 * day };
+  const calendars = [{ ...one, shifts, schedule: { ...one.schedule, planned } }];
+  const copy = {
+    time: start,
+    until: start + 15 * day,
+    generation: 0,
+    isOutdated: false,
+    calendars,
+    people: [],
+  };
+  const after = (days: number) => {
+    const schedule = calendarsAt(copy, 'ann', start + days * day)?.[0]?.schedule;
+    return [schedule?.currentShifts.map(({ username }) => username), schedule?.timeZone, !!schedule?.planned];
+  };
+  expect([after(1), after(3), after(8)]).toEqual([
+    [['ann'], 'UTC', true],
+    [['ann', 'cat'], 'UTC', true],
+    [['ben', 'cat'], 'Asia/Tokyo', false],
+  ]);
+});
+
+it('opens a copy from a client that knows only one person on call', async () => {
+  const { store, stop, read } = setUp();
+  stop.abort();
+  const { teams: _, currentShifts, ...schedule } = calendar('ann').schedule;
+  const copy = { generation: 0, calendars: [{ ...calendar('ann'), schedule }] };
+  await store.write(new Map([[copyNames.onCall, JSON.stringify(copy)]]));
+  expect((await read())?.calendars[0]?.schedule).toMatchObject({ teams: [], currentShifts });
 });

@@ -16,7 +16,9 @@ type NameSuggestionsProps = {
   readonly names: readonly string[];
   /** Those of `names` that are on-call schedules. */
   readonly schedules?: readonly string[];
-  readonly onPick: (name: string) => void;
+  /** Lists each team once with each of these notes. `onPick` gets the chosen one. */
+  readonly teamNotes?: readonly string[] | undefined;
+  readonly onPick: (name: string, note?: string) => void;
   readonly onDismiss: () => void;
   /** Contains the field. */
   readonly children: ReactNode;
@@ -25,15 +27,27 @@ type NameSuggestionsProps = {
 const mostShown = 6;
 
 /** A menu of people and teams below a form's field. It floats, so that the form's buttons stay where they are. */
-export function NameSuggestions({ names, schedules = [], children, ...menu }: NameSuggestionsProps) {
+export function NameSuggestions({
+  names,
+  schedules = [],
+  teamNotes,
+  onPick,
+  children,
+  ...menu
+}: NameSuggestionsProps) {
   const { nameOf } = usePeople();
-  const options = names.slice(0, mostShown).map((name) => ({
-    name,
+  const choices = names.flatMap((name): readonly (readonly [name: string, note?: string])[] =>
+    teamNotes && name.startsWith('@') ? teamNotes.map((note) => [name, note]) : [[name]],
+  );
+  const options = choices.slice(0, mostShown).map(([name, note]) => ({
+    name: note === undefined ? name : `${name} ${note}`,
+    pick: () => onPick(name, note),
     view: name.startsWith('@') ? (
       <>
         <TeamSign isSchedule={schedules.includes(name)} />
         <bdi>{name}</bdi>
         {schedules.includes(name) && <span className={suggestion.note}>{t('teams.schedule')}</span>}
+        {note !== undefined && <span className={suggestion.note}>{note}</span>}
       </>
     ) : (
       <>
@@ -58,7 +72,13 @@ export function NameSuggestions({ names, schedules = [], children, ...menu }: Na
           onCloseAutoFocus={keepFocus}
           onEscapeKeyDown={menu.onDismiss}
         >
-          <SuggestionMenu {...menu} label={t('finding.toChoose')} options={options} isPlaced />
+          <SuggestionMenu
+            {...menu}
+            label={t('finding.toChoose')}
+            options={options}
+            onPick={(picked) => options.find(({ name }) => name === picked)?.pick()}
+            isPlaced
+          />
         </Popover.Content>
       </Popover.Portal>
     </Popover.Root>

@@ -18,6 +18,7 @@ import { draftOf } from './editor/schedule-draft.js';
 import { ScheduleEditor, focusOnce } from './editor/schedule-editor.js';
 import { useDraft } from './editor/use-draft.js';
 import { FeedDialog } from './feed-dialog.js';
+import { PlannedChange } from './planned-change.js';
 import { Remedy } from './remedy.js';
 import { NowAndNext } from './schedule-rows.js';
 import styles from './schedules.module.css';
@@ -85,9 +86,6 @@ export function SchedulePage({ name }: { readonly name: string }) {
       <ScheduleEditor draft={draft} saved={loaded.value?.calendar.schedule ?? schedule} onDraft={setDraft} />
     );
   const onEdit = () => setDraft(draftOf(schedule));
-  const notes = [zoneNote([schedule]), page < 0 && !isCopy && t('schedules.pastNote')]
-    .filter(Boolean)
-    .join(' ');
   return (
     <>
       <LoadState live={live} />
@@ -98,6 +96,7 @@ export function SchedulePage({ name }: { readonly name: string }) {
           onEdit={onEdit}
           onOverride={() => changes.ask(schedule)}
         />
+        <PlannedChange schedule={schedule} onEdit={onEdit} />
         <div className={parts.rows}>
           <div className={styles.schedule}>
             <NowAndNext {...{ schedule, changes }}>
@@ -125,7 +124,7 @@ export function SchedulePage({ name }: { readonly name: string }) {
           )
         }
       >
-        <Lead>{notes}</Lead>
+        <Lead>{zoneNote([schedule])}</Lead>
         {/* A list ends where the offline copy does. Empty days in a calendar would look like a gap. */}
         {isList || isCopy ? (
           <ShiftList key={value.first} {...value} changes={changes} />

@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import type { ReactNode } from 'react';
 import type { Schedule } from '../../../../src/client/rpc/on-call-client.js';
 import { t } from '../../i18n/translate.js';
@@ -6,6 +7,7 @@ import { usePeople } from '../../session/session-context.js';
 import { Button } from '../../ui/controls/button.js';
 import { OnCallIcon } from '../../ui/icons/icons.js';
 import { EmptyState } from '../../ui/layout/empty-state.js';
+import { isolated } from '../../ui/text/bidi-isolate.js';
 import { useOpenEditor } from './editor/use-draft.js';
 import { Remedy } from './remedy.js';
 import styles from './schedules.module.css';
@@ -13,6 +15,7 @@ import parts from './shifts/parts.module.css';
 import { ShiftMenu } from './shifts/shift-menu.js';
 import { handoffTime } from './shifts/shift-text.js';
 import { SpanPerson } from './shifts/span-person.js';
+import { keyOf } from './shifts/spans.js';
 import { useMinute } from './shifts/use-on-call.js';
 import type { ShiftChanges } from './shifts/use-shift-changes.js';
 import { Warnings, isIntended } from './shifts/warnings.js';
@@ -64,7 +67,10 @@ export function OnCallRows({
   );
 }
 
-/** `children`: the first column. */
+/** People on call who are shown at first. */
+const mostPeople = 3;
+
+/** A row for each person on call. `children`: the first column. */
 export function NowAndNext({
   schedule,
   changes,
@@ -72,49 +78,80 @@ export function NowAndNext({
 }: OnCallRowProps & { readonly children: ReactNode }) {
   const { nameOf } = usePeople();
   const now = useMinute();
-  const { name, current, next, warnings, mayOverride } = schedule;
-  const until = current?.end ?? next?.start;
+  const [showsAll, setShowsAll] = useState(false);
+  const { name, currentShifts, next, warnings, mayOverride } = schedule;
   const isOffHours = warnings.some((one) => isIntended(one) && 'start' in one && one.start <= now);
+  const isLong = currentShifts.length > mostPeople + 1;
+  const shown = isLong && !showsAll ? currentShifts.slice(0, mostPeople) : currentShifts;
+  const isSeamless = currentShifts.every(({ end }) => end === next?.start);
   const label = t('schedules.overrideOf', { name });
   return (
     <div className={styles.now}>
       <div className={styles.first}>{children}</div>
-      <SpanPerson
-        username={current?.username}
-        isIntended={isOffHours}
-        tags={[current?.overrideId !== undefined && t('schedules.overrideTag')]}
-      >
-        {until !== undefined && t('schedules.untilTime', { time: handoffTime(until, now) })}
-      </SpanPerson>
+      <div className={styles.people}>
+        {shown.length === 0 && (
+          <div className={styles.current}>
+            <SpanPerson username={undefined} isIntended={isOffHours}>
+              {next && t('schedules.untilTime', { time: handoffTime(next.start, now) })}
+            </SpanPerson>
+            {mayOverride && (
+              <Button aria-label={label} onClick={() => changes.ask(schedule, { end: next?.start })}>
+                {t('schedules.override')}
+              </Button>
+            )}
+          </div>
+        )}
+        {shown.map((shift) => (
+          <div key={keyOf(shift)} className={styles.current}>
+            <SpanPerson
+              username={shift.username}
+              tags={[
+                shift.team !== undefined && isolated(`@${shift.team}`),
+                shift.overrideId !== undefined && t('schedules.overrideTag'),
+              ]}
+            >
+              {t('schedules.untilTime', { time: handoffTime(shift.end, now) })}
+            </SpanPerson>
+            {mayOverride && (
+              <ShiftMenu
+                calendar={{ schedule }}
+                span={shift}
+                changes={changes}
+                label={currentShifts.length > 1 ? `${label}: ${nameOf(shift.username)}` : label}
+                className={parts.menuButton}
+              >
+                {t('schedules.override')}
+              </ShiftMenu>
+            )}
+          </div>
+        ))}
+        {isLong && (
+          <p className={styles.morePeople}>
+            <button
+              type="button"
+              className={parts.more}
+              aria-expanded={showsAll}
+              onClick={() => setShowsAll(!showsAll)}
+            >
+              {showsAll
+                ? t('notices.fewer')
+                : t('notices.more', { count: currentShifts.length - mostPeople })}
+            </button>
+          </p>
+        )}
+      </div>
       <p className={styles.next}>
         {next && (
           <>
             <span className={parts.note}>
-              {next.start === until
+              {isSeamless
                 ? t('schedules.next')
                 : t('schedules.nextFrom', { time: handoffTime(next.start, now) })}
             </span>{' '}
-            <bdi>{nameOf(next.username)}</bdi>
+            <bdi>{next.team === undefined ? nameOf(next.username) : `@${next.team}`}</bdi>
           </>
         )}
       </p>
-      <div className={styles.last}>
-        {mayOverride && current && (
-          <ShiftMenu
-            calendar={{ schedule }}
-            span={current}
-            {...{ changes, label }}
-            className={parts.menuButton}
-          >
-            {t('schedules.override')}
-          </ShiftMenu>
-        )}
-        {mayOverride && !current && (
-          <Button aria-label={label} onClick={() => changes.ask(schedule, { end: until })}>
-            {t('schedules.override')}
-          </Button>
-        )}
-      </div>
     </div>
   );
 }

@@ -3,6 +3,7 @@ import { t } from '../../i18n/translate.js';
 import { formatRoute } from '../../navigation/route.js';
 import { ownZone } from '../../notifications/quiet-hours/use-quiet.js';
 import { Avatar } from '../../people/avatar.js';
+import { TeamSign } from '../../people/chosen-people.js';
 import { usePeople, useSession } from '../../session/session-context.js';
 import { Button } from '../../ui/controls/button.js';
 import { NextIcon, WarningIcon } from '../../ui/icons/icons.js';
@@ -14,7 +15,7 @@ import { NoSchedules } from './schedule-rows.js';
 import styles from './schedules.module.css';
 import { LoadState } from './shifts/load-state.js';
 import parts from './shifts/parts.module.css';
-import { rotationText } from './shifts/shift-text.js';
+import { namesText, rotationText } from './shifts/shift-text.js';
 import { useSchedules } from './shifts/use-on-call.js';
 import { isIntended } from './shifts/warnings.js';
 
@@ -53,8 +54,9 @@ export function SchedulesTab() {
 
 function ScheduleEntry({ schedule }: { readonly schedule: Schedule }) {
   const { nameOf } = usePeople();
-  const { name, layers, current, warnings } = schedule;
+  const { name, layers, currentShifts, warnings, teams, planned } = schedule;
   const people = [...new Set(layers.flatMap((layer) => layer.people))].filter(Boolean);
+  const onCall = [...new Set(currentShifts.map(({ username }) => nameOf(username)))];
   const problems = warnings.filter((one) => !isIntended(one)).length;
   return (
     <a className={styles.entry} href={formatRoute({ page: 'on-call', part: 'schedules', name })}>
@@ -63,6 +65,7 @@ function ScheduleEntry({ schedule }: { readonly schedule: Schedule }) {
           <bdi dir="ltr" className={parts.name}>
             @{name}
           </bdi>
+          {planned && <span className={parts.tag}>{t('schedules.planned.title')}</span>}
           {problems > 0 && (
             <span className={styles.problems}>
               <WarningIcon size={14} />
@@ -71,16 +74,24 @@ function ScheduleEntry({ schedule }: { readonly schedule: Schedule }) {
           )}
         </p>
         <p className={parts.note}>
-          {current
-            ? t('schedules.isOnCall', { name: nameOf(current.username) })
-            : t('schedules.nobodyOnCall')}{' '}
+          {onCall.length > 1
+            ? t('schedules.areOnCall', { names: namesText(onCall) })
+            : onCall[0] === undefined
+              ? t('schedules.nobodyOnCall')
+              : t('schedules.isOnCall', { name: onCall[0] })}{' '}
           · {rotationText(schedule)}
         </p>
       </div>
       <span className={styles.faces}>
-        {people.slice(0, mostFaces).map((one) => (
-          <Avatar key={one} name={nameOf(one)} of={one} size="tiny" />
-        ))}
+        {people
+          .slice(0, mostFaces)
+          .map((one) =>
+            teams.includes(one) ? (
+              <TeamSign key={one} isSchedule={false} />
+            ) : (
+              <Avatar key={one} name={nameOf(one)} of={one} size="tiny" />
+            ),
+          )}
         {people.length > mostFaces && <span className={parts.note}>+{people.length - mostFaces}</span>}
       </span>
       <NextIcon size={18} />

@@ -5,11 +5,12 @@ import { t } from '../../i18n/translate.js';
 import { usePeople } from '../../session/session-context.js';
 import { Button } from '../../ui/controls/button.js';
 import { Section } from '../../ui/layout/section.js';
+import { isolated } from '../../ui/text/bidi-isolate.js';
 import parts from './shifts/parts.module.css';
 import { ShiftMenu } from './shifts/shift-menu.js';
 import { periodText } from './shifts/shift-text.js';
 import { SpanPerson } from './shifts/span-person.js';
-import { spansOf } from './shifts/spans.js';
+import { keyOf, spansOf } from './shifts/spans.js';
 import { useMinute } from './shifts/use-on-call.js';
 import type { ShiftChanges } from './shifts/use-shift-changes.js';
 
@@ -38,11 +39,12 @@ export function ShiftList({
           const { username, start, end, overrideId } = span;
           const name = username === undefined ? t('schedules.nobody') : nameOf(username);
           return (
-            <li key={start} className={parts.row}>
+            <li key={keyOf(span)} className={parts.row}>
               <SpanPerson
                 username={username}
                 tags={[
                   start <= now && now < end && t('schedules.nowTag'),
+                  span.team !== undefined && isolated(`@${span.team}`),
                   overrideId !== undefined && t('schedules.overrideTag'),
                 ]}
               >
@@ -79,7 +81,10 @@ export function OverrideList({ calendar: { schedule, overrides }, changes }: Lis
       <ul className={parts.rows}>
         {open.map((one) => (
           <li key={one.id} className={parts.row}>
-            <SpanPerson username={one.username}>{periodText(one)}</SpanPerson>
+            <SpanPerson username={one.username}>
+              {one.replaces !== undefined && `${t('schedules.insteadOf', { name: nameOf(one.replaces) })} · `}
+              {periodText(one)}
+            </SpanPerson>
             {schedule.mayOverride && (
               <Button
                 aria-label={t('schedules.removeOf', { name: nameOf(one.username), period: periodText(one) })}

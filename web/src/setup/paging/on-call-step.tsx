@@ -1,5 +1,6 @@
 import { useCallback, useState } from 'react';
 import type { Schedule } from '../../../../src/client/rpc/on-call-client.js';
+import { TeamClient } from '../../../../src/client/rpc/team-client.js';
 import { t } from '../../i18n/translate.js';
 import { useChannels } from '../../maintenance/channel-field.js';
 import { channelTitle } from '../../model/conversations/channel-name.js';
@@ -42,11 +43,11 @@ function OnCallForm({ channel: current, to, schedules, reload }: OnCallFormProps
   const id = chosenId ?? (current ?? earlier)?.id ?? '';
   const name = chosenName ?? schedules[0]?.name ?? '';
   const policy = useLoaded(useCallback(async () => id !== '' && hasSteps(client, id), [client, id]));
-  const rotation =
-    name === ''
-      ? people
-      : (schedules.find((one) => one.name === name)?.layers ?? []).flatMap((one) => one.people);
+  const schedule = schedules.find((one) => one.name === name);
+  const rotation = name === '' ? people : (schedule?.layers ?? []).flatMap((one) => one.people);
   const everyone = [...new Set(rotation)].filter((one) => one !== '');
+  const teams = schedule?.teams ?? [];
+  const hasBackup = everyone.length > 1 || everyone.some((one) => teams.includes(one));
 
   const run = async () => {
     if (id !== '' && (await hasSteps(client, id))) return goToStep({ ...to('tool'), id });
@@ -65,7 +66,14 @@ function OnCallForm({ channel: current, to, schedules, reload }: OnCallFormProps
         return (await client.groups.create({ title: free, handle: free, ...options })).id;
       }));
     setChosenId(channelId);
-    await routeAlerts(client, channelId, team, everyone);
+    // A deleted team stays as a name.
+    const members = teams.length > 0 ? await TeamClient.of(client).expand(everyone) : everyone;
+    await routeAlerts(
+      client,
+      channelId,
+      team,
+      members.filter((one) => !teams.includes(one)),
+    );
     return goToStep({ ...to('tool'), id: channelId });
   };
   return (
@@ -111,10 +119,11 @@ function OnCallForm({ channel: current, to, schedules, reload }: OnCallFormProps
             />
           )}
           <Notice>
-            {everyone.length > 1
+            {hasBackup
               ? t('pagingSetup.onCall.withBackup', { count: backupMinutes })
               : t('pagingSetup.onCall.alone')}
-            {everyone.length === 1 &&
+            {!hasBackup &&
+              everyone.length === 1 &&
               everyone[0] !== saved.username &&
               ` ${t('pagingSetup.onCall.joins', { name: isolated(everyone[0] ?? '') })}`}
           </Notice>

@@ -1,8 +1,10 @@
 import { useEffect, useRef, useState } from 'react';
 import { isBot } from '../../../../../src/client/display-text/people-text.js';
 import { suggestedTeams } from '../../../../../src/client/input/name-suggestions.js';
+import type { TeamSummary } from '../../../../../src/client/rpc/team-client.js';
 import { t } from '../../../i18n/translate.js';
 import { Avatar } from '../../../people/avatar.js';
+import { TeamSign } from '../../../people/chosen-people.js';
 import { bareName } from '../../../people/name-search.js';
 import { NameSuggestions } from '../../../people/name-suggestions.js';
 import { usePeopleSearch } from '../../../people/use-name-search.js';
@@ -13,6 +15,7 @@ import field from '../../../ui/controls/text-field.module.css';
 import { attempt } from '../../../ui/feedback/attempt.js';
 import { ChevronDownIcon, ChevronUpIcon, CloseIcon } from '../../../ui/icons/icons.js';
 import { forNames } from '../../../ui/input/typing.js';
+import { isolated } from '../../../ui/text/bidi-isolate.js';
 import styles from './editor.module.css';
 import { moved } from './schedule-draft.js';
 
@@ -23,10 +26,13 @@ type PeopleListProps = {
   readonly onPeople: (people: readonly string[]) => void;
   /** The people take turns: there must be one, their order matters, and somebody can be listed twice. */
   readonly isRotation?: boolean;
+  /** With this, a whole team can take a turn. It lists the names in `people` that are known to be teams. */
+  readonly teams?: readonly string[];
 };
 
-/** A list of people, with a field that adds a person or the members of a team. */
-export function PeopleList({ label, hint, people, onPeople, isRotation = false }: PeopleListProps) {
+/** A list of people, with a field that adds a person, the members of a team, or a team as a whole. */
+export function PeopleList({ label, hint, people, onPeople, isRotation = false, teams }: PeopleListProps) {
+  const allTeams = useTeams().filter(({ isSchedule }) => !isSchedule);
   const { nameOf } = usePeople();
   const list = useRef<HTMLFieldSetElement>(null);
   const focus = (selector: string) => list.current?.querySelector<HTMLElement>(selector)?.focus();
@@ -36,7 +42,12 @@ export function PeopleList({ label, hint, people, onPeople, isRotation = false }
       {people.length > 0 && (
         <ol className={styles.people}>
           {people.map((username, at) => {
-            const name = username === '' ? t('schedules.editor.vacant') : nameOf(username);
+            const isTeam = teams?.includes(username) || allTeams.some((one) => one.name === username);
+            const name = isTeam
+              ? isolated(`@${username}`)
+              : username === ''
+                ? t('schedules.editor.vacant')
+                : nameOf(username);
             const move = (step: number) => {
               if (people[at + step] === undefined) return;
               onPeople(moved(people, at, step));
@@ -46,8 +57,15 @@ export function PeopleList({ label, hint, people, onPeople, isRotation = false }
             return (
               <li key={at} className={styles.person}>
                 {isRotation && <span className={styles.number}>{at + 1}</span>}
-                <Avatar name={username && name} of={username} size="tiny" />
-                <bdi className={styles.name}>{name}</bdi>
+                {isTeam ? (
+                  <TeamSign isSchedule={false} />
+                ) : (
+                  <Avatar name={username && name} of={username} size="tiny" />
+                )}
+                <bdi className={styles.name}>
+                  {name}
+                  {isTeam && <small>{t('schedules.editor.teamTogether')}</small>}
+                </bdi>
                 {isRotation && people.length > 1 && (
                   <>
                     <IconButton
@@ -85,6 +103,8 @@ export function PeopleList({ label, hint, people, onPeople, isRotation = false }
       )}
       <AddField
         listed={people}
+        teams={allTeams}
+        offersTeamTurns={teams !== undefined}
         isRequired={isRotation && people.length === 0}
         onAdd={(added) => onPeople(isRotation ? [...people, ...added] : [...new Set([...people, ...added])])}
       />
@@ -95,18 +115,19 @@ export function PeopleList({ label, hint, people, onPeople, isRotation = false }
 
 type AddFieldProps = {
   readonly listed: readonly string[];
+  readonly teams: readonly TeamSummary[];
+  readonly offersTeamTurns: boolean;
   readonly isRequired: boolean;
   readonly onAdd: (usernames: readonly string[]) => void;
 };
 
-function AddField({ listed, isRequired, onAdd }: AddFieldProps) {
+function AddField({ listed, teams, offersTeamTurns, isRequired, onAdd }: AddFieldProps) {
   const input = useRef<HTMLInputElement>(null);
   const [text, setText] = useState('');
   const [isOpen, setIsOpen] = useState(false);
   const query = text.trim();
   const { found, answered, problem } = usePeopleSearch(isOpen ? query : undefined);
   const teamClient = useTeamClient();
-  const teams = useTeams().filter(({ isSchedule }) => !isSchedule);
   const people = found.map(({ username }) => username).filter((name) => !isBot(name));
   const names = [
     ...people.filter((name) => !listed.includes(name)),
@@ -121,9 +142,10 @@ function AddField({ listed, isRequired, onAdd }: AddFieldProps) {
   );
   const addTeam = async (name: string) =>
     onAdd((await teamClient.expand([name])).filter((one) => !listed.includes(one)));
-  const pick = (name: string) => {
-    if (name.startsWith('@')) void attempt(addTeam(name.slice(1)));
-    else onAdd([name]);
+  const [inTurns, together] = [t('schedules.editor.teamInTurns'), t('schedules.editor.teamTogether')];
+  const pick = (name: string, note?: string) => {
+    if (name.startsWith('@') && note !== together) void attempt(addTeam(bareName(name)));
+    else onAdd([bareName(name)]);
     setText('');
     setIsOpen(false);
   };
@@ -132,6 +154,7 @@ function AddField({ listed, isRequired, onAdd }: AddFieldProps) {
       field={input}
       query={query}
       names={isOpen && answered ? names : []}
+      teamNotes={offersTeamTurns ? [inTurns, together] : undefined}
       onPick={pick}
       onDismiss={() => setIsOpen(false)}
     >

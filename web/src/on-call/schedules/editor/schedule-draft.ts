@@ -3,6 +3,8 @@ import {
   minutesPerDay,
   minutesPerWeek,
   restrictionPresets,
+  scheduleLimits,
+  zonedText,
 } from '../../../../../src/model/content/on-call.js';
 import type {
   Layer,
@@ -10,6 +12,9 @@ import type {
   ScheduleSettings,
   WeeklyWindow,
 } from '../../../../../src/model/content/on-call.js';
+import { fieldValue } from '../shifts/days.js';
+import { continuedStart } from './continued-start.js';
+import type { ZonedLayer } from './continued-start.js';
 
 export const unitHours = { hours: 1, days: 24, weeks: 168 } as const;
 
@@ -40,38 +45,85 @@ export type LayerDraft = HoursDraft & {
   readonly length: 'daily' | 'weekly' | 'custom';
   readonly count: string;
   readonly unit: keyof typeof unitHours;
-  /** Undefined until the user picks one. Until then, the first person's turn is the current one. */
+  /** Undefined until the user picks one. Until then, the layer continues `saved`, or its first person has the current turn. */
   readonly date: string | undefined;
   readonly time: string;
+  readonly saved: ZonedLayer | undefined;
+  /** Local times, or empty. */
+  readonly begins: string;
+  readonly ends: string;
+  readonly isAlongside: boolean;
+  /** Undefined until the user decides about a new layer. */
+  readonly skips: boolean | undefined;
 };
 
-/** `version`: the one that is being edited, or 0 for a new schedule. */
 export type ScheduleDraft = Omit<ScheduleSettings, 'layers'> & {
+  /** The one that is being edited, or 0 for a new schedule. */
   readonly version: number;
   readonly layers: readonly LayerDraft[];
+  /** When the edit takes effect. */
+  readonly timing: 'handoff' | 'now' | 'date';
+  /** In the viewer's time zone. */
+  readonly effectiveDate: string;
 };
 
+/** What saving sends. Without `effectiveTime`, it applies at once. */
+export type Edit = { readonly settings: ScheduleSettings; readonly effectiveTime?: number | undefined };
+
 export function newLayer(key: number, people: readonly string[] = []): LayerDraft {
-  return {
-    ...layerDraftOf({ people, start: 'T09:00', turnHours: 168, restrictions: [] }, key),
-    date: undefined,
-  };
+  const layer = { people, start: 'T09:00', turnHours: 168, restrictions: [] };
+  return { ...layerDraftOf(layer, key, undefined), skips: undefined };
 }
 
 export function newDraft(username: string, timeZone: string): ScheduleDraft {
-  return { name: '', timeZone, version: 0, owners: [username], layers: [newLayer(0, [username])] };
+  const layers = [newLayer(0, [username])];
+  return { name: '', timeZone, version: 0, owners: [username], layers, timing: 'now', effectiveDate: '' };
 }
 
-export function draftOf({ name, timeZone, version, owners, layers }: Schedule): ScheduleDraft {
-  return { name, timeZone, version, owners, layers: layers.map(layerDraftOf) };
+/** A schedule has at most one planned change, so editing continues with it. */
+export function draftOf(schedule: Schedule): ScheduleDraft {
+  const { name, version, owners, planned, nextHandoff } = schedule;
+  const { timeZone, layers } = planned?.settings ?? schedule;
+  const time = planned?.effectiveTime ?? nextHandoff;
+  const current = schedule.layers.map((layer) => ({ layer, timeZone: schedule.timeZone }));
+  // A planned layer that continues a current one must still do so if the change moves to another time.
+  const savedOf = (own: ZonedLayer, at: number) =>
+    (planned &&
+      [...current.slice(at), ...current.slice(0, at)].find(
+        (one) =>
+          one.layer.people.some((person) => own.layer.people.includes(person)) &&
+          continuedStart(one, own, planned.effectiveTime) === own.layer.start,
+      )) ??
+    own;
+  return {
+    name,
+    timeZone,
+    version,
+    owners,
+    layers: layers.map((layer, at) => layerDraftOf(layer, at, savedOf({ layer, timeZone }, at))),
+    timing: time === nextHandoff ? 'handoff' : 'date',
+    effectiveDate: time === undefined ? '' : fieldValue(time),
+  };
 }
 
-function layerDraftOf({ people, start, turnHours, restrictions }: Layer, key: number): LayerDraft {
-  const [date, time = ''] = start.split('T');
+function layerDraftOf(layer: Layer, key: number, saved: ZonedLayer | undefined): LayerDraft {
+  const { people, start, turnHours, restrictions } = layer;
   const unit = turnHours % 168 === 0 ? 'weeks' : turnHours % 24 === 0 ? 'days' : 'hours';
-  const length = turnHours === 168 ? 'weekly' : turnHours === 24 ? 'daily' : 'custom';
-  const count = String(turnHours / unitHours[unit]);
-  return { key, people, length, count, unit, date, time, ...hoursOf(restrictions) };
+  return {
+    key,
+    people,
+    length: turnHours === 168 ? 'weekly' : turnHours === 24 ? 'daily' : 'custom',
+    count: String(turnHours / unitHours[unit]),
+    unit,
+    date: undefined,
+    time: start.slice(-5),
+    saved,
+    begins: layer.from ?? '',
+    ends: layer.end ?? '',
+    isAlongside: layer.alongside === true,
+    skips: layer.skipsUncovered === true,
+    ...hoursOf(restrictions),
+  };
 }
 
 /** The simplest fields that express these windows. */
@@ -124,46 +176,94 @@ export function turnHoursOf({ length, count, unit }: LayerDraft): number {
   return { daily: 24, weekly: 168, custom: Number(count) * unitHours[unit] }[length];
 }
 
-/** The chosen date, or else that of the latest handoff: a Monday for turns of whole weeks. */
-export function startDateOf(layer: LayerDraft, timeZone: string, now: number): string {
-  if (layer.date !== undefined) return layer.date;
-  const [today = '', time = ''] = localNow(timeZone, now).split(' ');
-  const date = new Date(`${today}T00:00Z`);
-  if (time < layer.time) date.setUTCDate(date.getUTCDate() - 1);
+/** Whether a turn can lie entirely outside the layer's hours. */
+export function canSkip(layer: LayerDraft): boolean {
+  return layer.hours !== 'always' && turnHoursOf(layer) < 168;
+}
+
+/** The chosen date, or else the saved one. A new layer starts at its latest handoff: a Monday for turns of whole weeks. */
+export function startDateOf(layer: LayerDraft, timeZone: string, time: number): string {
+  const known = layer.date ?? layer.saved?.layer.start.slice(0, 10);
+  if (known !== undefined) return known;
+  const local = zonedText(time, timeZone);
+  const date = new Date(`${local.slice(0, 10)}T00:00Z`);
+  if (local.slice(11, 16) < layer.time) date.setUTCDate(date.getUTCDate() - 1);
   if (turnHoursOf(layer) % 168 === 0) date.setUTCDate(date.getUTCDate() - ((date.getUTCDay() + 6) % 7));
   return date.toISOString().slice(0, 10);
 }
 
-/** For example `2027-01-04 09:00`, which is how Swedish writes it. */
-function localNow(timeZone: string, now: number): string {
-  try {
-    return new Intl.DateTimeFormat('sv', { timeZone, dateStyle: 'short', timeStyle: 'short' }).format(now);
-  } catch {
-    // The zone is newer than this browser.
-    return new Date(now).toISOString().replace('T', ' ');
-  }
-}
-
-/** Undefined while a field is empty or half typed. The server checks everything else. */
-export function layerOf(draft: LayerDraft, timeZone: string, now: number): Layer | undefined {
-  const start = `${startDateOf(draft, timeZone, now)}T${draft.time}`;
+/**
+ * `time`: when the layer takes effect. Undefined while a field is empty or half typed. The server checks everything else.
+ */
+export function layerOf(draft: LayerDraft, timeZone: string, time: number): Layer | undefined {
+  const { people, saved, begins, ends } = draft;
+  const start = `${startDateOf(draft, timeZone, time)}T${draft.time}`;
   const [turnHours, restrictions] = [turnHoursOf(draft), restrictionsOf(draft)];
   const hasTurns = Number.isInteger(turnHours) && turnHours > 0 && turnHours < 2 ** 32;
   // No windows would mean around the clock.
   const hasHours =
     draft.hours === 'always' || (restrictions.length > 0 && !restrictions.flat().some(Number.isNaN));
-  const isComplete = hasTurns && hasHours && !Number.isNaN(Date.parse(`${start}Z`));
-  return isComplete ? { people: draft.people, start, turnHours, restrictions } : undefined;
+  if (!hasTurns || !hasHours || Number.isNaN(Date.parse(`${start}Z`))) return undefined;
+  const layer: Layer = {
+    people,
+    start,
+    turnHours,
+    restrictions,
+    ...(begins !== '' && { from: begins }),
+    ...(ends !== '' && { end: ends }),
+    ...(draft.isAlongside && { alongside: true }),
+    ...((draft.skips ?? canSkip(draft)) && { skipsUncovered: true }),
+  };
+  const continues = saved && draft.date === undefined && people.length > 0;
+  return continues && turnHours <= scheduleLimits.maxTurnHours
+    ? { ...layer, start: continuedStart(saved, { layer, timeZone }, time) }
+    : layer;
 }
 
-/** Undefined while a layer is incomplete or has no people. */
-export function settingsOf(draft: ScheduleDraft, now: number): ScheduleSettings | undefined {
+/** `time`: when they take effect. Undefined while a layer is incomplete or has no people. */
+export function settingsOf(draft: ScheduleDraft, time: number): ScheduleSettings | undefined {
   const { name, timeZone, owners } = draft;
   const layers = draft.layers.flatMap((layer) =>
-    layer.people.length > 0 ? (layerOf(layer, timeZone, now) ?? []) : [],
+    layer.people.length > 0 ? (layerOf(layer, timeZone, time) ?? []) : [],
   );
   if (layers.length < draft.layers.length) return undefined;
   return { name: name.trim().replace(/^@/, ''), timeZone, owners, layers };
+}
+
+/** A schedule whose layers have all ended has no next handoff. */
+export function timingOf({ timing }: ScheduleDraft, saved: Schedule | undefined): ScheduleDraft['timing'] {
+  return timing === 'handoff' && saved?.nextHandoff === undefined ? 'now' : timing;
+}
+
+/** Undefined means at once. NaN while the date is half typed. */
+export function effectiveTimeOf(draft: ScheduleDraft, saved: Schedule | undefined): number | undefined {
+  const timing = timingOf(draft, saved);
+  if (timing !== 'date') return timing === 'handoff' ? saved?.nextHandoff : undefined;
+  // The field has no seconds, and can't say which of the two hours is meant when clocks go back.
+  const exact = saved?.planned?.effectiveTime;
+  return exact !== undefined && draft.effectiveDate === fieldValue(exact)
+    ? exact
+    : new Date(draft.effectiveDate).getTime();
+}
+
+/** Undefined while the form is incomplete. An edit of the owners alone plans nothing. */
+export function editOf(draft: ScheduleDraft, saved: Schedule | undefined, now: number): Edit | undefined {
+  const effectiveTime = effectiveTimeOf(draft, saved);
+  if (effectiveTime !== undefined && timingOf(draft, saved) === 'date' && !(effectiveTime > now))
+    return undefined;
+  const settings = settingsOf(draft, Math.max(now, effectiveTime ?? now));
+  if (!settings) return undefined;
+  const isSame = saved !== undefined && rotationsOf(saved) === rotationsOf(settings);
+  return isSame || effectiveTime === undefined ? { settings } : { settings, effectiveTime };
+}
+
+/** A text that is equal for settings with the same layers and time zone. */
+function rotationsOf({ timeZone, layers }: ScheduleSettings): string {
+  const fields = layers.map(({ restrictions, ...rest }) => [
+    restrictions.map(String).sort(),
+    Object.entries(rest).sort(),
+  ]);
+  return JSON.stringify([timeZone, fields]);
 }
 
 /** Moves an item one place up (-1) or down (1). */

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { SubmitEvent } from 'react';
+import type { ReactNode, SubmitEvent } from 'react';
 import { scheduleLimits } from '../../../../../src/model/content/on-call.js';
 import type { Schedule } from '../../../../../src/model/content/on-call.js';
 import { askBeforeLeaving } from '../../../browser/ask-before-leaving.js';
@@ -16,13 +16,15 @@ import { ChevronUpIcon, TrashIcon } from '../../../ui/icons/icons.js';
 import { forNames } from '../../../ui/input/typing.js';
 import form from '../../../ui/styles/form.module.css';
 import parts from '../shifts/parts.module.css';
+import { fullTime } from '../shifts/shift-text.js';
 import { useMinute, useOnCall } from '../shifts/use-on-call.js';
 import styles from './editor.module.css';
-import { LayerFields } from './layer-fields.js';
+import { LayerDates, LayerFields, Option } from './layer-fields.js';
 import { PeopleList } from './people-list.js';
-import { draftOf, moved, newLayer, settingsOf } from './schedule-draft.js';
-import type { ScheduleDraft } from './schedule-draft.js';
+import { draftOf, editOf, effectiveTimeOf, moved, newLayer } from './schedule-draft.js';
+import type { LayerDraft, ScheduleDraft } from './schedule-draft.js';
 import { SchedulePreview } from './schedule-preview.js';
+import { TimingFields } from './timing-fields.js';
 
 type ScheduleEditorProps = {
   readonly draft: ScheduleDraft;
@@ -40,7 +42,10 @@ export function focusOnce(element: HTMLElement | null): void {
 /** Creates or edits a schedule, beside a preview of its shifts. */
 export function ScheduleEditor({ draft, saved, onDraft }: ScheduleEditorProps) {
   const client = useOnCall();
-  const settings = settingsOf(draft, useMinute());
+  const now = useMinute();
+  const edit = editOf(draft, saved, now);
+  const time = Math.max(now, effectiveTimeOf(draft, saved) || now);
+  const [only] = draft.layers.length === 1 ? draft.layers : [];
   const { busy, problem, run } = useAction();
   const [isChanged, setChanged] = useState(false);
   useEffect(() => (isChanged ? askBeforeLeaving() : undefined), [isChanged]);
@@ -51,13 +56,21 @@ export function ScheduleEditor({ draft, saved, onDraft }: ScheduleEditorProps) {
   const isOutdated = saved !== undefined && saved.version !== draft.version && !busy;
   const save = (event: SubmitEvent) => {
     event.preventDefault();
-    if (!settings) return;
+    if (!edit) return;
+    const { settings, effectiveTime } = edit;
     void run(async () => {
-      // The user has been told of a newer version.
-      const { schedule } = await (saved ? client.update(settings, saved.version) : client.create(settings));
+      // The user has been told of a newer version, and of a planned change.
+      const { schedule } = await (saved
+        ? client.update(settings, saved.version, { effectiveTime, replacesPlanned: true })
+        : client.create(settings));
+      const { name, planned } = schedule;
       onDraft();
-      showToast({ text: t('schedules.editor.saved', { name: schedule.name }) });
-      go({ page: 'on-call', part: 'schedules', name: schedule.name });
+      showToast({
+        text: planned
+          ? t('schedules.planned.from', { time: fullTime(planned.effectiveTime) })
+          : t('schedules.editor.saved', { name }),
+      });
+      go({ page: 'on-call', part: 'schedules', name });
     });
   };
   return (
@@ -80,27 +93,32 @@ export function ScheduleEditor({ draft, saved, onDraft }: ScheduleEditorProps) {
               onValue={(name) => change({ name })}
             />
           )}
-          <Layers draft={draft} onChange={change} />
+          <Layers draft={draft} time={time} teams={saved?.teams ?? []} onChange={change} />
           <ZoneField
             hint={t('schedules.editor.zoneHint')}
             value={draft.timeZone}
             onValue={(timeZone) => change({ timeZone })}
           />
-          <details className={styles.more}>
-            <summary>{t('schedules.editor.more')}</summary>
-            <div className={styles.fields}>
-              <AddLayer draft={draft} onChange={change} />
-              <PeopleList
-                label={t('schedules.editor.owners')}
-                hint={t('schedules.editor.ownersHint')}
-                people={draft.owners}
-                onPeople={(owners) => change({ owners })}
-              />
-            </div>
-          </details>
+          <More title={t('groups.moreOptions')} opensFor={only}>
+            {only && (
+              <LayerDates layer={only} onChange={(part) => change({ layers: [{ ...only, ...part }] })} />
+            )}
+            <AddLayer draft={draft} onChange={change} />
+            <PeopleList
+              label={t('schedules.editor.owners')}
+              hint={t('schedules.editor.ownersHint')}
+              people={draft.owners}
+              onPeople={(owners) => change({ owners })}
+            />
+          </More>
         </div>
         <div className={styles.preview}>
-          <SchedulePreview settings={settings} saved={saved} />
+          {saved && (
+            <div className={styles.timing}>
+              <TimingFields draft={draft} saved={saved} onChange={change} />
+            </div>
+          )}
+          <SchedulePreview edit={edit} saved={saved} />
         </div>
       </div>
       <div className={styles.footer}>
@@ -112,6 +130,11 @@ export function ScheduleEditor({ draft, saved, onDraft }: ScheduleEditorProps) {
         )}
         {problem !== '' && <Notice look="bad">{problem}</Notice>}
         <div className={form.actions}>
+          {edit?.effectiveTime !== undefined && (
+            <p className={styles.effect}>
+              {t('schedules.editor.takesEffect', { time: fullTime(edit.effectiveTime) })}
+            </p>
+          )}
           <Button onClick={() => onDraft()}>{t('common.cancel')}</Button>
           <Button type="submit" look="main" busy={busy}>
             {t(
@@ -124,16 +147,40 @@ export function ScheduleEditor({ draft, saved, onDraft }: ScheduleEditorProps) {
   );
 }
 
+type MoreProps = {
+  readonly title: string;
+  /** If this layer has dates, the fields are visible from the start. */
+  readonly opensFor: LayerDraft | undefined;
+  readonly children: ReactNode;
+};
+
+function More({ title, opensFor, children }: MoreProps) {
+  const [isOpen] = useState(Boolean(opensFor?.begins || opensFor?.ends));
+  return (
+    <details className={styles.more} open={isOpen}>
+      <summary>{title}</summary>
+      <div className={styles.fields}>{children}</div>
+    </details>
+  );
+}
+
 type LayersProps = {
   readonly draft: ScheduleDraft;
   readonly onChange: (change: Partial<ScheduleDraft>) => void;
 };
 
 /** A single layer has no heading, so that a simple schedule needs no such word. */
-function Layers({ draft: { layers, timeZone }, onChange }: LayersProps) {
+function Layers({
+  draft: { layers, timeZone },
+  time,
+  teams,
+  onChange,
+}: LayersProps & { readonly time: number; readonly teams: readonly string[] }) {
   return layers.map((layer, at) => {
     const name = t('schedules.editor.layer', { count: at + 1 });
     const hasHeading = layers.length > 1;
+    const change = (part: Partial<LayerDraft>) =>
+      onChange({ layers: layers.with(at, { ...layer, ...part }) });
     return (
       <div
         key={layer.key}
@@ -144,7 +191,9 @@ function Layers({ draft: { layers, timeZone }, onChange }: LayersProps) {
           <div className={parts.head}>
             <div className={parts.titles}>
               <h3 className={parts.name}>{name}</h3>
-              {at > 0 && <p className={parts.note}>{t('schedules.editor.layerNote')}</p>}
+              {at > 0 && !layer.isAlongside && (
+                <p className={parts.note}>{t('schedules.editor.layerNote')}</p>
+              )}
             </div>
             {at > 0 && (
               <IconButton
@@ -162,10 +211,20 @@ function Layers({ draft: { layers, timeZone }, onChange }: LayersProps) {
             </IconButton>
           </div>
         )}
-        <LayerFields
-          {...{ layer, timeZone }}
-          onChange={(part) => onChange({ layers: layers.with(at, { ...layer, ...part }) })}
-        />
+        <LayerFields {...{ layer, timeZone, time, teams }} onChange={change} />
+        {at > 0 && (
+          <Option
+            label={t('schedules.editor.alongside')}
+            hint={t('schedules.editor.alongsideHint')}
+            isOn={layer.isAlongside}
+            onChange={(isAlongside) => change({ isAlongside })}
+          />
+        )}
+        {hasHeading && (
+          <More title={t('schedules.editor.dates')} opensFor={layer}>
+            <LayerDates layer={layer} onChange={change} />
+          </More>
+        )}
       </div>
     );
   });

@@ -9,7 +9,7 @@ const hues = [0, 3, 6, 1, 4, 7, 2, 5].map((at) => styles[`hue${at}`]);
 export function huesOf({ schedule, shifts }: ScheduleCalendar): ReadonlyMap<string, string | undefined> {
   const names = new Set([
     ...schedule.layers.flatMap(({ people }) => people),
-    ...shifts.map(({ username }) => username),
+    ...shifts.flatMap(({ username, team }) => (team ? [username, team] : [username])),
   ]);
   const chosen = new Map<string, string | undefined>();
   const isFree = (hue: string | undefined) => ![...chosen.values()].includes(hue);

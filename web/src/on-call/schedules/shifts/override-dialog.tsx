@@ -1,22 +1,24 @@
-import { useState } from 'react';
+import { useCallback, useState } from 'react';
 import type { SubmitEvent } from 'react';
-import type { Schedule, ShiftPart } from '../../../../../src/client/rpc/on-call-client.js';
+import type { NewOverride, Schedule, ShiftPart } from '../../../../../src/client/rpc/on-call-client.js';
 import { hour } from '../../../../../src/platform/time/durations.js';
 import { t } from '../../../i18n/translate.js';
 import { bareName } from '../../../people/name-search.js';
 import { PersonField } from '../../../people/person-field.js';
+import { useTeamClient } from '../../../people/use-teams.js';
 import { usePeople, useSession } from '../../../session/session-context.js';
 import { Button } from '../../../ui/controls/button.js';
 import { SelectField } from '../../../ui/controls/select-field.js';
 import { TextField } from '../../../ui/controls/text-field.js';
 import { Notice } from '../../../ui/feedback/notice.js';
 import { useAction } from '../../../ui/feedback/use-action.js';
+import { useLoaded } from '../../../ui/feedback/use-loaded.js';
 import { Dialog } from '../../../ui/layout/dialog.js';
 import form from '../../../ui/styles/form.module.css';
 import { fieldValue } from './days.js';
 import styles from './parts.module.css';
 import { zoneNote } from './shift-text.js';
-import { standInsOf } from './stand-ins.js';
+import { canOverlap, standInsOf } from './stand-ins.js';
 import { useMinute } from './use-on-call.js';
 
 /** The period with which the dialog opens, and the person who has it now. */
@@ -25,7 +27,7 @@ export type OverrideStart = { readonly [Key in keyof ShiftPart]?: ShiftPart[Key]
 type OverrideDialogProps = {
   readonly schedule: Schedule;
   readonly start: OverrideStart;
-  readonly onSave: (shift: ShiftPart) => Promise<void>;
+  readonly onSave: (shift: NewOverride) => Promise<void>;
   readonly onClose: () => void;
 };
 
@@ -36,8 +38,20 @@ export function OverrideDialog({ schedule, start: given, onSave, onClose }: Over
   const me = useSession().saved.username;
   const { nameOf } = usePeople();
   const now = useMinute();
-  const offered = standInsOf(schedule, me).filter((name) => name !== given.username);
-  const [chosen, setChosen] = useState(offered[0] ?? '');
+  const teamClient = useTeamClient();
+  const [teams] = useState(schedule.teams);
+  const members = useLoaded(
+    useCallback(async (signal: AbortSignal) => teamClient.expand(teams, { signal }), [teamClient, teams]),
+  ).value;
+  // A deleted team stays as a name.
+  const people = [...new Set([...standInsOf(schedule, me), ...(members ?? [])])].filter(
+    (name) => !teams.includes(name),
+  );
+  const isShared = canOverlap(schedule);
+  const [replaces, setReplaces] = useState((isShared && given.username) || '');
+  const offered = people.filter((name) => name !== (isShared ? replaces : given.username));
+  const [wanted, setChosen] = useState(offered[0] ?? '');
+  const chosen = wanted === '' || offered.includes(wanted) ? wanted : (offered[0] ?? '');
   const [typed, setTyped] = useState('');
   const first = Math.max(now, given.start ?? now);
   const [from, setFrom] = useState(fieldValue(first));
@@ -51,7 +65,13 @@ export function OverrideDialog({ schedule, start: given, onSave, onClose }: Over
   const save = async (event: SubmitEvent) => {
     event.preventDefault();
     if (isReversed) return;
-    if (await run(async () => onSave({ username: chosen || bareName(typed.trim()), start, end }))) onClose();
+    const override = {
+      username: chosen || bareName(typed.trim()),
+      start,
+      end,
+      ...(replaces !== '' && { replaces }),
+    };
+    if (await run(async () => onSave(override))) onClose();
   };
   return (
     <Dialog
@@ -76,6 +96,20 @@ export function OverrideDialog({ schedule, start: given, onSave, onClose }: Over
             required
             value={typed}
             onValue={setTyped}
+          />
+        )}
+        {isShared && (
+          <SelectField
+            label={t('schedules.replaces')}
+            value={replaces}
+            options={[
+              ['', t('schedules.everyoneOnCall')],
+              ...[...new Set([given.username ?? [], people].flat())].map(
+                (name) => [name, nameOf(name)] as const,
+              ),
+            ]}
+            hint={replaces === '' ? undefined : t('schedules.replacesHint')}
+            onValue={setReplaces}
           />
         )}
         <div className={styles.pair}>

@@ -6,11 +6,12 @@ import { usePeople, useSession } from '../../../session/session-context.js';
 import { AskedMenu } from '../../../ui/menus/menu-button.js';
 import { Menu } from '../../../ui/menus/menu.js';
 import type { MenuItem } from '../../../ui/menus/menu.js';
+import { isolated } from '../../../ui/text/bidi-isolate.js';
 import styles from './parts.module.css';
 import { fullTime, periodText } from './shift-text.js';
-import { swapsFor } from './spans.js';
+import { keyOf, swapsFor } from './spans.js';
 import type { Span } from './spans.js';
-import { standInsOf } from './stand-ins.js';
+import { canOverlap, standInsOf } from './stand-ins.js';
 import { useMinute } from './use-on-call.js';
 import type { ShiftChanges } from './use-shift-changes.js';
 
@@ -41,7 +42,15 @@ function OpenMenu({ calendar, span, changes, trigger }: Subject & { readonly tri
   const { nameOf } = usePeople();
   const now = useMinute();
   const isOpen = mayOverride && end > now;
-  const others = isOpen ? standInsOf(schedule, me).filter((one) => one !== username) : [];
+  const known = [...shifts, ...schedule.currentShifts, ...[own, next].flatMap((one) => one ?? [])];
+  // Giving the shift to somebody who is on call for all of it would only leave one person fewer.
+  const busy = known
+    .filter((one) => one.start <= Math.max(start, now) && one.end >= end)
+    .map((one) => one.username);
+  const others = isOpen
+    ? standInsOf(schedule, me, known).filter((one) => one !== username && !busy.includes(one))
+    : [];
+  const replaced = username !== undefined && canOverlap(schedule) && { replaces: username };
   const [take, give] = [others.filter((one) => one === me), others.filter((one) => one !== me)];
   const giveTo = (to: string): MenuItem => ({
     key: to,
@@ -49,13 +58,12 @@ function OpenMenu({ calendar, span, changes, trigger }: Subject & { readonly tri
       to === me
         ? t(start > now ? 'schedules.take' : 'schedules.takeRest')
         : t('schedules.giveTo', { name: nameOf(to) }),
-    onSelect: () => changes.give(name, { username: to, start, end }),
+    onSelect: () => changes.give(name, { username: to, start, end, ...replaced }),
   });
-  const known = [...shifts, ...[own, next].flatMap((one) => one ?? [])];
   const swaps =
     isOpen && span.reason === undefined
       ? swapsFor(span, known, me, now).map((other) => ({
-          key: String(other.start),
+          key: keyOf(other),
           isOwn: [username, other.username].includes(me),
           label:
             other.username === me
@@ -91,6 +99,7 @@ function OpenMenu({ calendar, span, changes, trigger }: Subject & { readonly tri
     <>
       <p className={styles.name}>
         <bdi>{username === undefined ? t('schedules.nobody') : nameOf(username)}</bdi>
+        {span.team !== undefined && <span className={styles.tag}>{isolated(`@${span.team}`)}</span>}
         {overrideId !== undefined && <span className={styles.tag}>{t('schedules.overrideTag')}</span>}
       </p>
       <p className={styles.note}>{periodText(span)}</p>

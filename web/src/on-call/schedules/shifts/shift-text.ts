@@ -3,6 +3,7 @@ import type { Time } from '../../../../../src/client/types.js';
 import { locale } from '../../../i18n/language.js';
 import { t } from '../../../i18n/translate.js';
 import { ownZone, placeOf } from '../../../notifications/quiet-hours/use-quiet.js';
+import { isolated } from '../../../ui/text/bidi-isolate.js';
 import { comingTime } from '../../../ui/time/long-times.js';
 import { clockTime, daysBetween, isSameDay, localFormat, shortDate } from '../../../ui/time/times.js';
 
@@ -31,6 +32,15 @@ export function periodText({ start, end }: { readonly start: Time; readonly end:
   const times = [fullTime(start), isSameDay(start, end) ? clockTime(end) : fullTime(end)];
   // A line breaks between the times, not within one.
   return times.map((time) => time.replaceAll(' ', '\u00a0')).join(' – ');
+}
+
+const mostNames = 8;
+
+/** For example "Ann, Ben and Cleo". A long list ends with a count. */
+export function namesText(names: readonly string[]): string {
+  if (names.length <= mostNames) return new Intl.ListFormat(locale).format(names.map(isolated));
+  const first = names.slice(0, mostNames - 1).map(isolated);
+  return t('groups.andMore', { names: first.join(', '), count: names.length - first.length });
 }
 
 /** For example Jan 4 – Feb 7. */

@@ -5,9 +5,12 @@ import { hour } from '../../../../../src/platform/time/durations.js';
 /** A shift, or a time without one. */
 export type Span =
   | (Shift & { readonly reason?: never })
-  | (Gap & Partial<Record<'username' | 'overrideId', never>>);
+  | (Gap & Partial<Record<'username' | 'overrideId' | 'layer' | 'team', never>>);
 
-/** Turns differ by this much when clocks change. */
+/** Tells apart the spans of one schedule. */
+export function keyOf({ start, username, layer, overrideId }: Span): string {
+  return [start, username, layer, overrideId].join();
+}
 
 /** The shifts and gaps that overlap a period, in order. */
 export function spansOf({ shifts, gaps }: ScheduleCalendar, from: Time, until: Time): readonly Span[] {
@@ -16,13 +19,22 @@ export function spansOf({ shifts, gaps }: ScheduleCalendar, from: Time, until: T
     .sort((a, b) => a.start - b.start);
 }
 
-/** The shifts with which `shift` can be swapped. The user's come first. Then it prefers future, equally long and near ones. */
+/**
+ * The shifts with which `shift` can be swapped: neither person may be on call during the other's shift already. The
+ * user's come first. Then it prefers future, equally long and near ones.
+ */
 export function swapsFor(shift: Shift, known: readonly Shift[], me: string, now: Time): readonly Shift[] {
   const rank = ({ start, end, username }: Shift) =>
     (username === me ? 0 : 4) +
     (start <= now ? 2 : 0) +
+    // Turns differ by an hour when clocks change.
     (Math.abs(end - start - (shift.end - shift.start)) > hour ? 1 : 0);
-  return [...new Map(known.map((one) => [one.start, one])).values()]
-    .filter(({ username, end }) => username !== shift.username && end > now)
+  const overlap = (a: Shift, b: Shift) => Math.max(a.start, b.start, now) < Math.min(a.end, b.end);
+  const busy = new Set(
+    [shift, ...known.filter((one) => overlap(one, shift))].map(({ username }) => username),
+  );
+  const own = known.filter(({ username }) => username === shift.username);
+  return [...new Map(known.map((one) => [keyOf(one), one])).values()]
+    .filter((one) => one.end > now && !busy.has(one.username) && !own.some((other) => overlap(one, other)))
     .sort((a, b) => rank(a) - rank(b) || Math.abs(a.start - shift.start) - Math.abs(b.start - shift.start));
 }

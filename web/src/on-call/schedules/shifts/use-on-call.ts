@@ -101,10 +101,14 @@ function watchMinutes(listener: () => void): () => void {
   return watchClock(() => Date.now() + minute - (serverClock.time() % minute), listener);
 }
 
-/** Reloads when somebody's shift begins or ends, because servers send no event then. */
+/** Reloads when somebody's shift begins or ends, or a planned change takes effect, because servers send no event then. */
 export function useHandoffs(schedules: readonly Schedule[], reload: () => void): void {
   const now = useMinute();
-  const times = schedules.flatMap(({ current, next }) => current?.end ?? next?.start ?? []);
+  const times = schedules.flatMap(({ currentShifts, next, nextHandoff, planned }) =>
+    [...currentShifts.map(({ end }) => end), next?.start, nextHandoff, planned?.effectiveTime].flatMap(
+      (time) => time ?? [],
+    ),
+  );
   const passed = times.filter((time) => time <= now).length;
   useEffect(() => {
     if (passed > 0) reload();

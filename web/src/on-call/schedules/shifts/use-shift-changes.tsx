@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { ReactNode } from 'react';
 import { ClientError } from '../../../../../src/client/client-error.js';
-import type { Override, Schedule, Shift, ShiftPart } from '../../../../../src/client/rpc/on-call-client.js';
+import type { NewOverride, Override, Schedule, Shift } from '../../../../../src/client/rpc/on-call-client.js';
 import { t } from '../../../i18n/translate.js';
 import { usePeople } from '../../../session/session-context.js';
 import { Button } from '../../../ui/controls/button.js';
@@ -14,7 +14,7 @@ import type { OverrideStart } from './override-dialog.js';
 import { useOnCall } from './use-on-call.js';
 
 export type ShiftChanges = {
-  readonly give: (name: string, shift: ShiftPart) => void;
+  readonly give: (name: string, shift: NewOverride) => void;
   readonly swap: (name: string, first: Shift, second: Shift) => void;
   /** `all`: the schedule's overrides, if they are known. */
   readonly remove: (name: string, id: number, all: readonly Override[]) => void;
@@ -48,7 +48,7 @@ export function useShiftChanges(): ShiftChanges {
     };
     showToast({ text, ...(undo && { onUndo: () => run(revert) }) });
   };
-  const give = async (name: string, shift: ShiftPart) => {
+  const give = async (name: string, shift: NewOverride) => {
     const { id, username } = await client.override(name, shift);
     done(t('schedules.given', { name: nameOf(username) }), async () => client.removeOverride(name, id));
   };

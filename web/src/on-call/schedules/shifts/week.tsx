@@ -1,16 +1,19 @@
+import type { CSSProperties } from 'react';
 import type { ScheduleCalendar } from '../../../../../src/client/rpc/on-call-client.js';
 import type { Time } from '../../../../../src/client/types.js';
 import { t } from '../../../i18n/translate.js';
 import { initialsOf } from '../../../people/initials.js';
 import { usePeople, useSession } from '../../../session/session-context.js';
 import { classes } from '../../../ui/styles/classes.js';
+import { isolated } from '../../../ui/text/bidi-isolate.js';
 import { clockTime, isSameDay, localFormat } from '../../../ui/time/times.js';
 import { dayAfter, placeInWeek, weekdays } from './days.js';
 import { huesOf } from './hues.js';
+import { inLanes } from './lanes.js';
+import type { PlacedSpan } from './lanes.js';
 import { ShiftMenu } from './shift-menu.js';
-import { dayAndMonth, periodText } from './shift-text.js';
-import { spansOf } from './spans.js';
-import type { Span } from './spans.js';
+import { dayAndMonth, namesText, periodText } from './shift-text.js';
+import { keyOf, spansOf } from './spans.js';
 import { useMinute } from './use-on-call.js';
 import type { ShiftChanges } from './use-shift-changes.js';
 import styles from './week.module.css';
@@ -50,23 +53,35 @@ type WeekTrackProps = {
   readonly changes?: ShiftChanges | undefined;
 };
 
-/** Seven days of one schedule as bars, with a line at the current time. */
+/** Seven days of one schedule as bars, with a line at the current time. Overlapping shifts have lanes. */
 export function WeekTrack({ calendar, first, changes }: WeekTrackProps) {
   const now = useMinute();
   const until = dayAfter(first, 7);
   const hues = huesOf(calendar);
+  const bars = inLanes(spansOf(calendar, first, until));
+  const lanes = Math.max(0, ...bars.map(({ lane }) => lane)) + 1;
   return (
-    <div className={styles.track}>
+    <div className={styles.track} style={{ '--lanes': lanes } as CSSProperties}>
       <ul>
-        {spansOf(calendar, first, until).map((span) => {
+        {bars.map((bar) => {
+          const { span, lane, members } = bar;
           const [from, to] = [placeInWeek(first, span.start), placeInWeek(first, span.end)];
           return (
             <li
-              key={span.start}
+              key={keyOf(span)}
               className={styles.place}
-              style={{ insetInlineStart: percent(from), width: percent(to - from) }}
+              style={
+                {
+                  insetInlineStart: percent(from),
+                  width: percent(to - from),
+                  '--lane': lane,
+                } as CSSProperties
+              }
             >
-              <Bar {...{ calendar, first, changes, span }} hue={hues.get(span.username ?? '')} />
+              <Bar
+                {...{ calendar, first, changes, bar }}
+                hue={hues.get((members ? span.team : span.username) ?? '')}
+              />
             </li>
           );
         })}
@@ -82,34 +97,46 @@ function Bar({
   calendar,
   first,
   changes,
-  span,
+  bar: { span, members },
   hue,
-}: WeekTrackProps & { readonly span: Span; readonly hue: string | undefined }) {
+}: WeekTrackProps & { readonly bar: PlacedSpan; readonly hue: string | undefined }) {
   const me = useSession().saved.username;
   const { nameOf } = usePeople();
   const now = useMinute();
   const { username, reason, start, end } = span;
-  const name = username === undefined ? t('schedules.nobody') : nameOf(username);
+  const team = members && span.team;
+  const name = team
+    ? isolated(`@${team}`)
+    : username === undefined
+      ? t('schedules.nobody')
+      : nameOf(username);
+  const usernames = (members ?? [span]).flatMap((one) => one.username ?? []);
   const isOverride = span.overrideId !== undefined;
   const from =
     start > first && reason === undefined ? t('schedules.fromTime', { time: clockTime(start) }) : '';
   const note = isOverride ? t('schedules.overrideTag') : from;
-  const label = `${`${name} ${note}`.trim()}, ${periodText(span)}`;
+  const label = [
+    `${name} ${note}`.trim(),
+    team && namesText(usernames.map((one) => nameOf(one))),
+    periodText(span),
+  ]
+    .filter(Boolean)
+    .join(', ');
   const className = classes(
     styles.bar,
     username === undefined ? styles.gap : hue,
     reason === 'restricted' && styles.intended,
     reason !== undefined && end <= now && styles.intended,
     isOverride && styles.override,
-    username === me && styles.own,
+    usernames.includes(me) && styles.own,
   );
   const content = reason !== 'restricted' && (
     <>
       {username !== undefined && (
         <span
           className={styles.initials}
-          data-both={initialsOf(name, false)}
-          data-first={initialsOf(name, true)}
+          data-both={initialsOf(team ?? name, false)}
+          data-first={initialsOf(team ?? name, true)}
           aria-hidden="true"
         />
       )}
@@ -118,7 +145,8 @@ function Bar({
   );
   const hasActions = username !== undefined || (calendar.schedule.mayOverride && end > now);
   const shown = Math.min(end, dayAfter(first, 7)) - Math.max(start, first);
-  if (!changes || !hasActions || shown < shortestButton) {
+  // The shifts of a team's members are changed from the list of shifts too.
+  if (!changes || !hasActions || team || shown < shortestButton) {
     return (
       <span role="img" aria-label={label} title={label} className={className}>
         {content}

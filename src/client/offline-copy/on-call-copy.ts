@@ -24,8 +24,8 @@ export async function readOnCallCopy(store: CopyStore, generation: number): Prom
   if (copy?.generation !== generation) return undefined;
   // Older clients stored no teams, and only one current shift.
   const calendars = copy.calendars.map(({ schedule, ...rest }) => {
-    const { current, currentShifts = current ? [current] : [], teams = [] }: Partial<Schedule> = schedule;
-    return { ...rest, schedule: { ...schedule, currentShifts, teams } };
+    const defaults = { currentShifts: schedule.current ? [schedule.current] : [], teams: [] };
+    return { ...rest, schedule: { ...defaults, ...schedule } };
   });
   return { ...copy, calendars };
 }

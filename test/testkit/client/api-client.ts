@@ -21,6 +21,7 @@ import { ScheduledService } from '../../../src/api/holdfast/v1/scheduled_pb.js';
 import { SecurityService } from '../../../src/api/holdfast/v1/security_pb.js';
 import { SessionService } from '../../../src/api/holdfast/v1/session_pb.js';
 import { StickerService } from '../../../src/api/holdfast/v1/sticker_pb.js';
+import { TeamService } from '../../../src/api/holdfast/v1/team_pb.js';
 import { ThreadService } from '../../../src/api/holdfast/v1/thread_pb.js';
 import { UrgentService } from '../../../src/api/holdfast/v1/urgent_pb.js';
 import { lifetime } from '../lifetime.js';
@@ -40,6 +41,7 @@ export function connect(address: string, ca?: Buffer, ends = lifetime()) {
     messages: createClient(MessageService, transport),
     threads: createClient(ThreadService, transport),
     people: createClient(PeopleService, transport),
+    teams: createClient(TeamService, transport),
     files: createClient(FileService, transport),
     push: createClient(PushService, transport),
     quiet: createClient(QuietService, transport),

@@ -28,7 +28,7 @@ export function ChangedShifts({ edit, saved }: { readonly edit: Edit; readonly s
       const period = { startTime: first, endTime: dayAfter(first, scheduleLimits.maxPeriodDays - 1) };
       const [before, after] = await Promise.all([
         client.get(settings.name, period, { signal }),
-        client.preview(settings, { ...period, effectiveTime }, { signal }),
+        client.preview(settings, { ...period, effectiveTime, replacesPlanned: true }, { signal }),
       ]);
       const from = Math.max(first, before.now, after.now);
       const all = shiftDifferences(before.shifts, after.shifts, from, period.endTime);
@@ -41,7 +41,7 @@ export function ChangedShifts({ edit, saved }: { readonly edit: Edit; readonly s
     [edit, first],
   );
   const { value, problem } = useLive(load);
-  const { differences = [], affected = [], takeOver = [], leavesNobody } = value ?? {};
+  const { differences = [], affected = [], takeOver = [], leavesNobody = false } = value ?? {};
   const names = (usernames: readonly string[]) => namesText(usernames.map((one) => nameOf(one)));
   if (problem !== '') {
     return <p className={parts.note}>{t('schedules.editor.noChanges', { problem })}</p>;

@@ -44,7 +44,8 @@ export function ScheduleEditor({ draft, saved, onDraft }: ScheduleEditorProps) {
   const client = useOnCall();
   const now = useMinute();
   const edit = editOf(draft, saved, now);
-  const time = Math.max(now, effectiveTimeOf(draft, saved) || now);
+  const wanted = effectiveTimeOf(draft, saved) ?? now;
+  const time = wanted > now ? wanted : now;
   const [only] = draft.layers.length === 1 ? draft.layers : [];
   const { busy, problem, run } = useAction();
   const [isChanged, setChanged] = useState(false);
@@ -155,7 +156,7 @@ type MoreProps = {
 };
 
 function More({ title, opensFor, children }: MoreProps) {
-  const [isOpen] = useState(Boolean(opensFor?.begins || opensFor?.ends));
+  const [isOpen] = useState([opensFor?.begins, opensFor?.ends].some(Boolean));
   return (
     <details className={styles.more} open={isOpen}>
       <summary>{title}</summary>

@@ -43,8 +43,9 @@ export function SchedulePreview({ edit, saved }: SchedulePreviewProps) {
     async (client: OnCallClient, signal: AbortSignal) => {
       if (!asked) return 'incomplete';
       const { settings, effectiveTime } = asked;
-      const period = { startTime: first, endTime: dayAfter(first, weeks * 7), effectiveTime };
-      return { first, calendar: await client.preview(settings, period, { signal }) };
+      const period = { startTime: first, endTime: dayAfter(first, weeks * 7) };
+      const request = { ...period, effectiveTime, replacesPlanned: true };
+      return { first, calendar: await client.preview(settings, request, { signal }) };
     },
     [asked, first],
   );

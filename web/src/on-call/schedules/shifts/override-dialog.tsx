@@ -48,7 +48,7 @@ export function OverrideDialog({ schedule, start: given, onSave, onClose }: Over
     (name) => !teams.includes(name),
   );
   const isShared = canOverlap(schedule);
-  const [replaces, setReplaces] = useState((isShared && given.username) || '');
+  const [replaces, setReplaces] = useState(isShared ? (given.username ?? '') : '');
   const offered = people.filter((name) => name !== (isShared ? replaces : given.username));
   const [wanted, setChosen] = useState(offered[0] ?? '');
   const chosen = wanted === '' || offered.includes(wanted) ? wanted : (offered[0] ?? '');

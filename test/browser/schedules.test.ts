@@ -4,8 +4,10 @@ import { day } from '../../src/platform/time/durations.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import { named, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
+import { CommandLine } from '../testkit/cli/command-line.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import { startServer } from '../testkit/server/running-server.js';
+import { temporaryFolder } from '../testkit/temporary-folder.js';
 
 const browser = TestBrowser.use();
 
@@ -58,9 +60,17 @@ it('a member creates a schedule, gives a shift away, takes that back, and delete
 
 /** Ann owns @primary, in which she and Ben take weekly turns. Ben is two days into the fourth turn. */
 async function openPrimary() {
-  const { address, webAddress } = await startServer();
+  const { address, webAddress, configPath } = await startServer();
   const client = connect(address);
   const admin = await join(client, 'cleo');
+  await new CommandLine(await temporaryFolder(), address).run([
+    'admin',
+    'role',
+    'cleo',
+    'owner',
+    '--config',
+    configPath,
+  ]);
   await Promise.all(['ben', 'dan'].map(async (name) => join(client, name)));
   await client.teams.createTeam({ name: 'leads', usernames: ['cleo', 'dan'] }, admin);
   const ann = await browser.person();
@@ -80,15 +90,17 @@ async function openPrimary() {
       .sort()
       .join();
   };
+  const save = async () =>
+    page.getByRole('region', named('app.onCall')).getByRole('button', named('common.save')).click();
   const weeks = async () => Promise.all([0, 7, 14, 21].map(onCallIn));
-  return { ann, page, button, onCallIn, weeks };
+  return { ann, page, button, save, onCallIn, weeks };
 }
 
 it('an owner adds a person from the next handoff, then edits and cancels the planned change', async () => {
-  const { ann, page, button, weeks } = await openPrimary();
+  const { ann, page, button, save, weeks } = await openPrimary();
   const add = async (name: string) => {
     await page.getByLabel(t('schedules.editor.addPerson')).first().fill(name);
-    await page.getByRole('option').filter({ hasText: name }).click();
+    await page.getByRole('listbox').getByRole('option').filter({ hasText: name }).click();
   };
   const changes = page.getByRole('region', named('schedules.editor.changes')).getByRole('listitem');
   const planned = page.getByRole('group', named('schedules.planned.title'));
@@ -101,14 +113,14 @@ it('an owner adds a person from the next handoff, then edits and cancels the pla
     .getByText(t('schedules.editor.instead', { names: 'cleo', others: 'ann' }))
     .waitFor();
   expect(await violations(ann)).toEqual([]);
-  await button(t('common.save'));
+  await save();
   await planned.getByText(t('schedules.planned.adds', { names: 'cleo' })).waitFor();
   expect(await weeks()).toEqual(['ben', 'cleo', 'ann', 'ben']);
   expect(await violations(ann)).toEqual([]);
 
   await button(t('schedules.planned.edit'));
   await add('dan');
-  await button(t('common.save'));
+  await save();
   await planned.getByText(t('schedules.planned.adds', { names: 'cleo and dan' })).waitFor();
   expect(await weeks()).toEqual(['ben', 'cleo', 'dan', 'ann']);
 
@@ -121,7 +133,7 @@ it('an owner adds a person from the next handoff, then edits and cancels the pla
 });
 
 it('a team is on call alongside the rotation until a date, and an override replaces only one person', async () => {
-  const { ann, page, button, onCallIn } = await openPrimary();
+  const { ann, page, button, save, onCallIn } = await openPrimary();
   await button(t('schedules.edit'));
   await page.getByText(t('groups.moreOptions'), { exact: true }).click();
   await button(t('schedules.editor.addLayer'));
@@ -143,7 +155,7 @@ it('a team is on call alongside the rotation until a date, and an override repla
     .click();
   await page.getByText(t('schedules.editor.takeOver', { names: 'cleo and dan' })).waitFor();
   expect(await violations(ann)).toEqual([]);
-  await button(t('common.save'));
+  await save();
 
   const override = async (name: string) =>
     button(`${t('schedules.overrideOf', { name: 'primary' })}: ${name}`);

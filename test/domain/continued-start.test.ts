@@ -1,5 +1,4 @@
 // The editor moves a layer's start by its own arithmetic. These tests check the result with the server's.
-import '../testkit/runner/property-seed.js';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Rotation } from '../../src/chat/people/rotation.js';
@@ -29,7 +28,12 @@ function turnsFrom(rotation: Rotation, time: number, count: number) {
   return [...turns.values()];
 }
 
-const weekly = { people: ['ann', 'ben', 'cleo'], start: '2027-01-04T09:00', turnHours: 168, restrictions: [] };
+const weekly = {
+  people: ['ann', 'ben', 'cleo'],
+  start: '2027-01-04T09:00',
+  turnHours: 168,
+  restrictions: [],
+};
 /** Ben has the fifth turn, from Monday, February 1. */
 const [midTurn, handoff] = [Date.parse('2027-02-03T12:00Z'), Date.parse('2027-02-08T09:00Z')];
 const people = (names: string) => ({ people: names.split(' ') });

@@ -1,6 +1,6 @@
-import { useState } from 'react';
+import { useCallback, useState } from 'react';
 import type { ReactNode } from 'react';
-import type { Schedule } from '../../../../src/client/rpc/on-call-client.js';
+import type { OnCallClient, Schedule, Shift } from '../../../../src/client/rpc/on-call-client.js';
 import { t } from '../../i18n/translate.js';
 import { formatRoute } from '../../navigation/route.js';
 import { usePeople } from '../../session/session-context.js';
@@ -13,10 +13,11 @@ import { Remedy } from './remedy.js';
 import styles from './schedules.module.css';
 import parts from './shifts/parts.module.css';
 import { ShiftMenu } from './shifts/shift-menu.js';
-import { handoffTime } from './shifts/shift-text.js';
+import { handoffTime, namesText } from './shifts/shift-text.js';
 import { SpanPerson } from './shifts/span-person.js';
 import { keyOf } from './shifts/spans.js';
-import { useMinute } from './shifts/use-on-call.js';
+import { canOverlap } from './shifts/stand-ins.js';
+import { useLive, useMinute } from './shifts/use-on-call.js';
 import type { ShiftChanges } from './shifts/use-shift-changes.js';
 import { Warnings, isIntended } from './shifts/warnings.js';
 
@@ -95,9 +96,11 @@ export function NowAndNext({
               {next && t('schedules.untilTime', { time: handoffTime(next.start, now) })}
             </SpanPerson>
             {mayOverride && (
-              <Button aria-label={label} onClick={() => changes.ask(schedule, { end: next?.start })}>
-                {t('schedules.override')}
-              </Button>
+              <div className={styles.last}>
+                <Button aria-label={label} onClick={() => changes.ask(schedule, { end: next?.start })}>
+                  {t('schedules.override')}
+                </Button>
+              </div>
             )}
           </div>
         )}
@@ -113,15 +116,17 @@ export function NowAndNext({
               {t('schedules.untilTime', { time: handoffTime(shift.end, now) })}
             </SpanPerson>
             {mayOverride && (
-              <ShiftMenu
-                calendar={{ schedule }}
-                span={shift}
-                changes={changes}
-                label={currentShifts.length > 1 ? `${label}: ${nameOf(shift.username)}` : label}
-                className={parts.menuButton}
-              >
-                {t('schedules.override')}
-              </ShiftMenu>
+              <div className={styles.last}>
+                <ShiftMenu
+                  calendar={{ schedule }}
+                  span={shift}
+                  changes={changes}
+                  label={currentShifts.length > 1 ? `${label}: ${nameOf(shift.username)}` : label}
+                  className={parts.menuButton}
+                >
+                  {t('schedules.override')}
+                </ShiftMenu>
+              </div>
             )}
           </div>
         ))}
@@ -148,10 +153,27 @@ export function NowAndNext({
                 ? t('schedules.next')
                 : t('schedules.nextFrom', { time: handoffTime(next.start, now) })}
             </span>{' '}
-            <bdi>{next.team === undefined ? nameOf(next.username) : `@${next.team}`}</bdi>
+            {canOverlap(schedule) ? <AllNext name={name} next={next} /> : <ShiftNames shifts={[next]} />}
           </>
         )}
       </p>
     </div>
   );
+}
+
+/** A schedule names only one of the shifts that begin next, so this asks for the others. */
+function AllNext({ name, next }: { readonly name: string; readonly next: Shift }) {
+  const { start } = next;
+  const load = useCallback(
+    async (client: OnCallClient, signal: AbortSignal) => (await client.who(name, start, { signal })).shifts,
+    [name, start],
+  );
+  const others = useLive(load).value?.filter((one) => one.start === start) ?? [];
+  return <ShiftNames shifts={[next, ...others]} />;
+}
+
+function ShiftNames({ shifts }: { readonly shifts: readonly Shift[] }) {
+  const { nameOf } = usePeople();
+  const names = shifts.map(({ team, username }) => (team === undefined ? nameOf(username) : `@${team}`));
+  return <bdi>{namesText([...new Set(names)])}</bdi>;
 }

@@ -42,7 +42,8 @@ export function PeopleList({ label, hint, people, onPeople, isRotation = false, 
       {people.length > 0 && (
         <ol className={styles.people}>
           {people.map((username, at) => {
-            const isTeam = teams?.includes(username) === true || allTeams.some((one) => one.name === username);
+            const isTeam =
+              teams?.includes(username) === true || allTeams.some((one) => one.name === username);
             const name = isTeam
               ? isolated(`@${username}`)
               : username === ''

@@ -3,6 +3,7 @@ import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { AdminService } from '../../src/api/holdfast/v1/admin_pb.js';
 import { UrgentState } from '../../src/api/holdfast/v1/content_pb.js';
 import { OnCallService } from '../../src/api/holdfast/v1/on_call_pb.js';
+import { TeamChange, TeamService } from '../../src/api/holdfast/v1/team_pb.js';
 import { UrgentService } from '../../src/api/holdfast/v1/urgent_pb.js';
 import type { Condition } from '../../src/features/paging/system-alerts/health.js';
 import type { Person } from '../stage/person.js';
@@ -12,6 +13,7 @@ import { addEmail, addPushover, noticesOf, pushesTo } from './notifications.js';
 const { openSystemChannel, sendTestAlert } = AdminService.method;
 const { addOverride, createSchedule, deleteSchedule, getOnCall, removeOverride, swapShifts, updateSchedule } =
   OnCallService.method;
+const { createTeam, updateTeam } = TeamService.method;
 const { acknowledgeMessage, handOverUrgent, resolveUrgent, setEscalationPolicy, snoozeUrgent } =
   UrgentService.method;
 
@@ -188,6 +190,34 @@ export const onCallStories: readonly Scenario[] = [
         ben.attempt(removeOverride, { name, id: calendar?.overrides[0]?.id ?? 0 }),
       );
       stage.expect('the override is removed', await onCall(), 'ann');
+    },
+  },
+  {
+    name: 'schedule-history',
+    jobs: ['on_call_notices'],
+    async play(stage) {
+      await stage.start();
+      const [ann, ben] = [await stage.owner('ann'), await stage.person('ben')];
+      const [name, past] = ['primary', Date.now() - hour];
+      const layer = { people: ['ops'], start: new Date(past).toISOString().slice(0, 16), turnHours: 168 };
+      await ann.call(createTeam, { name: 'ops', usernames: ['ann'] });
+      await ann.call(createSchedule, { settings: { name, timeZone: 'UTC', layers: [layer] } });
+      const onCall = async (time: number) =>
+        (await ben.call(getOnCall, { name, time: timestampFromMs(time) })).shifts.map((one) => one.username);
+      const later = Date.now() + 24 * hour;
+      await stage.withFaults(async () => {
+        await ann.attempt(updateTeam, { name: 'ops', change: TeamChange.ADD, usernames: ['ben'] });
+        await ann.attempt(updateSchedule, {
+          settings: { name, timeZone: 'UTC', layers: [{ ...layer, people: ['ben'] }] },
+          version: 1,
+          effectiveTime: timestampFromMs(later),
+        });
+        await ann.attempt(updateTeam, { name: 'ops', change: TeamChange.REMOVE, usernames: ['ann'] });
+        await stage.wait(3_500);
+      });
+      stage.skip(recheckInterval);
+      await stage.eventually('the past stays as it was', async () => onCall(past), ['ann']);
+      stage.expect('the planned change applies', await onCall(later), ['ben']);
     },
   },
   {

@@ -77,3 +77,43 @@ it('creates a schedule, changes its shifts and serves its calendar', async () =>
   expect((await fetch(url)).status).toBe(404);
   expect(await json('delete primary --yes')).toEqual([{ deleted: 'primary' }]);
 });
+
+it('plans an edit, and puts several people on call', async () => {
+  const { people } = await startPeople('ben', 'cleo', 'dan', 'ann');
+  const run = async (line: string) => people.ann.run(['oncall', ...line.split(' ')]);
+  const json = async (line: string) => {
+    const { status, err, out } = await run(`${line} --json`);
+    expect([line, status, err]).toEqual([line, 0, '']);
+    return objects(out);
+  };
+  await json('create primary ann ben --zone UTC');
+  const planned = (await run('edit primary ann cleo --from next-handoff')).out;
+  expect(planned).toMatch(/Layer 1: ann, ben; .*\nPlanned from (.*):\n {2}Layer 1: ann, cleo; /);
+  expect(planned).toMatch(/Saved. This changes the shifts of ben \(from (.*)\), cleo \(from \1\)/);
+  expect(await json('who primary --at 8d')).toMatchObject([{ username: 'cleo' }]);
+  expect((await run('edit primary dan')).err).toContain('--replace-planned');
+  expect((await run('edit primary dan --from 2020-01-01')).err).toContain("can't take effect in the past");
+  expect(await json('edit primary --owners ann,dan')).toMatchObject([
+    { planned: { layers: [{ people: ['ann', 'cleo'] }] } },
+  ]);
+  expect(await json('cancel-change primary')).toMatchObject([{ planned: null, affected: ['cleo', 'ben'] }]);
+  expect((await run('cancel-change primary')).err).toContain('has no planned change');
+
+  expect(await json('add-layer primary dan --alongside --skip-uncovered --end 30d')).toMatchObject([
+    { layers: [{}, { alongside: true, skips_uncovered: true, end: expect.any(String) as unknown }] },
+  ]);
+  expect((await run('who primary')).out).toMatch(/^ann is on call .*\ndan is on call .* \(UTC\)/);
+  expect((await run('list')).out).toContain('ann, dan until');
+  expect((await run('swap primary 1d 8d')).err).toContain('--people');
+  expect(await json('swap primary 1d 8d --people ann,ben')).toMatchObject([
+    { username: 'ben', replaces: 'ann' },
+    { username: 'ann', replaces: 'ben' },
+  ]);
+  expect((await run('override primary cleo --replaces dan --until 1h')).out).toContain('cleo for dan from');
+  expect(await json('who primary')).toMatchObject([{ username: 'ben', usernames: ['ben', 'cleo'] }]);
+  expect(await json('edit primary --layer 2 --every 1d')).toMatchObject([
+    { layers: [{}, { alongside: true }] },
+  ]);
+  const { out } = await run('edit primary --layer 2 --no-alongside --no-skip-uncovered --end never');
+  expect(out).toMatch(/Layer 2: dan; every 1d from [\d :-]+\n/);
+});

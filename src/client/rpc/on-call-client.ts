@@ -1,4 +1,6 @@
+import { Code } from '@connectrpc/connect';
 import { OnCallService } from '../../api/holdfast/v1/on_call_pb.js';
+import { hasLayerOptions } from '../../model/content/on-call.js';
 import type {
   EditTiming,
   NewOverride,
@@ -11,6 +13,7 @@ import type {
   ScheduleSettings,
   ShiftPart,
 } from '../../model/content/on-call.js';
+import { day } from '../../platform/time/durations.js';
 import {
   decodeCalendar,
   decodeOverride,
@@ -20,6 +23,7 @@ import {
   encodeSettings,
   encodeShiftPart,
 } from '../../wire/on-call.js';
+import { ClientError } from '../client-error.js';
 import { pick } from '../codec/pick.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
 import type { Time } from '../types.js';
@@ -34,6 +38,9 @@ const rpc = OnCallService.method;
 
 /** On-call schedules, named without `@`. The event `schedulesChanged` reports changes. Methods throw as those of `ChatClient`. */
 export class OnCallClient extends ServiceClient {
+  /** A server has accepted an option that version 0.5.0 lacks, so all of its nodes know them. */
+  private isUpgraded = false;
+
   static of(client: ExtensibleClient): OnCallClient {
     return client.extend((failover) => new OnCallClient(failover));
   }
@@ -74,8 +81,19 @@ export class OnCallClient extends ServiceClient {
       { settings: encodeSettings(settings), ...period },
       options,
     );
+    const calendar = decodeCalendar(reply.calendar);
+    const isDated = (period.effectiveTime ?? 0) > calendar.now;
+    if (isDated || settings.layers.some(hasLayerOptions)) {
+      if (!reply.effectiveTime)
+        throw new ClientError(
+          Code.Unimplemented,
+          'UNIMPLEMENTED',
+          'This server is too old for these options of a schedule. Upgrade it first.',
+        );
+      this.isUpgraded ||= calendar.schedule.version > 0 || !isDated;
+    }
     const changes = reply.changes.map((change) => pick(change, 'username', 'time'));
-    return { ...decodeCalendar(reply.calendar), affected: reply.affected, changes };
+    return { ...calendar, affected: reply.affected, changes };
   }
 
   /** Default of `time`: now. Bots can call this too. */
@@ -90,6 +108,7 @@ export class OnCallClient extends ServiceClient {
   }
 
   async create(settings: ScheduleSettings, options: RequestOptions = {}): Promise<ScheduleCalendar> {
+    await this.requireOptions(settings, undefined, options);
     return decodeCalendar(
       (await this.once(rpc.createSchedule, { settings: encodeSettings(settings) }, options)).calendar,
     );
@@ -101,6 +120,7 @@ export class OnCallClient extends ServiceClient {
     version: number,
     { effectiveTime, replacesPlanned = false, ...options }: EditTiming & RequestOptions = {},
   ): Promise<ScheduleCalendar> {
+    await this.requireOptions(settings, effectiveTime, options);
     const request = {
       settings: encodeSettings(settings),
       version,
@@ -122,6 +142,10 @@ export class OnCallClient extends ServiceClient {
 
   /** To give a shift to somebody else, pass it with their username. */
   async override(name: string, shift: NewOverride, options: RequestOptions = {}): Promise<Override> {
+    if (shift.replaces && !this.isUpgraded) {
+      const { schedule, now } = await this.get(name, {}, options);
+      await this.requireOptions(schedule, now + day, options);
+    }
     const request = { name, shift: encodeShiftPart(shift), replaces: shift.replaces ?? '' };
     return decodeOverride((await this.once(rpc.addOverride, request, options)).override);
   }
@@ -162,5 +186,15 @@ export class OnCallClient extends ServiceClient {
   /** Returns whether there was such a feed. */
   async revokeFeed(schedule: string, options: RequestOptions = {}): Promise<boolean> {
     return (await this.repeat(rpc.revokeCalendarFeed, { schedule }, options)).revoked;
+  }
+
+  /** Version 0.5.0 would ignore a date or a newer option, and save the rest. A preview finds that out without a change. */
+  private async requireOptions(
+    settings: ScheduleSettings,
+    effectiveTime: Time | undefined,
+    options: RequestOptions,
+  ): Promise<void> {
+    if (!this.isUpgraded && (effectiveTime !== undefined || settings.layers.some(hasLayerOptions)))
+      await this.preview(settings, { effectiveTime }, options);
   }
 }

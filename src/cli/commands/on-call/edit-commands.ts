@@ -1,10 +1,20 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
 import type { Time } from '../../../client/types.js';
-import type { Layer, Schedule, ScheduleSettings, WeeklyWindow } from '../../../model/content/on-call.js';
+import { zonedText } from '../../../model/content/on-call.js';
+import type {
+  EditTiming,
+  Layer,
+  Schedule,
+  SchedulePreview,
+  ScheduleSettings,
+  WeeklyWindow,
+} from '../../../model/content/on-call.js';
 import { usernamesIn } from '../../arguments/typed-people.js';
 import { countFrom1 } from '../../arguments/whole-number.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
+import { iso } from '../../json/iso-time.js';
 import { confirm } from '../../session/confirmation.js';
 import { restrictions, turnHours } from './layer-options.js';
 import { scheduleCommand, timesIn, withOnCall } from './on-call-command.js';
@@ -15,6 +25,12 @@ type EditOptions = {
   readonly every?: number;
   readonly start?: string;
   readonly only?: readonly WeeklyWindow[];
+  readonly begin?: string;
+  readonly end?: string;
+  readonly alongside?: boolean;
+  readonly skipUncovered?: boolean;
+  readonly from?: string;
+  readonly replacePlanned?: boolean;
   readonly zone?: string;
   readonly owners?: string;
   readonly layer?: number;
@@ -23,8 +39,14 @@ type EditOptions = {
 type EditRequest = OnCallRequest<EditOptions>;
 
 const defaultTurnHours = 168;
-const peopleHelp = 'usernames, in the order of their turns';
+const peopleHelp = 'usernames or teams, in the order of their turns';
 const dryRunHelp = 'show the resulting shifts without saving';
+
+function withTiming(command: Command): Command {
+  return command
+    .option('--from <time>', 'when the edit takes effect: a time, or next-handoff (default: now)')
+    .option('--replace-planned', "discard the schedule's planned change");
+}
 
 export function addEditCommands(oncall: Command): void {
   const withLayerOptions = (command: Command, defaultStart?: string): Command =>
@@ -43,6 +65,10 @@ export function addEditCommands(oncall: Command): void {
         "office-hours, weeknights, weekends, always, or a window such as 'mon-fri 18:00-08:00'; can be repeated",
         restrictions,
       )
+      .option('--skip-uncovered', "don't use up a person for a turn with no time inside the restrictions")
+      .option('--alongside', 'put its person on call in addition to those of the lower layers')
+      .option('--begin <time>', 'when the layer begins to apply, or start; turns still count from --start')
+      .option('--end <time>', 'when the layer stops applying, or never')
       .option('--dry-run', dryRunHelp);
 
   withLayerOptions(
@@ -67,22 +93,29 @@ export function addEditCommands(oncall: Command): void {
     );
 
   withLayerOptions(
-    scheduleCommand(
-      oncall,
-      'edit',
-      "change a schedule's settings, or one of its layers",
-      'primary ann ben cleo dan --dry-run',
-      'primary --layer 2 --only weekends',
+    withTiming(
+      scheduleCommand(
+        oncall,
+        'edit',
+        "change a schedule's settings, or one of its layers",
+        'primary ann ben cleo dan --from next-handoff --dry-run',
+        'primary --layer 2 --only weekends',
+      ),
     ),
   )
     .argument('[people...]', peopleHelp)
+    .option('--no-skip-uncovered', 'count every turn')
+    .option('--no-alongside', 'replace the people of the lower layers')
     .option('--layer <number>', 'the layer to change, if there are several', countFrom1)
     .option('--zone <name>', "the schedule's time zone, such as Europe/Berlin")
     .option('--owners <names>', 'replace the owners, separated by commas')
     .action(
       editing(async (request, schedule, now) => {
         const { zone: timeZone = schedule.timeZone, owners, layer, every, start, only } = request.options;
-        const changesLayer = request.rest.length > 0 || (every ?? start ?? only) !== undefined;
+        const { begin, end, alongside, skipUncovered } = request.options;
+        const changesLayer = [request.rest[0], every, start, only, begin, end, alongside, skipUncovered].some(
+          (one) => one !== undefined,
+        );
         if (!changesLayer && (request.options.zone ?? owners) === undefined)
           throw new CliError(exitStatus.usage, 'Specify the people or an option to change.');
         const layers = [...schedule.layers];
@@ -95,18 +128,21 @@ export function addEditCommands(oncall: Command): void {
     );
 
   withLayerOptions(
-    scheduleCommand(
-      oncall,
-      'add-layer',
-      'add a rotation that takes precedence over the existing layers',
-      "primary dan eve --only weekends --start 'friday 17:00'",
+    withTiming(
+      scheduleCommand(
+        oncall,
+        'add-layer',
+        'add a rotation that takes precedence over the existing layers, or runs alongside them',
+        "primary dan eve --only weekends --start 'friday 17:00'",
+        'primary fay --alongside --end 2027-03-01',
+      ),
     ),
     'in step with layer 1',
   )
     .argument('<people...>', peopleHelp)
     .action(
-      editing(async (request, { layers, timeZone }, now) => {
-        const today = (await timesIn(timeZone, now)).local('now');
+      editing(async (request, { layers, timeZone }, now, effectiveTime) => {
+        const today = (await timesIn(timeZone, effectiveTime)).local('now');
         const { every = defaultTurnHours, start = latestHandoff(layers[0]?.start ?? today, every, today) } =
           request.options;
         const options = { ...request.options, start };
@@ -114,13 +150,24 @@ export function addEditCommands(oncall: Command): void {
       }),
     );
 
-  scheduleCommand(oncall, 'remove-layer', 'remove a layer from a schedule', 'primary 2')
+  withTiming(scheduleCommand(oncall, 'remove-layer', 'remove a layer from a schedule', 'primary 2'))
     .argument('<layer>', "the layer's number", countFrom1)
     .option('--dry-run', dryRunHelp)
     .action(
       editing(({ rest }, schedule) => ({
         layers: schedule.layers.toSpliced(indexOfLayer(schedule, Number(rest[0])), 1),
       })),
+    );
+
+  scheduleCommand(oncall, 'cancel-change', "cancel a schedule's planned change", 'primary')
+    .option('--dry-run', dryRunHelp)
+    .action(
+      withOnCall<EditOptions>(async (request) => {
+        const { schedule } = await request.client.get(request.name);
+        if (!schedule.planned)
+          throw new CliError(exitStatus.refused, `@${printable(schedule.name)} has no planned change.`);
+        await save(request, schedule, schedule, { replacesPlanned: true });
+      }),
     );
 
   scheduleCommand(oncall, 'delete', 'delete a schedule', 'primary')
@@ -141,42 +188,86 @@ function editing(
     request: EditRequest,
     schedule: Schedule,
     now: Time,
+    effectiveTime: Time,
   ) => Partial<ScheduleSettings> | Promise<Partial<ScheduleSettings>>,
 ): ReturnType<typeof withOnCall> {
   return withOnCall<EditOptions>(async (request) => {
     const { schedule, now } = await request.client.get(request.name);
-    await save(request, { ...schedule, ...(await change(request, schedule, now)) }, schedule.version);
+    const { from, replacePlanned: replacesPlanned } = request.options;
+    const effectiveTime = from === undefined ? undefined : await effectiveTimeOf(from, schedule, now);
+    const settings = { ...schedule, ...(await change(request, schedule, now, effectiveTime ?? now)) };
+    await save(request, settings, schedule, { effectiveTime, replacesPlanned });
   });
 }
 
-/** Without a version, it creates the schedule. */
+async function effectiveTimeOf(typed: string, { timeZone, nextHandoff }: Schedule, now: Time): Promise<Time> {
+  const time = typed === 'next-handoff' ? nextHandoff : (await timesIn(timeZone, now)).instant(typed);
+  if (time === undefined)
+    throw new CliError(exitStatus.refused, 'No next handoff is known for this schedule.', {
+      hint: 'Give --from a time, or leave it out.',
+    });
+  if (time < now)
+    throw new CliError(
+      exitStatus.usage,
+      `An edit can't take effect in the past (${zonedText(time, timeZone)}).`,
+    );
+  return time;
+}
+
+/** Without `before`, it creates the schedule. */
 async function save(
   { client, session, options }: EditRequest,
   settings: ScheduleSettings,
-  version?: number,
+  before?: Schedule,
+  timing: EditTiming = {},
 ): Promise<void> {
-  const { affected, ...preview } = await client.preview(settings);
-  if (version === undefined && preview.schedule.version > 0)
+  const preview = await client.preview(settings, timing);
+  if (!before && preview.schedule.version > 0)
     throw new CliError(exitStatus.refused, `The schedule @${preview.schedule.name} already exists.`, {
       hint: "Choose another name, or change it with 'oncall edit'.",
     });
+  if (
+    before?.planned &&
+    !timing.replacesPlanned &&
+    !isDeepStrictEqual(planOf(before), planOf(preview.schedule))
+  )
+    throw new CliError(
+      exitStatus.refused,
+      `This schedule has a planned change, from ${zonedText(before.planned.effectiveTime, before.timeZone)}.`,
+      { hint: "See it with 'oncall show'. To discard it and make this edit instead, add --replace-planned." },
+    );
   const saving = async () =>
-    version === undefined ? client.create(settings) : client.update(settings, version);
+    before ? client.update(settings, before.version, timing) : client.create(settings);
   const calendar = options.dryRun ? preview : await saving();
-  const whose =
-    affected.length > 0
-      ? `the shifts of ${printable(affected.join(', '))}`
-      : 'no shifts in the next 100 days';
+  const whose = whoseShifts(preview);
   const outcome = options.dryRun
     ? `Nothing was saved. Saving would change ${whose}.`
-    : version === undefined
-      ? 'Created the schedule.'
-      : `Saved. This changes ${whose}.`;
+    : before
+      ? `Saved. This changes ${whose}.`
+      : 'Created the schedule.';
   session.output.print(`${calendarText(calendar)}\n\n${outcome}`, {
     ...calendarJson(calendar),
-    affected,
+    affected: preview.affected,
+    changes: preview.changes.map(({ username, time }) => ({ username, time: iso(time) })),
     saved: !options.dryRun,
   });
+}
+
+/** Leaves out the owners, who aren't planned. */
+function planOf({ planned }: Schedule): unknown {
+  return planned && [planned.effectiveTime, planned.settings.timeZone, planned.settings.layers];
+}
+
+function whoseShifts({ affected, changes, schedule, now }: SchedulePreview): string {
+  if (affected.length === 0) return 'no shifts in the next 100 days';
+  // Version 0.5.0 sends no times.
+  const names = affected.map((name, i) => {
+    const time = changes[i]?.time;
+    return time === undefined
+      ? name
+      : `${name} (from ${time <= now ? 'now' : zonedText(time, schedule.timeZone)})`;
+  });
+  return `the shifts of ${printable(names.join(', '))}`;
 }
 
 /** What the options don't mention stays as in `before`. */
@@ -187,11 +278,18 @@ async function layerOf(
   before?: Layer,
 ): Promise<Layer> {
   const times = await timesIn(timeZone, now);
+  const edge = (typed: string | undefined, none: string, earlier: string | undefined): string | undefined =>
+    typed === undefined ? earlier : typed === none ? undefined : times.local(typed);
+  const [from, end] = [edge(options.begin, 'start', before?.from), edge(options.end, 'never', before?.end)];
   return {
     people: rest.length > 0 ? rest : (before?.people ?? []),
     start: before && options.start === undefined ? before.start : times.local(options.start ?? 'now'),
     turnHours: options.every ?? before?.turnHours ?? defaultTurnHours,
     restrictions: options.only ?? before?.restrictions ?? [],
+    ...(from !== undefined && { from }),
+    ...(end !== undefined && { end }),
+    ...((options.alongside ?? before?.alongside) && { alongside: true }),
+    ...((options.skipUncovered ?? before?.skipsUncovered) && { skipsUncovered: true }),
   };
 }
 

@@ -2,6 +2,7 @@ import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
 import { zonedText } from '../../../model/content/on-call.js';
 import type { Shift } from '../../../model/content/on-call.js';
+import { usernamesIn, withoutAt } from '../../arguments/typed-people.js';
 import { countFrom1 } from '../../arguments/whole-number.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { iso } from '../../json/iso-time.js';
@@ -50,10 +51,10 @@ function addReadCommands(oncall: Command): void {
     .action(
       withOnCall(async ({ client, session: { output, options } }) => {
         const { schedules } = await client.list();
-        const rows = schedules.map(({ name, timeZone, current, next, warnings }) =>
+        const rows = schedules.map(({ name, timeZone, currentShifts, next, warnings }) =>
           [
             `@${name}`,
-            current ? `${current.username} until ${zonedText(current.end, timeZone)}` : '(nobody)',
+            currentText(currentShifts, timeZone),
             next ? `next: ${next.username} from ${zonedText(next.start, timeZone)}` : '',
             timeZone,
             warnings.some((one) => one.type !== 'gap' || one.reason !== 'restricted') ? 'has warnings' : '',
@@ -91,21 +92,40 @@ function addReadCommands(oncall: Command): void {
       withOnCall<{ at?: string }>(async ({ client, session, name, options: { at } }) => {
         const present = await client.who(name);
         const { timeZone } = present;
-        const { time, shift, next } =
+        const { time, shifts, shift, next } =
           at === undefined
             ? present
             : await client.who(name, (await timesIn(timeZone, present.time)).instant(at));
         const text = (one: number): string => zonedText(one, timeZone);
-        const first = shift
-          ? `${shift.username} is on call for @${present.name} from ${text(shift.start)} until ${text(shift.end)}`
-          : `Nobody is on call for @${present.name} at ${text(time)}`;
+        const lines = shifts.map(
+          (one) =>
+            `${one.username} is on call for @${present.name} from ${text(one.start)} until ${text(one.end)}`,
+        );
+        const last = lines.pop() ?? `Nobody is on call for @${present.name} at ${text(time)}`;
         const then = next ? ` Next: ${next.username} from ${text(next.start)}.` : '';
-        session.output.print(printable(`${first} (${timeZone}).${then}`), {
-          ...{ name: present.name, time_zone: timeZone, time: iso(time), username: shift?.username ?? null },
-          ...{ shift: shiftJson(shift), next: shiftJson(next) },
-        });
+        session.output.print(
+          [...lines, `${last} (${timeZone}).${then}`].map((line) => printable(line)).join('\n'),
+          {
+            ...{
+              name: present.name,
+              time_zone: timeZone,
+              time: iso(time),
+              username: shift?.username ?? null,
+            },
+            ...{ shift: shiftJson(shift), next: shiftJson(next) },
+            usernames: shifts.map(({ username }) => username),
+            shifts: shifts.map(shiftJson),
+          },
+        );
       }),
     );
+}
+
+/** For a table's cell. */
+function currentText(shifts: readonly Shift[], timeZone: string): string {
+  if (shifts.length === 0) return '(nobody)';
+  const names = new Set(shifts.map(({ username, team }) => (team ? `@${team}` : username)));
+  return `${[...names].join(', ')} until ${zonedText(Math.min(...shifts.map(({ end }) => end)), timeZone)}`;
 }
 
 function addOverrideCommands(oncall: Command): void {
@@ -119,13 +139,20 @@ function addOverrideCommands(oncall: Command): void {
     .argument('<username>', 'who takes over')
     .option('--from <time>', fromHelp)
     .requiredOption('--until <time>', 'the end, or a duration from the start')
+    .option(
+      '--replaces <username>',
+      "take only this person's shifts (default: replace everyone who is on call)",
+    )
     .action(
-      withOnCall<PeriodOptions>(async ({ client, session, name, rest: [username = ''], options }) => {
-        const { timeZone, time } = await client.who(name);
-        const period = (await timesIn(timeZone, time)).period(options.from ?? 'now', options.until ?? '');
-        const override = await client.override(name, { username, ...period });
-        session.output.print(overrideText(override, timeZone), overrideJson(override));
-      }),
+      withOnCall<PeriodOptions & { replaces?: string }>(
+        async ({ client, session, name, rest: [username = ''], options }) => {
+          const { timeZone, time } = await client.who(name);
+          const period = (await timesIn(timeZone, time)).period(options.from ?? 'now', options.until ?? '');
+          const replaced = options.replaces !== undefined && { replaces: withoutAt(options.replaces) };
+          const override = await client.override(name, { username, ...period, ...replaced });
+          session.output.print(overrideText(override, timeZone), overrideJson(override));
+        },
+      ),
     );
 
   scheduleCommand(oncall, 'remove-override', 'remove an override, or end it now', 'primary 3')
@@ -142,26 +169,43 @@ function addOverrideCommands(oncall: Command): void {
   scheduleCommand(oncall, 'swap', 'exchange two shifts', 'primary 2027-01-05T12:00 2027-01-12T12:00')
     .argument('<first>', 'any time during the first shift')
     .argument('<second>', 'any time during the second shift')
+    .option(
+      '--people <names>',
+      'whose shifts, if several people are on call: two usernames, in the same order',
+    )
     .action(
-      withOnCall(async ({ client, session, name, rest: [first = '', second = ''] }) => {
-        const { timeZone, time } = await client.who(name);
-        const times = await timesIn(timeZone, time);
-        const shiftAt = async (typed: string): Promise<Shift> => {
-          const { shift, time: at } = await client.who(name, times.instant(typed));
-          if (shift) return shift;
-          throw new CliError(
-            exitStatus.refused,
-            `Nobody is on call at ${zonedText(at, timeZone)} (${printable(timeZone)}).`,
-          );
-        };
-        const [one, other] = [await shiftAt(first), await shiftAt(second)];
-        if (one.accountId === other.accountId)
-          throw new CliError(
-            exitStatus.refused,
-            `${printable(one.username)} is on call at both times, so there is nothing to swap.`,
-          );
-        for (const override of await client.swap(name, one, other))
-          session.output.print(overrideText(override, timeZone), overrideJson(override));
-      }),
+      withOnCall<{ people?: string }>(
+        async ({ client, session, name, rest: [first = '', second = ''], options }) => {
+          const people = usernamesIn([options.people ?? '']);
+          if (options.people !== undefined && people.length !== 2)
+            throw new CliError(exitStatus.usage, 'Give --people two usernames, separated by a comma.');
+          const { timeZone, time } = await client.who(name);
+          const times = await timesIn(timeZone, time);
+          const shiftAt = async (typed: string, person: string | undefined): Promise<Shift> => {
+            const { shifts, time: at } = await client.who(name, times.instant(typed));
+            const when = `at ${zonedText(at, timeZone)} (${timeZone})`;
+            const [shift, another] = shifts.filter(
+              ({ username }) => !person || username.toLowerCase() === person.toLowerCase(),
+            );
+            if (another)
+              throw new CliError(exitStatus.usage, printable(`Several people are on call ${when}.`), {
+                hint: "Say whose shifts to swap, as in '--people ann,ben'.",
+              });
+            if (shift) return shift;
+            throw new CliError(
+              exitStatus.refused,
+              printable(`${person ? `${person} isn't` : 'Nobody is'} on call ${when}.`),
+            );
+          };
+          const [one, other] = [await shiftAt(first, people[0]), await shiftAt(second, people[1])];
+          if (one.accountId === other.accountId)
+            throw new CliError(
+              exitStatus.refused,
+              `${printable(one.username)} is on call at both times, so there is nothing to swap.`,
+            );
+          for (const override of await client.swap(name, one, other))
+            session.output.print(overrideText(override, timeZone), overrideJson(override));
+        },
+      ),
     );
 }

@@ -2,6 +2,7 @@ import { printable } from '../../../client/display-text/printable.js';
 import { zonedText } from '../../../model/content/on-call.js';
 import type {
   GapReason,
+  Layer,
   Override,
   Schedule,
   ScheduleCalendar,
@@ -33,7 +34,7 @@ export function periodText({ start, end }: Period, timeZone: string): string {
 
 export function overrideText(override: Override, timeZone: string): string {
   return printable(
-    `Override ${override.id}: ${override.username} from ${periodText(override, timeZone)} (${timeZone})`,
+    `Override ${override.id}: ${override.username}${override.replaces ? ` for ${override.replaces}` : ''} from ${periodText(override, timeZone)} (${timeZone})`,
   );
 }
 
@@ -53,13 +54,31 @@ function warningText(warning: ScheduleWarning, timeZone: string): string {
   return `${label}: nobody is on call from ${periodText(warning, timeZone)} (${gapTexts[warning.reason]}).${more}`;
 }
 
-export function calendarText({ schedule, shifts, gaps, overrides }: ScheduleCalendar): string {
-  const { name, timeZone, owners, layers, warnings } = schedule;
-  const layerLines = layers.map(({ people, turnHours, start, restrictions }, i) => {
-    const only = restrictions.length > 0 ? `, only ${restrictionTexts(restrictions).join(', ')}` : '';
-    const names = people.map((one) => one || '(vacant)').join(', ');
-    return `Layer ${i + 1}: ${names}; every ${durationText(turnHours * 60)} from ${start.replace('T', ' ')}${only}`;
+function layerTexts(layers: readonly Layer[], teams: readonly string[]): readonly string[] {
+  return layers.map(({ people, turnHours, start, restrictions, from, end, alongside, skipsUncovered }, i) => {
+    const names = people.map((one) => (teams.includes(one) ? `@${one}` : one || '(vacant)')).join(', ');
+    const details = [
+      `every ${durationText(turnHours * 60)} from ${start.replace('T', ' ')}`,
+      restrictions.length > 0 && `only ${restrictionTexts(restrictions).join(', ')}`,
+      skipsUncovered && 'skips uncovered turns',
+      alongside && 'alongside lower layers',
+      from && `begins ${from.replace('T', ' ')}`,
+      end && `ends ${end.replace('T', ' ')}`,
+    ];
+    return `Layer ${i + 1}: ${names}; ${details.filter(Boolean).join(', ')}`;
   });
+}
+
+function plannedTexts({ planned, timeZone, teams }: Schedule): readonly string[] {
+  if (!planned) return [];
+  const { settings, effectiveTime } = planned;
+  const zone = settings.timeZone === timeZone ? '' : `, with layers in ${settings.timeZone}`;
+  const layers = layerTexts(settings.layers, teams).map((line) => `  ${line}`);
+  return [`Planned from ${zonedText(effectiveTime, timeZone)}${zone}:`, ...layers];
+}
+
+export function calendarText({ schedule, shifts, gaps, overrides }: ScheduleCalendar): string {
+  const { name, timeZone, owners, layers, teams, warnings } = schedule;
   const rows = [...shifts, ...gaps]
     .sort((a, b) => a.start - b.start)
     .map((one) => [
@@ -67,14 +86,15 @@ export function calendarText({ schedule, shifts, gaps, overrides }: ScheduleCale
       ...('reason' in one
         ? ['(nobody)', gapTexts[one.reason]]
         : [
-            printable(one.username),
+            printable(one.team ? `${one.username} (@${one.team})` : one.username),
             one.layer === undefined ? `override ${one.overrideId ?? 0}` : `layer ${one.layer}`,
           ]),
     ]);
   const heading = [
     `@${name}, with times in ${timeZone}`,
     `Owners: ${owners.join(', ') || 'none'}`,
-    ...layerLines,
+    ...layerTexts(layers, teams),
+    ...plannedTexts(schedule),
   ];
   return [
     [...heading.map((line) => printable(line)), ...overrides.map((one) => overrideText(one, timeZone))].join(
@@ -93,12 +113,20 @@ function periodJson({ start, end }: Period): object {
 
 export function shiftJson(shift: Shift | undefined): object | null {
   if (!shift) return null;
-  const { username, accountId, layer = null, overrideId = null } = shift;
-  return { username, account_id: accountId, ...periodJson(shift), layer, override_id: overrideId };
+  const { username, accountId, layer = null, overrideId = null, team } = shift;
+  return {
+    username,
+    account_id: accountId,
+    ...periodJson(shift),
+    layer,
+    override_id: overrideId,
+    ...(team && { team }),
+  };
 }
 
 export function overrideJson(override: Override): object {
-  return { id: override.id, username: override.username, ...periodJson(override) };
+  const { id, username, replaces } = override;
+  return { id, username, ...periodJson(override), ...(replaces && { replaces }) };
 }
 
 function warningJson(warning: ScheduleWarning): object {
@@ -110,13 +138,32 @@ function warningJson(warning: ScheduleWarning): object {
   return { type: warning.type, ...about, ...periodJson(warning), count: warning.count };
 }
 
-export function scheduleJson({ name, timeZone, owners, layers, current, next, warnings }: Schedule): object {
+function layerJson({ people, start, turnHours, restrictions, skipsUncovered, ...options }: Layer): object {
+  return {
+    people,
+    start,
+    turn_hours: turnHours,
+    restrictions: restrictionTexts(restrictions),
+    ...options,
+    ...(skipsUncovered && { skips_uncovered: true }),
+  };
+}
+
+export function scheduleJson(schedule: Schedule): object {
+  const { name, timeZone, owners, layers, teams, planned, nextHandoff, current, next, warnings } = schedule;
   return {
     ...{ name, time_zone: timeZone, owners },
-    layers: layers.map(({ people, start, turnHours, restrictions }) => ({
-      ...{ people, start, turn_hours: turnHours },
-      restrictions: restrictionTexts(restrictions),
-    })),
+    layers: layers.map(layerJson),
+    teams,
+    planned: planned
+      ? {
+          effective_time: iso(planned.effectiveTime),
+          time_zone: planned.settings.timeZone,
+          layers: planned.settings.layers.map(layerJson),
+        }
+      : null,
+    next_handoff_time: nextHandoff === undefined ? null : iso(nextHandoff),
+    current_shifts: schedule.currentShifts.map(shiftJson),
     current: shiftJson(current),
     next: shiftJson(next),
     warnings: warnings.map(warningJson),

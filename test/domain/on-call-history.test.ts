@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ChatError } from '../../src/chat/errors/chat-error.js';
-import { raiseSchema } from '../../src/chat/store-access/schema.js';
+import { newestSchema, raiseSchema } from '../../src/chat/store-access/schema.js';
 import { transact } from '../../src/chat/store-access/transaction.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { onCallTables } from '../../src/features/paging/on-call/tables.js';
@@ -25,11 +25,11 @@ const withPeople = (...people: string[]): ScheduleSettings => ({
 });
 
 /** Ann is on call. No job runs, except in `watch`. */
-async function start(schema?: number) {
+async function start(schema = newestSchema) {
   const { store, folder } = await storeInFolder();
+  await setSchema(store, schema);
   const { chat, clock, join } = await startChat({ store, isMyTurn: () => false });
   const people = { ann: await join('ann'), ben: await join('ben'), cat: await join('cat') };
-  if (schema) await setSchema(store, schema);
   const { views, schedules } = chat.onCall;
   await chat.teams.create(operator, { name: 'ops', usernames: ['ben', 'cat'] });
   await schedules.create(operator, primary);

@@ -38,7 +38,7 @@ it('pages, reminds and lists everyone who is on call', async () => {
   const { ann, ben, cat, dan } = world;
   await setPolicy({ steps: [{ ...step, afterSeconds: 0, people: [], teams: ['primary'] }] });
   for (const text of ['@primary fire', 'fire'])
-    expect((await notified(await send(text))).match(/[a-z]+/g)?.sort()).toEqual(['ben', 'cat', 'dan']);
+    expect(await notified(await send(text, {}, ann))).toBe('ben,cat,dan');
   const onCall = [ann, ben, cat, dan].map(async (one) => isOnCall(store, one.accountId, clock.now));
   expect(await Promise.all(onCall)).toEqual([false, true, true, true]);
   expect((await views.get(actorOf(dan), 'primary')).schedule).toMatchObject({
@@ -58,9 +58,9 @@ it('pages, reminds and lists everyone who is on call', async () => {
 });
 
 it('pages somebody who joins the team on call while a message rings', async () => {
-  const { chat, outside, send, settle } = await start([{ ...layer, people: ['ops'] }], true);
+  const { chat, outside, ann, send, settle } = await start([{ ...layer, people: ['ops'] }], true);
   const follow = vi.spyOn(chat.escalations, 'followShifts');
-  await send('@primary fire');
+  await send('@primary fire', {}, ann);
   await settle();
   await expect.poll(() => follow.mock.settledResults.map(({ type }) => type)).toContain('fulfilled');
   await chat.teams.update(operator, { name: 'ops', change: 'add', usernames: ['ben'] });
@@ -84,7 +84,7 @@ it("replaces one person or everyone, and swaps only the two people's shifts", as
     start: monday + n * 7 * day,
     end: monday + (n + 1) * 7 * day,
   });
-  await expectRefusal(overrides.swap(operator, 'primary', week('dan', 1), week('ben', 1)), 'SWAP_INVALID');
+  await expectRefusal(overrides.swap(operator, 'primary', week('dan', 1), week('ben', 1)), 'SWAP_OVERLAPS');
   await expectRefusal(overrides.swap(operator, 'primary', week('cat', 1), week('ben', 2)), 'SWAP_INVALID');
   await overrides.swap(operator, 'primary', week('dan', 1), week('cat', 2));
   expect([await who(monday + 7 * day), await who(monday + 14 * day)]).toEqual(['cat,ben', 'dan,ben']);

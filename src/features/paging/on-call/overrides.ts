@@ -48,8 +48,8 @@ export class Overrides {
   async swap(actor: Actor, name: string, first: ShiftPart, second: ShiftPart): Promise<Override[]> {
     const { added } = await this.changes.change(actor, name, 'mayOverride', async (before, now) => {
       const [a, b] = [heldBy(before, first, now), heldBy(before, second, now)];
-      if (a.accountId === b.accountId || (a.start < b.end && b.start < a.end))
-        throw new ChatError(onCallReasons.SWAP_INVALID);
+      if (a.accountId === b.accountId) throw new ChatError(onCallReasons.SWAP_INVALID);
+      if (a.start < b.end && b.start < a.end) throw new ChatError(onCallReasons.SWAP_OVERLAPS);
       return this.adding(before, now, 'schedule.swap', [
         { ...a, accountId: b.accountId },
         { ...b, accountId: a.accountId },

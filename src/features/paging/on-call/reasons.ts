@@ -73,7 +73,8 @@ export const onCallReasons = defineReasons({
   ],
   SWAP_INVALID: [
     'FAILED_PRECONDITION',
-    "Choose two shifts of different people that don't overlap and haven't ended. If you did, the schedule has changed, so reload it.",
+    "Choose two shifts of different people that haven't ended. If you did, the schedule has changed, so reload it.",
   ],
+  SWAP_OVERLAPS: ['INVALID_ARGUMENT', "Shifts that overlap can't be swapped. Use an override instead."],
   SHIFT_REMINDER_INVALID: ['INVALID_ARGUMENT', 'A reminder can be up to one week before the shift.'],
 });

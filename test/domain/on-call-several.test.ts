@@ -63,8 +63,9 @@ it('pages somebody who joins the team on call while a message rings', async () =
   await send('@primary fire', {}, ann);
   await settle();
   await expect.poll(() => follow.mock.settledResults.map(({ type }) => type)).toContain('fulfilled');
+  expect(outside.notified.toSorted()).toEqual(['push cat', 'push dan']);
   await chat.teams.update(operator, { name: 'ops', change: 'add', usernames: ['ben'] });
-  await expect.poll(() => outside.notified.toSorted()).toEqual(['push ben', 'push cat', 'push dan']);
+  await expect.poll(() => outside.notified).toContain('push ben');
 });
 
 it("replaces one person or everyone, and swaps only the two people's shifts", async () => {

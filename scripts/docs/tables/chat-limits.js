@@ -47,7 +47,10 @@ const limits = {
     ['Owners per schedule', 'scheduleLimits.maxOwners'],
     ['Current and future overrides per schedule', 'scheduleLimits.maxOverrides'],
     ["People per schedule, with its teams' members", 'scheduleLimits.maxPeople'],
-    ["A schedule's handoffs and restrictions' edges per week, times the people on call at once", 'scheduleLimits.maxWeeklyLoad'],
+    [
+      "A schedule's handoffs and restrictions' edges per week, times the people on call at once",
+      'scheduleLimits.maxWeeklyLoad',
+    ],
     ["Days for which a schedule's past is kept", 'scheduleLimits.historyDays'],
     ['Past settings per schedule, and ended overrides', 'scheduleLimits.maxPastEntries'],
   ],

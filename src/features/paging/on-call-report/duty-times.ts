@@ -1,42 +1,59 @@
 import { yieldToEventLoop } from '../../../chat/concurrency/yield-to-event-loop.js';
 import type { Time } from '../../../chat/context/types.js';
+import { emptySplit, sumOf } from '../../../model/content/on-call-report.js';
+import type { Split } from '../../../model/content/on-call-report.js';
 import { day } from '../../../platform/time/durations.js';
 import type { Coverage } from '../on-call/coverage.js';
+import type { ReportPeriod } from './report-period.js';
 
-/** Milliseconds whose shifts are computed without yielding to other requests. */
+/** Milliseconds whose shifts are computed and held at once. */
 const slice = 14 * day;
 
 /** It includes `start`, but not `end`. */
-export type Interval = { readonly start: Time; readonly end: Time };
+type Interval = { readonly start: Time; readonly end: Time };
 
-/** When each person was on call in a period, by account id. */
+type Duty = { milliseconds: Split; readonly schedules: Set<string>; readonly intervals: Interval[] };
+
+/** How long each person was on call in a period. Time in several shifts at once counts once. */
 export class DutyTimes {
-  /** In order, and without overlaps. */
-  readonly intervals = new Map<string, readonly Interval[]>();
-  readonly schedules = new Map<string, readonly string[]>();
+  /** By account id. */
+  readonly people = new Map<string, Duty>();
 
-  constructor(private readonly period: Interval) {}
+  /** `keepsIntervals`: `has` needs them, but those of all schedules could take too much memory. */
+  constructor(
+    private readonly period: ReportPeriod,
+    private readonly keepsIntervals: boolean,
+  ) {}
 
-  async add(coverage: Coverage, signal?: AbortSignal): Promise<void> {
-    const found = new Map<string, Interval[]>();
-    for (let from = this.period.start; from < this.period.end; from += slice) {
-      const until = Math.min(from + slice, this.period.end);
-      for (const { accountId, start, end } of coverage.shifts(from, until)) {
-        const own = found.get(accountId) ?? [];
-        own.push({ start: Math.max(start, from), end: Math.min(end, until) });
-        found.set(accountId, own);
+  /** Adds the shifts before `now`. */
+  async add(coverages: readonly Coverage[], now: Time, signal?: AbortSignal): Promise<void> {
+    const last = Math.min(this.period.end, now);
+    for (let from = this.period.start; from < last; from += slice) {
+      const until = Math.min(from + slice, last);
+      const found = new Map<Duty, Interval[]>();
+      for (const coverage of coverages) {
+        for (const { accountId, start, end } of coverage.shifts(from, until)) {
+          const duty = this.dutyOf(accountId);
+          const own = found.get(duty) ?? [];
+          own.push({ start: Math.max(start, from), end: Math.min(end, until) });
+          found.set(duty, own);
+          duty.schedules.add(coverage.schedule.name);
+        }
+        await yieldToEventLoop();
+        signal?.throwIfAborted();
       }
-      await yieldToEventLoop();
-      signal?.throwIfAborted();
-    }
-    for (const [accountId, own] of found) {
-      this.intervals.set(accountId, united([...(this.intervals.get(accountId) ?? []), ...own]));
-      this.schedules.set(accountId, [...(this.schedules.get(accountId) ?? []), coverage.schedule.name]);
+      for (const [duty, own] of found) {
+        const union = united(own);
+        const splits = union.map(({ start, end }) => this.period.split(start, end));
+        duty.milliseconds = sumOf([duty.milliseconds, ...splits]);
+        if (this.keepsIntervals) duty.intervals.push(...union);
+        await yieldToEventLoop();
+      }
     }
   }
 
   has(accountId: string, time: Time): boolean {
-    const own = this.intervals.get(accountId) ?? [];
+    const own = this.people.get(accountId)?.intervals ?? [];
     let [low, high] = [0, own.length];
     while (low < high) {
       const middle = Math.floor((low + high) / 2);
@@ -44,6 +61,16 @@ export class DutyTimes {
       else high = middle;
     }
     return (own[low]?.start ?? Infinity) <= time;
+  }
+
+  private dutyOf(accountId: string): Duty {
+    const duty = this.people.get(accountId) ?? {
+      milliseconds: emptySplit,
+      schedules: new Set(),
+      intervals: [],
+    };
+    this.people.set(accountId, duty);
+    return duty;
   }
 }
 

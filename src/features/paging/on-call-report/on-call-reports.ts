@@ -12,7 +12,7 @@ import { read } from '../../../chat/store-access/read-rows.js';
 import { recordAt } from '../../../chat/tables/schedule-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { scheduleLimits } from '../../../model/content/on-call.js';
-import { emptySplit, sumOf } from '../../../model/content/on-call-report.js';
+import { emptySplit } from '../../../model/content/on-call-report.js';
 import type { OnCallReport, ReportRequest, ReportRow, Split } from '../../../model/content/on-call-report.js';
 import { day } from '../../../platform/time/durations.js';
 import { Coverage } from '../on-call/coverage.js';
@@ -44,16 +44,19 @@ export class OnCallReports {
     const period = new ReportPeriod(request, timeZone, now);
     const { firstDay, lastDay, workingHours, start, end } = period;
 
-    const duties = new DutyTimes({ start, end: Math.min(end, now) });
+    const coverages: Coverage[] = [];
     const incompleteSchedules: string[] = [];
     const hasHistory = await keepsHistory(store);
     for (const schedule of schedules) {
       const coverage = await Coverage.read(store, schedule);
-      await duties.add(coverage, signal);
+      coverages.push(coverage);
       // While an upgrade is held, an edit still replaces the past.
       if (mayLackPast(coverage.rota, start, now) || (!hasHistory && schedule.version > 1))
         incompleteSchedules.push(schedule.name);
+      await yieldToEventLoop();
     }
+    const duties = new DutyTimes(period, only !== undefined);
+    await duties.add(coverages, now, signal);
 
     const pages = new Map<string, Split>();
     const count = ({ accountId, time }: PastPage): void => {
@@ -67,18 +70,16 @@ export class OnCallReports {
         ? await this.pastPages.read(actor.accountId, { since: start, until: end }, count, signal)
         : undefined;
 
-    const rows: ReportRow[] = [];
-    for (const person of await this.people([...new Set([...duties.intervals.keys(), ...pages.keys()])])) {
-      const { accountId } = person;
-      const intervals = duties.intervals.get(accountId) ?? [];
-      rows.push({
+    const people = await this.people([...new Set([...duties.people.keys(), ...pages.keys()])]);
+    const rows = people.map((person): ReportRow => {
+      const duty = duties.people.get(person.accountId);
+      return {
         ...person,
-        schedules: duties.schedules.get(accountId) ?? [],
-        seconds: inSeconds(sumOf(intervals.map((one) => period.split(one.start, one.end)))),
-        ...(pageLimits && { pages: pages.get(accountId) ?? emptySplit }),
-      });
-      await yieldToEventLoop();
-    }
+        schedules: [...(duty?.schedules ?? [])].sort(),
+        seconds: inSeconds(duty?.milliseconds ?? emptySplit),
+        ...(pageLimits && { pages: pages.get(person.accountId) ?? emptySplit }),
+      };
+    });
     return {
       schedule: only?.name ?? '',
       firstDay,

@@ -38,6 +38,7 @@ export async function findWarnings(
     .filter((team) => !rota.teams.get(team)?.some((id) => available.has(id)));
   return [
     ...(WallClock.zoneNamed(rota.settingsAt(now).timeZone) ? [] : [{ type: 'unknownZone' } as const]),
+    ...(zoneDataNeededFor(rota.settingsAt(now).timeZone) ? [{ type: 'outdatedZone' } as const] : []),
     ...ofGaps('vacant'),
     ...ofGaps('ended'),
     ...ofGaps('notStarted'),

@@ -16,11 +16,10 @@ import { EmptyState } from '../../ui/layout/empty-state.js';
 import { PaneLoading } from '../../ui/layout/pane-loading.js';
 import { Section } from '../../ui/layout/section.js';
 import { LoadState } from '../schedules/shifts/load-state.js';
-import { fullTime } from '../schedules/shifts/shift-text.js';
 import { useSchedules } from '../schedules/shifts/use-on-call.js';
 import { firstChoices, requestOf } from './report-choices.js';
 import { ReportFields } from './report-fields.js';
-import { periodText, warningsOf, workingHoursText } from './report-text.js';
+import { periodText, timeIn, warningsOf, workingHoursText } from './report-text.js';
 import styles from './report.module.css';
 import { SplitTable } from './split-table.js';
 
@@ -93,7 +92,9 @@ function Report({ report }: { readonly report: OnCallReport }) {
       <div className={styles.summary}>
         <p>
           <strong>{periodText(report)}</strong> · <bdi>{timeZone.replaceAll('_', ' ')}</bdi>
-          {cutoffTime !== undefined && ` · ${t('onCallReport.cutoff', { time: fullTime(cutoffTime) })}`}
+          {cutoffTime !== undefined && (
+            <small>{t('onCallReport.cutoff', { time: timeIn(timeZone, cutoffTime) })}</small>
+          )}
         </p>
         <dl className={styles.legend}>
           {weekParts.map((part) => (
@@ -124,11 +125,13 @@ function Report({ report }: { readonly report: OnCallReport }) {
           <SplitTable
             title={t('onCallReport.hours')}
             note={t('onCallReport.hoursNote')}
+            empty={t('onCallReport.empty')}
             rows={rows.map((row) => ({ ...row, split: row.seconds }))}
             format={(seconds) => hours.format(seconds / 3_600)}
           />
           <SplitTable
             title={t('onCallReport.pages')}
+            empty={t('onCallReport.noPages')}
             note={`${t(schedule === '' ? 'onCallReport.pagesNote' : 'onCallReport.shiftPagesNote')} ${t('onCallReport.channels', { count: limits.channelCount })}`}
             rows={rows.map((row) => ({ ...row, split: row.pages ?? emptySplit }))}
             format={(count) => count.toLocaleString(locale)}

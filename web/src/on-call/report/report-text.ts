@@ -1,9 +1,9 @@
 import type { OnCallReport } from '../../../../src/client/on-call-report/on-call-report-client.js';
 import { clockText } from '../../../../src/client/on-call-report/report-csv.js';
-import { minutesPerDay } from '../../../../src/model/content/on-call.js';
+import { minutesPerDay, zonedText } from '../../../../src/model/content/on-call.js';
 import { locale } from '../../i18n/language.js';
 import { t } from '../../i18n/translate.js';
-import { fullTime, localText, weekdayName } from '../schedules/shifts/shift-text.js';
+import { localText, weekdayName } from '../schedules/shifts/shift-text.js';
 
 /** The working weeks that can be chosen, as their days in order. */
 export const workingWeeks = ['01234', '012345', '60123', '56012', '560123', '0123'] as const;
@@ -17,6 +17,14 @@ export function periodText({ firstDay, lastDay }: OnCallReport): string {
   return format.formatRange(Date.parse(firstDay), Date.parse(lastDay));
 }
 
+/** In the report's zone, or in UTC if this browser doesn't know that zone. */
+export function timeIn(timeZone: string, time: number): string {
+  const local = zonedText(time, timeZone);
+  return local.endsWith('Z')
+    ? local
+    : localText(local.replace(' ', 'T'), { dateStyle: 'medium', timeStyle: 'short' });
+}
+
 export function workingHoursText({ workingHours: { days, startMinute, endMinute } }: OnCallReport): string {
   const week = workingWeeks.find((one) => Array.from(one).sort().join() === days.join()) ?? days.join('');
   const times = [startMinute, endMinute].map((minutes) =>
@@ -26,7 +34,7 @@ export function workingHoursText({ workingHours: { days, startMinute, endMinute 
 }
 
 /** Why the figures can be too low or wrong. */
-export function warningsOf({ limits }: OnCallReport): readonly string[] {
+export function warningsOf({ timeZone, limits }: OnCallReport): readonly string[] {
   const { retention, pagesStartTime, incompleteSchedules, outdatedZones } = limits;
   const list = (items: readonly string[]) => new Intl.ListFormat(locale).format(items);
   return [
@@ -34,6 +42,6 @@ export function warningsOf({ limits }: OnCallReport): readonly string[] {
       t('onCallReport.incomplete', { names: list(incompleteSchedules.map((name) => `@${name}`)) }),
     outdatedZones.length > 0 && t('schedules.warnings.outdatedZone', { zone: list(outdatedZones) }),
     retention && t('onCallReport.retention'),
-    pagesStartTime !== undefined && t('onCallReport.capped', { time: fullTime(pagesStartTime) }),
+    pagesStartTime !== undefined && t('onCallReport.capped', { time: timeIn(timeZone, pagesStartTime) }),
   ].filter((text) => text !== false);
 }

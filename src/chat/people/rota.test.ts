@@ -173,7 +173,7 @@ it.each(zones.slice(0, howOften(2, Infinity)))(
       const problems = spans.filter(({ start, end }, i) => {
         const agrees = [Math.max(start, from), Math.min(end, until) - 1].every(
           (time) =>
-            rota.onCallAt(time, active).toSorted().join() === expected[Math.floor((time - from) / tick)],
+            rota.servingAt(time, active).toSorted().join() === expected[Math.floor((time - from) / tick)],
         );
         return !agrees || start < (spans[i - 1]?.start ?? start) || start >= end || end % tick !== 0;
       });
@@ -264,7 +264,7 @@ it('computes only the layer that changes at each handoff', () => {
 });
 
 const weekdays = (start: string, skips: boolean): StoredLayer => [
-  [...'abcdefg'],
+  'abcdefg'.split(''),
   start,
   24,
   restrictionPresets['office-hours'],
@@ -291,7 +291,7 @@ it('counts the skipped turns of a century without walking through them', () => {
   const rota = rotaOf('UTC', [weekdays('2000-01-03T09:00', true)]);
   // Five turns in each of 5,001 weeks.
   const monday = Date.UTC(2000, 0, 3, 12) + 5_001 * 7 * day;
-  expect(rota.onCallAt(monday, new Set('abcdefg'))).toEqual(['abcdefg'[(5 * 5_001) % 7]]);
+  expect(rota.servingAt(monday, new Set('abcdefg'))).toEqual(['abcdefg'[(5 * 5_001) % 7]]);
 });
 
 it('keeps a shift whole while others come and go, and tells that a layer has ended', () => {

@@ -94,7 +94,7 @@ export class Rota {
     return this.listed(time, (entry, era) => this.peopleOf(entry, era));
   }
 
-  /** The accounts that `onCallAt` asks about. */
+  /** The accounts that `servingAt` asks about. */
   candidatesAt(time: Time): readonly string[] {
     const era = this.eraAt(time);
     const inLayers = this.rotationsOf(era).flatMap((rotation) => {
@@ -107,7 +107,7 @@ export class Rota {
   }
 
   /** Account ids of everyone who is on call, the lowest layer first. */
-  onCallAt(time: Time, active: Active): readonly string[] {
+  servingAt(time: Time, active: Active): readonly string[] {
     return this.pieceAt(time, active).duties.map(({ accountId }) => accountId);
   }
 
@@ -116,7 +116,7 @@ export class Rota {
    * those layers have nobody else, it is the highest layer that has somebody.
    */
   nextInRotation(time: Time, active: Active): readonly string[] {
-    const onCall = this.onCallAt(time, active);
+    const serving = this.servingAt(time, active);
     const counting = new Set(
       this.with({ overrides: [] })
         .pieceAt(time, active)
@@ -127,7 +127,7 @@ export class Rota {
       const era = this.eraAt(from);
       const then = this.rotationsOf(era).find(({ number }) => number === rotation.number);
       const turns = (from < Infinity && then ? then.queueAt(from) : []).map((entry) =>
-        this.peopleOf(entry, era).filter((id) => active.has(id) && !onCall.includes(id)),
+        this.peopleOf(entry, era).filter((id) => active.has(id) && !serving.includes(id)),
       );
       return { counts: counting.has(rotation.number), ids: turns.find((ids) => ids.length > 0) ?? [] };
     });

@@ -88,5 +88,5 @@ export async function isOnCall(store: Reader, accountId: string, time: Time): Pr
     store,
     own.flatMap((rota) => rota.candidatesAt(time)),
   );
-  return own.some((rota) => rota.onCallAt(time, available).includes(accountId));
+  return own.some((rota) => rota.servingAt(time, available).includes(accountId));
 }

@@ -40,7 +40,7 @@ export async function readTeams(
     names,
     time,
     (rota) => rota.candidatesAt(time),
-    (rota, active) => rota.onCallAt(time, active),
+    (rota, active) => rota.servingAt(time, active),
   );
 }
 

@@ -71,7 +71,7 @@ export class Coverage {
   /** Of everyone who is on call, the lowest layer first. */
   shiftsAt(time: Time): readonly Shift[] {
     const shifts = new Map(this.shifts(time, time + 1).map((one) => [one.accountId, this.toShift(one)]));
-    return this.rota.onCallAt(time, this.available).flatMap((id) => shifts.get(id) ?? []);
+    return this.rota.servingAt(time, this.available).flatMap((id) => shifts.get(id) ?? []);
   }
 
   /** Computes no more shifts than it needs. */

@@ -803,6 +803,7 @@ export type MessageArguments = {
   'paths.verdicts.notification': { names: string; isNow: boolean; span: string };
   'paths.verdicts.paged': { names: string; isNow: boolean; span: string };
   'paths.problems.gap': { name: string };
+  'paths.problems.noNext': { name: string };
   'paths.problems.emptyTeam': { name: string };
   'paths.problems.emptyStep': { count: number };
   'paths.problems.hook': { count: number };
@@ -822,6 +823,10 @@ export type MessageArguments = {
   'paths.people.notification': { isMe: boolean; name: string };
   'paths.people.failing': { isMe: boolean; name: string };
   'paths.people.quiet': { isMe: boolean; name: string };
+  'policies.deleteText': { name: string };
+  'policies.uses': { name: string };
+  'policies.nextPerson': { name: string };
+  'policies.repeats': { count: number; span: string };
   'push.page-unreached': { count: number };
   'push.page-stalled': { count: number };
   'push.page-unanswered': { count: number };

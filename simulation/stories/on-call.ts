@@ -4,7 +4,7 @@ import { AdminService } from '../../src/api/holdfast/v1/admin_pb.js';
 import { UrgentState } from '../../src/api/holdfast/v1/content_pb.js';
 import { OnCallService } from '../../src/api/holdfast/v1/on_call_pb.js';
 import { TeamChange, TeamService } from '../../src/api/holdfast/v1/team_pb.js';
-import { UrgentService } from '../../src/api/holdfast/v1/urgent_pb.js';
+import { AlertEventKind, UrgentService } from '../../src/api/holdfast/v1/urgent_pb.js';
 import type { Condition } from '../../src/features/paging/system-alerts/health.js';
 import type { Person } from '../stage/person.js';
 import type { Scenario, Stage } from '../stage/stage.js';
@@ -15,6 +15,8 @@ const { addOverride, createSchedule, deleteSchedule, getOnCall, removeOverride, 
   OnCallService.method;
 const { createTeam, updateTeam } = TeamService.method;
 const { acknowledgeMessage, handOverUrgent, resolveUrgent, setEscalationPolicy, snoozeUrgent } =
+  UrgentService.method;
+const { deleteSharedPolicy, getEscalationPolicy, listSharedPolicies, listUrgentTimeline, setSharedPolicy } =
   UrgentService.method;
 
 const hour = 3_600_000;
@@ -119,6 +121,62 @@ export const onCallStories: readonly Scenario[] = [
         await cam.call(resolveUrgent, page);
       });
       await expectRinging('a resolved message is quiet', false, false);
+    },
+  },
+  {
+    name: 'urgent-rounds',
+    async play(stage) {
+      const { ann, ben, cam, conversationId } = await setUp(stage);
+      const { emails } = stage.providers;
+      await Promise.all([stage.enablePush(ben), addEmail(stage, cam)]);
+      const steps = [{ people: ['ben'] }, { afterSeconds: 600, people: ['cam'], email: true }];
+      await ann.call(setEscalationPolicy, {
+        conversationId,
+        policy: { steps, repeats: 1, repeatAfterSeconds: 600 },
+      });
+      const page = { conversationId, seq: (await ann.say(conversationId, 'The site is down', urgent)).seq };
+      const expectRinging = async (promise: string, ...expected: boolean[]) =>
+        stage.eventually(promise, () => [ben, cam].map((one) => isRinging(stage, one)), expected);
+      await expectRinging('the message rings', true, false);
+      await stage.withFaults(async () => {
+        stage.skip(600_000);
+        await expectRinging('G14: the second step rings', true, true);
+        await stage.eventually('G14: the second step emails', () => emails.length > 0, true);
+        stage.skip(600_000);
+        await expectRinging('the next round begins with the first step', true, false);
+        const earlier = emails.length;
+        stage.skip(600_000);
+        await expectRinging('G14: the second step rings again', true, true);
+        await stage.eventually('G14: the second step emails again', () => emails.length > earlier, true);
+        await cam.call(acknowledgeMessage, page);
+      });
+      await expectRinging('an acknowledged message is quiet', false, false);
+      const { entries } = await ann.call(listUrgentTimeline, { ...page, pageSize: 200 });
+      const rounds = entries.filter(
+        ({ type }) => type.case === 'action' && type.value.kind === AlertEventKind.ROUND_BEGUN,
+      );
+      stage.expect('the round begins once', rounds.length, 1);
+    },
+  },
+  {
+    name: 'shared-policy-chosen-and-deleted',
+    async play(stage) {
+      const { ann, ben, conversationId } = await setUp(stage);
+      const name = 'production';
+      await ben.call(setSharedPolicy, { policy: { name, policy: { steps: [{ people: ['cam'] }] } } });
+      await stage.withFaults(async () => {
+        await Promise.all([
+          ann.attempt(setEscalationPolicy, { conversationId, policy: { shared: name } }),
+          ben.attempt(deleteSharedPolicy, { name }),
+        ]);
+      });
+      const { policy } = await ann.call(getEscalationPolicy, { conversationId });
+      const { policies } = await ann.call(listSharedPolicies, {});
+      stage.expect(
+        'G16: the channel has the shared steps, or else its own',
+        policy?.steps.flatMap(({ people }) => people),
+        policies.length > 0 && policy?.shared === name ? ['cam'] : ['ben', 'cam'],
+      );
     },
   },
   {

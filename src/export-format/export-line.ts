@@ -24,6 +24,8 @@ import {
   username,
 } from './line-fields.js';
 import { hasDirectThreads, hasThreads, replyFields, threadLines } from './thread-line.js';
+import { isExtendedPolicy } from '../chat/tables/policy-tables.js';
+import { storedPolicy } from './policy-field.js';
 
 export const formatName = 'holdfast-export';
 /**
@@ -233,6 +235,7 @@ export function versionOfCoreLine(line: CoreLine): FormatVersion {
   if (content?.type === 'buttons' && content.buttons.some(({ confirm }) => confirm)) return 7;
   if (content?.type === 'urgent' && (content.acknowledge_time ?? content.acknowledged_by) !== undefined)
     return 7;
+  if (line.type === 'group' && line.escalation && isExtendedPolicy(storedPolicy(line.escalation))) return 8;
   if (line.type === 'group' && line.escalation?.page_again_seconds !== undefined) return 7;
   if (line.type === 'group' && (line.archive_preview ?? isEncrypted(line.id))) return 7;
   if (line.type === 'roster_entry') return 7;

@@ -70,21 +70,37 @@ export function encodePagingOverview(
 export function decodePagingOverview(response: api.ListEscalationPathsResponse): PagingOverview {
   const { paths, unusedSchedules, hasProvider, failingProviders, unusableAddress } = response;
   return {
-    paths: paths.map(({ conversationId, channelTitle, owner, archived, urgentOff, sources, stages }) => ({
-      conversationId,
-      channelTitle,
-      owner,
-      archived,
-      urgentOff,
-      sources: sources.map(({ kind, name, integrationId, problem, until }) => ({
-        kind: sourceKinds.nameOf(kind) ?? 'webhook',
-        name,
-        integrationId,
-        problem: problems.nameOf(problem),
-        until: until && timestampMs(until),
-      })),
-      stages: stages.map(decodeStage),
-    })),
+    paths: paths.map(
+      ({
+        conversationId,
+        channelTitle,
+        owner,
+        archived,
+        urgentOff,
+        sources,
+        stages,
+        repeats,
+        repeatAfterSeconds,
+        shared,
+      }) => ({
+        conversationId,
+        channelTitle,
+        owner,
+        archived,
+        urgentOff,
+        repeats,
+        repeatAfterSeconds,
+        shared,
+        sources: sources.map(({ kind, name, integrationId, problem, until }) => ({
+          kind: sourceKinds.nameOf(kind) ?? 'webhook',
+          name,
+          integrationId,
+          problem: problems.nameOf(problem),
+          until: until && timestampMs(until),
+        })),
+        stages: stages.map(decodeStage),
+      }),
+    ),
     unusedSchedules,
     hasProvider,
     failingProviders: decodeMethods(failingProviders),
@@ -120,7 +136,7 @@ function decodeStage(given: api.PathStage): PathStage {
     stage: stageNames.nameOf(stage) ?? 'step',
     step,
     afterSeconds,
-    teams: teams.map(({ name, schedule, empty }) => ({ name, schedule, empty })),
+    teams: teams.map(({ name, schedule, empty, next }) => ({ name, schedule, empty, ...(next && { next }) })),
     people: people.map(({ username, outside, withheld, methods, failingMethods, quiet }) => ({
       username,
       outside,

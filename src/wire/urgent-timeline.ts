@@ -67,6 +67,7 @@ const actionNames = new Names<AlertEventKind, api.AlertEventKind>({
   pagedAgain: api.AlertEventKind.PAGED_AGAIN,
   shiftBegun: api.AlertEventKind.SHIFT_BEGUN,
   unresolvedTold: api.AlertEventKind.UNRESOLVED_TOLD,
+  roundBegun: api.AlertEventKind.ROUND_BEGUN,
 });
 
 export function encodeTimelineEntry(

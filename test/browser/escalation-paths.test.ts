@@ -57,3 +57,53 @@ it('an owner is offered the setup, finds the broken links, and puts an unused sc
   await main.getByRole('region', named('schedules.onCallNow')).waitFor();
   expect(await offer.count()).toBe(0);
 });
+
+it('a member creates a shared policy, and chooses it for a channel', async () => {
+  const home = await temporaryFolder();
+  const { address, webAddress } = await startServer({ server_data: join(home, 'data') });
+  const ann = await browser.person();
+  await ann.signUp(webAddress, 'ann');
+  const shell = new CommandLine(home, address);
+  await shell.run(['login', 'ann'], password);
+  await shell.run(['group', 'create', 'Ops', '--handle', 'ops']);
+  await shell.run(['integration', 'create', '#ops', 'grafana']);
+  await shell.run(['oncall', 'create', 'primary', 'ann', '--start', '2024-01-01T09:00']);
+  const { page } = ann;
+  const [main, dialog] = [page.getByRole('main'), page.getByRole('dialog')];
+  await page.goto(`${webAddress}/#/on-call/escalation`);
+
+  await main.getByRole('button', named('policies.new')).click();
+  await dialog.getByRole('textbox', named('common.name')).fill('production');
+  await dialog.getByLabel(t('urgent.recipients')).fill('@primary,');
+  await dialog.getByRole('button', named('urgent.addStep')).click();
+  await dialog.getByRole('combobox', named('policies.nextIn')).last().selectOption('primary');
+  await dialog.getByRole('checkbox', named('policies.repeat')).check();
+  await dialog.getByLabel(t('policies.repeatCount')).fill('3');
+  expect(await violations(ann)).toEqual([]);
+  //SHOT create
+  await dialog.getByRole('button', named('common.create')).click();
+  const shared = main.getByRole('region', { name: 'production' });
+  await shared.getByText(pattern('policies.nextPerson')).waitFor();
+
+  const card = main.getByRole('region', { name: 'Ops' });
+  await card.getByRole('button', named('paths.editPolicy')).first().click();
+  await dialog.getByRole('combobox', named('policies.choice')).selectOption('production');
+  expect(await dialog.getByLabel(t('policies.repeatCount')).isDisabled()).toBe(true);
+  await dialog.getByRole('status').getByText(t('reach.nobody')).first().waitFor();
+  //SHOT choose
+  await dialog.getByRole('button', named('common.save')).click();
+  await card.getByText(pattern('policies.uses')).waitFor();
+  expect(await violations(ann)).toEqual([]);
+  //SHOT tab
+  expect(JSON.parse((await shell.run(['--json', 'escalation', '#ops'])).out)).toMatchObject({
+    shared: 'production',
+    repeats: 3,
+    steps: [{ teams: ['primary'] }, { next_in: ['primary'] }],
+  });
+
+  ann.foreseen = /DeleteSharedPolicy/;
+  await shared.getByRole('button', named('policies.delete')).click();
+  await dialog.getByRole('button', named('common.delete')).click();
+  await dialog.getByRole('alert').waitFor();
+  expect((await shell.run(['oncall', 'policy', 'list'])).out).toContain('production');
+});

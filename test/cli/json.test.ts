@@ -184,6 +184,11 @@ it('every command prints one object a line with --json, and nothing else', async
   const hook = ['id', 'url', 'events', 'command', 'with_bots', 'last_number', 'problem', 'stopped', 'secret'];
   await walkHere('notices', ['--dismiss', 'all'], ['dismissed']);
   await walkHere('escalation', ['#ops'], ['conversation_id', 'senders', 'repeat_seconds', 'steps']);
+  const shared = ['name', 'owners', 'version', 'may_edit', 'repeat_seconds', 'steps'];
+  await walkHere('oncall policy set', ['production', '--step', '0s ann'], shared);
+  await walkHere('oncall policy show', ['production'], shared);
+  await walkHere('oncall policy list', [], shared);
+  await walkHere('oncall policy delete', ['production', '--yes'], ['deleted']);
   const [urgent] = objects((await people.cat.run(['--json', 'send', 'ann', '--urgent', 'Fire'])).out);
   await walkHere('urgent list', [], [...message, 'content']);
   await walkHere('ack', ['cat', String(urgent?.seq)], [...message, 'content']);

@@ -65,6 +65,45 @@ it("changes a part of a group's policy, and the choice for quiet hours", async (
   expect((await ben.run(['quiet', 'allow', '--urgent', '--remove'])).out).not.toContain('urgent messages');
 });
 
+it('shares a policy that repeats and pages the next person', async () => {
+  const { ana, ben } = (await startPeople('ben', 'ana')).people;
+  await ana.run(['group', 'create', 'Ops', 'ben', '--handle', 'ops']);
+  await ana.run(['oncall', 'create', 'primary', 'ana', 'ben', '--start', '2024-01-01T09:00']);
+  const shared = async (...words: string[]) => ana.run(['oncall', 'policy', ...words]);
+  const policy = async (...words: string[]) => ana.run(['escalation', '#ops', ...words]);
+  const steps = ['--step', '0s @primary', '--step', '5m next:primary ben'];
+  for (const bad of [[], [...steps, '--repeat-steps', '11'], [...steps, '--repeat-steps-after', '1m']])
+    expect((await shared('set', 'production', ...bad)).status).toBe(2);
+  await shared('set', 'production', ...steps);
+  await shared('set', 'production', '--repeat-steps', '3', '--repeat-steps-after', '10m');
+  expect((await ben.run(['oncall', 'policy', 'list'])).out).toMatch(
+    /production +0s @primary, 5m ben next:primary/,
+  );
+  expect((await ben.run(['oncall', 'policy', 'set', 'production', '--owners', 'ben'])).err).toContain(
+    'OWNERS_ONLY',
+  );
+
+  expect((await policy('--shared', 'staging')).err).toContain('no shared policy named staging');
+  expect((await policy('--shared', 'production', '--dry-run')).out).toMatch(/step 2 reaches no one/);
+  expect((await policy()).out).toMatch(/steps +none/);
+  await policy('--shared', 'production');
+  expect((await policy('--senders', 'admins')).out).toMatch(
+    /admins\nshared policy +production\n[^]*repeat steps +3 times, 10m after the last step/,
+  );
+  expect((await policy('--repeat', '5m')).err).toContain('add --own');
+  expect((await shared('delete', 'production', '--yes')).err).toContain('SHARED_POLICY_IN_USE');
+
+  const [own] = objects((await ana.run(['--json', 'escalation', '#ops', '--own', '--repeat', '5m'])).out);
+  expect(own).toMatchObject({
+    repeat_seconds: 300,
+    repeats: 3,
+    repeat_after_seconds: 600,
+    steps: [{}, { next_in: ['primary'] }],
+  });
+  expect(own).not.toHaveProperty('shared');
+  expect((await shared('delete', 'production', '--yes')).status).toBe(0);
+});
+
 it('does not send a message again that has only lost its urgency', async () => {
   const { people, home } = await startPeople('ben', 'ana');
   const { ana, ben } = people;

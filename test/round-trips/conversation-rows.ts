@@ -41,6 +41,8 @@ async function urgent(f: Fixture, sender = f.ann): Promise<{ conversationId: str
   return { conversationId, seq };
 }
 
+const sharedPolicy = { policy: { name: 'production', policy: { steps: [{ people: ['ben'] }] } } };
+
 export const conversationRows: readonly Row[] = [
   writes('sendMessage: direct', [1, 2], () => message(byName('ben'))),
   writes('sendMessage: direct, by id', [1, 2], (f) =>
@@ -135,6 +137,16 @@ export const conversationRows: readonly Row[] = [
     ...f.group,
     policy: { steps: [{ people: ['ben'], hookId: f.hook.hookId }] },
   })),
+  writes('setEscalationPolicy: shared', [3, 3], async (f) => {
+    await f.ann.setSharedPolicy(sharedPolicy);
+    return { ...f.group, policy: { shared: 'production' } };
+  }),
+  reads('listSharedPolicies', async (f) => f.ann.setSharedPolicy(sharedPolicy).then(() => ({}))),
+  writes('setSharedPolicy', [2, 2], () => sharedPolicy),
+  writes('deleteSharedPolicy', [2, 2], async (f) => {
+    await f.ann.setSharedPolicy(sharedPolicy);
+    return { name: 'production' };
+  }),
   writes('pinMessage', [1, 2], (f) => f.unread),
   writes('deleteMessages: for oneself', [2, 2], (f) => ({ ...f.group, seqs: [f.unread.seq] })),
   writes('deleteMessages: for everyone', [3, 3], (f) => ({

@@ -10,7 +10,7 @@ import { defineTable } from './table.js';
 import { timelineEntry } from './timeline-records.js';
 import type { TimelinePosition } from './timeline-records.js';
 
-const { text, number, listOf, oneOf } = kinds;
+const { text, number, flag, listOf, oneOf } = kinds;
 
 /** The two steps that follow a policy's last one if that reaches nobody: a page to the channel's owners, and a notice. */
 export const ownersStep = urgentLimits.maxSteps + 1;
@@ -32,9 +32,19 @@ export type StoredAttempt = {
   readonly afterStep?: number;
 };
 
+/** The further runs of a policy's steps. */
+export type Rounds = {
+  readonly left: number;
+  readonly afterSeconds: number;
+  /** When the next one is due. 0 until the last step has begun. */
+  readonly time: Time;
+  /** The current round isn't the first of its opening. */
+  readonly isLater: boolean;
+};
+
 /** Exists exactly while its urgent message is open. People are given by their numbers. */
 export type EscalationRecord = {
-  /** Each opening of a message has a later one. */
+  /** Each opening of a message, and each round, has a later one. */
   readonly startTime: Time;
   /** The group's steps at the time of the send. */
   readonly steps: readonly PolicyStep[];
@@ -60,6 +70,8 @@ export type EscalationRecord = {
   readonly ownersTime?: Time | undefined;
   /** People who were on call when the message was passed on, so their shift doesn't page them. */
   readonly excused?: readonly number[] | undefined;
+  /** Needs schema 8, and the five above. */
+  readonly rounds?: Rounds | undefined;
 };
 
 export function ownersTimeOf({ ownersTime = 0, fallback }: EscalationRecord): Time {
@@ -76,10 +88,26 @@ export function nextStepTime({
   return step && startTime + step.afterSeconds * 1_000 - shift;
 }
 
-/** When the next step, repeat or the expiry is due. */
+/** Undefined before the last step, and in the last round. */
+export function nextRoundTime({ rounds }: EscalationRecord): Time | undefined {
+  return rounds && rounds.left > 0 && rounds.time > 0 ? rounds.time : undefined;
+}
+
+/** A round ends the attempts of the round before, so it waits until each step has had its try. */
+export function roundDueTime(row: EscalationRecord): Time {
+  const isSettled = row.begun.every(({ step, isJudged }) => step === 0 || isJudged);
+  return isSettled ? (nextRoundTime(row) ?? Infinity) : Infinity;
+}
+
+/** The start of the current round, unless that is the first of its opening. */
+export function laterRoundOf({ rounds, startTime }: EscalationRecord): Time | undefined {
+  return rounds?.isLater ? startTime : undefined;
+}
+
+/** When the next step, round, repeat or the expiry is due. */
 export function dueTimeOf(record: EscalationRecord): Time {
   const stepTime = nextStepTime(record);
-  if (stepTime === undefined) return Math.min(record.repeatTime, ownersTimeOf(record));
+  if (stepTime === undefined) return Math.min(record.repeatTime, ownersTimeOf(record), roundDueTime(record));
   return record.repeatsLeft > 0 ? Math.min(stepTime, record.repeatTime) : stepTime;
 }
 
@@ -96,7 +124,10 @@ export function newcomersAmong(row: EscalationRecord, onDuty: readonly number[])
 /** Whether only the expiry is left. It waits for steps that are still being delivered. */
 export function isExhausted(row: EscalationRecord): boolean {
   return (
-    nextStepTime(row) === undefined && row.repeatsLeft === 0 && row.begun.every(({ step }) => step === 0)
+    nextStepTime(row) === undefined &&
+    nextRoundTime(row) === undefined &&
+    row.repeatsLeft === 0 &&
+    row.begun.every(({ step }) => step === 0)
   );
 }
 
@@ -111,12 +142,17 @@ function isAttempt(value: unknown): value is StoredAttempt {
   return [fields.number, fields.step, fields.dueTime, fields.afterStep ?? 0].every(number);
 }
 
+function isRounds(value: unknown): value is Rounds {
+  const { left, afterSeconds, time, isLater } = fieldsOf(value);
+  return [left, afterSeconds, time].every(number) && flag(isLater);
+}
+
 export const urgentTables = {
   escalation: defineTable({
     key: keyIn.conversation<[seq: number]>('ue'),
     record: defineRecord<EscalationRecord>(
       'escalation',
-      3,
+      4,
       {
         startTime: number,
         steps: listOf(isPolicyStep),
@@ -134,6 +170,7 @@ export const urgentTables = {
         fallback: oneOf('none', 'owners', 'notice'),
         ownersTime: number,
         excused: listOf(number),
+        rounds: isRounds,
       },
       {
         shift: { since: 2, before: undefined },
@@ -141,6 +178,7 @@ export const urgentTables = {
         fallback: { since: 2, before: undefined },
         ownersTime: { since: 3, before: undefined },
         excused: { since: 3, before: undefined },
+        rounds: { since: 4, before: undefined },
       },
     ),
     sinceSchema: 6,

@@ -16,11 +16,14 @@ import type { FoundTeam } from '../people/team-lookup.js';
 import { foldUsername } from '../people/username.js';
 import { hasSchema } from '../store-access/schema.js';
 import type { MemberRecord } from '../tables/group-tables.js';
+import { hasNames } from '../tables/policy-tables.js';
 import type { PolicyStep } from '../tables/policy-tables.js';
 import { tables } from '../tables/tables.js';
 import { activePeople, membersNamed, membersNumbered } from './recipients.js';
 import { findStandIns } from './stand-ins.js';
 import type { StandIn } from './stand-ins.js';
+import { readStepTeams } from './step-teams.js';
+import type { StepTeam } from './step-teams.js';
 
 export type Addressed = {
   /** Numbers of members. */
@@ -111,14 +114,14 @@ export class Addressees {
   ): Promise<Addressed | undefined> {
     const { store, now } = this.context;
     const { id, self } = this.access;
-    if (steps.every(({ people, teams }) => people.length + teams.length === 0)) return undefined;
+    if (!steps.some(hasNames)) return undefined;
     const mayGoOn = await fallsThrough(store);
     // A message that everyone must acknowledge counts its recipients when it is sent.
     const mayWait = mayGoOn && mode === 'any';
     let later: Addressed['later'] = mayWait && steps[0]?.afterSeconds !== 0 ? 'delay' : undefined;
     // A refusal because of an empty or huge team would prevent the later steps.
     for (const step of steps) {
-      const teams = await readTeams(store, step.teams, now());
+      const teams = await readStepTeams(store, [step], now());
       const joining = await this.joiningFrom(teams);
       const members = [
         ...(await membersNumbered(store, id, step.people)),
@@ -133,7 +136,7 @@ export class Addressees {
   }
 
   /** Call it before reading the members, so that a person whom another message adds meanwhile is found by one of the two. */
-  private async joiningFrom(teams: readonly FoundTeam[]): Promise<readonly StandIn[]> {
+  private async joiningFrom(teams: readonly StepTeam[]): Promise<readonly StandIn[]> {
     return (await findStandIns(this.context.store, this.access.id, teams)).filter(({ mayJoin }) => mayJoin);
   }
 

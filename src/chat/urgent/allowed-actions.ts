@@ -4,6 +4,7 @@ import type { UrgentAction } from '../../model/content/urgent-actions.js';
 import type { Urgent } from '../../model/content/urgent.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { Access } from '../membership/access.js';
+import { resolvePolicy } from '../membership/read-policy.js';
 import { read } from '../store-access/read-rows.js';
 import { hasSchema } from '../store-access/schema.js';
 import { tables } from '../tables/tables.js';
@@ -44,7 +45,7 @@ export class AllowedActions {
     return new AllowedActions(access, {
       isClosed: head.closed || group?.record.readOnly === true,
       hasAlerts: await hasSchema(store, tables.alert.sinceSchema),
-      stepCount: policy?.record.steps.length ?? 0,
+      stepCount: (await resolvePolicy(store, policy?.record)).steps.length,
       lastInBucket: (await context.lastInBucket?.(id)) ?? 0,
       owners: owners.map(({ accountId }) => accountId),
     });

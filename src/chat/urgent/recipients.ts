@@ -1,13 +1,13 @@
 import { isBot } from '../../model/bots.js';
 import type { Store } from '../../storage/kv/store.js';
 import type { Time } from '../context/types.js';
-import { readTeams } from '../people/team-lookup.js';
 import { foldUsername } from '../people/username.js';
 import { read } from '../store-access/read-rows.js';
 import type { MemberRecord } from '../tables/group-tables.js';
 import type { PolicyStep } from '../tables/policy-tables.js';
 import { tables } from '../tables/tables.js';
 import type { TeamRecord } from '../tables/team-tables.js';
+import { readStepTeams } from './step-teams.js';
 
 /** Leaves out bots, and accounts that are disabled or deleted. */
 export async function activePeople<T extends { readonly accountId: string; readonly username: string }>(
@@ -63,10 +63,11 @@ export async function membersNumbered(
 export async function membersOfStep(
   store: Store,
   groupId: string,
-  { people, teams }: PolicyStep,
+  step: PolicyStep,
   time: Time,
 ): Promise<readonly MemberRecord[]> {
-  const inTeams = await membersNamed(store, groupId, [], await readTeams(store, teams, time));
+  const { people } = step;
+  const inTeams = await membersNamed(store, groupId, [], await readStepTeams(store, [step], time));
   return [
     ...(await membersNumbered(store, groupId, people)),
     ...inTeams.filter(({ number }) => !people.includes(number)),

@@ -1,17 +1,19 @@
 import type { Reopening } from '../commits/messages/message-operations.js';
+import { roundsOf } from '../commits/messages/rounds.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { isGroupId } from '../context/ids.js';
 import type { Time } from '../context/types.js';
 import { readPolicy } from '../membership/read-policy.js';
 import { readRotas } from '../people/schedule-lookup.js';
-import { readTeams } from '../people/team-lookup.js';
-import type { FoundTeam } from '../people/team-lookup.js';
-import { read } from '../store-access/read-rows.js';
+import { read, readRows } from '../store-access/read-rows.js';
 import type { PolicyStep } from '../tables/policy-tables.js';
 import { isReadable } from '../tables/readable-ranges.js';
+import type { RowOf } from '../tables/table.js';
 import { tables } from '../tables/tables.js';
 import type { UrgentTarget } from '../../model/content/urgent.js';
 import { membersNamed } from './recipients.js';
+import { readStepTeams, teamNamesIn } from './step-teams.js';
+import type { StepNames, StepTeam } from './step-teams.js';
 
 /** `sender`: a number in the conversation. */
 type Subject = UrgentTarget & { readonly sender: number; readonly stepsBegun: number };
@@ -43,7 +45,7 @@ export async function nextHandoffFor(
   steps: readonly PolicyStep[],
 ): Promise<Time | undefined> {
   const time = context.now();
-  const names = await addressedNames(context, subject, steps);
+  const names = teamNamesIn(await addressedNames(context, subject, steps));
   const rows = await read(
     context.store,
     names.map((name) => tables.schedule.at(name)),
@@ -62,9 +64,23 @@ export async function planReopening(context: ChatContext, subject: Subject): Pro
     tables.escalation.at(id, seq),
     tables.urgentRecipients.range(id, seq),
   ]);
-  const { steps, repeatSeconds } = open?.record ?? (await readPolicy(context.store, id));
-  const earlier = [...new Set(lists.flatMap(({ record }) => record.numbers))];
-  return { steps, repeatSeconds, earlier, onDuty: await onDutyFor(context, subject, steps) };
+  const source = open?.record ?? (await readPolicy(context.store, id));
+  const { steps, repeatSeconds } = source;
+  const rounds = 'senders' in source ? roundsOf(source) : source.rounds;
+  const onDuty = await onDutyFor(context, subject, steps);
+  return { steps, repeatSeconds, ...(rounds && { rounds }), earlier: numbersIn(lists), onDuty };
+}
+
+/** All who were paged before. */
+export async function readEarlier(
+  { store }: ChatContext,
+  { conversationId, seq }: UrgentTarget,
+): Promise<readonly number[]> {
+  return numbersIn(await readRows(store, tables.urgentRecipients.range(conversationId, seq)));
+}
+
+function numbersIn(lists: readonly RowOf<typeof tables.urgentRecipients>[]): readonly number[] {
+  return [...new Set(lists.flatMap(({ record }) => record.numbers))];
 }
 
 /** The teams and schedules of the send, the hand-overs, and the steps that have begun. */
@@ -72,16 +88,15 @@ export async function addressedTeams(
   context: ChatContext,
   subject: Omit<Subject, 'sender'>,
   steps: readonly PolicyStep[],
-): Promise<readonly FoundTeam[]> {
-  return readTeams(context.store, await addressedNames(context, subject, steps), context.now());
+): Promise<readonly StepTeam[]> {
+  return readStepTeams(context.store, await addressedNames(context, subject, steps), context.now());
 }
 
 async function addressedNames(
   { store }: ChatContext,
   { conversationId, seq, stepsBegun }: Omit<Subject, 'sender'>,
   steps: readonly PolicyStep[],
-): Promise<readonly string[]> {
+): Promise<readonly StepNames[]> {
   const [alert] = await read(store, [tables.alert.at(conversationId, seq)]);
-  const ofSteps = steps.slice(0, stepsBegun).flatMap(({ teams }) => teams);
-  return [...new Set([...(alert?.record.teams ?? []), ...ofSteps])];
+  return [{ teams: alert?.record.teams ?? [] }, ...steps.slice(0, stepsBegun)];
 }

@@ -22,7 +22,7 @@ import { read, readRows } from '../store-access/read-rows.js';
 import { hasSchema, requireSchema } from '../store-access/schema.js';
 import type { RowOf } from '../tables/table.js';
 import { tables } from '../tables/tables.js';
-import { laterStep, nextStepTime, ownersStep, waitingIn } from '../tables/urgent-tables.js';
+import { laterStep, nextRoundTime, nextStepTime, ownersStep, waitingIn } from '../tables/urgent-tables.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import { AllowedActions } from './allowed-actions.js';
 import { requireOutsideBucket } from './bucket-mark.js';
@@ -170,6 +170,7 @@ export class UrgentMessages {
         : [{ accountId, username, ...since, ...(acknowledgeTime !== undefined && { acknowledgeTime }) }];
     });
     const next = open && nextStepTime(open.record);
+    const round = open && nextRoundTime(open.record);
     const subject = { seq, urgent: message.content, sender: message.senderId, row: open?.record };
     const allowed = await AllowedActions.read(context, access);
     return {
@@ -184,6 +185,7 @@ export class UrgentMessages {
       recipients,
       seesDeliveries: seesDeliveries(access, record),
       ...(next !== undefined && { nextStepTime: next }),
+      ...(round !== undefined && { nextRoundTime: round }),
     };
   }
 

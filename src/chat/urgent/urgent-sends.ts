@@ -3,6 +3,7 @@ import { isEncryptedDirect } from '../../model/content/encryption.js';
 import { defaultPolicy, urgentLimits } from '../../model/content/urgent.js';
 import type { UrgentInput, UrgentPreview } from '../../model/content/urgent.js';
 import type { Append, NewEscalation } from '../commits/messages/message-operations.js';
+import { roundsOf } from '../commits/messages/rounds.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { isGroupId } from '../context/ids.js';
 import { systemAccountId } from '../context/system-ids.js';
@@ -69,6 +70,7 @@ export class UrgentSends {
       await chargeUrgentSend(this.context, caller.accountId, urgentSendName(id, send));
       await writePointer(store, id);
       const addressed = [...new Set([...members, ...(await this.admit(id, joining))])];
+      const rounds = roundsOf(plan);
       const escalation: NewEscalation = {
         addressed,
         steps,
@@ -76,6 +78,8 @@ export class UrgentSends {
         isFiring,
         ...(later === 'delay' && { waits: true }),
         ...(hasAlerts && { alert }),
+        ...(rounds && { rounds }),
+        ...(rounds && plan.isFromStep && send.mode === 'any' && { isFromStep: true }),
       };
       const counts = { addressedCount: addressed.length, acknowledgedCount: 0, stepsBegun: 0, version: 1 };
       return { escalation, content: { type: 'urgent', mode: send.mode, state: 'open', ...counts } };

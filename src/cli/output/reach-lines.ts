@@ -32,8 +32,9 @@ export function reachLines(
   { steps: reaches, hasMailServer }: PolicyReach,
 ): string[] {
   return reaches.flatMap((reach, i) => {
-    const { email = false, people = [], teams = [], teamsWithheld = false } = steps[i] ?? {};
-    const emailsEarlier = email && hasMailServer && people.length + teams.length === 0 && !teamsWithheld;
+    const { email = false, people = [], teams = [], nextIn = [], teamsWithheld = false } = steps[i] ?? {};
+    const emailsEarlier =
+      email && hasMailServer && people.length + teams.length + nextIn.length === 0 && !teamsWithheld;
     const details = [
       ...reachLists
         .filter((name) => reach[name].length > 0)

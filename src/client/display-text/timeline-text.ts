@@ -56,6 +56,7 @@ const actions: Readonly<Record<AlertEventKind, string>> = {
   escalated: 'escalated',
   handedOver: 'handed over',
   pagedAgain: 'still unresolved, paged again',
+  roundBegun: 'not acknowledged, the steps start again',
   shiftBegun: 'now on call:',
   unresolvedTold: "won't page again, and a notice was sent",
 };

@@ -1,3 +1,4 @@
+import { Code } from '@connectrpc/connect';
 import { UrgentService } from '../../api/holdfast/v1/urgent_pb.js';
 import type * as api from '../../api/holdfast/v1/urgent_pb.js';
 import type {
@@ -34,6 +35,7 @@ import {
   encodeSharedPolicy,
   urgentReaches,
 } from '../../wire/urgent.js';
+import { ClientError } from '../client-error.js';
 import { decodeMessage } from '../codec/decode.js';
 import { pick, pickIfSet } from '../codec/pick.js';
 import { requiredField } from '../codec/required-field.js';
@@ -164,7 +166,7 @@ export class UrgentClient extends ServiceClient {
     const response = await this.repeat(rpc.getUrgent, target, options);
     return {
       urgent: decodeUrgent(requiredField(response.urgent)),
-      ...pickIfSet(response, 'nextStepTime'),
+      ...pickIfSet(response, 'nextStepTime', 'nextRoundTime'),
       recipients: response.recipients.map(decodeRecipient),
       waitingFor: response.waitingFor,
       actions: decodeActions(response.actions),
@@ -221,6 +223,15 @@ export class UrgentClient extends ServiceClient {
     policy: EscalationPolicy,
     options: RequestOptions = {},
   ): Promise<EscalationPolicy> {
+    // Version 0.5.0 would ignore these fields, and save a policy without its steps.
+    if (
+      Boolean(policy.shared) ||
+      Boolean(policy.repeats) ||
+      policy.steps.some(({ nextIn }) => nextIn?.length)
+    )
+      await this.listSharedPolicies(options).catch((error: unknown) => {
+        if (!(error instanceof ClientError) || error.code !== Code.PermissionDenied) throw error;
+      });
     const request = { conversationId, policy: encodePolicy(policy), knowsNextIn: true };
     return decodePolicy(requiredField((await this.repeat(rpc.setEscalationPolicy, request, options)).policy));
   }

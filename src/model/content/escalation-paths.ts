@@ -32,7 +32,12 @@ export type PathPerson = {
   readonly quiet: boolean;
 };
 
-export type PathTeam = { readonly name: string; readonly schedule: boolean; readonly empty: boolean };
+export type PathTeam = {
+  readonly name: string;
+  readonly schedule: boolean;
+  readonly empty: boolean;
+  readonly next?: true;
+};
 
 export type PathStage = {
   readonly stage: 'send' | 'step' | 'owners';
@@ -53,6 +58,9 @@ export type EscalationPath = {
   readonly urgentOff: boolean;
   readonly sources: readonly PathSource[];
   readonly stages: readonly PathStage[];
+  readonly repeats?: number | undefined;
+  readonly repeatAfterSeconds?: number | undefined;
+  readonly shared?: string | undefined;
 };
 
 export type PagingOverview = {

@@ -58,6 +58,7 @@ export const alertEvents = [
   'pagedAgain',
   'shiftBegun',
   'unresolvedTold',
+  'roundBegun',
 ] as const;
 export type AlertEventKind = (typeof alertEvents)[number];
 

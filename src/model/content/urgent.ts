@@ -60,6 +60,8 @@ export type UrgentDetails = {
   readonly urgent: Urgent;
   /** Milliseconds since 1970. */
   readonly nextStepTime?: number;
+  /** When the steps start again. Set after the last step, if the policy has a round left. */
+  readonly nextRoundTime?: number;
   readonly recipients: readonly UrgentRecipient[];
   /** Usernames of the recipients for whom it rings now. */
   readonly waitingFor: readonly string[];

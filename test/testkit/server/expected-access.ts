@@ -74,6 +74,7 @@ export const breakGlassMethods = [
   ...['PreviewUrgent', 'ListUrgentTimeline', 'ListUnresolvedAlerts', 'ListAlertHistory'],
   ...['ResolveUrgent', 'SnoozeUrgent', 'EscalateUrgent', 'HandOverUrgent', 'ListEscalationPaths'],
   ...['RecordCall', 'RingMember'],
+  'ListSharedPolicies',
   ...['ListSchedules', 'GetSchedule', 'PreviewSchedule', 'GetOnCall', 'GetOnCallSettings'],
   ...['AddOverride', 'RemoveOverride', 'SwapShifts', 'GetOnCallReport'],
   // The secrets that these return are useless without the recovery key.

@@ -5,6 +5,7 @@ import type { Time } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
 import { urgentIn } from '../../message-log/message-content.js';
 import { pageAgainTime } from '../../tables/alert-tables.js';
+import { hasNames } from '../../tables/policy-tables.js';
 import { laterStep, nextStepTime } from '../../tables/urgent-tables.js';
 import type { MessageCommitBuilder } from './message-commit-builder.js';
 import type { AlertChange, AnswerUrgent, Reopening, Wake } from './message-operations.js';
@@ -167,7 +168,7 @@ export class AlertChanges {
     }
     const step = plan.steps[rows.summary(seq).stepsBegun];
     // A step without names sends its email or its hook to the earlier recipients.
-    const people = step && step.people.length + step.teams.length === 0 ? plan.earlier : [];
+    const people = step && !hasNames(step) ? plan.earlier : [];
     this.reopen(seq, plan, { people, excused: [person, ...plan.onDuty], stepDelay: () => 0, ownersDelay: 0 });
   }
 
@@ -186,7 +187,7 @@ export class AlertChanges {
   /** Begins another opening, which goes on with the step after the last one that has begun. */
   private reopen(seq: number, plan: Reopening, opening: Opening): void {
     const { rows, now } = this;
-    const { steps, repeatSeconds } = rows.escalation(seq) ?? plan;
+    const { steps, repeatSeconds, rounds } = rows.escalation(seq) ?? plan;
     const { stepsBegun, openTime = this.messages.get(seq).record.createTime } = rows.summary(seq);
     const startTime = Math.max(now, openTime + 1);
     const step = steps[stepsBegun];
@@ -218,6 +219,11 @@ export class AlertChanges {
       fallback: 'none',
       ownersTime: step || delay === undefined ? 0 : now + delay,
       excused: opening.excused.slice(0, urgentLimits.maxNames),
+      rounds: rounds && {
+        ...rounds,
+        time: step ? 0 : now + Math.max(rounds.afterSeconds * 1_000, minHandOverDelay),
+        isLater: false,
+      },
     });
   }
 

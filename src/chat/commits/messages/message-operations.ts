@@ -1,6 +1,7 @@
 import type { PageRecord } from '../../tables/alert-tables.js';
 import type { Reach } from '../../tables/urgent-tables.js';
 import type { PolicyRecord } from '../../tables/policy-tables.js';
+import type { Rounds } from '../../tables/urgent-tables.js';
 import type { ContentInput } from '../../../model/content/content.js';
 import type { EditBase } from '../../../model/edit-base.js';
 import type { Message, Time } from '../../context/types.js';
@@ -37,10 +38,15 @@ export type NewEscalation = Pick<PolicyRecord, 'steps' | 'repeatSeconds'> & {
   readonly alert?: Pick<PageRecord, 'teams' | 'pageAgainSeconds' | 'isPersonal'>;
   /** As in `SendRequest`. Needs schema 8. */
   readonly isFiring?: boolean;
+  /** Needs schema 8. */
+  readonly rounds?: Rounds;
+  /** A step has supplied `addressed`, so each round finds these people anew. */
+  readonly isFromStep?: true;
 };
 
 /** What a message needs to open again: the conversation's current policy, and people by their numbers. */
 export type Reopening = Pick<PolicyRecord, 'steps' | 'repeatSeconds'> & {
+  readonly rounds?: Rounds;
   /** All who were paged before. */
   readonly earlier: readonly number[];
   /** On call now in the schedules that the message has addressed. */
@@ -200,6 +206,10 @@ export type Advance = Pick<AnswerUrgent, 'departed'> & {
   readonly owners: readonly number[] | undefined;
   /** As in `Reopening`. */
   readonly onDuty: readonly number[];
+  /** The next round begins, and `people` and `onDuty` refer to it. */
+  readonly beginsRound?: true;
+  /** As in `Reopening`. Set in the rounds after the first. */
+  readonly earlier?: readonly number[];
   /** Nothing else is left, the time is not in doubt (G13), and the people who must know have been told (G16). */
   readonly mayExpire: boolean;
   /** A notice of the expiry is stored. */

@@ -4,6 +4,7 @@ import type { UrgentState } from '../../../model/content/urgent.js';
 import type { Message } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
 import { urgentIn } from '../../message-log/message-content.js';
+import { hasNames } from '../../tables/policy-tables.js';
 import { tables } from '../../tables/tables.js';
 import {
   dueTimeOf,
@@ -14,6 +15,7 @@ import {
   noticeStep,
   ownersStep,
   ownersTimeOf,
+  roundDueTime,
   waitingIn,
 } from '../../tables/urgent-tables.js';
 import type { EscalationRecord, StoredAttempt } from '../../tables/urgent-tables.js';
@@ -21,6 +23,7 @@ import { AlertChanges } from './alert-changes.js';
 import { dependsOn, fallThrough, isRepeat, reachAfter } from './fall-through.js';
 import type { MessageCommitBuilder } from './message-commit-builder.js';
 import type { Advance, AnswerUrgent, Escalate, NewEscalation, Verdict } from './message-operations.js';
+import { nextRound } from './rounds.js';
 import { UrgentRows, without } from './urgent-rows.js';
 import type { UrgentBase } from './urgent-rows.js';
 
@@ -48,7 +51,7 @@ export class UrgentChanges {
   }
 
   open({ seq, createTime }: Message, escalation: NewEscalation): void {
-    const { addressed, steps, repeatSeconds, alert, isFiring, waits } = escalation;
+    const { addressed, steps, repeatSeconds, alert, isFiring, waits, rounds, isFromStep } = escalation;
     const { now } = this.base;
     const delay = steps[0]?.afterSeconds ?? repeatSeconds;
     // A step without delay notifies the same people.
@@ -68,6 +71,9 @@ export class UrgentChanges {
       addressed,
       added: [],
       acknowledged: [],
+      ...(rounds && { shift: 0, reach: 'none', fallback: 'none', ownersTime: 0, excused: [], rounds }),
+      // A first step without names needs earlier recipients in each round.
+      ...(isFromStep && steps[0] && hasNames(steps[0]) && { addressed: [], added: addressed }),
     });
     if (!alert) return;
     const pagesLeft = alert.pageAgainSeconds > 0 ? urgentLimits.maxPagesAgain : 0;
@@ -143,7 +149,8 @@ export class UrgentChanges {
       this.rows.setEscalation(seq, { ...row, begun: row.begun.filter((one) => one !== attempt) });
     } else if (change.lastAttempt === row.lastAttempt && isDue(row, change)) {
       const left = this.rows.summary(seq).mode === 'each' ? this.settle(seq, row, change.departed) : row;
-      if (left) this.advance(seq, left, change);
+      if (left && change.beginsRound) this.beginRound(seq, left, change);
+      else if (left) this.advance(seq, left, change);
     }
   }
 
@@ -236,8 +243,27 @@ export class UrgentChanges {
     return undefined;
   }
 
+  /** A first step without delay begins in the same commit, so that its people aren't silenced in between. */
+  private beginRound(seq: number, before: EscalationRecord, change: Advance): void {
+    const { rows } = this;
+    if (roundDueTime(before) > change.time) {
+      rows.setEscalation(seq, before);
+      return;
+    }
+    // Only people for whom the message waits can acknowledge in the mode 'each'.
+    const row = nextRound(
+      before,
+      change.time,
+      rows.summary(seq).mode === 'each' ? before.added : change.onDuty,
+    );
+    rows.putAction(seq, { event: 'roundBegun' });
+    rows.update(seq, { stepsBegun: 0 });
+    if (change.people) this.advance(seq, row, change);
+    else rows.setEscalation(seq, row);
+  }
+
   private advance(seq: number, row: EscalationRecord, change: Advance): void {
-    const { time, people } = change;
+    const { time, people, earlier } = change;
     const number = row.lastAttempt + 1;
     const stepTime = nextStepTime(row);
     const newcomers = newcomersAmong(row, change.onDuty);
@@ -259,15 +285,25 @@ export class UrgentChanges {
       );
       const added = without(people, known).slice(0, room);
       const begun = [...row.begun, { number, step, dueTime: stepTime }];
-      if (added.length > 0) this.rows.putRecipients(seq, step, added);
+      if (added.length > 0 && !earlier) this.rows.putRecipients(seq, step, added);
       if (change.hasTimeline) this.rows.putEvent(seq, { number, step }, 'stepBegun');
       this.rows.update(seq, { stepsBegun: step });
-      const after = { ...next, stepsBegun: step, added: [...row.added, ...added] };
+      const rounds = row.rounds && {
+        ...row.rounds,
+        time: step === row.steps.length ? time + row.rounds.afterSeconds * 1_000 : 0,
+      };
+      const after = { ...next, stepsBegun: step, added: [...row.added, ...added], rounds };
       this.rows.setEscalation(seq, {
         ...this.welcome(seq, after, without(newcomers, added)),
         lastAttempt: number,
         begun,
       });
+      // The step's own list has the people of the first round.
+      if (earlier)
+        this.putNewRecipients(seq, number, without([...new Set([...added, ...newcomers])], earlier));
+    } else if (roundDueTime(row) <= time) {
+      // The round has become due since the caller looked. The caller comes back with its people.
+      this.rows.setEscalation(seq, row);
     } else if (ownersTimeOf(row) <= time) {
       // Without `owners`, somebody has escalated since the caller looked.
       const after = change.owners ? fallThrough(next, { time, owners: change.owners }) : row;
@@ -285,6 +321,10 @@ export class UrgentChanges {
       this.rows.setEscalation(seq, { ...next, repeatsLeft: row.repeatsLeft - 1, lastAttempt: number, begun });
     } else if (change.mayExpire && isExhausted(row)) this.stop(seq, row, 'expired', change.isExpiryTold);
     else this.rows.setEscalation(seq, next);
+  }
+
+  private putNewRecipients(seq: number, attempt: number, people: readonly number[]): void {
+    if (people.length > 0) this.rows.putRecipients(seq, laterStep + attempt, people);
   }
 
   /** Adds the people who have come on call. The next attempt pages them, and the outgoing people too. */

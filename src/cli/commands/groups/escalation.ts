@@ -3,32 +3,27 @@ import type { Command } from 'commander';
 import { ClientError } from '../../../client/client-error.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { isUnknownMethod } from '../../../client/rpc/older-servers.js';
-import { TeamClient } from '../../../client/rpc/team-client.js';
 import { UrgentClient } from '../../../client/rpc/urgent-client.js';
-import type {
-  EscalationPolicy,
-  EscalationStep,
-  PolicyReach,
-  UrgentSenders,
-} from '../../../client/rpc/urgent-client.js';
-import { seconds, secondsText } from '../../arguments/duration.js';
-import { formatStep, parseStep, separateTeams } from '../../arguments/escalation-step.js';
+import type { EscalationPolicy, PolicyReach, UrgentSenders } from '../../../client/rpc/urgent-client.js';
 import { groupFrom, groupHelp } from '../../arguments/group-argument.js';
+import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { table } from '../../output/lines.js';
-import { reachJson, reachLines } from '../../output/reach-lines.js';
+import { reachLines } from '../../output/reach-lines.js';
 import { act, examples } from '../../session/command.js';
+import { changedRules, ruleOptions, ruleRows, rulesJson, withRuleOptions } from './escalation-rules.js';
+import type { RuleOptions } from './escalation-rules.js';
+import { requireSharedPolicy } from './shared-policies.js';
 
-type PolicyOptions = {
+type PolicyOptions = RuleOptions & {
   readonly senders?: UrgentSenders;
-  readonly repeat?: number;
-  readonly pageAgain?: number;
-  readonly step?: readonly EscalationStep[];
   readonly clearSteps?: boolean;
+  readonly shared?: string;
+  readonly own?: boolean;
   readonly dryRun?: boolean;
 };
 
 export function addEscalationCommand(program: Command): void {
-  program
+  const command = program
     .command('escalation')
     .argument('<channel>', groupHelp)
     .addOption(
@@ -36,19 +31,18 @@ export function addEscalationCommand(program: Command): void {
         '--senders <role>',
         'who can send urgent messages; "admins" means the channel\'s owners and moderators',
       ).choices(['members', 'admins', 'nobody']),
+    );
+  withRuleOptions(command, { hooks: true })
+    .addOption(
+      new Option('--clear-steps', 'remove all steps').conflicts(['step', 'repeatSteps', 'repeatStepsAfter']),
     )
-    .option('--repeat <time>', 'how often to repeat notifications, from 30s to 1h', seconds)
-    .option(
-      '--page-again <time>',
-      'page again if an acknowledged alert is still unresolved after this time, from 1m to 1d, or "off"',
-      (text) => (text === 'off' ? 0 : Math.min(seconds(text), 2 ** 31)),
+    .addOption(
+      new Option(
+        '--shared <name>',
+        "use a shared policy, which 'holdfast oncall policy list' shows",
+      ).conflicts([...ruleOptions, 'clearSteps', 'own']),
     )
-    .option(
-      '--step <step>',
-      "a delay, then the people or teams to notify, such as '5m ann @oncall'; add +email to send email, or hook:ID to call a webhook; repeat this option for each step",
-      appendStep,
-    )
-    .addOption(new Option('--clear-steps', 'remove all steps').conflicts('step'))
+    .option('--own', 'stop using a shared policy, and start from a copy of it')
     .option('--dry-run', 'show who the new policy would reach, without saving it')
     .description(
       "show a channel's escalation policy; owners can also change it and see who would be notified",
@@ -58,35 +52,47 @@ export function addEscalationCommand(program: Command): void {
       examples(
         "holdfast escalation '#ops'",
         "holdfast escalation '#ops' --step '0s @oncall' --step '5m ann +email'",
+        "holdfast escalation '#ops' --step '0s @oncall' --step '5m next:oncall' --repeat-steps 2",
         "holdfast escalation '#ops' --senders admins --repeat 5m",
         "holdfast escalation '#ops' --page-again 30m",
+        "holdfast escalation '#ops' --shared production",
       ),
     )
     .action(
       act<PolicyOptions>(
-        async (session, [group = ''], { senders, repeat, pageAgain, step, clearSteps, dryRun = false }) => {
+        async (session, [group = ''], options) => {
+          const { senders, clearSteps, shared, own, dryRun = false } = options;
           const { client } = await session.loggedIn();
           const { id } = await groupFrom(client, group);
           const urgent = UrgentClient.of(client);
-          const teams = step ? await TeamClient.of(client).list() : [];
-          const steps = clearSteps ? [] : step?.map((one) => separateTeams(one, teams));
-          const change = {
-            ...(senders && { senders }),
-            ...(repeat !== undefined && { repeatSeconds: repeat }),
-            ...(pageAgain !== undefined && { pageAgainSeconds: pageAgain }),
-            ...(steps && { steps }),
-          };
           const before = await urgent.getPolicy(id);
-          const wanted = { ...before, ...change };
-          const isChanged = Object.keys(change).length > 0;
-          const policy = isChanged && !dryRun ? await urgent.setPolicy(id, wanted) : wanted;
+          const rules = {
+            ...(await changedRules(client, options, before)),
+            ...(clearSteps && { steps: [], repeats: 0 }),
+          };
+          if (before.shared !== undefined && !own && Object.keys(rules).length > 0)
+            throw new CliError(
+              exitStatus.refused,
+              `This channel uses the shared policy ${printable(before.shared)}. Edit it with 'holdfast oncall policy set', or add --own.`,
+            );
+          const change = { ...(senders && { senders }), ...rules, ...(own && { shared: '' }) };
+          const chosen = shared === undefined ? undefined : await requireSharedPolicy(urgent, shared);
+          const wanted: EscalationPolicy = chosen
+            ? { senders: before.senders, ...change, ...chosen, shared: chosen.name }
+            : { ...before, ...change };
+          const isChanged = chosen !== undefined || Object.keys(change).length > 0;
+          const request = wanted.shared ? { ...wanted, steps: [] } : wanted;
+          const policy = isChanged && !dryRun ? await urgent.setPolicy(id, request) : wanted;
           const reach = dryRun
-            ? await urgent.previewPolicy(id, isChanged ? wanted : undefined)
+            ? await urgent.previewPolicy(id, isChanged ? request : undefined)
             : await savedReach(urgent, id);
           const details = reach && reach.steps.length > 0 ? ['', ...reachLines(policy.steps, reach)] : [];
           session.output.print([policyLines(policy), ...details].join('\n'), {
             conversation_id: id,
-            ...policyJson(policy, reach),
+            senders: policy.senders,
+            ...(policy.shared ? { shared: policy.shared } : {}),
+            ...rulesJson(policy, reach),
+            ...(reach && { mail_server: reach.hasMailServer }),
           });
           if (dryRun) session.output.note('Nothing was saved.');
         },
@@ -105,37 +111,11 @@ async function savedReach(urgent: UrgentClient, id: string): Promise<PolicyReach
   });
 }
 
-function appendStep(text: string, previous: readonly EscalationStep[] = []): readonly EscalationStep[] {
-  return [...previous, parseStep(text)];
-}
-
-function policyLines({ senders, repeatSeconds, pageAgainSeconds, steps }: EscalationPolicy): string {
+function policyLines(policy: EscalationPolicy): string {
+  const { senders, shared } = policy;
   return table([
     ['senders', senders],
-    ['repeat', secondsText(repeatSeconds)],
-    ...(pageAgainSeconds ? [['page again', secondsText(pageAgainSeconds)]] : []),
-    ...steps.map((step, at) => [`step ${at + 1}`, printable(formatStep(step))]),
-    ...(steps.length === 0 ? [['steps', 'none']] : []),
+    ...(shared ? [['shared policy', printable(shared)]] : []),
+    ...ruleRows(policy),
   ]);
-}
-
-function policyJson(
-  { senders, repeatSeconds, pageAgainSeconds, steps }: EscalationPolicy,
-  reach: PolicyReach | undefined,
-) {
-  return {
-    senders,
-    repeat_seconds: repeatSeconds,
-    ...(pageAgainSeconds ? { page_again_seconds: pageAgainSeconds } : {}),
-    steps: steps.map(({ afterSeconds, people, teams, teamsWithheld, email, hookId = null }, i) => ({
-      after_seconds: afterSeconds,
-      people,
-      teams,
-      ...(teamsWithheld && { teams_withheld: true }),
-      email,
-      hook_id: hookId,
-      ...(reach?.steps[i] && { reach: reachJson(reach.steps[i]) }),
-    })),
-    ...(reach && { mail_server: reach.hasMailServer }),
-  };
 }

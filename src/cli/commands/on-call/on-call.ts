@@ -9,6 +9,7 @@ import { iso } from '../../json/iso-time.js';
 import { table } from '../../output/lines.js';
 import { withServerOptions } from '../../session/admin-session.js';
 import { examples } from '../../session/command.js';
+import { addSharedPolicyCommands } from '../groups/shared-policies.js';
 import { addEditCommands } from './edit-commands.js';
 import { scheduleCommand, timesIn, withOnCall } from './on-call-command.js';
 import { addPersonalOnCallCommands } from './personal-commands.js';
@@ -40,6 +41,7 @@ export function addOnCallCommands(program: Command): void {
   addReadCommands(oncall);
   addEditCommands(oncall);
   addOverrideCommands(oncall);
+  addSharedPolicyCommands(oncall);
   addPersonalOnCallCommands(oncall);
   addReportCommand(oncall);
 }

@@ -2,6 +2,7 @@ import { maxEdits } from '../../../chat/commits/messages/log-commit-builder.js';
 import { read, readRow } from '../../../chat/store-access/read-rows.js';
 import { emojiUse } from '../../../chat/tables/file-tables.js';
 import { partitions } from '../../../chat/tables/partitions.js';
+import { isExtendedPolicy } from '../../../chat/tables/policy-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { isEncrypted } from '../../../model/content/encryption.js';
 import { nameInShortcode } from '../../../model/custom-emoji.js';
@@ -19,7 +20,7 @@ import { UserRowVersion, versionOutsideUsers } from './part-version.js';
 // looks at stored rows, and `versionOfCoreLine`.
 
 /** The newest version that has extended a line of the core. */
-const lastCoreVersion = 7;
+const lastCoreVersion = 8;
 
 /** The version that the store's data needs. */
 export async function versionFor(reader: MomentReader): Promise<FormatVersion> {
@@ -41,7 +42,7 @@ export async function versionFor(reader: MomentReader): Promise<FormatVersion> {
     for (const id of ids) seen.add(id);
     await raise(async () => versionOfDirects(reader, directIds), 7);
     await raise(async () => versionOfChanges(reader, ids));
-    await raise(async () => versionOfGroups(reader, groupIds), 7);
+    await raise(async () => versionOfGroups(reader, groupIds), 8);
     await raise(async () => versionOfEarlierTexts(reader, ids), 7);
     // Typed content has raised the version to 6 by now.
     if (version === 6) version = await versionOfContent(reader, ids);
@@ -148,6 +149,7 @@ async function versionOfGroups(reader: MomentReader, ids: readonly string[]): Pr
   const queriesOf = (id: string) =>
     [tables.groupHead.at(id), tables.group.at(id), tables.escalationPolicy.at(id)] as const;
   const versions = (await read(reader, ids.map(queriesOf))).map(([head, group, policy]) => {
+    if (policy && isExtendedPolicy(policy.record)) return 8;
     if (policy?.record.pageAgainSeconds !== undefined || (group && isEncrypted(group.parts[0]))) return 7;
     if (policy || head?.record.hasTeams) return 6;
     const { threadTurn = 0, reports = 0 } = head?.record ?? {};

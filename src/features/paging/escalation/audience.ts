@@ -1,13 +1,15 @@
 import type { Core } from '../../../chat/chat-host.js';
-import type { Member, Message } from '../../../chat/context/types.js';
+import type { Member, Message, Time } from '../../../chat/context/types.js';
 import { readableBy } from '../../../chat/membership/direct-heads.js';
 import { toMessage } from '../../../chat/message-log/to-message.js';
 import { readSuspensions } from '../../../chat/service/suspension.js';
 import { read } from '../../../chat/store-access/read-rows.js';
+import { hasNames as namesAnybody } from '../../../chat/tables/policy-tables.js';
 import { isReadable } from '../../../chat/tables/readable-ranges.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { waitingIn } from '../../../chat/tables/urgent-tables.js';
+import { laterRoundOf, waitingIn } from '../../../chat/tables/urgent-tables.js';
 import { activePeople, membersNumbered, membersOfStep } from '../../../chat/urgent/recipients.js';
+import { teamNamesIn } from '../../../chat/urgent/step-teams.js';
 import { isBot } from '../../../model/bots.js';
 import { deliveryMethods } from '../../../model/content/urgent-timeline.js';
 import type { DeliveryMethod } from '../../../model/content/urgent-timeline.js';
@@ -17,6 +19,8 @@ import type { Attempt } from './open-escalation.js';
 
 export type Audience = {
   readonly message: Message;
+  /** The start of the current round, unless that is the first. */
+  readonly roundTime: Time | undefined;
   readonly recipients: readonly Member[];
   /** The recipients and the people who block the sender. For anything that the sender may get to see. */
   readonly waiting: readonly Member[];
@@ -62,6 +66,7 @@ export async function audienceOf(
       : present;
   return {
     message,
+    roundTime: laterRoundOf(row),
     waiting,
     recipients: waiting.filter(({ accountId }) => !blockers.has(accountId)),
     numbers: new Map(addressed.map(({ accountId, number }) => [accountId, number])),
@@ -79,11 +84,12 @@ export async function aimOf(
 ): Promise<Aim> {
   const { conversationId, row, owners } = state;
   const step = row.steps[at - 1];
-  const hasNames = step !== undefined && step.people.length + step.teams.length > 0;
+  const hasNames = step !== undefined && namesAnybody(step);
   const membersAt = async (time: number) =>
     hasNames ? membersOfStep(store, conversationId, step, time) : [];
-  // Only a schedule, which is listed among the teams, depends on the time.
-  const members = [...(await membersAt(now())), ...(step?.teams.length ? await membersAt(dueTime) : [])];
+  // Only a schedule depends on the time.
+  const mayChange = step !== undefined && teamNamesIn([step]).length > 0;
+  const members = [...(await membersAt(now())), ...(mayChange ? await membersAt(dueTime) : [])];
   const named = new Set(kind === 'owners' ? owners : members.map(({ number }) => number));
   // The sender needs no page, so such a step must reach the people whom the sender has asked for help.
   const isSenderOnly = named.size === 1 && named.has(state.record.sender);

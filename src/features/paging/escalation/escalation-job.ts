@@ -178,7 +178,7 @@ export class EscalationJob {
     const repeats: OpenEscalation[] = [];
     for (const one of this.open.values()) {
       for (const attempt of one.begun) this.tasks.spawn(attempt.id, async () => this.deliver(one, attempt));
-      if ((one.stepTime ?? Infinity) <= now) this.begin(one);
+      if (one.stepTime <= now) this.begin(one);
       else if (one.dueTime <= now) repeats.push(one);
     }
     let room = repeatsPerRun;

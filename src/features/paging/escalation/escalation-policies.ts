@@ -1,26 +1,48 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Core } from '../../../chat/chat-host.js';
 import type { Caller } from '../../../chat/context/types.js';
+import { afterCommit } from '../../../chat/errors/after-commit.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import type { GroupAccess } from '../../../chat/membership/access.js';
 import { authorize, requireWritable } from '../../../chat/membership/group-permissions.js';
-import { readPolicy } from '../../../chat/membership/read-policy.js';
-import { checkedTeamName, readTeams } from '../../../chat/people/team-lookup.js';
-import { foldUsername, validateUsername } from '../../../chat/people/username.js';
+import { readPolicy, resolvePolicy } from '../../../chat/membership/read-policy.js';
+import { readRow } from '../../../chat/store-access/read-rows.js';
 import { requireSchema } from '../../../chat/store-access/schema.js';
+import { isExtendedPolicy } from '../../../chat/tables/policy-tables.js';
 import type { PolicyRecord } from '../../../chat/tables/policy-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
+import { teamNamesIn } from '../../../chat/urgent/step-teams.js';
 import { changeGroup } from '../../../chat/writer/change-group.js';
 import { isEncryptedDirect } from '../../../model/content/encryption.js';
-import { urgentLimits } from '../../../model/content/urgent.js';
+import { defaultPolicy } from '../../../model/content/urgent.js';
 import type { EscalationPolicy, EscalationStep } from '../../../model/content/urgent.js';
 import type { EscalationHooks } from '../../integrations/bots/outgoing-hooks/escalation-hooks.js';
+import { checkedRules, normalized, requireTeams } from './policy-rules.js';
+import type { CheckedRules } from './policy-rules.js';
 import { escalationReasons } from './reasons.js';
+import { confirmUse, readNames, requireSharedRules } from './shared-policies.js';
 
 type EscalationPoliciesDependencies = Pick<Core, 'context' | 'accesses' | 'usernames' | 'writers'> & {
   readonly escalationHooks: EscalationHooks;
 };
 
-/** Who may send urgent messages in a group, and how they escalate. Members read it; owners change it. Guests don't learn its teams. */
+type Request = {
+  readonly caller: Caller;
+  readonly access: GroupAccess;
+  readonly policy: EscalationPolicy;
+  readonly knowsNextIn: boolean;
+};
+
+/** What a request saves: the channel's own rules, or a link to a shared policy. `saved`: the row that it replaces. */
+type Decision = { readonly saved: PolicyRecord } & (
+  | { readonly rules: CheckedRules; readonly shared?: never }
+  | { readonly shared: string; readonly rules?: never }
+);
+
+/**
+ * Who may send urgent messages in a group, and how they escalate. Members read it; owners change it. Guests don't learn its
+ * teams, or anything that a shared policy names.
+ */
 export class EscalationPolicies {
   constructor(private readonly dependencies: EscalationPoliciesDependencies) {}
 
@@ -30,39 +52,46 @@ export class EscalationPolicies {
     return this.view(caller, access, await readPolicy(context.store, groupId));
   }
 
-  /** Throws ESCALATION_POLICY_INVALID, ESCALATION_TEAMS_DENIED, MEMBER_NOT_FOUND, TEAM_NOT_FOUND or HOOK_NOT_FOUND. */
-  async set(caller: Caller, groupId: string, policy: EscalationPolicy): Promise<EscalationPolicy> {
-    const { context, accesses, usernames, writers } = this.dependencies;
+  /**
+   * `knowsNextIn`: false for a client that would drop the field. Throws MEMBER_NOT_FOUND, TEAM_NOT_FOUND, HOOK_NOT_FOUND or one
+   * of `escalationReasons`.
+   */
+  async set(
+    caller: Caller,
+    groupId: string,
+    policy: EscalationPolicy,
+    knowsNextIn = true,
+  ): Promise<EscalationPolicy> {
+    const { context, accesses, usernames, writers, escalationHooks } = this.dependencies;
     const { store } = context;
     const access = await accesses.requireGroup(caller, groupId);
     authorize(access.member, 'own');
     if (isEncryptedDirect(groupId)) throw new ChatError('ENCRYPTION_EXCLUDES');
     await requireSchema(store, tables.escalationPolicy.sinceSchema);
-    if (policy.steps.some(({ teamsWithheld }) => teamsWithheld) || (caller.guest && hasTeams(policy)))
+    if (
+      policy.steps.some(({ teamsWithheld }) => teamsWithheld) ||
+      (caller.guest && isHiddenFromGuests(policy))
+    )
       throw new ChatError(escalationReasons.ESCALATION_TEAMS_DENIED);
-    // Older clients send a step back without `teamsWithheld`, which would drop its teams.
-    // They don't send `pageAgainSeconds` either.
-    let { pageAgainSeconds } = policy;
-    const keepSaved = async (): Promise<void> => {
-      const saved = await readPolicy(store, groupId);
-      if (caller.guest && hasTeams(saved)) throw new ChatError(escalationReasons.ESCALATION_TEAMS_DENIED);
-      pageAgainSeconds = policy.pageAgainSeconds ?? saved.pageAgainSeconds;
-    };
-    await keepSaved();
-    if (!isValid(policy)) throw new ChatError(escalationReasons.ESCALATION_POLICY_INVALID);
-    if (pageAgainSeconds) {
-      if (!isBetween(pageAgainSeconds, urgentLimits.minPageAgainSeconds, urgentLimits.maxPageAgainSeconds))
-        throw new ChatError(escalationReasons.ESCALATION_PAGE_AGAIN_INVALID);
-      await requireSchema(store, tables.reopening.sinceSchema);
-    }
-    const steps = policy.steps.map(normalized);
-    await this.requireTeamsAndHooks(groupId, steps);
+    const request = { caller, access, policy, knowsNextIn };
+    let decision = await this.decide(request);
+    const steps = decision.rules?.steps ?? [];
+    if (decision.rules?.pageAgainSeconds) await requireSchema(store, tables.reopening.sinceSchema);
+    if (decision.rules && isExtendedPolicy(decision.rules))
+      await requireSchema(store, tables.sharedPolicy.sinceSchema);
+    await requireTeams(store, steps, context.now());
+    for (const { hookId } of steps) if (hookId) await escalationHooks.require(groupId, hookId);
     const actor = await usernames.writer(caller);
     const stored = await changeGroup(writers.group(groupId), {
       names: [actor.folded, ...steps.flatMap(({ people }) => people)],
       // The row can hold 1,000 names of teams.
       weight: 130,
-      prepare: keepSaved,
+      prepare: async () => {
+        const current = await this.decide(request);
+        // The checks above were made for the other kind of policy.
+        if (current.shared !== decision.shared) throw new ChatError('CONTENDED');
+        decision = current;
+      },
       apply: (commit) => {
         commit.actor(actor, 'own');
         requireWritable(commit.group);
@@ -71,26 +100,84 @@ export class EscalationPolicies {
           if (member?.state !== 'in') throw new ChatError('MEMBER_NOT_FOUND', { about: name });
           return member.number;
         };
-        const record = {
-          ...policy,
-          pageAgainSeconds: pageAgainSeconds === 0 ? undefined : pageAgainSeconds,
-          steps: steps.map((step) => ({ ...step, people: step.people.map(numberOf) })),
-        };
+        const { saved, rules, shared } = decision;
+        const { senders } = policy;
+        const record: PolicyRecord = rules
+          ? {
+              senders,
+              ...rules,
+              steps: rules.steps.map((step) => ({ ...step, people: step.people.map(numberOf) })),
+            }
+          : { ...saved, senders, shared };
         commit.putRow(tables.escalationPolicy.key(groupId), tables.escalationPolicy.encode(record));
         commit.changeHead({});
         return record;
       },
     });
-    return this.view(caller, access, stored);
+    const { shared } = stored;
+    if (shared !== undefined && !(await afterCommit(async () => confirmUse(store, shared)))) {
+      await afterCommit(async () => this.restore(groupId, stored, decision.saved));
+      throw new ChatError(escalationReasons.SHARED_POLICY_NOT_FOUND, { about: shared });
+    }
+    return afterCommit(async () => this.view(caller, access, await resolvePolicy(store, stored)));
   }
 
-  private async requireTeamsAndHooks(groupId: string, steps: readonly EscalationStep[]): Promise<void> {
-    const { context, escalationHooks } = this.dependencies;
-    const names = [...new Set(steps.flatMap(({ teams }) => teams))];
-    const found = await readTeams(context.store, names, context.now());
-    const missing = names.find((name) => !found.some((team) => team.name === name));
-    if (missing !== undefined) throw new ChatError('TEAM_NOT_FOUND', { about: missing });
-    for (const { hookId } of steps) if (hookId) await escalationHooks.require(groupId, hookId);
+  /** Older clients send a policy back without the fields that they don't know. Those are kept, or the request is refused. */
+  private async decide({ caller, access, policy, knowsNextIn }: Request): Promise<Decision> {
+    const { store } = this.dependencies.context;
+    const saved: PolicyRecord =
+      (await readRow(store, tables.escalationPolicy.at(access.id)))?.record ?? defaultPolicy;
+    const current = await resolvePolicy(store, saved);
+    if (caller.guest && isHiddenFromGuests(current))
+      throw new ChatError(escalationReasons.ESCALATION_TEAMS_DENIED);
+    const name = policy.shared ?? current.shared;
+    if (name) {
+      await requireSchema(store, tables.sharedPolicy.sinceSchema);
+      const rules = await requireSharedRules(store, name);
+      const isChoice = policy.shared !== undefined && policy.steps.length === 0;
+      if (
+        !isChoice &&
+        !isUnchanged(policy, await this.view(caller, access, { ...saved, ...rules }), knowsNextIn)
+      )
+        throw new ChatError(escalationReasons.ESCALATION_POLICY_SHARED, { about: rules.shared });
+      return { saved, shared: rules.shared };
+    }
+    let { steps } = policy;
+    if (!knowsNextIn && !steps.some(({ nextIn }) => nextIn) && current.steps.some(({ nextIn }) => nextIn)) {
+      const shown = (await this.view(caller, access, current)).steps;
+      if (!areSameSteps(steps, shown, false))
+        throw new ChatError(escalationReasons.ESCALATION_CLIENT_OUTDATED);
+      steps = shown;
+    }
+    const rules = checkedRules({
+      repeatSeconds: policy.repeatSeconds,
+      steps,
+      pageAgainSeconds: policy.pageAgainSeconds ?? current.pageAgainSeconds,
+      // Without steps, nothing is left to repeat.
+      repeats: policy.repeats ?? (steps.length > 0 ? current.repeats : 0),
+      repeatAfterSeconds: policy.repeatAfterSeconds ?? current.repeatAfterSeconds,
+    });
+    return { saved, rules };
+  }
+
+  /** Takes back a link to a shared policy that was deleted at the same moment. */
+  private async restore(groupId: string, linked: PolicyRecord, before: PolicyRecord): Promise<void> {
+    const { context, writers } = this.dependencies;
+    let isLinked = true;
+    await changeGroup(writers.group(groupId), {
+      names: [],
+      weight: 130,
+      prepare: async () => {
+        isLinked =
+          (await readRow(context.store, tables.escalationPolicy.at(groupId)))?.record.shared ===
+          linked.shared;
+      },
+      apply: (commit) => {
+        if (!isLinked) return;
+        commit.putRow(tables.escalationPolicy.key(groupId), tables.escalationPolicy.encode(before));
+        commit.changeHead({});
+      },
+    });
   }
 
   /** Leaves out deleted accounts. */
@@ -99,53 +186,44 @@ export class EscalationPolicies {
     access: GroupAccess,
     record: PolicyRecord,
   ): Promise<EscalationPolicy> {
+    const { context, accesses } = this.dependencies;
     const numbers = record.steps.flatMap(({ people }) => people);
-    const memberOf = await this.dependencies.accesses.membersIn(access, [], numbers);
-    const steps = record.steps.map(({ people, hookId, ...step }) => ({
-      ...step,
-      people: people.map((number) => memberOf(number).username).filter((name) => name !== ''),
-      ...(guest && step.teams.length > 0 && { teams: [], teamsWithheld: true as const }),
-      ...(hookId !== '' && { hookId }),
-    }));
-    return { ...record, steps };
+    const memberOf = await accesses.membersIn(access, [], numbers);
+    const namesOf = await readNames(
+      context.store,
+      record.steps.flatMap(({ shared }) => shared?.accountIds ?? []),
+    );
+    const steps = record.steps.map(({ people, hookId, shared, teams, nextIn, ...rest }): EscalationStep => {
+      const members = people.map((number) => memberOf(number).username).filter((name) => name !== '');
+      const others = namesOf(shared?.accountIds ?? []);
+      const step = { ...rest, ...(hookId !== '' && { hookId }) };
+      return guest && teams.length + others.length + (nextIn?.length ?? 0) > 0
+        ? { ...step, people: members, teams: [], teamsWithheld: true }
+        : { ...step, people: [...members, ...others], teams, ...(nextIn && { nextIn }) };
+    });
+    return { ...record, steps, ...(guest && { shared: undefined }) };
   }
 }
 
-function hasTeams({ steps }: EscalationPolicy | PolicyRecord): boolean {
-  return steps.some(({ teams }) => teams.length > 0);
+function isHiddenFromGuests({ steps, shared }: EscalationPolicy | PolicyRecord): boolean {
+  return Boolean(shared) || teamNamesIn(steps).length > 0;
 }
 
-function isValid({ repeatSeconds, steps }: EscalationPolicy): boolean {
-  const { minRepeatSeconds, maxRepeatSeconds, maxSteps, maxStepSeconds, maxNames } = urgentLimits;
+/** Whether a request only sends back the rules that the client has read. */
+function isUnchanged(given: EscalationPolicy, shown: EscalationPolicy, withNextIn: boolean): boolean {
+  const fields = ['repeatSeconds', 'pageAgainSeconds', 'repeats'] as const;
   return (
-    isBetween(repeatSeconds, minRepeatSeconds, maxRepeatSeconds) &&
-    steps.length <= maxSteps &&
-    steps.every(
-      ({ afterSeconds, people, teams, email, hookId }, i) =>
-        isBetween(afterSeconds, (steps[i - 1]?.afterSeconds ?? -1) + 1, maxStepSeconds) &&
-        isBetween(people.length + teams.length, email || hookId ? 0 : 1, maxNames),
-    )
+    fields.every((field) => given[field] === undefined || given[field] === (shown[field] ?? 0)) &&
+    (!shown.repeats || [undefined, shown.repeatAfterSeconds].includes(given.repeatAfterSeconds)) &&
+    areSameSteps(given.steps, shown.steps, withNextIn || given.steps.some(({ nextIn }) => nextIn))
   );
 }
 
-function isBetween(value: number, min: number, max: number): boolean {
-  return Number.isInteger(value) && value >= min && value <= max;
-}
-
-/** Validates and folds the names, and removes duplicates. */
-function normalized({
-  afterSeconds,
-  people,
-  teams,
-  email,
-  hookId = '',
-}: EscalationStep): Required<Omit<EscalationStep, 'teamsWithheld' | 'nextIn'>> {
-  for (const name of people) validateUsername(name, true);
-  return {
-    afterSeconds,
-    people: [...new Set(people.map(foldUsername))],
-    teams: [...new Set(teams.map(checkedTeamName))],
-    email,
-    hookId,
-  };
+function areSameSteps(
+  given: readonly EscalationStep[],
+  shown: readonly EscalationStep[],
+  withNextIn: boolean,
+): boolean {
+  const comparable = (step: EscalationStep) => normalized(withNextIn ? step : { ...step, nextIn: [] });
+  return isDeepStrictEqual(given.map(comparable), shown.map(comparable));
 }

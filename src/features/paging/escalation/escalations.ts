@@ -1,5 +1,6 @@
 import type { Core } from '../../../chat/chat-host.js';
 import type { Advance, Escalate, Verdict } from '../../../chat/commits/messages/message-operations.js';
+import { nextRound } from '../../../chat/commits/messages/rounds.js';
 import { confirmedTime } from '../../../chat/context/confirmed-time.js';
 import { isGroupId } from '../../../chat/context/ids.js';
 import type { Time } from '../../../chat/context/types.js';
@@ -12,15 +13,17 @@ import { tables } from '../../../chat/tables/tables.js';
 import {
   dueTimeOf,
   isExhausted,
+  laterRoundOf,
   newcomersAmong,
   nextStepTime,
   ownersTimeOf,
+  roundDueTime,
 } from '../../../chat/tables/urgent-tables.js';
 import { DeliveryLog } from '../../../chat/urgent/delivery-log.js';
 import type { LoggedDelivery } from '../../../chat/urgent/delivery-log.js';
 import { readPointers } from '../../../chat/urgent/escalation-pointers.js';
 import { departedAmong, membersOfStep } from '../../../chat/urgent/recipients.js';
-import { nextHandoffFor, onDutyFor } from '../../../chat/urgent/reopening-plan.js';
+import { nextHandoffFor, onDutyFor, readEarlier } from '../../../chat/urgent/reopening-plan.js';
 import { urgentLimits } from '../../../model/content/urgent.js';
 import type { UrgentTarget } from '../../../model/content/urgent.js';
 import { aimOf, audienceOf, presentAmong } from './audience.js';
@@ -61,7 +64,7 @@ export class Escalations {
       .map(({ parts: [conversationId, seq], record }) => toOpen({ conversationId, seq }, record));
   }
 
-  /** Commits what is due: one step, a repeat, or the end. Returns the escalation afterwards; undefined if it has ended. */
+  /** Commits what is due: one step, a round, a repeat, or the end. Returns the escalation afterwards; undefined if it has ended. */
   async begin(target: UrgentTarget): Promise<OpenEscalation | undefined> {
     const { context } = this.parts;
     const state = await loadEscalation(this.parts, target);
@@ -85,8 +88,9 @@ export class Escalations {
     const subject = { ...target, sender: record.sender, stepsBegun: row.stepsBegun };
     // In this order, so that a handoff between the two isn't missed.
     const next = await nextHandoffFor(context, subject, row.steps);
-    if (next === undefined) return Infinity;
+    if (next === undefined && !row.steps.some(({ shared }) => shared)) return Infinity;
     await pageOutsiders(this.parts, state, await admitStandIns(this.parts, state, row.stepsBegun));
+    if (next === undefined) return Infinity;
     if (newcomersAmong(row, await onDutyFor(context, subject, row.steps)).length === 0) return next;
     await this.commit(target, await this.advanceOf(state));
     // Another attempt may have come first.
@@ -183,8 +187,10 @@ export class Escalations {
 
   private async advanceOf(state: EscalationState): Promise<Advance> {
     const { context } = this.parts;
-    const { conversationId: id, seq, row, record } = state;
+    const { conversationId: id, seq, record } = state;
     const time = context.now();
+    const beginsRound = roundDueTime(state.row) <= time;
+    const row = beginsRound ? nextRound(state.row, time, []) : state.row;
     const step = (nextStepTime(row) ?? Infinity) <= time ? row.steps[row.stepsBegun] : undefined;
     await admitStandIns(this.parts, state, row.stepsBegun + Number(step !== undefined));
     const members = step && (await membersOfStep(context.store, id, step, time));
@@ -198,7 +204,9 @@ export class Escalations {
     return {
       type: 'advance',
       time,
-      lastAttempt: row.lastAttempt,
+      lastAttempt: state.row.lastAttempt,
+      ...(beginsRound && { beginsRound }),
+      ...(step && laterRoundOf(row) !== undefined && { earlier: await readEarlier(context, state) }),
       people: members
         ?.filter((one) => one.number !== record.sender && isReadable(one.readable, seq))
         .map(({ number }) => number),

@@ -3,23 +3,30 @@ import { contactMethodsFeature } from '../contact-methods/feature.js';
 import { defineFeature } from '../../define-feature.js';
 import { noticesFeature } from '../notices/feature.js';
 import { notificationsFeature } from '../../messaging/notifications/feature.js';
+import { sharedPoliciesInAccountFile } from './account-file.js';
 import { AcknowledgeTokens } from './acknowledge-tokens.js';
 import { AlertLists } from './alert-lists.js';
 import { alertRoutes } from './alert-routes.js';
+import { sharedPolicyActions } from './audit-actions.js';
 import { EscalationJob } from './escalation-job.js';
 import { EscalationPolicies } from './escalation-policies.js';
 import { Escalations } from './escalations.js';
+import { sharedPolicyLines } from './export-lines.js';
 import { MessagePages } from './message-pages.js';
 import { Reachability } from './reachability.js';
 import { Reopenings } from './reopenings.js';
 import { escalationRoutes } from './routes.js';
+import { SharedPolicies } from './shared-policies.js';
+import { sharedPolicyRoutes } from './shared-policy-routes.js';
 import { escalationTables } from './tables.js';
 import { UrgentChannels } from './urgent-channels.js';
 
 export const escalationFeature = defineFeature({
   needs: [botsFeature, contactMethodsFeature, noticesFeature, notificationsFeature],
   tables: escalationTables,
-  routes: [...escalationRoutes, ...alertRoutes],
+  routes: [...escalationRoutes, ...alertRoutes, ...sharedPolicyRoutes],
+  auditActions: sharedPolicyActions,
+  exportLines: [sharedPolicyLines],
   create(parts) {
     const acknowledgeTokens = new AcknowledgeTokens(parts.context, parts.urgent);
     const escalations = new Escalations(parts);
@@ -35,9 +42,11 @@ export const escalationFeature = defineFeature({
         escalations,
         reopenings,
         escalationPolicies: new EscalationPolicies(parts),
+        sharedPolicies: new SharedPolicies(parts),
         reachability: new Reachability(parts),
       },
       jobs: [new EscalationJob({ ...parts, escalations, reopenings, channels })],
+      hooks: { accountFile: sharedPoliciesInAccountFile(parts.context) },
     };
   },
 });

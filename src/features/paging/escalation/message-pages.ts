@@ -1,13 +1,12 @@
 import type { Core } from '../../../chat/chat-host.js';
 import { isRepeat } from '../../../chat/commits/messages/fall-through.js';
 import { systemAccountId } from '../../../chat/context/system-ids.js';
-import type { Message } from '../../../chat/context/types.js';
 import { urgentIn } from '../../../chat/message-log/message-content.js';
 import { toMessage } from '../../../chat/message-log/to-message.js';
 import { readRows } from '../../../chat/store-access/read-rows.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { TimelineRecord } from '../../../chat/tables/timeline-records.js';
-import { nextStepTime, ownersStep } from '../../../chat/tables/urgent-tables.js';
+import { laterRoundOf, nextStepTime, ownersStep } from '../../../chat/tables/urgent-tables.js';
 import type { Reach } from '../../../chat/tables/urgent-tables.js';
 import { isBot } from '../../../model/bots.js';
 import { isContactKind } from '../../../model/content/urgent-timeline.js';
@@ -34,14 +33,24 @@ type Dependencies = Pick<Core, 'context' | 'people' | 'profiles'> & {
   readonly pages: () => readonly string[];
 };
 
-/** Urgent messages as pages for contact methods. Each opening of a message is a page of its own. */
+/** Urgent messages as pages for contact methods. Each opening of a message, and each round, is a page of its own. */
 export class MessagePages implements PageSource {
   constructor(private readonly dependencies: Dependencies) {}
 
-  /** The opening that this version of an open message is in. */
-  nameOf({ conversationId, seq, createTime, content }: Message): PageName {
+  /** The opening that this version of an open message is in, and the round. */
+  nameOf({ message, roundTime }: Pick<Audience, 'message' | 'roundTime'>): PageName {
+    const { conversationId, seq, createTime, content } = message;
     const openTime = (content?.type === 'urgent' ? content.openTime : undefined) ?? createTime;
-    return { source: 'message', pageId: `${conversationId} ${seq} ${createTime} ${openTime}` };
+    return {
+      source: 'message',
+      pageId: [
+        conversationId,
+        seq,
+        createTime,
+        openTime,
+        ...(roundTime === undefined ? [] : [roundTime]),
+      ].join(' '),
+    };
   }
 
   /** Call this when an escalation has changed or ended. */
@@ -74,7 +83,7 @@ export class MessagePages implements PageSource {
 
   async open(pageId: string): Promise<OpenPage | undefined> {
     const audience = await this.dependencies.escalations.audience(targetOf(pageId));
-    return audience && this.nameOf(audience.message).pageId === pageId ? this.pageOf(audience) : undefined;
+    return audience && this.nameOf(audience).pageId === pageId ? this.pageOf(audience) : undefined;
   }
 
   /** After the end, it is only recorded. It counts for a later opening if that one waits for the person too. */
@@ -82,9 +91,10 @@ export class MessagePages implements PageSource {
     const { escalations, acknowledgeTokens } = this.dependencies;
     const meant = openingOf(pageId);
     const audience = await escalations.audience(targetOf(pageId));
-    const current = audience ? this.nameOf(audience.message).pageId : pageId;
-    if (current !== pageId && !audience?.numbers.has(accountId)) return false;
-    const { openTime } = openingOf(current);
+    const current = audience ? this.nameOf(audience).pageId : pageId;
+    const { createTime, openTime } = openingOf(current);
+    const isSameOpening = createTime === meant.createTime && openTime === meant.openTime;
+    if (!isSameOpening && !audience?.numbers.has(accountId)) return false;
     return (await acknowledgeTokens.acknowledge(accountId, { ...meant, openTime })) && audience !== undefined;
   }
 
@@ -98,7 +108,8 @@ export class MessagePages implements PageSource {
     const state = await loadOpenEscalation(this.dependencies, targetOf(pageId));
     if (!state) return true;
     const { conversationId: id, seq, row, record, people } = state;
-    if (this.nameOf(toMessage(id, seq, record, people)).pageId !== pageId) return true;
+    const message = toMessage(id, seq, record, people);
+    if (this.nameOf({ message, roundTime: laterRoundOf(row) }).pageId !== pageId) return true;
     // These attempts may still count the person as reached, or reach somebody else.
     if (row.reach === undefined || row.begun.some((one) => !isRepeat(one) && !one.isJudged)) return false;
     if (row.fallback === 'notice' || (nextStepTime(row) ?? Infinity) <= context.now()) return true;
@@ -107,7 +118,7 @@ export class MessagePages implements PageSource {
     const start = entries.findLast(({ event }) => event === 'stepBegun' || event === 'ownersPaged');
     const isOwners = row.fallback === 'owners';
     // Until its next step, a reopened message rings people of its own, such as the target of a hand-over.
-    const isReopened = !start && !isOwners && urgentIn(record)?.openTime !== undefined;
+    const isReopened = !start && !isOwners && (urgentIn(record)?.openTime ?? laterRoundOf(row)) !== undefined;
     const step = isReopened ? 0 : row.stepsBegun;
     const stage = {
       kind: isOwners ? 'owners' : 'step',

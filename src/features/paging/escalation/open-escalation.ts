@@ -1,7 +1,13 @@
 import { isSystemGroup } from '../../../chat/context/system-ids.js';
 import type { Time } from '../../../chat/context/types.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { dueTimeOf, nextStepTime, noticeStep, ownersStep } from '../../../chat/tables/urgent-tables.js';
+import {
+  dueTimeOf,
+  nextStepTime,
+  noticeStep,
+  ownersStep,
+  roundDueTime,
+} from '../../../chat/tables/urgent-tables.js';
 import type { EscalationRecord, StoredAttempt } from '../../../chat/tables/urgent-tables.js';
 import type { UrgentTarget } from '../../../model/content/urgent.js';
 import type { Change } from '../../../storage/kv/store.js';
@@ -20,9 +26,9 @@ export type Attempt = StoredAttempt & {
 export type OpenEscalation = UrgentTarget & {
   /** When `begin` has something to do. */
   readonly dueTime: Time;
-  /** When the next step is due. */
-  readonly stepTime: Time | undefined;
-  /** Changes with each opening and each step. */
+  /** When the next step or round is due. */
+  readonly stepTime: Time;
+  /** Changes with each opening, round and step. */
   readonly stage: string;
   /** Not finished yet. */
   readonly begun: readonly Attempt[];
@@ -71,5 +77,12 @@ export function toOpen({ conversationId, seq }: UrgentTarget, row: EscalationRec
     };
   });
   const stage = `${row.startTime} ${row.stepsBegun}`;
-  return { conversationId, seq, dueTime: dueTimeOf(row), stepTime: nextStepTime(row), stage, begun };
+  return {
+    conversationId,
+    seq,
+    dueTime: dueTimeOf(row),
+    stepTime: nextStepTime(row) ?? roundDueTime(row),
+    stage,
+    begun,
+  };
 }

@@ -22,15 +22,14 @@ export const escalationRoutes: Routes<Services> = [
     { ...session, bots: 'read', breakGlass: true },
     async (call, request, caller) => {
       const target = { conversationId: request.conversationId, seq: decodeSeq(request.seq) };
-      const { urgent, nextStepTime, recipients, waitingFor, actions } = await call.chat.reachability.details(
-        caller,
-        target,
-      );
+      const { urgent, nextStepTime, nextRoundTime, recipients, waitingFor, actions } =
+        await call.chat.reachability.details(caller, target);
       return {
         urgent: encodeUrgent(urgent),
         waitingFor: [...waitingFor],
         actions: encodeActions(actions),
         ...(nextStepTime !== undefined && { nextStepTime: timestampFromMs(nextStepTime) }),
+        ...(nextRoundTime !== undefined && { nextRoundTime: timestampFromMs(nextRoundTime) }),
         recipients: recipients.map(({ acknowledgeTime, reach, ...person }) => ({
           ...person,
           ...(acknowledgeTime !== undefined && { acknowledgeTime: timestampFromMs(acknowledgeTime) }),

@@ -67,7 +67,7 @@ export class UrgentChannels {
   /** `before`: gets the people whose devices are about to be notified. */
   async push(one: Try, before: (accountIds: readonly string[]) => Promise<void>): Promise<void> {
     const { profiles, acknowledgeTokens } = this.parts;
-    const { message } = one.audience;
+    const { message, roundTime } = one.audience;
     const { conversationId, seq, createTime } = message;
     const group = await groupTitle(this.parts.context.store, message.conversationId);
     const heading = {
@@ -83,7 +83,9 @@ export class UrgentChannels {
       before,
       payload: async ({ accountId, withText }) => {
         const token = await acknowledgeTokens.issue(accountId, message);
-        const openTime = message.content?.type === 'urgent' ? message.content.openTime : undefined;
+        // A device that was silenced a moment ago rings only for a later opening.
+        const openTime =
+          roundTime ?? (message.content?.type === 'urgent' ? message.content.openTime : undefined);
         const urgent = { conversationId, seq, token, ...(openTime !== undefined && { openTime }) };
         return { ...heading, ...pushContent(message, withText, names), urgent };
       },
@@ -97,7 +99,7 @@ export class UrgentChannels {
     hooks: Pick<ContactRound, 'isAlerted' | 'onReached'>,
   ): Promise<void> {
     const { contactPager, messagePages } = this.parts;
-    const name = messagePages.nameOf(audience.message);
+    const name = messagePages.nameOf(audience);
     const page = messagePages.pageOf(audience);
     await contactPager.page({ ...name, ...hooks, page, label: labelOf(attempt), time: attempt.dueTime });
   }

@@ -6,6 +6,7 @@ import type { GroupAccess } from '../../../chat/membership/access.js';
 import { readPolicy } from '../../../chat/membership/read-policy.js';
 import { read, readRow } from '../../../chat/store-access/read-rows.js';
 import type { GroupRecord } from '../../../chat/tables/group-tables.js';
+import { hasNames } from '../../../chat/tables/policy-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { membersOfStep } from '../../../chat/urgent/recipients.js';
 
@@ -59,7 +60,7 @@ export class ChannelRights {
   private async isPaged({ guest }: Caller, { id, self }: GroupAccess): Promise<boolean> {
     const { context } = this.core;
     const { steps } = await readPolicy(context.store, id);
-    if (steps.every(({ people, teams }) => people.length + teams.length === 0)) return !guest;
+    if (!steps.some(hasNames)) return !guest;
     for (const step of steps)
       if ((await membersOfStep(context.store, id, step, context.now())).some(({ number }) => number === self))
         return true;

@@ -4,6 +4,7 @@ import { isSystemGroup } from '../../../chat/context/system-ids.js';
 import type { Caller } from '../../../chat/context/types.js';
 import type { GroupAccess } from '../../../chat/membership/access.js';
 import { readOwnGroups } from '../../../chat/membership/own-groups.js';
+import { resolvePolicy } from '../../../chat/membership/read-policy.js';
 import { requireMember } from '../../../chat/people/restrictions.js';
 import { readAllSchedules, readRotas } from '../../../chat/people/schedule-lookup.js';
 import { read, readRows } from '../../../chat/store-access/read-rows.js';
@@ -11,10 +12,10 @@ import { requireSchema } from '../../../chat/store-access/schema.js';
 import type { GroupRecord } from '../../../chat/tables/group-tables.js';
 import type { PolicyRecord } from '../../../chat/tables/policy-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
+import { teamNamesIn } from '../../../chat/urgent/step-teams.js';
 import { isEncryptedDirect } from '../../../model/content/encryption.js';
 import type { EscalationPath, PagingOverview } from '../../../model/content/escalation-paths.js';
 import { isLoopbackHost } from '../../../model/content/mail-server.js';
-import { defaultPolicy } from '../../../model/content/urgent.js';
 import { alertTables } from '../alerts/tables.js';
 import type { WindowRecord } from '../alerts/tables.js';
 import type { ProviderHealth } from '../contact-methods/provider-health.js';
@@ -86,11 +87,17 @@ export class EscalationPaths {
           [tables.group.at(id), tables.escalationPolicy.at(id), tables.bot.range(id).first(1)] as const,
       ),
     );
-    return groups.flatMap(({ id, access }, i) => {
-      const [group, stored, bots = []] = rows[i] ?? [];
-      const policy = stored?.record ?? defaultPolicy;
+    const policies = await Promise.all(rows.map(async ([, stored]) => resolvePolicy(store, stored?.record)));
+    return policies.flatMap((policy, i) => {
+      const [group, , bots = []] = rows[i] ?? [];
+      const { id = '', access } = groups[i] ?? {};
       // A monitor's bot leaves a row behind even if it is removed.
-      if (!group || isEncryptedDirect(id) || (bots.length + policy.steps.length === 0 && !isSystemGroup(id)))
+      if (
+        !group ||
+        !access ||
+        isEncryptedDirect(id) ||
+        (bots.length + policy.steps.length === 0 && !isSystemGroup(id))
+      )
         return [];
       const monitors = allMonitors.filter(({ groupId }) => groupId === id);
       const windows = allWindows.flatMap(({ parts, record }) => (parts[0] === id ? record : []));
@@ -113,6 +120,9 @@ export class EscalationPaths {
       owner,
       archived,
       urgentOff,
+      repeats: policy.repeats,
+      repeatAfterSeconds: policy.repeatAfterSeconds,
+      shared: policy.shared,
       sources: owner ? sources : sources.map((one) => ({ ...one, integrationId: '' })),
       stages: pages
         ? await new PathStages(this.dependencies, people, access).list(policy.steps, group.owners)
@@ -127,9 +137,7 @@ export class EscalationPaths {
   ): Promise<readonly string[]> {
     const { store, now } = this.dependencies.context;
     const used = new Set(
-      channels.flatMap(({ group, policy }) =>
-        group.readOnly ? [] : policy.steps.flatMap(({ teams }) => teams),
-      ),
+      channels.flatMap(({ group, policy }) => (group.readOnly ? [] : teamNamesIn(policy.steps))),
     );
     const unused = (await readAllSchedules(store)).filter(({ name }) => !used.has(name));
     return (await readRotas(store, unused, now()))

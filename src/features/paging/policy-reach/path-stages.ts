@@ -3,13 +3,14 @@
 // compares the two on random policies.
 import type { GroupAccess } from '../../../chat/membership/access.js';
 import { memberPages } from '../../../chat/membership/member-pages.js';
-import { readTeams } from '../../../chat/people/team-lookup.js';
+import { hasNames } from '../../../chat/tables/policy-tables.js';
 import type { PolicyStep } from '../../../chat/tables/policy-tables.js';
 import { Addressees } from '../../../chat/urgent/addressees.js';
 import { membersNumbered, membersOfStep } from '../../../chat/urgent/recipients.js';
 import { findStandIns } from '../../../chat/urgent/stand-ins.js';
+import { readStepTeams } from '../../../chat/urgent/step-teams.js';
 import { maxListed } from '../../../model/content/escalation-paths.js';
-import type { PathPerson, PathStage } from '../../../model/content/escalation-paths.js';
+import type { PathPerson, PathStage, PathTeam } from '../../../model/content/escalation-paths.js';
 import type { DeliveryMethod } from '../../../model/content/urgent-timeline.js';
 import { emailsAtOnce } from '../escalation/open-escalation.js';
 import type { PathPeople, Person, PersonFacts } from './path-people.js';
@@ -67,7 +68,7 @@ export class PathStages {
     // No member has the number 0.
     const bot = { ...access, self: 0, member: { ...access.member, username: 'alert[bot]' } };
     const found = await new Addressees(context, bot).implied({ mentioned: [], mode: 'any' }, steps);
-    const pagesAll = steps.every(({ people, teams }) => people.length + teams.length === 0);
+    const pagesAll = !steps.some(hasNames);
     const { addressed, joining = [], later } = found;
     if (later) return { first: [], pagesAll };
     if (!pagesAll)
@@ -91,10 +92,9 @@ export class PathStages {
     const { id } = this.access;
     const hook = await new StepChecker(this.dependencies, id).hookOf(step);
     const common = { stage: 'step', email: step.email, hook } as const;
-    if (step.people.length + step.teams.length === 0)
-      return { ...unnamed, ...common, people: waiting, hasNoNames: true };
+    if (!hasNames(step)) return { ...unnamed, ...common, people: waiting, hasNoNames: true };
     const time = now();
-    const found = await readTeams(store, step.teams, time);
+    const found = await readStepTeams(store, [step], time);
     const standIns = await findStandIns(store, id, found, Infinity);
     // Somebody who has joined for the alert can read it, even if the channel hides its history.
     const hasJoined = ({ accountId }: Person) => waiting.some((one) => one.accountId === accountId);
@@ -104,10 +104,17 @@ export class PathStages {
       ...standIns.filter((one) => !outsiders.includes(one)),
     ];
     const ids = new Set([...people, ...outsiders].map(({ accountId }) => accountId));
-    const teams = step.teams.map((name) => {
-      const { members = [], isSchedule = false } = found.find((one) => one.name === name) ?? {};
-      return { name, schedule: isSchedule, empty: !members.some(([accountId]) => ids.has(accountId)) };
-    });
+    const teamOf = (name: string, next: boolean): PathTeam => {
+      const team = found.find(
+        (one) => one.name === name && one.kind !== 'named' && (one.kind === 'next') === next,
+      );
+      const empty = !team?.members.some(([accountId]) => ids.has(accountId));
+      return { name, schedule: team?.isSchedule === true, empty, ...(next && { next }) };
+    };
+    const teams = [
+      ...step.teams.map((name) => teamOf(name, false)),
+      ...(step.nextIn ?? []).map((name) => teamOf(name, true)),
+    ];
     return { ...common, teams, people, outsiders };
   }
 

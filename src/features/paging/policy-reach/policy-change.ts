@@ -7,11 +7,15 @@ import { pushTables } from '../../messaging/notifications/push/push-tables.js';
 
 /**
  * Something on which the reach of steps can depend. `topic`: the id of a channel or an account, `@` and the name of a
- * team, or `staffTopic`. `onlyAdds`: the change can make a step work, but cannot empty one.
+ * team, a `sharedTopic`, or `staffTopic`. `onlyAdds`: the change can make a step work, but cannot empty one.
  */
 export type PolicyChange = { readonly topic: string; readonly onlyAdds?: boolean; readonly isPolicy?: true };
 
 export const staffTopic = '@';
+
+export function sharedTopic(name: string): string {
+  return `policy ${name}`;
+}
 
 const ofChannelOrAccount = [tables.member, tables.group, tables.profile, contactTables.contacts];
 const devicesAndHooks = [pushTables.subscription, botTables.hook];
@@ -22,6 +26,7 @@ export function policyChangeOf(change: Change): PolicyChange | undefined {
   const isPut = change.type === 'put';
   if (tables.escalationPolicy.has(key))
     return { topic: tables.escalationPolicy.partsOf(key)[0], isPolicy: true };
+  if (tables.sharedPolicy.has(key)) return { topic: sharedTopic(tables.sharedPolicy.partsOf(key)[0]) };
   for (const table of ofChannelOrAccount) if (table.has(key)) return { topic: table.partsOf(key)[0] };
   // A device counts only as long as its session does.
   if (tables.session.has(key)) return isPut ? undefined : { topic: tables.session.partsOf(key)[0] };

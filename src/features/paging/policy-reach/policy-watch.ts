@@ -1,5 +1,6 @@
 import type { Core } from '../../../chat/chat-host.js';
 import { yieldToEventLoop } from '../../../chat/concurrency/yield-to-event-loop.js';
+import { resolvePolicy } from '../../../chat/membership/read-policy.js';
 import { conversationIds, groupRange } from '../../../chat/store-access/conversation-ids.js';
 import { importUnfinished } from '../../../chat/store-access/import-state.js';
 import { read, readRows } from '../../../chat/store-access/read-rows.js';
@@ -7,12 +8,13 @@ import { hasSchema } from '../../../chat/store-access/schema.js';
 import { deleteRows, transact } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { SingletonJob } from '../../../chat/tasks/singleton-job.js';
+import { teamNamesIn } from '../../../chat/urgent/step-teams.js';
 import type { JobResult } from '../../../platform/jobs/job.js';
 import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
 import type { ChangeBatch } from '../../../storage/kv/store.js';
 import type { Notices } from '../notices/notices.js';
 import { mailTables } from '../../messaging/notifications/email/mail-tables.js';
-import { policyChangeOf, staffTopic } from './policy-change.js';
+import { policyChangeOf, sharedTopic, staffTopic } from './policy-change.js';
 import { StepChecker } from './step-checker.js';
 import type { StepCheckerDependencies } from './step-checker.js';
 import { policyReachTables } from './tables.js';
@@ -166,7 +168,8 @@ export class PolicyWatch {
       policyReachTables.incompleteStep.range(id),
     ]);
     const takesUrgent = group && head && !head.record.closed && !group.record.readOnly;
-    const steps = policy && takesUrgent && policy.record.senders !== 'nobody' ? policy.record.steps : [];
+    const resolved = await resolvePolicy(context.store, policy?.record);
+    const steps = takesUrgent && resolved.senders !== 'nobody' ? resolved.steps : [];
     const checker = new StepChecker(this.dependencies, id, devices);
     const problems: StepProblem[] = [];
     for (const [i, step] of steps.entries()) {
@@ -189,11 +192,12 @@ export class PolicyWatch {
           await this.endWarning({ kind, conversationId: id, step }, row);
       for (const problem of found) await this.warn(problem, owners, warned.get(problem.step));
     }
-    const teams = steps.flatMap((step) => step.teams.map((name) => `@${name}`));
+    const teams = teamNamesIn(steps).map((name) => `@${name}`);
     const topics = new Set([
       id,
       ...checker.accountIds,
       ...teams,
+      ...(resolved.shared === undefined ? [] : [sharedTopic(resolved.shared)]),
       ...owners,
       ...(hasProblem ? [staffTopic] : []),
     ]);

@@ -28,7 +28,12 @@ export const policyReachRoutes: Routes<Services> = [
     if (!policy || !(policy.senders in UrgentSenders))
       throw new ChatError(escalationReasons.ESCALATION_POLICY_INVALID);
     call.limits.send(caller, 0);
-    const stored = await call.chat.escalationPolicies.set(caller, conversationId, decodePolicy(policy));
+    const stored = await call.chat.escalationPolicies.set(
+      caller,
+      conversationId,
+      decodePolicy(policy),
+      request.knowsNextIn,
+    );
     const reach = await afterCommit(async () => call.chat.policyPreviews.get(caller, conversationId));
     return { policy: encodePolicy(stored), reach: encodePolicyReach(reach) };
   }),
@@ -39,7 +44,11 @@ export const policyReachRoutes: Routes<Services> = [
     { ...session, breakGlass: true },
     async (call, { conversationId, policy }, caller) => {
       const reach = await call.limits.list(caller.accountId, async () =>
-        call.chat.policyPreviews.get(caller, conversationId, policy && decodePolicy(policy).steps),
+        call.chat.policyPreviews.get(
+          caller,
+          conversationId,
+          policy?.shared ? policy.shared : policy && decodePolicy(policy).steps,
+        ),
       );
       return { reach: encodePolicyReach(reach) };
     },

@@ -1,15 +1,16 @@
 import type { Core } from '../../../chat/chat-host.js';
 import { memberPages } from '../../../chat/membership/member-pages.js';
 import { findProfile } from '../../../chat/people/account-lookup.js';
-import { readWholeTeams, teamInGroup, toTeam } from '../../../chat/people/team-lookup.js';
-import type { FoundTeam } from '../../../chat/people/team-lookup.js';
+import { teamInGroup, toTeam } from '../../../chat/people/team-lookup.js';
 import { foldUsername } from '../../../chat/people/username.js';
 import { read, readRow } from '../../../chat/store-access/read-rows.js';
+import { hasNames } from '../../../chat/tables/policy-tables.js';
 import type { PolicyStep } from '../../../chat/tables/policy-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
-import type { TeamRecord } from '../../../chat/tables/team-tables.js';
 import { activePeople, membersNamed } from '../../../chat/urgent/recipients.js';
 import { findStandIns } from '../../../chat/urgent/stand-ins.js';
+import { readWholeStepTeams, teamNamesIn } from '../../../chat/urgent/step-teams.js';
+import type { StepNames, StepTeam } from '../../../chat/urgent/step-teams.js';
 import type { EscalationStep } from '../../../model/content/urgent.js';
 import { maxPreviewed } from '../../../model/policy-reach.js';
 import type { HookState, StepReach } from '../../../model/policy-reach.js';
@@ -29,9 +30,10 @@ export type StepCheckerDependencies = Pick<Core, 'context'> & {
 };
 
 /** `hasNames`: it names a person or a team, if only a deleted one. A step without names emails the earlier recipients. */
-export type NamedStep = Pick<EscalationStep, 'people' | 'teams' | 'email' | 'hookId'> & {
-  readonly hasNames: boolean;
-};
+export type NamedStep = Pick<EscalationStep, 'people' | 'email' | 'hookId'> &
+  StepNames & {
+    readonly hasNames: boolean;
+  };
 
 type Person = { readonly accountId: string; readonly username: string };
 
@@ -47,26 +49,27 @@ export class StepChecker {
     private readonly devices = new Map<string, Promise<boolean>>(),
   ) {}
 
-  async named({ people, ...step }: PolicyStep): Promise<NamedStep> {
+  async named(step: PolicyStep): Promise<NamedStep> {
     const rows = await read(
       this.dependencies.context.store,
-      people.map((number) => tables.person.at(this.groupId, number)),
+      step.people.map((number) => tables.person.at(this.groupId, number)),
     );
     const named = rows.flatMap((row) => row?.record ?? []);
     for (const { accountId } of named) this.accountIds.add(accountId);
+    for (const accountId of step.shared?.accountIds ?? []) this.accountIds.add(accountId);
     const usernames = named.flatMap(({ username }) => username || []);
-    return { ...step, people: usernames, hasNames: people.length + step.teams.length > 0 };
+    return { ...step, people: usernames, hasNames: hasNames(step) };
   }
 
   /**
    * Stops at the first way to reach somebody. The hook of a step with names counts only if one of them is a member.
    * `known`: the step's teams, if they have been read.
    */
-  async reachesNobody(step: NamedStep, known?: readonly FoundTeam[]): Promise<boolean> {
+  async reachesNobody(step: NamedStep, known?: readonly StepTeam[]): Promise<boolean> {
     const { store } = this.dependencies.context;
     const hasHook = ((await this.hookOf(step)) ?? 'gone') !== 'gone';
     if (!step.hasNames) return !(hasHook || (step.email && (await this.hasAnyAddress())));
-    const teams = known ?? (await readWholeTeams(store, step.teams, this.dependencies.context.now()));
+    const teams = known ?? (await readWholeStepTeams(store, [step], this.dependencies.context.now()));
     for (const { members } of teams) for (const [accountId] of members) this.accountIds.add(accountId);
     for (const name of teams.flatMap((one) => one.teams ?? [])) this.accountIds.add(`@${name}`);
     for (const { accountId } of await this.readers(step.people, teams))
@@ -75,13 +78,17 @@ export class StepChecker {
   }
 
   /**
-   * Whether the step would reach nobody during somebody's shifts, or names a deleted team or schedule. It looks at whole
-   * rotations, so a handoff doesn't change the result.
+   * Whether the step would reach nobody during somebody's shifts, names a deleted team or schedule, or is shared and names
+   * somebody who can't read the channel. It looks at whole rotations, so a handoff doesn't change the result.
    */
   async missesSomebody(step: NamedStep): Promise<boolean> {
     const { store, now } = this.dependencies.context;
-    const teams = await readWholeTeams(store, step.teams, now());
-    if (teams.length < step.teams.length) return true;
+    const teams = await readWholeStepTeams(store, [step], now());
+    if (teams.filter(({ kind }) => kind !== 'named').length < step.teams.length + (step.nextIn?.length ?? 0))
+      return true;
+    const shared = teams.filter(({ kind }) => kind === 'named' || kind === 'shared');
+    if ((await findStandIns(store, this.groupId, shared, Infinity)).some(({ mayJoin }) => !mayJoin))
+      return true;
     const schedules = teams.filter(({ isSchedule }) => isSchedule);
     if (schedules.length === 0) return false;
     const hasHook = ((await this.hookOf(step)) ?? 'gone') !== 'gone';
@@ -96,13 +103,13 @@ export class StepChecker {
   /** `withTeams`: false leaves the teams and their members out of the lists. */
   async describe(whole: NamedStep, withTeams: boolean): Promise<StepReach> {
     const { context, mailer } = this.dependencies;
-    const step = withTeams ? whole : { ...whole, teams: [] };
-    const allTeams = await readWholeTeams(context.store, whole.teams, context.now());
+    const step = withTeams ? whole : { ...whole, teams: [], nextIn: [] };
+    const allTeams = await readWholeStepTeams(context.store, [whole], context.now());
     const teams = withTeams ? allTeams : [];
     const members = await this.readers(step.people, teams);
     // A schedule pages its people only while they are on call, and then quiet hours don't apply.
     const inSchedules = new Set(
-      teams.flatMap((one) => (one.isSchedule ? one.members.map(([id]) => id) : [])),
+      teams.flatMap((one) => (one.isSchedule && one.kind !== 'next' ? one.members.map(([id]) => id) : [])),
     );
     const sendsEmail = step.email && mailer.isAvailable;
     const people = await Promise.all(
@@ -136,7 +143,7 @@ export class StepChecker {
   }
 
   /** The members among these people, and the people in the schedules who would join for any message. */
-  private async readers(people: readonly string[], teams: readonly FoundTeam[]): Promise<readonly Person[]> {
+  private async readers(people: readonly string[], teams: readonly StepTeam[]): Promise<readonly Person[]> {
     const { store } = this.dependencies.context;
     const members = await membersNamed(store, this.groupId, people, teams);
     const standIns = await findStandIns(store, this.groupId, teams, Infinity);
@@ -144,7 +151,7 @@ export class StepChecker {
   }
 
   /** A name without an account counts as absent, so that a preview does not tell who has one. */
-  private async missingIn(step: NamedStep, teams: readonly TeamRecord[], members: readonly Person[]) {
+  private async missingIn(step: NamedStep, teams: readonly StepTeam[], members: readonly Person[]) {
     const { store } = this.dependencies.context;
     const [absent, inactive] = [new Map<string, string>(), [] as string[]];
     const active = new Set(members.map(({ username }) => foldUsername(username)));
@@ -159,12 +166,12 @@ export class StepChecker {
       const outside = [...team.absent, ...team.banned];
       for (const { username } of outside)
         if (!active.has(foldUsername(username))) absent.set(foldUsername(username), username);
-      if (team.present.length + outside.length > 0) staffed.add(record.name);
+      if (record.kind !== 'named' && team.present.length + outside.length > 0) staffed.add(record.name);
     }
     return {
       absent: [...absent.values()],
       inactive,
-      emptyTeams: step.teams.filter((name) => !staffed.has(name)),
+      emptyTeams: teamNamesIn([step]).filter((name) => !staffed.has(name)),
     };
   }
 

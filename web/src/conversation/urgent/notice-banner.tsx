@@ -4,6 +4,7 @@ import type { Notice } from '../../../../src/client/rpc/notice-client.js';
 import { rightsIn } from '../../../../src/client/rules/group-rights.js';
 import { t } from '../../i18n/translate.js';
 import { previewOf } from '../../model/messages/preview.js';
+import { useTeams } from '../../people/use-teams.js';
 import { go } from '../../navigation/route.js';
 import { noticeList, noticeRequests } from '../../notifications/notice-list.js';
 import { useChat, usePeople, useSession } from '../../session/session-context.js';
@@ -99,6 +100,8 @@ function NoticeRow({ notice, onEdit, onDismiss }: NoticeRowProps) {
   const { nameOf } = usePeople();
   const today = useToday();
   const textId = useId();
+  // A page can also name a team or a shared policy.
+  const isSchedule = useTeams().some((team) => team.isSchedule && team.name === onCall?.schedule);
   const facts = onCall
     ? [
         isolated(`@${onCall.schedule}`),
@@ -122,7 +125,7 @@ function NoticeRow({ notice, onEdit, onDismiss }: NoticeRowProps) {
         )}
         {!isMember && id !== '' && <p className={styles.detail}>{t('notices.notMember')}</p>}
       </div>
-      {onCall && !isAboutUser && (
+      {onCall && !isAboutUser && (kind !== 'page-unreadable' || isSchedule) && (
         <Button
           className={styles.action}
           aria-describedby={textId}

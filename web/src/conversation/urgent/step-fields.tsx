@@ -2,8 +2,11 @@ import type { Bot } from '../../../../src/client/rpc/bot-client.js';
 import { urgentLimits } from '../../../../src/client/rpc/urgent-client.js';
 import { t } from '../../i18n/translate.js';
 import { PeopleField } from '../../people/people-field.js';
+import { useTeams } from '../../people/use-teams.js';
+import { SelectField } from '../../ui/controls/select-field.js';
 import { TextField } from '../../ui/controls/text-field.js';
 import check from '../../ui/styles/check.module.css';
+import { isolated } from '../../ui/text/bidi-isolate.js';
 import styles from './escalation-dialog.module.css';
 import type { StepDraft } from './step-draft.js';
 
@@ -11,10 +14,11 @@ type StepFieldsProps = {
   readonly step: StepDraft;
   readonly bots: readonly Bot[];
   readonly lacksMailServer: boolean;
+  readonly mayEdit: boolean;
   readonly onChange: (change: Partial<StepDraft>) => void;
 };
 
-export function StepFields({ step, bots, lacksMailServer, onChange }: StepFieldsProps) {
+export function StepFields({ step, bots, lacksMailServer, mayEdit, onChange }: StepFieldsProps) {
   const hooks = new Map(
     bots.flatMap((bot) =>
       bot.hooks
@@ -39,6 +43,7 @@ export function StepFields({ step, bots, lacksMailServer, onChange }: StepFields
         defaultValue={step.names}
         onValue={(names) => onChange({ names })}
       />
+      <NextInFields names={step.nextIn} mayAdd={mayEdit} onNames={(nextIn) => onChange({ nextIn })} />
       <label className={check.check}>
         <input
           type="checkbox"
@@ -65,6 +70,33 @@ export function StepFields({ step, bots, lacksMailServer, onChange }: StepFields
       )}
     </>
   );
+}
+
+type NextInFieldsProps = {
+  readonly names: readonly string[];
+  readonly mayAdd: boolean;
+  readonly onNames: (names: readonly string[]) => void;
+};
+
+/** A list for each chosen schedule, and an empty one while others are left. */
+function NextInFields({ names, mayAdd, onNames }: NextInFieldsProps) {
+  const others = useTeams().flatMap(({ name, isSchedule }) =>
+    isSchedule && !names.includes(name) ? name : [],
+  );
+  const shown = mayAdd && others.length > 0 ? [...names, ''] : names;
+  return shown.map((value, i) => (
+    <SelectField
+      key={i}
+      label={t('policies.nextIn')}
+      isBare={i > 0}
+      value={value}
+      options={[
+        ['', '–'],
+        ...[value, ...others].filter(Boolean).map((name) => [name, isolated(`@${name}`)] as const),
+      ]}
+      onValue={(name) => onNames(shown.with(i, name).filter(Boolean))}
+    />
+  ));
 }
 
 type MinutesFieldProps = {

@@ -14,7 +14,7 @@ type Line = { readonly label: string; readonly text: string; readonly works: boo
 /** Whom a step would notify now, and whom it would miss. */
 export function StepReach({ draft, reach, lacksMailServer }: StepReachProps) {
   const { people, teams, email, hookId } = stepOf(draft);
-  const hasNames = people.length + teams.length > 0 || draft.teamsWithheld === true;
+  const hasNames = people.length + teams.length + draft.nextIn.length > 0 || draft.teamsWithheld === true;
   if (!hasNames && !email && hookId === undefined) return <p className={styles.hint}>{t('reach.blank')}</p>;
   const { reachesNobody, hook, omittedCount } = reach;
   // Somebody with a contact method isn't missed for lack of a device.

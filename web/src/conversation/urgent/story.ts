@@ -42,11 +42,11 @@ export type Chapter = { readonly key: string; readonly time: Time } & (
   | { readonly type: 'notice'; readonly notice: Notice }
   /** `attempt`: the notifications that the action has caused. */
   | { readonly type: 'action'; readonly action: AlertEvent; readonly attempt: Attempt | undefined }
-  | { readonly type: 'end' | 'nextStep' | 'reopening' }
+  | { readonly type: 'end' | 'nextStep' | 'nextRound' | 'reopening' }
 );
 
 const endings = new Set<AlertEvent['event']>(['acknowledged', 'snoozed', 'resolved']);
-const openings = new Set<AlertEvent['event']>(['pagedAgain', 'handedOver', 'shiftBegun']);
+const openings = new Set<AlertEvent['event']>(['pagedAgain', 'handedOver', 'shiftBegun', 'roundBegun']);
 
 /** The recipients who have yet to answer. After a reopening, earlier answers don't count. */
 export function awaitedIn({ urgent, recipients, waitingFor }: UrgentDetails): readonly UrgentRecipient[] {
@@ -59,10 +59,10 @@ export function awaitedIn({ urgent, recipients, waitingFor }: UrgentDetails): re
 /** What has happened to an urgent message, oldest first. Its length depends on the attempts, not on the recipients. */
 export function storyOf(
   sendTime: Time,
-  details: Pick<UrgentDetails, 'urgent' | 'recipients' | 'nextStepTime'>,
+  details: Pick<UrgentDetails, 'urgent' | 'recipients' | 'nextStepTime' | 'nextRoundTime'>,
   entries: readonly TimelineEntry[],
 ): readonly Chapter[] {
-  const { urgent, recipients, nextStepTime } = details;
+  const { urgent, recipients, nextStepTime, nextRoundTime } = details;
   const { mode, state, endTime, endedBy, reopenTime } = urgent;
   const actions = entries.filter((entry) => entry.type === 'action');
   const ends = actions.filter(({ event }) => endings.has(event));
@@ -106,6 +106,8 @@ export function storyOf(
   }
   if (state === 'open' && nextStepTime !== undefined)
     story.push({ type: 'nextStep', key: 'next', time: nextStepTime });
+  if (state === 'open' && nextRoundTime !== undefined)
+    story.push({ type: 'nextRound', key: 'next', time: nextRoundTime });
   if (reopenTime !== undefined) story.push({ type: 'reopening', key: 'next', time: reopenTime });
   return story;
 }

@@ -149,6 +149,8 @@ function ChapterItem({ chapter, message, urgent }: ChapterItemProps) {
         </>,
       );
     }
+    case 'nextRound':
+      return item('coming', t('urgent.story.nextRound'));
     case 'reopening':
       return item('coming', t('urgent.story.reopening'));
     case 'end':
@@ -171,6 +173,7 @@ function actionTitle({ event, by = '' }: AlertEvent, nameOf: (username: string) 
     case 'pagedAgain':
       return t('urgent.story.again');
     case 'shiftBegun':
+    case 'roundBegun':
     case 'unresolvedTold':
       return t(`urgent.story.${event}`);
   }

@@ -1,16 +1,39 @@
 import { useCallback } from 'react';
+import type { ChatClient } from '../../../../src/client/chat-client.js';
+import { ClientError } from '../../../../src/client/client-error.js';
+import { isUnknownMethod } from '../../../../src/client/rpc/older-servers.js';
 import { UrgentClient } from '../../../../src/client/rpc/urgent-client.js';
-import type { EscalationPolicy } from '../../../../src/client/rpc/urgent-client.js';
+import type { EscalationPolicy, SharedPolicy } from '../../../../src/client/rpc/urgent-client.js';
 import { useSession } from '../../session/session-context.js';
 import { useLoaded } from '../../ui/feedback/use-loaded.js';
 import type { Loaded } from '../../ui/feedback/use-loaded.js';
 
-export function usePolicy(groupId: string): Loaded<EscalationPolicy> {
+type Policies = { readonly policy: EscalationPolicy; readonly choices: readonly SharedPolicy[] };
+
+/** A channel's policy. `withChoices`: also loads the shared policies. */
+export function usePolicy(groupId: string, withChoices: boolean): Loaded<Policies> {
   const { client } = useSession().session;
   return useLoaded(
     useCallback(
-      async (signal: AbortSignal) => UrgentClient.of(client).getPolicy(groupId, { signal }),
-      [client, groupId],
+      async (signal: AbortSignal) => {
+        const [policy, choices] = await Promise.all([
+          UrgentClient.of(client).getPolicy(groupId, { signal }),
+          withChoices ? readChoices(client, signal) : [],
+        ]);
+        return { policy, choices };
+      },
+      [client, groupId, withChoices],
     ),
   );
+}
+
+/** Guests and older servers have none. */
+async function readChoices(client: ChatClient, signal: AbortSignal): Promise<readonly SharedPolicy[]> {
+  try {
+    return await UrgentClient.of(client).listSharedPolicies({ signal });
+  } catch (error) {
+    if (isUnknownMethod(error) || (error instanceof ClientError && error.reason === 'MEMBERS_ONLY'))
+      return [];
+    throw error;
+  }
 }

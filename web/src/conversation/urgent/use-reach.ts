@@ -11,7 +11,7 @@ import type { StepDraft } from './step-draft.js';
 /** Milliseconds without typing before the preview is updated. */
 const pause = 300;
 
-type Reach = {
+export type Reach = {
   /** By the key of a step's draft. */
   readonly steps: ReadonlyMap<number, StepReach>;
   readonly lacksMailServer: boolean;
@@ -20,8 +20,16 @@ type Reach = {
 
 const unknown: Reach = { steps: new Map(), lacksMailServer: false, problem: '' };
 
-/** Whom the steps reach, as they are typed. Only owners may ask. The last result stays until the next one arrives. */
-export function useReach(groupId: string, drafts: readonly StepDraft[], isOwner: boolean): Reach {
+/**
+ * Whom the steps reach, as they are typed. Only owners may ask. The last result stays until the next one arrives. `shared`:
+ * the policy that the steps come from, or ''.
+ */
+export function useReach(
+  groupId: string,
+  drafts: readonly StepDraft[],
+  isOwner: boolean,
+  shared: string,
+): Reach {
   const { client } = useSession().session;
   const [reach, setReach] = useState(unknown);
   useEffect(() => {
@@ -32,7 +40,7 @@ export function useReach(groupId: string, drafts: readonly StepDraft[], isOwner:
       const steps = drafts.map((draft) => ({ ...stepOf(draft), afterSeconds: 0 }));
       const policy = drafts.some(({ teamsWithheld }) => teamsWithheld)
         ? undefined
-        : { ...defaultPolicy, steps };
+        : { ...defaultPolicy, steps, shared };
       try {
         const found = await UrgentClient.of(client).previewPolicy(groupId, policy, { signal: stop.signal });
         const byKey = new Map(found.steps.map((step, i) => [drafts[i]?.key ?? -1, step]));
@@ -49,6 +57,6 @@ export function useReach(groupId: string, drafts: readonly StepDraft[], isOwner:
       clearTimeout(timer);
       stop.abort();
     };
-  }, [client, groupId, drafts, isOwner]);
+  }, [client, groupId, drafts, isOwner, shared]);
   return reach;
 }

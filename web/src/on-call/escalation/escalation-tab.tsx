@@ -22,6 +22,7 @@ import { ProblemList } from './problem-list.js';
 import type { Problem } from './problem-list.js';
 import { fixAt } from './problems.js';
 import { SetupOffer } from './setup-offer.js';
+import { SharedPolicies } from './shared-policies.js';
 import { lacksPaging, worstFirst } from './verdict.js';
 
 /** Without `groupId`, the channel has yet to be chosen. `schedule`: gets a new step. */
@@ -75,6 +76,7 @@ export function EscalationTab() {
           })}
         </Section>
       )}
+      <SharedPolicies onChange={() => void data.reload()} />
       {editing &&
         (editing.groupId === undefined ? (
           <ChannelDialog

@@ -4,9 +4,10 @@ import { t } from '../../i18n/translate.js';
 import { ChannelLink } from '../../maintenance/channel-link.js';
 import { Button } from '../../ui/controls/button.js';
 import { StatusLabel } from '../../ui/layout/status-row.js';
+import { isolated } from '../../ui/text/bidi-isolate.js';
 import styles from './escalation.module.css';
 import { PathChain } from './path-chain.js';
-import { verdictText } from './path-text.js';
+import { repeatsText, verdictText } from './path-text.js';
 import { ProblemList } from './problem-list.js';
 import { problemsOf } from './problems.js';
 import type { Reader } from './problems.js';
@@ -36,6 +37,10 @@ export function PathCard({ path, reader, isStale }: PathCardProps) {
   // A phone that rings only as a fallback is no reason for a green label.
   const state = (verdict === 'phone' || verdict === 'withheld') && hasBrokenLink(path) ? 'broken' : verdict;
   const problems = problemsOf(path, reader);
+  const notes = [
+    ...(path.shared === undefined ? [] : [t('policies.uses', { name: isolated(path.shared) })]),
+    ...(path.repeats === undefined ? [] : [repeatsText(path)]),
+  ];
   return (
     <section className={styles.card} aria-labelledby={id}>
       <div className={styles.head}>
@@ -55,6 +60,7 @@ export function PathCard({ path, reader, isStale }: PathCardProps) {
         <p className={styles.verdict}>{verdictText(path, reader.nameOf)}</p>
       </div>
       <PathChain path={path} />
+      {notes.length > 0 && path.stages.length > 0 && <p className={styles.note}>{notes.join(' ')}</p>}
       <ProblemList problems={problems} />
       {!path.archived && problems.some(({ fix }) => !fix) && (
         <p className={styles.note}>{t('paths.askChannelOwner')}</p>

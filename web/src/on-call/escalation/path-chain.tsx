@@ -18,6 +18,7 @@ import {
   PhoneIcon,
   WarningIcon,
 } from '../../ui/icons/icons.js';
+import { isolated } from '../../ui/text/bidi-isolate.js';
 import { ScheduleLink } from '../schedules/schedule-rows.js';
 import styles from './escalation.module.css';
 import { methodsText, sourceName, startText } from './path-text.js';
@@ -96,8 +97,10 @@ function Stage({ stage }: { readonly stage: PathStage }) {
           <strong>{startText(stage)}</strong>
           <span className={styles.note}>
             {title}
-            {teams.map(({ name, schedule }) =>
-              schedule ? (
+            {teams.map(({ name, schedule, next }) =>
+              next ? (
+                <span key={`next ${name}`}>{t('policies.nextPerson', { name: isolated(`@${name}`) })}</span>
+              ) : schedule ? (
                 <ScheduleLink key={name} name={name} />
               ) : (
                 <bdi key={name} dir="ltr">

@@ -17,7 +17,17 @@ export function sourceName({ kind, name }: PathSource): string {
 }
 
 export function startText({ afterSeconds, reach }: PathStage): string {
-  if (reach === 'nobody') return t('paths.unreached');
+  return reach === 'nobody' ? t('paths.unreached') : delayText(afterSeconds);
+}
+
+export function repeatsText({
+  repeats = 0,
+  repeatAfterSeconds = 0,
+}: Pick<EscalationPath, 'repeats' | 'repeatAfterSeconds'>): string {
+  return t('policies.repeats', { count: repeats, span: spanText(repeatAfterSeconds) });
+}
+
+export function delayText(afterSeconds: number): string {
   return afterSeconds === 0
     ? t('contact.atOnce')
     : t('paths.after', { span: spanText(afterSeconds, 'short') });

@@ -98,9 +98,11 @@ function stageProblems(
   const { teams, people, hook, reach, step: count } = stage;
   const isSerious = reach === 'nobody';
   const problems: Problem[] = [
-    ...teams.flatMap(({ name, schedule, empty }) => {
+    ...teams.flatMap(({ name, schedule, empty, next }) => {
       if (!empty) return [];
-      const text = t(`paths.problems.${schedule ? 'gap' : 'emptyTeam'}`, { name: isolated(`@${name}`) });
+      const text = t(`paths.problems.${schedule ? (next ? 'noNext' : 'gap') : 'emptyTeam'}`, {
+        name: isolated(`@${name}`),
+      });
       const open = fixAt(t('paths.openSchedule'), { page: 'on-call', part: 'schedules', name });
       return { text, isSerious, fix: schedule ? open : edit };
     }),

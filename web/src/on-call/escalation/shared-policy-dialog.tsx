@@ -1,0 +1,84 @@
+import { useState } from 'react';
+import { UrgentClient, defaultPolicy } from '../../../../src/client/rpc/urgent-client.js';
+import type { SharedPolicy } from '../../../../src/client/rpc/urgent-client.js';
+import styles from '../../conversation/urgent/escalation-dialog.module.css';
+import { RulesFields } from '../../conversation/urgent/rules-fields.js';
+import { nextDraft, rulesDraftOf, rulesOf } from '../../conversation/urgent/step-draft.js';
+import type { RulesDraft } from '../../conversation/urgent/step-draft.js';
+import { t } from '../../i18n/translate.js';
+import { PeopleField } from '../../people/people-field.js';
+import { useSession } from '../../session/session-context.js';
+import { Button } from '../../ui/controls/button.js';
+import { TextField } from '../../ui/controls/text-field.js';
+import { Notice } from '../../ui/feedback/notice.js';
+import { useAction } from '../../ui/feedback/use-action.js';
+import { forNames } from '../../ui/input/typing.js';
+import { Dialog } from '../../ui/layout/dialog.js';
+import form from '../../ui/styles/form.module.css';
+
+type SharedPolicyDialogProps = {
+  /** Undefined creates one. */
+  readonly policy: SharedPolicy | undefined;
+  readonly onClose: () => void;
+};
+
+/** Creates, edits or shows a shared policy. */
+export function SharedPolicyDialog({ policy, onClose }: SharedPolicyDialogProps) {
+  const { session, saved } = useSession();
+  const [name, setName] = useState(policy?.name ?? '');
+  const [owners, setOwners] = useState(policy?.owners ?? [saved.username]);
+  const [draft, setDraft] = useState<RulesDraft>(() =>
+    policy ? rulesDraftOf(policy) : { ...rulesDraftOf(defaultPolicy), steps: [nextDraft(undefined)] },
+  );
+  const { busy, problem, run } = useAction();
+  const mayEdit = policy?.mayEdit ?? true;
+  const save = async () => {
+    const settings = { name: name.trim(), owners, ...rulesOf(draft) };
+    await UrgentClient.of(session.client).setSharedPolicy(settings, policy?.version ?? 0);
+    onClose();
+  };
+  return (
+    <Dialog
+      title={policy?.name ?? t('policies.new')}
+      description={t('policies.explanation')}
+      onClose={onClose}
+    >
+      <form
+        className={form.form}
+        onSubmit={(event) => {
+          event.preventDefault();
+          void run(save);
+        }}
+      >
+        <fieldset className={styles.fields} disabled={!mayEdit}>
+          {!policy && (
+            <TextField
+              {...forNames}
+              label={t('common.name')}
+              hint={t('policies.nameHint')}
+              required
+              value={name}
+              onValue={setName}
+            />
+          )}
+          <PeopleField
+            label={t('policies.owners')}
+            hint={t('policies.ownersHint')}
+            defaultValue={owners}
+            onValue={setOwners}
+          />
+        </fieldset>
+        <RulesFields draft={draft} mayEdit={mayEdit} onDraft={setDraft} />
+        {problem !== '' && <Notice look="bad">{problem}</Notice>}
+        {mayEdit && (
+          <div className={form.actions}>
+            <Button onClick={onClose}>{t('common.cancel')}</Button>
+            <Button type="submit" look="main" busy={busy}>
+              {t(policy ? 'common.save' : 'common.create')}
+            </Button>
+          </div>
+        )}
+      </form>
+    </Dialog>
+  );
+}

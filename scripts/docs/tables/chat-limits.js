@@ -70,6 +70,8 @@ const limits = {
     ['Recipients of an urgent message, or of one escalation step', 'urgentLimits.maxRecipients'],
     ['Recipients of an urgent message across all escalation steps', 'urgentLimits.maxTotalRecipients'],
     ['Steps in an escalation policy', 'urgentLimits.maxSteps'],
+    ['Times that an escalation policy repeats its steps', 'urgentLimits.maxPolicyRepeats'],
+    ['Shared escalation policies', 'urgentLimits.maxSharedPolicies'],
     ['Times that an urgent message repeats', 'urgentLimits.maxRepeats'],
     ['Times that an acknowledged alert pages again', 'urgentLimits.maxPagesAgain'],
     ['Snoozes, escalations and hand-overs of one alert', 'urgentLimits.maxActions'],

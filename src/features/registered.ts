@@ -40,5 +40,5 @@ export { singleSignOnFeature } from './identity/single-sign-on/feature.js';
 export { stickersFeature } from './messaging/stickers/feature.js';
 export { systemAlertsFeature } from './paging/system-alerts/feature.js';
 export { teamsFeature } from './workspace/teams/feature.js';
-export { timeZonesFeature } from './paging/time-zones/feature.js';
 export { webhooksFeature } from './integrations/webhooks/feature.js';
+export { zoneCheckFeature } from './paging/zone-check/feature.js';

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { transact } from '../../src/chat/store-access/transaction.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import type { Chat } from '../../src/features/create-chat.js';
-import { ZoneCheck } from '../../src/features/paging/time-zones/zone-check.js';
+import { ZoneCheck } from '../../src/features/paging/zone-check/zone-check.js';
 import { restrictionPresets } from '../../src/model/content/on-call.js';
 import { kindOf } from '../../src/node/conditions/condition-kinds.js';
 import { zoneConditions } from '../../src/node/conditions/zone-conditions.js';

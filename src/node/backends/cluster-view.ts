@@ -145,7 +145,7 @@ export class ClusterView implements Cluster {
   }
 
   get timeZoneData(): ReadonlyMap<string, string> {
-    return new Map([...this.parts.peers.statuses].map(([id, status]) => [id, status?.timeZoneData ?? '']));
+    return new Map([...this.parts.peers.statuses].map(([id, status]) => [id, status.timeZoneData]));
   }
 
   get settingDigests(): Cluster['settingDigests'] {

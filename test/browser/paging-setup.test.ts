@@ -4,6 +4,7 @@ import type { Locator } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
+import { createLogin } from '../testkit/browser/stored-login.js';
 import { named, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
@@ -156,4 +157,19 @@ it('repeating the path after a reload creates nothing twice, and keeps an existi
     [{ name: 'alertmanager' }],
     [{ name: 'primary' }],
   ]);
+});
+
+it('routes alerts to a schedule in which a whole team takes a turn, with its members as the backup', async () => {
+  const { page, shell, webAddress, press, reach } = await start();
+  await createLogin(webAddress, 'ben');
+  await shell.run(['login', 'ann'], password);
+  await shell.run(['team', 'create', 'leads', 'ann', 'ben']);
+  await shell.run(['oncall', 'create', 'primary', '@leads']);
+  await page.goto(`${webAddress}/#/setup/paging/on-call`);
+  await page.getByText(t('pagingSetup.onCall.withBackup', { count: 10 })).waitFor();
+  await press('setup.continue');
+  await reach('pagingSetup.tool.title');
+  expect(JSON.parse((await shell.run(['--json', 'escalation', '#alerts'])).out)).toMatchObject({
+    steps: [{ teams: ['primary'] }, { people: ['ann', 'ben'] }],
+  });
 });

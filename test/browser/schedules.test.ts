@@ -173,7 +173,6 @@ it('a team is on call alongside the rotation until a date, and an override repla
   await button(t('schedules.addOverride'));
   await page.getByText(t('schedules.insteadOf', { name: 'ben' })).waitFor();
   expect(await onCallIn(0)).toBe('ann,cleo,dan');
-  // axe also finds bars that cover each other.
   expect(await violations(ann)).toEqual([]);
 
   await page.getByRole('link', named('onCall.parts.overview')).click();

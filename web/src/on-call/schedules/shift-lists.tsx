@@ -8,7 +8,7 @@ import { Section } from '../../ui/layout/section.js';
 import { isolated } from '../../ui/text/bidi-isolate.js';
 import parts from './shifts/parts.module.css';
 import { ShiftMenu } from './shifts/shift-menu.js';
-import { periodText } from './shifts/shift-text.js';
+import { holderName, periodText } from './shifts/shift-text.js';
 import { SpanPerson } from './shifts/span-person.js';
 import { keyOf, spansOf } from './shifts/spans.js';
 import { useMinute } from './shifts/use-on-call.js';
@@ -37,7 +37,7 @@ export function ShiftList({
       <ul className={parts.rows}>
         {spans.slice(0, count).map((span) => {
           const { username, start, end, overrideId } = span;
-          const name = username === undefined ? t('schedules.nobody') : nameOf(username);
+          const name = holderName(username, nameOf);
           return (
             <li key={keyOf(span)} className={parts.row}>
               <SpanPerson
@@ -82,12 +82,16 @@ export function OverrideList({ calendar: { schedule, overrides }, changes }: Lis
         {open.map((one) => (
           <li key={one.id} className={parts.row}>
             <SpanPerson username={one.username}>
-              {one.replaces !== undefined && `${t('schedules.insteadOf', { name: nameOf(one.replaces) })} · `}
+              {one.replaces !== undefined &&
+                `${t('schedules.insteadOf', { name: holderName(one.replaces, nameOf) })} · `}
               {periodText(one)}
             </SpanPerson>
             {schedule.mayOverride && (
               <Button
-                aria-label={t('schedules.removeOf', { name: nameOf(one.username), period: periodText(one) })}
+                aria-label={t('schedules.removeOf', {
+                  name: holderName(one.username, nameOf),
+                  period: periodText(one),
+                })}
                 onClick={() => changes.remove(schedule.name, one.id, overrides)}
               >
                 {t('schedules.remove')}

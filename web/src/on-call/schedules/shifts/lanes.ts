@@ -7,7 +7,7 @@ export type PlacedSpan = { readonly span: Span; readonly lane: number; readonly 
 /** A larger team would make the calendar too tall to read. */
 const mostBars = 3;
 
-/** Gives overlapping spans different lanes, and returns them in order. Lower layers come first, and overrides fill the holes. */
+/** Gives overlapping spans different lanes, and returns them in order. Lower layers come first. */
 export function inLanes(spans: readonly Span[]): readonly PlacedSpan[] {
   const turns = new Map<unknown, Shift[]>();
   const bars: Omit<PlacedSpan, 'lane'>[] = [];
@@ -22,7 +22,8 @@ export function inLanes(spans: readonly Span[]): readonly PlacedSpan[] {
     for (const [at, span] of members.entries())
       if (members.length <= mostBars) bars.push({ span });
       else if (at === 0) bars.push({ span, members });
-  const rank = ({ layer }: Span) => layer ?? Number.MAX_SAFE_INTEGER;
+  // An override gets the hole that it leaves in the first layer, before a higher layer can take it.
+  const rank = ({ layer }: Span) => layer ?? 1.5;
   const lanes: Span[][] = [];
   return bars
     .sort((a, b) => rank(a.span) - rank(b.span) || a.span.start - b.span.start)

@@ -1,5 +1,6 @@
 import type { Layer, ScheduleSettings } from '../../../../../src/client/rpc/on-call-client.js';
 import type { Time } from '../../../../../src/client/types.js';
+import { deletedName } from '../../../../../src/model/content/on-call.js';
 import { locale } from '../../../i18n/language.js';
 import { t } from '../../../i18n/translate.js';
 import { ownZone, placeOf } from '../../../notifications/quiet-hours/use-quiet.js';
@@ -32,6 +33,12 @@ export function periodText({ start, end }: { readonly start: Time; readonly end:
   const times = [fullTime(start), isSameDay(start, end) ? clockTime(end) : fullTime(end)];
   // A line breaks between the times, not within one.
   return times.map((time) => time.replaceAll(' ', '\u00a0')).join(' – ');
+}
+
+/** The name of the person who has a shift, or of a gap. Past shifts can belong to deleted accounts. */
+export function holderName(username: string | undefined, nameOf: (username: string) => string): string {
+  if (username === undefined) return t('schedules.nobody');
+  return username === deletedName ? t('common.deletedAccount') : nameOf(username);
 }
 
 const mostNames = 8;

@@ -1,11 +1,12 @@
 import type { ReactNode } from 'react';
-import { t } from '../../../i18n/translate.js';
+import { deletedName } from '../../../../../src/model/content/on-call.js';
 import { Avatar } from '../../../people/avatar.js';
 import { PersonLink } from '../../../people/person-link.js';
 import { usePeople } from '../../../session/session-context.js';
 import { MoonIcon, WarningIcon } from '../../../ui/icons/icons.js';
 import { classes } from '../../../ui/styles/classes.js';
 import styles from './parts.module.css';
+import { holderName } from './shift-text.js';
 
 type SpanPersonProps = {
   /** Undefined for a gap. */
@@ -19,7 +20,8 @@ type SpanPersonProps = {
 
 /** Who has a shift, at the start of a row. */
 export function SpanPerson({ username, isIntended = false, tags = [], children }: SpanPersonProps) {
-  const { nameOf } = usePeople();
+  const name = holderName(username, usePeople().nameOf);
+  const isDeleted = username === deletedName;
   return (
     <div className={styles.person}>
       {username === undefined ? (
@@ -27,15 +29,15 @@ export function SpanPerson({ username, isIntended = false, tags = [], children }
           {isIntended ? <MoonIcon size={16} /> : <WarningIcon size={16} />}
         </span>
       ) : (
-        <Avatar name={nameOf(username)} of={username} size="small" />
+        <Avatar name={isDeleted ? '' : name} of={isDeleted ? '' : username} size="small" />
       )}
       <div className={styles.text}>
         <p>
-          {username === undefined ? (
-            <span className={styles.name}>{t('schedules.nobody')}</span>
+          {username === undefined || isDeleted ? (
+            <span className={styles.name}>{name}</span>
           ) : (
             <PersonLink username={username} className={styles.name}>
-              <bdi>{nameOf(username)}</bdi>
+              <bdi>{name}</bdi>
             </PersonLink>
           )}
           {tags.map(

@@ -19,6 +19,8 @@ it('keeps each layer in its lane, and puts an override where the replaced person
     shift('ben', 7, 14),
   ];
   expect(lanesOf(shifts)).toEqual(['cat 1', 'ann 0', 'eve 1', 'cat 1', 'ben 0']);
+  const covered = [shift('cat', 3, 4, { layer: 2 }), shift('eve', 3, 5, { overrideId: 1 })];
+  expect(lanesOf(covered)).toEqual(['eve 0', 'cat 1']);
 });
 
 it('gives each member of a small team a lane, and a large team one bar', () => {

@@ -1,6 +1,7 @@
 import type { CSSProperties } from 'react';
 import type { ScheduleCalendar } from '../../../../../src/client/rpc/on-call-client.js';
 import type { Time } from '../../../../../src/client/types.js';
+import { deletedName } from '../../../../../src/model/content/on-call.js';
 import { t } from '../../../i18n/translate.js';
 import { initialsOf } from '../../../people/initials.js';
 import { usePeople, useSession } from '../../../session/session-context.js';
@@ -12,7 +13,7 @@ import { huesOf } from './hues.js';
 import { inLanes } from './lanes.js';
 import type { PlacedSpan } from './lanes.js';
 import { ShiftMenu } from './shift-menu.js';
-import { dayAndMonth, namesText, periodText } from './shift-text.js';
+import { dayAndMonth, holderName, namesText, periodText } from './shift-text.js';
 import { keyOf, spansOf } from './spans.js';
 import { useMinute } from './use-on-call.js';
 import type { ShiftChanges } from './use-shift-changes.js';
@@ -105,11 +106,7 @@ function Bar({
   const now = useMinute();
   const { username, reason, start, end } = span;
   const team = members && span.team;
-  const name = team
-    ? isolated(`@${team}`)
-    : username === undefined
-      ? t('schedules.nobody')
-      : nameOf(username);
+  const name = team ? isolated(`@${team}`) : holderName(username, nameOf);
   const usernames = (members ?? [span]).flatMap((one) => one.username ?? []);
   const isOverride = span.overrideId !== undefined;
   const from =
@@ -117,7 +114,7 @@ function Bar({
   const note = isOverride ? t('schedules.overrideTag') : from;
   const label = [
     `${name} ${note}`.trim(),
-    team && namesText(usernames.map((one) => nameOf(one))),
+    team && namesText(usernames.map((one) => holderName(one, nameOf))),
     periodText(span),
   ]
     .filter(Boolean)
@@ -143,7 +140,8 @@ function Bar({
       <bdi className={styles.name}>{name}</bdi> <span className={styles.time}>{note}</span>
     </>
   );
-  const hasActions = username !== undefined || (calendar.schedule.mayOverride && end > now);
+  const hasActions =
+    (username !== undefined && username !== deletedName) || (calendar.schedule.mayOverride && end > now);
   const shown = Math.min(end, dayAfter(first, 7)) - Math.max(start, first);
   // The shifts of a team's members are changed from the list of shifts too.
   if (!changes || !hasActions || team || shown < shortestButton) {

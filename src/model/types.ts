@@ -57,6 +57,8 @@ export type Session = {
   readonly expireTime: Time;
   /** This session has made the call. */
   readonly current: boolean;
+  /** The session can only manage the on-call setup. */
+  readonly onCallToken?: true;
   /** What kind of program uses the session. Missing: unknown. */
   readonly client?: ClientKind;
   /** Such as "Firefox" and "Android". Missing: unknown. */

@@ -14,6 +14,8 @@ export type Rules = RequestClass & {
   readonly hears?: boolean;
   /** Break-glass sessions may call it. It must not create or reveal a credential, or change a role. */
   readonly breakGlass?: boolean;
+  /** On-call tokens may call it. It must not reveal a message, or a credential that can read one. */
+  readonly onCallTokens?: boolean;
   /** The operator's socket serves it. */
   readonly operator?: boolean;
   /** It carries the contents of files. Exchanges refuse it, so that it never delays messages. */

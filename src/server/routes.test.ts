@@ -7,6 +7,7 @@ import {
   countedForBots,
   hearing,
   methodsOfScopes,
+  onCallTokenMethods,
 } from '../../test/testkit/server/expected-access.js';
 import type { Chat } from '../features/create-chat.js';
 import { botScopes } from '../model/bots.js';
@@ -120,6 +121,10 @@ it("counts a bot's changes, and tells the loop guard of the messages that it rea
 
 it('opens only the expected methods to break-glass sessions', () => {
   expect(namesOf(({ breakGlass }) => breakGlass)).toEqual([...breakGlassMethods].sort());
+});
+
+it('opens only the expected methods to on-call tokens', () => {
+  expect(namesOf(({ onCallTokens }) => onCallTokens)).toEqual([...onCallTokenMethods].sort());
 });
 
 it('a break-glass session only reads in the services that hold credentials', () => {

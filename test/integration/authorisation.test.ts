@@ -182,6 +182,7 @@ const rules: Record<string, Rule> = {
   'holdfast.v1.SessionService.Login': { may: everybody, request: () => ({ username: 'ann', password }) },
   'holdfast.v1.SessionService.Logout': { may: loggedIn, once: true },
   'holdfast.v1.SessionService.ListSessions': { may: loggedIn },
+  'holdfast.v1.SessionService.CreateOnCallToken': { may: loggedIn },
   'holdfast.v1.SessionService.RevokeSession': {
     may: loggedIn,
     request: ({ annsSession }) => ({ sessionId: annsSession }),

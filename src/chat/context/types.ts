@@ -76,6 +76,8 @@ export type Caller = {
   readonly reach?: BotReach;
   /** Only for a break-glass session: when it ends at the latest. */
   readonly breakGlassUntil?: number;
+  /** The session can only manage the on-call setup. */
+  readonly onCallToken?: true;
 };
 
 /** Identifies a conversation by the other person's username, or by its id. */

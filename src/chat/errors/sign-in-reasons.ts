@@ -12,6 +12,10 @@ export const signInReasons = {
     'PERMISSION_DENIED',
     "You can't do this with emergency access. Wait until normal sign-in works again.",
   ],
+  ON_CALL_TOKEN_RESTRICTED: [
+    'PERMISSION_DENIED',
+    "An on-call token can't do this. Sign in with your account instead.",
+  ],
   PASSWORDS_OFF: [
     'PERMISSION_DENIED',
     'Password sign-in is turned off in this workspace. Sign in through your organization.',

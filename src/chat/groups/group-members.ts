@@ -14,7 +14,7 @@ import { authorize, requireWritable } from '../membership/group-permissions.js';
 import { callerProfile, findAccount } from '../people/account-lookup.js';
 import { foldUsername, validateAnyName, validateUsername } from '../people/username.js';
 import type { Usernames } from '../people/usernames.js';
-import { readSnapshot } from '../store-access/read-rows.js';
+import { readRow, readSnapshot } from '../store-access/read-rows.js';
 import type { MemberRecord } from '../tables/group-tables.js';
 import { tables } from '../tables/tables.js';
 import { changeGroup } from '../writer/change-group.js';
@@ -108,9 +108,25 @@ export class GroupMembers {
     const group = await this.handles.summary(groupId);
     if (group) authorize(member, 'add', group);
     const ids = await this.findAccounts(caller, request.usernames);
+    if (caller.onCallToken && (group?.join !== 'open' || allHistory || !(await this.couldJoin(request))))
+      throw new ChatError('ON_CALL_TOKEN_RESTRICTED');
     const newcomers = await this.enter(ids, groupId);
     const gone = await this.writers.group(groupId).request(actor, { type: 'add', newcomers, allHistory });
     await this.noteTurnedAway(gone, groupId);
+  }
+
+  /** Whether all could join a public channel by themselves, so that adding them reveals no message. */
+  private async couldJoin({ conversationId, usernames }: AddMembersRequest): Promise<boolean> {
+    const { store } = this.context;
+    const allowed = await Promise.all(
+      usernames.map(foldUsername).map(async (folded) => {
+        const account = (await readRow(store, tables.account.at(folded)))?.record;
+        if (!account || account.role === 'guest') return false;
+        const known = await findMember(store, conversationId, { accountId: account.id, folded });
+        return known?.state !== 'banned';
+      }),
+    );
+    return allowed.every(Boolean);
   }
 
   /** Those of these people who block the caller. */

@@ -263,7 +263,7 @@ export class GroupStore {
       await members.add(caller, request);
       return this.show(caller, id);
     }
-    if (caller.scope) throw new ChatError('NOT_A_GROUP');
+    if (caller.scope ?? caller.onCallToken) throw new ChatError('NOT_A_GROUP');
     const direct = await conversations.find(caller, id);
     if (!direct) throw new ChatError('CONVERSATION_NOT_FOUND');
     const everybody = [...direct.members.map(({ username }) => username).filter(Boolean), ...usernames];

@@ -43,6 +43,7 @@ export const firstSchemaWith = {
   encryption: 7,
   endedLinks: 7,
   extendedSchedules: 8,
+  onCallTokens: 8,
 } as const;
 
 /** The schema of a store. A store without a schema record has schema 1. */

@@ -35,6 +35,8 @@ export type SessionRecord = {
   readonly urgentAlerts?: boolean | undefined;
   /** Since schema 7: see BotToken. */
   readonly urgent?: boolean | undefined;
+  /** Since schema 8: a person's token that can only manage the on-call setup. */
+  readonly onCallToken?: boolean | undefined;
 };
 
 /** The devices on which the account was used, as parallel lists (src/chat/auth/sessions/known-devices.ts). */
@@ -58,7 +60,7 @@ export type LoginsRecord = {
 
 const session = defineRecord<SessionRecord>(
   'session',
-  8,
+  9,
   {
     ...{ deviceName: text, createTime: number, expireTime: number, silenced: flag, guest: flag },
     client: oneOf('', 'browser', 'command-line', 'terminal', 'program'),
@@ -68,6 +70,7 @@ const session = defineRecord<SessionRecord>(
     urgentAlerts: flag,
     reach: oneOf(...botReaches),
     urgent: flag,
+    onCallToken: flag,
   },
   {
     silenced: { since: 2, before: false },
@@ -83,11 +86,17 @@ const session = defineRecord<SessionRecord>(
     urgentAlerts: { since: 6, before: undefined },
     reach: { since: 7, before: undefined },
     urgent: { since: 8, before: undefined },
+    onCallToken: { since: 9, before: undefined },
   },
 );
 
 /** Each version also needs the optional fields of those before it. */
 function encodeSession(record: SessionRecord): Uint8Array {
+  if (record.onCallToken)
+    return session.encode(
+      { ...record, scope: '', breakGlass: false, urgentAlerts: false, reach: 'home', urgent: false },
+      9,
+    );
   if (record.urgent)
     return session.encode(
       { ...record, breakGlass: false, urgentAlerts: true, reach: record.reach ?? 'home' },

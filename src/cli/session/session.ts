@@ -127,6 +127,20 @@ export class CliSession {
     return { client: this.hasNumbers ? this.client.pinGeneration() : this.client, saved };
   }
 
+  /** A client with the token in HOLDFAST_ONCALL_TOKEN, which needs no files. Undefined without one. Throws CliError. */
+  async withOnCallToken(): Promise<ChatClient | undefined> {
+    const token = variable(this.env, 'HOLDFAST_ONCALL_TOKEN')?.trim();
+    if (token === undefined || this.options.as !== undefined) return undefined;
+    const { named } = this.servers;
+    if (!named)
+      throw new CliError(exitStatus.usage, 'HOLDFAST_ONCALL_TOKEN also needs HOLDFAST_SERVER or --server.');
+    if (!/^[\w-]+$/.test(token))
+      throw new CliError(exitStatus.usage, 'HOLDFAST_ONCALL_TOKEN must contain only the token.');
+    await this.servers.secure(undefined);
+    this.client = this.servers.connect(named).as(token);
+    return this.client;
+  }
+
   /** Undefined unless the command has called a server as a user. */
   lostMessages(): LostMessages | undefined {
     const { client, sent, saved } = this;

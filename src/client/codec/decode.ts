@@ -59,6 +59,7 @@ export function decodeSession(one: session.Session): Session {
     ...(client && { client }),
     ...pickIfSet(one, 'browser', 'system', 'address'),
     ...(one.newDevice && { isNew: true }),
+    ...(one.onCallToken && { onCallToken: true }),
   };
 }
 

@@ -1,10 +1,12 @@
 import { SecurityService } from '../../api/holdfast/v1/security_pb.js';
 import type * as api from '../../api/holdfast/v1/security_pb.js';
+import { SessionService } from '../../api/holdfast/v1/session_pb.js';
 import type { CodeSetup } from '../../api/holdfast/v1/session_pb.js';
+import { decodeSession } from '../codec/decode.js';
 import { pick, pickIfSet } from '../codec/pick.js';
 import { requiredField } from '../codec/required-field.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
-import type { Time } from '../types.js';
+import type { Session, Time } from '../types.js';
 import { ServiceClient } from './service-client.js';
 
 export type { CodeSetup };
@@ -52,6 +54,15 @@ const rpc = SecurityService.method;
 export class SecurityClient extends ServiceClient {
   static of(client: ExtensibleClient): SecurityClient {
     return client.extend((failover) => new SecurityClient(failover));
+  }
+
+  /** A session that can only manage the on-call setup. The token can't be shown again. Not idempotent. */
+  async createOnCallToken(
+    name: string,
+    options: RequestOptions = {},
+  ): Promise<{ readonly token: string; readonly session: Session }> {
+    const { token, session } = await this.once(SessionService.method.createOnCallToken, { name }, options);
+    return { token, session: decodeSession(requiredField(session)) };
   }
 
   async get(options: RequestOptions = {}): Promise<Security> {

@@ -9,6 +9,7 @@ import type { SessionSchema } from '../../api/holdfast/v1/session_pb.js';
 import { isGroupId } from '../../chat/context/ids.js';
 import type {
   Account,
+  Caller,
   Conversation,
   Event,
   EventBody,
@@ -99,6 +100,14 @@ export function encodeMessage(message: Message): MessageInitShape<typeof Message
 function timestamp(time: number): { seconds: bigint; nanos: number } {
   const seconds = Math.floor(time / 1_000);
   return { seconds: BigInt(seconds), nanos: (time - seconds * 1_000) * 1_000_000 };
+}
+
+/** For routes that on-call tokens can call, which must not read messages. */
+export function encodeConversationFor(
+  { onCallToken }: Caller,
+  conversation: Conversation,
+): MessageInitShape<typeof ConversationSchema> {
+  return { ...encodeConversation(conversation), ...(onCallToken && { lastMessage: undefined }) };
 }
 
 export function encodeConversation(conversation: Conversation): MessageInitShape<typeof ConversationSchema> {

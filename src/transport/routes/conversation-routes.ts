@@ -2,7 +2,7 @@ import { ConversationService } from '../../api/holdfast/v1/conversation_pb.js';
 import { levels } from '../../wire/names.js';
 import { session } from '../../rpc/auth/policies.js';
 import { decodeKinds, decodeSeq, decodeTarget, decodeTime } from '../../rpc/codec/decode.js';
-import { encodeConversation } from '../../rpc/codec/encode.js';
+import { encodeConversation, encodeConversationFor } from '../../rpc/codec/encode.js';
 import { unary } from '../../rpc/route.js';
 import type { Route } from '../../rpc/route.js';
 
@@ -12,12 +12,13 @@ export const conversationRoutes: readonly Route[] = [
   unary(
     method.listConversations,
     'long',
-    { ...session, bots: 'read', breakGlass: true, timed: true },
+    { ...session, bots: 'read', breakGlass: true, timed: true, onCallTokens: true },
     async (call, request, caller) => {
-      const list = async () =>
-        call.chat.conversations.list(caller, { ...request, kinds: decodeKinds(request.kinds) });
+      const kinds = caller.onCallToken ? (['group'] as const) : decodeKinds(request.kinds);
+      const list = async () => call.chat.conversations.list(caller, { ...request, kinds });
       const { items, nextPageToken, moreArchived = false } = await call.limits.list(caller.accountId, list);
-      return { conversations: items.map(encodeConversation), nextPageToken, moreArchived };
+      const conversations = items.map((one) => encodeConversationFor(caller, one));
+      return { conversations, nextPageToken, moreArchived };
     },
   ),
 

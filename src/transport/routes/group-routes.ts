@@ -4,7 +4,7 @@ import { receipts, roles } from '../../wire/names.js';
 import { session } from '../../rpc/auth/policies.js';
 import { decodeJoin, decodeSettings, decodeTime } from '../../rpc/codec/decode.js';
 import { encodeInvitation, encodeMember, encodeSummary } from '../../rpc/codec/encode-group.js';
-import { encodeConversation } from '../../rpc/codec/encode.js';
+import { encodeConversation, encodeConversationFor } from '../../rpc/codec/encode.js';
 import { unary } from '../../rpc/route.js';
 import type { Routes } from '../../rpc/route.js';
 
@@ -14,13 +14,13 @@ export const groupRoutes: Routes<Chat> = [
   unary(
     method.createGroup,
     'long',
-    { ...session, bots: 'manage', breakGlass: true },
+    { ...session, bots: 'manage', breakGlass: true, onCallTokens: true },
     async (call, request, caller) => {
       call.limits.addition(caller, request.usernames.length + 1);
       const settings = { ...request, ...decodeSettings(request) };
       if (caller.scope)
         return { conversation: encodeConversation(await call.chat.bots.createGroup(caller, settings)) };
-      return { conversation: encodeConversation(await call.chat.groups.create(caller, settings)) };
+      return { conversation: encodeConversationFor(caller, await call.chat.groups.create(caller, settings)) };
     },
   ),
 
@@ -47,7 +47,7 @@ export const groupRoutes: Routes<Chat> = [
     return {};
   }),
 
-  unary(method.listGroups, 'long', { ...session, breakGlass: true }, async (call, request, caller) => {
+  unary(method.listGroups, 'long', { ...session, breakGlass: true, onCallTokens: true }, async (call, request, caller) => {
     const list = async () => call.chat.groups.list(caller, request);
     const { items, nextPageToken } = await call.limits.list(caller.accountId, list);
     return { groups: items.map(encodeSummary), nextPageToken };
@@ -67,14 +67,14 @@ export const groupRoutes: Routes<Chat> = [
   unary(
     method.addMembers,
     'long',
-    { ...session, bots: 'manage', breakGlass: true },
+    { ...session, bots: 'manage', breakGlass: true, onCallTokens: true },
     async (call, request, caller) => {
       const { conversationId, usernames, history, clientGroupId } = request;
       call.limits.addition(caller, usernames.length);
       const allHistory = history === GroupHistory.ALL;
       const wanted = { conversationId, usernames, allHistory, clientGroupId };
       const conversation = await call.chat.groups.addMembers(caller, wanted);
-      return { conversation: encodeConversation(conversation) };
+      return { conversation: encodeConversationFor(caller, conversation) };
     },
   ),
 
@@ -91,7 +91,7 @@ export const groupRoutes: Routes<Chat> = [
   unary(
     method.listMembers,
     'long',
-    { ...session, bots: 'read', breakGlass: true },
+    { ...session, bots: 'read', breakGlass: true, onCallTokens: true },
     async (call, request, caller) => {
       const list = async () => call.chat.groups.listMembers(caller, request);
       const { items, nextPageToken } = await call.limits.list(caller.accountId, list);

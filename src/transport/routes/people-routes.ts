@@ -21,7 +21,7 @@ export const peopleRoutes: readonly Route[] = [
   unary(
     method.getProfiles,
     'read',
-    { ...session, bots: 'read', breakGlass: true, timed: true },
+    { ...session, bots: 'read', breakGlass: true, timed: true, onCallTokens: true },
     async (call, request, caller) => {
       const profiles = await call.chat.profiles.get(request.accountIds, caller);
       return { profiles: profiles.map(encodeProfile) };

@@ -1,15 +1,16 @@
 import { SessionService } from '../../api/holdfast/v1/session_pb.js';
+import type { Chat } from '../../features/create-chat.js';
 import { deviceOf } from '../../rpc/auth/login-device.js';
 import { loginResponse, secondFactorOf } from '../../rpc/auth/login-steps.js';
 import { anybody, cachedSession, session } from '../../rpc/auth/policies.js';
 import { encodeSession } from '../../rpc/codec/encode.js';
 import { networkOf } from '../../rpc/limits/client-address.js';
 import { unary } from '../../rpc/route.js';
-import type { Route } from '../../rpc/route.js';
+import type { Routes } from '../../rpc/route.js';
 
 const { method } = SessionService;
 
-export const sessionRoutes: readonly Route[] = [
+export const sessionRoutes: Routes<Chat> = [
   unary(method.login, 'long', { ...anybody, priority: 'exempt' }, async (call, request) => {
     const { chat, address, limits } = call;
     const { username, password, deviceName, ticket } = request;
@@ -58,5 +59,12 @@ export const sessionRoutes: readonly Route[] = [
     return {
       session: encodeSession(await call.chat.sessions.update(caller, { sessionId, deviceName, confirm })),
     };
+  }),
+
+  unary(method.createOnCallToken, 'change', session, async (call, { name }, caller) => {
+    const { secondFactors, sessions } = call.chat;
+    await secondFactors.requireProof(caller);
+    const created = await sessions.opening.openOnCallToken(caller, name);
+    return { token: created.token, session: encodeSession(created.session) };
   }),
 ];

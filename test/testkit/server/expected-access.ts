@@ -83,3 +83,16 @@ export const breakGlassMethods = [
   ...['SendToInboxes', 'ListInbox', 'DeleteInboxItems', 'PutBackupKeys', 'ListBackupKeys'],
   ...['CreateEncryptedConversation', 'GetRoster', 'AppendToRoster'],
 ];
+
+/**
+ * What an on-call token may call. Nothing here may reveal a message, or a credential that can read one.
+ * ReplaceIntegrationUrl is missing because it can replace any bot's token.
+ */
+export const onCallTokenMethods = [
+  'GetAccount', 'GetProfiles', 'GetServiceRole', 'ListTeams', 'GetTeam', 'CreateTeam', 'UpdateTeam',
+  'ListConversations', 'ListGroups', 'ListMembers', 'CreateGroup', 'AddMembers',
+  'ListSchedules', 'PreviewSchedule', 'CreateSchedule', 'UpdateSchedule', 'DeleteSchedule', 'GetSchedule',
+  'AddOverride', 'RemoveOverride', 'GetEscalationPolicy', 'SetEscalationPolicy',
+  'ListIntegrations', 'CreateIntegration', 'UpdateIntegration', 'DeleteIntegration',
+  'ListHeartbeatMonitors', 'CreateHeartbeatMonitor', 'UpdateHeartbeatMonitor', 'DeleteHeartbeatMonitor',
+];

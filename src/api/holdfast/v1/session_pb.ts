@@ -14,7 +14,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file holdfast/v1/session.proto.
  */
 export const file_holdfast_v1_session: GenFile = /*@__PURE__*/
-  fileDesc("Chlob2xkZmFzdC92MS9zZXNzaW9uLnByb3RvEgtob2xkZmFzdC52MSK6AgoHU2Vzc2lvbhIKCgJpZBgBIAEoCRITCgtkZXZpY2VfbmFtZRgCIAEoCRIvCgtjcmVhdGVfdGltZRgDIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXASLwoLZXhwaXJlX3RpbWUYBCABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEg8KB2N1cnJlbnQYBSABKAgSJwoGY2xpZW50GAYgASgOMhcuaG9sZGZhc3QudjEuQ2xpZW50S2luZBIPCgdicm93c2VyGAcgASgJEg4KBnN5c3RlbRgIIAEoCRIPCgdhZGRyZXNzGAkgASgJEiwKCHVzZV90aW1lGAogASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBISCgpuZXdfZGV2aWNlGAsgASgIIo8CCgxMb2dpblJlcXVlc3QSEAoIdXNlcm5hbWUYASABKAkSEAoIcGFzc3dvcmQYAiABKAkSEwoLZGV2aWNlX25hbWUYAyABKAkSJwoGY2xpZW50GAQgASgOMhcuaG9sZGZhc3QudjEuQ2xpZW50S2luZBIRCglkZXZpY2VfaWQYBSABKAkSEwoLa25vd3Nfc3RlcHMYFCABKAgSDgoGdGlja2V0GBUgASgJEgwKBGNvZGUYFiABKAkSDwoHcGFzc2tleRgXIAEoCRIQCghyZW1lbWJlchgYIAEoCBISCgpyZW1lbWJlcmVkGBkgASgJEg0KBXNldHVwGBogASgJEhEKCXBhZ2VfaG9zdBgbIAEoCSI4CglDb2RlU2V0dXASDgoGc2VjcmV0GAEgASgJEgwKBGxpbmsYAiABKAkSDQoFc2V0dXAYAyABKAkidAoJTG9naW5TdGVwEg4KBnRpY2tldBgBIAEoCRIQCgh1c2VybmFtZRgCIAEoCRINCgVjb2RlcxgDIAEoCBIPCgdwYXNza2V5GAQgASgJEiUKBXNldHVwGAUgASgLMhYuaG9sZGZhc3QudjEuQ29kZVNldHVwIu4BCg1Mb2dpblJlc3BvbnNlEg0KBXRva2VuGAEgASgJEiUKB2FjY291bnQYAiABKAsyFC5ob2xkZmFzdC52MS5BY2NvdW50Eg8KB3NlcnZlcnMYAyADKAkSEwoLd2ViX3NlcnZlcnMYBCADKAkSLwoLZXhwaXJlX3RpbWUYBSABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEiQKBHN0ZXAYFCABKAsyFi5ob2xkZmFzdC52MS5Mb2dpblN0ZXASEgoKcmVtZW1iZXJlZBgVIAEoCRIWCg5yZWNvdmVyeV9jb2RlcxgWIAMoCSIPCg1Mb2dvdXRSZXF1ZXN0IhAKDkxvZ291dFJlc3BvbnNlIhUKE0xpc3RTZXNzaW9uc1JlcXVlc3QiPgoUTGlzdFNlc3Npb25zUmVzcG9uc2USJgoIc2Vzc2lvbnMYASADKAsyFC5ob2xkZmFzdC52MS5TZXNzaW9uIioKFFJldm9rZVNlc3Npb25SZXF1ZXN0EhIKCnNlc3Npb25faWQYASABKAkiFwoVUmV2b2tlU2Vzc2lvblJlc3BvbnNlIhwKGlJldm9rZU90aGVyU2Vzc2lvbnNSZXF1ZXN0Ih0KG1Jldm9rZU90aGVyU2Vzc2lvbnNSZXNwb25zZSJlChRVcGRhdGVTZXNzaW9uUmVxdWVzdBISCgpzZXNzaW9uX2lkGAEgASgJEhgKC2RldmljZV9uYW1lGAIgASgJSACIAQESDwoHY29uZmlybRgDIAEoCEIOCgxfZGV2aWNlX25hbWUiPgoVVXBkYXRlU2Vzc2lvblJlc3BvbnNlEiUKB3Nlc3Npb24YASABKAsyFC5ob2xkZmFzdC52MS5TZXNzaW9uKpMBCgpDbGllbnRLaW5kEhsKF0NMSUVOVF9LSU5EX1VOU1BFQ0lGSUVEEAASFwoTQ0xJRU5UX0tJTkRfQlJPV1NFUhABEhwKGENMSUVOVF9LSU5EX0NPTU1BTkRfTElORRACEhgKFENMSUVOVF9LSU5EX1RFUk1JTkFMEAMSFwoTQ0xJRU5UX0tJTkRfUFJPR1JBTRAEMoIECg5TZXNzaW9uU2VydmljZRI+CgVMb2dpbhIZLmhvbGRmYXN0LnYxLkxvZ2luUmVxdWVzdBoaLmhvbGRmYXN0LnYxLkxvZ2luUmVzcG9uc2USQQoGTG9nb3V0EhouaG9sZGZhc3QudjEuTG9nb3V0UmVxdWVzdBobLmhvbGRmYXN0LnYxLkxvZ291dFJlc3BvbnNlElMKDExpc3RTZXNzaW9ucxIgLmhvbGRmYXN0LnYxLkxpc3RTZXNzaW9uc1JlcXVlc3QaIS5ob2xkZmFzdC52MS5MaXN0U2Vzc2lvbnNSZXNwb25zZRJWCg1SZXZva2VTZXNzaW9uEiEuaG9sZGZhc3QudjEuUmV2b2tlU2Vzc2lvblJlcXVlc3QaIi5ob2xkZmFzdC52MS5SZXZva2VTZXNzaW9uUmVzcG9uc2USaAoTUmV2b2tlT3RoZXJTZXNzaW9ucxInLmhvbGRmYXN0LnYxLlJldm9rZU90aGVyU2Vzc2lvbnNSZXF1ZXN0GiguaG9sZGZhc3QudjEuUmV2b2tlT3RoZXJTZXNzaW9uc1Jlc3BvbnNlElYKDVVwZGF0ZVNlc3Npb24SIS5ob2xkZmFzdC52MS5VcGRhdGVTZXNzaW9uUmVxdWVzdBoiLmhvbGRmYXN0LnYxLlVwZGF0ZVNlc3Npb25SZXNwb25zZWIGcHJvdG8z", [file_google_protobuf_timestamp, file_holdfast_v1_account]);
+  fileDesc("Chlob2xkZmFzdC92MS9zZXNzaW9uLnByb3RvEgtob2xkZmFzdC52MSLRAgoHU2Vzc2lvbhIKCgJpZBgBIAEoCRITCgtkZXZpY2VfbmFtZRgCIAEoCRIvCgtjcmVhdGVfdGltZRgDIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXASLwoLZXhwaXJlX3RpbWUYBCABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEg8KB2N1cnJlbnQYBSABKAgSJwoGY2xpZW50GAYgASgOMhcuaG9sZGZhc3QudjEuQ2xpZW50S2luZBIPCgdicm93c2VyGAcgASgJEg4KBnN5c3RlbRgIIAEoCRIPCgdhZGRyZXNzGAkgASgJEiwKCHVzZV90aW1lGAogASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBISCgpuZXdfZGV2aWNlGAsgASgIEhUKDW9uX2NhbGxfdG9rZW4YDCABKAgijwIKDExvZ2luUmVxdWVzdBIQCgh1c2VybmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRITCgtkZXZpY2VfbmFtZRgDIAEoCRInCgZjbGllbnQYBCABKA4yFy5ob2xkZmFzdC52MS5DbGllbnRLaW5kEhEKCWRldmljZV9pZBgFIAEoCRITCgtrbm93c19zdGVwcxgUIAEoCBIOCgZ0aWNrZXQYFSABKAkSDAoEY29kZRgWIAEoCRIPCgdwYXNza2V5GBcgASgJEhAKCHJlbWVtYmVyGBggASgIEhIKCnJlbWVtYmVyZWQYGSABKAkSDQoFc2V0dXAYGiABKAkSEQoJcGFnZV9ob3N0GBsgASgJIjgKCUNvZGVTZXR1cBIOCgZzZWNyZXQYASABKAkSDAoEbGluaxgCIAEoCRINCgVzZXR1cBgDIAEoCSJ0CglMb2dpblN0ZXASDgoGdGlja2V0GAEgASgJEhAKCHVzZXJuYW1lGAIgASgJEg0KBWNvZGVzGAMgASgIEg8KB3Bhc3NrZXkYBCABKAkSJQoFc2V0dXAYBSABKAsyFi5ob2xkZmFzdC52MS5Db2RlU2V0dXAi7gEKDUxvZ2luUmVzcG9uc2USDQoFdG9rZW4YASABKAkSJQoHYWNjb3VudBgCIAEoCzIULmhvbGRmYXN0LnYxLkFjY291bnQSDwoHc2VydmVycxgDIAMoCRITCgt3ZWJfc2VydmVycxgEIAMoCRIvCgtleHBpcmVfdGltZRgFIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXASJAoEc3RlcBgUIAEoCzIWLmhvbGRmYXN0LnYxLkxvZ2luU3RlcBISCgpyZW1lbWJlcmVkGBUgASgJEhYKDnJlY292ZXJ5X2NvZGVzGBYgAygJIg8KDUxvZ291dFJlcXVlc3QiEAoOTG9nb3V0UmVzcG9uc2UiFQoTTGlzdFNlc3Npb25zUmVxdWVzdCI+ChRMaXN0U2Vzc2lvbnNSZXNwb25zZRImCghzZXNzaW9ucxgBIAMoCzIULmhvbGRmYXN0LnYxLlNlc3Npb24iKgoUUmV2b2tlU2Vzc2lvblJlcXVlc3QSEgoKc2Vzc2lvbl9pZBgBIAEoCSIXChVSZXZva2VTZXNzaW9uUmVzcG9uc2UiHAoaUmV2b2tlT3RoZXJTZXNzaW9uc1JlcXVlc3QiHQobUmV2b2tlT3RoZXJTZXNzaW9uc1Jlc3BvbnNlImUKFFVwZGF0ZVNlc3Npb25SZXF1ZXN0EhIKCnNlc3Npb25faWQYASABKAkSGAoLZGV2aWNlX25hbWUYAiABKAlIAIgBARIPCgdjb25maXJtGAMgASgIQg4KDF9kZXZpY2VfbmFtZSI+ChVVcGRhdGVTZXNzaW9uUmVzcG9uc2USJQoHc2Vzc2lvbhgBIAEoCzIULmhvbGRmYXN0LnYxLlNlc3Npb24iKAoYQ3JlYXRlT25DYWxsVG9rZW5SZXF1ZXN0EgwKBG5hbWUYASABKAkiUQoZQ3JlYXRlT25DYWxsVG9rZW5SZXNwb25zZRINCgV0b2tlbhgBIAEoCRIlCgdzZXNzaW9uGAIgASgLMhQuaG9sZGZhc3QudjEuU2Vzc2lvbiqTAQoKQ2xpZW50S2luZBIbChdDTElFTlRfS0lORF9VTlNQRUNJRklFRBAAEhcKE0NMSUVOVF9LSU5EX0JST1dTRVIQARIcChhDTElFTlRfS0lORF9DT01NQU5EX0xJTkUQAhIYChRDTElFTlRfS0lORF9URVJNSU5BTBADEhcKE0NMSUVOVF9LSU5EX1BST0dSQU0QBDLmBAoOU2Vzc2lvblNlcnZpY2USPgoFTG9naW4SGS5ob2xkZmFzdC52MS5Mb2dpblJlcXVlc3QaGi5ob2xkZmFzdC52MS5Mb2dpblJlc3BvbnNlEkEKBkxvZ291dBIaLmhvbGRmYXN0LnYxLkxvZ291dFJlcXVlc3QaGy5ob2xkZmFzdC52MS5Mb2dvdXRSZXNwb25zZRJTCgxMaXN0U2Vzc2lvbnMSIC5ob2xkZmFzdC52MS5MaXN0U2Vzc2lvbnNSZXF1ZXN0GiEuaG9sZGZhc3QudjEuTGlzdFNlc3Npb25zUmVzcG9uc2USVgoNUmV2b2tlU2Vzc2lvbhIhLmhvbGRmYXN0LnYxLlJldm9rZVNlc3Npb25SZXF1ZXN0GiIuaG9sZGZhc3QudjEuUmV2b2tlU2Vzc2lvblJlc3BvbnNlEmgKE1Jldm9rZU90aGVyU2Vzc2lvbnMSJy5ob2xkZmFzdC52MS5SZXZva2VPdGhlclNlc3Npb25zUmVxdWVzdBooLmhvbGRmYXN0LnYxLlJldm9rZU90aGVyU2Vzc2lvbnNSZXNwb25zZRJWCg1VcGRhdGVTZXNzaW9uEiEuaG9sZGZhc3QudjEuVXBkYXRlU2Vzc2lvblJlcXVlc3QaIi5ob2xkZmFzdC52MS5VcGRhdGVTZXNzaW9uUmVzcG9uc2USYgoRQ3JlYXRlT25DYWxsVG9rZW4SJS5ob2xkZmFzdC52MS5DcmVhdGVPbkNhbGxUb2tlblJlcXVlc3QaJi5ob2xkZmFzdC52MS5DcmVhdGVPbkNhbGxUb2tlblJlc3BvbnNlYgZwcm90bzM", [file_google_protobuf_timestamp, file_holdfast_v1_account]);
 
 /**
  * @generated from message holdfast.v1.Session
@@ -86,6 +86,13 @@ export type Session = Message<"holdfast.v1.Session"> & {
    * @generated from field: bool new_device = 11;
    */
   newDevice: boolean;
+
+  /**
+   * CreateOnCallToken has created the session.
+   *
+   * @generated from field: bool on_call_token = 12;
+   */
+  onCallToken: boolean;
 };
 
 /**
@@ -506,6 +513,49 @@ export const UpdateSessionResponseSchema: GenMessage<UpdateSessionResponse> = /*
   messageDesc(file_holdfast_v1_session, 14);
 
 /**
+ * @generated from message holdfast.v1.CreateOnCallTokenRequest
+ */
+export type CreateOnCallTokenRequest = Message<"holdfast.v1.CreateOnCallTokenRequest"> & {
+  /**
+   * Shown as the device's name in ListSessions. At most 64 characters.
+   *
+   * @generated from field: string name = 1;
+   */
+  name: string;
+};
+
+/**
+ * Describes the message holdfast.v1.CreateOnCallTokenRequest.
+ * Use `create(CreateOnCallTokenRequestSchema)` to create a new message.
+ */
+export const CreateOnCallTokenRequestSchema: GenMessage<CreateOnCallTokenRequest> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_session, 15);
+
+/**
+ * @generated from message holdfast.v1.CreateOnCallTokenResponse
+ */
+export type CreateOnCallTokenResponse = Message<"holdfast.v1.CreateOnCallTokenResponse"> & {
+  /**
+   * Send it as `authorization: Bearer TOKEN`. It is never shown again.
+   *
+   * @generated from field: string token = 1;
+   */
+  token: string;
+
+  /**
+   * @generated from field: holdfast.v1.Session session = 2;
+   */
+  session?: Session | undefined;
+};
+
+/**
+ * Describes the message holdfast.v1.CreateOnCallTokenResponse.
+ * Use `create(CreateOnCallTokenResponseSchema)` to create a new message.
+ */
+export const CreateOnCallTokenResponseSchema: GenMessage<CreateOnCallTokenResponse> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_session, 16);
+
+/**
  * What kind of program uses a session.
  *
  * @generated from enum holdfast.v1.ClientKind
@@ -612,6 +662,18 @@ export const SessionService: GenService<{
     methodKind: "unary";
     input: typeof UpdateSessionRequestSchema;
     output: typeof UpdateSessionResponseSchema;
+  },
+  /**
+   * Creates a session that can only manage the caller's on-call setup, for example in a CI job. Other methods fail with
+   * ON_CALL_TOKEN_RESTRICTED, and conversations come without their last message. It is listed, expires and ends like any
+   * session. Not for guests. Needs a recent sign-in or proof (PROOF_NEEDED).
+   *
+   * @generated from rpc holdfast.v1.SessionService.CreateOnCallToken
+   */
+  createOnCallToken: {
+    methodKind: "unary";
+    input: typeof CreateOnCallTokenRequestSchema;
+    output: typeof CreateOnCallTokenResponseSchema;
   },
 }> = /*@__PURE__*/
   serviceDesc(file_holdfast_v1_session, 0);

@@ -2,13 +2,14 @@ import { breakGlassLimits } from '../../../model/break-glass.js';
 import type { Key, Store } from '../../../storage/kv/store.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import { confirmedTime } from '../../context/confirmed-time.js';
-import type { Account, Time } from '../../context/types.js';
+import type { Account, Caller, Session, Time } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
-import { accountView } from '../../people/account-lookup.js';
+import { accountView, callerAccount } from '../../people/account-lookup.js';
+import { requireMember } from '../../people/restrictions.js';
 import { tables } from '../../tables/tables.js';
 import type { SignInLog } from '../../service/sign-in-log.js';
 import { read } from '../../store-access/read-rows.js';
-import { hasSchema } from '../../store-access/schema.js';
+import { firstSchemaWith, hasSchema, requireSchema } from '../../store-access/schema.js';
 import { transact } from '../../store-access/transaction.js';
 import type { Transaction } from '../../store-access/transaction.js';
 import type { AccountRecord } from '../../tables/account-tables.js';
@@ -17,6 +18,8 @@ import type { SecondStep, StepOwner } from '../second-factor/second-step.js';
 import type { DeviceInUse, KnownDevices } from './known-devices.js';
 import { lifetime, noDevice } from './session-renewal.js';
 import { newSessionToken } from './session-token.js';
+import { viewOf } from './session-views.js';
+import { requireDeviceName } from './sessions.js';
 
 const maxSessions = 100;
 
@@ -111,6 +114,45 @@ export class SessionOpening {
     this.log.note({ outcome: 'right', accountId, username, address });
     if (newSessionId !== undefined) await this.onNewDevice({ accountId, sessionId: newSessionId });
     return opened;
+  }
+
+  /** Older nodes can't decode its row, and don't run at its schema. Throws SESSION_ENDED or UPGRADE_UNFINISHED. */
+  async openOnCallToken(
+    caller: Caller,
+    deviceName: string,
+  ): Promise<{ readonly token: string; readonly session: Session }> {
+    const { store, random, now } = this.context;
+    const { accountId } = caller;
+    requireMember(caller);
+    requireDeviceName(deviceName);
+    await requireSchema(store, firstSchemaWith.onCallTokens);
+    const { token, sessionId } = newSessionToken(accountId, random);
+    const { record, hasEnded } = await transact(store, async (tx) => {
+      // The commit checks the caller's session, so whatever ends all sessions also ends this one.
+      const [own, { account }, sessions] = await Promise.all([
+        tx.readRow(tables.session.at(accountId, caller.sessionId)),
+        callerAccount(store, accountId),
+        allSessions(store, accountId),
+      ]);
+      if (!own) throw new ChatError('SESSION_ENDED');
+      const createTime = now();
+      const record = {
+        ...noDevice,
+        deviceName,
+        createTime,
+        expireTime: createTime + lifetime,
+        silenced: account.record.silenced,
+        guest: account.record.role === 'guest',
+        client: 'program',
+        onCallToken: true,
+      } as const;
+      const surplus = this.surplus(sessions);
+      for (const old of surplus) tx.delete(old);
+      tx.put(tables.session.at(accountId, sessionId), record);
+      return { record, hasEnded: surplus.length > 0 };
+    });
+    if (hasEnded) this.ended();
+    return { token, session: viewOf({ ...record, id: sessionId }, caller) };
   }
 
   /** Notes the device, and returns what the session says about it. */

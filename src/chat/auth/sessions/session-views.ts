@@ -20,6 +20,7 @@ export function viewOf(session: SessionRecord & { readonly id: string }, { sessi
     ...(system !== '' && { system }),
     ...(address !== '' && { address }),
     ...(isNew && { isNew }),
+    ...(session.onCallToken && { onCallToken: true }),
   };
 }
 
@@ -31,6 +32,7 @@ export function callerOf(
     scope = '',
     reach,
     breakGlass = false,
+    onCallToken = false,
     expireTime = 0,
   }: Partial<SessionRecord>,
 ): Caller {
@@ -39,6 +41,6 @@ export function callerOf(
     ...(silenced && { silenced }),
     ...(breakGlass && { breakGlassUntil: expireTime }),
     ...(scope === '' ? guest && { guest } : { scope }),
-    ...(reach && { reach }),
+    ...(onCallToken ? { onCallToken } : reach && { reach }),
   };
 }

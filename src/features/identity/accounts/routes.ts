@@ -19,7 +19,7 @@ export const accountRoutes: Routes<{ readonly accounts: Accounts }> = [
   unary(
     AccountService.method.getAccount,
     'read',
-    { ...session, bots: 'read', breakGlass: true },
+    { ...session, bots: 'read', breakGlass: true, onCallTokens: true },
     async (call, request, caller) => {
       const account = await call.chat.accounts.get(request.username, caller);
       return { account: encodeAccount(account) };

@@ -28,20 +28,20 @@ import { invalidRule } from './rules.js';
 const { method } = IntegrationService;
 
 export const integrationRoutes: Routes<{ readonly integrations: Integrations }> = [
-  unary(method.listIntegrations, 'read', session, async (call, { conversationId }, caller) => {
+  unary(method.listIntegrations, 'read', { ...session, onCallTokens: true }, async (call, { conversationId }, caller) => {
     const all = await call.limits.list(caller.accountId, async () =>
       call.chat.integrations.list(caller, conversationId),
     );
     return { integrations: all.map(encodeIntegration) };
   }),
-  unary(method.createIntegration, 'change', session, async (call, request, caller) => {
+  unary(method.createIntegration, 'change', { ...session, onCallTokens: true }, async (call, request, caller) => {
     call.limits.creation(call.address);
     return encodeNew(
       call.addresses,
       await call.chat.integrations.create({ ...caller, address: call.address }, request),
     );
   }),
-  unary(method.updateIntegration, 'change', session, async (call, request, caller) => {
+  unary(method.updateIntegration, 'change', { ...session, onCallTokens: true }, async (call, request, caller) => {
     call.limits.botAccess(caller);
     const change = {
       rules: rulesIn(request),
@@ -60,7 +60,7 @@ export const integrationRoutes: Routes<{ readonly integrations: Integrations }> 
       await call.chat.integrations.replaceUrl({ ...caller, address: call.address }, request),
     );
   }),
-  unary(method.deleteIntegration, 'change', session, async (call, request, caller) => {
+  unary(method.deleteIntegration, 'change', { ...session, onCallTokens: true }, async (call, request, caller) => {
     await call.chat.integrations.delete({ ...caller, address: call.address }, request);
     return {};
   }),

@@ -50,7 +50,7 @@ export const escalationRoutes: Routes<Services> = [
   unary(
     method.getEscalationPolicy,
     'read',
-    { ...session, bots: 'read', breakGlass: true },
+    { ...session, bots: 'read', breakGlass: true, onCallTokens: true },
     async (call, request, caller) => {
       return { policy: encodePolicy(await call.chat.escalationPolicies.get(caller, request.conversationId)) };
     },

@@ -17,11 +17,11 @@ const { method } = MonitorService;
 
 export const monitorRoutes: Routes<{ readonly heartbeats: Heartbeats; readonly alertWindows: AlertWindows }> =
   [
-    unary(method.listHeartbeatMonitors, 'read', session, async (call, { conversationId }, caller) => ({
+    unary(method.listHeartbeatMonitors, 'read', { ...session, onCallTokens: true }, async (call, { conversationId }, caller) => ({
       monitors: (await call.chat.heartbeats.list(caller, conversationId)).map(encodeMonitor),
     })),
 
-    unary(method.createHeartbeatMonitor, 'change', session, async (call, request, caller) => {
+    unary(method.createHeartbeatMonitor, 'change', { ...session, onCallTokens: true }, async (call, request, caller) => {
       const { monitor, token } = await call.chat.heartbeats.create(
         { ...caller, address: call.address },
         request,
@@ -29,7 +29,7 @@ export const monitorRoutes: Routes<{ readonly heartbeats: Heartbeats; readonly a
       return { monitor: encodeMonitor(monitor), urls: urlsOf(call.addresses, token) };
     }),
 
-    unary(method.updateHeartbeatMonitor, 'change', session, async (call, request, caller) => ({
+    unary(method.updateHeartbeatMonitor, 'change', { ...session, onCallTokens: true }, async (call, request, caller) => ({
       monitor: encodeMonitor(
         await call.chat.heartbeats.update({ ...caller, address: call.address }, request),
       ),
@@ -42,7 +42,7 @@ export const monitorRoutes: Routes<{ readonly heartbeats: Heartbeats; readonly a
       ),
     })),
 
-    unary(method.deleteHeartbeatMonitor, 'change', session, async (call, request, caller) => {
+    unary(method.deleteHeartbeatMonitor, 'change', { ...session, onCallTokens: true }, async (call, request, caller) => {
       await call.chat.heartbeats.delete({ ...caller, address: call.address }, request);
       return {};
     }),

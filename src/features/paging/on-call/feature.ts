@@ -21,7 +21,7 @@ import { ScheduleChanges } from './schedule-changes.js';
 import { ScheduleStore } from './schedule-store.js';
 import { ScheduleViews } from './schedule-views.js';
 import { ScheduleWatch } from './schedule-watch.js';
-import { calendarSecrets } from './secrets.js';
+import { onCallSecrets } from './secrets.js';
 import { onCallTables } from './tables.js';
 
 type OnCallFeatureOptions = {
@@ -34,7 +34,7 @@ export const onCallFeature = defineFeature({
   tables: onCallTables,
   routes: onCallRoutes,
   endpoints: [calendarEndpoint],
-  secrets: calendarSecrets,
+  secrets: onCallSecrets,
   auditActions: scheduleActions,
   exportLines: [scheduleLines, overrideLines, creatorLines, pastSettingsLines, shiftReminderField],
   create(parts, options: OnCallFeatureOptions) {

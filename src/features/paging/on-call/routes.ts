@@ -54,7 +54,7 @@ const participant = { ...memberWho('changes'), breakGlass: true } as const;
 const editor = memberWho('edits');
 
 export const onCallRoutes: Routes<Services> = [
-  unary(method.listSchedules, 'read', reader, async (call, request, actor) => {
+  unary(method.listSchedules, 'read', { ...reader, onCallTokens: true }, async (call, request, actor) => {
     const { views } = call.chat.onCall;
     if (request.startTime ?? request.endTime) {
       const { calendars, now } = await call.limits.list(accountIdOf(actor), async () =>
@@ -66,13 +66,13 @@ export const onCallRoutes: Routes<Services> = [
     return { schedules: schedules.map(encodeSchedule), now: timestampFromMs(now) };
   }),
 
-  unary(method.getSchedule, 'read', reader, async (call, request, actor) => {
+  unary(method.getSchedule, 'read', { ...reader, onCallTokens: true }, async (call, request, actor) => {
     return {
       calendar: encodeCalendar(await call.chat.onCall.views.get(actor, request.name, decodePeriod(request))),
     };
   }),
 
-  unary(method.previewSchedule, 'read', reader, async (call, request, actor) => {
+  unary(method.previewSchedule, 'read', { ...reader, onCallTokens: true }, async (call, request, actor) => {
     const preview = await call.limits.list(accountIdOf(actor), async () =>
       call.chat.onCall.views.preview(
         actor,
@@ -108,13 +108,13 @@ export const onCallRoutes: Routes<Services> = [
     },
   ),
 
-  unary(method.createSchedule, 'change', editor, async (call, { settings }, actor) => {
+  unary(method.createSchedule, 'change', { ...editor, onCallTokens: true }, async (call, { settings }, actor) => {
     return {
       calendar: encodeCalendar(await call.chat.onCall.schedules.create(actor, decodeSettings(settings))),
     };
   }),
 
-  unary(method.updateSchedule, 'change', editor, async (call, request, actor) => {
+  unary(method.updateSchedule, 'change', { ...editor, onCallTokens: true }, async (call, request, actor) => {
     const { settings, version, knowsLayerOptions } = request;
     const options = { ...decodeTiming(request), knowsLayerOptions };
     return {
@@ -124,19 +124,19 @@ export const onCallRoutes: Routes<Services> = [
     };
   }),
 
-  unary(method.deleteSchedule, 'change', editor, async (call, { name }, actor) => {
+  unary(method.deleteSchedule, 'change', { ...editor, onCallTokens: true }, async (call, { name }, actor) => {
     await call.chat.onCall.schedules.delete(actor, name);
     return {};
   }),
 
-  unary(method.addOverride, 'change', participant, async (call, { name, shift, replaces }, actor) => {
+  unary(method.addOverride, 'change', { ...participant, onCallTokens: true }, async (call, { name, shift, replaces }, actor) => {
     const wanted = { ...decodeShiftPart(shift), ...(replaces !== '' && { replaces }) };
     return {
       override: encodeOverride(await call.chat.onCall.overrides.add(actor, name, wanted)),
     };
   }),
 
-  unary(method.removeOverride, 'change', participant, async (call, { name, id }, actor) => {
+  unary(method.removeOverride, 'change', { ...participant, onCallTokens: true }, async (call, { name, id }, actor) => {
     await call.chat.onCall.overrides.remove(actor, name, id);
     return {};
   }),

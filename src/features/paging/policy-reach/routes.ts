@@ -23,7 +23,7 @@ const { method } = UrgentService;
 
 export const policyReachRoutes: Routes<Services> = [
   // Closed to break-glass sessions, because an escalation policy can have a hook.
-  unary(method.setEscalationPolicy, 'change', session, async (call, request, caller) => {
+  unary(method.setEscalationPolicy, 'change', { ...session, onCallTokens: true }, async (call, request, caller) => {
     const { conversationId, policy } = request;
     if (!policy || !(policy.senders in UrgentSenders))
       throw new ChatError(escalationReasons.ESCALATION_POLICY_INVALID);

@@ -83,7 +83,7 @@ export const moderationRoutes: Routes<Services> = [
   unary(
     AdminService.method.getServiceRole,
     'read',
-    { ...admin, breakGlass: true },
+    { ...admin, breakGlass: true, onCallTokens: true },
     async (call, _, actor) => {
       const { administration, serviceReports } = call.chat;
       const role = actor.kind === 'operator' ? 'owner' : await administration.roleOf(actor.accountId);

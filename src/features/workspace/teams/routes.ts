@@ -16,24 +16,24 @@ const changes = new Map<ApiChange, TeamChange>([
 ]);
 
 export const teamRoutes: Routes<{ readonly teams: TeamStore }> = [
-  unary(method.createTeam, 'change', { ...admin, priority: 'ordinary' }, async (call, request, actor) => {
+  unary(method.createTeam, 'change', { ...admin, priority: 'ordinary', onCallTokens: true }, async (call, request, actor) => {
     return { team: encodeTeam(await call.chat.teams.create(actor, request)) };
   }),
 
   unary(
     method.listTeams,
     'read',
-    { ...sessionOrOperator, breakGlass: true },
+    { ...sessionOrOperator, breakGlass: true, onCallTokens: true },
     async (call, request, reader) => {
       return { teams: [...(await call.chat.teams.list(reader, request.memberId))] };
     },
   ),
 
-  unary(method.getTeam, 'read', { ...sessionOrOperator, breakGlass: true }, async (call, request, reader) => {
+  unary(method.getTeam, 'read', { ...sessionOrOperator, breakGlass: true, onCallTokens: true }, async (call, request, reader) => {
     return { team: encodeTeam(await call.chat.teams.get(reader, request.name)) };
   }),
 
-  unary(method.updateTeam, 'change', { ...admin, priority: 'ordinary' }, async (call, request, actor) => {
+  unary(method.updateTeam, 'change', { ...admin, priority: 'ordinary', onCallTokens: true }, async (call, request, actor) => {
     const wanted = { ...request, change: changes.get(request.change) };
     return { team: encodeTeam(await call.chat.teams.update(actor, wanted)) };
   }),

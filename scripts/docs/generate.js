@@ -4,7 +4,8 @@
 //   <!-- end generated -->
 //
 // and `render(ARGUMENT)` of tables/NAME.js returns its Markdown. With --check, a difference fails and nothing is written.
-// Without PAGE, it also writes the API reference and the OpenAPI description from the protos.
+// Without PAGE, it also writes the API reference and the OpenAPI description from the protos, and the on-call
+// file's JSON Schema.
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -14,7 +15,7 @@ import { readPublicApi } from './api/public-api.js';
 import { referencePages } from './api/reference.js';
 import { syncFiles } from './generated-files.js';
 import { fillRegions } from './regions.js';
-import { root } from './source.js';
+import { importSource, root } from './source.js';
 
 const { values, positionals } = parseArgs({
   options: { check: { type: 'boolean' } },
@@ -52,6 +53,9 @@ if (positionals.length === 0) {
   const folder = join(root, 'docs', 'api', 'reference');
   const files = new Map(referencePages(api).map(([name, text]) => [join(folder, name), text]));
   files.set(join(root, 'docs', 'api', 'openapi.json'), openApi(api));
+  const { jsonSchema, schemaPath } = await importSource('src/cli/commands/on-call-file/file-schema.ts');
+  const schema = await format(schemaPath, JSON.stringify(jsonSchema(), undefined, 2), style);
+  files.set(join(root, 'docs', schemaPath), schema.code);
   for (const path of syncFiles(files, { folder, check: values.check })) reportChange(path);
 }
 

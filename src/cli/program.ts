@@ -43,6 +43,7 @@ import { addActivityCommands } from './commands/notifications/activity.js';
 import { addContactCommands } from './commands/notifications/contact.js';
 import { addDrillCommand } from './commands/notifications/drill.js';
 import { addMuteCommands } from './commands/notifications/mute.js';
+import { addOnCallFileCommands } from './commands/on-call-file/on-call-file.js';
 import { addOnCallCommands } from './commands/on-call/on-call.js';
 import { addNoticesCommand } from './commands/notifications/notices.js';
 import { addQuietCommand } from './commands/notifications/quiet.js';
@@ -134,7 +135,8 @@ export function createProgram(output: { readonly json: boolean }): Command {
   addGroupCommands(program);
   addTeamCommands(program);
   addEscalationCommand(program);
-  addOnCallCommands(program);
+  const oncall = addOnCallCommands(program);
+  addOnCallFileCommands(oncall);
   addBotCommands(program);
   addIntegrationCommands(program);
   addHeartbeatCommands(program);

@@ -138,6 +138,7 @@ export function sessionJson(session: Session) {
     create_time: iso(createTime),
     expire_time: iso(expireTime),
     current,
+    ...(session.onCallToken && { on_call_token: true }),
     ...{
       client: client.replace('-', '_'),
       browser,

@@ -17,7 +17,15 @@ import { pick, pickIfSet } from '../codec/pick.js';
 import type { ExtensibleClient, Failover } from '../transport/failover.js';
 import { ServiceClient } from './service-client.js';
 
-export { botReaches, botScopes, hookEvents, maxBotName, shortTokenId, unmarked } from '../../model/bots.js';
+export {
+  botMark,
+  botReaches,
+  botScopes,
+  hookEvents,
+  maxBotName,
+  shortTokenId,
+  unmarked,
+} from '../../model/bots.js';
 export type {
   Bot,
   BotChange,

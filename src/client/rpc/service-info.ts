@@ -15,6 +15,12 @@ export async function serviceInfoOf(
   return decodeServiceInfo(serviceName, defaultLayout);
 }
 
+/** Empty if the workspace has none. Needs no session. */
+export async function publicUrlOf(client: ExtensibleClient, options: RequestOptions = {}): Promise<string> {
+  const request = unary(AccountService.method.getRegistration, {});
+  return (await client.extend((failover) => failover.repeat(request, options))).url;
+}
+
 export function decodeServiceInfo(name: string, layout: Layout): ServiceInfo {
   return { ...(name !== '' && { name }), defaultLayout: layouts.nameOf(layout) ?? 'bubbles' };
 }

@@ -47,11 +47,16 @@ export const groupRoutes: Routes<Chat> = [
     return {};
   }),
 
-  unary(method.listGroups, 'long', { ...session, breakGlass: true, onCallTokens: true }, async (call, request, caller) => {
-    const list = async () => call.chat.groups.list(caller, request);
-    const { items, nextPageToken } = await call.limits.list(caller.accountId, list);
-    return { groups: items.map(encodeSummary), nextPageToken };
-  }),
+  unary(
+    method.listGroups,
+    'long',
+    { ...session, breakGlass: true, onCallTokens: true },
+    async (call, request, caller) => {
+      const list = async () => call.chat.groups.list(caller, request);
+      const { items, nextPageToken } = await call.limits.list(caller.accountId, list);
+      return { groups: items.map(encodeSummary), nextPageToken };
+    },
+  ),
 
   unary(method.joinGroup, 'change', { ...session, breakGlass: true }, async (call, request, caller) => {
     call.limits.addition(caller, 1);

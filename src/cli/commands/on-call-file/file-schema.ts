@@ -10,6 +10,9 @@ import { urgentLimits } from '../../../model/content/urgent.js';
 
 export const fileVersion = 1;
 
+/** Of the JSON Schema, within the manual. */
+export const schemaPath = 'api/on-call-file.schema.json';
+
 /** A turn that nobody takes. */
 export const vacantTurn = '(vacant)';
 
@@ -37,7 +40,7 @@ const layer = z.strictObject({
   people: list(z.string(), scheduleLimits.maxTurns, `Usernames, teams or ${vacantTurn}, in turn.`).min(1),
   every: text('The length of a turn, such as 12h, 1d or 1w.'),
   start: text('The local time that turns are counted from, such as 2027-01-04T09:00.'),
-  from: text('The local time at which the layer begins to apply, if it differs from start.').optional(),
+  from: text('The local time at which the layer begins to apply, if that is after start.').optional(),
   end: text('The local time at which the layer ends.').optional(),
   only: list(hours, scheduleLimits.maxWindows, 'The layer applies only in these hours.').optional(),
   alongside: flag('Its person is on call in addition to the people of earlier layers.'),
@@ -80,7 +83,12 @@ const step = z.strictObject({
 const policy = z.strictObject({
   steps: list(step, urgentLimits.maxSteps, 'Each step is later than the one before it.').optional(),
   notify_every: text('How often notifications repeat, from 30s to 1h. Default: 2m.').optional(),
-  repeats: z.int().min(0).max(10).describe('How many more times the steps run.').optional(),
+  repeats: z
+    .int()
+    .min(0)
+    .max(urgentLimits.maxPolicyRepeats)
+    .describe('How many more times the steps run.')
+    .optional(),
   repeat_after: text('The wait between the last step and the next round, such as 10m.').optional(),
   page_again: text('Page again if an acknowledged alert is still unresolved after this time.').optional(),
 });
@@ -124,10 +132,7 @@ const channel = z.strictObject({
     .max(2 * maxTitle)
     .optional(),
   private: flag("Create the channel as a private one. It doesn't change an existing channel."),
-  senders: z
-    .enum(['members', 'admins', 'nobody'])
-    .describe('Who can send urgent messages. Default: members.')
-    .optional(),
+  senders: z.enum(['members', 'admins', 'nobody']).describe('Who can send urgent messages.').optional(),
   policy: z
     .union([z.string(), policy])
     .describe("The name of a shared policy, or the channel's own policy.")
@@ -145,6 +150,11 @@ export const fileSchema = z
     channels: z.array(channel).describe('Channels that receive alerts.').optional(),
   })
   .meta({ title: 'Holdfast on-call file' });
+
+/** Draft 7 is the one that editors support best. */
+export function jsonSchema(): object {
+  return z.toJSONSchema(fileSchema, { target: 'draft-7' });
+}
 
 export type OnCallFile = z.infer<typeof fileSchema>;
 export type TeamEntry = z.infer<typeof team>;

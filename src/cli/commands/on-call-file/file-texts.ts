@@ -10,8 +10,24 @@ export function lengthText(seconds: number): string {
   return seconds > 0 && seconds % 60 === 0 ? durationText(seconds / 60) : `${seconds}s`;
 }
 
+/** Whether a time names a day, unlike `8h` or `monday 9:00`. */
+export function isDate(text: string): boolean {
+  return /^\d{4}-\d\d-\d\d/.test(text.trim());
+}
+
+/** The zone's name as servers spell it. Undefined for an unknown one, and for an offset. */
+export function zoneNamed(name: string): string | undefined {
+  try {
+    const { timeZoneId } = new Temporal.ZonedDateTime(0n, name);
+    return /^[a-z]/i.test(timeZoneId) ? timeZoneId : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
 /** The local time, such as `2027-01-04T09:00`. It has an offset only in the second pass of a repeated hour. */
 export function timeText(time: Time, timeZone: string): string {
+  if (zoneNamed(timeZone) === undefined) return new Date(time).toISOString();
   const zoned = Temporal.Instant.fromEpochMilliseconds(time).toZonedDateTimeISO(timeZone);
   const local = zoned.toPlainDateTime();
   const isFirst = local.toZonedDateTime(timeZone, { disambiguation: 'earlier' }).equals(zoned);

@@ -27,7 +27,7 @@ type PeriodOptions = { readonly from?: string; readonly until?: string };
 
 const fromHelp = "the start, in the schedule's time zone unless it has an offset (default: now)";
 
-export function addOnCallCommands(program: Command): void {
+export function addOnCallCommands(program: Command): Command {
   const oncall = program
     .command('oncall')
     .description('manage on-call schedules, which you can mention and page like teams')
@@ -44,6 +44,7 @@ export function addOnCallCommands(program: Command): void {
   addSharedPolicyCommands(oncall);
   addPersonalOnCallCommands(oncall);
   addReportCommand(oncall);
+  return oncall;
 }
 
 function addReadCommands(oncall: Command): void {

@@ -28,31 +28,46 @@ import { invalidRule } from './rules.js';
 const { method } = IntegrationService;
 
 export const integrationRoutes: Routes<{ readonly integrations: Integrations }> = [
-  unary(method.listIntegrations, 'read', { ...session, onCallTokens: true }, async (call, { conversationId }, caller) => {
-    const all = await call.limits.list(caller.accountId, async () =>
-      call.chat.integrations.list(caller, conversationId),
-    );
-    return { integrations: all.map(encodeIntegration) };
-  }),
-  unary(method.createIntegration, 'change', { ...session, onCallTokens: true }, async (call, request, caller) => {
-    call.limits.creation(call.address);
-    return encodeNew(
-      call.addresses,
-      await call.chat.integrations.create({ ...caller, address: call.address }, request),
-    );
-  }),
-  unary(method.updateIntegration, 'change', { ...session, onCallTokens: true }, async (call, request, caller) => {
-    call.limits.botAccess(caller);
-    const change = {
-      rules: rulesIn(request),
-      jsonFields: request.jsonFields && decodeJsonFields(request.jsonFields),
-    };
-    const updated = await call.chat.integrations.update(
-      { ...caller, address: call.address },
-      { ...request, ...change },
-    );
-    return { integration: encodeIntegration(updated) };
-  }),
+  unary(
+    method.listIntegrations,
+    'read',
+    { ...session, onCallTokens: true },
+    async (call, { conversationId }, caller) => {
+      const all = await call.limits.list(caller.accountId, async () =>
+        call.chat.integrations.list(caller, conversationId),
+      );
+      return { integrations: all.map(encodeIntegration) };
+    },
+  ),
+  unary(
+    method.createIntegration,
+    'change',
+    { ...session, onCallTokens: true },
+    async (call, request, caller) => {
+      call.limits.creation(call.address);
+      return encodeNew(
+        call.addresses,
+        await call.chat.integrations.create({ ...caller, address: call.address }, request),
+      );
+    },
+  ),
+  unary(
+    method.updateIntegration,
+    'change',
+    { ...session, onCallTokens: true },
+    async (call, request, caller) => {
+      call.limits.botAccess(caller);
+      const change = {
+        rules: rulesIn(request),
+        jsonFields: request.jsonFields && decodeJsonFields(request.jsonFields),
+      };
+      const updated = await call.chat.integrations.update(
+        { ...caller, address: call.address },
+        { ...request, ...change },
+      );
+      return { integration: encodeIntegration(updated) };
+    },
+  ),
   unary(method.replaceIntegrationUrl, 'change', session, async (call, request, caller) => {
     call.limits.botAccess(caller);
     return encodeNew(
@@ -60,10 +75,15 @@ export const integrationRoutes: Routes<{ readonly integrations: Integrations }> 
       await call.chat.integrations.replaceUrl({ ...caller, address: call.address }, request),
     );
   }),
-  unary(method.deleteIntegration, 'change', { ...session, onCallTokens: true }, async (call, request, caller) => {
-    await call.chat.integrations.delete({ ...caller, address: call.address }, request);
-    return {};
-  }),
+  unary(
+    method.deleteIntegration,
+    'change',
+    { ...session, onCallTokens: true },
+    async (call, request, caller) => {
+      await call.chat.integrations.delete({ ...caller, address: call.address }, request);
+      return {};
+    },
+  ),
   unary(method.previewAlertRules, 'read', session, async (call, request, caller) => {
     const alerts = await call.chat.integrations.preview(caller, { ...request, rules: rulesIn(request) });
     return { alerts: alerts.map(encodePreviewed) };

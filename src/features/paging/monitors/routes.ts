@@ -17,23 +17,38 @@ const { method } = MonitorService;
 
 export const monitorRoutes: Routes<{ readonly heartbeats: Heartbeats; readonly alertWindows: AlertWindows }> =
   [
-    unary(method.listHeartbeatMonitors, 'read', { ...session, onCallTokens: true }, async (call, { conversationId }, caller) => ({
-      monitors: (await call.chat.heartbeats.list(caller, conversationId)).map(encodeMonitor),
-    })),
+    unary(
+      method.listHeartbeatMonitors,
+      'read',
+      { ...session, onCallTokens: true },
+      async (call, { conversationId }, caller) => ({
+        monitors: (await call.chat.heartbeats.list(caller, conversationId)).map(encodeMonitor),
+      }),
+    ),
 
-    unary(method.createHeartbeatMonitor, 'change', { ...session, onCallTokens: true }, async (call, request, caller) => {
-      const { monitor, token } = await call.chat.heartbeats.create(
-        { ...caller, address: call.address },
-        request,
-      );
-      return { monitor: encodeMonitor(monitor), urls: urlsOf(call.addresses, token) };
-    }),
+    unary(
+      method.createHeartbeatMonitor,
+      'change',
+      { ...session, onCallTokens: true },
+      async (call, request, caller) => {
+        const { monitor, token } = await call.chat.heartbeats.create(
+          { ...caller, address: call.address },
+          request,
+        );
+        return { monitor: encodeMonitor(monitor), urls: urlsOf(call.addresses, token) };
+      },
+    ),
 
-    unary(method.updateHeartbeatMonitor, 'change', { ...session, onCallTokens: true }, async (call, request, caller) => ({
-      monitor: encodeMonitor(
-        await call.chat.heartbeats.update({ ...caller, address: call.address }, request),
-      ),
-    })),
+    unary(
+      method.updateHeartbeatMonitor,
+      'change',
+      { ...session, onCallTokens: true },
+      async (call, request, caller) => ({
+        monitor: encodeMonitor(
+          await call.chat.heartbeats.update({ ...caller, address: call.address }, request),
+        ),
+      }),
+    ),
 
     unary(method.replaceHeartbeatUrl, 'change', session, async (call, request, caller) => ({
       urls: urlsOf(
@@ -42,10 +57,15 @@ export const monitorRoutes: Routes<{ readonly heartbeats: Heartbeats; readonly a
       ),
     })),
 
-    unary(method.deleteHeartbeatMonitor, 'change', { ...session, onCallTokens: true }, async (call, request, caller) => {
-      await call.chat.heartbeats.delete({ ...caller, address: call.address }, request);
-      return {};
-    }),
+    unary(
+      method.deleteHeartbeatMonitor,
+      'change',
+      { ...session, onCallTokens: true },
+      async (call, request, caller) => {
+        await call.chat.heartbeats.delete({ ...caller, address: call.address }, request);
+        return {};
+      },
+    ),
 
     unary(method.listAlertSources, 'read', session, async (call, { conversationId }, caller) => {
       const { sources, ...rights } = await call.chat.alertWindows.sources(caller, conversationId);

@@ -108,11 +108,16 @@ export const onCallRoutes: Routes<Services> = [
     },
   ),
 
-  unary(method.createSchedule, 'change', { ...editor, onCallTokens: true }, async (call, { settings }, actor) => {
-    return {
-      calendar: encodeCalendar(await call.chat.onCall.schedules.create(actor, decodeSettings(settings))),
-    };
-  }),
+  unary(
+    method.createSchedule,
+    'change',
+    { ...editor, onCallTokens: true },
+    async (call, { settings }, actor) => {
+      return {
+        calendar: encodeCalendar(await call.chat.onCall.schedules.create(actor, decodeSettings(settings))),
+      };
+    },
+  ),
 
   unary(method.updateSchedule, 'change', { ...editor, onCallTokens: true }, async (call, request, actor) => {
     const { settings, version, knowsLayerOptions } = request;
@@ -129,17 +134,27 @@ export const onCallRoutes: Routes<Services> = [
     return {};
   }),
 
-  unary(method.addOverride, 'change', { ...participant, onCallTokens: true }, async (call, { name, shift, replaces }, actor) => {
-    const wanted = { ...decodeShiftPart(shift), ...(replaces !== '' && { replaces }) };
-    return {
-      override: encodeOverride(await call.chat.onCall.overrides.add(actor, name, wanted)),
-    };
-  }),
+  unary(
+    method.addOverride,
+    'change',
+    { ...participant, onCallTokens: true },
+    async (call, { name, shift, replaces }, actor) => {
+      const wanted = { ...decodeShiftPart(shift), ...(replaces !== '' && { replaces }) };
+      return {
+        override: encodeOverride(await call.chat.onCall.overrides.add(actor, name, wanted)),
+      };
+    },
+  ),
 
-  unary(method.removeOverride, 'change', { ...participant, onCallTokens: true }, async (call, { name, id }, actor) => {
-    await call.chat.onCall.overrides.remove(actor, name, id);
-    return {};
-  }),
+  unary(
+    method.removeOverride,
+    'change',
+    { ...participant, onCallTokens: true },
+    async (call, { name, id }, actor) => {
+      await call.chat.onCall.overrides.remove(actor, name, id);
+      return {};
+    },
+  ),
 
   unary(method.swapShifts, 'change', participant, async (call, { name, first, second }, actor) => {
     const added = await call.chat.onCall.overrides.swap(

@@ -18,7 +18,7 @@ import { isStaffRole } from './staff-role.js';
 type Services = { readonly invitations: ServiceInvitations; readonly setup: SetupStore };
 
 export const adminInvitationRoutes: Routes<Services> = [
-  unary(AccountService.method.getRegistration, 'read', anybody, async ({ chat }, { invitation }) => {
+  unary(AccountService.method.getRegistration, 'read', anybody, async ({ chat, addresses }, { invitation }) => {
     const [{ registration }, { name = '', defaultLayout }, awaitsOwner] = await Promise.all([
       chat.settings.current(),
       chat.setup.info(),
@@ -30,6 +30,7 @@ export const adminInvitationRoutes: Routes<Services> = [
       invited: found !== undefined,
       makesOwner: found?.role === 'owner',
       awaitsOwner,
+      url: addresses.url ?? '',
       serviceName: name,
       defaultLayout: layouts.valueOf(defaultLayout),
     };

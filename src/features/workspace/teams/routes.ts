@@ -16,9 +16,14 @@ const changes = new Map<ApiChange, TeamChange>([
 ]);
 
 export const teamRoutes: Routes<{ readonly teams: TeamStore }> = [
-  unary(method.createTeam, 'change', { ...admin, priority: 'ordinary', onCallTokens: true }, async (call, request, actor) => {
-    return { team: encodeTeam(await call.chat.teams.create(actor, request)) };
-  }),
+  unary(
+    method.createTeam,
+    'change',
+    { ...admin, priority: 'ordinary', onCallTokens: true },
+    async (call, request, actor) => {
+      return { team: encodeTeam(await call.chat.teams.create(actor, request)) };
+    },
+  ),
 
   unary(
     method.listTeams,
@@ -29,14 +34,24 @@ export const teamRoutes: Routes<{ readonly teams: TeamStore }> = [
     },
   ),
 
-  unary(method.getTeam, 'read', { ...sessionOrOperator, breakGlass: true, onCallTokens: true }, async (call, request, reader) => {
-    return { team: encodeTeam(await call.chat.teams.get(reader, request.name)) };
-  }),
+  unary(
+    method.getTeam,
+    'read',
+    { ...sessionOrOperator, breakGlass: true, onCallTokens: true },
+    async (call, request, reader) => {
+      return { team: encodeTeam(await call.chat.teams.get(reader, request.name)) };
+    },
+  ),
 
-  unary(method.updateTeam, 'change', { ...admin, priority: 'ordinary', onCallTokens: true }, async (call, request, actor) => {
-    const wanted = { ...request, change: changes.get(request.change) };
-    return { team: encodeTeam(await call.chat.teams.update(actor, wanted)) };
-  }),
+  unary(
+    method.updateTeam,
+    'change',
+    { ...admin, priority: 'ordinary', onCallTokens: true },
+    async (call, request, actor) => {
+      const wanted = { ...request, change: changes.get(request.change) };
+      return { team: encodeTeam(await call.chat.teams.update(actor, wanted)) };
+    },
+  ),
 
   unary(method.deleteTeam, 'change', { ...admin, priority: 'ordinary' }, async (call, request, actor) => {
     await call.chat.teams.delete(actor, request.name);

@@ -86,10 +86,10 @@ export class SourceFile {
     });
     this.checkSyntax();
     this.requireValid();
-    const given = this.typed(fileSchema, this.expanded(), []);
-    const version = isRecord(given) ? given.version : undefined;
-    if (typeof version === 'number' && version > fileVersion)
-      this.fail(['version'], `This file has version ${version}, which needs a newer Holdfast.`);
+    const value = this.expanded();
+    const version = isRecord(value) ? Number(value.version) : NaN;
+    if (version > fileVersion) this.fail(['version'], `This file has version ${version}, which needs a newer Holdfast.`);
+    const given = this.typed(fileSchema, value, []);
     const { data, error } = fileSchema.safeParse(given, { reportInput: true });
     for (const issue of error?.issues ?? []) this.reportIssue(issue, []);
     if (!data) throw this.invalid();

@@ -52,7 +52,7 @@ it('stays restricted when it is renamed, and ends with its account', async () =>
   const job = ann.as(token);
   await expect(job.listSessions()).rejects.toMatchObject(restricted);
   const operator = await openSocket({ config: server.configPath });
-  await AdminClient.of(operator.client).setDisabled({ username: 'Ben', disabled: true });
+  await AdminClient.of(operator.client).disable('Ben');
   await operator.close();
   await expect(job.listConversations()).rejects.toMatchObject({ reason: 'SESSION_ENDED' });
 });

@@ -59,7 +59,10 @@ export async function planChannels(
       details.length > 0 && entry.policy !== undefined
         ? sortedNames(policy.steps.flatMap(({ people }) => people))
         : [];
-    if (saved) await planMembers(plan, channel, saved, required, paged);
+    // People in schedules and shared policies join a public channel when they are paged.
+    const teams = policy.shared ? [] : namesIn(policy).filter((name) => plan.names.find(name)?.kind !== 'schedule');
+    const expected = saved?.join === 'open' ? sortedNames(teams.flatMap((name) => plan.names.peopleIn(name))) : paged;
+    if (saved) await planMembers(plan, channel, saved, required, expected);
     else await planCreation(plan, channel, entry, paged);
     for (const name of required)
       if (!saved && plan.names.find(name)?.disabled)
@@ -162,7 +165,7 @@ async function planMembers(
   const absent = paged.filter((name) => !members.has(name) && !required.includes(name));
   if (absent.length > 0)
     plan.notes.push(
-      `Warning: ${channel.name} can't page people who aren't its members. Add ${absent.join(', ')} to the channel.`,
+      `Warning: the policy of ${channel.name} names people who can't read its alerts. Add ${absent.join(', ')} to the channel.`,
     );
   const added = required.filter((name) => !members.has(name));
   if (added.length === 0 || saved.role !== 'owner') return;

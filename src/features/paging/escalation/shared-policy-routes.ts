@@ -11,7 +11,7 @@ import type { SharedPolicies } from './shared-policies.js';
 const { method } = UrgentService;
 
 export const sharedPolicyRoutes: Routes<{ readonly sharedPolicies: SharedPolicies }> = [
-  unary(method.listSharedPolicies, 'read', { ...session, breakGlass: true }, async (call, _, caller) => {
+  unary(method.listSharedPolicies, 'read', { ...session, breakGlass: true, onCallTokens: true }, async (call, _, caller) => {
     requireMember(caller);
     const actor = { kind: 'account', accountId: caller.accountId, address: call.address } as const;
     const policies = await call.limits.list(caller.accountId, async () =>
@@ -20,7 +20,7 @@ export const sharedPolicyRoutes: Routes<{ readonly sharedPolicies: SharedPolicie
     return { policies: policies.map(encodeSharedPolicy) };
   }),
 
-  unary(method.setSharedPolicy, 'change', session, async (call, { policy }, caller) => {
+  unary(method.setSharedPolicy, 'change', { ...session, onCallTokens: true }, async (call, { policy }, caller) => {
     requireMember(caller);
     assertNotSilenced(caller);
     if (!policy) throw new ChatError(escalationReasons.SHARED_POLICY_INVALID);
@@ -34,7 +34,7 @@ export const sharedPolicyRoutes: Routes<{ readonly sharedPolicies: SharedPolicie
   }),
 
   // It looks at every channel.
-  unary(method.deleteSharedPolicy, 'long', session, async (call, { name }, caller) => {
+  unary(method.deleteSharedPolicy, 'long', { ...session, onCallTokens: true }, async (call, { name }, caller) => {
     requireMember(caller);
     assertNotSilenced(caller);
     call.limits.send(caller, 0);

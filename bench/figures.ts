@@ -38,6 +38,7 @@ import { packScale } from './figures/pack-scale.js';
 import { packs } from './figures/packs.js';
 import { page } from './figures/page.js';
 import { pageRelease } from './figures/page-release.js';
+import { pagerImport } from './figures/pager-import.js';
 import { partialFailures } from './figures/partial-failures.js';
 import { presence } from './figures/presence.js';
 import { push } from './figures/push.js';
@@ -103,6 +104,7 @@ export const figures: readonly Figure[] = [
   clusterCapacity,
   quietCapacity,
   moveIn,
+  pagerImport,
   backups,
   clusterBackups,
   elections,

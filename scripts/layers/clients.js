@@ -65,5 +65,6 @@ export const layers = {
     ],
     ['integrations'],
     ['on-call-file'],
+    ['on-call-import'],
   ],
 };

@@ -44,6 +44,7 @@ import { addContactCommands } from './commands/notifications/contact.js';
 import { addDrillCommand } from './commands/notifications/drill.js';
 import { addMuteCommands } from './commands/notifications/mute.js';
 import { addOnCallFileCommands } from './commands/on-call-file/on-call-file.js';
+import { addOnCallImportCommand } from './commands/on-call-import/import-command.js';
 import { addOnCallCommands } from './commands/on-call/on-call.js';
 import { addNoticesCommand } from './commands/notifications/notices.js';
 import { addQuietCommand } from './commands/notifications/quiet.js';
@@ -137,6 +138,7 @@ export function createProgram(output: { readonly json: boolean }): Command {
   addEscalationCommand(program);
   const oncall = addOnCallCommands(program);
   addOnCallFileCommands(oncall);
+  addOnCallImportCommand(oncall);
   addBotCommands(program);
   addIntegrationCommands(program);
   addHeartbeatCommands(program);

@@ -62,7 +62,9 @@ export async function download(
   } catch (cause) {
     signal?.throwIfAborted();
     const route = proxy?.used() ? ` through the proxy ${proxy.used()}` : '';
-    throw new Error(`${url}${route}: ${describe(end.signal.aborted ? end.signal.reason : cause)}`, { cause });
+    throw new Error(`${url}${route}: ${describeFetchError(end.signal.aborted ? end.signal.reason : cause)}`, {
+      cause,
+    });
   } finally {
     clearTimeout(idle);
     clearTimeout(deadline);
@@ -73,7 +75,7 @@ export async function download(
 }
 
 /** fetch reports every failure of the network with the same message, and the reason as its cause. */
-function describe(error: unknown): string {
+export function describeFetchError(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   if (!(error.cause instanceof Error)) return error.message;
   let { cause } = error;

@@ -12,7 +12,7 @@ type ProxySettings = {
 export interface ProxyClient {
   readonly fetch: (
     url: string,
-    init: { signal: AbortSignal; headers: Record<string, string> },
+    init: { signal: AbortSignal; headers: Record<string, string>; redirect?: 'manual' },
   ) => Promise<Response>;
   /** HOST:PORT of the proxy that was used last. Empty if all requests went directly. */
   used(): string;

@@ -6,7 +6,7 @@ import { exists } from '../../src/platform/folder/exists.js';
 import { day, minute } from '../../src/platform/time/durations.js';
 import { objects, startPeople } from '../testkit/cli/cli-people.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
-import { shared } from '../testkit/lifetime.js';
+
 import { MockOpsgenie } from '../testkit/pagers/mock-opsgenie.js';
 import type { MockPager } from '../testkit/pagers/mock-pager.js';
 import { MockPagerDuty } from '../testkit/pagers/mock-pagerduty.js';
@@ -16,7 +16,7 @@ import { temporaryFolder } from '../testkit/temporary-folder.js';
 type Duty = { readonly who: string; readonly start: number; readonly end: number };
 
 /** Ann is an admin. Finn and Gus were added with their addresses, and the others need --people. */
-const workspace = shared(async () => {
+async function startWorkspace() {
   const { server, home, shell, people } = await startPeople('ben', 'cleo', 'dan', 'eve', 'ann');
   const admin = async (...words: string[]) =>
     expect(await shell.run(['admin', ...words, '--config', server.configPath])).toMatchObject({ status: 0 });
@@ -33,24 +33,29 @@ const workspace = shared(async () => {
       .join('')}`,
   );
   return { server, home, people, mapping };
-});
+}
 
 async function prepare<Mock extends MockPager>(service: string, mock: Mock) {
+  const workspace = await startWorkspace();
   await mock.start();
   onTestFinished(() => mock.close());
   const path = join(await temporaryFolder(), 'oncall.yaml');
   const words = ['oncall', 'import', service, '--url', mock.url, '--output', path];
-  const shell = new CommandLine(workspace().home, '', { [`${service.toUpperCase()}_API_KEY`]: mock.key });
-  return { mock, path, words, run: async (...more: string[]) => shell.run([...words, ...more]) };
+  const shell = new CommandLine(workspace.home, '', { [`${service.toUpperCase()}_API_KEY`]: mock.key });
+  return {
+    ...workspace,
+    mock,
+    path,
+    words,
+    run: async (...more: string[]) => shell.run([...words, ...more]),
+  };
 }
 
 /** Imports, applies, and checks at every edge of a shift that the server has the same people on call as the mock. */
 async function expectMove(
-  run: (...more: string[]) => ReturnType<CommandLine['run']>,
-  path: string,
+  { people, mapping, path, run }: Awaited<ReturnType<typeof prepare>>,
   wanted: (from: number, until: number) => Record<string, Duty[]>,
 ) {
-  const { people, mapping } = workspace();
   const imported = await run('--people', mapping);
   expect(imported).toMatchObject({
     status: 0,
@@ -94,10 +99,11 @@ async function expectMove(
 }
 
 it("puts the same people on call as Opsgenie's timeline", async () => {
-  const { mock, path, run } = await prepare('opsgenie', new MockOpsgenie(opsgenieAccount(Date.now())));
+  const prepared = await prepare('opsgenie', new MockOpsgenie(opsgenieAccount(Date.now())));
+  const { mock } = prepared;
   mock.skipsUncovered = true;
   const names = ['platform-schedule', 'buro-support', 'halves'];
-  await expectMove(run, path, (from, until) =>
+  await expectMove(prepared, (from, until) =>
     Object.fromEntries(
       mock.account.schedules.map((schedule, i) => [
         names[i] ?? '',
@@ -118,9 +124,10 @@ it("puts the same people on call as Opsgenie's timeline", async () => {
 });
 
 it("puts the same people on call as PagerDuty's final schedule", async () => {
-  const { mock, path, run } = await prepare('pagerduty', new MockPagerDuty(pagerDutyAccount(Date.now())));
+  const prepared = await prepare('pagerduty', new MockPagerDuty(pagerDutyAccount(Date.now())));
+  const { mock } = prepared;
   const names = ['payments', 'follow-the-sun'];
-  await expectMove(run, path, (from, until) =>
+  await expectMove(prepared, (from, until) =>
     Object.fromEntries(
       mock.account.schedules.map((schedule, i) => [
         names[i] ?? '',
@@ -150,8 +157,10 @@ it('writes the file and exits with status 6 if shifts differ', async () => {
 });
 
 it('takes the key from a file or standard input, and explains each mistake', async () => {
-  const { server, home, people, mapping } = workspace();
-  const { mock, path, words, run } = await prepare('opsgenie', new MockOpsgenie(opsgenieAccount(Date.now())));
+  const { server, home, people, mapping, mock, path, words, run } = await prepare(
+    'opsgenie',
+    new MockOpsgenie(opsgenieAccount(Date.now())),
+  );
   const [typo, twice, keyFile] = ['typo', 'twice', 'key'].map((name) => join(home, name)) as [
     string,
     string,

@@ -146,7 +146,7 @@ export class MockOpsgenie extends MockPager {
       '/v1/maintenance': () => [],
     };
     const data = routes[path.replace(/^(\/v2\/(teams|schedules))\/[^/]+/, '$1/ID')]?.();
-    return data === undefined ? undefined : { status: 200, json: { data, ...receipt } };
+    return data === undefined ? undefined : { status: 200, json: { data, expandable: [], ...receipt } };
   }
 
   /** In weeks, from the Monday before the date. */

@@ -63,7 +63,7 @@ export class Directory {
     if (address !== undefined) this.unmatched.add(address);
     this.omissions.add(
       `Person ${quoted(address ?? party.name)}`,
-      `${match?.problem ?? "The source's list of users doesn't have this person."} Their turns are vacant, and no team, override or policy has them.`,
+      `${match?.problem ?? "The source's list of users doesn't have this person."} Their turns stay vacant, and they're left out of teams, overrides and policies.`,
     );
     return undefined;
   }

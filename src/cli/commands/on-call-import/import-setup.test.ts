@@ -377,6 +377,16 @@ describe('PagerDuty', () => {
     expect(report).toContain('These orchestration rules aren\'t imported: "Drop staging"');
   });
 
+  it('takes both 0 and 7 for Sunday', async () => {
+    const mock = await startPagerDuty();
+    const sundays = (day: number) => layer('sundays', ['ann'], at(-1), 168, { restrictions: [{ type: 'weekly_restriction', start_day_of_week: day, start_time_of_day: '09:00:00', duration_seconds: 3_600 }] });
+    const schedule = { time_zone: 'UTC', schedule_layers: [sundays(0), sundays(7)] };
+    mock.intercept = ({ path }) => (path === '/schedules/PS2' ? { status: 200, json: { schedule } } : undefined);
+    const { file, results } = await run(mock);
+    expect(first(file.schedules ?? []).layers).toMatchObject([{ only: ['sun 09:00-10:00'] }, { only: ['sun 09:00-10:00'] }]);
+    expect(results['Follow the Sun']).toBe('notCompared');
+  });
+
   it("lists schedules that it can't import as not compared", async () => {
     const mock = await startPagerDuty();
     const base = {

@@ -62,7 +62,7 @@ async function expectMove(
     out: expect.stringContaining('0 different, 0 not compared') as string,
   });
   const yaml = await readFile(path, 'utf8');
-  expect(await people.ann.run(['oncall', 'apply', path, '--yes'])).toMatchObject({ status: 0 });
+  expect(await people.ann.run(['oncall', 'apply', path, '--show-urls'])).toMatchObject({ status: 0 });
   const from = Math.ceil(Date.now() / minute) * minute;
   const until = from + 90 * day;
   for (const [name, duties] of Object.entries(wanted(from, until))) {

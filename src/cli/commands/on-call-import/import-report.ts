@@ -20,8 +20,8 @@ export function isVerified({ comparisons, omissions }: ImportResult): boolean {
   return comparisons.every(({ result }) => result === 'same') && !omissions.some(({ isUnread }) => isUnread);
 }
 
-/** For the terminal and for the file's comments. Each is one line of printable text. */
-export function reportLines(result: ImportResult): string[] {
+/** For the terminal and for the file's comments. Each is one line of printable text. `most`: differences of one schedule. */
+export function reportLines(result: ImportResult, most = Infinity): string[] {
   const { title, period, omissions, comparisons } = result;
   const count = (wanted: Comparison['result']): number =>
     comparisons.filter((one) => one.result === wanted).length;
@@ -34,7 +34,7 @@ export function reportLines(result: ImportResult): string[] {
     ]),
     '',
     `Shifts in the next ${(period.end - period.start) / day} days, compared with ${title}'s timeline:`,
-    ...comparisons.flatMap((one) => comparisonLines(one, result)),
+    ...comparisons.flatMap((one) => comparisonLines(one, result, most)),
     '',
     `${amount(comparisons.length, 'schedule')}: ${count('same')} the same, ${count('different')} different, ${count('notCompared')} not compared.`,
     ...(unread > 0 ? [`${amount(unread, 'part')} of the configuration couldn't be read.`] : []),
@@ -44,6 +44,7 @@ export function reportLines(result: ImportResult): string[] {
 function comparisonLines(
   { sourceName, name, timeZone, result, compared, differences }: Comparison,
   { title, period }: ImportResult,
+  most: number,
 ): string[] {
   if (name === undefined) return [`  ${quoted(sourceName)}: not compared, because it isn't imported`];
   const head = `  @${name} (${quoted(sourceName)})`;
@@ -56,9 +57,10 @@ function comparisonLines(
   return [
     `${head}: ${result === 'different' ? amount(differences.length, 'difference') : 'not compared in full'}, with times in ${timeZone}`,
     ...(isPart ? [`    ${title}'s timeline covers only ${span(compared)}.`] : []),
-    ...differences.map(
-      (one) => `    ${span(one)}  ${title}: ${names(one.source)}  Holdfast: ${names(one.holdfast)}`,
-    ),
+    ...differences
+      .slice(0, most)
+      .map((one) => `    ${span(one)}  ${title}: ${names(one.source)}  Holdfast: ${names(one.holdfast)}`),
+    ...(differences.length > most ? [`    The command's output has ${differences.length - most} more.`] : []),
   ];
 }
 

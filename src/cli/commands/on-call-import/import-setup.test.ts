@@ -233,6 +233,15 @@ describe('Opsgenie', () => {
     expect((await run(mock)).results).toEqual({ Platform_schedule: 'notCompared' });
   });
 
+  it('shows every difference, but writes only the first ones into the file', async () => {
+    const { report, yaml } = await run(await startOpsgenie(), { workspace: workspaceOf(['ann']) });
+    const shown = (text: string): number => text.split('  Opsgenie: ').length - 1;
+    const total = (pattern: RegExp, text: string): number =>
+      [...text.matchAll(pattern)].reduce((sum, [, count]) => sum + Number(count), 0);
+    expect(shown(report)).toBe(total(/: (\d+) differences/g, report));
+    expect([shown(yaml), total(/output has (\d+) more/g, yaml)]).toEqual([60, shown(report) - 60]);
+  });
+
   it('keeps the shifts of unusual rotations and overrides', async () => {
     const mock = await startOpsgenie();
     const schedule = (name: string, ...rotations: ReturnType<typeof rotation>[]) => ({
@@ -379,11 +388,25 @@ describe('PagerDuty', () => {
 
   it('takes both 0 and 7 for Sunday', async () => {
     const mock = await startPagerDuty();
-    const sundays = (day: number) => layer('sundays', ['ann'], at(-1), 168, { restrictions: [{ type: 'weekly_restriction', start_day_of_week: day, start_time_of_day: '09:00:00', duration_seconds: 3_600 }] });
+    const sundays = (day: number) =>
+      layer('sundays', ['ann'], at(-1), 168, {
+        restrictions: [
+          {
+            type: 'weekly_restriction',
+            start_day_of_week: day,
+            start_time_of_day: '09:00:00',
+            duration_seconds: 3_600,
+          },
+        ],
+      });
     const schedule = { time_zone: 'UTC', schedule_layers: [sundays(0), sundays(7)] };
-    mock.intercept = ({ path }) => (path === '/schedules/PS2' ? { status: 200, json: { schedule } } : undefined);
+    mock.intercept = ({ path }) =>
+      path === '/schedules/PS2' ? { status: 200, json: { schedule } } : undefined;
     const { file, results } = await run(mock);
-    expect(first(file.schedules ?? []).layers).toMatchObject([{ only: ['sun 09:00-10:00'] }, { only: ['sun 09:00-10:00'] }]);
+    expect(first(file.schedules ?? []).layers).toMatchObject([
+      { only: ['sun 09:00-10:00'] },
+      { only: ['sun 09:00-10:00'] },
+    ]);
     expect(results['Follow the Sun']).toBe('notCompared');
   });
 

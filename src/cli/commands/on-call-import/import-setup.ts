@@ -13,6 +13,8 @@ import type { Source } from './source-setup.js';
 import type { Workspace } from './workspace.js';
 
 const comparedDays = 90;
+/** For each schedule. All of them could make the file too large to apply. */
+const differencesInFile = 20;
 
 export type ImportRequest = Pick<SourceApiOptions, 'url' | 'key' | 'env' | 'onThrottled' | 'limits'> & {
   readonly source: Source;
@@ -49,6 +51,11 @@ export async function importSetup({
     period,
     omissions: omissions.all,
   };
-  const comments = [`Imported from ${title} on ${iso(now).slice(0, 10)}.`, '', ...reportLines(result), ''];
+  const comments = [
+    `Imported from ${title} on ${iso(now).slice(0, 10)}.`,
+    '',
+    ...reportLines(result, differencesInFile),
+    '',
+  ];
   return { ...result, yaml: printFile(result.file, comments) };
 }

@@ -41,7 +41,11 @@ const timeOfDay = z
     Math.round(text.split(':').reduce((sum, part, i) => sum + Number(part) * 60 ** (1 - i), 0)),
   );
 /** Monday becomes 0. The API's description has 7 for Sunday, but some public samples have 0. */
-const weekday = z.int().min(0).max(7).transform((day) => (day + 6) % 7);
+const weekday = z
+  .int()
+  .min(0)
+  .max(7)
+  .transform((day) => (day + 6) % 7);
 const hours = z.object({ start_time_of_day: timeOfDay, duration_seconds: z.int().min(30) });
 const restriction = z
   .discriminatedUnion('type', [

@@ -24,7 +24,10 @@ export function convertLayer(
 ): Layer | undefined {
   const { turns, from, end = Infinity, windows } = rotation;
   const which = `The rotation ${quoted(rotation.name)}`;
-  const leaveOut = (why: string): undefined => void note(`${which} isn't imported, because ${why}.`);
+  const leaveOut = (why: string): undefined => {
+    note(`${which} isn't imported, because ${why}.`);
+    return undefined;
+  };
   if (end <= Math.max(now, from + minute)) return leaveOut('it has ended');
   if (turns.length === 0) return leaveOut('it has no people');
   if (from > latest) return leaveOut('it starts after 2099');

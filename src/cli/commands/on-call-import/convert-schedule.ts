@@ -61,8 +61,10 @@ export class ScheduleConverter {
   convert(note: (text: string) => void): ImportedSchedule | undefined {
     const { source, directory, period } = this;
     const timeZone = knownZone(source.timeZone);
-    if (timeZone === undefined)
-      return void note(`It isn't imported, because its time zone ${quoted(source.timeZone)} is unknown.`);
+    if (timeZone === undefined) {
+      note(`It isn't imported, because its time zone ${quoted(source.timeZone)} is unknown.`);
+      return undefined;
+    }
     const converted = source.rotations.flatMap((rotation) => {
       const layer = convertLayer(rotation, { timeZone, now: period.start, directory, note });
       return layer ? { rotation, layer } : [];
@@ -76,8 +78,10 @@ export class ScheduleConverter {
       source.isAdditive && i > 0 ? { ...layer, alongside: true } : layer,
     );
     if (layers.length === 0) {
-      if (!source.overrides.some(({ end }) => end > period.start))
-        return void note("It isn't imported, because it has no rotation to import.");
+      if (!source.overrides.some(({ end }) => end > period.start)) {
+        note("It isn't imported, because it has no rotation to import.");
+        return undefined;
+      }
       layers = [{ people: [''], start: '2000-01-03T00:00', turnHours: 168, restrictions: [] }];
     }
     const name = directory.scheduleNames.get(source.id) ?? '';

@@ -1,8 +1,9 @@
 import { printable } from '../../../client/display-text/printable.js';
-import { zonedText } from '../../../model/content/on-call.js';
+
 import { amount } from '../../../platform/text/amount.js';
 import { day } from '../../../platform/time/durations.js';
 import { iso } from '../../json/iso-time.js';
+import { timeText } from '../on-call-file/file-texts.js';
 import type { Comparison, Conversion } from './convert-setup.js';
 import { quoted } from './omissions.js';
 import type { Omission } from './omissions.js';
@@ -51,7 +52,7 @@ function comparisonLines(
   if (result === 'same') return [`${head}: the same`];
   if (!compared) return [`${head}: not compared, because ${title} gave no timeline for this period`];
   const span = ({ start, end }: Period): string =>
-    `${zonedText(start, timeZone)} to ${zonedText(end, timeZone)}`;
+    [start, end].map((time) => timeText(time, timeZone).replace('T', ' ')).join(' to ');
   const names = (people: readonly string[]): string => people.join(', ') || '(nobody)';
   const isPart = compared.start > period.start || compared.end < period.end;
   return [

@@ -9,7 +9,7 @@ import type { ImportResult } from './import-report.js';
 import { Omissions } from './omissions.js';
 import { SourceApi, Unreadable } from './source-api.js';
 import type { SourceApiOptions } from './source-api.js';
-import type { Source } from './source-setup.js';
+import type { Source, SourceSetup } from './source-setup.js';
 import type { Workspace } from './workspace.js';
 
 const comparedDays = 90;
@@ -35,16 +35,18 @@ export async function importSetup({
   const omissions = new Omissions();
   const keyHint = `Check the key and the region: --url is ${source.url} for the US, and ${source.euUrl} for the EU.`;
   const api = await SourceApi.open({ ...options, title, headers: source.headers(options.key), keyHint });
-  const setup = await source
-    .read(api, period, omissions)
-    .catch((cause: unknown) => {
-      if (!(cause instanceof Unreadable)) throw cause;
-      const hint =
-        cause.status === 403 ? "Use a key that can read the whole account's configuration." : keyHint;
-      const message = `Can't read ${title}'s users and schedules: ${printable(cause.message)}.`;
-      throw new CliError(exitStatus.refused, message, { cause, hint, reason: 'SOURCE_REFUSED' });
-    })
-    .finally(async () => api.close());
+  let setup: SourceSetup;
+  try {
+    setup = await source.read(api, period, omissions);
+  } catch (cause) {
+    if (!(cause instanceof Unreadable)) throw cause;
+    const hint =
+      cause.status === 403 ? "Use a key that can read the whole account's configuration." : keyHint;
+    const message = `Can't read ${title}'s users and schedules: ${printable(cause.message)}.`;
+    throw new CliError(exitStatus.refused, message, { cause, hint, reason: 'SOURCE_REFUSED' });
+  } finally {
+    await api.close();
+  }
   const result = {
     ...(await convertSetup(setup, workspace, period, omissions)),
     title,

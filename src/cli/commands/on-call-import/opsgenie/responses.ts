@@ -15,8 +15,7 @@ const listOf = <T>(item: z.ZodType<T>) =>
     .transform((items) => items ?? []);
 const named = z.object({ id: z.string(), name: z.string() });
 const reference = z.object({ id: z.string() });
-export const inData = <T>(data: z.ZodType<T>) =>
-  z.object({ data }).transform((reply) => (reply as { data: T }).data);
+export const inData = <T>(data: z.ZodType<T>) => z.object({ data }).transform((reply) => reply.data);
 
 /** Only the query of the `next` link is used, whatever its host. */
 export const page: z.ZodType<SourcePage> = z

@@ -22,7 +22,9 @@ it("applies the manual's example in a CI job, which has only a token and shows n
   const [path, urls] = [join(folder, 'oncall.yaml'), join(folder, 'urls.txt')];
   await writeFile(path, example);
 
-  expect((await job.run(['oncall', 'apply', path, '--dry-run'])).out).toMatch(/^\+ team @dba\n.*Nothing was saved/s);
+  expect((await job.run(['oncall', 'apply', path, '--dry-run'])).out).toMatch(
+    /^\+ team @dba\n.*Nothing was saved/s,
+  );
   expect((await ann.run(['oncall', 'list'])).out).toBe('');
   const applied = await job.start(['oncall', 'apply', path]);
   expect([applied.status, applied.err]).toEqual([0, '']);
@@ -30,7 +32,9 @@ it("applies the manual's example in a CI job, which has only a token and shows n
   expect(applied.out).not.toContain('/hooks/');
   const exported = await job.start(['oncall', 'export']);
   expect(exported).toEqual(await ann.run(['oncall', 'export']));
-  expect(exported.out).toMatch(/^# yaml-language-server: \$schema=http:\/\/chat.test\/help\/api\/on-call-file.schema.json\nversion: 1\n/);
+  expect(exported.out).toMatch(
+    /^# yaml-language-server: \$schema=http:\/\/chat.test\/help\/api\/on-call-file.schema.json\nversion: 1\n/,
+  );
   for (const text of [example, exported.out])
     expect((await job.run(['oncall', 'apply', '-', '--prune'], text)).out).toBe('No changes.\n');
 
@@ -38,15 +42,24 @@ it("applies the manual's example in a CI job, which has only a token and shows n
   const saved = await job.run(['oncall', 'apply', '-', '--urls-file', urls, '--json'], renamed);
   expect(objects(saved.out)).toMatchObject([
     { type: 'change', action: 'create', kind: 'monitor', name: 'dump in #ops' },
-    { type: 'note', note: "The monitor backup in #ops isn't in the file, and stays. To delete it, add --prune." },
+    {
+      type: 'note',
+      note: "The monitor backup in #ops isn't in the file, and stays. To delete it, add --prune.",
+    },
     { type: 'url', url: null },
     { type: 'result', changes: 1, applied: true },
   ]);
-  const [, secret = ''] = /^monitor dump in #ops\thttp:\/\/chat.test(\S+)\n$/.exec(await readFile(urls, 'utf8')) ?? [];
+  const [, secret = ''] =
+    /^monitor dump in #ops\thttp:\/\/chat.test(\S+)\n$/.exec(await readFile(urls, 'utf8')) ?? [];
   expect((await fetch(`http://${server.webAddress}${secret}`)).status).toBe(200);
   expect((await stat(urls)).mode & 0o777).toBe(0o600);
-  const shown = await job.run(['oncall', 'apply', '-', '--show-urls', '--prune'], example.replace('name: prometheus', 'name: grafana'));
-  expect(shown.out).toMatch(/- integration prometheus in #ops\n.*- monitor dump in #ops\n.*http:\/\/chat.test\/hooks\//s);
+  const shown = await job.run(
+    ['oncall', 'apply', '-', '--show-urls', '--prune'],
+    example.replace('name: prometheus', 'name: grafana'),
+  );
+  expect(shown.out).toMatch(
+    /- integration prometheus in #ops\n.*- monitor dump in #ops\n.*http:\/\/chat.test\/hooks\//s,
+  );
   expect(await readdir(jobHome)).toEqual([]);
 
   expect((await ann.run(['oncall', 'token', 'list'])).out).toMatch(/^github +last used /);
@@ -93,21 +106,39 @@ it('names the line of every problem, and changes nothing', async () => {
     ['      - {name: a, cron: never}', 'Use a cron line'],
     ['      - {name: b, every: 1s}', 'Use a duration from 10s'],
   ];
-  const { status, out, err } = await people.ann.run(['oncall', 'apply', '-'], lines.map(([line]) => line).join('\n'));
-  const expected = lines.flatMap(([, problem], i) => (problem ? [[`stdin:${i + 1}`, expect.stringContaining(problem)]] : []));
-  expect(err.trimEnd().split('\n').map((line) => line.split(/(?<=^\S+): /))).toEqual([...expected, ['holdfast', `The file has ${expected.length} problems. Nothing was changed.`]]);
+  const { status, out, err } = await people.ann.run(
+    ['oncall', 'apply', '-'],
+    lines.map(([line]) => line).join('\n'),
+  );
+  const expected = lines.flatMap(([, problem], i) =>
+    problem ? [[`stdin:${i + 1}`, expect.stringContaining(problem)]] : [],
+  );
+  expect(
+    err
+      .trimEnd()
+      .split('\n')
+      .map((line) => line.split(/(?<=^\S+): /)),
+  ).toEqual([...expected, ['holdfast', `The file has ${expected.length} problems. Nothing was changed.`]]);
   expect([status, out]).toEqual([2, '']);
-  expect(objects((await people.ann.run(['oncall', 'list', '--json'])).out)).toMatchObject([{ name: 'theirs' }]);
+  expect(objects((await people.ann.run(['oncall', 'list', '--json'])).out)).toMatchObject([
+    { name: 'theirs' },
+  ]);
 });
 
 it('shows who is on call after an edit, and names the line of a refusal', async () => {
   const { people } = await startPeople('ben', 'ann');
-  const file = (name: string) => `version: 1\nschedules:\n  - {name: main, time_zone: UTC, layers: [{people: [${name}], every: 1w, start: 2025-01-06}]}\n`;
+  const file = (name: string) =>
+    `version: 1\nschedules:\n  - {name: main, time_zone: UTC, layers: [{people: [${name}], every: 1w, start: 2025-01-06}]}\n`;
   await people.ann.run(['oncall', 'apply', '-'], file('ann'));
   expect((await people.ann.run(['oncall', 'apply', '-'], file('ben'))).out).toBe(
     '~ schedule @main\n    layer 1 people: ann → ben\n    On call now: ann → ben\n    This changes the shifts of ann, ben.\nMade 1 change.\n',
   );
   await people.ben.client.groups.create({ title: 'hidden', handle: 'hidden' });
   const refused = await people.ann.run(['oncall', 'apply', '-'], `${file('ann')}channels: [{name: hidden}]`);
-  expect([refused.status, refused.err]).toEqual([1, expect.stringMatching(/^holdfast: stdin:4: Can't create the channel #hidden\. .*\n1 of 2 changes was made\./)]);
+  expect([refused.status, refused.err]).toEqual([
+    1,
+    expect.stringMatching(
+      /^holdfast: stdin:4: Can't create the channel #hidden\. .*\n1 of 2 changes was made\./,
+    ),
+  ]);
 });

@@ -9,7 +9,12 @@ const restricted = { reason: 'ON_CALL_TOKEN_RESTRICTED' };
 it("can't read a message or create a token", async () => {
   const { ann, connect, server, token } = await startOnCallWorkspace();
   const job = connect();
-  const { id: conversationId } = await ann.groups.create({ title: 'ops', handle: 'ops', join: 'open', clientGroupId: 'a' });
+  const { id: conversationId } = await ann.groups.create({
+    title: 'ops',
+    handle: 'ops',
+    join: 'open',
+    clientGroupId: 'a',
+  });
   for (const target of [{ conversationId }, { username: 'Ben' }])
     await ann.sendMessage({ target, text: 'the secret', clientMessageId: 'a' });
   const added = await job.groups.addMembers({ conversationId, usernames: ['cleo'] });
@@ -24,10 +29,13 @@ it("can't read a message or create a token", async () => {
   const request = { method: 'POST', headers: { authorization: `Bearer ${token}` } };
   const slack = await fetch(`http://${server.webAddress}/api/conversations.list`, request);
   expect(await slack.json()).toMatchObject({ ok: false });
-  expect((await fetch(`http://${server.webAddress}/hooks/${token}`, { method: 'POST', body: '{"text":"a"}' })).status).toBe(403);
+  expect(
+    (await fetch(`http://${server.webAddress}/hooks/${token}`, { method: 'POST', body: '{"text":"a"}' }))
+      .status,
+  ).toBe(403);
 });
 
-it("adds only people who could join by themselves", async () => {
+it('adds only people who could join by themselves', async () => {
   const { ann, connect } = await startOnCallWorkspace();
   const { groups } = connect();
   const secret = await ann.groups.create({ title: 'Secret' });
@@ -42,7 +50,9 @@ it("adds only people who could join by themselves", async () => {
     { conversationId: open.id, usernames: ['no'] },
   ])
     await expect(groups.addMembers(request)).rejects.toMatchObject(restricted);
-  await expect(groups.addMembers({ conversationId: direct.conversationId, usernames: ['cleo'] })).rejects.toMatchObject({ reason: 'NOT_A_GROUP' });
+  await expect(
+    groups.addMembers({ conversationId: direct.conversationId, usernames: ['cleo'] }),
+  ).rejects.toMatchObject({ reason: 'NOT_A_GROUP' });
 });
 
 it('stays restricted when it is renamed, and ends with its account', async () => {

@@ -27,7 +27,9 @@ export function isWrite(method: string): boolean {
 export async function startOnCallWorkspace(config: object = {}) {
   const server = await startServer(config);
   const servers = [server.address];
-  const [ann = '', ben = ''] = await Promise.all(usernames.map(async (name) => (await signUp(servers, name)).token));
+  const [ann = '', ben = ''] = await Promise.all(
+    usernames.map(async (name) => (await signUp(servers, name)).token),
+  );
   const operator = await openSocket({ config: server.configPath });
   await AdminClient.of(operator.client).setRole({ username: 'ann', role: 'owner' });
   await operator.close();
@@ -41,14 +43,19 @@ export async function startOnCallWorkspace(config: object = {}) {
       const transport = transports.create(address);
       return {
         stream: async (...request) => transport.stream(...request),
-        unary: async (method, ...rest) => intercept(method.name, async () => transport.unary(method, ...rest)),
+        unary: async (method, ...rest) =>
+          intercept(method.name, async () => transport.unary(method, ...rest)),
       };
     };
     return ChatClient.create({ servers, createTransport, addresses: 'grpc', patience: 0 }).as(token);
   };
 
   /** Returns the plan, and the methods of the writes that it has sent. */
-  const apply = async (text: string, options: ApplyOptions = {}, intercept: Interceptor = async (_, send) => send()) => {
+  const apply = async (
+    text: string,
+    options: ApplyOptions = {},
+    intercept: Interceptor = async (_, send) => send(),
+  ) => {
     const writes: string[] = [];
     const workspace = new Workspace(
       connect(async (method, send) => {
@@ -56,10 +63,17 @@ export async function startOnCallWorkspace(config: object = {}) {
         return intercept(method, send);
       }),
     );
-    const plan = await planFile(workspace, new SourceFile('oncall.yaml', text), { ...options, hasToken: true });
-    await runPlan(plan, { onUrl: () => Promise.resolve(), onKept: (subject, reason) => plan.keep(subject, reason) });
+    const plan = await planFile(workspace, new SourceFile('oncall.yaml', text), {
+      ...options,
+      hasToken: true,
+    });
+    await runPlan(plan, {
+      onUrl: () => Promise.resolve(),
+      onKept: (subject, reason) => plan.keep(subject, reason),
+    });
     return { plan, writes };
   };
-  const exported = async (): Promise<string> => printFile(exportFile(await new Workspace(connect()).read()).file);
+  const exported = async (): Promise<string> =>
+    printFile(exportFile(await new Workspace(connect()).read()).file);
   return { server, token, ann: client, ben: clientOf(servers).as(ben), connect, apply, exported };
 }

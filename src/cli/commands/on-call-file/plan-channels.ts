@@ -60,8 +60,11 @@ export async function planChannels(
         ? sortedNames(policy.steps.flatMap(({ people }) => people))
         : [];
     // People in schedules and shared policies join a public channel when they are paged.
-    const teams = policy.shared ? [] : namesIn(policy).filter((name) => plan.names.find(name)?.kind !== 'schedule');
-    const expected = saved?.join === 'open' ? sortedNames(teams.flatMap((name) => plan.names.peopleIn(name))) : paged;
+    const teams = policy.shared
+      ? []
+      : namesIn(policy).filter((name) => plan.names.find(name)?.kind !== 'schedule');
+    const expected =
+      saved?.join === 'open' ? sortedNames(teams.flatMap((name) => plan.names.peopleIn(name))) : paged;
     if (saved) await planMembers(plan, channel, saved, required, expected);
     else await planCreation(plan, channel, entry, paged);
     for (const name of required)

@@ -66,7 +66,10 @@ export function planOverrides(
     const below = placed.filter(({ start, end }) => start < wanted.end && end > wanted.start);
     const match = [...unmatched].find((one) => isSame(one, wanted) && below.every(({ id }) => id < one.id));
     // The server ignores a repeat of the newest override that concerns the same person.
-    const top = below.findLast(({ replaces }) => !replaces || !wanted.replaces || [wanted.replaces, wanted.username].includes(replaces));
+    const top = below.findLast(
+      ({ replaces }) =>
+        !replaces || !wanted.replaces || [wanted.replaces, wanted.username].includes(replaces),
+    );
     const isNeeded = !match && wanted.end > now && !(top && isSame(top, wanted));
     plan.settle(isNeeded);
     if (match) unmatched.delete(match);

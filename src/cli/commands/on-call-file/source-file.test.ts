@@ -20,8 +20,14 @@ channels:
 const members = ['on', '1e3', '007', 'null'];
 const expected = {
   version: 1,
-  teams: [{ name: 'no', members }, { name: '0x1f', members }],
-  channels: [{ title: 'Büro 09:00', private: true }, { name: 'true', title: 'Büro 09:00', private: true }],
+  teams: [
+    { name: 'no', members },
+    { name: '0x1f', members },
+  ],
+  channels: [
+    { title: 'Büro 09:00', private: true },
+    { name: 'true', title: 'Büro 09:00', private: true },
+  ],
 };
 
 async function read(bytes: string | Buffer): Promise<SourceFile> {
@@ -59,10 +65,14 @@ it('reads what it prints, and ignores a directive for YAML 1.1', () => {
 
 it('refuses a file that is too large, or in another encoding', async () => {
   await expect(read('#'.repeat(fileLimits.maxBytes + 1))).rejects.toThrow('it is larger than 4 MiB');
-  await expect(read(Buffer.from(sample, 'latin1'))).rejects.toThrow('line 8: the text is not encoded as UTF-8');
+  await expect(read(Buffer.from(sample, 'latin1'))).rejects.toThrow(
+    'line 8: the text is not encoded as UTF-8',
+  );
 });
 
-const bomb = Array.from({ length: 20 }, (_, i) => `a${i + 1}: &a${i + 1} [${`*a${i},`.repeat(9)}]`).join('\n');
+const bomb = Array.from({ length: 20 }, (_, i) => `a${i + 1}: &a${i + 1} [${`*a${i},`.repeat(9)}]`).join(
+  '\n',
+);
 
 it.each([
   ['', '1: The file is empty.'],

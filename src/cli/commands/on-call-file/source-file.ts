@@ -88,7 +88,8 @@ export class SourceFile {
     this.requireValid();
     const value = this.expanded();
     const version = isRecord(value) ? Number(value.version) : NaN;
-    if (version > fileVersion) this.fail(['version'], `This file has version ${version}, which needs a newer Holdfast.`);
+    if (version > fileVersion)
+      this.fail(['version'], `This file has version ${version}, which needs a newer Holdfast.`);
     const given = this.typed(fileSchema, value, []);
     const { data, error } = fileSchema.safeParse(given, { reportInput: true });
     for (const issue of error?.issues ?? []) this.reportIssue(issue, []);

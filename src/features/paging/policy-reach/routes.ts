@@ -23,20 +23,25 @@ const { method } = UrgentService;
 
 export const policyReachRoutes: Routes<Services> = [
   // Closed to break-glass sessions, because an escalation policy can have a hook.
-  unary(method.setEscalationPolicy, 'change', { ...session, onCallTokens: true }, async (call, request, caller) => {
-    const { conversationId, policy } = request;
-    if (!policy || !(policy.senders in UrgentSenders))
-      throw new ChatError(escalationReasons.ESCALATION_POLICY_INVALID);
-    call.limits.send(caller, 0);
-    const stored = await call.chat.escalationPolicies.set(
-      caller,
-      conversationId,
-      decodePolicy(policy),
-      request.knowsNextIn,
-    );
-    const reach = await afterCommit(async () => call.chat.policyPreviews.get(caller, conversationId));
-    return { policy: encodePolicy(stored), reach: encodePolicyReach(reach) };
-  }),
+  unary(
+    method.setEscalationPolicy,
+    'change',
+    { ...session, onCallTokens: true },
+    async (call, request, caller) => {
+      const { conversationId, policy } = request;
+      if (!policy || !(policy.senders in UrgentSenders))
+        throw new ChatError(escalationReasons.ESCALATION_POLICY_INVALID);
+      call.limits.send(caller, 0);
+      const stored = await call.chat.escalationPolicies.set(
+        caller,
+        conversationId,
+        decodePolicy(policy),
+        request.knowsNextIn,
+      );
+      const reach = await afterCommit(async () => call.chat.policyPreviews.get(caller, conversationId));
+      return { policy: encodePolicy(stored), reach: encodePolicyReach(reach) };
+    },
+  ),
 
   unary(
     method.previewEscalationPolicy,

@@ -18,23 +18,28 @@ import { isStaffRole } from './staff-role.js';
 type Services = { readonly invitations: ServiceInvitations; readonly setup: SetupStore };
 
 export const adminInvitationRoutes: Routes<Services> = [
-  unary(AccountService.method.getRegistration, 'read', anybody, async ({ chat, addresses }, { invitation }) => {
-    const [{ registration }, { name = '', defaultLayout }, awaitsOwner] = await Promise.all([
-      chat.settings.current(),
-      chat.setup.info(),
-      chat.setup.awaitsOwner(),
-    ]);
-    const found = invitation === '' ? undefined : await chat.invitations.look(invitation);
-    return {
-      registration: registrations.valueOf(registration),
-      invited: found !== undefined,
-      makesOwner: found?.role === 'owner',
-      awaitsOwner,
-      url: addresses.url ?? '',
-      serviceName: name,
-      defaultLayout: layouts.valueOf(defaultLayout),
-    };
-  }),
+  unary(
+    AccountService.method.getRegistration,
+    'read',
+    anybody,
+    async ({ chat, addresses }, { invitation }) => {
+      const [{ registration }, { name = '', defaultLayout }, awaitsOwner] = await Promise.all([
+        chat.settings.current(),
+        chat.setup.info(),
+        chat.setup.awaitsOwner(),
+      ]);
+      const found = invitation === '' ? undefined : await chat.invitations.look(invitation);
+      return {
+        registration: registrations.valueOf(registration),
+        invited: found !== undefined,
+        makesOwner: found?.role === 'owner',
+        awaitsOwner,
+        url: addresses.url ?? '',
+        serviceName: name,
+        defaultLayout: layouts.valueOf(defaultLayout),
+      };
+    },
+  ),
 
   unary(
     AdminService.method.acceptServiceInvitation,

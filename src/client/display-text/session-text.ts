@@ -6,7 +6,9 @@ export function clientText({
   client,
   browser,
   system,
-}: Pick<Session, 'client' | 'browser' | 'system'>): string {
+  onCallToken,
+}: Pick<Session, 'client' | 'browser' | 'system' | 'onCallToken'>): string {
+  if (onCallToken) return t('sessions.onCallToken');
   switch (client) {
     case 'browser': {
       const name = browser ?? t('sessions.browser');

@@ -230,8 +230,7 @@ type SessionOptions = {
 
 function lineOf(one: Session): string {
   const { id, createTime, useTime, deviceName, address = '', current, isNew = false } = one;
-  const kind = one.onCallToken ? 'on-call token' : clientText(one);
-  const parts = [kind, address, `last used ${localTime(useTime).slice(0, 10)}`];
+  const parts = [clientText(one), address, `last used ${localTime(useTime).slice(0, 10)}`];
   const about = parts.filter((part) => part !== '' && part !== deviceName).join(', ');
   const mark = current ? terminalOr('  (this device)', '  (this one)') : isNew ? '  (new device)' : '';
   return `${printable(id)}  since ${localTime(createTime)}  ${printable(deviceName)}${mark}  ${printable(about)}`;

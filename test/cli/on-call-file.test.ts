@@ -1,10 +1,9 @@
 import { readFile, readdir, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { objects, startPeople } from '../testkit/cli/cli-people.js';
+import { logPeopleIn, objects, startPeople } from '../testkit/cli/cli-people.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { startServer } from '../testkit/server/running-server.js';
-import { logPeopleIn } from '../testkit/cli/cli-people.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
 const docs = join(import.meta.dirname, '../../docs');
@@ -51,7 +50,9 @@ it("applies the manual's example in a CI job, which has only a token and shows n
   ]);
   const [, secret = ''] =
     /^monitor dump in #ops\thttp:\/\/chat.test(\S+)\n$/.exec(await readFile(urls, 'utf8')) ?? [];
-  expect((await fetch(`http://${server.webAddress}${secret}`)).status).toBe(200);
+  expect((await fetch(`${server.webAddress}${secret}`)).status).toBe(200);
+  for (const format of [[], ['--json']])
+    expect((await job.run(['oncall', 'export', ...format])).out).not.toContain(secret.split('/').at(-1));
   expect((await stat(urls)).mode & 0o777).toBe(0o600);
   const shown = await job.run(
     ['oncall', 'apply', '-', '--show-urls', '--prune'],
@@ -63,9 +64,13 @@ it("applies the manual's example in a CI job, which has only a token and shows n
   expect(await readdir(jobHome)).toEqual([]);
 
   expect((await ann.run(['oncall', 'token', 'list'])).out).toMatch(/^github +last used /);
-  expect((await ann.run(['devices'])).out).toContain('on-call token');
+  expect((await ann.run(['devices'])).out).toContain('On-call token');
   expect((await ann.run(['oncall', 'token', 'revoke', 'github'])).status).toBe(0);
-  expect((await job.run(['oncall', 'export'])).status).toBe(4);
+  const refused = await job.run(['oncall', 'export']);
+  expect([refused.status, refused.err]).toEqual([
+    4,
+    expect.stringContaining('HOLDFAST_ONCALL_TOKEN has ended'),
+  ]);
   expect(JSON.parse((await job.run(['oncall', 'export', '--schema'])).out)).toEqual(
     JSON.parse(await readFile(join(docs, 'api/on-call-file.schema.json'), 'utf8')),
   );

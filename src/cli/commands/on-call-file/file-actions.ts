@@ -1,6 +1,7 @@
 // Loaded on demand, because the YAML and date libraries would slow down the start of every command.
 import { open } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
+import { ClientError } from '../../../client/client-error.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { publicUrlOf } from '../../../client/rpc/service-info.js';
 import { amount } from '../../../platform/text/amount.js';
@@ -76,7 +77,24 @@ async function connect(
       `The server is limiting requests. Waiting ${amount(Math.ceil(milliseconds / 1_000), 'second')}.`,
     );
   const client = withToken ?? (await session.loggedIn()).client;
-  return { workspace: new Workspace(client, onWait), hasToken: withToken !== undefined };
+  const workspace = new Workspace(client, onWait);
+  if (withToken) await requireValidToken(workspace);
+  return { workspace, hasToken: withToken !== undefined };
+}
+
+/** The usual advice, to sign in again, doesn't help a CI job. */
+async function requireValidToken(workspace: Workspace): Promise<void> {
+  try {
+    await workspace.ask(async () => workspace.teams.list());
+  } catch (cause) {
+    if (!(cause instanceof ClientError) || !cause.sessionOver) throw cause;
+    const { reason } = cause;
+    throw new CliError(
+      exitStatus.notLoggedIn,
+      `The token in HOLDFAST_ONCALL_TOKEN has ended, or isn't valid. (${reason})`,
+      { cause, reason, hint: 'Create a new one with "holdfast oncall token create NAME".' },
+    );
+  }
 }
 
 async function planned(session: CliSession, path: string, options: ApplyCommandOptions): Promise<Plan> {

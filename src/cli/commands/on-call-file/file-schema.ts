@@ -1,5 +1,5 @@
 // The on-call file (docs/user/on-call-file.md). This schema checks its shape and gives its JSON Schema. Durations, times,
-// hours and rules are texts in the command line's forms: `file-texts.ts` writes them, and `read-setup.ts` reads them.
+// hours and rules are texts in the command line's forms: `file-texts.ts` writes them, and `plan.ts` reads them.
 import { z } from 'zod';
 import { maxTeamMembers, maxTeams } from '../../../client/rpc/team-client.js';
 import { maxNameLength, maxTitle, namePattern } from '../../../client/rules/limits.js';

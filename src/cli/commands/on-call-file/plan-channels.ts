@@ -12,8 +12,8 @@ import { namesIn, readRules } from './plan-policies.js';
 import { planIntegrations, planMonitors } from './plan-sources.js';
 import type { PlannedChannel } from './plan-sources.js';
 import type { Plan } from './plan.js';
-import type { Path } from './source-file.js';
 import type { SavedChannel } from './workspace.js';
+import type { Path } from './yaml-text.js';
 
 type SharedRules = ReadonlyMap<string, EscalationRules>;
 

@@ -7,8 +7,8 @@ import { ZonedTimes } from '../on-call/zoned-time.js';
 import type { OverrideEntry } from './file-schema.js';
 import { isDate } from './file-texts.js';
 import type { Plan } from './plan.js';
-import type { Path } from './source-file.js';
 import type { SavedSchedule } from './workspace.js';
+import type { Path } from './yaml-text.js';
 
 /** Times such as `8h` would mean something else in each run. */
 export function readTime(plan: Plan, at: Path, text: string, timeZone: string): Time {

@@ -6,7 +6,7 @@ import { policyEntry, sortedNames } from './entries.js';
 import type { PolicyEntry, StepEntry } from './file-schema.js';
 import { sharedName } from './plan-teams.js';
 import type { Plan } from './plan.js';
-import type { Path } from './source-file.js';
+import type { Path } from './yaml-text.js';
 
 /** Returns the rules of all shared policies, as they are once the file is applied. */
 export function planPolicies(plan: Plan): ReadonlyMap<string, EscalationRules> {

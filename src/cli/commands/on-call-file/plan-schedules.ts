@@ -14,8 +14,8 @@ import { isDate, lengthText, timeText } from './file-texts.js';
 import { planOverrides, readTime } from './plan-overrides.js';
 import { sharedName } from './plan-teams.js';
 import type { Plan } from './plan.js';
-import type { Path } from './source-file.js';
 import type { SavedSchedule } from './workspace.js';
+import type { Path } from './yaml-text.js';
 
 /** The settings that hold now, and those that replace them later. Their owners don't count. */
 type Rotation = { readonly present: ScheduleSettings; readonly planned: PlannedChange | undefined };

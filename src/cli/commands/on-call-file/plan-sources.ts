@@ -14,8 +14,8 @@ import { integrationEntry, monitorEntry } from './entries.js';
 import type { IntegrationEntry, MonitorEntry } from './file-schema.js';
 import { accountIdOf } from './names.js';
 import type { Plan, Progress } from './plan.js';
-import type { Path } from './source-file.js';
 import type { SavedChannel } from './workspace.js';
+import type { Path } from './yaml-text.js';
 
 /** A new channel gets its `id` while the plan runs. */
 export type PlannedChannel = {

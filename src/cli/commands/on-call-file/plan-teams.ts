@@ -6,7 +6,7 @@ import { sortedNames } from './entries.js';
 import { folded } from './names.js';
 import type { NameKind } from './names.js';
 import type { Plan } from './plan.js';
-import type { Path } from './source-file.js';
+import type { Path } from './yaml-text.js';
 
 /** Teams have other uses too, so they are never deleted. */
 export function planTeams(plan: Plan): void {

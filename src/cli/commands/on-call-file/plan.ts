@@ -8,8 +8,9 @@ import { restrictions } from '../on-call/layer-options.js';
 import { sortedNames } from './entries.js';
 import { lengthText, zoneNamed } from './file-texts.js';
 import type { NameKind, Names } from './names.js';
-import type { Path, SourceFile } from './source-file.js';
+import type { SourceFile } from './source-file.js';
 import type { Setup, Workspace } from './workspace.js';
+import type { Path } from './yaml-text.js';
 
 export type ApplyOptions = {
   readonly prune?: boolean | undefined;

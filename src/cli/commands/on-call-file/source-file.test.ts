@@ -70,6 +70,15 @@ it('refuses a file that is too large, or in another encoding', async () => {
   );
 });
 
+const keys = (count: number): string[] => Array.from({ length: count }, (_, i) => `k${i}: 1`);
+
+it('stops after a thousand problems', () => {
+  expect(problemsIn(['version: 1', ...keys(2_000)].join('\n')).slice(999)).toEqual([
+    expect.stringContaining('1001: "k999" isn\'t a known key'),
+    '1002: There are too many problems to check the rest of the file.',
+  ]);
+});
+
 const bomb = Array.from({ length: 20 }, (_, i) => `a${i + 1}: &a${i + 1} [${`*a${i},`.repeat(9)}]`).join(
   '\n',
 );
@@ -87,11 +96,19 @@ it.each([
   ['version: 1\nchannels:\n  - name: #ops', '3: "name" is empty. Note that # starts a comment.'],
   ['version: 1\nteams:\n  - members: [@ann]', '3: A value that starts with this character needs quotes.'],
   ['version: 1\nchannels:\n  - monitors:\n    - cron: */5 * * * *', '4: '],
-  ['version: 1\nteams: *none', '2: There is no anchor &none.'],
-  ['version: 1\nteams: &loop [*loop]', '2: An item of "teams" must be'],
+  ['version: 1\nteams: *none', '2: There is no anchor &none before this.'],
+  ['version: 1\nteams: &loop [*loop]', '2: There is no anchor &loop before this.'],
   ['version: 1\n__proto__: {teams: []}', '2: "__proto__" isn\'t a known key'],
-  [`version: 1\na0: &a0 [x]\n${bomb}`, "1: The aliases can't be expanded"],
-  [`version: 1\nteams: ${'['.repeat(50_000)}`, "2: This isn't valid YAML"],
+  [`version: 1\na0: &a0 [x]\n${bomb}`, '8: With its aliases expanded, the file has more than'],
+  [
+    `version: 1\na: &a {${keys(20_000).join(',')}}\nteams: [${'{<<: *a},'.repeat(999)}]`,
+    '3: With its aliases',
+  ],
+  [`version: 1\nteams: [${'a,'.repeat(2_000_000)}]`, '2: The file is too long.'],
+  [`version: 1\nteams: "${'\\q'.repeat(2_000_000)}"`, '2: The file is too long.'],
+  [`version: 1\n${']'.repeat(2_000_000)}`, "2: This isn't valid YAML"],
+  ['version: 1\nteams: [{<<: a}]', '2: "<<" needs an alias'],
+  [`version: 1\nteams: ${'['.repeat(2_000_000)}`, '2: The values are nested too deeply.'],
 ])('names the line and the cause for case %#', (text, problem) => {
   expect(problemsIn(text)).toEqual([expect.stringContaining(problem)]);
 });

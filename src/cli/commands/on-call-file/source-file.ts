@@ -1,22 +1,19 @@
 // Reads an on-call file. Every scalar is read as text, and becomes a number or a flag only where the schema has one. So
 // `no`, `09:00` and `1e3` stay what the person typed.
 import { createReadStream } from 'node:fs';
-import { LineCounter, isAlias, isMap, isNode, isScalar, isSeq, parseDocument, visit } from 'yaml';
-import type { Document } from 'yaml';
 import { z } from 'zod';
 import { amount } from '../../../platform/text/amount.js';
 import { EncodingError, decodeText } from '../../../platform/text/decode-text.js';
-import { errorMessage } from '../../../platform/text/error-message.js';
 import { nearest } from '../../../platform/text/nearest.js';
 import { whyUnreadable } from '../../../platform/text/why-unreadable.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { fileSchema, fileVersion } from './file-schema.js';
 import type { OnCallFile } from './file-schema.js';
+import { YamlText, isRecord } from './yaml-text.js';
+import type { Path } from './yaml-text.js';
 
-/** `maxValues`: after aliases are expanded. */
-export const fileLimits = { maxBytes: 4 * 1_024 * 1_024, maxAliases: 1_000, maxValues: 500_000 };
+export const fileLimits = { maxBytes: 4 * 1_024 * 1_024, maxProblems: 1_000 };
 
-export type Path = readonly PropertyKey[];
 export type Problem = { readonly file: string; readonly line: number; readonly message: string };
 
 const flags = new Map([
@@ -46,9 +43,7 @@ export class InvalidFile extends CliError {
 export class SourceFile {
   readonly data: OnCallFile;
   private readonly problems: Problem[] = [];
-  private readonly lines = new LineCounter();
-  private readonly document: Document;
-  private valueCount = 0;
+  private readonly yaml: YamlText;
 
   /** `-`: standard input. Throws CliError. */
   static async read(path: string): Promise<SourceFile> {
@@ -75,21 +70,17 @@ export class SourceFile {
     readonly name: string,
     text: string,
   ) {
-    // The library's check for duplicate keys takes quadratic time.
-    this.document = parseDocument(text.replace(/\r\n?/g, '\n'), {
-      schema: 'failsafe',
-      merge: true,
-      uniqueKeys: false,
-      prettyErrors: false,
-      logLevel: 'error',
-      lineCounter: this.lines,
+    this.yaml = new YamlText(text, {
+      report: (line, message) => this.reportLine(line, message),
+      fail: (line, message) => this.fail(line, message),
     });
-    this.checkSyntax();
     this.requireValid();
-    const value = this.expanded();
+    const { value } = this.yaml;
+    if (value === null || value === '')
+      this.fail(1, `The file is empty. It must start with "version: ${fileVersion}".`);
     const version = isRecord(value) ? Number(value.version) : NaN;
     if (version > fileVersion)
-      this.fail(['version'], `This file has version ${version}, which needs a newer Holdfast.`);
+      this.fail(this.lineOf(['version']), `This file has version ${version}, which needs a newer Holdfast.`);
     const given = this.typed(fileSchema, value, []);
     const { data, error } = fileSchema.safeParse(given, { reportInput: true });
     for (const issue of error?.issues ?? []) this.reportIssue(issue, []);
@@ -104,22 +95,12 @@ export class SourceFile {
 
   /** The line of a value, or of its closest parent if the value is left out. */
   lineOf(path: Path): number {
-    let node: unknown = this.document.contents;
-    let start = isNode(node) ? node.range?.[0] : 0;
-    for (const part of path) {
-      if (isAlias(node)) node = node.resolve(this.document);
-      const pair = isMap(node)
-        ? node.items.find(({ key }) => isScalar(key) && key.value === part)
-        : undefined;
-      node = isSeq(node) && typeof part === 'number' ? node.items[part] : pair?.value;
-      const marker = pair?.key ?? node;
-      if (isNode(marker)) start = marker.range?.[0];
-    }
-    return this.lineAt(start);
+    return this.yaml.lineOf(path);
   }
 
+  /** Throws InvalidFile once there are too many problems to list. */
   report(path: Path, message: string): void {
-    this.problems.push({ file: this.name, line: this.lineOf(path), message });
+    this.reportLine(this.lineOf(path), message);
   }
 
   /** Throws InvalidFile. */
@@ -132,72 +113,19 @@ export class SourceFile {
     return new InvalidFile([...distinct.values()].sort((a, b) => a.line - b.line));
   }
 
-  private fail(path: Path, message: string): never {
-    this.report(path, message);
+  private reportLine(line: number, message: string): void {
+    if (this.problems.length >= fileLimits.maxProblems)
+      this.fail(line, 'There are too many problems to check the rest of the file.');
+    this.problems.push({ file: this.name, line, message });
+  }
+
+  private fail(line: number, message: string): never {
+    this.problems.push({ file: this.name, line, message });
     throw this.invalid();
-  }
-
-  private lineAt(offset = 0): number {
-    return Math.max(1, this.lines.linePos(offset).line);
-  }
-
-  private checkSyntax(): void {
-    const { errors, warnings } = this.document;
-    const report = (offset: number | undefined, message: string): void => {
-      this.problems.push({ file: this.name, line: this.lineAt(offset), message });
-    };
-    const ownTexts: Readonly<Record<string, string>> = {
-      MULTIPLE_DOCS: 'The file has several YAML documents. Remove this "---".',
-      TAB_AS_INDENT: "YAML can't be indented with tabs. Use spaces.",
-      BAD_SCALAR_START: 'A value that starts with this character needs quotes. Names need no @.',
-    };
-    // Further errors usually follow from the first.
-    const [first] = [...errors, ...warnings];
-    if (first) {
-      report(first.pos[0], ownTexts[first.code] ?? `This isn't valid YAML: ${first.message}.`);
-      return;
-    }
-    const anchors = new Set<string | undefined>();
-    let aliases = 0;
-    visit(this.document, {
-      Node(_key, node) {
-        if (!isAlias(node)) anchors.add(node.anchor);
-        else if (!anchors.has(node.source))
-          report(
-            node.range?.[0],
-            `There is no anchor &${node.source}. If this is a value, put it in quotes.`,
-          );
-        else if ((aliases += 1) === fileLimits.maxAliases + 1)
-          report(
-            node.range?.[0],
-            `A file can have up to ${amount(fileLimits.maxAliases, 'alias', 'aliases')}.`,
-          );
-        const keys = new Set<unknown>();
-        for (const { key } of isMap(node) ? node.items : []) {
-          if (!isScalar(key)) report(node.range?.[0], 'A key must be a single word.');
-          else if (keys.has(key.value)) report(key.range?.[0], `"${String(key.value)}" appears twice.`);
-          else keys.add(key.value);
-        }
-      },
-    });
-  }
-
-  private expanded(): unknown {
-    let value: unknown;
-    try {
-      value = this.document.toJS({ maxAliasCount: 10 * fileLimits.maxAliases });
-    } catch (error) {
-      this.fail([], `The aliases can't be expanded: ${errorMessage(error)}.`);
-    }
-    if (value === null || value === '')
-      this.fail([], `The file is empty. It must start with "version: ${fileVersion}".`);
-    return value;
   }
 
   /** Converts texts to the schema's types, and reports and removes unknown keys. */
   private typed(schema: z.core.$ZodType, value: unknown, path: Path): unknown {
-    if ((this.valueCount += 1) > fileLimits.maxValues)
-      this.fail(path, `The file has more than ${amount(fileLimits.maxValues, 'value')}.`);
     if (schema instanceof z.ZodOptional) return this.typed(schema.unwrap(), value, path);
     if (schema instanceof z.ZodUnion) return this.typed(schema.options.at(-1) ?? z.never(), value, path);
     if (schema instanceof z.ZodArray && Array.isArray(value))
@@ -248,8 +176,4 @@ function complaintOf(issue: z.core.$ZodIssue): string {
   return issue.origin === 'string'
     ? `can have up to ${issue.maximum} characters.`
     : `can be at most ${issue.maximum}.`;
-}
-
-function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -56,6 +56,7 @@ it('a restore ends every link and maintenance window, keeps bot tokens, and says
   await transact(store, (tx) => tx.put(feed, { hash: 'hash', createTime: 0 }));
   const source = { kind: 'channel', id: '' } as const;
   await chat.alertWindows.start(ann, { conversationId, id: 'w', source, durationSeconds: 3_600 });
+  const job = await chat.sessions.opening.openOnCallToken(ann, 'ci');
 
   const { copy, checked } = await restored(store);
   const next = (await startChat({ store: copy, ...settings })).chat;
@@ -71,11 +72,12 @@ it('a restore ends every link and maintenance window, keeps bot tokens, and says
   expect(await copy.count(onCallTables.feed.range(ann.accountId))).toBe(0);
   expect(await next.alertWindows.list(ann)).toEqual([]);
   expect(await reasonOf(next.sessions.authenticate(bot.token))).toBe('none');
+  expect(await reasonOf(next.sessions.authenticate(job.token))).toBe('SESSION_EXPIRED');
 
   expect(restoreNotes(checked.header, checked.revocable, false).json).toEqual({
     ended: {
       ...{ workspace_invitations: 1, channel_invitations: 1, email_invitations: 2, password_links: 1 },
-      ...{ scim_token: 1, calendar_feeds: 1, maintenance_windows: 1 },
+      ...{ scim_token: 1, calendar_feeds: 1, maintenance_windows: 1, on_call_tokens: 1 },
     },
     kept: { bot_tokens: 1 },
   });

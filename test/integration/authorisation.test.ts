@@ -1266,6 +1266,7 @@ const refused: Readonly<Partial<Record<Standing, readonly string[]>>> = {
     'ConversationService.JoinGroup',
     'ConversationService.ListGroups',
     'PeopleService.FindPeople',
+    'SessionService.CreateOnCallToken',
     'OnCallService.GetSchedule',
     'OnCallService.GetOnCall',
     'OnCallService.UpdateSchedule',

@@ -24,14 +24,15 @@ it("can't read a message or create a token", async () => {
   expect(shown.filter(({ id }) => id === conversationId)).toHaveLength(3);
   expect(shown.filter(({ lastMessage, group }) => lastMessage ?? !group)).toEqual([]);
   await expect(job.getConversation({ conversationId })).rejects.toMatchObject(restricted);
-  await expect(job.listMessages({ conversationId })).rejects.toMatchObject(restricted);
+  await expect(job.listMessages({ target: { conversationId } })).rejects.toMatchObject(restricted);
   await expect(SecurityClient.of(job).createOnCallToken('more')).rejects.toMatchObject(restricted);
   const request = { method: 'POST', headers: { authorization: `Bearer ${token}` } };
-  const slack = await fetch(`http://${server.webAddress}/api/conversations.list`, request);
+  const slack = await fetch(`${server.webAddress}/slack/api/conversations.list`, request);
   expect(await slack.json()).toMatchObject({ ok: false });
+  const file = await fetch(`${server.webAddress}/files/a`, { headers: request.headers });
+  expect(await file.text()).toContain(restricted.reason);
   expect(
-    (await fetch(`http://${server.webAddress}/hooks/${token}`, { method: 'POST', body: '{"text":"a"}' }))
-      .status,
+    (await fetch(`${server.webAddress}/hooks/${token}`, { method: 'POST', body: '{"text":"a"}' })).status,
   ).toBe(403);
 });
 

@@ -1,0 +1,36 @@
+import { expect, it } from 'vitest';
+import { lifetime } from '../../src/chat/auth/sessions/session-renewal.js';
+import { allSessions } from '../../src/chat/auth/sessions/session-opening.js';
+import { eventually } from '../../harness/deadline.js';
+import { reasonOf } from '../testkit/domain/admin.js';
+import { startChat } from '../testkit/domain/test-chat.js';
+import { MemoryStore } from '../testkit/store/memory-store.js';
+import { setSchema } from '../testkit/store/set-schema.js';
+
+async function startAt(schema: number) {
+  const store = new MemoryStore();
+  await setSchema(store, schema);
+  const { chat, clock, join } = await startChat({ store });
+  return { store, clock, sessions: chat.sessions, ann: await join('ann') };
+}
+
+it('is refused while an older node can run', async () => {
+  const { sessions, ann } = await startAt(7);
+  expect(await reasonOf(sessions.opening.openOnCallToken(ann, 'ci'))).toBe('UPGRADE_UNFINISHED');
+  expect(await sessions.list(ann)).toHaveLength(1);
+});
+
+it('stays restricted when its row is written again, and ends with the other devices', async () => {
+  const { store, clock, sessions, ann } = await startAt(8);
+  const { token, session } = await sessions.opening.openOnCallToken(ann, 'ci');
+  await sessions.mark(ann.accountId, { silenced: true, guest: false });
+  clock.now += lifetime / 2;
+  await sessions.authenticate(token);
+  await eventually('the renewal', async () => {
+    const renewed = (await allSessions(store, ann.accountId)).find(({ id }) => id === session.id);
+    return renewed !== undefined && renewed.expireTime > session.expireTime;
+  });
+  expect(await sessions.authenticate(token, { current: true })).toMatchObject({ onCallToken: true });
+  await sessions.revokeOthers(ann);
+  expect(await reasonOf(sessions.authenticate(token))).toBe('SESSION_ENDED');
+});

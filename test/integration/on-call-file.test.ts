@@ -233,6 +233,17 @@ it.each(['request', 'response'])(
   60_000,
 );
 
+it('deletes nothing unless it is asked to, and lists what stays', async () => {
+  const { apply } = await startOnCallWorkspace();
+  await apply(before(0));
+  await apply('version: 1\nchannels: [{title: Night 0, policy: {}}]');
+  const empty =
+    'version: 1\nschedules: []\npolicies: []\nchannels: [{title: Night 0, integrations: [], monitors: []}]';
+  const { writes, plan } = await apply(empty);
+  expect([writes, plan.notes.length]).toEqual([[], 5]);
+  expect((await apply(empty, { prune: true })).writes).toHaveLength(5);
+});
+
 it('waits for rate limits that outlast the timeout of a request', async () => {
   const limit = { burst: 20, per_minute: 6_000 };
   const { apply, exported } = await startOnCallWorkspace({ limits: { calls: limit, sends: limit } });

@@ -22,14 +22,8 @@ const sharedWords = {
   alerts: ['commits/messages/', 'packs/', 'tables/', 'urgent/'],
   // A bot is a kind of account, whose scope the core enforces.
   bots: [''],
-  // A message can announce a call, older errors say "call" for a request, and a schedule says who is on call.
-  calls: [
-    'errors/',
-    'message-log/message-content.ts',
-    'tables/stored-content.ts',
-    'people/schedule-',
-    'tables/schedule-',
-  ],
+  // A message can announce a call, and older errors say "call" for a request.
+  calls: ['errors/', 'message-log/message-content.ts', 'tables/stored-content.ts'],
   // A commit is built in a draft.
   drafts: ['commits/', 'groups/', 'writer/'],
   // A reaction is an emoji.
@@ -133,7 +127,8 @@ function namedFeature(node, patterns) {
   const text = textOf(node);
   if (text === '') return undefined;
   const words = ` ${text.replace(/(?<=[a-z\d])(?=[A-Z])|[^A-Za-z]+/g, ' ').toLowerCase()} `;
-  const found = patterns.find(({ pattern }) => pattern.test(words));
+  // Being on call has nothing to do with calls.
+  const found = patterns.find(({ pattern }) => pattern.test(words.replaceAll(' on call ', ' ')));
   return found && `names the feature ${found.name}: move this into the feature, or give the core a hook`;
 }
 

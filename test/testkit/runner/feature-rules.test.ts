@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { errorsIn } from '../../../scripts/feature-rules.js';
 
-const features = ['drafts', 'reminders', 'saved-messages'];
+const features = ['calls', 'drafts', 'reminders', 'saved-messages'];
 const service = 'src/features/messaging/reminders/reminders.ts';
 const feed = 'src/chat/delivery/feed.ts';
 const reasons = 'src/chat/errors/service-reasons.ts';
@@ -17,6 +17,7 @@ it.each([
   [feed, "import { x } from '../../features/messaging/reminders/tables.js';", 'imports a feature'],
   [feed, 'type SavedMessageEvent = object;', 'feature saved-messages'],
   [feed, 'const reason = `${name} REMINDERS_TOO_MANY`;', 'feature reminders'],
+  [feed, 'const callId = onCall;', 'feature calls'],
   [feed, "if (change.type === 'draft') tell();", 'feature drafts'],
   [feed, "const text = 'Check your reminders.';", 'feature reminders'],
   [reasons, "const all = { REMINDERS_TOO_MANY: 'Delete one first.' };", 'feature reminders'],
@@ -29,6 +30,7 @@ it.each([
   [service, "tx.put(place, { type: 'delete' });"],
   ['src/features/messaging/reminders/routes.ts', "import { unary } from '../../../rpc/route.js';"],
   ['src/features/messaging/reminders/export-lines.ts', "import { x } from '../../../export-format/line.js';"],
+  [feed, 'const { onCallToken } = caller;'],
   [feed, 'await store.commit(remainder); // Such as reminders.'],
   ['src/chat/commits/groups/group-log.ts', 'draft.announce();'],
   [reasons, "const all = { STORE_FULL: 'There is no space. Delete some reminders.' };"],

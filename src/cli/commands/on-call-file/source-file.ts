@@ -131,7 +131,7 @@ export class SourceFile {
     if (schema instanceof z.ZodArray && Array.isArray(value))
       return value.map((item, i) => this.typed(schema.element, item, [...path, i]));
     if (schema instanceof z.ZodObject && isRecord(value)) {
-      const fields = new Map(Object.entries(schema.shape as z.ZodRawShape));
+      const fields = new Map<string, z.core.$ZodType>(Object.entries(schema.shape));
       const entries = Object.entries(value).flatMap(([key, item]) => {
         const field = fields.get(key);
         if (field) return [[key, this.typed(field, item, [...path, key])] as const];

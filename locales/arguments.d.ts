@@ -824,6 +824,7 @@ export type MessageArguments = {
   'paths.people.failing': { isMe: boolean; name: string };
   'paths.people.quiet': { isMe: boolean; name: string };
   'policies.deleteText': { name: string };
+  'policies.cannotAdd': { name: string };
   'policies.uses': { name: string };
   'policies.nextPerson': { name: string };
   'policies.repeats': { count: number; span: string };

@@ -1,3 +1,4 @@
+import { Code } from '@connectrpc/connect';
 import { expect, it } from 'vitest';
 import { pressAtRest, uncovered } from '../testkit/browser/at-rest.js';
 import { addAuthenticator } from '../testkit/browser/authenticator.js';
@@ -298,6 +299,23 @@ const readAllOfReact = `(() => {
   }
   return [...texts];
 })()`;
+
+it('marks an on-call token in the list of devices, and revokes it', async () => {
+  const server = await startServer();
+  const client = connect(server.address);
+  const { token } = await client.sessions.createOnCallToken({ name: 'github' }, await join(client, 'ann'));
+  const ann = await browser.person();
+  await ann.logIn(server.webAddress, 'ann');
+  await settings(ann, server);
+  const row = ann.page.getByRole('listitem').filter({ hasText: t('settings.onCallToken') });
+  await row.getByText(t('settings.onCallTokenNote')).waitFor();
+  await client.onCall.listSchedules({}, withToken(token));
+  await row.getByRole('button', named('settings.endSession', { device: 'github' })).click();
+  await row.waitFor({ state: 'detached' });
+  await expect(client.onCall.listSchedules({}, withToken(token))).rejects.toMatchObject({
+    code: Code.Unauthenticated,
+  });
+});
 
 async function settings({ page }: Person, { webAddress }: { readonly webAddress: string }): Promise<void> {
   await page.getByRole('button', named('list.account', { username: 'ann' })).click();

@@ -63,7 +63,7 @@ type DeviceProps = { readonly session: Session; readonly onChanged: () => void }
 
 function Device({ session, onChanged }: DeviceProps) {
   const { client } = useSession().session;
-  const { id, deviceName, current, isNew = false } = session;
+  const { id, deviceName, current, isNew = false, onCallToken = false } = session;
   const [isNaming, setNaming] = useState(false);
   const { busy, problem, run } = useAction();
   const name = deviceName || clientText(session) || t('settings.unnamed');
@@ -88,7 +88,9 @@ function Device({ session, onChanged }: DeviceProps) {
         <p className={rows.name}>
           {name} {current && <span className={rows.here}>{t('settings.thisBrowser')}</span>}
           {isNew && !current && <span className={rows.here}>{t('settings.newDevice')}</span>}
+          {onCallToken && <span className={rows.here}>{t('settings.onCallToken')}</span>}
         </p>
+        {onCallToken && <p className={rows.note}>{t('settings.onCallTokenNote')}</p>}
         <p className={rows.note}>{aboutOf(session, name)}</p>
         {problem !== '' && <Notice look="bad">{problem}</Notice>}
       </div>
@@ -161,7 +163,7 @@ function aboutOf(session: Session, name: string): string {
   const { address = '', browser = '', system = '', createTime, useTime } = session;
   // Browsers are named after themselves, in the language that the page had then.
   const isNamed = browser !== '' && name.startsWith(browser) && name.endsWith(system);
-  const kind = isNamed ? name : clientText(session);
+  const kind = isNamed || session.onCallToken ? name : clientText(session);
   const times = t('settings.sinceUsed', { since: dateAndTime(createTime), used: shortDate(useTime) });
   return [kind === name ? '' : kind, address, times].filter((part) => part !== '').join(' · ');
 }

@@ -23,18 +23,31 @@ export function isIntended(warning: ScheduleWarning): boolean {
   return warning.type === 'gap' && warning.reason === 'restricted';
 }
 
-/** A schedule's problems in the next two weeks. Current ones come first, then the user's own. */
+function isSerious(warning: ScheduleWarning, now: Time): boolean {
+  return !isIntended(warning) && 'start' in warning && warning.start <= now;
+}
+
+/** Current problems, then those that make every time wrong, then the user's own. */
+export function worstFirst(
+  warnings: readonly ScheduleWarning[],
+  me: string,
+  now: Time,
+): readonly ScheduleWarning[] {
+  const rank = (one: ScheduleWarning) => {
+    if (isSerious(one, now)) return 0;
+    if (one.type === 'unknownZone' || one.type === 'outdatedZone') return 1;
+    return 'username' in one && one.username === me ? 2 : 3;
+  };
+  return warnings.toSorted((a, b) => rank(a) - rank(b));
+}
+
+/** A schedule's problems in the next two weeks. */
 export function Warnings({ schedule, onlyProblems = false, most = 1, remedy }: WarningsProps) {
   const me = useSession().saved.username;
   const { nameOf } = usePeople();
   const now = useMinute();
   const [showsAll, setShowsAll] = useState(false);
-  const isSerious = (one: ScheduleWarning) => !isIntended(one) && 'start' in one && one.start <= now;
-  const rank = (one: ScheduleWarning) =>
-    isSerious(one) ? 0 : 'username' in one && one.username === me ? 1 : 2;
-  const all = schedule.warnings
-    .filter((one) => !onlyProblems || !isIntended(one))
-    .sort((a, b) => rank(a) - rank(b));
+  const all = worstFirst(schedule.warnings, me, now).filter((one) => !onlyProblems || !isIntended(one));
   if (all.length === 0) return null;
   const shown = showsAll ? all : all.slice(0, most);
   return (
@@ -46,7 +59,7 @@ export function Warnings({ schedule, onlyProblems = false, most = 1, remedy }: W
             key={text}
             className={classes(
               styles.warning,
-              isIntended(warning) ? styles.intended : isSerious(warning) && styles.serious,
+              isIntended(warning) ? styles.intended : isSerious(warning, now) && styles.serious,
             )}
           >
             <p>{text}</p>

@@ -4,6 +4,7 @@ import { t } from '../../i18n/translate.js';
 import { SelectField } from '../../ui/controls/select-field.js';
 import { TextField } from '../../ui/controls/text-field.js';
 import { ZoneField } from '../../ui/controls/zone-field.js';
+import { isolated } from '../../ui/text/bidi-isolate.js';
 import { daysIn, periods } from './report-choices.js';
 import type { Period, ReportChoices } from './report-choices.js';
 import { workingWeekText, workingWeeks } from './report-text.js';
@@ -40,7 +41,7 @@ export function ReportFields({ choices, schedules, timeZone, onChange }: ReportF
           value={choices.schedule}
           options={[
             ['', t('onCallReport.allSchedules')],
-            ...schedules.map((name) => [name, `@${name}`] as const),
+            ...schedules.map((name) => [name, isolated(`@${name}`)] as const),
           ]}
           onValue={(schedule) => onChange({ schedule })}
         />

@@ -3,6 +3,7 @@ import { clockText } from '../../../../src/client/on-call-report/report-csv.js';
 import { minutesPerDay, zonedText } from '../../../../src/model/content/on-call.js';
 import { locale } from '../../i18n/language.js';
 import { t } from '../../i18n/translate.js';
+import { isolated } from '../../ui/text/bidi-isolate.js';
 import { localText, weekdayName } from '../schedules/shifts/shift-text.js';
 
 /** The working weeks that can be chosen, as their days in order. */
@@ -39,7 +40,7 @@ export function warningsOf({ timeZone, limits }: OnCallReport): readonly string[
   const list = (items: readonly string[]) => new Intl.ListFormat(locale).format(items);
   return [
     incompleteSchedules.length > 0 &&
-      t('onCallReport.incomplete', { names: list(incompleteSchedules.map((name) => `@${name}`)) }),
+      t('onCallReport.incomplete', { names: list(incompleteSchedules.map((name) => isolated(`@${name}`))) }),
     outdatedZones.length > 0 && t('schedules.warnings.outdatedZone', { zone: list(outdatedZones) }),
     retention && t('onCallReport.retention'),
     pagesStartTime !== undefined && t('onCallReport.capped', { time: timeIn(timeZone, pagesStartTime) }),

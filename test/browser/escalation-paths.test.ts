@@ -67,20 +67,25 @@ it('a member creates a shared policy, and chooses it for a channel', async () =>
   await shell.run(['login', 'ann'], password);
   await shell.run(['group', 'create', 'Ops', '--handle', 'ops']);
   await shell.run(['integration', 'create', '#ops', 'grafana']);
-  await shell.run(['oncall', 'create', 'primary', 'ann', '--start', '2024-01-01T09:00']);
+  await shell.run(['escalation', '#ops', '--step', '0m ann']);
+  for (const name of ['primary', 'spare'])
+    await shell.run(['oncall', 'create', name, 'ann', '--start', '2024-01-01T09:00']);
   const { page } = ann;
   const [main, dialog] = [page.getByRole('main'), page.getByRole('dialog')];
   await page.goto(`${webAddress}/#/on-call/escalation`);
 
   await main.getByRole('button', named('policies.new')).click();
   await dialog.getByRole('textbox', named('common.name')).fill('production');
-  await dialog.getByLabel(t('urgent.recipients')).fill('@primary,');
+  await dialog.getByLabel(t('urgent.recipients')).fill('primary');
+  await page.getByRole('listbox').getByRole('option').filter({ hasText: 'primary' }).click();
   await dialog.getByRole('button', named('urgent.addStep')).click();
-  await dialog.getByRole('combobox', named('policies.nextIn')).last().selectOption('primary');
+  await dialog
+    .getByRole('group', named('urgent.step', { count: 2 }))
+    .getByRole('combobox', named('policies.nextIn'))
+    .selectOption('primary');
   await dialog.getByRole('checkbox', named('policies.repeat')).check();
   await dialog.getByLabel(t('policies.repeatCount')).fill('3');
   expect(await violations(ann)).toEqual([]);
-  //SHOT create
   await dialog.getByRole('button', named('common.create')).click();
   const shared = main.getByRole('region', { name: 'production' });
   await shared.getByText(pattern('policies.nextPerson')).waitFor();
@@ -88,18 +93,33 @@ it('a member creates a shared policy, and chooses it for a channel', async () =>
   const card = main.getByRole('region', { name: 'Ops' });
   await card.getByRole('button', named('paths.editPolicy')).first().click();
   await dialog.getByRole('combobox', named('policies.choice')).selectOption('production');
-  expect(await dialog.getByLabel(t('policies.repeatCount')).isDisabled()).toBe(true);
+  await dialog.getByText(pattern('policies.repeats', { count: 3 })).waitFor();
+  await dialog.getByText(t('policies.replacesOwn')).waitFor();
+  expect(await dialog.getByRole('spinbutton').count()).toBe(0);
   await dialog.getByRole('status').getByText(t('reach.nobody')).first().waitFor();
-  //SHOT choose
+  expect(await violations(ann)).toEqual([]);
   await dialog.getByRole('button', named('common.save')).click();
   await card.getByText(pattern('policies.uses')).waitFor();
   expect(await violations(ann)).toEqual([]);
-  //SHOT tab
   expect(JSON.parse((await shell.run(['--json', 'escalation', '#ops'])).out)).toMatchObject({
     shared: 'production',
     repeats: 3,
     steps: [{ teams: ['primary'] }, { next_in: ['primary'] }],
   });
+
+  // The channel's editor can't add a step to a shared policy, and says so.
+  await main.getByRole('button', named('paths.useSchedule')).click();
+  await dialog.getByRole('combobox').selectOption({ index: 1 });
+  await dialog.getByRole('button', named('paths.editPolicy')).click();
+  await dialog.getByText(t('policies.cannotAdd', { name: '@spare' })).waitFor();
+  await dialog.getByRole('combobox', named('policies.choice')).selectOption('');
+  await dialog.getByRole('button', named('common.save')).click();
+  await card.getByText(pattern('policies.uses')).waitFor({ state: 'detached' });
+  expect(JSON.parse((await shell.run(['--json', 'escalation', '#ops'])).out)).toMatchObject({
+    repeats: 3,
+    steps: [{ teams: ['primary'] }, { next_in: ['primary'] }, { teams: ['spare'] }],
+  });
+  await shell.run(['escalation', '#ops', '--shared', 'production']);
 
   ann.foreseen = /DeleteSharedPolicy/;
   await shared.getByRole('button', named('policies.delete')).click();

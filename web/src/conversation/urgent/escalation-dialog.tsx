@@ -19,6 +19,7 @@ import form from '../../ui/styles/form.module.css';
 import { isolated } from '../../ui/text/bidi-isolate.js';
 import styles from './escalation-dialog.module.css';
 import { RulesFields } from './rules-fields.js';
+import { RulesSummary } from './rules-summary.js';
 import { nextDraft, rulesDraftOf, rulesOf } from './step-draft.js';
 import { usePolicy } from './use-policy.js';
 import { useReach } from './use-reach.js';
@@ -111,14 +112,17 @@ function PolicyForm({ groupId, mayEdit, isOwner, policy, choices, addedTeam, onC
           />
         )}
       </fieldset>
-      <RulesFields
-        key={shared}
-        draft={draft}
-        mayEdit={mayEdit && shared === ''}
-        bots={shared === '' ? bots.value : []}
-        reach={reach}
-        onDraft={setOwn}
-      />
+      {shared !== '' && addedTeam !== undefined && (
+        <Notice look="warn">{t('policies.cannotAdd', { name: isolated(`@${addedTeam}`) })}</Notice>
+      )}
+      {shared === '' ? (
+        <RulesFields draft={own} mayEdit={mayEdit} bots={bots.value} reach={reach} onDraft={setOwn} />
+      ) : (
+        <RulesSummary rules={chosen} reach={reach} />
+      )}
+      {shared !== '' && !policy.shared && policy.steps.length > 0 && (
+        <Notice look="warn">{t('policies.replacesOwn')}</Notice>
+      )}
       {isPartlySaved && <Notice look="bad">{t('urgent.pageAgainUnsupported')}</Notice>}
       {(problem || reach.problem) !== '' && <Notice look="bad">{problem || reach.problem}</Notice>}
       {mayEdit && (

@@ -1,6 +1,7 @@
 import type { Bot } from '../../../../src/client/rpc/bot-client.js';
 import { urgentLimits } from '../../../../src/client/rpc/urgent-client.js';
 import { t } from '../../i18n/translate.js';
+import { useTeams } from '../../people/use-teams.js';
 import { Button } from '../../ui/controls/button.js';
 import { IconButton } from '../../ui/controls/icon-button.js';
 import { TextField } from '../../ui/controls/text-field.js';
@@ -31,6 +32,7 @@ export function RulesFields({ draft, mayEdit, bots = [], reach, onDraft }: Rules
   const change = (part: Partial<RulesDraft>) => onDraft({ ...draft, ...part });
   const changeStep = (step: StepDraft, part: Partial<StepDraft>) =>
     change({ steps: steps.map((one) => (one === step ? { ...one, ...part } : one)) });
+  const schedules = useTeams().flatMap(({ name, isSchedule }) => (mayEdit && isSchedule ? name : []));
   const lacksMailServer = reach?.lacksMailServer ?? false;
   return (
     <fieldset className={styles.fields} disabled={!mayEdit}>
@@ -58,7 +60,8 @@ export function RulesFields({ draft, mayEdit, bots = [], reach, onDraft }: Rules
               step={step}
               bots={bots}
               lacksMailServer={lacksMailServer}
-              mayEdit={mayEdit}
+              hasPreview={reach !== undefined}
+              schedules={schedules}
               onChange={(part) => changeStep(step, part)}
             />
             {found && <StepReach draft={step} reach={found} lacksMailServer={lacksMailServer} />}

@@ -2,7 +2,6 @@ import type { Bot } from '../../../../src/client/rpc/bot-client.js';
 import { urgentLimits } from '../../../../src/client/rpc/urgent-client.js';
 import { t } from '../../i18n/translate.js';
 import { PeopleField } from '../../people/people-field.js';
-import { useTeams } from '../../people/use-teams.js';
 import { SelectField } from '../../ui/controls/select-field.js';
 import { TextField } from '../../ui/controls/text-field.js';
 import check from '../../ui/styles/check.module.css';
@@ -14,11 +13,20 @@ type StepFieldsProps = {
   readonly step: StepDraft;
   readonly bots: readonly Bot[];
   readonly lacksMailServer: boolean;
-  readonly mayEdit: boolean;
+  readonly hasPreview: boolean;
+  /** Those whose next person can be added. */
+  readonly schedules: readonly string[];
   readonly onChange: (change: Partial<StepDraft>) => void;
 };
 
-export function StepFields({ step, bots, lacksMailServer, mayEdit, onChange }: StepFieldsProps) {
+export function StepFields({
+  step,
+  bots,
+  lacksMailServer,
+  hasPreview,
+  schedules,
+  onChange,
+}: StepFieldsProps) {
   const hooks = new Map(
     bots.flatMap((bot) =>
       bot.hooks
@@ -28,6 +36,7 @@ export function StepFields({ step, bots, lacksMailServer, mayEdit, onChange }: S
   );
   // The hook was deleted, or the user may not see it.
   if (step.hookId !== '' && !hooks.has(step.hookId)) hooks.set(step.hookId, `${step.hookId} · ?`);
+  const hint = [t('schedules.stepHint'), ...(hasPreview ? [t('reach.wholeRotation')] : [])].join(' ');
   return (
     <>
       <MinutesField
@@ -39,11 +48,11 @@ export function StepFields({ step, bots, lacksMailServer, mayEdit, onChange }: S
       />
       <PeopleField
         label={t('urgent.recipients')}
-        hint={t(step.teamsWithheld ? 'urgent.hiddenTeams' : 'schedules.stepHint')}
+        hint={step.teamsWithheld ? t('urgent.hiddenTeams') : hint}
         defaultValue={step.names}
         onValue={(names) => onChange({ names })}
       />
-      <NextInFields names={step.nextIn} mayAdd={mayEdit} onNames={(nextIn) => onChange({ nextIn })} />
+      <NextInFields names={step.nextIn} schedules={schedules} onNames={(nextIn) => onChange({ nextIn })} />
       <label className={check.check}>
         <input
           type="checkbox"
@@ -74,16 +83,14 @@ export function StepFields({ step, bots, lacksMailServer, mayEdit, onChange }: S
 
 type NextInFieldsProps = {
   readonly names: readonly string[];
-  readonly mayAdd: boolean;
+  readonly schedules: readonly string[];
   readonly onNames: (names: readonly string[]) => void;
 };
 
 /** A list for each chosen schedule, and an empty one while others are left. */
-function NextInFields({ names, mayAdd, onNames }: NextInFieldsProps) {
-  const others = useTeams().flatMap(({ name, isSchedule }) =>
-    isSchedule && !names.includes(name) ? name : [],
-  );
-  const shown = mayAdd && others.length > 0 ? [...names, ''] : names;
+function NextInFields({ names, schedules, onNames }: NextInFieldsProps) {
+  const others = schedules.filter((name) => !names.includes(name));
+  const shown = others.length > 0 ? [...names, ''] : names;
   return shown.map((value, i) => (
     <SelectField
       key={i}
@@ -91,7 +98,7 @@ function NextInFields({ names, mayAdd, onNames }: NextInFieldsProps) {
       isBare={i > 0}
       value={value}
       options={[
-        ['', '–'],
+        ['', t(i > 0 && value === '' ? 'policies.anotherSchedule' : 'policies.noSchedule')],
         ...[value, ...others].filter(Boolean).map((name) => [name, isolated(`@${name}`)] as const),
       ]}
       onValue={(name) => onNames(shown.with(i, name).filter(Boolean))}

@@ -1,5 +1,6 @@
 import { useId } from 'react';
 import type { EscalationPath } from '../../../../src/client/integrations/escalation-path-client.js';
+import { repeatsText } from '../../conversation/urgent/rules-summary.js';
 import { t } from '../../i18n/translate.js';
 import { ChannelLink } from '../../maintenance/channel-link.js';
 import { Button } from '../../ui/controls/button.js';
@@ -7,7 +8,7 @@ import { StatusLabel } from '../../ui/layout/status-row.js';
 import { isolated } from '../../ui/text/bidi-isolate.js';
 import styles from './escalation.module.css';
 import { PathChain } from './path-chain.js';
-import { repeatsText, verdictText } from './path-text.js';
+import { verdictText } from './path-text.js';
 import { ProblemList } from './problem-list.js';
 import { problemsOf } from './problems.js';
 import type { Reader } from './problems.js';

@@ -5,6 +5,7 @@ import type {
   PathStage,
 } from '../../../../src/client/integrations/escalation-path-client.js';
 import { fewNames, maxNamed, namesOf } from '../../conversation/urgent/few-names.js';
+import { delayText } from '../../conversation/urgent/rules-summary.js';
 import { locale } from '../../i18n/language.js';
 import { t } from '../../i18n/translate.js';
 import { spanText } from '../../maintenance/time-text.js';
@@ -18,19 +19,6 @@ export function sourceName({ kind, name }: PathSource): string {
 
 export function startText({ afterSeconds, reach }: PathStage): string {
   return reach === 'nobody' ? t('paths.unreached') : delayText(afterSeconds);
-}
-
-export function repeatsText({
-  repeats = 0,
-  repeatAfterSeconds = 0,
-}: Pick<EscalationPath, 'repeats' | 'repeatAfterSeconds'>): string {
-  return t('policies.repeats', { count: repeats, span: spanText(repeatAfterSeconds) });
-}
-
-export function delayText(afterSeconds: number): string {
-  return afterSeconds === 0
-    ? t('contact.atOnce')
-    : t('paths.after', { span: spanText(afterSeconds, 'short') });
 }
 
 export function methodsText(methods: PathPerson['methods']): string {

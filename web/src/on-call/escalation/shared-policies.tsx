@@ -1,10 +1,11 @@
 import { useState } from 'react';
 import type { ChatClient } from '../../../../src/client/chat-client.js';
 import { UrgentClient } from '../../../../src/client/rpc/urgent-client.js';
-import type { EscalationStep, SharedPolicy } from '../../../../src/client/rpc/urgent-client.js';
+import type { SharedPolicy } from '../../../../src/client/rpc/urgent-client.js';
+import { RulesSummary } from '../../conversation/urgent/rules-summary.js';
 import { t } from '../../i18n/translate.js';
 import { LoadProblem } from '../../maintenance/load-problem.js';
-import { usePeople, useSession } from '../../session/session-context.js';
+import { useSession } from '../../session/session-context.js';
 import { usePolledData } from '../../session/use-polled-data.js';
 import { Button } from '../../ui/controls/button.js';
 import { IconButton } from '../../ui/controls/icon-button.js';
@@ -13,8 +14,6 @@ import { ConfirmDialog } from '../../ui/layout/confirm-dialog.js';
 import { Section } from '../../ui/layout/section.js';
 import { isolated } from '../../ui/text/bidi-isolate.js';
 import styles from './escalation.module.css';
-import { delayText, repeatsText } from './path-text.js';
-import type { NameOf } from './path-text.js';
 import { SharedPolicyDialog } from './shared-policy-dialog.js';
 
 type Open =
@@ -65,8 +64,7 @@ function PolicyCard({
   readonly policy: SharedPolicy;
   readonly onOpen: (type: Open['type']) => void;
 }) {
-  const { name, steps, mayEdit } = policy;
-  const { nameOf } = usePeople();
+  const { name, mayEdit } = policy;
   return (
     <section className={styles.card} aria-label={name}>
       <div className={styles.head}>
@@ -86,24 +84,7 @@ function PolicyCard({
           )}
         </div>
       </div>
-      <dl className={styles.steps}>
-        {steps.map((step) => (
-          <div key={step.afterSeconds}>
-            <dt>{delayText(step.afterSeconds)}</dt>
-            <dd>{recipientsText(step, nameOf)}</dd>
-          </div>
-        ))}
-      </dl>
-      {policy.repeats !== undefined && <p className={styles.note}>{repeatsText(policy)}</p>}
+      <RulesSummary rules={policy} />
     </section>
   );
-}
-
-function recipientsText({ people, teams, nextIn = [], email }: EscalationStep, nameOf: NameOf): string {
-  const parts = [
-    ...[...teams.map((name) => `@${name}`), ...people.map(nameOf)].map((name) => isolated(name)),
-    ...nextIn.map((name) => t('policies.nextPerson', { name: isolated(`@${name}`) })),
-    ...(email ? [t('urgent.story.method.email')] : []),
-  ];
-  return parts.join(' · ') || t('schedules.nobody');
 }

@@ -12,7 +12,7 @@ import { TYPE, parse } from '@formatjs/icu-messageformat-parser';
 
 const folder = fileURLToPath(new URL('../locales', import.meta.url));
 
-export const catalogues = ['client', 'errors', 'keywords', 'page', 'push', 'server'];
+export const catalogues = ['client', 'errors', 'incident-client', 'keywords', 'page', 'push', 'server'];
 
 /**
  * Notes for translators, and arguments that the English text does not show, by key or by the beginning of keys.

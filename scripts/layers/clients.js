@@ -25,6 +25,7 @@ export const layers = {
     ['chat-model.ts'],
     ['activity', 'drafts', 'folders', 'notifications', 'offline-copy', 'read-receipts', 'threads'],
     ['transcript'],
+    ['incidents'],
     ['worded.ts'],
     sourceAliases,
   ],

@@ -24,6 +24,12 @@ export type ClientReason =
   | 'URGENCY_LOST'
   /** The storage of the outbox cannot be written. The outbox tries again later. */
   | 'OUTBOX_FAILED'
+  /** A later step of an operation on an incident has failed. The error is a `PartlyDone`. */
+  | 'INCIDENT_PARTLY_DONE'
+  /** None of the responders could be paged. */
+  | 'INCIDENT_NOT_PAGED'
+  /** An announcement lacks its own text, or is for the incident's own channel. Nothing was done. */
+  | 'INCIDENT_ANNOUNCEMENT_INVALID'
   /** In end-to-end encrypted conversations. encryption/errors.ts has their sentences. */
   | 'ENCRYPTION_NOT_SET_UP'
   | 'ENCRYPTION_ALREADY_SET_UP'

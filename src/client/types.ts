@@ -195,6 +195,8 @@ export type ChatEvent =
   /** The current state of a draft, which all the user's devices share. Only with `personal`, like the next one. */
   | { readonly type: 'draft'; readonly draft: Draft }
   | PersonalChange
+  /** An incident that the user is in has changed: load it again. Only with `personal`, and not repeated after a reconnect. */
+  | { readonly type: 'incidentChanged'; readonly conversationId: string }
   /** A person is typing. Show it for 15 s, or until a message from that person arrives. Only with `live`. */
   | ({ readonly type: 'typing' } & Typing)
   /** A device tells of a voice or video call. Only with `live`. */

@@ -273,6 +273,8 @@ export function eventJson(event: ChatEvent) {
       return { event: 'thread_changed', ...threadJson(event.thread) };
     case 'threadsStale':
       return { event: 'threads_stale', conversation_id: event.conversationId };
+    case 'incidentChanged':
+      return { event: 'incident_changed', conversation_id: event.conversationId };
     case 'resync':
       return { event: 'resync', conversation_id: event.conversationId ?? '' };
     case 'readerMoved':

@@ -281,7 +281,8 @@ export function decodeEvent({ event, keywordHit }: api.SubscribeResponse): ChatE
       );
     }
     case 'threadsStale':
-      return { type: 'threadsStale', conversationId: event.value.conversationId };
+    case 'incidentChanged':
+      return { type: event.case, conversationId: event.value.conversationId };
     case 'conversation':
       return { type: 'conversation', conversation: decodeConversation(event.value) };
     case 'accountDeleted':

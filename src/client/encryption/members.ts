@@ -25,6 +25,8 @@ export type NewChannel = Partial<
 > & {
   readonly title: string;
   readonly usernames?: readonly string[];
+  /** Channels with the same ID, members and keys are created once. Default: a new ID. */
+  readonly clientGroupId?: string;
 };
 
 const rpc = EncryptionService.method;
@@ -95,11 +97,15 @@ export class Members {
     const { usernames = [], history = 'sinceJoining' } = request;
     const { identityId } = await this.identity.requireReady();
     const others = await this.people.fetchNamed(usernames);
-    const entry = await this.sign(identityId, {
-      previous: emptyRoster.head,
-      sharesHistory: !isDirect && history === 'all',
-      admit: [device.accountId, ...others],
-    });
+    const entry = await this.sign(
+      identityId,
+      {
+        previous: emptyRoster.head,
+        sharesHistory: !isDirect && history === 'all',
+        admit: [device.accountId, ...others],
+      },
+      request.clientGroupId,
+    );
     const { conversation: created } = await device.call(
       rpc.createEncryptedConversation,
       { ...encodeSettings({ ...request, history }), entry, usernames, direct: isDirect },
@@ -209,6 +215,7 @@ export class Members {
   private async sign(
     signerKey: string,
     { admit, ...content }: Change & Pick<Statement, 'previous' | 'conversationId' | 'sharesHistory'>,
+    nonce = this.device.failover.parts.random.id(),
   ): Promise<RosterEntry> {
     const { device } = this;
     const people = await this.people.all();
@@ -218,7 +225,7 @@ export class Members {
         accountId,
         key: accountId === device.accountId ? signerKey : trustedKey(people[accountId]),
       })),
-      nonce: device.failover.parts.random.id(),
+      nonce,
       signerId: device.accountId,
       signerKey,
     };

@@ -59,7 +59,7 @@ function blocks(all: readonly string[]): string {
   return all.map((block) => block && `${block}\n\n`).join('');
 }
 
-function prefixed(text: string, prefix: string): string {
+export function prefixed(text: string, prefix: string): string {
   if (text === '') return '';
   return text.replace(/^.*$/gm, (line) => (prefix + line).replace(/^[> ]+$/, (signs) => signs.trimEnd()));
 }
@@ -68,7 +68,7 @@ function prefixed(text: string, prefix: string): string {
  * Escapes what any dialect would interpret. That includes addresses, whose links would swallow the backslash of the
  * next sign. Lines keep their ends, but not an indentation that would make them code.
  */
-function literal(text: string, multiline = false): string {
+export function literal(text: string, multiline = false): string {
   return printable(text, multiline)
     .replace(/[\\`*_[\]>&~|#$]|:(?=\/\/)|(?<=www)\./gi, '\\$&')
     .replaceAll('<', '&lt;')
@@ -77,7 +77,7 @@ function literal(text: string, multiline = false): string {
     .replaceAll('\n', '  \n');
 }
 
-function nodesMarkdown(nodes: readonly AnyNode[], nameOf: NameOf): string {
+export function nodesMarkdown(nodes: readonly AnyNode[], nameOf: NameOf): string {
   return nodes
     .map((node) => nodeMarkdown(node, nameOf))
     .reduce(

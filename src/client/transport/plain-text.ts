@@ -13,6 +13,8 @@ const metadata: Readonly<Record<string, readonly string[] | undefined>> = {
   React: ['emoji', 'customEmoji'],
   ListReactions: ['emoji'],
   RemoveReminder: ['id'],
+  DeclareIncident: ['title', 'usernames'],
+  ChangeIncident: ['lead', 'announcementConversationId'],
   HandOverUrgent: ['to'],
   SetEscalationPolicy: ['people', 'teams', 'nextIn', 'shared'],
   PreviewEscalationPolicy: ['people', 'teams', 'nextIn', 'shared'],

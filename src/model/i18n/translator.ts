@@ -40,7 +40,8 @@ export const wordForms: Readonly<Record<string, { readonly form: string; readonl
 export class Translator<Keys extends string> {
   /** Functions in place of messages. Only src/client/worded.ts sets them. */
   readonly overrides = new Map<string, (values: Values) => string>();
-  private locale = 'en';
+  /** Set by `use`. */
+  locale = 'en';
   private language = 'en';
   private translation: Catalogue = {};
   private readonly formats = new Map<string, IntlMessageFormat>();

@@ -1,0 +1,263 @@
+import { Code } from '@connectrpc/connect';
+import { IncidentService } from '../../api/holdfast/v1/incident_pb.js';
+import type {
+  AlertReference,
+  Declaration,
+  Declared,
+  Incident,
+  IncidentChange,
+  IncidentEntry,
+  IncidentMark,
+  IncidentSeverity,
+  IncidentStatus,
+} from '../../model/content/incidents.js';
+import type { ChatClient } from '../chat-client.js';
+import { ClientError } from '../client-error.js';
+import type { Encryption } from '../encryption/encryption.js';
+import { allPages } from '../rpc/all-pages.js';
+import { isUnknownMethod, unless } from '../rpc/older-servers.js';
+import { ServiceClient } from '../rpc/service-client.js';
+import { checkText } from '../rules/text-validation.js';
+import type { Failover, RequestOptions } from '../transport/failover.js';
+import type { Message, PageRequest } from '../types.js';
+import { decodeEntry, decodeIncident, marks, severities, statuses, visibilities } from './decode.js';
+import {
+  alertReplyText,
+  announcementText,
+  changeText,
+  declarationText,
+  withoutMentions,
+} from './messages.js';
+import { Paging } from './page-responders.js';
+import type { IncidentPage } from './page-responders.js';
+import { hasReason, laterStep } from './partly-done.js';
+import { t } from './texts.js';
+
+export * from '../../model/content/incidents.js';
+export { PartlyDone } from './partly-done.js';
+export type { IncidentPage };
+
+export type IncidentUpdate = {
+  readonly conversationId: string;
+  readonly clientRequestId: string;
+  readonly text: string;
+  readonly status?: IncidentStatus | undefined;
+  readonly severity?: IncidentSeverity | undefined;
+  /** `text` is all that is sent. Only a public incident has a default: its title, its status and the update. */
+  readonly announcement?: { readonly conversationId: string; readonly text?: string | undefined } | undefined;
+};
+
+export type IncidentFilter = PageRequest & {
+  readonly unresolved?: boolean | undefined;
+  readonly alert?: AlertReference | undefined;
+};
+
+type Removal = RequestOptions & { readonly remove?: boolean | undefined };
+
+const rpc = IncidentService.method;
+
+/**
+ * Incidents. The event `incidentChanged` reports changes. All methods are idempotent, and throw as those of `ChatClient`.
+ * Those with a `clientRequestId` have several steps, and throw `PartlyDone` if a later one fails. That ID is also the
+ * `clientMessageId` of their messages, so use a new one for each operation.
+ */
+export class IncidentClient extends ServiceClient {
+  private constructor(
+    failover: Failover,
+    private readonly client: ChatClient,
+  ) {
+    super(failover);
+  }
+
+  static of(client: ChatClient): IncidentClient {
+    return client.extend((failover) => new IncidentClient(failover, client));
+  }
+
+  /** Undefined for an ordinary channel, and on a server without incidents. */
+  async get(conversationId: string, options: RequestOptions = {}): Promise<Incident | undefined> {
+    const isNone = (error: unknown): boolean =>
+      isUnknownMethod(error) || hasReason('INCIDENT_NOT_FOUND')(error);
+    return unless(isNone, this.require(conversationId, options));
+  }
+
+  /** One page, which can be empty even if more follow. Unresolved incidents come first. */
+  async list(
+    filter: IncidentFilter = {},
+    options: RequestOptions = {},
+  ): Promise<{ readonly incidents: readonly Incident[]; readonly nextPageToken: string }> {
+    const { incidents, nextPageToken } = await this.repeat(rpc.listIncidents, filter, options);
+    return { incidents: incidents.map(decodeIncident), nextPageToken };
+  }
+
+  /** The whole timeline and the follow-ups, oldest first. */
+  async timeline(conversationId: string, options: RequestOptions = {}): Promise<readonly IncidentEntry[]> {
+    return allPages(async (page) => {
+      const reply = await this.repeat(rpc.listIncidentTimeline, { conversationId, ...page }, options);
+      const items = reply.entries.flatMap((entry) => decodeEntry(entry) ?? []);
+      return { items, nextPageToken: reply.nextPageToken };
+    });
+  }
+
+  async attach(
+    conversationId: string,
+    alert: AlertReference,
+    { remove, ...options }: Removal = {},
+  ): Promise<void> {
+    await this.repeat(rpc.attachAlert, { conversationId, alert, remove }, options);
+  }
+
+  async mark(
+    conversationId: string,
+    seq: number,
+    mark: IncidentMark,
+    { remove, ...options }: Removal = {},
+  ): Promise<void> {
+    await this.repeat(
+      rpc.markIncidentMessage,
+      { conversationId, seq, mark: marks.valueOf(mark), remove },
+      options,
+    );
+  }
+
+  /** A new incident gets a first message. If it is public, so does the thread of its alert. */
+  async declare(declaration: Declaration, options: RequestOptions = {}): Promise<Declared> {
+    const { alert, clientRequestId } = declaration;
+    const declared = await (declaration.visibility === 'encrypted'
+      ? this.declareEncrypted(declaration, options)
+      : this.register(declaration, options));
+    const { incident, existing } = declared;
+    if (existing) return declared;
+    await laterStep(
+      this.tell(incident, clientRequestId, declarationText(incident), options),
+      (cause) => t('incidentClient.partly.declared', { cause }),
+      incident,
+    );
+    if (alert && incident.visibility === 'public' && incident.handle !== '')
+      await laterStep(
+        this.tell({ ...alert, threadSeq: alert.seq }, clientRequestId, alertReplyText(incident), options),
+        (cause) => t('incidentClient.partly.reply', { cause }),
+        incident,
+      );
+    return declared;
+  }
+
+  /** Also tells the channel what has changed, and mentions a new lead. */
+  async change(change: IncidentChange, options: RequestOptions = {}): Promise<Incident> {
+    const incident = await this.record(change, options);
+    const text = changeText(change);
+    if (text !== '')
+      await laterStep(
+        this.tell(incident, change.clientRequestId, text, options),
+        (cause) => t('incidentClient.partly.changed', { cause }),
+        incident,
+      );
+    return incident;
+  }
+
+  /** Sends the text, records it as an update, and then announces it. */
+  async postUpdate(update: IncidentUpdate, options: RequestOptions = {}): Promise<Incident> {
+    const { conversationId, clientRequestId, text, status, severity, announcement } = update;
+    const before = await this.require(conversationId, options);
+    const announced = announcement && announcementOf(before, update);
+    const request = { target: { conversationId }, text, clientMessageId: clientRequestId };
+    const { seq } = await this.client.sendMessage(request, options);
+    const change = {
+      conversationId,
+      clientRequestId,
+      ...(status && { status }),
+      ...(severity && { severity }),
+    };
+    const incident = await laterStep(this.record({ ...change, updateSeq: seq }, options), (cause) =>
+      t('incidentClient.partly.sent', { cause }),
+    );
+    if (announcement && announced)
+      await laterStep(
+        this.tell(announcement, clientRequestId, announced, options),
+        (cause) => t('incidentClient.partly.posted', { cause }),
+        incident,
+      );
+    return incident;
+  }
+
+  /**
+   * Adds the people to the channel, and sends them an urgent message. If some can't be paged, it pages the others and
+   * throws `PartlyDone`. If nobody can, it throws INCIDENT_NOT_PAGED.
+   */
+  async page(page: IncidentPage, options: RequestOptions = {}): Promise<Message> {
+    return new Paging(this.client, await this.require(page.conversationId, options), options).send(page);
+  }
+
+  private async require(conversationId: string, options: RequestOptions): Promise<Incident> {
+    return decodeIncident((await this.repeat(rpc.getIncident, { conversationId }, options)).incident);
+  }
+
+  private async register(
+    declaration: Declaration & { readonly conversationId?: string },
+    options: RequestOptions,
+  ): Promise<Declared> {
+    const { severity, visibility } = declaration;
+    const request = {
+      ...declaration,
+      severity: severity && severities.valueOf(severity),
+      visibility: visibility && visibilities.valueOf(visibility),
+    };
+    const { incident, existing } = await this.repeat(rpc.declareIncident, request, options);
+    return { incident: decodeIncident(incident), existing };
+  }
+
+  private async declareEncrypted(declaration: Declaration, options: RequestOptions): Promise<Declared> {
+    const { title, usernames = [], clientRequestId } = declaration;
+    const encryption = (await this.failover.encryption.layer()) as Encryption;
+    const { id } = await encryption.createChannel(
+      { title, usernames, history: 'all', adding: 'all', clientGroupId: clientRequestId },
+      options,
+    );
+    const declared = await this.register({ ...declaration, conversationId: id }, options);
+    if (declared.incident.conversationId !== id)
+      await laterStep(
+        this.client.groups.delete(id, options),
+        (cause) => t('incidentClient.partly.leftover', { title, cause }),
+        declared.incident,
+      );
+    return declared;
+  }
+
+  private async record(
+    change: IncidentChange & { readonly updateSeq?: number },
+    options: RequestOptions,
+  ): Promise<Incident> {
+    const { severity, status } = change;
+    const request = {
+      ...change,
+      severity: severity && severities.valueOf(severity),
+      status: status && statuses.valueOf(status),
+    };
+    return decodeIncident((await this.repeat(rpc.changeIncident, request, options)).incident);
+  }
+
+  /** Sends a generated text once. An earlier attempt may have sent other words, if the title has changed since. */
+  private async tell(
+    { conversationId, threadSeq }: { readonly conversationId: string; readonly threadSeq?: number },
+    clientMessageId: string,
+    text: string,
+    options: RequestOptions,
+  ): Promise<void> {
+    const request = { target: { conversationId }, threadSeq, text, clientMessageId };
+    await unless(hasReason('CLIENT_MESSAGE_ID_REUSED'), this.client.sendMessage(request, options));
+  }
+}
+
+/** Throws if the announcement can't be sent, so that the update isn't posted either. */
+function announcementOf(incident: Incident, { announcement, status, text }: IncidentUpdate): string {
+  const refusal = (message: string): ClientError =>
+    new ClientError(Code.InvalidArgument, 'INCIDENT_ANNOUNCEMENT_INVALID', message);
+  if (announcement?.conversationId === incident.conversationId)
+    throw refusal(t('incidentClient.announcementChannel'));
+  const written = announcement?.text?.trim() ?? '';
+  if (written === '' && incident.visibility !== 'public') throw refusal(t('incidentClient.announcementText'));
+  const announced = written
+    ? withoutMentions(written)
+    : announcementText({ ...incident, status: status ?? incident.status }, text);
+  checkText(announced);
+  return announced;
+}

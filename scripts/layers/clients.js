@@ -57,6 +57,7 @@ export const layers = {
       'data',
       'encryption',
       'groups',
+      'incidents',
       'live',
       'messages',
       'monitors',

@@ -35,7 +35,7 @@ export const helpTopics: readonly HelpTopic[] = [
   },
   {
     name: 'notifications',
-    summary: 'muting, quiet hours, keywords, urgent messages and on-call',
+    summary: 'muting, quiet hours, urgent messages, on-call and incidents',
     commands: [
       'mute',
       'unmute',
@@ -45,6 +45,7 @@ export const helpTopics: readonly HelpTopic[] = [
       'ack',
       'escalation',
       'oncall',
+      'incident',
       'contact',
       'drill',
       'notices',

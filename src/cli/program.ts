@@ -36,6 +36,7 @@ import { addScheduledCommands } from './commands/messages/scheduled.js';
 import { addSearchCommand } from './commands/messages/search.js';
 import { addMessageCommands } from './commands/messages/send-delete.js';
 import { addThreadCommands } from './commands/messages/thread.js';
+import { addIncidentCommands } from './commands/incidents/incident.js';
 import { addIntegrationCommands } from './commands/integrations/integration.js';
 import { addHeartbeatCommands } from './commands/monitors/heartbeat.js';
 import { addMaintenanceCommands } from './commands/monitors/maintenance.js';
@@ -139,6 +140,7 @@ export function createProgram(output: { readonly json: boolean }): Command {
   const oncall = addOnCallCommands(program);
   addOnCallFileCommands(oncall);
   addOnCallImportCommand(oncall);
+  addIncidentCommands(program);
   addBotCommands(program);
   addIntegrationCommands(program);
   addHeartbeatCommands(program);

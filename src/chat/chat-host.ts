@@ -43,6 +43,7 @@ export type FeatureHooks = Pick<
   | 'withheldRows'
   | 'memberRows'
   | 'deletedGroupRows'
+  | 'forgetGroup'
   | 'isShortcode'
   | 'signalEvent'
   | 'amendmentRule'
@@ -163,6 +164,9 @@ export class ChatHost {
       fileKeepers: () => hooks.all('keepsFile'),
       memberRows: (accountId, groupId) => hooks.all('memberRows').flatMap((hook) => hook(accountId, groupId)),
       deletedGroupRows: (...ids) => hooks.all('deletedGroupRows').flatMap((hook) => hook(...ids)),
+      async forgetGroup(groupId) {
+        for (const hook of hooks.all('forgetGroup')) await hook(groupId);
+      },
       isShortcode: async (name) => hooks.one('isShortcode')(name),
       signalEvent: (signal) => hooks.one('signalEvent')(signal),
       amendmentRule: (record, amendment) => hooks.one('amendmentRule')(record, amendment),

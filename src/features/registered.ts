@@ -18,6 +18,7 @@ export { filesFeature } from './messaging/files/feature.js';
 export { foldersFeature } from './messaging/folders/feature.js';
 export { importJobsFeature } from './integrations/import-jobs/feature.js';
 export { importsFeature } from './integrations/imports/feature.js';
+export { incidentsFeature } from './paging/incidents/feature.js';
 export { linkPreviewsFeature } from './messaging/link-previews/feature.js';
 export { maintenanceFeature } from './workspace/maintenance/feature.js';
 export { moderationFeature } from './workspace/moderation/feature.js';

@@ -93,7 +93,7 @@ export function validateHandle(handle: string): void {
  * Changes the head of a group, so that commits prepared before now fail, also one that would create the
  * group. Returns the settings of the group after that.
  */
-async function disturb(store: Store, groupId: string): Promise<GroupRecord | undefined> {
+export async function disturb(store: Store, groupId: string): Promise<GroupRecord | undefined> {
   return transact(store, async (tx) => {
     const [stored, group] = await tx.read([tables.groupHead.at(groupId), tables.group.at(groupId)]);
     const head = stored?.record ?? { ...emptyGroupHead, closed: true };

@@ -9,6 +9,13 @@ import type { Subscriber } from './subscriber.js';
 
 type Listener = Pick<Subscriber, 'caller' | 'personal'>;
 
+/** `to`: an account, or with `isConversation` a conversation's members. Undefined: everybody. */
+type Told = {
+  readonly to: string | undefined;
+  readonly isConversation?: boolean;
+  readonly change: FeedChange;
+};
+
 /** Derives events from the `changeEvent` of each table, both for open streams and for those that resume. */
 export class ChangeEvents {
   private readonly tables: TableIndex;
@@ -17,8 +24,8 @@ export class ChangeEvents {
     this.tables = new TableIndex(all.filter(({ changeEvent }) => changeEvent));
   }
 
-  /** What a change tells, and to which account; `to` undefined: to everybody. Throws CORRUPT. */
-  of(change: Change, revision: Revision): { to: string | undefined; change: FeedChange } | undefined {
+  /** What a change tells, and to whom. Throws CORRUPT. */
+  of(change: Change, revision: Revision): Told | undefined {
     const table: Table<KeyPart[], unknown> | undefined = this.tables.of(change.key);
     const event = table?.changeEvent;
     if (!event || change.type === 'delete') return undefined;
@@ -28,7 +35,11 @@ export class ChangeEvents {
     const body = event.live(row);
     if (!body) return undefined;
     const { conversationId } = body;
-    return { to, change: { type: 'personal', conversationId, body, bytes: change.value.length } };
+    return {
+      to,
+      isConversation: event.members === true,
+      change: { type: 'personal', conversationId, body, bytes: change.value.length },
+    };
   }
 
   /** The event for each of the subscriber's lists that has rows, with the revision of its last change. */

@@ -261,12 +261,12 @@ export class Feed {
     // added get all.
     for (const change of changes) {
       if (tables.account.has(change.key)) this.followAccount(change, revision);
-      this.followRow(change, revision, offers);
       if (tables.member.has(change.key))
         act(change, (partition) => this.followMember(change, partition, revision, offers));
     }
     const heads = headsWithBlocks(changes);
     for (const change of changes) {
+      this.followRow(change, revision, offers);
       act(change, (partition) => {
         if (partition.type === 'conversation') this.onConversation(partition.id);
         this.followReader(change, offers);
@@ -314,11 +314,9 @@ export class Feed {
   private followRow(change: Change, revision: number, offers: Offers): void {
     try {
       const event = this.events.of(change, revision);
-      if (event)
-        offers.add(
-          event.to === undefined ? [...this.joined.keys()] : this.byAccount.all(event.to),
-          event.change,
-        );
+      if (!event) return;
+      const listeners = event.isConversation ? this.byConversation : this.byAccount;
+      offers.add(event.to === undefined ? [...this.joined.keys()] : listeners.all(event.to), event.change);
     } catch (error) {
       this.warn(error, revision);
     }

@@ -36,6 +36,8 @@ export type ChangeEvent<K extends KeyPart[], T> = {
   readonly always?: true;
   /** Tells all accounts. Default: only the owner of the user's partition. */
   readonly everybody?: true;
+  /** Tells the members of the conversation in whose partition the row is. It needs `live` and `catchUp: false`. */
+  readonly members?: true;
   /** The one account that is told of a row outside the users' partitions. It needs `catchUp: false`. */
   recipient?(...parts: K): string;
   /** Default: every row concerns every session. */
@@ -236,6 +238,7 @@ function hasAudience<K extends KeyPart[], T>(
   { partition, hasId }: KeyLayout<K>,
 ): boolean {
   if (partition === partitions.user) return !event.everybody;
+  if (event.members) return partition === partitions.conversation && event.catchUp === false;
   return 'recipient' in event ? event.catchUp === false : event.everybody === true && !hasId;
 }
 

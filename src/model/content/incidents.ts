@@ -15,6 +15,9 @@ export type IncidentMark = 'timeline' | 'followUp';
 /** In seconds. 0 turns the lead's reminders off. */
 export const updateIntervals = { initial: 1_800, min: 300, max: 86_400 } as const;
 
+/** Of one incident. `entries` counts its changes, updates and marked messages. Resolving works beyond the limit. */
+export const incidentLimits = { entries: 1_000, alerts: 100 } as const;
+
 export type AlertReference = { readonly conversationId: string; readonly seq: number };
 
 export type Incident = {

@@ -1,0 +1,47 @@
+// Writes the rows of the service's partition by which incidents are found.
+import type { ChatContext } from '../../../chat/context/chat-context.js';
+import { readRow, readRows } from '../../../chat/store-access/read-rows.js';
+import { deleteRows, transact } from '../../../chat/store-access/transaction.js';
+import type { Transaction } from '../../../chat/store-access/transaction.js';
+import type { Time } from '../../../chat/context/types.js';
+import type { AlertReference } from '../../../model/content/incidents.js';
+import type { Store } from '../../../storage/kv/store.js';
+import { incidentTables } from './tables.js';
+
+const { incident, attached, active, past, link, linkHead } = incidentTables;
+
+export async function putActive(tx: Transaction, id: string, time: Time): Promise<void> {
+  const before = await tx.readRow(active.at(id));
+  tx.put(active.at(id), { reminded: [], remindTime: 0, ...before?.record, time });
+}
+
+export function putLink(tx: Transaction, alert: AlertReference, id: string, time: Time): void {
+  tx.put(link.at(alert.conversationId, alert.seq, id), { time });
+  tx.put(linkHead.at(), {});
+}
+
+/** Removes what refers to a deleted channel, both as an incident and as the place of alerts. The job removes `active`. */
+export async function forgetChannel({ store }: Pick<ChatContext, 'store'>, id: string): Promise<void> {
+  for (const row of await readRows(store, link.range(id))) {
+    const [, seq, incidentId] = row.parts;
+    await detach(store, incidentId, { conversationId: id, seq });
+    await deleteRows(store, [row]);
+  }
+  const own = await readRow(store, incident.at(id));
+  if (own) await deleteRows(store, [past.at(own.record.declareTime, id), ...(await linksTo(store, id))]);
+}
+
+/** Reads all links, so it is only for rare work. */
+export async function linksTo(store: Store, id: string): Promise<readonly { readonly key: Uint8Array }[]> {
+  return (await readRows(store, link.range())).filter(({ parts }) => parts[2] === id);
+}
+
+async function detach(store: Store, id: string, { conversationId, seq }: AlertReference): Promise<void> {
+  await transact(store, async (tx) => {
+    const [row, alert] = await tx.read([incident.at(id), attached.at(id, conversationId, seq)]);
+    if (!row || !alert) return;
+    tx.delete(alert);
+    tx.put(row, row.record);
+    tx.useReserve();
+  });
+}

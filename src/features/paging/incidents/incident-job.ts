@@ -1,0 +1,94 @@
+import type { Core } from '../../../chat/chat-host.js';
+import { disturb } from '../../../chat/conversations/group-handles.js';
+import { importUnfinished } from '../../../chat/store-access/import-state.js';
+import { read, readIntactRows, readRow } from '../../../chat/store-access/read-rows.js';
+import { tryTransact } from '../../../chat/store-access/transaction.js';
+import type { RowOf } from '../../../chat/tables/table.js';
+import { tables } from '../../../chat/tables/tables.js';
+import { SingletonJob } from '../../../chat/tasks/singleton-job.js';
+import { linksTo } from './incident-index.js';
+import { endPages } from './incident-pages.js';
+import { incidentTables } from './tables.js';
+
+const { incident, active, past } = incidentTables;
+
+type ActiveRow = RowOf<typeof active>;
+
+/** Milliseconds between two rounds. */
+const interval = 10_000;
+/** Milliseconds after which a declaration without an incident is given up. */
+const declarationLife = 60_000;
+
+/** Does what follows from the state of each active incident. Several nodes may do so at once. */
+export class IncidentJob {
+  readonly job: SingletonJob;
+
+  constructor(private readonly core: Pick<Core, 'context' | 'writers' | 'isMyTurn'>) {
+    this.job = new SingletonJob(core, { name: 'incidents', interval, run: async () => this.round() });
+  }
+
+  async round(): Promise<void> {
+    const { store } = this.core.context;
+    const rows = await readIntactRows(store, active.range());
+    if (rows.length === 0 || (await importUnfinished(store))) return;
+    let failure: unknown;
+    for (const row of rows) {
+      if (!this.job.mayContinue) break;
+      // A problem with one incident must not hold up the others.
+      await this.settle(row).catch((error: unknown) => (failure = error));
+    }
+    if (failure) throw failure;
+  }
+
+  /** Does at once what the next round would do. Never throws, because that round makes up for a failure. */
+  async follow(id: string): Promise<void> {
+    const { store, logger } = this.core.context;
+    try {
+      const row = await readRow(store, active.at(id));
+      if (row) await this.settle(row);
+    } catch (err) {
+      logger.warn({ err, conversationId: id }, 'could not follow up a change of an incident; will retry');
+    }
+  }
+
+  private async settle(row: ActiveRow): Promise<void> {
+    const { store, now } = this.core.context;
+    const [id] = row.parts;
+    const [own, head] = await read(store, [incident.at(id), tables.groupHead.at(id)]);
+    if (own?.record.status === 'resolved' || (own && head?.record.closed))
+      await this.retire(row, own, !head?.record.closed);
+    else if (!own && (head?.record.closed || Math.abs(now() - row.record.time) > declarationLife))
+      await this.abandon(row);
+  }
+
+  /** A reopening writes `active` after it has read the incident. So rewriting that row makes it fail or keep `active`. */
+  private async retire(row: ActiveRow, own: RowOf<typeof incident>, isOpen: boolean): Promise<void> {
+    const { store } = this.core.context;
+    const [id] = row.parts;
+    if (isOpen) await endPages(this.core, id, own.record.resolveSeq);
+    const { ok } = await tryTransact(store, (tx) => {
+      tx.replace(own, own.record);
+      tx.useReserve();
+    });
+    if (!ok) return;
+    await tryTransact(store, (tx) => {
+      tx.check(row, row);
+      tx.put(past.at(own.record.declareTime, id), {});
+      tx.delete(row);
+      tx.useReserve();
+    });
+  }
+
+  private async abandon(row: ActiveRow): Promise<void> {
+    const { store } = this.core.context;
+    const [id] = row.parts;
+    await disturb(store, id);
+    if (await readRow(store, incident.at(id))) return;
+    const links = await linksTo(store, id);
+    await tryTransact(store, (tx) => {
+      tx.check(row, row);
+      for (const one of [row, ...links]) tx.delete(one);
+      tx.useReserve();
+    });
+  }
+}

@@ -281,6 +281,18 @@ it('every command prints one object a line with --json, and nothing else', async
   await walkHere('maintenance start', ['#lab', '--for', '1h'], window);
   await walkHere('maintenance list', [], window);
   await walkHere('maintenance end', ['#lab'], ['ended']);
+  const incident = ['conversation_id', 'title', 'severity', 'status', 'lead', 'latest_update'];
+  await walkHere('incident declare', ['Down'], [...incident, 'existing']);
+  await walkHere('incident list', [], incident);
+  await walkHere('incident update', ['Down', 'Looking'], incident);
+  await walkHere('incident set', ['Down', '--severity', 'minor'], incident);
+  const [help] = await walkHere('incident page', ['Down', 'ben'], [...message, 'paged']);
+  await walkHere('incident add', ['Down', String(help?.seq), '--follow-up'], ['seq', 'follow_up']);
+  await walkHere('incident attach', ['Down', '#lab:1', '--remove'], ['attached']);
+  await walkHere('incident resolve', ['Down'], incident);
+  await walkHere('incident show', ['Down'], [...incident, 'people', 'timeline']);
+  await walkHere('incident review', ['Down'], ['markdown']);
+  await walkHere('channel delete', ['#inc-down', '--yes'], []);
   await walkHere('channel with', ['ben'], group);
   await walkHere('channel delete', ['#"Again"', '--yes'], ['deleted']);
   await walk('account list', ['a*'], account);

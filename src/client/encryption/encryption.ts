@@ -319,8 +319,11 @@ export class Encryption implements EncryptionLayer {
     options: RequestOptions,
   ): Promise<Conversation> {
     const { device, members } = this.parts;
+    const { clientGroupId = device.failover.parts.random.id() } = request;
+    // The nonce determines the conversation's ID, and a deleted conversation's ID can't be used again.
+    let attempt = 0;
     const created = await device.run(options, async () =>
-      untilCurrent(async () => members.create(request, isDirect)),
+      untilCurrent(async () => members.create(request, isDirect, `${clientGroupId}.${(attempt += 1)}`)),
     );
     await device.failover.encryption.decrypt(messagesIn(created), options);
     return decodeConversation(created);

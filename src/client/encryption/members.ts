@@ -92,7 +92,7 @@ export class Members {
     });
   }
 
-  async create(request: NewChannel, isDirect: boolean): Promise<conversation.Conversation> {
+  async create(request: NewChannel, isDirect: boolean, nonce: string): Promise<conversation.Conversation> {
     const { device } = this;
     const { usernames = [], history = 'sinceJoining' } = request;
     const { identityId } = await this.identity.requireReady();
@@ -104,7 +104,7 @@ export class Members {
         sharesHistory: !isDirect && history === 'all',
         admit: [device.accountId, ...others],
       },
-      request.clientGroupId,
+      nonce,
     );
     const { conversation: created } = await device.call(
       rpc.createEncryptedConversation,

@@ -15,7 +15,7 @@ import type { ChatClient } from '../chat-client.js';
 import { ClientError } from '../client-error.js';
 import type { Encryption } from '../encryption/encryption.js';
 import { allPages } from '../rpc/all-pages.js';
-import { isUnknownMethod, unless } from '../rpc/older-servers.js';
+import { isUnknownMethod, isUnsupported, unless } from '../rpc/older-servers.js';
 import { ServiceClient } from '../rpc/service-client.js';
 import { checkText } from '../rules/text-validation.js';
 import type { Failover, RequestOptions } from '../transport/failover.js';
@@ -30,11 +30,11 @@ import {
 } from './messages.js';
 import { Paging } from './page-responders.js';
 import type { IncidentPage } from './page-responders.js';
-import { hasReason, laterStep } from './partly-done.js';
+import { PartlyDone, hasReason, laterStep } from './partly-done.js';
 import { t } from './texts.js';
 
 export * from '../../model/content/incidents.js';
-export { PartlyDone } from './partly-done.js';
+export { PartlyDone };
 export type { IncidentPage };
 
 export type IncidentUpdate = {
@@ -134,7 +134,10 @@ export class IncidentClient extends ServiceClient {
     );
     if (alert && incident.visibility === 'public' && incident.handle !== '')
       await laterStep(
-        this.tell({ ...alert, threadSeq: alert.seq }, clientRequestId, alertReplyText(incident), options),
+        unless(
+          isReadOnly,
+          this.tell({ ...alert, threadSeq: alert.seq }, clientRequestId, alertReplyText(incident), options),
+        ),
         (cause) => t('incidentClient.partly.reply', { cause }),
         incident,
       );
@@ -212,14 +215,31 @@ export class IncidentClient extends ServiceClient {
       { title, usernames, history: 'all', adding: 'all', clientGroupId: clientRequestId },
       options,
     );
-    const declared = await this.register({ ...declaration, conversationId: id }, options);
+    let declared: Declared;
+    try {
+      declared = await this.register({ ...declaration, conversationId: id }, options);
+    } catch (error) {
+      if (!(error instanceof ClientError)) throw error;
+      const isRefused = error.final || isUnsupported(error);
+      if (isRefused && (await this.discard(id, options).catch(() => false))) throw error;
+      throw new PartlyDone(t('incidentClient.partly.channel', { title, cause: error.message }), error);
+    }
     if (declared.incident.conversationId !== id)
       await laterStep(
-        this.client.groups.delete(id, options),
+        this.discard(id, options),
         (cause) => t('incidentClient.partly.leftover', { title, cause }),
         declared.incident,
       );
     return declared;
+  }
+
+  /** Deletes a channel that was created in vain. Returns false if it has come into use since an earlier attempt. */
+  private async discard(conversationId: string, options: RequestOptions): Promise<boolean> {
+    const target = { conversationId };
+    const messages = await allPages(async (page) => this.client.listMessages({ target, ...page }, options));
+    if (messages.some(({ event }) => !event) || (await this.get(conversationId, options))) return false;
+    await this.client.groups.delete(conversationId, options);
+    return true;
   }
 
   private async record(
@@ -245,6 +265,11 @@ export class IncidentClient extends ServiceClient {
     const request = { target: { conversationId }, threadSeq, text, clientMessageId };
     await unless(hasReason('CLIENT_MESSAGE_ID_REUSED'), this.client.sendMessage(request, options));
   }
+}
+
+/** People who can't post in an alert's channel can still declare an incident from it. */
+function isReadOnly(error: unknown): boolean {
+  return error instanceof ClientError && error.code === Code.PermissionDenied;
 }
 
 /** Throws if the announcement can't be sent, so that the update isn't posted either. */

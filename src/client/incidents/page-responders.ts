@@ -43,16 +43,15 @@ export class Paging {
     const request = {
       target: { conversationId },
       clientMessageId: clientRequestId,
-      text: pageText(incident, people, text),
+      text: pageText(
+        incident,
+        names.filter((name) => !missed.has(name)),
+        text,
+      ),
       content: { type: 'urgent', mode: 'each', to: people },
     } as const;
     const message = await client.sendMessage(request, options);
-    const { recipients } = await laterStep(
-      UrgentClient.of(client).get({ conversationId, seq: message.seq }, options),
-      (cause) => t('incidentClient.partly.unchecked', { cause }),
-      incident,
-    );
-    const paged = recipients.map(({ username }) => username.toLowerCase());
+    const paged = await recipientsOf(client, message, options);
     for (const name of people)
       if (!paged.includes(name) && name !== message.sender.toLowerCase())
         missed.set(name, t('incidentClient.notReached'));
@@ -131,4 +130,17 @@ export class Paging {
     const reasons = [...this.missed].map(([name, cause]) => t('incidentClient.notPaged', { name, cause }));
     return new ClientError(Code.FailedPrecondition, 'INCIDENT_NOT_PAGED', [outcome, ...reasons].join(' '));
   }
+}
+
+/** The usernames, in lower case, of the people whom a page that was just sent has addressed. */
+export async function recipientsOf(
+  client: ChatClient,
+  { conversationId, seq }: Message,
+  options: RequestOptions,
+): Promise<readonly string[]> {
+  const { recipients } = await laterStep(
+    UrgentClient.of(client).get({ conversationId, seq }, options),
+    (cause) => t('incidentClient.partly.unchecked', { cause }),
+  );
+  return recipients.map(({ username }) => username.toLowerCase());
 }

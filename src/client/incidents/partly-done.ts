@@ -9,7 +9,7 @@ export class PartlyDone extends ClientError {
   constructor(
     message: string,
     override readonly cause: ClientError,
-    /** Missing if the failed step was to return it. */
+    /** Missing if its current state is unknown. */
     readonly incident?: Incident,
   ) {
     super(cause.code, 'INCIDENT_PARTLY_DONE', message, { cause, retryDelay: cause.retryDelay });

@@ -142,8 +142,9 @@ it('finds the conversation in every request that is about one', async () => {
       const outcome = await outcomeOf({ name: 'SendMessage', input }, withText(id, conversationId));
       if (outcome === 'sent') missed.push(`${name}.${nameOf(id)}`);
     }
-  // These requests are about the user's key backup and settings.
+  // These requests are about the user's key backup and settings, or only choose where an incident is announced.
   expect(missed.sort()).toEqual([
+    'ChangeIncident.announcementConversationId',
     'PutBackupKeys.keys.conversationId',
     'UpdateQuietHours.conversations.conversationId',
   ]);

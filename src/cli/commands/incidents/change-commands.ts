@@ -6,8 +6,8 @@ import type {
   IncidentSeverity,
   IncidentStatus,
 } from '../../../client/incidents/incident-client.js';
+import { recipientsOf } from '../../../client/incidents/page-responders.js';
 import { changeTexts } from '../../../client/incidents/texts.js';
-import { mentionedIn } from '../../../model/markup/mentions.js';
 import { seconds } from '../../arguments/duration.js';
 import { groupFrom } from '../../arguments/group-argument.js';
 import { numberHelp, seqFrom } from '../../arguments/message-number.js';
@@ -94,13 +94,11 @@ export function addChangeCommands(incident: Command): void {
     .action(
       act<Repeatable & { readonly text?: string }>(async (session, [name = '', ...to], options) => {
         const { client, incidents, conversationId } = await openIncident(session, name);
-        const message = await repeatably(client, options, async (clientRequestId) =>
-          incidents.page({ conversationId, clientRequestId, to, text: options.text }),
-        );
-        session.output.print(
-          `Paged ${printable(namesText(mentionedIn(message.text)))}.`,
-          messageJson(message),
-        );
+        const { message, paged } = await repeatably(client, options, async (clientRequestId) => {
+          const sent = await incidents.page({ conversationId, clientRequestId, to, text: options.text });
+          return { message: sent, paged: await recipientsOf(client, sent, {}) };
+        });
+        session.output.print(`Paged ${printable(namesText(paged))}.`, { ...messageJson(message), paged });
       }),
     );
 

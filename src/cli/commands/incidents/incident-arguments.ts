@@ -10,6 +10,7 @@ import {
   incidentStatuses,
 } from '../../../client/incidents/incident-client.js';
 import type { AlertReference, Incident } from '../../../client/incidents/incident-client.js';
+import { groupName } from '../../../client/rules/conversation-names.js';
 import { shellWord } from '../../../platform/text/shell-word.js';
 import { seqFrom } from '../../arguments/message-number.js';
 import { findReadableTarget } from '../../arguments/readable-target.js';
@@ -81,7 +82,7 @@ export type Opened = {
 /** Signs in, and finds the incident that an argument names. Throws ClientError or CliError. */
 export async function openIncident(session: CliSession, argument: string): Promise<Opened> {
   const { client } = await session.loggedIn();
-  const name = /^(#|id:|encrypted:)/.test(argument) ? argument : `#${argument}`;
+  const name = /^(#|id:|encrypted:)/.test(argument) ? argument : groupName({ handle: '', title: argument });
   const { conversationId = '' } = (await findReadableTarget(client, name)).target;
   const incidents = IncidentClient.of(client);
   const incident = await incidents.get(conversationId);

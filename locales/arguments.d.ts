@@ -735,6 +735,7 @@ export type MessageArguments = {
   'urgent.addressed': { names: string };
   'alerts.holder': { name: string };
   'alerts.lastDays': { count: number };
+  'incidents.belongsTo': { title: string };
   'notices.page-unreached': { count: number };
   'notices.page-stalled': { count: number };
   'notices.page-unanswered': { count: number };

@@ -112,28 +112,45 @@ function fontLicences(): Plugin {
   };
 }
 
-/** The English texts are part of the first page. Grouped by the prefixes of their keys, they compress to 4 KiB less. */
+/** The English texts with these prefixes load with the modules that name one of their keys. */
+const laterTexts = ['incidents', 'integrations'];
+
+/** The other English texts are part of the first page. Grouped by the prefixes of their keys, they compress to 4 KiB less. */
 function groupedTexts(): Plugin {
   const id = '\0english-texts';
+  const sourceOf = (part: string) => {
+    const file = readFileSync(path('../locales/page/en.json'), 'utf8');
+    const groups: Record<string, Record<string, string>> = {};
+    for (const [key, text] of Object.entries(JSON.parse(file) as Record<string, string>)) {
+      if ((laterTexts.find((prefix) => key.startsWith(`${prefix}.`)) ?? '') !== part) continue;
+      const end = key.lastIndexOf('.') + 1;
+      (groups[key.slice(0, end)] ??= {})[key.slice(end)] = text;
+    }
+    return `Object.fromEntries(Object.entries(${JSON.stringify(groups)}).flatMap(
+      ([prefix, group]) => Object.entries(group).map(([name, text]) => [prefix + name, text])))`;
+  };
   return {
     name: 'grouped-texts',
     apply: 'build',
     enforce: 'pre',
-    resolveId: { filter: { id: /\/locales\/page\/en\.json$/ }, handler: () => id },
+    resolveId: {
+      filter: { id: /\/locales\/page\/en\.json$|^english-texts-/ },
+      handler: (source) => (source.endsWith('.json') ? id : `\0${source}`),
+    },
     load: {
-      filter: { id: /english-texts$/ },
-      handler() {
-        const texts = JSON.parse(readFileSync(path('../locales/page/en.json'), 'utf8')) as Record<
-          string,
-          string
-        >;
-        const groups: Record<string, Record<string, string>> = {};
-        for (const [key, text] of Object.entries(texts)) {
-          const end = key.lastIndexOf('.') + 1;
-          (groups[key.slice(0, end)] ??= {})[key.slice(end)] = text;
-        }
-        return `export default Object.fromEntries(Object.entries(${JSON.stringify(groups)}).flatMap(
-          ([prefix, group]) => Object.entries(group).map(([name, text]) => [prefix + name, text])));`;
+      filter: { id: /english-texts(-\w+)?$/ },
+      handler(loaded) {
+        if (loaded === id) return `export default ${sourceOf('')};`;
+        return `import { englishTexts } from ${JSON.stringify(path('src/i18n/translate.ts'))};
+          Object.assign(englishTexts, ${sourceOf(loaded.slice(id.length + 1))});`;
+      },
+    },
+    transform: {
+      filter: { id: /\/web\/src\/.*\.tsx?$/ },
+      handler(code) {
+        const named = laterTexts.filter((prefix) => new RegExp(`['"\`]${prefix}\\.`).test(code));
+        const imports = named.map((prefix) => `\nimport 'english-texts-${prefix}';`);
+        return named.length === 0 ? null : { code: code + imports.join(''), map: null };
       },
     },
   };

@@ -12,7 +12,7 @@ export const layers = {
     ['contact-methods', 'files', 'offline-copy', 'two-factor'],
     ['people'],
     ['encryption', 'maintenance'],
-    ['bots', 'groups', 'notifications'],
+    ['bots', 'groups', 'incidents', 'notifications'],
     ['calls', 'search'],
     // Screens, which compose the features.
     ['cluster', 'conversation', 'login'],

@@ -19,7 +19,7 @@ import { LazyBoundary, NotLoaded } from '../ui/lazy/lazy-boundary.js';
 import { PaneLoading } from '../ui/layout/pane-loading.js';
 import { useHotkeys } from '../ui/input/use-hotkeys.js';
 import { t } from '../i18n/translate.js';
-import { PeopleOverlays } from './people-overlays.js';
+import { Overlays } from './overlays.js';
 import styles from './workspace.module.css';
 
 const AcceptInvitationPage = lazy(
@@ -139,7 +139,7 @@ export function Workspace() {
         <LazyBoundary>
           <Calls />
         </LazyBoundary>
-        <PeopleOverlays />
+        <Overlays />
         <Palette onShortcuts={() => setShortcuts(true)} />
         {shortcuts && (
           <LazyBoundary>

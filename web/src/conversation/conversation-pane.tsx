@@ -17,6 +17,7 @@ import {
 } from './lazy.js';
 import { EphemeralReplies } from './composer/lazy.js';
 import { CallPanel } from '../calls/lazy.js';
+import { IncidentBar } from '../incidents/lazy.js';
 import { FindBar } from '../search/lazy.js';
 import { UnreadThreadsBar, ThreadPane } from './thread-view/lazy.js';
 import { lazy } from '../ui/lazy/lazy-component.js';
@@ -176,6 +177,11 @@ function OpenConversation(props: OpenTimeline & ConversationPaneProps) {
           </LazyBoundary>
         ) : (
           head
+        )}
+        {conversation?.group && !isEncryptedDirect(id) && (
+          <LazyBoundary>
+            <IncidentBar conversationId={conversation.id} />
+          </LazyBoundary>
         )}
         {!isCovered && (
           <LazyBoundary>

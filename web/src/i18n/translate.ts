@@ -9,7 +9,10 @@ export type KeysUnder<Prefix extends string, Key = MessageKey> = Key extends `${
   ? Rest
   : never;
 
-export const pageMessages = new Translator<MessageKey>({ ...client, ...page });
+/** In a build, the texts of some screens are added when their code arrives (`groupedTexts` in vite.config.ts). */
+export const englishTexts = { ...client, ...page };
+
+export const pageMessages = new Translator<MessageKey>(englishTexts);
 
 /** A text in the page's language. Call it while rendering: other languages arrive after the modules. */
 export const { t } = pageMessages;

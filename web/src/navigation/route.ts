@@ -70,6 +70,7 @@ const settingsParts = [
 export const onCallParts = [
   'schedules',
   'alerts',
+  'incidents',
   'integrations',
   'escalation',
   'monitors',

@@ -1,9 +1,11 @@
 import { PageHeader } from '../connection/page-header.js';
 import { ReachSentence } from '../contact-methods/reach-sentence.js';
 import { t } from '../i18n/translate.js';
+import { IncidentsTab } from '../incidents/lazy.js';
 import { formatRoute, onCallParts } from '../navigation/route.js';
 import type { OnCallRoute } from '../navigation/route.js';
 import { TabbedPage } from '../ui/layout/tabbed-page.js';
+import { LazyBoundary, NotLoaded } from '../ui/lazy/lazy-boundary.js';
 import { AlertsTab } from './alerts/alerts-tab.js';
 import { OpenAlerts } from './alerts/open-alerts.js';
 import { EscalationTab } from './escalation/escalation-tab.js';
@@ -26,6 +28,11 @@ export function OnCallPage({ route: { part, name } }: { readonly route: OnCallRo
   return (
     <TabbedPage header={<PageHeader title={t('app.onCall')} />} label={t('app.onCall')} tabs={tabs} isWide>
       {part === 'alerts' && <AlertsTab />}
+      {part === 'incidents' && (
+        <LazyBoundary failed={(retry) => <NotLoaded retry={retry} />}>
+          <IncidentsTab />
+        </LazyBoundary>
+      )}
       {part === 'integrations' && <IntegrationsTab id={name} />}
       {part === 'monitors' && <MonitorsTab />}
       {part === 'escalation' && <EscalationTab />}

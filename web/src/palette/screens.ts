@@ -35,7 +35,7 @@ const cluster: Screen = {
 export function screensFor(role: ServiceRole | undefined): readonly Screen[] {
   // Guests can't read schedules or manage bots, but they are paged.
   const onCall = [undefined, ...onCallParts].filter(
-    (part) => role !== 'guest' || part === undefined || part === 'alerts' || part === 'monitors',
+    (part) => role !== 'guest' || part === undefined || ['alerts', 'incidents', 'monitors'].includes(part),
   );
   return [
     ...(role === 'owner' ? [pagingSetup] : []),

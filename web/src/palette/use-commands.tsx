@@ -7,6 +7,7 @@ import { layoutNames } from '../../../src/client/rules/layout-names.js';
 import { LeaveGroupDialog } from '../groups/leave-group-dialog.js';
 import { shortcutKeys } from '../i18n/shortcuts.js';
 import { t } from '../i18n/translate.js';
+import { openIncidentDialog } from '../incidents/open-dialog.js';
 import { isMuted } from '../model/conversations/listed.js';
 import { moveConversation } from '../model/conversations/move-conversation.js';
 import { isShown, routeOf } from '../model/conversations/routes.js';
@@ -100,6 +101,10 @@ export function useCommands(onShortcuts: () => void): readonly Command[] {
     runsService(role) &&
       command(icons.AddPersonIcon, t('sidebar.invite'), {
         dialog: (onClose) => <InviteDialog onClose={onClose} />,
+      }),
+    role !== 'guest' &&
+      command(icons.IncidentIcon, t('incidents.declare'), {
+        run: () => openIncidentDialog({ kind: 'declare' }),
       }),
     command(icons.SmileIcon, t('palette.setStatus'), { run: openStatusDialog }),
     quiet.end(serverClock.time()) === undefined

@@ -11,7 +11,7 @@ export type CardRequest = {
 let current: CardRequest | undefined;
 let turn = 0;
 
-/** The page's only profile card. `PeopleOverlays` renders it. */
+/** The page's only profile card. `Overlays` renders it. */
 export const profileCard = new Observable(() => current);
 
 /** Closes the card instead if it is already open at this element. */

@@ -6,6 +6,7 @@ import { isEncrypted, isEncryptedDirect } from '../../../../src/model/content/en
 import { LeaveGroupDialog } from '../../groups/leave-group-dialog.js';
 import { language } from '../../i18n/language.js';
 import { t } from '../../i18n/translate.js';
+import { openIncidentDialog } from '../../incidents/open-dialog.js';
 import { channelName } from '../../model/conversations/channel-name.js';
 import { isMuted } from '../../model/conversations/listed.js';
 import { returnTo } from '../../navigation/history.js';
@@ -24,7 +25,7 @@ type BuiltInCommand = { readonly run: Run<CommandContext>; readonly needsGroup?:
 type InGroup = CommandContext & { readonly conversation: Conversation; readonly group: Group };
 
 /** In the order of the menu. Each has a usage and a description in the catalog. */
-export const builtInNames = ['remind', 'status', 'invite', 'topic', 'mute', 'leave'] as const;
+export const builtInNames = ['remind', 'status', 'invite', 'topic', 'mute', 'leave', 'incident'] as const;
 type BuiltInName = (typeof builtInNames)[number];
 
 export const builtInCommands: Readonly<Record<BuiltInName, BuiltInCommand>> = {
@@ -34,16 +35,17 @@ export const builtInCommands: Readonly<Record<BuiltInName, BuiltInCommand>> = {
   topic: forGroups(setTopic),
   mute: { run: mute },
   leave: forGroups(leave),
+  incident: { run: declareIncident },
 };
 
 export function isBuiltIn(name: string): name is BuiltInName {
   return Object.hasOwn(builtInCommands, name);
 }
 
-/** An encrypted conversation has no commands that would send a text to a server. */
+/** An encrypted conversation has no commands that would send a text to a server without asking. */
 export function isOffered(name: BuiltInName, conversationId: string | undefined): boolean {
-  if (isEncryptedDirect(conversationId)) return name === 'mute';
-  return !isEncrypted(conversationId) || ['invite', 'mute', 'leave'].includes(name);
+  if (isEncryptedDirect(conversationId)) return name === 'mute' || name === 'incident';
+  return !isEncrypted(conversationId) || ['invite', 'mute', 'leave', 'incident'].includes(name);
 }
 
 function forGroups(run: Run<InGroup>): BuiltInCommand {
@@ -72,6 +74,16 @@ async function setStatus(words: string, { open }: CommandContext): Promise<Comma
   return {
     done: status === '' ? t('commands.statusCleared') : t('commands.statusSet', { status: isolated(status) }),
   };
+}
+
+async function declareIncident(words: string, { timeline }: CommandContext): Promise<CommandOutcome> {
+  // A direct conversation has no ID before its first message.
+  openIncidentDialog({
+    kind: 'declare',
+    title: words.replace(/\s+/g, ' '),
+    typedIn: timeline.conversationId ?? '',
+  });
+  return Promise.resolve({ done: '' });
 }
 
 async function setTopic(words: string, { open, conversation }: InGroup): Promise<CommandOutcome> {

@@ -52,9 +52,9 @@ export function HoverBar({ message, reader, actions, isTabStop }: HoverBarProps)
           </IconButton>
         </>
       )}
-      {quick.map(({ label, icon, onSelect }, at) => (
+      {quick.map(({ key, label, icon, onSelect }, at) => (
         <IconButton
-          key={label}
+          key={key ?? label}
           label={label}
           className={styles.tool}
           tabIndex={tabIndex(at === 0 && !reader.reacts)}

@@ -30,6 +30,8 @@ import type { RowActions } from '../../model/messages/row-actions.js';
 import { isFewEmoji } from '../../model/messages/characters.js';
 import { MessageText } from '../formatting/message-text.js';
 import { t } from '../../i18n/translate.js';
+import { MarkLabels } from '../../incidents/lazy.js';
+import { unmarked, useMarks } from '../../incidents/marks.js';
 import styles from './message-row.module.css';
 import flat from './flat-row.module.css';
 import { MessageMarks, roomFor } from './message-marks.js';
@@ -73,6 +75,7 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
   const who = own ? t('common.you') : name || t('common.deletedAccount');
   const selecting = selected !== undefined;
   const urgent = urgentOf(message);
+  const marks = useMarks(message) ?? unmarked;
   const hasMore = urgent ?? files ?? replyTo ?? forwardedFrom ?? title;
   const isBare = !deleted && hasMore === undefined && isFewEmoji(text);
   // One's own came in with its pending row.
@@ -211,6 +214,11 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
                 seq={message.seq}
                 buttons={message.content.buttons}
               />
+            </LazyBoundary>
+          )}
+          {marks !== unmarked && !deleted && (
+            <LazyBoundary>
+              <MarkLabels marks={marks} />
             </LazyBoundary>
           )}
           {reactions && !deleted && (

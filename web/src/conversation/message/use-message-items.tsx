@@ -5,6 +5,7 @@ import type { Message } from '../../../../src/client/types.js';
 import { isEncrypted, isUnreadable } from '../../../../src/model/content/encryption.js';
 import { soleKind } from '../../../../src/model/content/sole-kind.js';
 import { t } from '../../i18n/translate.js';
+import { useIncidentItems } from '../../incidents/use-incident-items.js';
 import { markUnread } from '../../model/conversations/mark-unread.js';
 import { isEditable } from '../../model/messages/compose-target.js';
 import type { RowActions } from '../../model/messages/row-actions.js';
@@ -54,6 +55,7 @@ type Offer = MenuItem | false;
 export function useMessageItems(message: Message, reader: Reader, actions: RowActions): MessageItems {
   const open = useSession();
   const ofThread = useThreadItems(message, reader, actions);
+  const ofIncident = useIncidentItems(message);
   const { conversationId, seq, text, pinned = false, deleted, files, senderId, sender: username } = message;
   const own = senderId === reader.accountId;
   const isMember = !reader.isPreview;
@@ -166,6 +168,9 @@ export function useMessageItems(message: Message, reader: Reader, actions: RowAc
     quote,
     edit,
     ...ofContent,
+    isMember && ofIncident.declare,
+    ofIncident.timeline,
+    ofIncident.followUp,
     save,
     isMember && { label: t('reminders.ask'), icon: <ClockIcon size={18} />, ...show('remind') },
     !own && unread,
@@ -240,7 +245,7 @@ export function useMessageItems(message: Message, reader: Reader, actions: RowAc
         },
     ],
   );
-  return { quick: offered([...ofThread.first, quote, edit, save]), common, rare };
+  return { quick: offered([...ofThread.first, quote, edit, ofIncident.timeline, save]), common, rare };
 }
 
 function offered(offers: readonly Offer[]): readonly MenuItem[] {

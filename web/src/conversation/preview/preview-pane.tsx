@@ -2,6 +2,7 @@ import { useState } from 'react';
 import type { GroupSummary } from '../../../../src/client/types.js';
 import { PageHeader } from '../../connection/page-header.js';
 import { t } from '../../i18n/translate.js';
+import { IncidentBar } from '../../incidents/lazy.js';
 import { PreviewContext } from '../../model/messages/preview-context.js';
 import { formatRoute, readdress, useRoute } from '../../navigation/route.js';
 import { FindBar } from '../../search/lazy.js';
@@ -71,6 +72,9 @@ export function PreviewPane({ group, join }: PreviewPaneProps) {
       ) : (
         head
       )}
+      <LazyBoundary>
+        <IncidentBar conversationId={id} />
+      </LazyBoundary>
       <PreviewContext value>
         <PreviewList
           key={`${thread} ${at}`}

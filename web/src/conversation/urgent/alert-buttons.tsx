@@ -2,6 +2,7 @@ import { UrgentClient } from '../../../../src/client/rpc/urgent-client.js';
 import type { UrgentAction } from '../../../../src/client/rpc/urgent-client.js';
 import type { Message } from '../../../../src/client/types.js';
 import { t } from '../../i18n/translate.js';
+import { useIncidentItems } from '../../incidents/use-incident-items.js';
 import { useSession } from '../../session/session-context.js';
 import { Button } from '../../ui/controls/button.js';
 import iconButton from '../../ui/controls/icon-button.module.css';
@@ -71,9 +72,10 @@ export function AlertButtons(props: AlertButtonsProps) {
   const isSettled = useSettled(first, isReplacement ? undefined : first);
   const offered = (...names: readonly (keyof typeof choices)[]) =>
     names.filter((one) => one !== first && actions.includes(one)).map((one) => choices[one]);
+  const { declare } = useIncidentItems(message);
   const items = [
     actions.includes('snooze') ? snoozes : [],
-    offered('escalate', 'handOver'),
+    [...offered('escalate', 'handOver'), ...(declare ? [declare] : [])],
     offered('resolve', 'cancel'),
   ]
     .filter((group) => group.length > 0)

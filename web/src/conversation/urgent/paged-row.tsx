@@ -1,8 +1,10 @@
 import { useId, useMemo, useRef } from 'react';
+import { isBot } from '../../../../src/client/display-text/people-text.js';
 import { plainTextOf } from '../../../../src/client/markup/plain-text.js';
 import { pagedCondition } from '../../../../src/client/rules/paged-condition.js';
 import type { Message, Time } from '../../../../src/client/types.js';
 import { t } from '../../i18n/translate.js';
+import { openIncidentDialog } from '../../incidents/open-dialog.js';
 import { urgentOf } from '../../model/messages/use-urgent.js';
 import { formatRoute } from '../../navigation/route.js';
 import { usePeople, useSession } from '../../session/session-context.js';
@@ -65,6 +67,8 @@ export function PagedRow(props: PagedRowProps) {
     [rest],
   );
   const isWaiting = version !== undefined;
+  // The button for an incident takes the place of others, which the user may be pressing.
+  const hasEnded = useSettled(isWaiting) && !isWaiting;
   const isSending = answer?.state === 'sending';
   return (
     <li className={styles.row} data-ended={isWaiting ? undefined : ''}>
@@ -152,6 +156,18 @@ export function PagedRow(props: PagedRowProps) {
               ? t(`urgent.state.${answer.state}`)
               : t('paged.ended')}
           </p>
+        )}
+        {!isWaiting && message && isBot(message.sender) && (
+          <Button
+            disabled={!hasEnded || !isSettled}
+            aria-describedby={titleId}
+            onClick={() => {
+              onLeave();
+              openIncidentDialog({ kind: 'declare', alert: message });
+            }}
+          >
+            {t('incidents.declare')}
+          </Button>
         )}
       </div>
     </li>

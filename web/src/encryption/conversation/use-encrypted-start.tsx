@@ -10,7 +10,7 @@ import { ownStatus, useEncryptionOverview } from '../use-encryption.js';
 import { useAdmission } from './use-admission.js';
 import type { Admission } from './use-admission.js';
 
-type Create = (encryption: Encryption) => Promise<Conversation>;
+type Create = (encryption: Encryption) => Promise<Pick<Conversation, 'id'>>;
 
 type EncryptedStart = Admission & {
   /** Whether the workspace allows new encrypted conversations. */

@@ -92,6 +92,13 @@ export const HandOverIcon = icon(lucide.ArrowRightLeft);
 export const BookmarkIcon = icon(lucide.Bookmark);
 export const PollIcon = icon(lucide.ChartNoAxesColumn);
 
+// Incidents
+export const IncidentIcon = icon(lucide.Flame);
+export const UpdateIcon = icon(lucide.Megaphone, pointing);
+export const TimelineIcon = icon(lucide.ListClock);
+export const FollowUpIcon = icon(lucide.Flag);
+export const DetachIcon = icon(lucide.Unlink);
+
 // Formatting
 export const FormatIcon = icon(lucide.CaseSensitive);
 export const BoldIcon = icon(lucide.Bold, { strokeWidth: 2.5 });

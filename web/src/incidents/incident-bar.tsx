@@ -1,0 +1,155 @@
+import { useEffect, useEffectEvent } from 'react';
+import type { ReactNode } from 'react';
+import type { Time } from '../../../src/client/types.js';
+import type { Incident } from '../../../src/model/content/incidents.js';
+import { useNarrow } from '../browser/use-media.js';
+import { t } from '../i18n/translate.js';
+import { usePeople } from '../session/session-context.js';
+import { Button } from '../ui/controls/button.js';
+import iconButton from '../ui/controls/icon-button.module.css';
+import * as icons from '../ui/icons/icons.js';
+import { StatusLabel } from '../ui/layout/status-row.js';
+import { MenuButton } from '../ui/menus/menu-button.js';
+import type { MenuItem } from '../ui/menus/menu.js';
+import { ageText } from '../ui/time/age-text.js';
+import { Timestamp } from '../ui/time/timestamp.js';
+import styles from './incident-bar.module.css';
+import {
+  durationOf,
+  isOverdue,
+  leadText,
+  linkTo,
+  severityText,
+  severityTone,
+  statusText,
+  wordsOf,
+} from './incident-text.js';
+import { setOpenIncident } from './marks.js';
+import { openIncidentDialog } from './open-dialog.js';
+import type { IncidentAction } from './open-dialog.js';
+import { useIncident } from './use-incident.js';
+import { useMinute } from './use-minute.js';
+
+type IncidentProps = { readonly incident: Incident };
+
+const actionIcons = {
+  update: icons.UpdateIcon,
+  page: icons.OnCallIcon,
+  timeline: icons.TimelineIcon,
+  edit: icons.SettingsIcon,
+  resolve: icons.DoubleCheckIcon,
+  reopen: icons.IncidentIcon,
+  review: icons.FileIcon,
+} satisfies Record<IncidentAction, unknown>;
+
+/** Below the header of an incident's channel. An ordinary channel has nothing here. */
+export function IncidentBar({ conversationId }: { readonly conversationId: string }): ReactNode {
+  const { state, problem, reload } = useIncident(conversationId);
+  const onReload = useEffectEvent(reload);
+  useEffect(() => {
+    if (!state?.incident.joined) return undefined;
+    const marked = state.entries.filter((entry) => entry.type === 'message');
+    const marks = new Map(marked.map((entry) => [entry.message.seq, entry]));
+    setOpenIncident({ conversationId, marks, reload: async () => onReload() });
+    return () => setOpenIncident(undefined);
+  }, [conversationId, state]);
+  return state && <Bar incident={state.incident} isOutdated={problem !== ''} />;
+}
+
+function Bar({ incident, isOutdated }: IncidentProps & { readonly isOutdated: boolean }): ReactNode {
+  const { nameOf } = usePeople();
+  const now = useMinute();
+  return (
+    <section className={styles.bar} aria-label={t('incidents.incident')}>
+      <div className={styles.facts}>
+        <StatusLabel tone={severityTone(incident)}>{severityText(incident.severity)}</StatusLabel>
+        <strong data-status={incident.status}>{statusText(incident.status)}</strong>
+        <span className={styles.details}>
+          <span>
+            <icons.PersonIcon size={15} />
+            {leadText(incident, nameOf)}
+          </span>
+          <span>
+            <icons.ClockIcon size={15} />
+            <span className="hidden-but-read">{t('incidents.duration')}</span>
+            <Timestamp time={incident.declareTime} text={durationOf(incident, now)} />
+          </span>
+        </span>
+      </div>
+      <Actions incident={incident} />
+      <LatestUpdate {...{ incident, now, isOutdated }} />
+    </section>
+  );
+}
+
+function Actions({ incident: { conversationId, status, joined } }: IncidentProps): ReactNode {
+  const isNarrow = useNarrow();
+  const item = (kind: IncidentAction): MenuItem => {
+    const Icon = actionIcons[kind];
+    return {
+      label: t(`incidents.actions.${kind}`),
+      icon: <Icon size={18} />,
+      opens: true,
+      onSelect: () => openIncidentDialog({ kind, conversationId }),
+    };
+  };
+  const isResolved = status === 'resolved';
+  const ofMember: readonly IncidentAction[] = isResolved
+    ? ['review', 'timeline', 'edit', 'reopen']
+    : ['update', 'page', 'timeline', 'edit', 'resolve'];
+  const all = joined ? ofMember : ofMember.filter((kind) => kind === 'review' || kind === 'timeline');
+  const buttons = all.slice(0, isNarrow ? 1 : isResolved ? 2 : 3);
+  const rest = all.slice(buttons.length);
+  return (
+    <div className={styles.actions}>
+      {buttons.map(item).map(({ label, icon, onSelect }) => (
+        <Button key={label} onClick={onSelect}>
+          {!isNarrow && icon}
+          {label}
+        </Button>
+      ))}
+      {rest.length > 0 && (
+        <MenuButton
+          className={iconButton.button}
+          label={t('incidents.moreActions')}
+          items={() => rest.map(item)}
+        >
+          <icons.MoreIcon size={18} />
+        </MenuButton>
+      )}
+    </div>
+  );
+}
+
+type LatestUpdateProps = IncidentProps & { readonly now: Time; readonly isOutdated: boolean };
+
+function LatestUpdate({ incident, now, isOutdated }: LatestUpdateProps): ReactNode {
+  const { nameOf } = usePeople();
+  const { latestUpdate: update } = incident;
+  const warning = isOutdated ? t('incidents.outdated') : isOverdue(incident, now) && t('incidents.overdue');
+  return (
+    <p className={styles.update}>
+      {warning && (
+        <strong className={styles.warning}>
+          <icons.WarningIcon size={14} />
+          {warning}
+        </strong>
+      )}
+      {update ? (
+        <a href={linkTo(update)}>
+          <span className={styles.author}>
+            <bdi>{update.senderDeleted ? t('common.deletedAccount') : nameOf(update.sender)}</bdi>
+            {' · '}
+            <Timestamp
+              time={update.createTime}
+              text={ageText(update.createTime, Math.max(now, update.createTime))}
+            />
+          </span>{' '}
+          <bdi>{wordsOf(update, nameOf)}</bdi>
+        </a>
+      ) : (
+        <span className={styles.author}>{t('incidents.noUpdate')}</span>
+      )}
+    </p>
+  );
+}

@@ -1,0 +1,34 @@
+import type { ReactNode } from 'react';
+import { DeclareDialog } from './declare-dialog.js';
+import { EditDialog } from './edit-dialog.js';
+import type { DialogRequest, IncidentAction } from './open-dialog.js';
+import { PageDialog } from './page-dialog.js';
+import { ReviewDialog } from './review-dialog.js';
+import type { MarkdownView } from './review-dialog.js';
+import { TimelineDialog } from './timeline-dialog.js';
+import { UpdateDialog } from './update-dialog.js';
+import { useIncident } from './use-incident.js';
+
+type IncidentDialogProps = { readonly request: DialogRequest; readonly Markdown: MarkdownView };
+
+export function IncidentDialog({ request, Markdown }: IncidentDialogProps): ReactNode {
+  if (request.kind === 'declare') return <DeclareDialog request={request} />;
+  return <ActionDialog key={request.kind} {...request} Markdown={Markdown} />;
+}
+
+type ActionDialogProps = {
+  readonly kind: IncidentAction;
+  readonly conversationId: string;
+  readonly Markdown: MarkdownView;
+};
+
+/** The header has opened it, so the incident is loaded. */
+function ActionDialog({ kind, conversationId, Markdown }: ActionDialogProps): ReactNode {
+  const { state, problem, reload } = useIncident(conversationId);
+  if (!state) return null;
+  if (kind === 'page') return <PageDialog {...state} />;
+  if (kind === 'edit') return <EditDialog incident={state.incident} reload={reload} />;
+  if (kind === 'timeline') return <TimelineDialog {...state} {...{ problem, reload }} />;
+  if (kind === 'review') return <ReviewDialog {...state} {...{ problem, Markdown }} />;
+  return <UpdateDialog {...state} {...{ kind, reload }} />;
+}

@@ -101,7 +101,7 @@ it('keeps a private incident private, and lets deleted text go from its header a
   await dialog.getByRole('link', { name: 'The zebra key was in a log' }).waitFor();
   expect(await violations(person)).toEqual([]);
   const anonymous = clientOf([address]);
-  const laptop = anonymous.as((await anonymous.logIn({ username: 'ann', password })).token);
+  const laptop = anonymous.as((await anonymous.logIn({ username: 'ann', password })).saved.token);
   const { items } = await laptop.listMessages({ target: { conversationId } });
   const seqOf = (start: string) => items.find(({ text }) => text.startsWith(start))?.seq ?? 0;
   await laptop.changes.edit({ conversationId, seq: seqOf('Rotating'), text: 'Rotated the zebra key' });
@@ -188,7 +188,7 @@ it('runs an encrypted incident, and the browser sends none of its words', async 
   // Neither Ctrl+K nor an encrypted alert proposes its words as a title.
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox').fill(t('incidents.declare'));
-  await page.getByRole('option', { name: t('incidents.declare') }).click();
+  await page.getByRole('option', named('incidents.declare')).click();
   expect(await dialog.getByLabel(t('incidents.title')).inputValue()).toBe('');
   await ann.close();
   const secret = await ben.encryption.createChannel({ title: 'Security', usernames: ['ann'] });

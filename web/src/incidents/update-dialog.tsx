@@ -41,7 +41,10 @@ export function UpdateDialog({ kind, incident, entries, reload }: UpdateDialogPr
   const action = useAdmission();
   const requestId = useRequestId();
   const hasText = text.trim() !== '';
-  const announces = channels.some(({ id }) => id === channelId);
+  const needsText = kind === 'update';
+  // Only an update can be announced.
+  const mayAnnounce = channels.length > 0 && (needsText || hasText);
+  const announces = mayAnnounce && channels.some(({ id }) => id === channelId);
 
   const post = async (): Promise<void> => {
     // Without the announcement, so that correcting it doesn't post the update again.
@@ -59,7 +62,6 @@ export function UpdateDialog({ kind, incident, entries, reload }: UpdateDialogPr
     if (kind === 'resolve') openIncidentDialog({ kind: 'review', conversationId });
     else closeIncidentDialog();
   };
-  const needsText = kind === 'update' || announces;
   return (
     <FormDialog
       title={t(`incidents.actions.${kind}`)}
@@ -83,7 +85,7 @@ export function UpdateDialog({ kind, incident, entries, reload }: UpdateDialogPr
           onValue={setStatus}
         />
       )}
-      {channels.length > 0 && (
+      {mayAnnounce && (
         <SelectField
           label={t('incidents.announceIn')}
           hint={announces && isPublic ? t('incidents.announceHint') : undefined}

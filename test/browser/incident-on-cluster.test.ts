@@ -36,7 +36,12 @@ it(
     const survivor = cluster.node(4);
     const anonymous = clientOf([survivor.address], 60_000);
     const client = anonymous.as((await anonymous.logIn({ username: 'cleo', password })).saved.token);
-    const alerts = await client.groups.create({ title: 'Alerts', join: 'open', handle: 'alerts', usernames: ['ann'] });
+    const alerts = await client.groups.create({
+      title: 'Alerts',
+      join: 'open',
+      handle: 'alerts',
+      usernames: ['ann'],
+    });
     const status = await client.groups.create({ title: 'Status', usernames: ['ann', 'ben'] });
     await UrgentClient.of(client).setPolicy(alerts.id, {
       steps: [{ afterSeconds: 0, people: ['ann'], teams: [] }],

@@ -198,11 +198,7 @@ function DeclareForm({ request, context: { unresolved, paged } }: DeclareFormPro
         <>
           <TextField
             label={t('incidents.title')}
-            hint={
-              visibility === 'encrypted' || source === 'encrypted'
-                ? t('incidents.titleNotEncrypted')
-                : undefined
-            }
+            hint={t('incidents.titleNotEncrypted')}
             dir="auto"
             autoComplete="off"
             autoFocus={hasKeys()}

@@ -138,6 +138,7 @@ function LatestUpdate({ incident, now, isOutdated }: LatestUpdateProps): ReactNo
       {update ? (
         <a href={linkTo(update)}>
           <span className={styles.author}>
+            <icons.UpdateIcon size={15} />
             <bdi>{update.senderDeleted ? t('common.deletedAccount') : nameOf(update.sender)}</bdi>
             {' · '}
             <Timestamp

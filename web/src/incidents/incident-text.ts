@@ -55,10 +55,11 @@ export function wordsOf(message: Message, nameOf: NameOf): string {
   return characters.slice(0, longest).join('') + (characters.length > longest ? '…' : '');
 }
 
-/** A tool's alert has its title on the first line. */
+/** A tool's alert has its title on the first line, after a sign for its state. */
 export function alertTitle(alert: Message, nameOf: NameOf): string {
   const [first = ''] = alert.text.split('\n');
-  return wordsOf(isBot(alert.sender) && !first.includes('```') ? { ...alert, text: first } : alert, nameOf);
+  if (!isBot(alert.sender) || first.includes('```')) return wordsOf(alert, nameOf);
+  return wordsOf({ ...alert, text: first }, nameOf).replace(/^\p{Extended_Pictographic}\ufe0f? /u, '');
 }
 
 export function linkTo({ conversationId, threadSeq, seq }: Message): string {

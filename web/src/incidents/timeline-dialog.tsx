@@ -105,6 +105,7 @@ function MessageLink({
   return (
     <a className={styles.link} href={linkTo(message)} onClick={closeIncidentDialog}>
       <bdi>{children}</bdi>
+      <icons.NextIcon size={16} />
     </a>
   );
 }

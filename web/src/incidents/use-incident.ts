@@ -1,10 +1,13 @@
+import { useEffect } from 'react';
 import { IncidentClient } from '../../../src/client/incidents/incident-client.js';
 import type { ChatEvent, Message } from '../../../src/client/types.js';
+import { isUnreadable } from '../../../src/model/content/encryption.js';
 import type { Incident, IncidentEntry } from '../../../src/model/content/incidents.js';
 import type { OpenSession } from '../session/app.js';
 import { useSession } from '../session/session-context.js';
 import { useLiveList } from '../session/use-live-list.js';
 import type { ListSource } from '../session/use-live-list.js';
+import { usePolling } from '../session/use-polling.js';
 
 export type IncidentState = { readonly incident: Incident; readonly entries: readonly IncidentEntry[] };
 
@@ -16,6 +19,9 @@ type LiveIncident = {
   readonly reload: () => Promise<void>;
 };
 
+/** Milliseconds between loads while no event reports changes: for somebody who hasn't joined, or waits for keys. */
+const interval = 15_000;
+
 const sources = new WeakMap<OpenSession['model'], Map<string, ListSource<IncidentState>>>();
 
 /** An incident with its timeline, kept current. It stays cached, so that its header is there when the user returns. */
@@ -26,6 +32,13 @@ export function useIncident(conversationId: string): LiveIncident {
   const source = known.get(conversationId) ?? sourceOf(conversationId);
   known.set(conversationId, source);
   const { items: [state] = [], problem, list } = useLiveList(source);
+  const isPreview = state?.incident.joined === false;
+  const lacksKeys =
+    state !== undefined && messagesIn(state).some(({ encryption }) => isUnreadable(encryption));
+  usePolling(list, isPreview || lacksKeys ? interval : undefined);
+  useEffect(() => {
+    if (isPreview) list?.refresh();
+  }, [list, isPreview]);
   return { state, problem, reload: async () => list?.load() };
 }
 
@@ -58,14 +71,19 @@ function sourceOf(id: string): ListSource<IncidentState> {
   };
 }
 
-function concerns(event: ChatEvent, { incident, entries }: IncidentState): boolean {
-  const id = incident.conversationId;
-  const shown = [
+function messagesIn({ incident, entries }: IncidentState): readonly Message[] {
+  return [
     incident.latestUpdate,
-    ...entries.map((one) => ('message' in one ? one.message : undefined)),
-  ];
+    ...entries.map((one) => (one.type === 'change' ? undefined : one.message)),
+  ].filter((one) => one !== undefined);
+}
+
+function concerns(event: ChatEvent, state: IncidentState): boolean {
+  const id = state.incident.conversationId;
   const isShown = (conversationId: string | undefined, seqs?: readonly number[]): boolean =>
-    shown.some((one) => one && one.conversationId === conversationId && (seqs?.includes(one.seq) ?? true));
+    messagesIn(state).some(
+      (one) => one.conversationId === conversationId && (seqs?.includes(one.seq) ?? true),
+    );
   const isPage = ({ conversationId, content }: Message): boolean =>
     conversationId === id && content?.type === 'urgent';
   if (event.type === 'message')

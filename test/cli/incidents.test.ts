@@ -86,9 +86,11 @@ it('explains bad input, and how to finish a command that is half done', async ()
     ['declare Down --alert 42', 2, "such as '#ops:42'"],
     ['declare Down --severity bad', 2, 'Choose one of: critical, major, minor'],
     ['show #status', 1, '#status is not an incident'],
+    ['update Down x --announce #statsu', 1, "Did you mean '#status'?"],
+    ['attach Down #statsu:2', 1, "Did you mean '#status'?"],
     ['set Down', 2, 'Nothing to change'],
     ['set Down --interval 1m', 1, '5 minutes'],
-    ['page Down zed', 1, "Nobody was paged. Couldn't page zed"],
+    ['page Down zed', 1, "Nobody was paged. Couldn't page zed: There is no account"],
     ['update Down x --announcement y', 2, 'Add --announce CHANNEL'],
     ['resolve Down --announce #status', 2, 'needs an update'],
   ] as const)
@@ -96,6 +98,8 @@ it('explains bad input, and how to finish a command that is half done', async ()
       status,
       err: expect.stringContaining(text) as unknown,
     });
+
+  expect((await ben.outcome('incident update #inc-down x')).err).toContain("channel join '#inc-down'");
 
   const conversationId = (await people.ben.client.getConversation({ handle: 'status' })).id;
   await people.ben.client.groups.update({ conversationId, posting: 'moderators' });

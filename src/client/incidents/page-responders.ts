@@ -107,7 +107,9 @@ export class Paging {
       else
         this.missed.set(
           first,
-          (await this.lacksKeys(first)) ? t('incidentClient.noEncryption') : error.message,
+          (await this.lacksKeys(first))
+            ? t('incidentClient.noEncryption')
+            : error.message.replace(`${first}: `, ''),
         );
     }
   }

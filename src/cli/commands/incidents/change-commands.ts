@@ -21,6 +21,8 @@ import {
   alertFrom,
   alertHelp,
   incidentHelp,
+  lookingUp,
+  noName,
   openIncident,
   repeatably,
   severityOption,
@@ -60,8 +62,9 @@ export function addChangeCommands(incident: Command): void {
     .addOption(statusOption())
     .addOption(severityOption())
     .action(
-      act<UpdateOptions>(async (session, [name = '', ...words], options) =>
-        update(session, name, words, options),
+      act<UpdateOptions>(
+        async (session, [name = '', ...words], options) => update(session, name, words, options),
+        noName,
       ),
     );
 
@@ -109,10 +112,10 @@ export function addChangeCommands(incident: Command): void {
       act<Removal>(async (session, [name = '', typed = ''], { remove = false }) => {
         session.hasNumbers = true;
         const { client, incidents, conversationId } = await openIncident(session, name);
-        await incidents.attach(conversationId, await alertFrom(client, typed), { remove });
+        await incidents.attach(conversationId, await alertFrom(session, client, typed), { remove });
         const json = { conversation_id: conversationId, attached: !remove };
         session.output.print(`${remove ? 'Detached' : 'Attached'} the alert.`, json);
-      }),
+      }, noName),
     );
 
   command('add', "add one of the incident's messages to its timeline or follow-ups", '12', '15 --follow-up')
@@ -153,7 +156,7 @@ export function addChangeCommands(incident: Command): void {
           exitStatus.usage,
           'An announcement needs an update. Add its text after the incident.',
         );
-      }),
+      }, noName),
     );
 }
 
@@ -185,7 +188,10 @@ async function update(
   const announcement =
     announce === undefined
       ? undefined
-      : { conversationId: (await groupFrom(client, announce)).id, text: written };
+      : {
+          conversationId: (await lookingUp(session, announce, groupFrom(client, announce))).id,
+          text: written,
+        };
   const changed = await repeatably(client, options, async (clientRequestId) =>
     incidents.postUpdate({ conversationId, clientRequestId, text, status, severity, announcement }),
   );

@@ -14,9 +14,10 @@ import { groupName } from '../../../client/rules/conversation-names.js';
 import { shellWord } from '../../../platform/text/shell-word.js';
 import { seqFrom } from '../../arguments/message-number.js';
 import { findReadableTarget } from '../../arguments/readable-target.js';
-import { conversationOf } from '../../arguments/target.js';
+import { conversationOf, findTarget } from '../../arguments/target.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { asCliError } from '../../errors/report-error.js';
+import { explain } from '../../session/error-hints.js';
 import type { CliSession } from '../../session/session.js';
 
 export const incidentHelp = "the incident's channel, such as '#inc-checkout-down', its title, or id:ID";
@@ -79,11 +80,28 @@ export type Opened = {
   readonly conversationId: string;
 };
 
-/** Signs in, and finds the incident that an argument names. Throws ClientError or CliError. */
-export async function openIncident(session: CliSession, argument: string): Promise<Opened> {
+/** For `act`, in commands that name two conversations: `lookingUp` has added the hint for the right one. */
+export const noName = (): undefined => undefined;
+
+/** Adds the hints for this name to a lookup's error. */
+export async function lookingUp<T>(session: CliSession, name: string, lookup: Promise<T>): Promise<T> {
+  return lookup.catch(async (error: unknown) => {
+    throw await explain(error, session, () => name);
+  });
+}
+
+/** Signs in, and finds the incident that an argument names. `toRead`: the user needn't be in it. Throws ClientError or CliError. */
+export async function openIncident(
+  session: CliSession,
+  argument: string,
+  { toRead = false } = {},
+): Promise<Opened> {
   const { client } = await session.loggedIn();
   const name = /^(#|id:|encrypted:)/.test(argument) ? argument : groupName({ handle: '', title: argument });
-  const { conversationId = '' } = (await findReadableTarget(client, name)).target;
+  const lookup = toRead
+    ? findReadableTarget(client, name).then(({ target }) => target)
+    : findTarget(client, name);
+  const { conversationId = '' } = await lookingUp(session, argument, lookup);
   const incidents = IncidentClient.of(client);
   const incident = await incidents.get(conversationId);
   if (incident) return { client, incidents, incident, conversationId };
@@ -93,7 +111,11 @@ export async function openIncident(session: CliSession, argument: string): Promi
   });
 }
 
-export async function alertFrom(client: ChatClient, argument: string): Promise<AlertReference> {
+export async function alertFrom(
+  session: CliSession,
+  client: ChatClient,
+  argument: string,
+): Promise<AlertReference> {
   const [, who, number] = /^(.+):(\d+)$/.exec(argument) ?? [];
   if (who === undefined || number === undefined)
     throw new CliError(
@@ -103,5 +125,5 @@ export async function alertFrom(client: ChatClient, argument: string): Promise<A
         hint: 'The commands "urgent list" and "read" show the numbers.',
       },
     );
-  return { conversationId: await conversationOf(client, who), seq: seqFrom(number) };
+  return { conversationId: await lookingUp(session, who, conversationOf(client, who)), seq: seqFrom(number) };
 }

@@ -14,6 +14,7 @@ import {
   alertFrom,
   alertHelp,
   incidentHelp,
+  noName,
   openIncident,
   repeatably,
   severityOption,
@@ -51,7 +52,7 @@ export function addIncidentCommands(program: Command): void {
         "holdfast incident declare 'Security review' --encrypted --with ben,cleo",
       ),
     )
-    .action(act<DeclareOptions>(declare, (_, { alert }) => alert?.replace(/:\d+$/, '')));
+    .action(act<DeclareOptions>(declare, noName));
 
   withListOptions(incident.command('list'), 50)
     .description('list the incidents that you are in or can join, unresolved ones first')
@@ -70,7 +71,11 @@ export function addIncidentCommands(program: Command): void {
     .addHelpText('after', examples("holdfast incident show '#inc-checkout-down'"))
     .action(
       act(async (session, [name = '']) => {
-        const { incidents, incident: found, conversationId } = await openIncident(session, name);
+        const {
+          incidents,
+          incident: found,
+          conversationId,
+        } = await openIncident(session, name, { toRead: true });
         const entries = await incidents.timeline(conversationId);
         session.output.print(detailsText(found, entries), detailsJson(found, entries));
       }),
@@ -86,7 +91,11 @@ export function addIncidentCommands(program: Command): void {
     .action(
       act(async (session, [name = '']) => {
         const { reviewOf } = await import('../../../client/incidents/review.js');
-        const { incidents, incident: found, conversationId } = await openIncident(session, name);
+        const {
+          incidents,
+          incident: found,
+          conversationId,
+        } = await openIncident(session, name, { toRead: true });
         const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
         const markdown = reviewOf(found, await incidents.timeline(conversationId), {
           timeZone,
@@ -109,7 +118,7 @@ async function declare(
     visibility: options.encrypted ? 'encrypted' : options.private ? 'private' : 'public',
     usernames: usernamesIn([options.with ?? '']),
     ...(options.severity && { severity: options.severity }),
-    ...(options.alert !== undefined && { alert: await alertFrom(client, options.alert) }),
+    ...(options.alert !== undefined && { alert: await alertFrom(session, client, options.alert) }),
   } as const;
   const { incident, existing } = await repeatably(client, options, async (clientRequestId) =>
     IncidentClient.of(client).declare({ ...declaration, clientRequestId }),

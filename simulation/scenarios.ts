@@ -9,6 +9,7 @@ import { heartbeatStories } from './stories/heartbeats.js';
 import { historyStories } from './stories/history.js';
 import { identityStories } from './stories/identity-providers.js';
 import { importStories } from './stories/imports.js';
+import { incidentStories } from './stories/incidents.js';
 import { messageStories } from './stories/messages.js';
 import { notificationStories } from './stories/notifications.js';
 import { onCallStories } from './stories/on-call.js';
@@ -37,6 +38,7 @@ export const stories: readonly Scenario[] = [
   ...historyStories,
   ...identityStories,
   ...importStories,
+  ...incidentStories,
   ...integrationStories,
   ...messageStories,
   ...notificationStories,

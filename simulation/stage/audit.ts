@@ -5,6 +5,7 @@ import { partitions } from '../../src/chat/tables/partitions.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { isBot } from '../../src/model/bots.js';
 import { auditGroups } from '../../test/testkit/store/group-audit.js';
+import { auditIncidents } from '../../test/testkit/store/incident-audit.js';
 import { auditUrgent } from '../../test/testkit/store/urgent-audit.js';
 import type { Revisions } from '../store/revisions.js';
 import { rowName } from '../store/row-name.js';
@@ -17,6 +18,7 @@ export async function audit(data: Revisions): Promise<Problem[]> {
     .keys(partitions.conversation.all())
     .some((key) => Object.values(packTables).some((table) => table.has(key)));
   const wrong = isPacked ? [] : [...(await auditGroups(store)), ...(await auditUrgent(store))];
+  wrong.push(...(await auditIncidents(store)));
   for (const { record } of await readRows(store, tables.task.range()))
     wrong.push(`a task of the kind ${record.kind} is left`);
   const owners = new Set([

@@ -43,7 +43,7 @@ export type FeatureHooks = Pick<
   | 'withheldRows'
   | 'memberRows'
   | 'deletedGroupRows'
-  | 'forgetGroup'
+  | 'forgetConversation'
   | 'isShortcode'
   | 'signalEvent'
   | 'amendmentRule'
@@ -164,8 +164,8 @@ export class ChatHost {
       fileKeepers: () => hooks.all('keepsFile'),
       memberRows: (accountId, groupId) => hooks.all('memberRows').flatMap((hook) => hook(accountId, groupId)),
       deletedGroupRows: (...ids) => hooks.all('deletedGroupRows').flatMap((hook) => hook(...ids)),
-      async forgetGroup(groupId) {
-        for (const hook of hooks.all('forgetGroup')) await hook(groupId);
+      async forgetConversation(id) {
+        for (const hook of hooks.all('forgetConversation')) await hook(id);
       },
       isShortcode: async (name) => hooks.one('isShortcode')(name),
       signalEvent: (signal) => hooks.one('signalEvent')(signal),

@@ -116,8 +116,8 @@ export type CoreHooks = {
   readonly fileKeepers: () => readonly FileKeeper[];
   readonly memberRows: MemberRows;
   readonly deletedGroupRows: DeletedGroupRows;
-  /** Removes what features have in other partitions about a deleted group, whose own rows still exist. Must be idempotent. */
-  readonly forgetGroup: (groupId: string) => Promise<void>;
+  /** Removes what features have in other partitions about a deleted conversation, whose own rows still exist. Must be idempotent. */
+  readonly forgetConversation: (id: string) => Promise<void>;
   readonly isShortcode: ShortcodeCheck;
   readonly signalEvent: SignalEvent;
   readonly amendmentRule: AmendmentRule;
@@ -261,10 +261,17 @@ function createReading(foundation: Foundation, options: CoreOptions, hooks: Core
   };
 }
 
-function createGroups(reading: Reading, { memberRows, deletedGroupRows, forgetGroup }: CoreHooks) {
+function createGroups(reading: Reading, { memberRows, deletedGroupRows, forgetConversation }: CoreHooks) {
   const { context, accesses, handles, people, scans, usernames, writers } = reading;
   const members = new GroupMembers(context, writers, accesses, usernames, handles, memberRows);
-  const deletion = new GroupDeletion(context, writers, handles, memberRows, deletedGroupRows, forgetGroup);
+  const deletion = new GroupDeletion(
+    context,
+    writers,
+    handles,
+    memberRows,
+    deletedGroupRows,
+    forgetConversation,
+  );
   return {
     groups: new GroupStore({
       ...reading,

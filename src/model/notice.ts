@@ -36,6 +36,8 @@ export const noticeKinds = {
   'contact-broken': { urgent: false },
   /** An owner has chosen another ntfy server, on which the person's phone may not be subscribed. It has no conversation. */
   'ntfy-moved': { urgent: false },
+  /** The next update of an incident is overdue, and the person leads it or stands in for its lead. */
+  'update-overdue': { urgent: false },
 } as const;
 
 export type NoticeKind = keyof typeof noticeKinds;

@@ -434,6 +434,34 @@ const rules: Record<string, Rule> = {
     request: ({ now }) => ({ id: 'milk', text: 'Buy milk', remindTime: timestampFromMs(now + day) }),
   },
   'holdfast.v1.ReminderService.ListReminders': { may: loggedIn },
+  'holdfast.v1.IncidentService.DeclareIncident': {
+    may: loggedIn,
+    request: () => ({ title: 'Down', visibility: 2, clientRequestId: 'r' }),
+  },
+  'holdfast.v1.IncidentService.ChangeIncident': {
+    may: { ...members, member: 'NotFound INCIDENT_NOT_FOUND' },
+    request: (_, conversationId) => ({ conversationId, clientRequestId: 'r' }),
+  },
+  'holdfast.v1.IncidentService.AttachAlert': {
+    may: { ...members, member: 'NotFound INCIDENT_NOT_FOUND' },
+    request: (_, conversationId) => ({ conversationId, alert: { conversationId, seq: 1n } }),
+  },
+  'holdfast.v1.IncidentService.MarkIncidentMessage': {
+    may: { ...members, member: 'NotFound INCIDENT_NOT_FOUND' },
+    request: (_, conversationId) => ({ conversationId, seq: 1n, mark: 1 }),
+  },
+  'holdfast.v1.IncidentService.GetIncident': {
+    may: { ...members, member: 'NotFound INCIDENT_NOT_FOUND' },
+    request: (_, conversationId) => ({ conversationId }),
+  },
+  'holdfast.v1.IncidentService.ListIncidentTimeline': {
+    may: { ...members, member: 'NotFound INCIDENT_NOT_FOUND' },
+    request: (_, conversationId) => ({ conversationId }),
+  },
+  'holdfast.v1.IncidentService.ListIncidents': {
+    may: members,
+    request: (_, conversationId) => ({ alert: { conversationId, seq: 1n } }),
+  },
   'holdfast.v1.NoticeService.ListNotices': { may: loggedIn },
   'holdfast.v1.NoticeService.DismissNotices': { may: loggedIn },
   'holdfast.v1.ReminderService.RemoveReminder': {
@@ -1265,6 +1293,7 @@ const refused: Readonly<Partial<Record<Standing, readonly string[]>>> = {
     'ConversationService.CreateInvitation',
     'ConversationService.JoinGroup',
     'ConversationService.ListGroups',
+    'IncidentService.DeclareIncident',
     'PeopleService.FindPeople',
     'SessionService.CreateOnCallToken',
     'OnCallService.GetSchedule',
@@ -1309,6 +1338,10 @@ const refused: Readonly<Partial<Record<Standing, readonly string[]>>> = {
     'ConversationService.UpdateGroup',
     'FileService.CreateFile',
     'FileService.Upload',
+    'IncidentService.DeclareIncident',
+    'IncidentService.ChangeIncident',
+    'IncidentService.AttachAlert',
+    'IncidentService.MarkIncidentMessage',
     'InteractionService.PressButton',
     'MessageService.EditMessage',
     'MessageService.React',

@@ -5,6 +5,7 @@ import {
   MemberRole,
   NotificationLevel,
 } from '../../src/api/holdfast/v1/conversation_pb.js';
+import { IncidentMark, IncidentStatus } from '../../src/api/holdfast/v1/incident_pb.js';
 import { TeamChange } from '../../src/api/holdfast/v1/team_pb.js';
 import {
   byId,
@@ -39,6 +40,12 @@ const urgency = { content: { type: { case: 'urgent', value: {} } } } as const;
 async function urgent(f: Fixture, sender = f.ann): Promise<{ conversationId: string; seq: bigint }> {
   const { conversationId, seq } = defined((await sender.sendMessage(message(group(f), urgency))).message);
   return { conversationId, seq };
+}
+
+async function incident(f: Fixture): Promise<{ conversationId: string; clientRequestId: string }> {
+  const clientRequestId = crypto.randomUUID();
+  const declared = await f.ann.declareIncident({ title: clientRequestId, clientRequestId });
+  return { conversationId: defined(declared.incident).conversationId, clientRequestId };
 }
 
 const sharedPolicy = { policy: { name: 'production', policy: { steps: [{ people: ['ben'] }] } } };
@@ -253,6 +260,28 @@ export const conversationRows: readonly Row[] = [
     return f.unread;
   }),
   reads('listReminders'),
+  writes('declareIncident', [9, 9], async (f) => ({
+    title: 'Down',
+    alert: await urgent(f),
+    clientRequestId: crypto.randomUUID(),
+  })),
+  writes('changeIncident', [2, 2], async (f) => ({
+    ...(await incident(f)),
+    status: IncidentStatus.MONITORING,
+  })),
+  writes('changeIncident: resolve', [2, 2], async (f) => ({
+    ...(await incident(f)),
+    status: IncidentStatus.RESOLVED,
+  })),
+  writes('attachAlert', [2, 2], async (f) => ({ ...(await incident(f)), alert: await urgent(f) })),
+  writes('markIncidentMessage', [2, 2], async (f) => {
+    const sent = await f.ann.sendMessage(message(byId((await incident(f)).conversationId)));
+    const { conversationId, seq } = defined(sent.message);
+    return { conversationId, seq, mark: IncidentMark.TIMELINE };
+  }),
+  reads('getIncident', incident),
+  reads('listIncidentTimeline', incident),
+  reads('listIncidents'),
   reads('listNotices'),
   reads('dismissNotices: none', () => ({ ids: ['none'] })),
   writes('createTeam', [3, 3], () => ({ name: 'oncall', usernames: ['ben'] })),

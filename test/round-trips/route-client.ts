@@ -20,6 +20,7 @@ import type { FileService } from '../../src/api/holdfast/v1/file_pb.js';
 import type { FolderService } from '../../src/api/holdfast/v1/folder_pb.js';
 import type { ImportJobService } from '../../src/api/holdfast/v1/import_job_pb.js';
 import type { ImportService } from '../../src/api/holdfast/v1/import_pb.js';
+import type { IncidentService } from '../../src/api/holdfast/v1/incident_pb.js';
 import type { MailServerService } from '../../src/api/holdfast/v1/mail_server_pb.js';
 import type { PagingProviderService } from '../../src/api/holdfast/v1/paging_provider_pb.js';
 import type { PasswordResetService } from '../../src/api/holdfast/v1/password_reset_pb.js';
@@ -71,6 +72,7 @@ type Methods = typeof AccountService.method &
   typeof FileService.method &
   typeof ImportJobService.method &
   typeof ImportService.method &
+  typeof IncidentService.method &
   typeof MailService.method &
   typeof MailServerService.method &
   typeof PagingProviderService.method &

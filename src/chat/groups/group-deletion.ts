@@ -33,7 +33,7 @@ export class GroupDeletion {
     private readonly handles: GroupHandles,
     private readonly memberRows: MemberRows,
     private readonly deletedGroupRows: DeletedGroupRows,
-    private readonly forgetGroup: (groupId: string) => Promise<void>,
+    private readonly forgetConversation: (groupId: string) => Promise<void>,
   ) {
     this.entries = new GroupEntries(context.store);
   }
@@ -83,7 +83,7 @@ export class GroupDeletion {
     const isHeld = (await (await LegalHoldList.read(store)).inConversation(store, groupId)) !== undefined;
     await this.tellMembers(groupId, isHeld);
     if (isHeld) return;
-    await this.forgetGroup(groupId);
+    await this.forgetConversation(groupId);
     const { start, end } = partitions.conversation.of(groupId);
     const head = tables.groupHead.key(groupId);
     await this.clear({ start, end: head });

@@ -18,6 +18,7 @@ const reading = [
   ...['GetUrgent', 'ListUrgentTimeline', 'GetEscalationPolicy', 'ListUnresolvedAlerts', 'ListAlertHistory'],
   ...['ListPresses', 'ListCommands'],
   'GetOnCall',
+  ...['GetIncident', 'ListIncidents', 'ListIncidentTimeline'],
 ];
 /** Parts of a change that is counted elsewhere. */
 const accompanying = ['Upload', 'SignalTyping', 'SignalPresence', 'ConfirmPresses'];
@@ -27,6 +28,7 @@ const writing = [
   ...['Vote', 'ClosePoll', 'CancelUrgent'],
   ...['ResolveUrgent', 'SnoozeUrgent', 'EscalateUrgent', 'HandOverUrgent'],
   ...['MoveMessage', 'SetThreadTitle'],
+  ...['ChangeIncident', 'AttachAlert', 'MarkIncidentMessage'],
   ...['PostEphemeral', 'ReplaceEphemeral', 'DismissEphemeral', 'SetCommands'],
 ];
 const managing = [
@@ -46,6 +48,7 @@ export const countedForBots = [...writing, ...managing];
 export const hearing = [
   ...['ListMessages', 'ListUnread', 'GetMessages', 'SearchMessages', 'ListChanges'],
   ...['ListAnswers', 'ListThreads', 'GetThreads', 'ListPinned'],
+  ...['GetIncident', 'ListIncidents', 'ListIncidentTimeline'],
 ];
 
 /**
@@ -74,6 +77,8 @@ export const breakGlassMethods = [
   ...['PreviewUrgent', 'ListUrgentTimeline', 'ListUnresolvedAlerts', 'ListAlertHistory'],
   ...['ResolveUrgent', 'SnoozeUrgent', 'EscalateUrgent', 'HandOverUrgent', 'ListEscalationPaths'],
   ...['RecordCall', 'RingMember'],
+  ...['DeclareIncident', 'ChangeIncident', 'AttachAlert', 'MarkIncidentMessage'],
+  ...['GetIncident', 'ListIncidents', 'ListIncidentTimeline'],
   'ListSharedPolicies',
   ...['ListSchedules', 'GetSchedule', 'PreviewSchedule', 'GetOnCall', 'GetOnCallSettings'],
   ...['AddOverride', 'RemoveOverride', 'SwapShifts', 'GetOnCallReport'],

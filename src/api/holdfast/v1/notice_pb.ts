@@ -45,6 +45,7 @@ export type Notice = Message<"holdfast.v1.Notice"> & {
    * - "shifts-changed": someone else has put the caller on call, or taken them off.
    * - "schedule-gap": nobody is on call at some time in the next two weeks.
    * - "on-call-unreachable": no notification can reach someone who is on call in the next two weeks.
+   * - "update-overdue": the next update of an incident is overdue. It goes to the lead, or else to the channel's owners.
    *
    * @generated from field: string kind = 2;
    */

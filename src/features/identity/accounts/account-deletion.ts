@@ -109,6 +109,7 @@ export class AccountDeletion {
       return record.memberDeleted.every(Boolean);
     });
     if (!isEverybodyGone) return;
+    for (const forget of this.parts.hooks.all('forgetConversation')) await forget(conversationId);
     const { start, end } = partitions.conversation.of(conversationId);
     await this.clear({ start, end: head.key });
     await this.clear({ start: keyAfter(head.key), end: info.key });

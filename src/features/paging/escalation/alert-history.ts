@@ -70,6 +70,8 @@ export async function readHistory(
   conversations: readonly Access[],
   period: { readonly since: Time; readonly until: Time; readonly position: HistoryPosition | undefined },
   count: number,
+  /** Leaves out some of the alerts. */
+  filter?: (some: readonly PastAlert[]) => Promise<readonly PastAlert[]>,
 ): Promise<readonly PastAlert[]> {
   const { since, until, position } = period;
   const endIn = (id: string): readonly [Time, number] => {
@@ -93,6 +95,8 @@ export async function readHistory(
         empty.map(({ next }) => next),
       );
       for (const [i, cursor] of empty.entries()) cursor.take(results[i] ?? []);
+      const kept = filter && new Set(await filter(empty.flatMap(({ rows }) => rows)));
+      if (kept) for (const cursor of empty) cursor.rows = cursor.rows.filter((row) => kept.has(row));
     } else found.push(...cursors.reduce((a, b) => (timeOf(b) > timeOf(a) ? b : a)).rows.splice(-1));
   }
   return found;

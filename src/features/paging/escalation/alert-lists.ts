@@ -15,12 +15,13 @@ import type { AlertFilter, AlertHistoryPage, UnresolvedAlerts, UrgentAlert } fro
 import { firstAcknowledgement } from '../../../model/content/urgent-actions.js';
 import type { UrgentTarget } from '../../../model/content/urgent.js';
 import { urgentTag } from '../../../model/push-payload.js';
+import { withoutPages } from '../incidents/incident-pages.js';
 import { readHistory, secondsUntil, statisticsOf } from './alert-history.js';
 
 /** People whom an alert in a list names. */
 const maxNamed = 5;
 
-/** The urgent messages that a person can read, across their channels. */
+/** The urgent messages that a person can read, across their channels. The pages of incidents are not among them. */
 export class AlertLists {
   constructor(private readonly parts: Pick<Core, 'context' | 'accesses' | 'views'>) {}
 
@@ -44,7 +45,7 @@ export class AlertLists {
       ),
     );
     // Ringing ones first, and those that will ring again next. Only the rest can be in a bucket.
-    const found = conversations.flatMap(({ id, readable }, i) => {
+    const all = conversations.flatMap(({ id, readable }, i) => {
       const [group, open = [], waiting = [], ended = [], firing = []] = rows[i] ?? [];
       const ranked = [
         ...ended.flatMap(({ parts: [, time, seq], record }) =>
@@ -59,7 +60,8 @@ export class AlertLists {
         ({ seq }) => !group?.record.readOnly && isReadable(readable, seq),
       );
     });
-    const shown = found.sort((a, b) => a.rank - b.rank || b.time - a.time).slice(0, maxUnresolved);
+    const found = await withoutPages(store, all);
+    const shown = found.toSorted((a, b) => a.rank - b.rank || b.time - a.time).slice(0, maxUnresolved);
     const active = await this.show(
       caller,
       conversations,
@@ -93,6 +95,7 @@ export class AlertLists {
       conversations,
       period,
       (position ? size : alertLimits.maxCounted) + 1,
+      async (some) => withoutPages(this.parts.context.store, some),
     );
     const page = await pagination.page(
       rows,

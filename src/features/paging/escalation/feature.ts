@@ -1,6 +1,7 @@
 import { botsFeature } from '../../integrations/bots/feature.js';
 import { contactMethodsFeature } from '../contact-methods/feature.js';
 import { defineFeature } from '../../define-feature.js';
+import { incidentsFeature } from '../incidents/feature.js';
 import { noticesFeature } from '../notices/feature.js';
 import { notificationsFeature } from '../../messaging/notifications/feature.js';
 import { sharedPoliciesInAccountFile } from './account-file.js';
@@ -22,7 +23,7 @@ import { escalationTables } from './tables.js';
 import { UrgentChannels } from './urgent-channels.js';
 
 export const escalationFeature = defineFeature({
-  needs: [botsFeature, contactMethodsFeature, noticesFeature, notificationsFeature],
+  needs: [botsFeature, contactMethodsFeature, incidentsFeature, noticesFeature, notificationsFeature],
   tables: escalationTables,
   routes: [...escalationRoutes, ...alertRoutes, ...sharedPolicyRoutes],
   auditActions: sharedPolicyActions,

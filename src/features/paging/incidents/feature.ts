@@ -1,22 +1,26 @@
 import { defineFeature } from '../../define-feature.js';
 import { noticesFeature } from '../notices/feature.js';
+import { incidentsInAccountFile } from './account-file.js';
 import { Declarations } from './declarations.js';
+import { incidentLines } from './export-lines.js';
 import { IncidentChanges } from './incident-changes.js';
-import { forgetChannel } from './incident-index.js';
+import { forgetConversation } from './incident-index.js';
 import { IncidentJob } from './incident-job.js';
 import { IncidentList } from './incident-list.js';
 import { IncidentReader } from './incident-reader.js';
 import { IncidentTimeline } from './incident-timeline.js';
 import { incidentRoutes } from './routes.js';
 import { incidentTables } from './tables.js';
+import { UpdateReminders } from './update-reminders.js';
 
 export const incidentsFeature = defineFeature({
   needs: [noticesFeature],
   tables: incidentTables,
   routes: incidentRoutes,
+  exportLines: [incidentLines],
   create(parts) {
     const incidents = new IncidentReader(parts);
-    const incidentJob = new IncidentJob(parts);
+    const incidentJob = new IncidentJob(parts, new UpdateReminders(parts));
     return {
       services: {
         incidents,
@@ -27,7 +31,10 @@ export const incidentsFeature = defineFeature({
         incidentTimeline: new IncidentTimeline(parts, incidents),
       },
       jobs: [incidentJob.job],
-      hooks: { forgetGroup: async (id) => forgetChannel(parts.context, id) },
+      hooks: {
+        accountFile: incidentsInAccountFile(parts),
+        forgetConversation: async (id) => forgetConversation(parts.context, id),
+      },
     };
   },
 });

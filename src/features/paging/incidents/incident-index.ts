@@ -20,15 +20,23 @@ export function putLink(tx: Transaction, alert: AlertReference, id: string, time
   tx.put(linkHead.at(), {});
 }
 
-/** Removes what refers to a deleted channel, both as an incident and as the place of alerts. The job removes `active`. */
-export async function forgetChannel({ store }: Pick<ChatContext, 'store'>, id: string): Promise<void> {
+/** Removes what refers to a deleted conversation, both as an incident and as the place of alerts. The job removes `active`. */
+export async function forgetConversation({ store }: Pick<ChatContext, 'store'>, id: string): Promise<void> {
   for (const row of await readRows(store, link.range(id))) {
     const [, seq, incidentId] = row.parts;
     await detach(store, incidentId, { conversationId: id, seq });
     await deleteRows(store, [row]);
   }
   const own = await readRow(store, incident.at(id));
-  if (own) await deleteRows(store, [past.at(own.record.declareTime, id), ...(await linksTo(store, id))]);
+  if (!own) return;
+  await transact(store, async (tx) => {
+    const row = await tx.readRow(active.at(id));
+    // A job that has not seen the deletion yet must not write `past` afterward.
+    if (row) tx.put(row, row.record);
+    tx.delete(past.at(own.record.declareTime, id));
+    tx.useReserve();
+  });
+  await deleteRows(store, await linksTo(store, id));
 }
 
 /** Reads all links, so it is only for rare work. */

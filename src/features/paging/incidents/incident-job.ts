@@ -9,6 +9,7 @@ import { SingletonJob } from '../../../chat/tasks/singleton-job.js';
 import { linksTo } from './incident-index.js';
 import { endPages } from './incident-pages.js';
 import { incidentTables } from './tables.js';
+import type { UpdateReminders } from './update-reminders.js';
 
 const { incident, active, past } = incidentTables;
 
@@ -23,7 +24,10 @@ const declarationLife = 60_000;
 export class IncidentJob {
   readonly job: SingletonJob;
 
-  constructor(private readonly core: Pick<Core, 'context' | 'writers' | 'isMyTurn'>) {
+  constructor(
+    private readonly core: Pick<Core, 'context' | 'writers' | 'isMyTurn'>,
+    private readonly reminders: UpdateReminders,
+  ) {
     this.job = new SingletonJob(core, { name: 'incidents', interval, run: async () => this.round() });
   }
 
@@ -33,7 +37,7 @@ export class IncidentJob {
     if (rows.length === 0 || (await importUnfinished(store))) return;
     let failure: unknown;
     for (const row of rows) {
-      if (!this.job.mayContinue) break;
+      if (this.job.closed) break;
       // A problem with one incident must not hold up the others.
       await this.settle(row).catch((error: unknown) => (failure = error));
     }
@@ -55,17 +59,19 @@ export class IncidentJob {
     const { store, now } = this.core.context;
     const [id] = row.parts;
     const [own, head] = await read(store, [incident.at(id), tables.groupHead.at(id)]);
-    if (own?.record.status === 'resolved' || (own && head?.record.closed))
-      await this.retire(row, own, !head?.record.closed);
-    else if (!own && (head?.record.closed || Math.abs(now() - row.record.time) > declarationLife))
-      await this.abandon(row);
+    const isDeleted = head?.record.closed === true;
+    const isResolved = own?.record.status === 'resolved';
+    // First, because people are being woken for nothing.
+    if (isResolved && !isDeleted) await endPages(this.core, id, own.record.resolveSeq);
+    const after = await this.reminders.follow(row);
+    if (!after) return;
+    if (isDeleted || (!own && Math.abs(now() - row.record.time) > declarationLife)) await this.abandon(after);
+    else if (isResolved) await this.retire(after, own);
   }
 
   /** A reopening writes `active` after it has read the incident. So rewriting that row makes it fail or keep `active`. */
-  private async retire(row: ActiveRow, own: RowOf<typeof incident>, isOpen: boolean): Promise<void> {
+  private async retire(row: ActiveRow, own: RowOf<typeof incident>): Promise<void> {
     const { store } = this.core.context;
-    const [id] = row.parts;
-    if (isOpen) await endPages(this.core, id, own.record.resolveSeq);
     const { ok } = await tryTransact(store, (tx) => {
       tx.replace(own, own.record);
       tx.useReserve();
@@ -73,18 +79,21 @@ export class IncidentJob {
     if (!ok) return;
     await tryTransact(store, (tx) => {
       tx.check(row, row);
-      tx.put(past.at(own.record.declareTime, id), {});
+      tx.put(past.at(own.record.declareTime, row.parts[0]), {});
       tx.delete(row);
       tx.useReserve();
     });
   }
 
+  /** For a deleted channel, and for a declaration that has got no further than its reservation. */
   private async abandon(row: ActiveRow): Promise<void> {
     const { store } = this.core.context;
     const [id] = row.parts;
-    await disturb(store, id);
-    if (await readRow(store, incident.at(id))) return;
-    const links = await linksTo(store, id);
+    const group = await disturb(store, id);
+    const own = await readRow(store, incident.at(id));
+    if (own && group) return;
+    // The deletion of a channel removes the links of its incident, unless a legal hold keeps them.
+    const links = own ? [] : await linksTo(store, id);
     await tryTransact(store, (tx) => {
       tx.check(row, row);
       for (const one of [row, ...links]) tx.delete(one);

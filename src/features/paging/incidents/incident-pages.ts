@@ -4,32 +4,51 @@ import { ChatError } from '../../../chat/errors/chat-error.js';
 import { read } from '../../../chat/store-access/read-rows.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { isBot } from '../../../model/bots.js';
+import type { UrgentTarget } from '../../../model/content/urgent.js';
 import type { Store } from '../../../storage/kv/store.js';
+import { incidentTables } from './tables.js';
 
 const attempts = 5;
 
-/** Those of an incident's urgent messages that are pages. */
-export async function pagesAmong(
+/** Leaves out the pages, which don't count as alerts. */
+export async function withoutPages<T extends UrgentTarget>(
   store: Store,
-  id: string,
-  seqs: readonly number[],
-): Promise<ReadonlySet<number>> {
+  all: readonly T[],
+): Promise<readonly T[]> {
+  const ids = [...new Set(all.map(({ conversationId }) => conversationId))];
+  const rows = await read(
+    store,
+    ids.map((id) => incidentTables.incident.at(id)),
+  );
+  const incidents = new Set(rows.map((row) => row?.parts[0]));
+  const pages = new Set(
+    await pagesAmong(
+      store,
+      all.filter(({ conversationId }) => incidents.has(conversationId)),
+    ),
+  );
+  return all.filter((one) => !pages.has(one));
+}
+
+/** `all`: urgent messages in the channels of incidents. */
+export async function pagesAmong<T extends UrgentTarget>(
+  store: Store,
+  all: readonly T[],
+): Promise<readonly T[]> {
   const alerts = await read(
     store,
-    seqs.map((seq) => tables.alert.at(id, seq)),
+    all.map(({ conversationId, seq }) => tables.alert.at(conversationId, seq)),
   );
   // An imported message has no `alert` row. Only then the message is read, which can be in a pack.
   const messages = await read(
     store,
-    seqs.map((seq, i) => (alerts[i] ? undefined : tables.message.at(id, seq))),
+    all.map(({ conversationId, seq }, i) => (alerts[i] ? undefined : tables.message.at(conversationId, seq))),
   );
   const senders = await read(
     store,
-    messages.map((row) => row && tables.person.at(id, row.record.sender)),
+    messages.map((row) => row && tables.person.at(row.parts[0], row.record.sender)),
   );
-  return new Set(
-    seqs.filter((_, i) => alerts[i]?.record.isPersonal ?? !isBot(senders[i]?.record.username ?? '')),
-  );
+  return all.filter((_, i) => alerts[i]?.record.isPersonal ?? !isBot(senders[i]?.record.username ?? ''));
 }
 
 /** Cancels the pages up to a message number that ring, or that will ring again. */
@@ -39,29 +58,26 @@ export async function endPages(
   lastSeq: number,
 ): Promise<void> {
   const { store } = core.context;
-  const { executor } = core.writers.get(id);
   // Somebody can snooze a page between the read and its end.
   for (let i = 0; i < attempts; i += 1) {
     const [open, waiting] = await read(store, [
       tables.escalation.between([id, 0], [id, lastSeq + 1]),
       tables.reopening.between([id, 0], [id, lastSeq + 1]),
     ]);
+    const ends = [
+      ...open.map(({ parts: [, seq] }) => ({ seq, change: { type: 'stop', state: 'cancelled' } }) as const),
+      ...waiting.map(
+        ({ parts: [, seq], record: { time } }) =>
+          ({ seq, change: { type: 'wake', time, outcome: 'cancelled', isTold: false } }) as const,
+      ),
+    ];
     const pages = await pagesAmong(
       store,
-      id,
-      [...open, ...waiting].map(({ parts: [, seq] }) => seq),
+      ends.map((end) => ({ ...end, conversationId: id })),
     );
-    if (pages.size === 0) return;
+    if (pages.length === 0) return;
     await Promise.all(
-      [...pages].map(async (seq) => {
-        const time = waiting.find(({ parts }) => parts[1] === seq)?.record.time;
-        await executor.escalate(
-          seq,
-          time === undefined
-            ? { type: 'stop', state: 'cancelled' }
-            : { type: 'wake', time, outcome: 'cancelled', isTold: false },
-        );
-      }),
+      pages.map(async ({ seq, change }) => core.writers.get(id).executor.escalate(seq, change)),
     );
   }
   throw new ChatError('CONTENDED');

@@ -7,9 +7,9 @@ import { Pagination } from '../../../chat/pagination/pagination.js';
 import { read, readRow, readRows } from '../../../chat/store-access/read-rows.js';
 import type { RowOf } from '../../../chat/tables/table.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { isBot } from '../../../model/bots.js';
 import type { IncidentEntry } from '../../../model/content/incidents.js';
 import { firstAcknowledgement } from '../../../model/content/urgent-actions.js';
+import { pagesAmong } from './incident-pages.js';
 import type { IncidentReader } from './incident-reader.js';
 import { incidentReasons } from './reasons.js';
 import { incidentTables } from './tables.js';
@@ -124,8 +124,9 @@ export class IncidentTimeline {
       people: [],
       show: async ({ access, messages }) => {
         const message = messages.get(seq);
-        if (!message || isBot(message.sender)) return undefined;
-        const [lists, answers] = await read(this.core.context.store, [
+        const { store } = this.core.context;
+        if (!message || (await pagesAmong(store, [message])).length === 0) return undefined;
+        const [lists, answers] = await read(store, [
           tables.urgentRecipients.range(id, seq),
           tables.acknowledgement.range(id, seq),
         ]);

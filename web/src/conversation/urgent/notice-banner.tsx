@@ -143,11 +143,11 @@ function NoticeRow({ notice, onEdit, onDismiss }: NoticeRowProps) {
           {t('integrations.view')}
         </Button>
       )}
-      {message && kind !== 'alert-refused' && (
+      {(kind === 'update-overdue' ? isMember : message && kind !== 'alert-refused') && (
         <Button
           className={styles.action}
           aria-describedby={textId}
-          onClick={() => go({ page: 'conversation', id, thread: message.threadSeq, at: message.seq })}
+          onClick={() => go({ page: 'conversation', id, thread: message?.threadSeq, at: message?.seq })}
         >
           {t('notices.view')}
         </Button>

@@ -108,8 +108,8 @@ export const incidentStories: readonly Scenario[] = [
       await ann.say(conversationId, 'Help @ben', urgency);
       await stage.withFaults(async () => setStatus(IncidentStatus.RESOLVED));
       await rest(stage);
-      const { messages } = await ben.call(UrgentService.method.listPendingUrgent, {});
-      stage.expect('the page has ended', messages.length, 0);
+      const { pending } = await ben.call(UrgentService.method.listPendingUrgent, {});
+      stage.expect('the page has ended', pending.length, 0);
       stage.expect(
         'it is listed as resolved',
         [await listed(ann), await listed(ann, { unresolved: true })],

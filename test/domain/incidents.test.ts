@@ -235,7 +235,7 @@ it('withdraws the reminder when the lead changes or leaves, and when the inciden
 it('reminds the members if neither a lead nor an owner can sign in', async () => {
   const { store, ann, ben, cat, pass, reminders } = await start();
   await transact(store, (tx) =>
-    tx.put(tables.suspension.at(ann.accountId), { provider: 'sso', cause: 'logout', time: 1 }),
+    tx.put(tables.suspension.at(ann.accountId), { provider: 'sso', cause: 'logout', createTime: 1 }),
   );
   await pass(30);
   expect([await reminders(ben), await reminders(cat)]).toEqual([1, 1]);

@@ -269,11 +269,11 @@ export const conversationRows: readonly Row[] = [
     ...(await incident(f)),
     status: IncidentStatus.MONITORING,
   })),
-  writes('changeIncident: resolve', [2, 2], async (f) => ({
+  writes('changeIncident: resolve', [4, 4], async (f) => ({
     ...(await incident(f)),
     status: IncidentStatus.RESOLVED,
   })),
-  writes('attachAlert', [2, 2], async (f) => ({ ...(await incident(f)), alert: await urgent(f) })),
+  writes('attachAlert', [3, 3], async (f) => ({ ...(await incident(f)), alert: await urgent(f) })),
   writes('markIncidentMessage', [2, 2], async (f) => {
     const sent = await f.ann.sendMessage(message(byId((await incident(f)).conversationId)));
     const { conversationId, seq } = defined(sent.message);

@@ -105,6 +105,7 @@ it("keeps people's text from passing for a part of the review", () => {
   expect(outside.filter((line) => line.startsWith('#'))).toHaveLength(7);
   expect(outside[0]).toBe('# Incident review: &lt;b\\> \\[a\\](b) \\#');
   expect(outside.filter((line) => line.startsWith('- [ ]'))).toHaveLength(1);
+  expect(outside.filter((line) => line.includes('forged'))).toEqual([expect.stringMatching(/^- \[ ] x /)]);
   expect(review).not.toMatch(/<img|!\[|[^\\]_eve/);
 });
 

@@ -142,8 +142,12 @@ it(
     for (const other of [ben, cleo]) {
       await other.header.getByText(statusText('resolved')).waitFor();
       await other.open('review');
-      expect(await other.downloadReview()).toBe(review);
     }
+    expect(await cleo.downloadReview()).toBe(review);
+    // Ben isn't in the alert's channel.
+    const withoutAlert = await ben.downloadReview();
+    expect(withoutAlert).toContain('Rolling back to v41');
+    expect(withoutAlert).not.toContain('CheckoutDown');
     const { items } = await client.listMessages({ target: { conversationId: status.id } });
     expect(items.filter((one) => one.text.includes('The v42 deploy broke payments'))).toHaveLength(1);
   },

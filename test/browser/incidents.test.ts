@@ -1,5 +1,8 @@
+import { create, toBinary } from '@bufbuild/protobuf';
+import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { Code } from '@connectrpc/connect';
 import { expect, it } from 'vitest';
+import { GetIncidentResponseSchema } from '../../src/api/holdfast/v1/incident_pb.js';
 import { IncidentClient } from '../../src/client/incidents/incident-client.js';
 import { incidentMessages, severityText, statusText } from '../../src/client/incidents/texts.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
@@ -146,6 +149,21 @@ it('keeps a private incident private, and lets deleted text go from its header a
   await header.getByText(statusText('investigating')).waitFor();
   await go('on-call/incidents');
   await page.getByRole('region', named('incidents.openOnes')).getByRole('link', { name: 'Leak' }).waitFor();
+  expect(await violations(person)).toEqual([]);
+
+  // The shortest interval is five minutes, so the response is scripted.
+  await go(`conversation/${conversationId}`);
+  await header.waitFor();
+  expect(await header.getByText(t('incidents.overdue')).count()).toBe(0);
+  const [declareTime, updateDueTime] = [47, 17].map((minutes) =>
+    timestampFromMs(Date.now() - minutes * 60_000),
+  );
+  const late = create(GetIncidentResponseSchema, {
+    incident: { conversationId, joined: true, declareTime, updateDueTime },
+  });
+  await person.intercept('GetIncident', { outcome: toBinary(GetIncidentResponseSchema, late) });
+  await page.reload();
+  await header.getByText(t('incidents.overdue')).waitFor();
   expect(await violations(person)).toEqual([]);
 });
 

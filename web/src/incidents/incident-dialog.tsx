@@ -1,3 +1,4 @@
+import { useEffect, useEffectEvent } from 'react';
 import type { ReactNode } from 'react';
 import { DeclareDialog } from './declare-dialog.js';
 import { EditDialog } from './edit-dialog.js';
@@ -25,6 +26,9 @@ type ActionDialogProps = {
 /** The header has opened it, so the incident is loaded. */
 function ActionDialog({ kind, conversationId, Markdown }: ActionDialogProps): ReactNode {
   const { state, problem, reload } = useIncident(conversationId);
+  // No event reports the end of an alert in a channel that the user isn't in.
+  const onOpen = useEffectEvent(reload);
+  useEffect(() => void onOpen(), []);
   if (!state) return null;
   if (kind === 'page') return <PageDialog {...state} />;
   if (kind === 'edit') return <EditDialog incident={state.incident} reload={reload} />;

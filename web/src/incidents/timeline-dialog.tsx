@@ -125,11 +125,14 @@ function wordingOf(entry: IncidentEntry, nameOf: People['nameOf']): Wording {
     }
     case 'alert': {
       const { message, acknowledgeTime, acknowledgedBy, resolveTime } = entry;
+      const acknowledged =
+        acknowledgedBy === ''
+          ? t('urgent.state.acknowledged')
+          : t('urgent.endedBy.acknowledged', { name: name(acknowledgedBy) });
       const note = dotted(
-        acknowledgeTime !== undefined &&
-          `${t('urgent.endedBy.acknowledged', { name: name(acknowledgedBy) })} (${clockTime(acknowledgeTime)})`,
+        acknowledgeTime !== undefined && `${acknowledged} (${clockTime(acknowledgeTime)})`,
         resolveTime === undefined
-          ? message && t('alerts.unresolved')
+          ? t('alerts.unresolved')
           : `${t('urgent.state.resolved')} (${clockTime(resolveTime)})`,
       );
       return {

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import type { ReactNode } from 'react';
 import { IncidentClient } from '../../../src/client/incidents/incident-client.js';
+import { incidentMessages } from '../../../src/client/incidents/texts.js';
 import { incidentStatuses } from '../../../src/model/content/incidents.js';
 import type { IncidentEntry, IncidentStatus } from '../../../src/model/content/incidents.js';
 import { useAdmission } from '../encryption/conversation/use-admission.js';
@@ -111,17 +112,17 @@ export function UpdateDialog({ kind, incident, entries, reload }: UpdateDialogPr
 
 function FiringAlerts({ entries }: { readonly entries: readonly IncidentEntry[] }): ReactNode {
   const { nameOf } = usePeople();
-  const firing = entries.flatMap((one) =>
-    one.type === 'alert' && one.resolveTime === undefined && one.message ? [one.message] : [],
-  );
+  const firing = entries.filter((one) => one.type === 'alert').filter((one) => one.resolveTime === undefined);
   if (firing.length === 0) return null;
   return (
     <Notice look="warn">
       <p>{t('incidents.stillFiring')}</p>
       <ul className={form.facts}>
-        {firing.map((alert) => (
-          <li key={`${alert.conversationId} ${alert.seq}`}>
-            <bdi>{alertTitle(alert, nameOf)}</bdi>
+        {firing.map(({ message }, at) => (
+          <li key={at}>
+            <bdi>
+              {message ? alertTitle(message, nameOf) : incidentMessages.t('incidentClient.entry.hiddenAlert')}
+            </bdi>
           </li>
         ))}
       </ul>

@@ -123,6 +123,7 @@ describe.each(['public', 'private', 'encrypted'] as const)('a %s incident', (vis
       '',
       "Your message was sent, but it may not be recorded as an update, and it wasn't announced.",
       'The update was posted, but its announcement may be missing.',
+      'The incident was changed, but the message about it may be missing.',
     ]);
     expect(posted.result).toMatchObject({
       visibility,
@@ -135,6 +136,7 @@ describe.each(['public', 'private', 'encrypted'] as const)('a %s incident', (vis
       'Your help is needed: Checkout down\n@ben',
       'Lead: @ben',
       'Rolling back',
+      'Status: Identified',
     ]);
     const types = (await anns.timeline(conversationId)).map(({ type }) => type).sort();
     expect(types).toEqual(['alert', 'change', 'change', 'change', 'message', 'page']);

@@ -147,17 +147,11 @@ export class IncidentClient extends ServiceClient {
   /** Also tells the channel what has changed, and mentions a new lead. */
   async change(change: IncidentChange, options: RequestOptions = {}): Promise<Incident> {
     const incident = await this.record(change, options);
-    const text = changeText(change);
-    if (text !== '')
-      await laterStep(
-        this.tell(incident, change.clientRequestId, text, options),
-        (cause) => t('incidentClient.partly.changed', { cause }),
-        incident,
-      );
+    await this.tellChange(incident, change, options);
     return incident;
   }
 
-  /** Sends the text, records it as an update, and then announces it. */
+  /** Sends the text, records it as an update and announces it. A new status or severity gets its own message. */
   async postUpdate(update: IncidentUpdate, options: RequestOptions = {}): Promise<Incident> {
     const { conversationId, clientRequestId, text, status, severity, announcement } = update;
     const before = await this.require(conversationId, options);
@@ -179,6 +173,12 @@ export class IncidentClient extends ServiceClient {
         (cause) => t('incidentClient.partly.posted', { cause }),
         incident,
       );
+    // The update has the request's ID, and an ID has at most 64 characters.
+    await this.tellChange(
+      incident,
+      { ...change, clientRequestId: `${clientRequestId.slice(-62)}.s` },
+      options,
+    );
     return incident;
   }
 
@@ -253,6 +253,20 @@ export class IncidentClient extends ServiceClient {
       status: status && statuses.valueOf(status),
     };
     return decodeIncident((await this.repeat(rpc.changeIncident, request, options)).incident);
+  }
+
+  private async tellChange(
+    incident: Incident,
+    change: IncidentChange,
+    options: RequestOptions,
+  ): Promise<void> {
+    const text = changeText(change);
+    if (text === '') return;
+    await laterStep(
+      this.tell(incident, change.clientRequestId, text, options),
+      (cause) => t('incidentClient.partly.changed', { cause }),
+      incident,
+    );
   }
 
   /** Sends a generated text once. An earlier attempt may have sent other words, if the title has changed since. */

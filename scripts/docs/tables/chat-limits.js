@@ -66,6 +66,10 @@ const limits = {
     ['Characters in a reminder', 'maxReminderText'],
   ],
   'src/model/notice.ts': [['Notices per person', 'maxNotices']],
+  'src/model/content/incidents.ts': [
+    ['Changes, updates and added messages in an incident', 'incidentLimits.entries'],
+    ['Alerts attached to an incident', 'incidentLimits.alerts'],
+  ],
   'src/model/content/urgent.ts': [
     ['Recipients of an urgent message, or of one escalation step', 'urgentLimits.maxRecipients'],
     ['Recipients of an urgent message across all escalation steps', 'urgentLimits.maxTotalRecipients'],

@@ -12,12 +12,12 @@ import { assertNotSilenced, requireMember } from '../../../chat/people/restricti
 import { read, readRow } from '../../../chat/store-access/read-rows.js';
 import { requireSchema } from '../../../chat/store-access/schema.js';
 import { transact } from '../../../chat/store-access/transaction.js';
+import type { Transaction } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { isEncrypted, isEncryptedDirect } from '../../../model/content/encryption.js';
 import { updateIntervals } from '../../../model/content/incidents.js';
 import type { Declaration, Declared, IncidentSeverity } from '../../../model/content/incidents.js';
 import { clientIdPattern } from '../../../model/limits.js';
-import type { NewEntry } from '../../../storage/kv/store.js';
 import { putActive, putLink } from './incident-index.js';
 import type { IncidentReader } from './incident-reader.js';
 import { incidentReasons } from './reasons.js';
@@ -105,7 +105,9 @@ export class Declarations {
           id,
           isPublic ? { ...settings, join: 'open', preview: true } : settings,
           (draft) => {
-            for (const { key, value } of firstRows(id, draft.now, severity, alert)) draft.putRow(key, value);
+            const put: Transaction['put'] = (place, record) =>
+              draft.putRow(place.key, place.table.encode(record));
+            putFirstRows({ put }, id, draft.now, severity, alert);
           },
         );
         if (!created) await handles.release(handle, id);
@@ -136,8 +138,7 @@ export class Declarations {
       const alert = request.alert && (await this.reader.requireAlert(caller, request.alert));
       const other = await this.reserve(caller, id, alert, (wait += patience));
       if (other !== undefined) return { id: other, existing: true };
-      const rows = firstRows(id, context.now(), request.severity, alert);
-      tx.include({ writes: rows.map((row) => ({ type: 'put', ...row })) });
+      putFirstRows(tx, id, context.now(), request.severity, alert);
       return { id, existing: false };
     });
   }
@@ -182,24 +183,26 @@ export class Declarations {
   }
 }
 
-function firstRows(
+function putFirstRows(
+  rows: Pick<Transaction, 'put'>,
   id: string,
   time: Time,
   severity: IncidentSeverity = 'major',
   alert?: Message,
-): readonly NewEntry[] {
+): void {
   const state = { severity, status: 'investigating', lead: founder } as const;
-  const rows = [
-    incident.at(id).with({
-      ...{ ...state, declareTime: time, changeTime: time, resolveTime: 0, resolveSeq: 0 },
-      ...{ updateSeq: 0, updateTime: time, intervalSeconds: updateIntervals.initial, announcementId: '' },
-      ...{ entryCount: 1, lastNumber: 2, requests: [] },
-    }),
-    change.at(id, 1).with({ ...state, time, by: founder }),
-  ];
-  if (!alert) return rows;
-  const record = { time: alert.createTime, by: founder, number: 2 };
-  return [...rows, attached.at(id, alert.conversationId, alert.seq).with(record)];
+  rows.put(incident.at(id), {
+    ...{ ...state, declareTime: time, changeTime: time, resolveTime: 0, resolveSeq: 0 },
+    ...{ updateSeq: 0, updateTime: time, intervalSeconds: updateIntervals.initial, announcementId: '' },
+    ...{ entryCount: 1, lastNumber: 2, requests: [] },
+  });
+  rows.put(change.at(id, 1), { ...state, time, by: founder });
+  if (alert)
+    rows.put(attached.at(id, alert.conversationId, alert.seq), {
+      time: alert.createTime,
+      by: founder,
+      number: 2,
+    });
 }
 
 /** The handles to try. The last one is as unique as the id. */

@@ -35,13 +35,13 @@ export class IncidentJob {
     const { store } = this.core.context;
     const rows = await readIntactRows(store, active.range());
     if (rows.length === 0 || (await importUnfinished(store))) return;
-    let failure: unknown;
+    const failures: unknown[] = [];
     for (const row of rows) {
       if (this.job.closed) break;
       // A problem with one incident must not hold up the others.
-      await this.settle(row).catch((error: unknown) => (failure = error));
+      await this.settle(row).catch((error: unknown) => failures.push(error));
     }
-    if (failure) throw failure;
+    if (failures.length > 0) throw failures[0];
   }
 
   /** Does at once what the next round would do. Never throws, because that round makes up for a failure. */

@@ -1,16 +1,25 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { eventually } from '../../harness/deadline.js';
 import { OnCallClient } from '../../src/client/rpc/on-call-client.js';
+import { UrgentClient } from '../../src/client/rpc/urgent-client.js';
 import { exists } from '../../src/platform/folder/exists.js';
 import { day, minute } from '../../src/platform/time/durations.js';
 import { objects, startPeople } from '../testkit/cli/cli-people.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
-
 import { MockOpsgenie } from '../testkit/pagers/mock-opsgenie.js';
+import type { Recipient } from '../testkit/pagers/mock-opsgenie.js';
 import type { MockPager } from '../testkit/pagers/mock-pager.js';
 import { MockPagerDuty } from '../testkit/pagers/mock-pagerduty.js';
-import { addressOf, opsgenieAccount, pagerDutyAccount } from '../testkit/pagers/sample-accounts.js';
+import {
+  addressOf,
+  dayAfter,
+  opsgenieAccount,
+  opsgenieUser,
+  pagerDutyAccount,
+  pagerDutyUser,
+} from '../testkit/pagers/sample-accounts.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
 type Duty = { readonly who: string; readonly start: number; readonly end: number };
@@ -51,18 +60,29 @@ async function prepare<Mock extends MockPager>(service: string, mock: Mock) {
   };
 }
 
-/** Imports, applies, and checks at every edge of a shift that the server has the same people on call as the mock. */
-async function expectMove(
-  { people, mapping, path, run }: Awaited<ReturnType<typeof prepare>>,
-  wanted: (from: number, until: number) => Record<string, Duty[]>,
-) {
-  const imported = await run('--people', mapping);
-  expect(imported).toMatchObject({
-    status: 0,
-    out: expect.stringContaining('0 different, 0 not compared') as string,
-  });
-  const yaml = await readFile(path, 'utf8');
-  expect(await people.ann.run(['oncall', 'apply', path, '--show-urls'])).toMatchObject({ status: 0 });
+type Prepared = Awaited<ReturnType<typeof prepare>>;
+/** The mock's shifts, by the schedule's name in Holdfast. */
+type Wanted = (from: number, until: number) => Record<string, Duty[]>;
+
+function onCallAt(duties: readonly Duty[], time: number): string[] {
+  const present = duties.filter(({ start, end }) => start <= time && time < end);
+  return [...new Set(present.map(({ who }) => who))].sort();
+}
+
+/**
+ * Imports and applies as the guide says, and checks at every edge of a shift that the server has the same people on call as
+ * the mock. Returns the tokens of new integrations and monitors.
+ */
+async function expectMove({ people, mapping, path, run }: Prepared, wanted: Wanted): Promise<string[]> {
+  const importAgain = async () =>
+    expect(await run('--people', mapping, '--force')).toMatchObject({
+      status: 0,
+      out: expect.stringContaining('0 different, 0 not compared') as string,
+    });
+  const apply = async () => people.ann.run(['oncall', 'apply', path, '--prune-overrides', '--show-urls']);
+  await importAgain();
+  const applied = await apply();
+  expect(applied).toMatchObject({ status: 0, err: '' });
   const from = Math.ceil(Date.now() / minute) * minute;
   const until = from + 90 * day;
   for (const [name, duties] of Object.entries(wanted(from, until))) {
@@ -74,67 +94,114 @@ async function expectMove(
     const edges = [...duties, ...served]
       .flatMap(({ start, end }) => [start, end])
       .filter((time) => time >= from && time < until);
-    const onCall = (all: Duty[]) =>
-      edges.map((time) =>
-        [
-          time,
-          ...new Set(
-            all
-              .filter(({ start, end }) => start <= time && time < end)
-              .map(({ who }) => who)
-              .sort(),
-          ),
-        ].join(),
-      );
+    const onCall = (all: Duty[]) => edges.map((time) => [time, ...onCallAt(all, time)].join());
     expect(edges.length).toBeGreaterThan(50);
     expect(onCall(served), name).toEqual(onCall(duties));
   }
+  expect((await apply()).out).toBe('No changes.\n');
   // The names stay, although the workspace now has them.
-  expect(await run('--people', mapping, '--force')).toMatchObject({ status: 0 });
-  const body = (text: string): string => text.replace(/^#.*\n/gm, '');
-  expect(body(await readFile(path, 'utf8'))).toBe(body(yaml));
-  expect((await people.ann.run(['oncall', 'apply', path, '--dry-run'])).out).toMatch(
-    /no changes|nothing to/i,
-  );
+  await importAgain();
+  expect((await apply()).out).toBe('No changes.\n');
+  return [...applied.out.matchAll(/\/hooks\/(\S+)/g)].map(([, token = '']) => token);
 }
 
-it("puts the same people on call as Opsgenie's timeline", async () => {
-  const prepared = await prepare('opsgenie', new MockOpsgenie(opsgenieAccount(Date.now())));
-  const { mock } = prepared;
+/** Returns the response's status. */
+async function post({ server }: Prepared, path: string, body: object, token?: string): Promise<number> {
+  const headers = token === undefined ? {} : { authorization: `GenieKey ${token}` };
+  const request = { method: 'POST', headers, body: JSON.stringify(body) };
+  return (await fetch(`${server.webAddress}${path}`, request)).status;
+}
+
+/** Expects that only the alert "Disk is full" pages, and that its first step pages only Eve, whom the tests give an override. */
+async function expectEvePaged({ people }: Prepared): Promise<void> {
+  const urgent = UrgentClient.of(people.ann.client);
+  const { alerts } = await urgent.listUnresolved();
+  expect(alerts.map(({ message }) => message.text)).toEqual([expect.stringContaining('Disk is full')]);
+  const entries = async () =>
+    (await Promise.all(alerts.map(async ({ message }) => urgent.timeline(message)))).flatMap(
+      (one) => one.entries,
+    );
+  // Nobody has a device, so the second step follows at once.
+  await eventually('the second step', async () => (await entries()).some(({ step }) => step === 2));
+  const paged = (await entries()).flatMap((one) =>
+    one.type === 'delivery' && one.step === 1 ? one.username : [],
+  );
+  expect(new Set(paged)).toEqual(new Set(['eve']));
+}
+
+it('moves from Opsgenie, follows its later changes, and pages the person on call', async () => {
+  const now = Date.now();
+  const prepared = await prepare('opsgenie', new MockOpsgenie(opsgenieAccount(now)));
+  const { mock, people } = prepared;
+  const { schedules, heartbeats } = mock.account;
   mock.skipsUncovered = true;
+  mock.account.heartbeats = heartbeats.map((one) => ({ ...one, enabled: false }));
   const names = ['platform-schedule', 'buro-support', 'halves'];
-  await expectMove(prepared, (from, until) =>
+  const usernames = ({ type, id = '' }: Recipient): string[] =>
+    type === 'team' ? ['ann', 'ben', 'cleo'] : type === 'user' ? [id.slice('user-'.length)] : [];
+  const wanted: Wanted = (from, until) =>
     Object.fromEntries(
-      mock.account.schedules.map((schedule, i) => [
+      schedules.map((schedule, i) => [
         names[i] ?? '',
         mock
           .timeline(schedule, from, until)
           .flat()
-          .flatMap(({ who: { type, id = '' }, ...period }) =>
-            (type === 'team'
-              ? ['ann', 'ben', 'cleo']
-              : type === 'user'
-                ? [id.slice('user-'.length)]
-                : []
-            ).map((who) => ({ who, ...period })),
-          ),
+          .flatMap(({ who, ...period }) => usernames(who).map((one) => ({ who: one, ...period }))),
       ]),
-    ),
-  );
+    );
+  const [token = ''] = await expectMove(prepared, wanted);
+  const monitors = async () => (await people.ann.run(['heartbeat', 'list', '#platform'])).out;
+  expect(await monitors()).toContain('paused');
+
+  const [startDate, endDate] = [dayAfter(now, -1), dayAfter(now, 3)];
+  schedules[0]?.overrides.splice(0, Infinity, {
+    alias: 'swap',
+    user: opsgenieUser('eve'),
+    startDate,
+    endDate,
+    rotations: [],
+  });
+  schedules[2]?.rotations[0]?.participants.push(opsgenieUser('ann'));
+  mock.account.heartbeats = heartbeats;
+  expect(await expectMove(prepared, wanted)).toEqual([]);
+  expect(await monitors()).not.toContain('paused');
+
+  expect(await post(prepared, '/v2/heartbeats/nightly-backup/ping', {}, token)).toBe(202);
+  expect(await post(prepared, '/v2/alerts', { message: 'Disk is slow', priority: 'P4' }, token)).toBe(202);
+  expect(await post(prepared, '/v2/alerts', { message: 'Disk is full' }, token)).toBe(202);
+  await expectEvePaged(prepared);
 });
 
-it("puts the same people on call as PagerDuty's final schedule", async () => {
-  const prepared = await prepare('pagerduty', new MockPagerDuty(pagerDutyAccount(Date.now())));
+it('moves from PagerDuty, follows its later changes, and pages the person on call', async () => {
+  const now = Date.now();
+  const prepared = await prepare('pagerduty', new MockPagerDuty(pagerDutyAccount(now)));
   const { mock } = prepared;
+  const { schedules } = mock.account;
   const names = ['payments', 'follow-the-sun'];
-  await expectMove(prepared, (from, until) =>
+  const wanted: Wanted = (from, until) =>
     Object.fromEntries(
-      mock.account.schedules.map((schedule, i) => [
+      schedules.map((schedule, i) => [
         names[i] ?? '',
         mock.timeline(schedule, from, until).map(({ who, ...period }) => ({ who: who.summary, ...period })),
       ]),
-    ),
-  );
+    );
+  const [token = ''] = await expectMove(prepared, wanted);
+
+  const swap = { id: 'PO4', start: dayAfter(now, -1), end: dayAfter(now, 3), user: pagerDutyUser('eve') };
+  schedules[0]?.overrides.splice(0, Infinity, swap);
+  schedules[1]?.schedule_layers.reverse()[0]?.users.push({ user: pagerDutyUser('ann') });
+  expect(await expectMove(prepared, wanted)).toEqual([]);
+
+  for (const [summary, severity] of [
+    ['Disk is slow', 'warning'],
+    ['Disk is full', 'error'],
+  ]) {
+    const payload = { summary, severity, source: 'db1' };
+    expect(
+      await post(prepared, '/v2/enqueue', { routing_key: token, event_action: 'trigger', payload }),
+    ).toBe(202);
+  }
+  await expectEvePaged(prepared);
 });
 
 it('writes the file and exits with status 6 if shifts differ', async () => {

@@ -135,6 +135,7 @@ export class MockOpsgenie extends MockPager {
           overrides: undefined,
           rotations: query.get('expand') === 'rotation' ? one.rotations : [],
         })),
+      '/v2/schedules/ID': () => schedule && { ...schedule, overrides: undefined },
       '/v2/schedules/ID/overrides': () => schedule?.overrides,
       '/v2/schedules/ID/timeline': () => schedule && this.timelineData(schedule, query),
       '/v2/escalations': () => escalations,

@@ -15,7 +15,7 @@ import { knownZone } from './convert-schedule.js';
 import { uniqueNames } from './names.js';
 import { quoted } from './omissions.js';
 import type { Omissions } from './omissions.js';
-import type { Party, SourceChannel, SourceSetup } from './source-setup.js';
+import type { Named, Party, SourceChannel, SourceSetup } from './source-setup.js';
 
 /** An integration posts as a bot, whose name is unique in the workspace. A channel's monitors need a bot too. */
 const [maxIntegrationName, maxIntegrations] = [27, 99];
@@ -71,10 +71,10 @@ export function convertChannels(
 
   const names = uniqueNames(channels, { noun: 'alerts' });
   const integrationNames = uniqueNames(
-    channels.flatMap(({ id, integrations }) =>
-      integrations.map((one) => ({
-        id: `${id} ${one.id}`,
-        name: `${names.get(id)?.slice(0, 15)} ${one.name}`,
+    channels.flatMap((channel) =>
+      integrationsOf(channel).map((one) => ({
+        id: `${channel.id} ${one.id}`,
+        name: `${names.get(channel.id)?.slice(0, 15)} ${one.name}`,
       })),
     ),
     { noun: 'alerts', maxLength: maxIntegrationName },
@@ -86,7 +86,7 @@ export function convertChannels(
     const policy = policyOf(channel, note);
     if (policy === undefined) note(`#${name} has no policy, so its pages go to all its members.`);
     const rules = rulesOf(channel, note);
-    const integrations = channel.integrations.flatMap((one, i) => {
+    const integrations = integrationsOf(channel).flatMap((one, i) => {
       if (i < maxIntegrations)
         return { name: integrationNames.get(`${channel.id} ${one.id}`) ?? '', ...rules };
       note(
@@ -94,8 +94,6 @@ export function convertChannels(
       );
       return [];
     });
-    if (integrations.length === 0 && rules.rules)
-      note("Its rules aren't imported, because it has no integration.");
     const monitors = monitorsOf(
       channel,
       Math.min(heartbeatLimits.perChannel, heartbeatLimits.perWorkspace - monitorCount),
@@ -110,11 +108,16 @@ export function convertChannels(
       name,
       title: /[\p{L}\p{N}]/u.test(title.replace(/\p{Default_Ignorable_Code_Point}/gu, '')) ? title : name,
       ...(policy !== undefined && { policy }),
-      ...(integrations.length > 0 && { integrations }),
+      integrations,
       ...(monitors.length > 0 && { monitors }),
     };
   });
   return { policies: shared, channels: entries };
+}
+
+/** Alerts may reach the source through an account-wide sender. Here, they and the heartbeats need a token of their channel. */
+function integrationsOf({ id, integrations }: SourceChannel): readonly Named[] {
+  return integrations.length > 0 ? integrations : [{ id, name: 'events' }];
 }
 
 function rulesOf(
@@ -155,6 +158,7 @@ function monitorsOf({ monitors }: SourceChannel, room: number, note: Note): Moni
     used.add(name.toLowerCase());
     if (name !== given) note(`${which} is now named ${name}, so change its sender's URL.`);
     const every = within(seconds, minSeconds, maxPeriodSeconds, `${which} expires`, note);
-    return { name, every, grace: lengthText(minSeconds), ...(isPaused && { paused: true }) };
+    // Without `paused: false`, applying a later import would leave a monitor paused.
+    return { name, every, grace: lengthText(minSeconds), paused: isPaused };
   });
 }

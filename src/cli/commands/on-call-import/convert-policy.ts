@@ -18,7 +18,8 @@ export function convertPolicy(
   note: (text: string) => void,
 ): PolicyEntry | undefined {
   const byTime = new Map<number, { readonly notify: Set<string>; readonly next: Set<string> }>();
-  for (const { afterSeconds, party, isNext } of given.toSorted((a, b) => a.afterSeconds - b.afterSeconds)) {
+  const sorted = given.toSorted((a, b) => a.afterSeconds - b.afterSeconds);
+  for (const { afterSeconds, party, isNext } of sorted) {
     const leaveOut = (why: string): void =>
       note(
         `It doesn't page ${party.kind === 'other' ? party.name : quoted(party.name)} after ${lengthText(afterSeconds)}, because ${why}.`,
@@ -37,8 +38,11 @@ export function convertPolicy(
     }
   }
   if (byTime.size === 0) return undefined;
+  // Otherwise, an alert would page nobody while it waits for a step that is gone.
+  const gap = Math.min(...byTime.keys()) - (sorted[0]?.afterSeconds ?? 0);
+  if (gap > 0) note(`Its steps start ${lengthText(gap)} earlier, because its first step isn't imported.`);
   const steps = [...byTime].map(([seconds, { notify, next }]): StepEntry => ({
-    after: lengthText(seconds),
+    after: lengthText(seconds - gap),
     ...(notify.size > 0 && { notify: [...notify] }),
     ...(next.size > 0 && { next_in: [...next] }),
   }));

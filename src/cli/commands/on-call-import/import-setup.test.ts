@@ -165,7 +165,7 @@ describe('Opsgenie', () => {
         title: 'Platform',
         policy: 'platform-escalation',
         integrations: [{ name: 'platform-prometheus', rules: ['priority=P4 post', 'priority=P5 post'] }],
-        monitors: [{ name: 'nightly-backup', every: '1d', grace: '10s' }],
+        monitors: [{ name: 'nightly-backup', every: '1d', grace: '10s', paused: false }],
       },
     ]);
     expect(omissions.filter(({ subject }) => subject !== 'Account').map(({ text }) => text)).toEqual([
@@ -204,6 +204,30 @@ describe('Opsgenie', () => {
       rules,
     ]);
     expect(report.includes('"Rest" isn\'t imported, because it could silence')).toBe(rules === undefined);
+  });
+
+  it('gives a team without an integration one for its rules and heartbeats', async () => {
+    const mock = await startOpsgenie();
+    mock.account.integrations = [{ id: 'global', name: 'Default API', type: 'API' }];
+    const { file, report } = await run(mock);
+    expect(file.channels).toMatchObject([
+      { name: 'alerts', integrations: [{ name: 'alerts-default-api' }] },
+      {
+        name: 'platform',
+        integrations: [{ name: 'platform-events', rules: ['priority=P4 post', 'priority=P5 post'] }],
+      },
+    ]);
+    expect(report).toContain(
+      '"Default API"\n    It has no team, and Holdfast ignores an alert\'s responders.',
+    );
+  });
+
+  it("reads a schedule's rotations if the list leaves them out", async () => {
+    const mock = await startOpsgenie();
+    const { yaml } = await run(mock);
+    const data = mock.account.schedules.map((one) => ({ ...one, rotations: [] }));
+    mock.intercept = ({ path }) => (path === '/v2/schedules' ? { status: 200, json: { data } } : undefined);
+    expect((await run(mock)).yaml).toBe(yaml);
   });
 
   it('shows a difference of half an hour, and a timeline that ends early', async () => {
@@ -384,6 +408,17 @@ describe('PagerDuty', () => {
     ]);
     expect(report).toContain('Rule 3 assigns by "round_robin"');
     expect(report).toContain('These orchestration rules aren\'t imported: "Drop staging"');
+  });
+
+  it("pages at once if a policy's first step can't be imported", async () => {
+    const mock = await startPagerDuty();
+    mock.account.shiftBased = mock.account.schedules.splice(0, 1);
+    const { file, report } = await run(mock);
+    expect(first(file.policies ?? []).steps).toEqual([
+      { after: '0s', notify: ['follow-the-sun', 'dan'] },
+      { after: '20m', notify: ['ann', 'ben'] },
+    ]);
+    expect(report).toContain("Its steps start 10m earlier, because its first step isn't imported.");
   });
 
   it('takes both 0 and 7 for Sunday', async () => {

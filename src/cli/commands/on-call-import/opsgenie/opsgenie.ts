@@ -69,7 +69,7 @@ class OpsgenieReader {
     ]);
     omissions.add(
       'Account',
-      "Integrations' own filters and actions, services and incident rules aren't imported.",
+      "Integrations' own filters and actions, heartbeats' priorities and messages, services and incident rules aren't imported.",
     );
     return { people, teams, schedules, unreadSchedules: [], policies, channels };
   }
@@ -100,10 +100,16 @@ class OpsgenieReader {
     id,
     name,
     timezone,
-    rotations,
+    rotations: listed,
   }: z.infer<typeof responses.schedule>): Promise<SourceSchedule> {
     const { api, omissions, period } = this;
     const subject = `Schedule ${quoted(name)}`;
+    // A list that isn't expanded has empty rotations, just like a schedule that has none.
+    const details = async () => api.get(responses.inData(responses.schedule), ['v2', 'schedules', id]);
+    const rotations =
+      listed.length > 0
+        ? listed
+        : (await omissions.unlessUnreadable(subject, 'its rotations', details()))?.rotations;
     const overrides = await this.section(
       subject,
       responses.override,
@@ -227,6 +233,11 @@ class OpsgenieReader {
     const heartbeats = await this.section('Heartbeats', responses.heartbeat, ['v2', 'heartbeats']);
     const ids = new Set(teams.map(({ id }) => id));
     const ownerOf = (id: string | null | undefined): string => (id && ids.has(id) ? id : '');
+    for (const { name } of integrations.filter(({ teamId }) => !ownerOf(teamId)))
+      omissions.add(
+        `Integration ${quoted(name)}`,
+        "It has no team, and Holdfast ignores an alert's responders. To page a team, send to an integration in the team's channel.",
+      );
     const channels = [...teams, { id: '', name: 'Alerts' }].map(
       async ({ id, name }): Promise<SourceChannel> => {
         const subject = id ? `Team ${quoted(name)}` : 'Senders without a team';

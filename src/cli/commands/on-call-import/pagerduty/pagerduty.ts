@@ -262,8 +262,7 @@ class PagerDutyReader {
         policy: service.escalation_policy?.id,
         pageAgainSeconds: service.acknowledgement_timeout ?? 0,
         rules: urgencyRules(service, note),
-        // A service that gets its events from an orchestration has none, but its rules need one.
-        integrations: integrations.length > 0 ? integrations : [{ id, name: 'events' }],
+        integrations,
         monitors: [],
       },
     ];

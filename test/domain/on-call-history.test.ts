@@ -38,6 +38,7 @@ async function start(schema = newestSchema) {
     ...chat.onCall,
     ...people,
     chat,
+    join,
     store,
     folder,
     clock,
@@ -153,6 +154,47 @@ it('keeps the past when an account is disabled or deleted, and when a team chang
   for (const [time, names] of seen)
     expect((await who(time)).split(',').sort().join()).toBe(names.replace('ann', '(deleted)'));
   expect((await get()).planned?.settings.layers.map(({ people }) => people)).toEqual([['ops'], [''], ['']]);
+});
+
+it("keeps the past shift of a deleted person's stand-in", async () => {
+  const { chat, overrides, clock, who, edit, get, watch, ann } = await start();
+  await overrides.add(operator, 'primary', {
+    username: 'cat',
+    replaces: 'ann',
+    start: 0,
+    end: clock.now + day,
+  });
+  await chat.accounts.delete(ann, { password });
+  await expect.poll(async () => (await get()).version).toBe(2);
+  await watch();
+  clock.now += hour;
+  expect(await who(clock.now - 1)).toBe('cat');
+  await edit(withPeople('ben'));
+  expect(await who(clock.now - 1)).toBe('cat');
+});
+
+it('keeps the order of a team in past shifts, because released clients show only the first person', async () => {
+  const { chat, join, clock, who, edit } = await start();
+  const usernames = ['ann', 'ben', 'cat', 'dan', 'eve', 'fay', 'gus'];
+  for (const one of usernames.slice(3)) await join(one);
+  await chat.teams.update(operator, { name: 'ops', change: 'set', usernames });
+  await edit(withPeople('ops'));
+  clock.now += hour;
+  expect(await who(clock.now - 1)).toBe(usernames.join());
+  await edit(primary);
+  expect(await who(clock.now - 1)).toBe(usernames.join());
+});
+
+it('keeps the past at once when somebody is disabled who has no shifts left', async () => {
+  const { chat, overrides, clock, who, pastRows } = await start();
+  const first = clock.now;
+  await overrides.add(operator, 'primary', { username: 'cat', start: 0, end: first + hour });
+  clock.now += day;
+  const { watch } = chat.onCall;
+  await watch.round();
+  await chat.administration.disable(operator, { username: 'cat' });
+  await expect.poll(async () => watch.round().then(pastRows)).toBe(1);
+  expect(await who(first)).toBe('cat');
 });
 
 it('drops past settings that are too old or too many, and all of them with the schedule', async () => {
@@ -274,6 +316,7 @@ const someChange = fc.oneof(
   fc.record({ username: name, replaces: fc.option(name, { nil: '' }), offset: hours(60), length: hours(90) }),
   fc.record({ removed: fc.integer({ min: 1, max: 2 }) }),
   fc.record({ members: fc.uniqueArray(name) }),
+  fc.record({ isCatActive: fc.boolean() }),
 );
 
 it("changes neither the past nor anything before an edit's date", async () => {
@@ -297,6 +340,7 @@ it("changes neither the past nor anything before an edit's date", async () => {
       async (steps) => {
         await schedules.delete(operator, 'primary');
         clock.now = first;
+        await chat.administration.enable(operator, { username: 'cat' });
         await schedules.create(operator, primary);
         for (const [wait, change] of steps) {
           clock.now += wait;
@@ -312,12 +356,18 @@ it("changes neither the past nor anything before an edit's date", async () => {
             else if ('members' in change) {
               await chat.teams.update(operator, { name: 'ops', change: 'set', usernames: change.members });
               await watch();
+            } else if ('isCatActive' in change) {
+              await chat.administration[change.isCatActive ? 'enable' : 'disable'](operator, {
+                username: 'cat',
+              });
+              await watch();
             } else {
               const start = now + change.offset - day;
               await overrides.add(operator, 'primary', { ...change, start, end: start + change.length });
             }
           } catch (error) {
-            if (!(error instanceof ChatError && /^OVERRIDE_|_PLANNED$/.test(error.reason))) throw error;
+            if (!(error instanceof ChatError && /^OVERRIDE_|_PLANNED$|_PERSON_INVALID$/.test(error.reason)))
+              throw error;
           }
           const kept = await timeline(until);
           expect(kept).toEqual(before.slice(0, kept.length));

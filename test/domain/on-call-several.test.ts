@@ -68,6 +68,22 @@ it('pages somebody who joins the team on call while a message rings', async () =
   await expect.poll(() => outside.notified).toContain('push ben');
 });
 
+it('pages the person whom a planned change puts on call while a message rings', async () => {
+  const { chat, schedules, clock, outside, ann, send, settle, setPolicy } = await start([layer], true);
+  const effectiveTime = clock.now + 60_000;
+  await setPolicy({ repeatSeconds: 3_600 });
+  await schedules.update(operator, { ...primary, layers: [{ ...layer, people: ['ben'] }] }, 1, {
+    effectiveTime,
+  });
+  const follow = vi.spyOn(chat.escalations, 'followShifts');
+  await send('@primary fire', {}, ann);
+  await settle();
+  await expect.poll(() => follow.mock.settledResults.map(({ type }) => type)).toContain('fulfilled');
+  expect(outside.notified).toEqual(['push cat']);
+  clock.now = effectiveTime;
+  await expect.poll(() => outside.notified).toContain('push ben');
+});
+
 it("replaces one person or everyone, and swaps only the two people's shifts", async () => {
   const { chat, overrides, clock, who } = await start([layer, second]);
   const shift = { username: 'ann', start: 0, end: clock.now + hour };

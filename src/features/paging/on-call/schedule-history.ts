@@ -26,12 +26,22 @@ export async function keepsHistory(store: Store): Promise<boolean> {
   return hasSchema(store, tables.pastSettings.sinceSchema);
 }
 
+function endOfHistory({ history }: Rota): Time {
+  return history.at(-1)?.until ?? 0;
+}
+
+/** The accounts whose state decides the shifts since the history's last row. A replaced one decides who takes vacant turns. */
+export function accountsInRoster(rota: Rota): readonly string[] {
+  const since = endOfHistory(rota);
+  const replaced = rota.overrides.flatMap(({ end, replaces }) => (end > since ? (replaces ?? []) : []));
+  return [...new Set([...rota.participants(since), ...replaced])];
+}
+
 /** The present state of the people and teams that matter since the history's last row. Null if they are too many. */
 export function rosterOf({ rota, available }: Coverage): Roster | null {
-  const since = rota.history.at(-1)?.until ?? 0;
-  const absent = rota.participants(since).filter((id) => !available.has(id));
-  const names = rota.entries(since).flatMap((entry) => teamOfEntry(entry) ?? []);
-  const teams = names.sort().map((name) => [name, (rota.teams.get(name) ?? []).toSorted()] as const);
+  const absent = accountsInRoster(rota).filter((id) => !available.has(id));
+  const names = rota.entries(endOfHistory(rota)).flatMap((entry) => teamOfEntry(entry) ?? []);
+  const teams = names.sort().map((name) => [name, rota.teams.get(name) ?? []] as const);
   return absent.length + teams.flat(2).length > maxRosterIds ? null : [absent.sort(), teams];
 }
 

@@ -18,6 +18,7 @@ import { tellChange } from './change-notices.js';
 import { Coverage } from './coverage.js';
 import { dueReminders, dueWarnings } from './due-notices.js';
 import type { DueNotice } from './due-notices.js';
+import { accountsInRoster } from './schedule-history.js';
 import type { ScheduleStore } from './schedule-store.js';
 import { findWarnings } from './schedule-warnings.js';
 import { onCallTables } from './tables.js';
@@ -173,7 +174,14 @@ export class ScheduleWatch {
     return {
       from: now,
       until: Math.min(reminders.nextChange, now + recheckInterval),
-      topics: new Set([...people, ...teams, ...schedule.ownerIds, ...owners, staffTopic]),
+      topics: new Set([
+        ...people,
+        ...accountsInRoster(coverage.rota),
+        ...teams,
+        ...schedule.ownerIds,
+        ...owners,
+        staffTopic,
+      ]),
     };
   }
 

@@ -71,6 +71,27 @@ describe('rounds', () => {
     expect(recipients.map(({ username }) => username)).toEqual(['cat', 'dan', 'ann']);
   });
 
+  it("keep the first round's people among the recipients after a snooze in a later one", async () => {
+    const all = await startPhones();
+    const { chat, ben, cat } = all;
+    await all.rotate('dan', 'ann');
+    await all.addPhone('ann');
+    await all.setPolicy({
+      ...twice,
+      steps: [catNow, { ...onCall, afterSeconds: 60 }],
+      repeatAfterSeconds: 3_540,
+    });
+    const sent = await all.send('fire');
+    await all.expectTexts(0, 'cat');
+    await all.expectTexts(60, 'cat,dan');
+    await all.expectTexts(3_540, 'cat,dan,cat');
+    await chat.urgent.snooze(cat, once(sent), 60);
+    await all.expectTexts(60, 'cat,dan,cat,cat');
+    await all.settle(60);
+    const { recipients } = await chat.urgent.get(ben, sent);
+    expect(recipients.map(({ username }) => username)).toEqual(['cat', 'dan', 'ann']);
+  });
+
   it('page the mentioned people again, and wait for a delayed first step', async () => {
     const all = await startPhones();
     await all.setPolicy({ ...twice, steps: [step] });

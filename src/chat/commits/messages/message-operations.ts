@@ -208,7 +208,7 @@ export type Advance = Pick<AnswerUrgent, 'departed'> & {
   readonly onDuty: readonly number[];
   /** The next round begins, and `people` and `onDuty` refer to it. */
   readonly beginsRound?: true;
-  /** As in `Reopening`. Set in the rounds after the first. */
+  /** As in `Reopening`. Set if the step has run in an earlier round. */
   readonly earlier?: readonly number[];
   /** Nothing else is left, the time is not in doubt (G13), and the people who must know have been told (G16). */
   readonly mayExpire: boolean;

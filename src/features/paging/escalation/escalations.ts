@@ -198,6 +198,13 @@ export class Escalations {
     const hasTimeline = await this.hasTimeline();
     const subject = { conversationId: id, seq, sender: record.sender, stepsBegun: row.stepsBegun };
     const onDuty = hasTimeline ? await onDutyFor(context, subject, row.steps) : [];
+    // An opening can begin in a later round, and then its steps have run before too.
+    const hasRun =
+      step !== undefined &&
+      (laterRoundOf(row) !== undefined ||
+        (urgentIn(record)?.openTime !== undefined &&
+          (await readRow(context.store, tables.urgentRecipients.at(id, seq, row.stepsBegun + 1))) !==
+            undefined));
     const isOver = isExhausted(row) && dueTimeOf(row) <= time;
     const mayExpire =
       isOver && newcomersAmong(row, onDuty).length === 0 && Number.isFinite(confirmedTime(context));
@@ -206,7 +213,7 @@ export class Escalations {
       time,
       lastAttempt: state.row.lastAttempt,
       ...(beginsRound && { beginsRound }),
-      ...(step && laterRoundOf(row) !== undefined && { earlier: await readEarlier(context, state) }),
+      ...(hasRun && { earlier: await readEarlier(context, state) }),
       people: members
         ?.filter((one) => one.number !== record.sender && isReadable(one.readable, seq))
         .map(({ number }) => number),
